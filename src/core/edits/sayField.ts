@@ -1,5 +1,5 @@
 import type { DesignIndex } from '../model/designIndex.ts';
-import { noteOf } from '../model/field.ts';
+import { noteOf, type FieldNote } from '../model/field.ts';
 import { fieldShape } from '../model/fieldShape.ts';
 import { printSize } from '../model/size.ts';
 import type { z } from '../schema.ts';
@@ -13,10 +13,7 @@ export function sayField(value: unknown, schema: z.ZodType | undefined, index: D
   const shape = schema && fieldShape(schema);
   const note = schema && noteOf(schema);
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
-  if (typeof value === 'number') {
-    if (note?.unit === 'bytes') return printSize(value);
-    return note?.unit === undefined ? String(value) : `${value} ${note.unit}`;
-  }
+  if (typeof value === 'number') return sayAmount(value, note?.unit);
   if (typeof value === 'string') {
     return shape?.kind === 'reference' ? sayPlace(value, index) : (note?.options?.[value] ?? value);
   }
@@ -26,6 +23,16 @@ export function sayField(value: unknown, schema: z.ZodType | undefined, index: D
     return shape?.kind === 'rows' ? sayRow(entry, shape.columns, index) : String(entry);
   });
   return entries.length === 0 ? 'none' : entries.join(shape?.kind === 'rows' ? '; ' : ', ');
+}
+
+const SINGULAR: Readonly<Record<string, string>> = { seconds: 'second', milliseconds: 'millisecond', votes: 'vote' };
+
+function sayAmount(amount: number, unit: FieldNote['unit']): string {
+  if (unit === undefined) return String(amount);
+  if (unit === 'bytes') return printSize(amount);
+  // Not in seconds: the number is the one that stands in the field and in the configuration.
+  if (unit === '0.1 s') return `${amount} × ${unit}`;
+  return `${amount} ${amount === 1 ? (SINGULAR[unit] ?? unit) : unit}`;
 }
 
 function sayRow(row: unknown, columns: Readonly<Record<string, z.ZodType>>, index: DesignIndex): string {

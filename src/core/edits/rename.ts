@@ -1,5 +1,6 @@
 import type { Design } from '../model/design.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../model/element.ts';
+import type { FieldNote } from '../model/field.ts';
 import { fieldValue } from '../model/fieldValue.ts';
 import { patchElement, putElements, type Edit } from './edit.ts';
 import { hostNameFor } from './hostNameFor.ts';
@@ -86,11 +87,22 @@ function refersTo(element: ElementBase, id: ElementId): boolean {
 
 /**
  * The shown name that goes along when a text is changed that was the same: a path, an address, the type of a filesystem
- * ("GFS2"). Nothing otherwise.
+ * ("GFS2"), the kind of a service. Nothing otherwise. `options` are the words of the field for its values.
  */
-export function followName(element: ElementBase, field: string, value: unknown): { readonly name?: string } {
+export function followName(
+  element: ElementBase,
+  field: string,
+  value: unknown,
+  options: FieldNote['options'] = {},
+): { readonly name?: string } {
   const old: unknown = Object.entries(element).find(([name]) => name === field)?.[1];
   if (typeof old !== 'string' || typeof value !== 'string') return {};
   if (old === element.name) return { name: value };
-  return old.toUpperCase() === element.name ? { name: value.toUpperCase() } : {};
+  const isCalledSo = [old.toUpperCase(), options[old]].includes(element.name);
+  return isCalledSo ? { name: asName(value, options[value]) } : {};
+}
+
+/** A value with the capitals of its word ("Web"); all in capitals where that has none, or says more. */
+function asName(value: string, word = value): string {
+  return word !== value && word.toLowerCase() === value ? word : value.toUpperCase();
 }

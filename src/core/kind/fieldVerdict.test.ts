@@ -63,6 +63,17 @@ test('the name of a filesystem that is its type goes along with the type', () =>
   expect(setField(hand.design, filesystem.id, 'fsType', 'xfs').elements[filesystem.id]).toMatchObject({ name: 'XFS' });
 });
 
+test.each([
+  ['imap', 'web', 'Web'],
+  ['web', 'imap', 'IMAP'],
+  ['web', 'database', 'Database'],
+])('a service that is called after its kind, %s, and becomes %s is called %s', (from, to, name) => {
+  const hand = startHand();
+  hand.drop('server');
+  const { id } = hand.drop(`service-${from}`, 'alice');
+  expect(setField(hand.design, id, 'role', to).elements[id]).toMatchObject({ name });
+});
+
 test('a place does not go into what stands in it, nor into itself', () => {
   const hand = startHand();
   hand.drop('site');

@@ -26,7 +26,7 @@ export function fieldVerdict(
   const type = element && index.catalog.get(element.type);
   if (!element || !type) return refuse('It is gone.');
   const schema = type.fields[field];
-  const label = (schema && noteOf(schema)?.label) ?? field;
+  const { label, options } = (schema && noteOf(schema)) ?? { label: field };
   const target = typeof value === 'string' ? index.get(value) : undefined;
   if (target && type.parents.includes(field) && lineOf(index, target.id).some(({ id }) => id === elementId)) {
     const where = target.id === elementId ? 'itself' : `${target.name}, which stands in ${element.name}`;
@@ -35,7 +35,7 @@ export function fieldVerdict(
   const change = allow(`Change ${label.toLowerCase()} of ${element.name}`, (design) =>
     patchNamed(index.catalog, design, elementId, {
       [field]: value,
-      ...followName(design.elements[elementId] ?? element, field, value),
+      ...followName(design.elements[elementId] ?? element, field, value, options),
     }),
   );
   const isLink = target !== undefined && type.references.some(({ path }) => path.length === 1 && path[0] === field);

@@ -43,7 +43,7 @@ export function TargetDialog(list: TargetList) {
     pickTarget(list, target);
   };
   return (
-    <Dialog title={title} onClose={closeTargets}>
+    <Dialog title={title} isSteady onClose={closeTargets}>
       <div data-test={marks.targets}>
         <input
           data-autofocus

@@ -26,7 +26,7 @@ export function InsertDialog({ onClose }: { readonly onClose: () => void }) {
     else wrong[0]?.focus();
   };
   return (
-    <Dialog title="Insert into this design" wide onClose={onClose}>
+    <Dialog title="Insert into this design" wide isSteady onClose={onClose}>
       <form ref={form} onSubmit={submit} data-test={marks.insert} className="@container flex flex-col gap-4">
         <div className="grid gap-4 @xl:grid-cols-[15rem_minmax(0,1fr)]">
           <fieldset className="flex flex-col gap-1">

@@ -25,7 +25,7 @@ export function VersionsDialog({ onClose }: { readonly onClose: () => void }) {
   }, [designId]);
   const chosen = Array.isArray(versions) ? (versions.find(({ at }) => at === chosenAt) ?? versions[0]) : undefined;
   return (
-    <Dialog title="Earlier versions" wide onClose={onClose}>
+    <Dialog title="Earlier versions" wide isSteady onClose={onClose}>
       {versions === 'loading' && <EmptyNote icon={History}>The versions are being read.</EmptyNote>}
       {versions === 'failed' && <EmptyNote icon={HardDrive}>The storage of this browser cannot be read.</EmptyNote>}
       {Array.isArray(versions) && !chosen && (

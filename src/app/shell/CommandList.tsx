@@ -42,7 +42,7 @@ export function CommandList({
   });
   useEffect(() => takeFirst(), []);
   return (
-    <Dialog title="Commands" onClose={onClose}>
+    <Dialog title="Commands" isSteady onClose={onClose}>
       <List label="Commands" loop shouldFilter={false} value={marked} onValueChange={setMarked}>
         <List.Input
           data-autofocus

@@ -33,6 +33,7 @@ export function StartPanel() {
         <OtherWays />
         <TourOffer />
         <KeptDesignsDoor />
+        <h3 className="-mb-2 text-sm font-semibold">Deployments to start from</h3>
         <ul aria-label="Deployments to start from" className="grid gap-3.5 sm:grid-cols-2 lg:grid-cols-3">
           {templateList.map((template) => (
             <li key={template.id}>

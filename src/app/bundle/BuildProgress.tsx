@@ -21,7 +21,7 @@ export function BuildProgress({ progress, isFirst }: { readonly progress: Bundle
         id={id}
         max={100}
         value={percent}
-        className={`h-1.5 overflow-hidden rounded-full accent-accent ${isFirst ? 'w-56 max-w-full' : 'w-24 min-w-8'}`}
+        className={`h-1.5 overflow-hidden rounded-full appearance-none bg-line [&::-moz-progress-bar]:bg-accent [&::-webkit-progress-bar]:bg-line [&::-webkit-progress-value]:bg-accent ${isFirst ? 'w-56 max-w-full' : 'w-24 min-w-8'}`}
       />
     </div>
   );

@@ -82,7 +82,9 @@ export function DiagramPane({
         ) : null}
         {!drawing && problem === undefined ? <Skeleton label="The figure is being laid out" /> : null}
         {isEmpty ? (
-          <EmptyNote icon={ShapesIcon}>The figure appears here as soon as the design holds a server.</EmptyNote>
+          <div className="grid h-full place-items-center">
+            <EmptyNote icon={ShapesIcon}>The figure appears here as soon as the design holds a server.</EmptyNote>
+          </div>
         ) : null}
         {isFull && <FullScreenNews />}
         {problem === undefined ? null : (

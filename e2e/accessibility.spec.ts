@@ -45,7 +45,7 @@ test('the narrow page is a workbench too', async ({ workbench, page }) => {
     .click();
   for (const name of ['Build', 'Diagram', 'Details']) {
     await page.getByRole('tab', { name }).first().click();
-    await workbench.expectAccessible();
+    await workbench.expectAccessibleInAllLooks();
   }
 });
 

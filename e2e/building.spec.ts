@@ -260,7 +260,7 @@ test('a design grows from element to element with Ctrl and the arrows, in canvas
   await row.focus();
   await page.keyboard.press('Insert');
   await expect(page.getByRole('dialog', { name: 'Add to alice' })).toContainText('Add an OS disk to alice');
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
   await page.keyboard.type('new server');
   await expect(page.getByRole('dialog')).toContainText('There is nothing that could be added to it.');
   await page.keyboard.press('Escape');

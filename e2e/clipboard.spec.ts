@@ -111,7 +111,7 @@ test('while a person types, copy and paste are about text; text that is no desig
   await page.keyboard.press('Control+v');
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('Cannot open the clipboard');
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('Escape');
   await expect(workbench.box(/^Kolab Server 1, Server/)).toBeVisible();
 });

@@ -19,7 +19,7 @@ test('opening a template or a file never overwrites what is kept', async ({ work
   await expect(picture.locator('rect')).toHaveCount(3);
   await expect(picture.locator('g g')).toHaveCount(1);
   await expect(picture.locator('g g')).toBeVisible();
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
   await kept.getByRole('button', { name: 'Open First' }).click();
   await expect(page.getByLabel(NAME)).toHaveValue('First');
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);

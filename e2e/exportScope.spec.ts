@@ -38,5 +38,5 @@ test('an author exports one server, and the failure or good health, with a title
   const png = await workbench.exportAs('PNG');
   expect(png.name).toBe('drbd-single-primary-part.png');
   expect(png.bytes.includes('server-alice')).toBe(false);
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
 });

@@ -10,7 +10,7 @@ test('a dialog that cannot be fetched says so and is closed by Esc; the keys wor
   await tab.page.getByRole('banner').getByRole('button', { name: 'Export' }).click();
   const dialog = tab.page.getByRole('dialog');
   await expect(dialog).toContainText('could not be fetched');
-  await tab.expectAccessible();
+  await tab.expectAccessibleInAllLooks();
   await tab.page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);
   await tab.page.keyboard.press('Control+z');

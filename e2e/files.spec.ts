@@ -14,7 +14,7 @@ test('an engineer saves into one file again and again, and sees when it is behin
   await page.getByLabel('Name of the design').fill('Mail');
   await expect(mark).toContainText('changed');
   expect(await page.title()).toBe('• Mail – Quorate');
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
 
   await page.evaluate(CHOOSE, 'refuse' as const);
   await page.keyboard.press('Control+s');
@@ -77,7 +77,7 @@ test('a file that was opened is saved into, and is found again among the recent 
   await page.getByRole('button', { name: 'File', exact: true }).click();
   const recent = page.getByRole('group', { name: 'Recent files' }).getByRole('menuitem');
   await expect(recent).toHaveCount(1);
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
   await recent.click();
   await expect(page.getByLabel('Name of the design')).toHaveValue('Mail');
 

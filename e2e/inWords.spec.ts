@@ -12,7 +12,7 @@ test('the topology is told in words, by keyboard, as it stands after a failure',
   };
   await open();
   await expect(sentences.first()).toHaveText('alice is primary for kolab; bob holds a replica and cannot read it.');
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('Escape');
   await workbench.openTab('Failure');
   await workbench.part(marks.failure).getByRole('button', { name: 'Fail', exact: true }).click();

@@ -20,7 +20,7 @@ test('a GlusterFS volume is put into an open design by keyboard, made to measure
   await dialog.getByLabel('Host names').fill('brick-a, brick-b, brick-c');
   await expect(sums).toContainText('6 × Brick');
   await expect(sums).toContainText(/comes of it/);
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('Enter');
   await expect(dialog).toHaveCount(0);
   for (const name of ['brick-a', 'brick-b', 'brick-c'])

@@ -77,5 +77,5 @@ test('hostile names are shown as text everywhere', async ({ workbench, page }) =
   await workbench.openTab('DOT');
   await expect(workbench.part(marks.dotText)).toContainText('\\"document.title=1\\"');
   expect(await page.title()).not.toBe('1');
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
 });

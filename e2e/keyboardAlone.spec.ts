@@ -212,7 +212,7 @@ test('a name that cannot be is refused in its box, with the reason', async ({ wo
   await expect(name).toHaveAccessibleDescription('Every element has a name.');
   await page.keyboard.press('Enter');
   await expect(name).toBeFocused();
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('Tab');
   await expect(name).toHaveCount(0);
   await expect(workbench.part(marks.status)).toContainText('This one is still called bob.');
@@ -296,7 +296,7 @@ test('a long text has the focus when it opens, so that keys scroll it', async ({
   const text = page.getByRole('region', { name: 'Keys and help' });
   await expect(text).toBeFocused();
   await expect(text).toContainText('Select several elements');
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('PageDown');
   await expect.poll(() => text.evaluate((element) => element.scrollTop)).toBeGreaterThan(100);
 });

@@ -30,7 +30,7 @@ test('an architect sends a link, and a colleague opens it beside her own design'
   const dialog = page.getByRole('dialog', { name: 'A design from a link' });
   await expect(dialog).toContainText('Mail </script> for Köln');
   await expect(dialog).toContainText('2 × Server');
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
   await expect(page.getByLabel(NAME)).toHaveValue('My own');
   await page.keyboard.press('Enter');
   await expect(page.getByLabel(NAME)).toHaveValue('Mail </script> for Köln');

@@ -53,7 +53,7 @@ test('a view-only link is looked at on a phone: a server fails by a tap', async 
   await workbench.part(marks.failure).getByRole('button', { name: 'Fail', exact: true }).tap();
   await expect(workbench.failureSteps().first()).toContainText('alice');
   await expectToFit(workbench);
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
 });
 
 test('the look is chosen by taps', async ({ page }) => {

@@ -162,7 +162,7 @@ test('a part of the page that cannot be fetched says so in its place, and is tri
   const panel = tab.page.getByRole('tabpanel');
   await expect(panel.getByRole('alert')).toContainText('could not be fetched');
   await expect(tab.box(/^Kolab Server 1, Server/)).toBeVisible();
-  await tab.expectAccessible();
+  await tab.expectAccessibleInAllLooks();
   await tab.page.unroute('**/*.js');
   await panel.getByRole('button', { name: 'Try again' }).click();
   const tree = tab.part(marks.fileTree);
@@ -201,7 +201,7 @@ test('a page that has failed saves the design, and is whole again without the la
   await tab.page.getByLabel(NAME).fill('The last step');
   const crash = tab.page.getByRole('alert').filter({ hasText: 'Quorate has made a mistake' });
   await expect(crash).toContainText('no such clock');
-  await tab.expectAccessible();
+  await tab.expectAccessibleInAllLooks();
   const file = await tab.download(() => crash.getByRole('button', { name: 'Save design file' }).click());
   expect(file.bytes.toString()).toContain('"title": "The last step"');
   await crash.getByRole('button', { name: 'Undo and reload' }).click();

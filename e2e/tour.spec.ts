@@ -10,7 +10,7 @@ test('a newcomer takes the tour by keyboard; it is offered once', async ({ workb
   for (const [at, title] of TITLES.entries()) {
     await expect(card.getByRole('heading')).toHaveText(title);
     await expect(card).toBeFocused();
-    if (at === 0) await workbench.expectAccessible();
+    if (at === 0) await workbench.expectAccessibleInAllLooks();
     await card.getByRole('button', { name: at === TITLES.length - 1 ? 'Begin' : 'Next' }).focus();
     await page.keyboard.press('Enter');
   }

@@ -28,7 +28,7 @@ test('an earlier version is looked at, restored as one step, and undone: by mous
   await expect(dialog.getByRole('button', { name: 'Restore this version' })).toBeDisabled();
   await versions.nth(1).click();
   await expect(dialog).toContainText('Kolab Server 1 Server, added');
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
   await dialog.getByRole('button', { name: 'Restore this version' }).click();
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
   await workbench.part(marks.undo).click();

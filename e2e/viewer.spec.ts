@@ -32,7 +32,7 @@ test('a colleague looks at a design by a view-only link: findings and failures, 
   await expect(viewer.drawn(/^Data Disk, .*no access, in Slave/)).toBeVisible();
   await expect(viewer.part(marks.finding).first()).toBeVisible();
   await expect(viewer.part(marks.findings).getByRole('button', { name: /…$/ })).toHaveCount(0);
-  await viewer.expectAccessible();
+  await viewer.expectAccessibleInAllLooks();
   await viewer.part(marks.finding).first().getByRole('button').first().focus();
   await viewer.page.keyboard.press('w');
   await viewer.page.keyboard.press('Enter');
@@ -42,7 +42,7 @@ test('a colleague looks at a design by a view-only link: findings and failures, 
   await viewer.part(marks.failure).getByRole('button', { name: 'Fail', exact: true }).click();
   await expect(viewer.failureSteps().first()).toContainText('alice');
   await expect(viewer.drawn('Slave, failed')).toBeVisible();
-  await viewer.expectAccessible();
+  await viewer.expectAccessibleInAllLooks();
   const kept = await viewer.page.evaluate(async () => [(await indexedDB.databases()).length, localStorage.length]);
   expect(kept).toEqual([0, 0]);
   const [opened] = await Promise.all([
@@ -80,7 +80,7 @@ test('S-25: the viewer says what is wrong with a link, and shows the next one', 
   const link = await copyFromExport(workbench, 'view-only link');
   await page.goto(link.replace(/#.*/, ''));
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('There is no design to show');
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks();
   await page.evaluate((hash) => location.assign(hash), new URL(link).hash.slice(0, -9));
   await expect(page.getByRole('list', { name: 'Problems' })).toContainText('damaged or was cut off');
   await page.evaluate((hash) => location.assign(hash), new URL(link).hash);

@@ -47,12 +47,11 @@ export async function benchCanvas(browser: Browser, url: string): Promise<Canvas
   return { elements: Object.keys(design.elements).length, gestures };
 }
 
-/** A server is dragged across the others and let go where it was. */
+/** A server is picked up by the first move, dragged across the others and let go where it was. */
 async function dragBox(page: Page, session: CDPSession): Promise<GestureTimes> {
   const from = await middleOf(page, '[data-id="server-alice12"] .box-head');
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
-  await page.mouse.move(from.x + 8, from.y + 8);
   const times = await steps(page, session, (step) =>
     page.mouse.move(from.x + 8 + 150 * Math.sin(step / 6), from.y + 8 + 2 * step),
   );

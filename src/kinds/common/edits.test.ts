@@ -121,7 +121,7 @@ test('services find their data in the mount they are dropped onto, each in a dir
   hand.drop('service-imap', 'alice');
   hand.drop('service-ldap', 'bob');
   expect(hand.all<{ dataPath: string }>('service').map((service) => [service.name, service.dataPath])).toEqual([
-    ['WEB', '/srv/vdb/imap'],
+    ['Web', '/srv/vdb/imap'],
     ['IMAP', '/srv/vdb/imap2'],
     ['LDAP', '/var/lib/ldap'],
   ]);

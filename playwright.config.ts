@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { findBrowser } from './scripts/findBrowser.mjs';
-import { isFull } from './tests/full.ts';
+import { isFull } from './tests/support/full.ts';
 
 /** Another one where several checkouts are tested at once. */
 const PORT = Number(process.env['QUORATE_PORT'] ?? 4173);

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
-import { isFull } from './tests/full.ts';
+import { isFull } from './tests/support/full.ts';
 
 const RULES = 'src/kinds/*/rules/**/*.test.ts';
 
@@ -25,7 +25,7 @@ const FULL_ONLY = isFull ? [] : ['anyVolume', 'glusterClients'].map((name) => `t
 const common = {
   environment: 'node',
   isolate: false,
-  setupFiles: ['tests/seed.ts'],
+  setupFiles: ['tests/support/seed.ts'],
   maxWorkers: Math.min(availableParallelism(), 4),
 };
 const pure = { ...common, testTimeout: 30_000 };

@@ -1,7 +1,7 @@
+import { zipBundle } from '../src/bundle/zipBundle.ts';
 import type { Design } from '../src/core/model/design.ts';
-import { zipBundle } from '../src/core/configs/zipBundle.ts';
-import { printer } from '../src/printer.ts';
-import { workbench } from '../src/workbench.ts';
+import { engine } from '../src/engine/engine.ts';
+import { generator } from '../src/engine/generator.ts';
 import { designOfPairs } from './designs.ts';
 import { percentile } from './statistics.ts';
 
@@ -44,7 +44,7 @@ export function benchBundles(sizes: readonly number[]): BundleTime[] {
 
 function makeBundle(design: Design): Omit<BundleTime, 'servers'> {
   const started = performance.now();
-  const bundle = printer.bundle(workbench.analyse(design), {
+  const bundle = generator.bundle(engine.analyze(design), {
     pictures: {},
   });
   if (!bundle.ok) throw new Error(bundle.error.message);

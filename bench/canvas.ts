@@ -1,5 +1,5 @@
 import type { Browser, CDPSession, Locator, Page } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { printDesign } from '../src/core/model/printDesign.ts';
 import { designOfPairs } from './designs.ts';
 import { percentile } from './statistics.ts';
@@ -21,7 +21,7 @@ const SERVERS = 42;
 const STEPS = 60;
 /** Nearer to its edge, in pixels, the pointer takes hold of the line that makes the canvas wider. */
 const EDGE = 12;
-const CANVAS = `[data-test="${marks.canvas}"]`;
+const CANVAS = `[data-test="${testIds.canvas}"]`;
 
 /** Drags, selects and undoes on the canvas of a design of about 500 elements. */
 export async function benchCanvas(browser: Browser, url: string): Promise<CanvasTimes> {
@@ -30,7 +30,7 @@ export async function benchCanvas(browser: Browser, url: string): Promise<Canvas
   const page = await context.newPage();
   await page.goto(url);
   const file = { name: 'bench.json', mimeType: 'application/json', buffer: Buffer.from(printDesign(design)) };
-  await page.locator(`[data-test="${marks.fileInput}"]`).setInputFiles(file);
+  await page.locator(`[data-test="${testIds.fileInput}"]`).setInputFiles(file);
   await page.locator(`${CANVAS} .react-flow__node`).first().waitFor({ timeout: 60_000 });
   await page.waitForTimeout(3_000);
   const session = await context.newCDPSession(page);
@@ -97,7 +97,7 @@ async function zoom(page: Page, session: CDPSession): Promise<GestureTimes> {
 
 /** One server after the other is selected in the outline, which canvas, figure and inspector follow. */
 async function selectEach(page: Page, session: CDPSession): Promise<GestureTimes> {
-  await page.locator(`[data-test="${marks.outline}"] [role="treeitem"]`).first().focus();
+  await page.locator(`[data-test="${testIds.outline}"] [role="treeitem"]`).first().focus();
   const times = await steps(page, session, () => page.keyboard.press('ArrowDown'));
   return told('selecting the next element, each', times);
 }

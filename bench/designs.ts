@@ -1,8 +1,8 @@
 import { putElements } from '../src/core/edits/edit.ts';
 import type { Design } from '../src/core/model/design.ts';
+import { engine } from '../src/engine/engine.ts';
+import { DETAIL_LAYERS } from '../src/templates/basic/serverPair.ts';
 import { createBuilder } from '../src/templates/builder.ts';
-import { UNSHOWN } from '../src/templates/grounds.ts';
-import { workbench } from '../src/workbench.ts';
 
 /** The address number `at` of the network 10.`second`.0.0/16, without the endings .0 and .255. */
 function address(second: number, at: number): string {
@@ -43,9 +43,9 @@ export function designOfPairs(servers: number): Design {
     const mount = build.mount('/srv/data', build.filesystem(volume, 'xfs'), [alice, bob]);
     build.floatingAddress(address(0, 12_500 + pair), client, clusterId, mount);
   }
-  const empty = workbench.newDesign(`${servers} servers`);
+  const empty = engine.newDesign(`${servers} servers`);
   // As in the templates: drawn networks would tie all pairs together.
-  return putElements({ ...empty, view: { ...empty.view, hiddenLayers: UNSHOWN } }, build.elements);
+  return putElements({ ...empty, view: { ...empty.view, hiddenLayers: DETAIL_LAYERS } }, build.elements);
 }
 
 /** A design of pairs that has about as many elements as asked for. */

@@ -1,9 +1,9 @@
 import type { Browser, Page } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
-import { toDotAst } from '../src/core/dot/toDotAst.ts';
-import { printDot } from '../src/core/dot/printDot.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { printDesign } from '../src/core/model/printDesign.ts';
-import { workbench } from '../src/workbench.ts';
+import { toDotAst } from '../src/diagram/dot/toDotAst.ts';
+import { engine } from '../src/engine/engine.ts';
+import { printDot } from '../src/formats/dot/printDot.ts';
 import { designOfPairs } from './designs.ts';
 import { timeNativeDot } from './native.ts';
 import { percentile } from './statistics.ts';
@@ -28,15 +28,15 @@ const ROUNDS = 15;
 /** Opens the design in the app and edits it again and again, as a user does with keys. */
 export async function benchEdits(browser: Browser, url: string, servers: number): Promise<EditTimes> {
   const design = designOfPairs(servers);
-  const diagram = workbench.draw(workbench.analyse(design));
+  const diagram = engine.draw(engine.analyze(design));
   const native = await timeNativeDot(printDot(toDotAst(diagram, { style: 'workbench', theme: 'light', ids: true })));
 
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
   const page = await context.newPage();
   await page.goto(url);
   const file = { name: 'bench.json', mimeType: 'application/json', buffer: Buffer.from(printDesign(design)) };
-  await page.locator(`[data-test="${marks.fileInput}"]`).setInputFiles(file);
-  await page.locator(`${FIGURE} [data-element="server-alice0"]`).waitFor({ timeout: 60_000 });
+  await page.locator(`[data-test="${testIds.fileInput}"]`).setInputFiles(file);
+  await page.locator(`${DIAGRAM} [data-element="server-alice0"]`).waitFor({ timeout: 60_000 });
   const times = new Map<string, number[]>(EDITS.map(({ name }) => [name, []]));
   // The first round warms up and is not counted.
   for (let round = 0; round <= ROUNDS; round += 1) {
@@ -58,7 +58,7 @@ function spread(values: readonly number[]): Spread {
   return { p50: percentile(values, 0.5), p95: percentile(values, 0.95) };
 }
 
-const FIGURE = `[data-test="${marks.diagram}"] svg[role="group"]`;
+const DIAGRAM = `[data-test="${testIds.diagram}"] svg[role="group"]`;
 
 interface Edit {
   readonly name: string;
@@ -70,7 +70,7 @@ const EDITS: readonly Edit[] = [
   {
     name: 'rename a server',
     perform: async (page, pair) => {
-      await selectInFigure(page, `server-alice${pair}`);
+      await selectInDiagram(page, `server-alice${pair}`);
       await page.locator(`[id="server-alice${pair}-name"]`).focus();
       await page.keyboard.press('End');
       return timed(page, 'x', `server-alice${pair}`, 'different');
@@ -79,9 +79,9 @@ const EDITS: readonly Edit[] = [
   {
     name: 'delete a disk',
     perform: async (page, pair) => {
-      await selectInFigure(page, `disk-bob${pair}-vdb`);
+      await selectInDiagram(page, `disk-bob${pair}-vdb`);
       // Delete works where elements are shown, and not in fields.
-      await page.locator(`${FIGURE} [data-element="disk-bob${pair}-vdb"][tabindex]`).first().focus();
+      await page.locator(`${DIAGRAM} [data-element="disk-bob${pair}-vdb"][tabindex]`).first().focus();
       return timed(page, 'Delete', `disk-bob${pair}-vdb`, 'gone');
     },
   },
@@ -89,7 +89,7 @@ const EDITS: readonly Edit[] = [
   {
     name: 'fail a server',
     perform: async (page, pair) => {
-      await selectInFigure(page, `server-alice${pair}`);
+      await selectInDiagram(page, `server-alice${pair}`);
       await openCommand(page, 'Let it fail');
       return timed(page, 'Enter', `server-alice${pair}`, 'different');
     },
@@ -113,8 +113,8 @@ async function openCommand(page: Page, words: string): Promise<void> {
   await page.locator('dialog[open] [role="option"][aria-selected="true"]', { hasText: words }).waitFor();
 }
 
-async function selectInFigure(page: Page, elementId: string): Promise<void> {
-  const element = page.locator(`${FIGURE} [data-element="${elementId}"]`).first();
+async function selectInDiagram(page: Page, elementId: string): Promise<void> {
+  const element = page.locator(`${DIAGRAM} [data-element="${elementId}"]`).first();
   await element.evaluate((node) => {
     for (const type of ['pointerdown', 'pointerup']) {
       node.dispatchEvent(new PointerEvent(type, { bubbles: true, pointerId: 1, button: 0 }));
@@ -128,7 +128,7 @@ type Wanted = 'gone' | 'there' | 'different';
 
 /** Presses the key and waits until the figure shows the edit; milliseconds. */
 async function timed(page: Page, key: string, elementId: string, wanted: Wanted): Promise<number> {
-  await page.evaluate(watchElement, { figure: FIGURE, elementId, wanted });
+  await page.evaluate(watchElement, { figure: DIAGRAM, elementId, wanted });
   await page.keyboard.press(key);
   return page.evaluate(() => (globalThis as unknown as { seen: Promise<number> }).seen);
 }

@@ -1,6 +1,6 @@
 import { putElement } from '../src/core/edits/edit.ts';
 import type { Design } from '../src/core/model/design.ts';
-import { workbench } from '../src/workbench.ts';
+import { engine } from '../src/engine/engine.ts';
 import { percentile } from './statistics.ts';
 
 /** How long it takes to check a whole design: index, world, offers, rules. */
@@ -35,14 +35,14 @@ export function benchEngine(make: (elements: number) => Design, sizes: readonly 
     const text = JSON.stringify(design);
     return {
       elements: Object.keys(design.elements).length,
-      findings: workbench.analyse(design).findings.length,
+      findings: engine.analyze(design).findings.length,
       fresh: time(
         () => JSON.parse(text) as Design,
-        (copy) => workbench.analyse(copy).findings,
+        (copy) => engine.analyze(copy).findings,
       ),
       afterEdit: time(
         () => renamed(design),
-        (edited) => workbench.analyse(edited).findings,
+        (edited) => engine.analyze(edited).findings,
       ),
       save: time(
         () => design,
@@ -50,7 +50,7 @@ export function benchEngine(make: (elements: number) => Design, sizes: readonly 
       ),
       load: time(
         () => text,
-        (same) => workbench.load(same),
+        (same) => engine.load(same),
       ),
     };
   });

@@ -1,6 +1,6 @@
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import type { Browser, Page, Response } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { percentile } from './statistics.ts';
 
 /** Bytes over the wire, compressed as a web server does. */
@@ -62,11 +62,11 @@ async function startOnce(browser: Browser, url: string): Promise<Run> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
   const page = await context.newPage();
   await page.addInitScript(watchFor, {
-    selector: `[data-test="${marks.diagram}"] svg [data-element]`,
+    selector: `[data-test="${testIds.diagram}"] svg [data-element]`,
     note: 'firstDiagram',
   } satisfies Sight);
   await page.addInitScript(watchFor, {
-    selector: `[data-test="${marks.start}"] button`,
+    selector: `[data-test="${testIds.start}"] button`,
     note: 'startUsable',
   } satisfies Sight);
   const files: Promise<Loaded>[] = [];
@@ -75,7 +75,7 @@ async function startOnce(browser: Browser, url: string): Promise<Run> {
   };
   page.on('response', collect);
   await page.goto(url);
-  const start = page.locator(`[data-test="${marks.start}"]`);
+  const start = page.locator(`[data-test="${testIds.start}"]`);
   await start.waitFor();
   const usable = await page.evaluate(
     () => (globalThis as unknown as { startUsable?: number }).startUsable ?? Number.NaN,
@@ -92,13 +92,13 @@ async function startOnce(browser: Browser, url: string): Promise<Run> {
   const firstPaint = await page.evaluate(
     () => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? Number.NaN,
   );
-  await page.locator(`[data-test="${marks.start}"] li button`).first().hover();
+  await page.locator(`[data-test="${testIds.start}"] li button`).first().hover();
   await page.waitForTimeout(300);
   const clicked = await page.evaluate((mark) => {
     const started = performance.now();
     document.querySelector<HTMLElement>(`[data-test="${mark}"] li button`)?.click();
     return started;
-  }, marks.start);
+  }, testIds.start);
   const template = (await firstDiagram(page)) - clicked;
   page.off('response', collect);
   // A second worker comes out of the cache.

@@ -1,8 +1,8 @@
-import type { Design } from '../src/core/model/design.ts';
 import { putElements } from '../src/core/edits/edit.ts';
+import type { Design } from '../src/core/model/design.ts';
 import type { ElementBase } from '../src/core/model/element.ts';
-import { UNSHOWN } from '../src/templates/grounds.ts';
-import { workbench } from '../src/workbench.ts';
+import { engine } from '../src/engine/engine.ts';
+import { DETAIL_LAYERS } from '../src/templates/basic/serverPair.ts';
 
 /** Fields whose values have to be unique in a deployment. */
 const NAMES = new Set([
@@ -26,13 +26,13 @@ export function designOfTemplates(elements: number): Design {
   const subnets = new Map<string, string>();
   const all: ElementBase[] = [];
   for (let copy = 0; all.length < elements; copy += 1) {
-    const template = workbench.templates[copy % workbench.templates.length];
+    const template = engine.templates[copy % engine.templates.length];
     for (const element of template?.elements() ?? []) {
       all.push({ ...(rename(element, copy, subnets) as ElementBase), order: all.length });
     }
   }
-  const empty = workbench.newDesign(`${elements} elements`);
-  return putElements({ ...empty, view: { ...empty.view, hiddenLayers: UNSHOWN } }, all);
+  const empty = engine.newDesign(`${elements} elements`);
+  return putElements({ ...empty, view: { ...empty.view, hiddenLayers: DETAIL_LAYERS } }, all);
 }
 
 /** Every value with the copy's number in ids and names, and with subnets of the copy's own. */

@@ -1,5 +1,5 @@
-import { marks } from '../src/app/marks.ts';
-import { everyNth, sample } from '../tests/full.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
 import { expect, test } from './workbench.ts';
 
 const TABS = ['Findings', 'DOT', 'Files'] as const;
@@ -23,7 +23,7 @@ test.describe('axe finds nothing, however the page looks', () => {
       await workbench.expectAccessibleInAllLooks('[role="tabpanel"]');
     }
     await workbench.openTab('Failure');
-    await workbench.part(marks.failure).getByRole('button', { name: 'Fail', exact: true }).click();
+    await workbench.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).click();
     await expect(workbench.failureSteps().first()).toBeVisible();
     await workbench.expectAccessibleInAllLooks();
   });
@@ -39,7 +39,7 @@ test.describe('axe finds nothing, however the page looks', () => {
 test('the narrow page is a workbench too @full', async ({ workbench, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await workbench
-    .part(marks.start)
+    .part(testIds.start)
     .getByRole('button', { name: /^DRBD, cross-link/ })
     .click();
   for (const name of ['Build', 'Diagram', 'Details']) {
@@ -51,7 +51,7 @@ test('the narrow page is a workbench too @full', async ({ workbench, page }) => 
 test('the narrow page is worked by keys alone, as one enlarged four times @full', async ({ workbench, page }) => {
   await page.setViewportSize({ width: 360, height: 500 });
   await workbench
-    .part(marks.start)
+    .part(testIds.start)
     .getByRole('button', { name: /^DRBD, cross-link/ })
     .press('Enter');
   const tabs = page.getByRole('tablist', { name: 'Parts of the screen' });
@@ -59,14 +59,14 @@ test('the narrow page is worked by keys alone, as one enlarged four times @full'
   const disk = workbench.drawn(/^Data Disk, 50 GiB, read-write/);
   await disk.focus();
   await page.keyboard.press('m');
-  await expect(workbench.part(marks.menu)).toBeFocused();
+  await expect(workbench.part(testIds.menu)).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(disk).toBeFocused();
   await page.keyboard.press('l');
-  await expect(workbench.part(marks.targets)).toBeVisible();
+  await expect(workbench.part(testIds.targets)).toBeVisible();
   await page.keyboard.press('Escape');
   await page.keyboard.press('F8');
   await expect(workbench.currentFinding().locator(':focus')).toBeVisible();
   await page.keyboard.press('Enter');
-  await expect(workbench.part(marks.canvas).locator(':focus')).toBeInViewport();
+  await expect(workbench.part(testIds.canvas).locator(':focus')).toBeInViewport();
 });

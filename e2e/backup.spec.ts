@@ -1,11 +1,11 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 const NAME = 'Name of the design';
 
 async function restore(workbench: Workbench, bytes: Buffer): Promise<void> {
   await workbench
-    .part(marks.backupInput)
+    .part(testIds.backupInput)
     .setInputFiles({ name: 'backup<b>.json', mimeType: 'application/json', buffer: bytes });
 }
 
@@ -16,7 +16,7 @@ test('everything is backed up as one file and restored into an empty browser', a
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
   await page.getByLabel(NAME).fill('Second');
   await page.getByRole('button', { name: 'Designs' }).click();
-  const kept = workbench.part(marks.keptDesigns);
+  const kept = workbench.part(testIds.keptDesigns);
   const titles = kept.getByRole('heading', { level: 4 });
   await expect(titles).toHaveText(['Second', 'First']);
   const file = await workbench.download(() => kept.getByRole('button', { name: 'Back up everything' }).click());
@@ -24,7 +24,7 @@ test('everything is backed up as one file and restored into an empty browser', a
 
   // What is here already is not doubled.
   await restore(workbench, file.bytes);
-  await expect(workbench.part(marks.status)).toContainText('Restored: 0 designs. Already here: 2.');
+  await expect(workbench.part(testIds.status)).toContainText('Restored: 0 designs. Already here: 2.');
 
   await page.evaluate(async () => {
     for (const { name } of await indexedDB.databases()) indexedDB.deleteDatabase(name ?? '');
@@ -32,7 +32,7 @@ test('everything is backed up as one file and restored into an empty browser', a
     sessionStorage.clear();
   });
   await page.reload();
-  await expect(workbench.part(marks.start)).toBeVisible();
+  await expect(workbench.part(testIds.start)).toBeVisible();
   await expect(kept).toHaveCount(0);
   await restore(workbench, file.bytes);
   await expect(titles).toHaveText(['Second', 'First']);
@@ -55,5 +55,5 @@ test('a hostile or damaged backup is refused with its reason, and what is sound 
   await expect(dialog).toContainText('damaged and was left out');
   expect(await page.evaluate(() => Reflect.get({}, 'polluted'))).toBeUndefined();
   await page.keyboard.press('Escape');
-  await expect(workbench.part(marks.keptDesigns)).toHaveCount(0);
+  await expect(workbench.part(testIds.keptDesigns)).toHaveCount(0);
 });

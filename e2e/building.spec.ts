@@ -1,5 +1,5 @@
-import { marks, outlineMark } from '../src/app/marks.ts';
-import { dragTo, reachInToolbar, restOf, tabTo, type Point } from './hands.ts';
+import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
+import { dragTo, reachInToolbar, restOf, tabTo, type Point } from './gestures.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 /** The dot at the side of an element's box from which links are drawn. */
@@ -15,7 +15,7 @@ async function handleOf(workbench: Workbench, name: RegExp): Promise<Point> {
 async function dragTwoServers(workbench: Workbench): Promise<void> {
   const { page } = workbench;
   await workbench.startEmpty();
-  await dragTo(page, await restOf(workbench.palette('cluster')), await restOf(workbench.part(marks.canvas)));
+  await dragTo(page, await restOf(workbench.palette('cluster')), await restOf(workbench.part(testIds.canvas)));
   for (const host of ['alice', 'bob']) {
     const cluster = await restOf(workbench.box(/^Cluster 1, Cluster/));
     await dragTo(page, await restOf(workbench.palette('server')), { x: cluster.x, y: cluster.top + 12 });
@@ -36,7 +36,7 @@ test('an architect builds master and slave from an empty page by mouse', async (
   await expect(workbench.drawn(/^Data Disk, .*read-write, in alice/)).toBeVisible();
   await expect(workbench.drawn(/^Data Disk, .*no access, in bob/)).toBeVisible();
   await expect(workbench.box(/^Data Disk, Disk in bob, not accessible/)).toBeVisible();
-  await expect(workbench.part(marks.findingsCount)).toContainText('0 errors');
+  await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');
 });
 
 test('what is refused says why while it is dragged, and when it is let go, and changes nothing @full', async ({
@@ -46,7 +46,7 @@ test('what is refused says why while it is dragged, and when it is let go, and c
   await workbench.startFrom('DRBD, single-primary');
   const bob = await restOf(workbench.box(/^bob, Server/));
   const disk = await restOf(workbench.box(/^Data Disk, Disk in bob/));
-  const free = await restOf(workbench.part(marks.canvas));
+  const free = await restOf(workbench.part(testIds.canvas));
   const drags = [
     [await handleOf(workbench, /^OS Disk, Disk in alice/), disk, /operating system|OS disk/i],
     [await restOf(workbench.box(/^Data Disk, Disk in alice/)), { x: bob.x, y: bob.top + 8 }, /delete that first/],
@@ -56,22 +56,22 @@ test('what is refused says why while it is dragged, and when it is let go, and c
     await page.mouse.move(from.x, from.y);
     await page.mouse.down();
     await page.mouse.move(to.x, to.y, { steps: 5 });
-    await expect(workbench.part(marks.gesture)).toContainText(why);
+    await expect(workbench.part(testIds.gesture)).toContainText(why);
     await page.mouse.up();
-    await expect(workbench.part(marks.gesture)).toBeEmpty();
-    await expect(workbench.part(marks.status)).toContainText(why);
-    await expect(workbench.part(marks.undo)).toHaveAccessibleName(/Start from/);
+    await expect(workbench.part(testIds.gesture)).toBeEmpty();
+    await expect(workbench.part(testIds.status)).toContainText(why);
+    await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Start from/);
   }
 });
 
 test('an architect builds master and slave by keyboard alone @full', async ({ workbench, page }) => {
-  await tabTo(workbench.part(marks.start).getByRole('button', { name: 'Start empty' }));
+  await tabTo(workbench.part(testIds.start).getByRole('button', { name: 'Start empty' }));
   await page.keyboard.press('Enter');
   for (const item of ['cluster', 'server', 'disk-data', 'server', 'disk-data']) {
-    await reachInToolbar(workbench.part(marks.palette), workbench.palette(item));
+    await reachInToolbar(workbench.part(testIds.palette), workbench.palette(item));
     await page.keyboard.press('Enter');
   }
-  const rows = workbench.part(marks.outline).getByRole('treeitem');
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await expect(rows.filter({ hasText: 'Data Disk' })).toHaveCount(2);
   await tabTo(rows.locator('visible=true').and(page.locator('[tabindex="0"]')));
   await page.keyboard.press('Home');
@@ -94,7 +94,7 @@ test('an architect builds master and slave by keyboard alone @full', async ({ wo
 
 test('what the menu of a row adds is the next that a key acts on @full', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const rows = workbench.part(marks.outline).getByRole('treeitem');
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.filter({ hasText: 'alice' }).first().click();
   await page.keyboard.press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Add a data disk' }).press('Enter');
@@ -114,18 +114,18 @@ test('two disks are linked by clicks; dual-primary with ext4 is an error there, 
   const handle = await handleOf(workbench, /^Data Disk, Disk in alice/);
   const other = await restOf(workbench.box(/^Data Disk, Disk in bob/));
   await page.mouse.click(handle.x, handle.y);
-  await expect(workbench.part(marks.gesture)).toContainText('Click or drop on the other end');
+  await expect(workbench.part(testIds.gesture)).toContainText('Click or drop on the other end');
   await page.mouse.move(other.x, other.y);
-  await expect(workbench.part(marks.gesture)).toContainText('Replicate Data Disk on alice to Data Disk on bob');
+  await expect(workbench.part(testIds.gesture)).toContainText('Replicate Data Disk on alice to Data Disk on bob');
   await page.mouse.click(other.x, other.y);
   await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(1);
 
   await workbench.drawn(/^One-Way Replication/).click();
   await workbench.openTab('Inspector');
-  const inspector = workbench.part(marks.inspector);
+  const inspector = workbench.part(testIds.inspector);
   const act = (name: string | RegExp) => inspector.getByRole('button', { name }).click();
   await workbench
-    .part(marks.outline)
+    .part(testIds.outline)
     .getByRole('treeitem', { name: /r0\/0|Volume/ })
     .first()
     .click();
@@ -150,7 +150,7 @@ test('menus replicate a server, add a peer and make a volume 2+1, and all of it 
   await workbench.startFrom('GlusterFS');
   const choose = async (box: RegExp, entry: RegExp | string): Promise<void> => {
     await workbench.box(box).click({ button: 'right', position: { x: 40, y: 8 } });
-    await workbench.part(marks.menu).getByRole('menuitem', { name: entry }).click();
+    await workbench.part(testIds.menu).getByRole('menuitem', { name: entry }).click();
   };
   await choose(/^Kolab Server 1, Server/, 'Add a data disk');
   await choose(/^Kolab Server 1, Server/, 'Replicate Kolab Server 1 to Kolab Server 2');
@@ -169,20 +169,20 @@ test('menus replicate a server, add a peer and make a volume 2+1, and all of it 
   await expect(volume).toContainText('disperse 2+1 · 3 bricks');
   await page.keyboard.press('Control+z');
   await volume.press('Shift+F10');
-  await expect(workbench.part(marks.menu)).toBeFocused();
+  await expect(workbench.part(testIds.menu)).toBeFocused();
   await page.keyboard.type('make it 2');
   // The menu goes to what was typed a moment later than a machine presses the next key.
-  await expect(workbench.part(marks.menu).getByRole('menuitem', { name: /^Make it 2\+1/ })).toBeFocused();
+  await expect(workbench.part(testIds.menu).getByRole('menuitem', { name: /^Make it 2\+1/ })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(volume).toContainText('disperse 2+1 · 3 bricks');
 });
 
 test('a row of the outline is the element of the canvas @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
-  await page.locator(`[data-test="${outlineMark('filer-nas1')}"]`).click();
+  await page.locator(`[data-test="${outlineTestId('filer-nas1')}"]`).click();
   await expect(workbench.drawn(/^NAS/).first()).toHaveAttribute('aria-pressed', 'true');
-  const rows = workbench.part(marks.outline).getByRole('treeitem');
-  const selected = workbench.part(marks.inspector);
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
+  const selected = workbench.part(testIds.inspector);
   await rows.first().click();
   await rows.nth(2).click({ modifiers: ['Shift'] });
   await expect(selected).toContainText('3 elements selected');
@@ -198,30 +198,30 @@ test('a client of an export is added by clicks, and joins no cluster @full', asy
   await page.keyboard.press('Escape');
   await workbench.palette('server').focus();
   await page.keyboard.press('Enter');
-  const rows = workbench.part(marks.outline).getByRole('treeitem');
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
   const added = rows.locator('visible=true').and(page.locator('[aria-selected="true"]'));
   await expect(added).toHaveCount(1);
   await workbench.palette('mount').click();
   await workbench.openTab('Inspector');
-  const inspector = workbench.part(marks.inspector);
+  const inspector = workbench.part(testIds.inspector);
   await inspector.getByLabel('Path', { exact: true }).fill('/srv/archive');
   await expect(inspector.getByLabel('Name', { exact: true })).toHaveValue('/srv/archive');
   const source = inspector.getByLabel('Source', { exact: true });
   const share = await source.locator('option', { hasText: 'export' }).first().textContent();
   await source.selectOption({ label: share ?? '' });
-  await expect(workbench.part(marks.status)).toContainText('Changed besides:');
-  await expect(workbench.part(marks.undo)).toHaveAttribute('aria-label', /Mount .* at \/srv\/archive/);
+  await expect(workbench.part(testIds.status)).toContainText('Changed besides:');
+  await expect(workbench.part(testIds.undo)).toHaveAttribute('aria-label', /Mount .* at \/srv\/archive/);
 });
 
 test('a rack names the servers that the canvas shows in their cluster @full', async ({ workbench, page }) => {
   await dragTwoServers(workbench);
-  await workbench.part(marks.outline).getByRole('treeitem').first().focus();
+  await workbench.part(testIds.outline).getByRole('treeitem').first().focus();
   await page.keyboard.press('Escape');
   await workbench.palette('rack').click();
   await workbench.box(/^alice, Server in Cluster 1/).click({ position: { x: 60, y: 14 } });
   await workbench.openTab('Inspector');
   await workbench
-    .part(marks.inspector)
+    .part(testIds.inspector)
     .getByLabel(/^(Place|Site)/)
     .selectOption({ label: 'rack-1' });
   await expect(workbench.box(/^rack-1, /)).toHaveText(/alice/);
@@ -244,11 +244,11 @@ test('a design grows from element to element with Ctrl and the arrows, in canvas
   await workbench.box(/^alice, Server/).focus();
   const add = async (what: string): Promise<void> => {
     await page.keyboard.press('Control+ArrowRight');
-    await expect(workbench.part(marks.targets)).toBeVisible();
+    await expect(workbench.part(testIds.targets)).toBeVisible();
     await page.keyboard.type(what);
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await expect(workbench.part(marks.targets)).toHaveCount(0);
+    await expect(workbench.part(testIds.targets)).toHaveCount(0);
   };
   await add('data disk');
   await expect(workbench.box(/^Data Disk, Disk in alice/)).toBeFocused();
@@ -256,7 +256,7 @@ test('a design grows from element to element with Ctrl and the arrows, in canvas
   await expect(workbench.box(/^\/srv\/vdb, Mount in alice/)).toBeFocused();
   await add('imap');
   await expect(workbench.box(/^IMAP, .* in alice/)).toBeFocused();
-  const row = workbench.part(marks.outline).getByRole('treeitem', { name: /^alice/ });
+  const row = workbench.part(testIds.outline).getByRole('treeitem', { name: /^alice/ });
   await row.focus();
   await page.keyboard.press('Insert');
   await expect(page.getByRole('dialog', { name: 'Add to alice' })).toContainText('Add an OS disk to alice');

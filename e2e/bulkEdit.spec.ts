@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
 test('several disks get one size as one step, by keyboard; what differs is said, what must differ is not offered', async ({
@@ -6,11 +6,11 @@ test('several disks get one size as one step, by keyboard; what differs is said,
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const rows = workbench.part(marks.outline).getByRole('treeitem');
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
   const disks = rows.filter({ hasText: 'Disk' });
   await disks.first().press('Space');
   for (const at of [1, 2, 3]) await disks.nth(at).press('Space');
-  const inspector = workbench.part(marks.inspector);
+  const inspector = workbench.part(testIds.inspector);
   await expect(inspector).toContainText('4 elements selected');
   const size = inspector.getByLabel('Size', { exact: true });
   await expect(size).toHaveAttribute('placeholder', 'different values');
@@ -22,22 +22,22 @@ test('several disks get one size as one step, by keyboard; what differs is said,
   await page.keyboard.type('1 TiB');
   await page.keyboard.press('Tab');
   await expect(workbench.drawn(/^Data Disk, 1 TiB/)).toHaveCount(2);
-  await workbench.expectAccessible(marks.inspector);
+  await workbench.expectAccessible(testIds.inspector);
   await page.getByRole('button', { name: /^Undo: Set Size of 4 elements/ }).click();
   await expect(workbench.drawn(/^Data Disk, 500 GiB/)).toHaveCount(2);
 });
 
 test('elements of several types are not edited together @full', async ({ workbench }) => {
   await workbench.startFrom('NAS');
-  const rows = workbench.part(marks.outline).getByRole('treeitem');
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.filter({ hasText: 'OS Disk' }).first().press('Space');
   await rows.filter({ hasText: 'NFS Mount' }).first().press('Space');
-  await expect(workbench.part(marks.inspector)).toContainText('Elements of one type can be edited together.');
+  await expect(workbench.part(testIds.inspector)).toContainText('Elements of one type can be edited together.');
 });
 
 test('several elements are moved together by keyboard @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
-  const rows = workbench.part(marks.outline);
+  const rows = workbench.part(testIds.outline);
   for (const name of [/^IMAP, /, /^SMTP, /]) await rows.getByRole('treeitem', { name }).press('Space');
   await rows.getByRole('treeitem', { name: /^SMTP, / }).press('Shift+M');
   await page.keyboard.type('Server 2');

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { unzipSync } from 'fflate';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, test } from './workbench.ts';
 
@@ -11,7 +11,7 @@ test('an engineer reads a file in its colours, and takes it along as it is', asy
   await workbench.openDesign(example('drbd-single-primary'));
   await workbench.openTab('Files');
   await workbench.openBundleFile(RESOURCE);
-  const text = workbench.part(marks.fileText);
+  const text = workbench.part(testIds.fileText);
   await expect(text.getByRole('option', { name: 'address 10.1.1.31:7788;' })).toBeVisible();
   await expect(text.locator('span', { hasText: /^\s*protocol$/ }).last()).toHaveClass(/text-info/);
 
@@ -48,11 +48,11 @@ test('the zip is the bundle that the command writes, with a picture in pixels be
 test('a search goes through all files, from hit to hit @full', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.openTab('Files');
-  const search = workbench.part(marks.fileSearch);
+  const search = workbench.part(testIds.fileSearch);
   await search.fill('7788');
-  const hits = workbench.part(marks.fileHits).getByRole('button');
+  const hits = workbench.part(testIds.fileHits).getByRole('button');
   await expect(hits.filter({ hasText: RESOURCE })).toHaveCount(2);
-  const text = workbench.part(marks.fileText);
+  const text = workbench.part(testIds.fileText);
   await hits.filter({ hasText: RESOURCE }).first().click();
   await expect(text).toHaveAccessibleName(`Lines of ${RESOURCE}`);
   await expect(text.locator('mark[data-current]')).toHaveText('7788');
@@ -67,7 +67,7 @@ test('a search goes through all files, from hit to hit @full', async ({ workbenc
   await page.getByRole('button', { name: 'Match case' }).click();
   await expect(hits.filter({ hasText: RESOURCE })).toHaveCount(0);
   await search.fill('no such words');
-  await expect(workbench.part(marks.files)).toContainText('No file holds these words.');
+  await expect(workbench.part(testIds.files)).toContainText('No file holds these words.');
   await search.press('Escape');
   await expect(page.getByRole('tree', { name: 'Files of the bundle' })).toBeVisible();
 });
@@ -76,13 +76,13 @@ test('a line lights up its element, and an element its lines in all files @full'
   await workbench.startFrom('DRBD, single-primary');
   await workbench.openTab('Files');
   await workbench.openBundleFile(RESOURCE);
-  const text = workbench.part(marks.fileText);
+  const text = workbench.part(testIds.fileText);
   await text.getByRole('option', { name: 'address 10.1.1.31:7788;' }).click();
-  await expect(workbench.part(marks.outline).getByRole('treeitem', { selected: true }).first()).toBeVisible();
+  await expect(workbench.part(testIds.outline).getByRole('treeitem', { selected: true }).first()).toBeVisible();
   await expect(text.getByRole('option', { name: 'address 10.1.1.31:7788;' })).toHaveAttribute('aria-selected', 'true');
 
   await workbench
-    .part(marks.outline)
+    .part(testIds.outline)
     .getByRole('treeitem', { name: /^fence_bob,/ })
     .click();
   await expect(text.getByRole('option', { selected: true })).toHaveCount(0);
@@ -90,9 +90,9 @@ test('a line lights up its element, and an element its lines in all files @full'
   await expect(row).toHaveAccessibleName(/\d+ marked lines/);
   await page.getByRole('button', { name: 'Next marked line' }).click();
   await expect(text.getByRole('option', { selected: true }).first()).toBeInViewport();
-  await expect(workbench.part(marks.lineOrigin)).toContainText('fence_bob');
-  await workbench.part(marks.lineOrigin).getByRole('button', { name: 'fence_bob' }).click();
-  await expect(workbench.part(marks.canvas).locator(':focus')).toHaveCount(1);
+  await expect(workbench.part(testIds.lineOrigin)).toContainText('fence_bob');
+  await workbench.part(testIds.lineOrigin).getByRole('button', { name: 'fence_bob' }).click();
+  await expect(workbench.part(testIds.canvas).locator(':focus')).toHaveCount(1);
 });
 
 /** The bundle as the command writes it: texts by path. */

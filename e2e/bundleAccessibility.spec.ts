@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { at, expect, test } from './workbench.ts';
 
 test('axe finds nothing in any state of the bundle view, however the page looks @full', async ({ workbench, page }) => {
@@ -11,30 +11,30 @@ test('axe finds nothing in any state of the bundle view, however the page looks 
   });
   await workbench.startFrom('DRBD, cross-link');
   await workbench.openTab('Files');
-  await expect(workbench.part(marks.files).getByRole('progressbar', { name: 'Starting …' })).toBeVisible();
-  await workbench.expectAccessibleInAllLooks(at(marks.files));
+  await expect(workbench.part(testIds.files).getByRole('progressbar', { name: 'Starting …' })).toBeVisible();
+  await workbench.expectAccessibleInAllLooks(at(testIds.files));
   start();
   for (const path of ['cluster/cib.xml', 'cluster/pcs-setup.sh', 'README.md', 'hosts/alice/etc/drbd.conf']) {
     await workbench.openBundleFile(path);
     await expect(
       workbench
-        .part(marks.fileText)
+        .part(testIds.fileText)
         .locator('[class*="text-"][class*="text-info"], [class*="text-accent"], [class*="italic"]')
         .first(),
     ).toBeVisible();
-    await workbench.expectAccessibleInAllLooks(at(marks.files));
+    await workbench.expectAccessibleInAllLooks(at(testIds.files));
   }
   await workbench
     .drawn(/^Data Disk/)
     .first()
     .click();
-  await workbench.expectAccessibleInAllLooks(at(marks.files));
-  await workbench.part(marks.fileSearch).fill('alice');
-  await workbench.part(marks.fileSearch).press('Enter');
-  await expect(workbench.part(marks.fileText).locator('mark[data-current]')).toBeVisible();
-  await workbench.expectAccessibleInAllLooks(at(marks.files));
+  await workbench.expectAccessibleInAllLooks(at(testIds.files));
+  await workbench.part(testIds.fileSearch).fill('alice');
+  await workbench.part(testIds.fileSearch).press('Enter');
+  await expect(workbench.part(testIds.fileText).locator('mark[data-current]')).toBeVisible();
+  await workbench.expectAccessibleInAllLooks(at(testIds.files));
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByRole('tab', { name: 'Details' }).click();
-  await expect(workbench.part(marks.files)).toBeVisible();
-  await workbench.expectAccessibleInAllLooks(at(marks.files));
+  await expect(workbench.part(testIds.files)).toBeVisible();
+  await workbench.expectAccessibleInAllLooks(at(testIds.files));
 });

@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { example, manyPairs } from './examples.ts';
 import { expect, test } from './workbench.ts';
 
@@ -10,9 +10,9 @@ test('a bundle of a hundred servers is built beside the page, which answers all 
   await workbench.openDesign(manyPairs(50));
   await expect(workbench.figure()).toBeVisible();
   await workbench.openTab('Files');
-  const bar = workbench.part(marks.files).getByRole('progressbar');
+  const bar = workbench.part(testIds.files).getByRole('progressbar');
   await expect(bar).toBeVisible();
-  const row = workbench.part(marks.outline).getByRole('treeitem').first();
+  const row = workbench.part(testIds.outline).getByRole('treeitem').first();
   await row.click();
   await expect(row).toHaveAttribute('aria-selected', 'true');
   await expect(bar).toBeVisible();
@@ -33,18 +33,18 @@ test('a bundle of a hundred servers is built beside the page, which answers all 
   expect(shown.length).toBeGreaterThan(30);
   expect(new Set(shown).size).toBeGreaterThan(5);
   expect(shown).toEqual(shown.toSorted((a, b) => a - b));
-  await expect(workbench.part(marks.files)).toContainText(/\d{3} files/);
-  await workbench.part(marks.fileSearch).fill('address 10.49.');
-  await expect(workbench.part(marks.fileHits)).toContainText('hosts/alice49/');
+  await expect(workbench.part(testIds.files)).toContainText(/\d{3} files/);
+  await workbench.part(testIds.fileSearch).fill('address 10.49.');
+  await expect(workbench.part(testIds.fileHits)).toContainText('hosts/alice49/');
 });
 
 test('a newer design takes the place of one whose bundle is being built @full', async ({ workbench, page }) => {
   test.slow();
   await workbench.openDesign(manyPairs(50));
   await workbench.openTab('Files');
-  await expect(workbench.part(marks.files).getByRole('progressbar')).toBeVisible();
+  await expect(workbench.part(testIds.files).getByRole('progressbar')).toBeVisible();
   await workbench.openDesign(example('nas'));
-  await expect(workbench.part(marks.files).getByRole('progressbar')).toHaveCount(0, { timeout: 120_000 });
+  await expect(workbench.part(testIds.files).getByRole('progressbar')).toHaveCount(0, { timeout: 120_000 });
   await expect(page.getByRole('tree', { name: 'Files of the bundle' })).not.toContainText('alice49');
 });
 
@@ -55,8 +55,8 @@ test('a newer design does not wait for a bundle that is never finished', async (
   await workbench.openDesign(example('san'));
   await workbench.openTab('Files');
   await firstWorker;
-  await expect(workbench.part(marks.files).getByRole('progressbar')).toBeVisible();
+  await expect(workbench.part(testIds.files).getByRole('progressbar')).toBeVisible();
   await workbench.openDesign(example('nas'));
   await expect(workbench.bundleRow('hosts/nas1')).toBeVisible();
-  await expect(workbench.part(marks.files).getByRole('progressbar')).toHaveCount(0);
+  await expect(workbench.part(testIds.files).getByRole('progressbar')).toHaveCount(0);
 });

@@ -1,5 +1,5 @@
-import { marks } from '../src/app/marks.ts';
-import { tabTo } from './hands.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { tabTo } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
 test('the keyboard alone leads through the bundle @full', async ({ workbench, page }) => {
@@ -35,23 +35,23 @@ test('the keyboard alone leads through the bundle @full', async ({ workbench, pa
   await page.keyboard.press('ArrowDown');
   await expect(focused).toHaveAttribute('data-path', 'gluster/setup-gv0.assert');
   await page.keyboard.press('Enter');
-  const text = workbench.part(marks.fileText);
+  const text = workbench.part(testIds.fileText);
   await expect(text).toHaveAccessibleName('Lines of gluster/setup-gv0.assert');
   await tabTo(text);
   await page.keyboard.press('End');
   await expect(text.getByRole('option').last()).toBeInViewport();
   await page.keyboard.press('Home');
   for (let step = 0; step < 60; step += 1) {
-    if (await workbench.part(marks.lineOrigin).getByRole('button').first().isVisible()) break;
+    if (await workbench.part(testIds.lineOrigin).getByRole('button').first().isVisible()) break;
     await page.keyboard.press('ArrowDown');
   }
   await page.keyboard.press('Enter');
   await expect(text.getByRole('option', { selected: true }).first()).toBeVisible();
-  const origin = await workbench.part(marks.lineOrigin).textContent();
+  const origin = await workbench.part(testIds.lineOrigin).textContent();
   await page.keyboard.press('m');
-  await expect(workbench.part(marks.lineOrigin)).not.toHaveText(origin ?? '');
+  await expect(workbench.part(testIds.lineOrigin)).not.toHaveText(origin ?? '');
   await page.keyboard.press('/');
-  await expect(workbench.part(marks.fileSearch)).toBeFocused();
+  await expect(workbench.part(testIds.fileSearch)).toBeFocused();
 });
 
 test('the tree opens at its top, and M keeps the focus in the text from file to file @full', async ({
@@ -63,10 +63,10 @@ test('the tree opens at its top, and M keeps the focus in the text from file to 
   const tree = page.getByRole('tree', { name: 'Files of the bundle' });
   await expect(tree.getByRole('treeitem').first()).toBeInViewport();
   await workbench
-    .part(marks.outline)
+    .part(testIds.outline)
     .getByRole('treeitem', { name: /^fence_bob,/ })
     .click();
-  const text = workbench.part(marks.fileText);
+  const text = workbench.part(testIds.fileText);
   await text.focus();
   const names = new Set<string>();
   for (let step = 0; step < 8; step += 1) {

@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, test } from './workbench.ts';
 
@@ -13,16 +13,16 @@ test('after an edit the files that it changes are told, with their lines before 
   const toggle = page.getByRole('button', { name: /changed$/ });
   await expect(toggle).toHaveText('0 changed');
   await toggle.click();
-  await expect(workbench.part(marks.files)).toContainText(
+  await expect(workbench.part(testIds.files)).toContainText(
     'Nothing has changed since “Start from DRBD, single-primary”.',
   );
 
   await workbench
-    .part(marks.outline)
+    .part(testIds.outline)
     .getByRole('treeitem', { name: /^10\.1\.1\.31,/ })
     .click();
   await workbench.openTab('Inspector');
-  const address = workbench.part(marks.inspector).getByLabel('IP address', { exact: true });
+  const address = workbench.part(testIds.inspector).getByLabel('IP address', { exact: true });
   await address.fill('10.1.1.41');
   await address.press('Enter');
   await workbench.openTab('Files');
@@ -30,15 +30,15 @@ test('after an edit the files that it changes are told, with their lines before 
   await expect(workbench.bundleRow(RESOURCE)).toHaveAccessibleName(/, changed/);
   await expect(workbench.bundleRow('README.md')).toHaveCount(0);
   await workbench.bundleRow(RESOURCE).click();
-  const changes = workbench.part(marks.fileChanges);
+  const changes = workbench.part(testIds.fileChanges);
   await expect(changes.locator('[data-kind="removed"]')).toContainText('address 10.1.1.31:7788;');
   await expect(changes.locator('[data-kind="added"]')).toContainText('address 10.1.1.41:7788;');
-  await workbench.expectAccessible(marks.files);
+  await workbench.expectAccessible(testIds.files);
 
   await workbench.exportAs('design file');
   await page.keyboard.press('Escape');
   await expect(toggle).toHaveText('0 changed');
-  await expect(workbench.part(marks.files)).toContainText('quorate.json was saved');
+  await expect(workbench.part(testIds.files)).toContainText('quorate.json was saved');
   await page.reload();
   await workbench.openTab('Files');
   await expect(toggle).toHaveText('0 changed');
@@ -67,11 +67,11 @@ test('files that come and go with a name are told, and a file that is gone shows
   const toggle = page.getByRole('button', { name: /changed$/ });
   await expect(toggle).toHaveText('0 changed');
   await workbench
-    .part(marks.outline)
+    .part(testIds.outline)
     .getByRole('treeitem', { name: /^ldap, DRBD resource/ })
     .click();
   await workbench.openTab('Inspector');
-  const name = workbench.part(marks.inspector).getByLabel('Resource name', { exact: true });
+  const name = workbench.part(testIds.inspector).getByLabel('Resource name', { exact: true });
   await name.fill('directory');
   await name.press('Enter');
   await workbench.openTab('Files');
@@ -83,7 +83,7 @@ test('files that come and go with a name are told, and a file that is gone shows
     /^directory\.res, added/,
   );
   await gone.click();
-  await expect(workbench.part(marks.fileChanges).locator('[data-kind="removed"]').first()).toContainText(
+  await expect(workbench.part(testIds.fileChanges).locator('[data-kind="removed"]').first()).toContainText(
     'resource ldap',
   );
   await expect(page.getByRole('button', { name: 'Download file' })).toHaveCount(0);
@@ -95,17 +95,17 @@ test('a design that had errors when it was opened has nothing to be compared wit
 }) => {
   await workbench.openDesign(example('drbd-single-primary', { 'server-alice': { hostName: 'alice.' } }));
   await workbench.openTab('Files');
-  await expect(workbench.part(marks.files)).toHaveCount(0);
+  await expect(workbench.part(testIds.files)).toHaveCount(0);
   await page.getByRole('region', { name: 'Errors that block the bundle' }).getByRole('button').first().click();
   await workbench
-    .part(marks.outline)
+    .part(testIds.outline)
     .getByRole('treeitem', { name: /^alice, Server/ })
     .click();
   await workbench.openTab('Inspector');
-  const name = workbench.part(marks.inspector).getByLabel('Host name', { exact: true });
+  const name = workbench.part(testIds.inspector).getByLabel('Host name', { exact: true });
   await name.fill('alice');
   await name.press('Enter');
   await workbench.openTab('Files');
   await page.getByRole('button', { name: 'Changes', exact: true }).click();
-  await expect(workbench.part(marks.files)).toContainText('the design had no bundle then. An error blocks it.');
+  await expect(workbench.part(testIds.files)).toContainText('the design had no bundle then. An error blocks it.');
 });

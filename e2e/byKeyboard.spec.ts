@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 /** Runs a command of the list by what it is called. */
@@ -46,7 +46,7 @@ test('the page is printed, and everything backed up, by keyboard alone @full', a
   await expect(page.locator('html[data-printed]')).toHaveCount(1);
   await workbench.waitUntilSaved();
   await page.getByRole('button', { name: 'Designs' }).press('Enter');
-  const backUp = workbench.part(marks.keptDesigns).getByRole('button', { name: 'Back up everything' });
+  const backUp = workbench.part(testIds.keptDesigns).getByRole('button', { name: 'Back up everything' });
   const { bytes } = await workbench.download(() => backUp.press('Enter'));
   expect(bytes.toString('utf8')).toContain('Kolab Server 2');
 });
@@ -56,7 +56,7 @@ test('a key that is held deletes one element, and the next press none that only 
   page,
 }) => {
   await workbench.startFrom('DRBD, cross-link');
-  const boxes = workbench.part(marks.canvas).locator('.react-flow__node');
+  const boxes = workbench.part(testIds.canvas).locator('.react-flow__node');
   const before = await boxes.count();
   await workbench.box(/^SMTP, Service in bob/).click();
   for (let beat = 0; beat < 8; beat += 1) await page.keyboard.down('Delete');
@@ -65,7 +65,7 @@ test('a key that is held deletes one element, and the next press none that only 
   await expect(neighbour).toBeFocused();
   for (const key of ['Delete', 'Control+d', 'Control+x']) {
     await page.keyboard.press(key);
-    await expect(workbench.part(marks.status)).toContainText('Select something first.');
+    await expect(workbench.part(testIds.status)).toContainText('Select something first.');
   }
   await expect(boxes).toHaveCount(before - 1);
   await neighbour.press('Space');
@@ -107,10 +107,10 @@ test('Enter takes the first target, and the menu of a row opens with a right cli
   await page.keyboard.press('Enter');
   await expect(dialog).toHaveCount(0);
   await expect(workbench.box(/^Data Disk 2, Disk in alice|^Data Disk, Disk in alice/)).toHaveCount(2);
-  const row = workbench.part(marks.outline).getByRole('treeitem', { name: /^bob, Server/ });
+  const row = workbench.part(testIds.outline).getByRole('treeitem', { name: /^bob, Server/ });
   await page.clock.install();
   await row.click({ button: 'right' });
   // The menu stays open after pending focus timers have fired.
   await page.clock.runFor(200);
-  await expect(workbench.part(marks.menu)).toHaveAccessibleName('Actions of bob');
+  await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions of bob');
 });

@@ -1,6 +1,6 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { example, manyPairs } from './examples.ts';
-import { dragTo, restOf } from './hands.ts';
+import { dragTo, restOf } from './gestures.ts';
 import { at, expect, test } from './workbench.ts';
 
 test('among 500 elements one server is dragged to another cluster, and a frame selects four clusters @full', async ({
@@ -14,7 +14,7 @@ test('among 500 elements one server is dragged to another cluster, and a frame s
   const server = workbench.box(/^alice7, Server/);
   const from = await restOf(server);
   await dragTo(page, { x: from.x, y: from.top + 3 }, await restOf(workbench.box(/^kolab9, Cluster/)));
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName('Undo: Move alice7 from kolab7 to kolab9');
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Move alice7 from kolab7 to kolab9');
   await expect(server).toHaveAccessibleName(/^alice7, Server in kolab9/);
   await page.keyboard.press('Control+z');
   await expect(server).toHaveAccessibleName(/^alice7, Server in kolab7/);
@@ -27,14 +27,14 @@ test('among 500 elements one server is dragged to another cluster, and a frame s
   await dragTo(page, corner, { x: last.x - 4, y: last.y + last.height + 2 });
   for (const cluster of column) await expect(cluster).toHaveAttribute('aria-pressed', 'true');
   await expect(workbench.box(/^kolab11, Cluster/)).toHaveAttribute('aria-pressed', 'false');
-  await expect(workbench.part(marks.inspector)).toContainText(/\d+ elements selected/);
+  await expect(workbench.part(testIds.inspector)).toContainText(/\d+ elements selected/);
 });
 
 test('findings are marked on a small canvas, and a 4K screen is used @full', async ({ workbench, page }) => {
   await page.setViewportSize({ width: 1180, height: 820 });
   await workbench.openDesign(example('san', { 'service-imap': { dataPath: '/elsewhere' } }));
   await expect(workbench.box(/^IMAP/).getByText('/elsewhere')).toBeHidden();
-  await expect(workbench.box(/^IMAP/).locator(at(marks.findingsBadge))).toBeVisible();
+  await expect(workbench.box(/^IMAP/).locator(at(testIds.findingsBadge))).toBeVisible();
   await page.setViewportSize({ width: 3840, height: 2160 });
   await expect(workbench.box(/^IMAP/).getByText('/elsewhere')).toBeInViewport();
   await expect(workbench.drawn(/^LUN 0/).first()).toBeInViewport();

@@ -1,5 +1,5 @@
-import { marks } from '../src/app/marks.ts';
-import { dragTo, emptyCorner, restOf } from './hands.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { dragTo, emptyCorner, restOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
 test('a frame drawn over the canvas marks what it takes at once, and selects it when it is let go', async ({
@@ -10,7 +10,7 @@ test('a frame drawn over the canvas marks what it takes at once, and selects it 
   const from = await emptyCorner(page);
   const area = await restOf(page.locator('.react-flow__pane'));
   const marked = page.locator('.react-flow__node.selected');
-  const rows = workbench.part(marks.outline).getByRole('treeitem', { selected: true });
+  const rows = workbench.part(testIds.outline).getByRole('treeitem', { selected: true });
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(area.x, area.y, { steps: 4 });
@@ -21,7 +21,7 @@ test('a frame drawn over the canvas marks what it takes at once, and selects it 
   await expect(rows).toHaveCount(0);
   await page.mouse.up();
   await expect(marked).toHaveCount(taken);
-  await expect(workbench.part(marks.inspector)).toContainText(/\d+ elements selected/);
+  await expect(workbench.part(testIds.inspector)).toContainText(/\d+ elements selected/);
   await expect(rows).not.toHaveCount(0);
 
   await page.keyboard.press('Escape');
@@ -37,7 +37,7 @@ test('a frame drawn over the canvas marks what it takes at once, and selects it 
   await dragTo(page, below, { x: network.x + network.width + 3, y: network.y - 3 });
   await page.keyboard.up('Shift');
   await expect(marked).toHaveCount(2);
-  await expect(workbench.part(marks.inspector)).toContainText('2 elements selected');
+  await expect(workbench.part(testIds.inspector)).toContainText('2 elements selected');
 });
 
 test('letters add servers and disks, F gives the figure the screen, Ctrl+F searches @full', async ({
@@ -45,7 +45,7 @@ test('letters add servers and disks, F gives the figure the screen, Ctrl+F searc
   page,
 }) => {
   await workbench.startEmpty();
-  await workbench.part(marks.canvas).click({ position: { x: 5, y: 5 } });
+  await workbench.part(testIds.canvas).click({ position: { x: 5, y: 5 } });
   await page.keyboard.press('s');
   await expect(workbench.box(/^alice, Server/)).toBeVisible();
   await page.keyboard.press('d');
@@ -67,7 +67,7 @@ test('the figure is copied as a PNG, and links are selected, by their keys @full
   await workbench.startFrom('DRBD, single-primary');
   await page.keyboard.press('Control+Shift+E');
   await expect(
-    workbench.part(marks.outline).getByRole('treeitem', { name: /^alice, Server/, selected: true }),
+    workbench.part(testIds.outline).getByRole('treeitem', { name: /^alice, Server/, selected: true }),
   ).toHaveCount(0);
   await expect(page.locator('.react-flow__edge.selected')).not.toHaveCount(0);
   await page.keyboard.press('Alt+Shift+C');
@@ -86,7 +86,7 @@ test('what is typed after F2 is the name, though its letters are commands elsewh
   await page.keyboard.type('shdf');
   await page.keyboard.press('Enter');
   await expect(workbench.box(/^shdf, Server/)).toBeFocused();
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName('Undo: Rename Kolab Server 1 to shdf');
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Rename Kolab Server 1 to shdf');
 });
 
 test('a double click on a box or a row, or its menu, asks for a new name in its place @full', async ({
@@ -99,12 +99,12 @@ test('a double click on a box or a row, or its menu, asks for a new name in its 
     () => workbench.box(/^Kolab Server 1, Server/).dblclick({ position: { x: 40, y: 8 } }),
     () =>
       workbench
-        .part(marks.outline)
+        .part(testIds.outline)
         .getByRole('treeitem', { name: /^mail0, Server/ })
         .dblclick(),
     async () => {
       await workbench.box(/^mail1, Server/).click({ button: 'right', position: { x: 40, y: 8 } });
-      await workbench.part(marks.menu).getByRole('menuitem', { name: 'Rename' }).click();
+      await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Rename' }).click();
     },
   ];
   for (const [at, ask] of ways.entries()) {
@@ -121,22 +121,22 @@ test('letters add nothing outside of the canvas; in the outline they go to names
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const rows = workbench.part(marks.outline).getByRole('treeitem');
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.first().focus();
-  const undo = (await workbench.part(marks.undo).getAttribute('aria-label')) ?? '';
+  const undo = (await workbench.part(testIds.undo).getAttribute('aria-label')) ?? '';
   await page.keyboard.type('szh');
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName(undo);
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(undo);
   await workbench.openTab('Findings');
   await page.keyboard.type('sd');
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName(undo);
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(undo);
   await rows.first().focus();
   await page.keyboard.press('b');
-  await expect(workbench.part(marks.outline).getByRole('treeitem', { name: /^bob, Server/ })).toBeFocused();
+  await expect(workbench.part(testIds.outline).getByRole('treeitem', { name: /^bob, Server/ })).toBeFocused();
 });
 
 test('a link that is drawn to an empty place offers what could be there @full', async ({ workbench, page }) => {
   await workbench.startEmpty();
-  await workbench.part(marks.canvas).click({ position: { x: 20, y: 20 } });
+  await workbench.part(testIds.canvas).click({ position: { x: 20, y: 20 } });
   await page.keyboard.press('s');
   await page.keyboard.press('d');
   const disk = workbench.box(/^Data Disk, Disk in alice/);
@@ -152,7 +152,7 @@ test('a link that is drawn to an empty place offers what could be there @full', 
     .first()
     .click();
   await expect(
-    workbench.part(marks.outline).getByRole('treeitem', { name: /^\/srv\/.*Mount/, selected: true }),
+    workbench.part(testIds.outline).getByRole('treeitem', { name: /^\/srv\/.*Mount/, selected: true }),
   ).toHaveCount(1);
 
   await page.keyboard.press('Control+z');
@@ -165,10 +165,10 @@ test('single keys can be switched off @full', async ({ workbench, page }) => {
   await page.getByRole('button', { name: 'Preferences' }).click();
   await page.getByRole('menuitemradio', { name: 'Do nothing' }).click();
   await workbench.box(/^Kolab Server 1, Server/).focus();
-  const undo = (await workbench.part(marks.undo).getAttribute('aria-label')) ?? '';
+  const undo = (await workbench.part(testIds.undo).getAttribute('aria-label')) ?? '';
   await page.keyboard.type('sdh?/');
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName(undo);
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(undo);
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('dialog', { name: 'Commands' })).toBeVisible();
 });
@@ -178,15 +178,15 @@ test('Shift and arrows take along what had the focus, on the canvas and in the o
   page,
 }) => {
   await workbench.startFrom('NAS');
-  const rows = workbench.part(marks.outline).getByRole('treeitem');
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
   for (const place of [workbench.box(/^IMAP, /), rows.filter({ hasText: 'IMAP' })]) {
     await page.keyboard.press('Escape');
     await expect(rows.and(page.locator('[aria-selected="true"]'))).toHaveCount(0);
     await place.focus();
     await page.keyboard.press('Shift+ArrowDown');
-    await expect(workbench.part(marks.inspector)).toContainText('2 elements selected');
+    await expect(workbench.part(testIds.inspector)).toContainText('2 elements selected');
     await page.keyboard.press('Shift+ArrowDown');
-    await expect(workbench.part(marks.inspector)).toContainText('3 elements selected');
+    await expect(workbench.part(testIds.inspector)).toContainText('3 elements selected');
     await expect(workbench.box(/^IMAP, /)).toHaveAttribute('aria-pressed', 'true');
   }
 });
@@ -199,15 +199,15 @@ test('what is selected together is dragged together @full', async ({ workbench, 
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(to.x, to.top + 8, { steps: 8 });
-  await expect(workbench.part(marks.gesture)).toContainText('Kolab Server 2');
+  await expect(workbench.part(testIds.gesture)).toContainText('Kolab Server 2');
   await page.mouse.up();
   for (const service of services) await expect(service).toHaveAccessibleName(/ in Kolab Server 2/);
   await page.keyboard.press('Control+z');
   for (const service of services) await expect(service).toHaveAccessibleName(/ in Kolab Server 1/);
   await services[1]!.click({ button: 'right' });
-  await workbench.part(marks.menu).getByRole('menuitem', { name: 'Move to…' }).click();
+  await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Move to…' }).click();
   await workbench
-    .part(marks.targets)
+    .part(testIds.targets)
     .getByRole('button', { name: /^Kolab Server 2/ })
     .click();
   for (const service of services) await expect(service).toHaveAccessibleName(/ in Kolab Server 2/);
@@ -228,16 +228,16 @@ test('a line is the link that it shows: a click selects it, a right click has it
   const onLine = { x: edge.x + edge.width + 12, y: alice.y };
   expect(bob.y !== alice.y || pill.x > alice.x).toBe(true);
   await page.mouse.click(onLine.x, onLine.y);
-  await expect(workbench.part(marks.inspector).getByLabel('Name', { exact: true })).toHaveValue('kolab');
+  await expect(workbench.part(testIds.inspector).getByLabel('Name', { exact: true })).toHaveValue('kolab');
   await page.mouse.click(onLine.x, onLine.y, { button: 'right' });
-  await expect(workbench.part(marks.menu)).toHaveAccessibleName('Actions of kolab');
+  await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions of kolab');
 });
 
 test('a double click on the empty canvas offers what can be added @full', async ({ workbench, page }) => {
   await workbench.startEmpty();
-  const area = await restOf(workbench.part(marks.canvas));
+  const area = await restOf(workbench.part(testIds.canvas));
   await page.mouse.dblclick(area.x, area.y);
-  await workbench.part(marks.menu).getByRole('menuitem', { name: 'Server' }).click();
+  await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Server' }).click();
   await expect(workbench.box(/^alice, Server/)).toBeVisible();
 });
 
@@ -245,7 +245,7 @@ test('what is let go where it was is no step; a copy has the focus @full', async
   await workbench.startFrom('NAS');
   const service = await restOf(workbench.box(/^LDAP, /));
   await dragTo(page, service, { x: service.x + 6, y: service.y + 3 });
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName(/Start from/);
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Start from/);
   // The focus alone is enough.
   await page.keyboard.press('Escape');
   await workbench.box(/^LDAP, /).focus();
@@ -256,18 +256,18 @@ test('what is let go where it was is no step; a copy has the focus @full', async
 test('Esc in a field takes back what was typed there @full', async ({ workbench }) => {
   await workbench.startFrom('NAS');
   await workbench.box(/^Kolab Server 2, Server/).click({ position: { x: 30, y: 8 } });
-  const name = workbench.part(marks.inspector).getByLabel('Name', { exact: true });
+  const name = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });
   await name.fill('Frontend');
   await expect(workbench.box(/^Frontend, Server/)).toBeVisible();
   await name.press('Escape');
   await expect(name).toHaveValue('Kolab Server 2');
-  await expect(workbench.part(marks.undo), 'and leaves no step').toHaveAccessibleName(/Start from/);
+  await expect(workbench.part(testIds.undo), 'and leaves no step').toHaveAccessibleName(/Start from/);
   await expect(workbench.box(/^Kolab Server 2, Server/)).toBeVisible();
 });
 
 test('Esc gives up what is dragged: a box, a link, an item of the palette @full', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const undo = workbench.part(marks.undo);
+  const undo = workbench.part(testIds.undo);
   const alice = await restOf(workbench.box(/^alice, Server/));
   const disk = workbench.box(/^Data Disk, Disk in bob/);
   await disk.hover();
@@ -282,9 +282,9 @@ test('Esc gives up what is dragged: a box, a link, an item of the palette @full'
     await page.mouse.move(from.x, from.y);
     await page.mouse.down();
     await page.mouse.move(to.x, to.y, { steps: 5 });
-    await expect(workbench.part(marks.gesture)).toContainText(outlook);
+    await expect(workbench.part(testIds.gesture)).toContainText(outlook);
     await page.keyboard.press('Escape');
-    await expect(workbench.part(marks.gesture)).toBeEmpty();
+    await expect(workbench.part(testIds.gesture)).toBeEmpty();
     await page.mouse.move(to.x + 4, to.y, { steps: 2 });
     await page.mouse.up();
     await expect(undo).toHaveAccessibleName(/Start from/);

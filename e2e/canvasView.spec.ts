@@ -1,6 +1,6 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { waitForFrames } from './frames.ts';
-import { dragTo, emptyCorner, restOf } from './hands.ts';
+import { dragTo, emptyCorner, restOf } from './gestures.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 /** Where the view of the canvas stands: its shift and zoom. */
@@ -28,7 +28,7 @@ test('the hand moves the view wherever it is laid; the wheel does what its user 
   const before = await viewOf(workbench);
   await dragTo(page, { x: at.x, y: at.top + 8 }, { x: at.x + 60, y: at.top + 48 });
   await expect.poll(async () => (await viewOf(workbench)).x - before.x).toBeCloseTo(60, 0);
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName(/Start from/);
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Start from/);
   await page.keyboard.press('v');
   await expect(page.getByRole('button', { name: 'Hand: dragging moves the view' })).toHaveAttribute(
     'aria-pressed',
@@ -95,7 +95,7 @@ test('Space or the middle button moves the view, and nothing else @full', async 
   await page.mouse.move(grip.x + 20, grip.y + 10, { steps: 5 });
   await page.mouse.up({ button: 'middle' });
   await expect.poll(async () => (await viewOf(workbench)).x - before.x).toBeCloseTo(20, 0);
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName(/Start from/);
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Start from/);
 });
 
 test('the view follows the pane and the design, and shows all beside its tools', async ({ workbench, page }) => {

@@ -1,11 +1,11 @@
 import type { Locator } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
-import { restOf } from './hands.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { restOf } from './gestures.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 /** The outline's row of an element. */
 function row(workbench: Workbench, name: RegExp): Locator {
-  return workbench.part(marks.outline).getByRole('treeitem', { name });
+  return workbench.part(testIds.outline).getByRole('treeitem', { name });
 }
 
 test('a server is copied by keyboard: the copy has its own names and addresses, and undo takes it away @full', async ({
@@ -15,9 +15,9 @@ test('a server is copied by keyboard: the copy has its own names and addresses, 
   await workbench.startFrom('DRBD, single-primary');
   await row(workbench, /^bob, Server/).press('Space');
   await page.keyboard.press('Control+c');
-  await expect(workbench.part(marks.status)).toContainText('bob is copied.');
+  await expect(workbench.part(testIds.status)).toContainText('bob is copied.');
   await page.keyboard.press('Control+v');
-  await expect(workbench.part(marks.status)).toContainText('Done: paste bob.');
+  await expect(workbench.part(testIds.status)).toContainText('Done: paste bob.');
   await expect(workbench.box(/^bob2, Server in kolab/)).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByLabel('Host name')).toHaveValue('bob2');
   await page.keyboard.press('Control+z');
@@ -53,16 +53,16 @@ test('a pair is pasted into another tab, with what is replicated between its ser
   await row(workbench, /^alice, Server/).click();
   await row(workbench, /^bob, Server/).click({ modifiers: ['ControlOrMeta'] });
   await page.keyboard.press('Control+c');
-  await expect(workbench.part(marks.status)).toContainText('2 elements are copied.');
+  await expect(workbench.part(testIds.status)).toContainText('2 elements are copied.');
   const second = new Workbench(await context.newPage());
   await second.open();
   await second.page.getByRole('button', { name: 'Designs' }).click();
-  await second.part(marks.start).getByRole('button', { name: 'Start empty' }).click();
-  await expect(second.part(marks.canvas)).toBeVisible();
+  await second.part(testIds.start).getByRole('button', { name: 'Start empty' }).click();
+  await expect(second.part(testIds.canvas)).toBeVisible();
   await second.page.keyboard.press('Control+v');
   await expect(second.box(/^alice, Server/)).toBeVisible();
   await expect(second.box(/^bob, Server/)).toBeVisible();
-  await expect(second.part(marks.canvas).getByRole('button', { name: /^kolab .*DRBD resource/ })).toBeVisible();
+  await expect(second.part(testIds.canvas).getByRole('button', { name: /^kolab .*DRBD resource/ })).toBeVisible();
 });
 
 test('Alt and drag leaves a copy in the server that it is let go on @full', async ({ workbench, page }) => {
@@ -73,7 +73,7 @@ test('Alt and drag leaves a copy in the server that it is let go on @full', asyn
   await page.mouse.move(disk.x, disk.y);
   await page.mouse.down();
   await page.mouse.move(bob.x, bob.top + 8, { steps: 8 });
-  await expect(workbench.part(marks.gesture)).toContainText('Duplicate OS Disk');
+  await expect(workbench.part(testIds.gesture)).toContainText('Duplicate OS Disk');
   await page.mouse.up();
   await page.keyboard.up('Alt');
   await expect(workbench.box(/^OS Disk 2, Disk in bob/)).toBeVisible();
@@ -83,13 +83,13 @@ test('Alt and drag leaves a copy in the server that it is let go on @full', asyn
 test('the menus copy, paste and duplicate without a key @full', async ({ workbench, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await workbench.startFrom('NAS');
-  const menu = workbench.part(marks.menu);
+  const menu = workbench.part(testIds.menu);
   await workbench.box(/^Kolab Server 1, Server/).click({ button: 'right', position: { x: 40, y: 10 } });
   await menu.getByRole('menuitem', { name: 'Duplicate' }).click();
   await expect(workbench.box(/^Kolab Server 3, Server/)).toHaveAttribute('aria-pressed', 'true');
   await workbench.box(/^Kolab Server 2, Server/).click({ button: 'right', position: { x: 40, y: 10 } });
   await menu.getByRole('menuitem', { name: 'Copy' }).click();
-  await expect(workbench.part(marks.status)).toContainText('Kolab Server 2 is copied.');
+  await expect(workbench.part(testIds.status)).toContainText('Kolab Server 2 is copied.');
   await workbench.box(/^Kolab Server 2, Server/).click({ button: 'right', position: { x: 40, y: 10 } });
   await menu.getByRole('menuitem', { name: 'Paste' }).click();
   await expect(workbench.box(/^Kolab Server 4, Server/)).toBeVisible();
@@ -124,20 +124,20 @@ test('a text that is still selected does not keep a box from being copied; where
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await workbench.startFrom('NAS');
   const selected = (): Promise<string> => page.evaluate(() => getSelection()?.toString() ?? '');
-  const area = await workbench.part(marks.canvas).boundingBox();
+  const area = await workbench.part(testIds.canvas).boundingBox();
   if (!area) throw new Error('There is no canvas.');
   await page.mouse.dblclick(area.x + 12, area.y + 6);
-  await expect(workbench.part(marks.menu)).toBeVisible();
+  await expect(workbench.part(testIds.menu)).toBeVisible();
   await page.keyboard.press('Escape');
   expect(await selected(), 'an empty place has no text').toBe('');
 
-  await workbench.part(marks.inspector).getByText('Decides packages').dblclick();
+  await workbench.part(testIds.inspector).getByText('Decides packages').dblclick();
   await expect.poll(selected).not.toBe('');
   await page.keyboard.press('Control+c');
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(await selected());
   await workbench.box(/^Kolab Server 2, Server/).focus();
   await page.keyboard.press('Control+c');
-  await expect(workbench.part(marks.status)).toContainText('Kolab Server 2 is copied.');
+  await expect(workbench.part(testIds.status)).toContainText('Kolab Server 2 is copied.');
 });
 
 test('DOT from the clipboard is reviewed, hostile parts are refused @full', async ({ workbench, page }) => {

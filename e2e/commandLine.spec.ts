@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { isFull } from '../tests/full.ts';
+import { isFull } from '../tests/support/full.ts';
 
 const TEMPLATES = ['drbd-single-primary', 'drbd-cross-link', 'drbd-dual-primary', 'san', 'nas', 'glusterfs'];
 const GALLERY = ['drbd-tie-breaker', 'drbd-two-sites', 'gluster-arbiters', 'ha-nfs', 'san-fabrics', 'groupware'];

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
-import { restOf } from './hands.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { restOf } from './gestures.ts';
 import { PHONE, startFrom } from './phone.ts';
 import { expect, test } from './workbench.ts';
 
@@ -19,7 +19,9 @@ test('Ctrl+K shows a tab with the focus in it, adds elements, and finds the bund
   await page.getByRole('option', { name: 'Show Files' }).click();
   await expect(page.getByRole('tab', { name: 'Files' })).toBeFocused();
   await run('server', 'Add Server');
-  await expect(workbench.part(marks.outline).getByRole('treeitem', { selected: true })).toHaveAccessibleName(/Server/);
+  await expect(workbench.part(testIds.outline).getByRole('treeitem', { selected: true })).toHaveAccessibleName(
+    /Server/,
+  );
   await run('zip', 'Download bundle…');
   const exporting = page.getByRole('dialog', { name: 'Export' });
   const bundle = exporting.getByRole('button', { name: 'Download bundle' });
@@ -36,7 +38,7 @@ test('Ctrl+K shows a tab with the focus in it, adds elements, and finds the bund
   await run('two fabrics', 'SAN with two fabrics');
   await expect(workbench.drawn('Switch B', true)).toBeVisible();
   await page.getByRole('button', { name: 'Designs', exact: true }).click();
-  await expect(workbench.part(marks.keptDesigns)).toContainText('DRBD, single-primary');
+  await expect(workbench.part(testIds.keptDesigns)).toContainText('DRBD, single-primary');
 });
 
 /** Holds the list of commands back on its way, until the function is called that it gives. */
@@ -61,7 +63,7 @@ test('what is typed before the list of commands has been fetched is searched for
   arrive();
   await expect(page.getByRole('combobox')).toHaveValue('two fabrics');
   await page.keyboard.press('Enter');
-  await expect(workbench.part(marks.canvas)).toContainText('LUN');
+  await expect(workbench.part(testIds.canvas)).toContainText('LUN');
 });
 
 test('Enter before the list of commands has been fetched takes the first hit @full', async ({ workbench, page }) => {
@@ -71,7 +73,7 @@ test('Enter before the list of commands has been fetched takes the first hit @fu
   await page.keyboard.type('nas');
   await page.keyboard.press('Enter');
   arrive();
-  await expect(workbench.part(marks.canvas)).toContainText('/export/kolab');
+  await expect(workbench.part(testIds.canvas)).toContainText('/export/kolab');
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
@@ -80,7 +82,7 @@ test('keys look closer, show all, search, edit fields and turn the theme; while 
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const alice = workbench.part(marks.canvas).getByRole('button', { name: /^alice, Server/ });
+  const alice = workbench.part(testIds.canvas).getByRole('button', { name: /^alice, Server/ });
   const width = async (): Promise<number> => (await restOf(alice)).x && ((await alice.boundingBox())?.width ?? 0);
   await alice.click({ position: { x: 40, y: 10 } });
   const before = await width();
@@ -91,7 +93,7 @@ test('keys look closer, show all, search, edit fields and turn the theme; while 
   await page.keyboard.press('2');
   await expect.poll(width).toBeGreaterThan(before * 1.1);
   await page.keyboard.press('Alt+Enter');
-  const first = workbench.part(marks.inspector).locator('input, select, textarea').first();
+  const first = workbench.part(testIds.inspector).locator('input, select, textarea').first();
   await expect(first).toBeFocused();
   const shown = await first.inputValue();
   await first.press('End');
@@ -99,7 +101,7 @@ test('keys look closer, show all, search, edit fields and turn the theme; while 
   await expect(first).toHaveValue(`${shown}+-012/`);
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await workbench
-    .part(marks.canvas)
+    .part(testIds.canvas)
     .getByRole('button', { name: /^bob, Server/ })
     .focus();
   const isDark = (): Promise<string | undefined> => page.evaluate(() => document.documentElement.dataset['theme']);
@@ -144,8 +146,8 @@ test('what a command adds has the focus, so that the next letter works on it; no
   await expect(disk).toBeFocused();
   await expect(disk).toHaveAttribute('aria-pressed', 'true');
   await run('drbd');
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName(/DRBD resource|Replicate/i);
-  await expect(workbench.part(marks.inspector)).toContainText(/DRBD (resource|volume|replica)/);
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/DRBD resource|Replicate/i);
+  await expect(workbench.part(testIds.inspector)).toContainText(/DRBD (resource|volume|replica)/);
   await expect(workbench.box(/^alice, Server in Cluster 1/)).toBeVisible();
 });
 
@@ -157,7 +159,7 @@ test('commands are found by the words of the menus, and nothing is deleted by pa
   const bob = workbench.box(/^bob, Server/);
   await bob.click({ position: { x: 40, y: 10 } });
   await bob.press('m');
-  const entries = workbench.part(marks.menu).getByRole('menuitem');
+  const entries = workbench.part(testIds.menu).getByRole('menuitem');
   await expect(entries.filter({ hasText: 'Let it fail' })).toBeVisible();
   const labels = await entries.locator('> span > span').allTextContents();
   await page.keyboard.press('Escape');

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { BrowserContextOptions } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { contentOf, LINKED_DESIGN, releases } from './releases.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
@@ -29,7 +29,7 @@ async function expectOpen(workbench: Workbench, text: string): Promise<void> {
 
 /** With the list of designs shown: a new backup has all designs with all their versions, and each design opens. */
 async function expectSaved(workbench: Workbench, designs: readonly SavedDesign[]): Promise<void> {
-  const list = workbench.part(marks.keptDesigns);
+  const list = workbench.part(testIds.keptDesigns);
   await expect(list.getByRole('heading', { level: 4 })).toHaveCount(designs.length);
   const { bytes } = await workbench.download(() => list.getByRole('button', { name: 'Back up everything' }).click());
   const contents = (saved: readonly SavedDesign[]): unknown =>
@@ -55,7 +55,7 @@ for (const { name, folder, read } of releases) {
     test('images and a design file', async ({ workbench }) => {
       // The design between the images shows that the second one has replaced what was open.
       for (const file of ['picture.svg', 'waivers-and-options.quorate.json', 'picture.png']) {
-        await workbench.part(marks.fileInput).setInputFiles(join(folder, file));
+        await workbench.part(testIds.fileInput).setInputFiles(join(folder, file));
         await expectOpen(workbench, file.endsWith('.json') ? read(file) : linked);
       }
     });
@@ -76,7 +76,7 @@ for (const { name, folder, read } of releases) {
     });
 
     test('a backup', async ({ workbench }) => {
-      await workbench.part(marks.backupInput).setInputFiles(join(folder, 'backup.json'));
+      await workbench.part(testIds.backupInput).setInputFiles(join(folder, 'backup.json'));
       await expectSaved(workbench, saved);
     });
 

@@ -1,5 +1,5 @@
-import { marks } from '../src/app/marks.ts';
-import { tabTo } from './hands.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { tabTo } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
 test.use({ hasTouch: true, permissions: ['clipboard-read', 'clipboard-write'] });
@@ -9,7 +9,7 @@ test('an author chooses what the figure shows, and copies it for any text: by mo
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const layers = workbench.part(marks.inspector).getByRole('group', { name: 'Shown in the figure' });
+  const layers = workbench.part(testIds.inspector).getByRole('group', { name: 'Shown in the figure' });
   await layers.getByLabel('OS disks').click();
   await tabTo(layers.getByLabel('Fence devices'));
   await page.keyboard.press('Space');

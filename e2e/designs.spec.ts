@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 const NAME = 'Name of the design';
@@ -11,7 +11,7 @@ test('opening a template or a file never overwrites what is kept', async ({ work
   await expect(workbench.drawn('Switch A', true)).toBeVisible();
   await page.getByLabel(NAME).fill('Second');
   await page.getByRole('button', { name: 'Designs' }).click();
-  const kept = workbench.part(marks.keptDesigns);
+  const kept = workbench.part(testIds.keptDesigns);
   await expect(kept.getByRole('heading', { level: 4 })).toHaveText(['Second', 'First']);
   await expect(kept).toContainText('Open now');
   // Each has its own picture: here two clients, the filer below them, and the storage in it.
@@ -33,7 +33,7 @@ test('opening a template or a file never overwrites what is kept', async ({ work
   await kept.getByRole('button', { name: 'Open Second' }).click();
   await expect(page.getByLabel(NAME)).toHaveValue('Second');
   await workbench
-    .part(marks.fileInput)
+    .part(testIds.fileInput)
     .setInputFiles({ name: 'first.json', mimeType: 'application/json', buffer: bytes });
   await expect(page.getByLabel(NAME)).toHaveValue('First');
   await page.getByRole('button', { name: 'Designs' }).click();
@@ -45,22 +45,22 @@ test('undo leads back into the design before, and both stay kept @full', async (
   await page.getByRole('button', { name: 'Templates' }).click();
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
   await expect(workbench.drawn('Switch A', true)).toBeVisible();
-  await workbench.part(marks.undo).click();
+  await workbench.part(testIds.undo).click();
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
   await page.getByLabel(NAME).fill('Changed after undo');
   await workbench.waitUntilSaved();
   await page.getByRole('button', { name: 'Designs' }).click();
-  await expect(workbench.part(marks.keptDesigns).getByRole('heading', { level: 4 })).toHaveCount(2);
+  await expect(workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 })).toHaveCount(2);
   // The card of the design that is open leads back to it, as it was left.
-  await workbench.part(marks.keptDesigns).getByRole('button', { name: 'Open Changed after undo' }).click();
+  await workbench.part(testIds.keptDesigns).getByRole('button', { name: 'Open Changed after undo' }).click();
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
-  await expect(workbench.part(marks.undo)).toBeEnabled();
+  await expect(workbench.part(testIds.undo)).toBeEnabled();
 });
 
 test('kept designs are renamed, copied, deleted and brought back, by keyboard @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.getByRole('button', { name: 'Designs' }).press('Enter');
-  const kept = workbench.part(marks.keptDesigns);
+  const kept = workbench.part(testIds.keptDesigns);
   const titles = kept.getByRole('heading', { level: 4 });
   const choose = async (of: string, item: string): Promise<void> => {
     await kept.getByRole('button', { name: `More for ${of}`, exact: true }).press('Enter');
@@ -83,7 +83,7 @@ test('kept designs are renamed, copied, deleted and brought back, by keyboard @f
   await choose('Mail', 'Delete');
   await expect(titles).toHaveText(['Archive']);
   await expect(kept).toContainText('“Mail” is deleted');
-  await workbench.expectAccessible(marks.keptDesigns);
+  await workbench.expectAccessible(testIds.keptDesigns);
   await kept.getByRole('button', { name: 'Bring it back' }).press('Enter');
   await expect(titles).toHaveText(['Archive', 'Mail']);
   await kept.getByRole('button', { name: 'Open Mail', exact: true }).press('Enter');
@@ -96,10 +96,10 @@ test('a design that another tab edits is not deleted or renamed @full', async ({
   const second = new Workbench(await context.newPage());
   await second.open();
   await second.page.getByRole('button', { name: 'Designs' }).click();
-  const kept = second.part(marks.keptDesigns);
+  const kept = second.part(testIds.keptDesigns);
   await kept.getByRole('button', { name: /^More for/ }).click();
   await second.page.getByRole('menuitem', { name: 'Delete' }).click();
-  await expect(second.part(marks.status)).toContainText('being edited in another tab');
+  await expect(second.part(testIds.status)).toContainText('being edited in another tab');
   await expect(kept.getByRole('heading', { level: 4 })).toHaveCount(1);
   await expect(page.getByLabel(NAME)).toBeVisible();
 });

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
 test('every width has a top bar of one or two rows, with room for the name of the design @full', async ({
@@ -33,12 +33,12 @@ test('on a page enlarged four times, what is below can be scrolled to, and nothi
 }) => {
   await page.setViewportSize({ width: 320, height: 256 });
   await workbench
-    .part(marks.start)
+    .part(testIds.start)
     .getByRole('button', { name: /^DRBD, cross-link/ })
     .click();
   await page.getByRole('tab', { name: /^Details/ }).click();
   await workbench.openTab('Findings');
-  const list = workbench.part(marks.details).getByRole('tabpanel');
+  const list = workbench.part(testIds.details).getByRole('tabpanel');
   const height = (await list.boundingBox())?.height ?? 0;
   expect(height).toBeGreaterThan(140);
   await page.mouse.move(160, 40);

@@ -1,5 +1,5 @@
 import type { Locator } from '@playwright/test';
-import { everyNth, sample } from '../tests/full.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
 import { expect, test } from './workbench.ts';
 
 test.use({ hasTouch: true, permissions: ['clipboard-read', 'clipboard-write'] });

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
-import { everyNth, sample } from '../tests/full.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 /** Opens something, from a workbench with a pair. Gives what has the focus again when Esc has closed it. */
@@ -57,7 +57,7 @@ const OPENINGS: Readonly<Record<string, readonly Opening[]>> = {
       /^Waive: /,
       async (workbench) => {
         await workbench.openTab('Findings');
-        return keys(() => workbench.part(marks.finding).first().getByRole('button').first(), 'w')(workbench);
+        return keys(() => workbench.part(testIds.finding).first().getByRole('button').first(), 'w')(workbench);
       },
     ],
   ],
@@ -89,7 +89,7 @@ const OPENINGS: Readonly<Record<string, readonly Opening[]>> = {
       async (workbench) => {
         await bob(workbench).focus();
         await workbench
-          .part(marks.fileInput)
+          .part(testIds.fileInput)
           .setInputFiles({ name: 'x.json', mimeType: 'application/json', buffer: Buffer.from('[') });
         return bob(workbench);
       },
@@ -98,7 +98,7 @@ const OPENINGS: Readonly<Record<string, readonly Opening[]>> = {
 };
 
 function row(workbench: Workbench, name: RegExp): Locator {
-  return workbench.part(marks.outline).getByRole('treeitem', { name });
+  return workbench.part(testIds.outline).getByRole('treeitem', { name });
 }
 
 /** What has opened, for axe. */

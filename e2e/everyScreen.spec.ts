@@ -1,5 +1,5 @@
-import { marks } from '../src/app/marks.ts';
-import { damageKept } from './browserStore.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { damageSaved } from './browserStore.ts';
 import { example } from './examples.ts';
 import { BROKEN, openFindings } from './findings.ts';
 import { at, expect, test, Workbench } from './workbench.ts';
@@ -13,23 +13,23 @@ test('axe finds nothing, however the page looks and whatever is on the screen @f
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const dialog = page.getByRole('dialog');
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Take the tour' }).click();
-  await expect(workbench.part(marks.tour)).toBeVisible();
-  await workbench.expectAccessibleInAllLooks(at(marks.tour));
-  await workbench.part(marks.tour).press('Escape');
+  await expect(workbench.part(testIds.tour)).toBeVisible();
+  await workbench.expectAccessibleInAllLooks(at(testIds.tour));
+  await workbench.part(testIds.tour).press('Escape');
 
   await openFindings(workbench, BROKEN);
   await page.keyboard.press('F8');
   await page.keyboard.press('f');
-  await expect(workbench.part(marks.fixPreview)).toBeVisible();
-  await workbench.expectAccessibleInAllLooks(at(marks.fixPreview));
+  await expect(workbench.part(testIds.fixPreview)).toBeVisible();
+  await workbench.expectAccessibleInAllLooks(at(testIds.fixPreview));
   await page.keyboard.press('Escape');
   await workbench.openDesign(example('drbd-cross-link'));
   await workbench.box(/^alice, Server/).press('Control+g');
-  await expect(workbench.part(marks.targets)).toBeVisible();
-  await workbench.expectAccessibleInAllLooks(at(marks.targets));
+  await expect(workbench.part(testIds.targets)).toBeVisible();
+  await workbench.expectAccessibleInAllLooks(at(testIds.targets));
   await page.keyboard.press('Escape');
   await workbench.openTab('Failure');
-  await workbench.part(marks.failure).getByRole('button', { name: 'Fail', exact: true }).click();
+  await workbench.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).click();
   await expect(workbench.failureSteps().first()).toBeVisible();
   await page.getByRole('button', { name: 'Legend' }).click();
   await workbench.expectAccessibleInAllLooks();
@@ -38,11 +38,11 @@ test('axe finds nothing, however the page looks and whatever is on the screen @f
   await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('Escape');
   await workbench.openTab('DOT');
-  await workbench.expectAccessibleInAllLooks(at(marks.dotText));
+  await workbench.expectAccessibleInAllLooks(at(testIds.dotText));
   await workbench.openTab('Files');
   await workbench.openBundleFile('README.md');
-  await expect(workbench.part(marks.fileText)).toContainText('#');
-  await workbench.expectAccessibleInAllLooks(at(marks.files));
+  await expect(workbench.part(testIds.fileText)).toContainText('#');
+  await workbench.expectAccessibleInAllLooks(at(testIds.files));
 
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
   await dialog.getByRole('button', { name: 'Copy view-only link' }).click();
@@ -54,20 +54,20 @@ test('axe finds nothing, however the page looks and whatever is on the screen @f
   await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Designs' }).click();
-  await expect(workbench.part(marks.keptDesigns)).toBeVisible();
-  await workbench.expectAccessibleInAllLooks(at(marks.keptDesigns));
+  await expect(workbench.part(testIds.keptDesigns)).toBeVisible();
+  await workbench.expectAccessibleInAllLooks(at(testIds.keptDesigns));
   await workbench.waitUntilSaved();
 
   const second = new Workbench(await context.newPage());
   await second.open();
-  await expect(second.part(marks.banners)).toContainText('another tab');
-  await second.expectAccessibleInAllLooks(at(marks.banners));
+  await expect(second.part(testIds.banners)).toContainText('another tab');
+  await second.expectAccessibleInAllLooks(at(testIds.banners));
   await second.page.goto(viewer);
   await expect(second.figure()).toBeVisible();
   await second.expectAccessibleInAllLooks();
   await second.page.close();
 
-  await damageKept(page);
+  await damageSaved(page);
   await page.reload();
   await expect(dialog).toHaveAccessibleName('The kept design cannot be opened');
   await expect(dialog).toContainText('is whole');
@@ -80,7 +80,7 @@ test('a file that is held over the page is invited, and lines are spoken by thei
 }) => {
   await workbench.startFrom('DRBD, single-primary');
   await expect(page.getByLabel('Replication between Data Disk in alice and Data Disk in bob')).toHaveCount(1);
-  await workbench.part(marks.canvas).evaluate((canvas) => {
+  await workbench.part(testIds.canvas).evaluate((canvas) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([''], 'x.json'));
     canvas.dispatchEvent(new DragEvent('dragover', { dataTransfer, bubbles: true, cancelable: true }));

@@ -1,5 +1,5 @@
-import { marks } from '../src/app/marks.ts';
-import { unzipSync, strFromU8 } from 'fflate';
+import { strFromU8, unzipSync } from 'fflate';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { dropFile } from './dropFile.ts';
 import { expect, test } from './workbench.ts';
 
@@ -84,7 +84,7 @@ test('an exported figure opens again over another design @full', async ({ workbe
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
   await expect(workbench.drawn('Switch A', true)).toBeVisible();
   await workbench
-    .part(marks.fileInput)
+    .part(testIds.fileInput)
     .setInputFiles({ name: 'nas.svg', mimeType: 'image/svg+xml', buffer: svg.bytes });
   await expect(page.getByRole('status').filter({ hasText: 'nas.svg is open' })).toBeAttached();
   await expect(page.getByLabel('Name of the design')).toHaveValue('NAS');
@@ -99,7 +99,7 @@ test('an exported PNG carries the design, and opens again by a drop @full', asyn
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Templates' }).click();
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
-  await dropFile(workbench.part(marks.canvas), 'figure.png', png.bytes);
+  await dropFile(workbench.part(testIds.canvas), 'figure.png', png.bytes);
   await expect(page.getByLabel('Name of the design')).toHaveValue('Köln 雪');
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
 });

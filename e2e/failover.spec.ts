@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
 test('the master of a cross-link fails: the other server takes its volume, and the colours swap', async ({
@@ -9,7 +9,7 @@ test('the master of a cross-link fails: the other server takes its volume, and t
   await expect(workbench.drawn(/^Data Disk, 50 GiB, no access, in Slave/)).toBeVisible();
 
   await workbench.openTab('Failure');
-  const panel = workbench.part(marks.failure);
+  const panel = workbench.part(testIds.failure);
   await panel.getByLabel('Element that fails').selectOption({ label: 'alice' });
   await panel.getByRole('button', { name: 'Fail', exact: true }).click();
 
@@ -31,7 +31,7 @@ test('the master of a cross-link fails: the other server takes its volume, and t
 test('the slave of a pair fails: the master goes on, and the list says why @full', async ({ workbench }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.openTab('Failure');
-  const panel = workbench.part(marks.failure);
+  const panel = workbench.part(testIds.failure);
   await panel.getByLabel('Element that fails').selectOption({ label: 'bob' });
   await panel.getByRole('button', { name: 'Fail', exact: true }).click();
   await expect(workbench.failureSteps().filter({ hasText: 'alice fences bob' })).not.toHaveCount(0);

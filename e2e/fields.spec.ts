@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
 test('undo takes back a whole value where each letter is stored at once, and leaves the focus there', async ({
@@ -7,7 +7,7 @@ test('undo takes back a whole value where each letter is stored at once, and lea
 }) => {
   await workbench.startFrom('NAS');
   await workbench.box(/^Kolab Server 2, Server/).click({ position: { x: 30, y: 8 } });
-  const inspector = workbench.part(marks.inspector);
+  const inspector = workbench.part(testIds.inspector);
   const title = page.getByLabel('Name of the design');
   for (const [field, old] of [
     [inspector.getByLabel('Name', { exact: true }), 'Kolab Server 2'],
@@ -49,8 +49,8 @@ test('another path of a mount takes the data of its services along, and another 
 }) => {
   await workbench.startFrom('DRBD, single-primary');
   const findings = await workbench.countFindings();
-  const inspector = workbench.part(marks.inspector);
-  const rows = workbench.part(marks.outline).getByRole('treeitem');
+  const inspector = workbench.part(testIds.inspector);
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.filter({ hasText: '/srv/kolab' }).first().click();
   await inspector.getByLabel('Path', { exact: true }).fill('/var/mail');
   await expect(page.getByRole('status').filter({ hasText: 'Changed besides' })).toBeVisible();

@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, test } from './workbench.ts';
 
@@ -30,7 +30,7 @@ test('designs and backups are chosen in the dialog of the browser: by a click, b
 
   await page.getByRole('button', { name: 'Designs' }).click();
   const restore = page.getByRole('button', { name: 'Restore a backup' });
-  const titles = workbench.part(marks.keptDesigns).getByRole('heading', { level: 4 });
+  const titles = workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 });
   for (const [title, act] of [
     ['Clicked', () => restore.click()],
     ['Pressed', () => restore.press('Enter')],

@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { CHOOSE, PICK, READ } from './pickers.ts';
 import { expect, test } from './workbench.ts';
 
@@ -6,7 +6,7 @@ test('an engineer saves into one file again and again, and sees when it is behin
   await workbench.startFrom('NAS');
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await page.keyboard.press('Control+s');
-  const mark = workbench.part(marks.fileState);
+  const mark = workbench.part(testIds.fileState);
   await expect(mark).toHaveText('kolab.json');
   await expect(page.getByRole('status').filter({ hasText: 'Saved into kolab.json.' })).toBeAttached();
   expect(await page.title()).not.toContain('•');
@@ -44,7 +44,7 @@ test('a question that is put aside saves nothing, and a refusal is told @full', 
   await page.evaluate(CHOOSE, 'refuse' as const);
   await page.keyboard.press('Control+Shift+s');
   await expect(page.getByRole('status').filter({ hasText: 'could not be written' })).toBeAttached();
-  await expect(workbench.part(marks.fileState)).toHaveCount(0);
+  await expect(workbench.part(testIds.fileState)).toHaveCount(0);
 });
 
 test('a browser without such files downloads the design @full', async ({ workbench, page }) => {
@@ -62,7 +62,7 @@ test('a file that was opened is saved into, and is found again among the recent 
   await workbench.startFrom('NAS');
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await page.keyboard.press('Control+s');
-  await expect(workbench.part(marks.fileState)).toHaveText('kolab.json');
+  await expect(workbench.part(testIds.fileState)).toHaveText('kolab.json');
   await page.getByRole('button', { name: 'Templates' }).click();
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
   await page.evaluate(PICK);

@@ -1,12 +1,12 @@
-import { marks, outlineMark } from '../src/app/marks.ts';
-import { BROKEN, PORT, PROTOCOL, SAME_PORT, dialog, group, groupBy, openFindings } from './findings.ts';
+import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
+import { BROKEN, dialog, group, groupBy, openFindings, PORT, PROTOCOL, SAME_PORT } from './findings.ts';
 import { expect, test } from './workbench.ts';
 
 test('a finding is found, explained and fixed, and the fix is undone', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
   const finding = workbench.finding(PROTOCOL);
   await finding.getByRole('button', { name: 'Why' }).click();
-  const page1 = finding.locator(`[data-test="${marks.explanation}"]`);
+  const page1 = finding.locator(`[data-test="${testIds.explanation}"]`);
   for (const heading of ['What', 'Why it hurts', 'Bad', 'Good', 'Sources'])
     await expect(page1.getByRole('heading', { name: heading, exact: true })).toBeVisible();
   await expect(page1.getByRole('link').first()).toHaveAttribute('href', /^https:/);
@@ -23,8 +23,8 @@ test('a finding is found, explained and fixed, and the fix is undone', async ({ 
   await finding.getByRole('button', { name: /to protocol C/ }).click();
   await dialog(page).getByRole('button', { name: 'Apply' }).click();
   await expect(finding).toHaveCount(0);
-  await expect(workbench.part(marks.status)).toContainText('Done: set');
-  await workbench.part(marks.undo).click();
+  await expect(workbench.part(testIds.status)).toContainText('Done: set');
+  await workbench.part(testIds.undo).click();
   await expect(finding).toBeVisible();
 });
 
@@ -52,12 +52,12 @@ test('a finding is waived, its waiver is taken back, and an unused one is remove
   await expect(group(workbench, 'Waived')).toHaveCount(0);
 
   await workbench
-    .part(marks.outline)
+    .part(testIds.outline)
     .getByRole('treeitem', { name: /DRBD resource/ })
     .first()
     .click();
   await workbench.openTab('Inspector');
-  await workbench.part(marks.inspector).getByLabel('Protocol').selectOption('C');
+  await workbench.part(testIds.inspector).getByLabel('Protocol').selectOption('C');
   await workbench.openTab('Findings');
   const unused = workbench.finding('common/waiver-unused');
   await expect(unused).toContainText(PROTOCOL);
@@ -79,7 +79,7 @@ test('groups have counts and fold; all findings of a rule are fixed as one step 
   await expect(dialog(page).locator('dl')).toContainText(/TCP port.*7788/s);
   await dialog(page).getByRole('button', { name: 'Apply' }).click();
   await expect(ports).toHaveCount(0);
-  await workbench.part(marks.undo).click();
+  await workbench.part(testIds.undo).click();
   await expect(ports).toHaveCount(1);
   await groupBy(page, 'By element');
   await expect(group(workbench, /^ldap DRBD resource/)).toHaveCount(1);
@@ -92,7 +92,7 @@ test('all that can be fixed is shown first and fixed as one step @full', async (
   await expect(dialog(page)).toContainText('2 findings go');
   await dialog(page).getByRole('button', { name: 'Apply' }).click();
   await expect(workbench.finding(PORT)).toHaveCount(0);
-  await workbench.part(marks.undo).click();
+  await workbench.part(testIds.undo).click();
   await expect(workbench.finding(PORT)).toHaveCount(2);
 });
 
@@ -104,10 +104,10 @@ test('what is waived is told in the status bar, in the inspector and before the 
   await workbench.finding(PROTOCOL).getByRole('button', { name: 'Waive…' }).click();
   await dialog(page).getByRole('textbox').fill('A lab without data.');
   await dialog(page).getByRole('button', { name: 'Waive', exact: true }).click();
-  await expect(workbench.part(marks.findingsCount)).toContainText('1 waived');
-  await page.locator(`[data-test="${outlineMark('drbd-data')}"]`).click();
+  await expect(workbench.part(testIds.findingsCount)).toContainText('1 waived');
+  await page.locator(`[data-test="${outlineTestId('drbd-data')}"]`).click();
   await workbench.openTab('Inspector');
-  const waived = workbench.part(marks.inspector).getByRole('list', { name: 'Waived findings' });
+  const waived = workbench.part(testIds.inspector).getByRole('list', { name: 'Waived findings' });
   await expect(waived.getByRole('listitem')).toHaveText(/Waived: A lab without data\./);
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
   await expect(

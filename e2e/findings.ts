@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, type Workbench } from './workbench.ts';
 
@@ -16,7 +16,7 @@ export const SAME_PORT = example('drbd-cross-link', { 'drbd-ldap': { port: 7788 
 export async function openFindings(workbench: Workbench, design: object): Promise<void> {
   await workbench.openDesign(design);
   await workbench.openTab('Findings');
-  await expect(workbench.part(marks.finding).first()).toBeVisible();
+  await expect(workbench.part(testIds.finding).first()).toBeVisible();
 }
 
 export function dialog(page: Page): Locator {
@@ -25,12 +25,12 @@ export function dialog(page: Page): Locator {
 
 /** The findings of the list that are on the page. */
 export function rows(workbench: Workbench): Locator {
-  return workbench.part(marks.finding);
+  return workbench.part(testIds.finding);
 }
 
 /** The head of a group by its words. */
 export function group(workbench: Workbench, name: string | RegExp): Locator {
-  return workbench.part(marks.findingGroup).filter({ hasText: name });
+  return workbench.part(testIds.findingGroup).filter({ hasText: name });
 }
 
 export async function groupBy(page: Page, order: 'Worst first' | 'By element' | 'By rule'): Promise<void> {

@@ -1,17 +1,17 @@
-import { canvasMark, marks, outlineMark } from '../src/app/marks.ts';
+import { canvasTestId, outlineTestId, testIds } from '../src/app/ui/testIds.ts';
 import { manyServers } from './examples.ts';
-import { BROKEN, PROTOCOL, SAME_PORT, dialog, group, groupBy, openFindings } from './findings.ts';
+import { BROKEN, dialog, group, groupBy, openFindings, PROTOCOL, SAME_PORT } from './findings.ts';
 import { at, expect, test } from './workbench.ts';
 
 test.describe('axe finds nothing, however the page looks', () => {
   test('without design, without findings @full', async ({ workbench }) => {
     await workbench.startEmpty();
     await workbench.openTab('Findings');
-    await expect(workbench.part(marks.findings)).toContainText('An empty design');
-    await workbench.expectAccessibleInAllLooks(at(marks.findings));
+    await expect(workbench.part(testIds.findings)).toContainText('An empty design');
+    await workbench.expectAccessibleInAllLooks(at(testIds.findings));
     await workbench.palette('site').click();
-    await expect(workbench.part(marks.findings)).toContainText('No findings.');
-    await workbench.expectAccessibleInAllLooks(at(marks.findings));
+    await expect(workbench.part(testIds.findings)).toContainText('No findings.');
+    await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });
 
   test('with findings: explained, previewed, waived @full', async ({ workbench, page }) => {
@@ -19,34 +19,34 @@ test.describe('axe finds nothing, however the page looks', () => {
     await page.keyboard.press('F8');
     await page.keyboard.press('e');
     await expect(page.getByRole('heading', { name: 'Why it hurts' })).toBeVisible();
-    await workbench.expectAccessibleInAllLooks(at(marks.findings));
+    await workbench.expectAccessibleInAllLooks(at(testIds.findings));
     await page.keyboard.press('f');
-    await workbench.expectAccessibleInAllLooks(at(marks.fixPreview));
+    await workbench.expectAccessibleInAllLooks(at(testIds.fixPreview));
     await page.keyboard.press('Escape');
     await page.keyboard.press('w');
     await expect(dialog(page)).toBeVisible();
     await page.keyboard.type('because');
     await page.keyboard.press('Control+Enter');
     await group(workbench, 'Waived').getByRole('button').click();
-    await workbench.expectAccessibleInAllLooks(at(marks.findings));
+    await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });
 
   test('with findings: grouped, filtered, hidden @full', async ({ workbench, page }) => {
     await openFindings(workbench, SAME_PORT);
     for (const order of ['By rule', 'By element'] as const) {
       await groupBy(page, order);
-      await workbench.expectAccessibleInAllLooks(at(marks.findings));
+      await workbench.expectAccessibleInAllLooks(at(testIds.findings));
     }
-    await page.locator(`[data-test="${outlineMark('drbd-imap')}"] [data-test="${marks.findingsBadge}"]`).click();
-    await workbench.expectAccessibleInAllLooks(at(marks.findings));
+    await page.locator(`[data-test="${outlineTestId('drbd-imap')}"] [data-test="${testIds.findingsBadge}"]`).click();
+    await workbench.expectAccessibleInAllLooks(at(testIds.findings));
     await page.getByRole('searchbox').fill('nothing of the sort');
-    await expect(workbench.part(marks.findings)).toContainText('The filter hides all');
-    await workbench.expectAccessibleInAllLooks(at(marks.findings));
+    await expect(workbench.part(testIds.findings)).toContainText('The filter hides all');
+    await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });
 
   test('with hundreds @full', async ({ workbench }) => {
     await openFindings(workbench, manyServers(100));
-    await workbench.expectAccessibleInAllLooks(at(marks.findings));
+    await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });
 
   test('on a narrow screen, where tapping is enough @full', async ({ workbench, page }) => {
@@ -57,17 +57,17 @@ test.describe('axe finds nothing, however the page looks', () => {
     const finding = workbench.finding(PROTOCOL);
     await finding.getByRole('button', { name: 'Why' }).click();
     await expect(finding.getByRole('heading', { name: 'Why it hurts' })).toBeVisible();
-    await workbench.expectAccessibleInAllLooks(at(marks.findings));
+    await workbench.expectAccessibleInAllLooks(at(testIds.findings));
     for (const order of ['By rule', 'Worst first'] as const) {
       await groupBy(page, order);
-      const width = await workbench.part(marks.findings).evaluate((panel) => panel.getBoundingClientRect().width);
+      const width = await workbench.part(testIds.findings).evaluate((panel) => panel.getBoundingClientRect().width);
       expect(width, 'nothing makes the page wider than the screen').toBeLessThanOrEqual(390);
     }
     await finding.getByRole('button', { name: /to protocol C/ }).click();
-    await workbench.expectAccessibleInAllLooks(at(marks.findings));
+    await workbench.expectAccessibleInAllLooks(at(testIds.findings));
     await dialog(page).getByRole('button', { name: 'Cancel' }).click();
     await finding.getByRole('button', { name: 'Go to it' }).click();
     await expect(page.getByRole('tab', { name: 'Build' })).toHaveAttribute('aria-selected', 'true');
-    await expect(page.locator(`[data-test="${canvasMark('drbd-data')}"]`).first()).toBeFocused();
+    await expect(page.locator(`[data-test="${canvasTestId('drbd-data')}"]`).first()).toBeFocused();
   });
 });

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
-import { canvasMark, marks, outlineMark } from '../src/app/marks.ts';
-import { BROKEN, PROTOCOL, dialog, openFindings, rows } from './findings.ts';
+import { canvasTestId, outlineTestId, testIds } from '../src/app/ui/testIds.ts';
+import { BROKEN, dialog, openFindings, PROTOCOL, rows } from './findings.ts';
 import { expect, test } from './workbench.ts';
 
 /** How many findings a badge stands for: "2+3" are five. */
@@ -12,26 +12,26 @@ test('a badge leads to the findings of its element', async ({ workbench, page })
   await openFindings(workbench, BROKEN);
   const total = await workbench.countFindings();
   const places = [
-    page.locator(`[data-test="${canvasMark('drbd-data')}"]`),
-    page.locator(`[data-test="${outlineMark('drbd-data')}"]`),
-    workbench.part(marks.diagram),
+    page.locator(`[data-test="${canvasTestId('drbd-data')}"]`),
+    page.locator(`[data-test="${outlineTestId('drbd-data')}"]`),
+    workbench.part(testIds.diagram),
   ];
   for (const place of places) {
     await workbench.openTab('Inspector');
-    await place.locator(`[data-test="${marks.findingsBadge}"]`).first().click();
+    await place.locator(`[data-test="${testIds.findingsBadge}"]`).first().click();
     await expect(page.getByRole('tab', { name: 'Findings' })).toHaveAttribute('aria-selected', 'true');
     await expect(workbench.finding(PROTOCOL)).toBeVisible();
     expect(await rows(workbench).count()).toBeLessThan(total);
     await expect(rows(workbench).first().getByRole('button').first()).toBeFocused();
   }
   await page.getByRole('button', { name: /Show findings on other elements/ }).click();
-  await expect(workbench.part(marks.findingsShown)).toHaveText(`${total} of ${total} shown`);
+  await expect(workbench.part(testIds.findingsShown)).toHaveText(`${total} of ${total} shown`);
 });
 
 test('a folded row of the outline counts what is in it @full', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
-  const row = page.locator(`[data-test="${outlineMark('drbd-data')}"]`);
-  const badge = row.locator(`[data-test="${marks.findingsBadge}"]`);
+  const row = page.locator(`[data-test="${outlineTestId('drbd-data')}"]`);
+  const badge = row.locator(`[data-test="${testIds.findingsBadge}"]`);
   const open = await inBadge(badge);
   await row.focus();
   await page.keyboard.press('ArrowLeft');
@@ -39,14 +39,14 @@ test('a folded row of the outline counts what is in it @full', async ({ workbenc
   const folded = await inBadge(badge);
   expect(folded).toBeGreaterThan(open);
   await badge.click();
-  await expect(workbench.part(marks.findingsShown)).toHaveText(new RegExp(`^${folded} of `));
+  await expect(workbench.part(testIds.findingsShown)).toHaveText(new RegExp(`^${folded} of `));
 });
 
 test('a badge tells errors from what is milder, and a warning from an info @full', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
-  const inOutline = page.locator(`[data-test="${outlineMark('drbd-data')}"] [data-test="${marks.findingsBadge}"]`);
+  const inOutline = page.locator(`[data-test="${outlineTestId('drbd-data')}"] [data-test="${testIds.findingsBadge}"]`);
   // The arrow of the figure stands for the filesystem too, which has infos of its own.
-  const inFigure = workbench.part(marks.diagram).locator(`[data-test="${marks.findingsBadge}"]`).first();
+  const inFigure = workbench.part(testIds.diagram).locator(`[data-test="${testIds.findingsBadge}"]`).first();
   const expectBadges = async (outline: readonly [string, string], figure: readonly [string, string]): Promise<void> => {
     await expect(inOutline).toHaveText(outline[0]);
     await expect(inOutline).toHaveAttribute('title', `${outline[1]}; click to read`);

@@ -1,7 +1,7 @@
-import { canvasMark, marks, outlineMark } from '../src/app/marks.ts';
+import { canvasTestId, outlineTestId, testIds } from '../src/app/ui/testIds.ts';
 import { example, manyServers } from './examples.ts';
-import { BROKEN, PROTOCOL, dialog, group, groupBy, openFindings, rows } from './findings.ts';
-import { tabTo } from './hands.ts';
+import { BROKEN, dialog, group, groupBy, openFindings, PROTOCOL, rows } from './findings.ts';
+import { tabTo } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
 test('F on a finding that nothing mends by itself says so @full', async ({ workbench, page }) => {
@@ -11,13 +11,13 @@ test('F on a finding that nothing mends by itself says so @full', async ({ workb
     .first();
   await stubborn.getByRole('button').first().focus();
   await page.keyboard.press('f');
-  await expect(workbench.part(marks.status)).toContainText('Nothing mends this by itself.');
+  await expect(workbench.part(testIds.status)).toContainText('Nothing mends this by itself.');
   await expect(dialog(page)).toHaveCount(0);
 });
 
 test('F8 finds, E explains, F fixes with a preview, W waives and takes back @full', async ({ workbench, page }) => {
   await workbench.openDesign(BROKEN);
-  await expect(workbench.part(marks.findingsCount)).toContainText('error');
+  await expect(workbench.part(testIds.findingsCount)).toContainText('error');
   await page.keyboard.press('F8');
   const current = workbench.currentFinding();
   for (let step = 0; step < 20; step += 1) {
@@ -74,7 +74,7 @@ test('an unused waiver appears when its cause has gone, and F removes it @full',
   await page.keyboard.press('f');
   await page.keyboard.press('Enter');
   await expect(unused).toHaveCount(0);
-  await expect(workbench.part(marks.findings), 'the focus is not lost').toBeFocused();
+  await expect(workbench.part(testIds.findings), 'the focus is not lost').toBeFocused();
 });
 
 test('F8 goes round through what is shown, opens folded groups and tells where it is @full', async ({
@@ -84,7 +84,7 @@ test('F8 goes round through what is shown, opens folded groups and tells where i
   await openFindings(workbench, BROKEN);
   await groupBy(page, 'By element');
   const total = await workbench.countFindings();
-  const open = workbench.part(marks.findingGroup).getByRole('button', { expanded: true });
+  const open = workbench.part(testIds.findingGroup).getByRole('button', { expanded: true });
   while ((await open.count()) > 0) await open.first().click();
   await expect(rows(workbench)).toHaveCount(0);
   const key = (): Promise<string | null> => workbench.currentFinding().getAttribute('data-row');
@@ -106,11 +106,11 @@ test('Enter goes to the element, F8 comes back to the next finding @full', async
   await page.getByRole('searchbox').fill(PROTOCOL);
   await page.keyboard.press('F8');
   await page.keyboard.press('Enter');
-  await expect(page.locator(`[data-test="${canvasMark('drbd-data')}"]`).first()).toBeFocused();
-  await expect(page.locator(`[data-test="${outlineMark('drbd-data')}"]`)).toHaveAttribute('aria-selected', 'true');
+  await expect(page.locator(`[data-test="${canvasTestId('drbd-data')}"]`).first()).toBeFocused();
+  await expect(page.locator(`[data-test="${outlineTestId('drbd-data')}"]`)).toHaveAttribute('aria-selected', 'true');
   await page.keyboard.press('F8');
   await expect(workbench.finding(PROTOCOL).getByRole('button').first()).toBeFocused();
-  const row = page.locator(`[data-test="${outlineMark('drbd-data')}"]`);
+  const row = page.locator(`[data-test="${outlineTestId('drbd-data')}"]`);
   await row.focus();
   await page.keyboard.press('Control+.');
   await expect(rows(workbench).first().getByRole('button').first()).toBeFocused();
@@ -128,7 +128,7 @@ test('typing is not interrupted by F8 @full', async ({ workbench, page }) => {
 test('the panel is a handful of tab stops, however long the list @full', async ({ workbench, page }) => {
   await openFindings(workbench, manyServers(20));
   const stops = await workbench
-    .part(marks.findings)
+    .part(testIds.findings)
     .evaluate(
       (panel) =>
         [...panel.querySelectorAll('a[href], button, input, select, [tabindex]')].filter(
@@ -137,15 +137,15 @@ test('the panel is a handful of tab stops, however long the list @full', async (
     );
   expect(stops).toBeLessThan(11);
   expect(await rows(workbench).count()).toBeGreaterThan(20);
-  expect(await page.locator(`[data-test="${marks.palette}"] [tabindex="0"]`).count()).toBe(1);
+  expect(await page.locator(`[data-test="${testIds.palette}"] [tabindex="0"]`).count()).toBe(1);
 });
 
 test('after Start empty the focus is where one goes on @full', async ({ workbench, page }) => {
-  await tabTo(workbench.part(marks.start).getByRole('button', { name: 'Start empty' }));
+  await tabTo(workbench.part(testIds.start).getByRole('button', { name: 'Start empty' }));
   await page.keyboard.press('Enter');
-  await expect(workbench.part(marks.palette)).toBeFocused();
+  await expect(workbench.part(testIds.palette)).toBeFocused();
   await page.keyboard.press('Tab');
-  await expect(workbench.part(marks.palette).getByRole('button').first()).toBeFocused();
+  await expect(workbench.part(testIds.palette).getByRole('button').first()).toBeFocused();
 });
 
 test('hundreds of findings: only what is near the view is on the page, the keys reach all @full', async ({
@@ -168,17 +168,17 @@ test('F8 shows the finding over the figure that has the full screen @full', asyn
   await workbench.box(/^bob, Server/).click({ position: { x: 40, y: 10 } });
   await page.keyboard.press('f');
   await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
-  const strip = workbench.part(marks.findingStrip);
+  const strip = workbench.part(testIds.findingStrip);
   await expect(strip).toHaveCount(0);
   await page.keyboard.press('F8');
   await expect(strip).toBeInViewport();
   const first = await strip.textContent();
   await expect(workbench.figure().locator(':focus'), 'keys go on through the figure').toHaveCount(1);
-  await workbench.expectAccessible(marks.diagram);
+  await workbench.expectAccessible(testIds.diagram);
   await page.keyboard.press('F8');
   await expect(strip).not.toHaveText(first ?? '');
   await page.keyboard.press('Control+c');
-  const notice = workbench.part(marks.diagram).getByRole('status').filter({ hasText: 'copied' });
+  const notice = workbench.part(testIds.diagram).getByRole('status').filter({ hasText: 'copied' });
   await expect(notice, 'what the page says is seen there, too').toBeInViewport();
   await page.keyboard.press('f');
   await expect(strip).toHaveCount(0);
@@ -194,7 +194,7 @@ test('the menu of an element opens over the figure that has the full screen; a n
   await page.keyboard.press('f');
   await expect.poll(isFull).toBe(true);
   await workbench.figure().locator(':focus').press('m');
-  await workbench.part(marks.menu).getByRole('menuitem', { name: 'Let it fail' }).click();
+  await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Let it fail' }).click();
   await expect(workbench.drawn(/^Slave, .*failed/)).toBeVisible();
   expect(await isFull()).toBe(true);
   await workbench.figure().locator(':focus').press('F2');

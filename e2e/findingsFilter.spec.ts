@@ -1,11 +1,11 @@
-import { marks } from '../src/app/marks.ts';
-import { BROKEN, PROTOCOL, openFindings, rows } from './findings.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { BROKEN, openFindings, PROTOCOL, rows } from './findings.ts';
 import { expect, test } from './workbench.ts';
 
 test('severity, kind and words filter the list, and the filter is cleared', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
   const total = await workbench.countFindings();
-  const shown = workbench.part(marks.findingsShown);
+  const shown = workbench.part(testIds.findingsShown);
   await expect(shown).toHaveText(`${total} of ${total} shown`);
   const chips = page.getByRole('toolbar', { name: 'Show' });
   for (const severity of [/error/, /warning/, /info/]) {
@@ -25,7 +25,7 @@ test('severity, kind and words filter the list, and the filter is cleared', asyn
   await workbench.openTab('Findings');
   await expect(rows(workbench), 'the filter stays').toHaveCount(1);
   await page.getByRole('searchbox').fill('xyzzy');
-  await expect(workbench.part(marks.findings)).toContainText(`The filter hides all ${total} findings.`);
+  await expect(workbench.part(testIds.findings)).toContainText(`The filter hides all ${total} findings.`);
   await page.getByRole('button', { name: 'Clear filter' }).last().click();
   await expect(shown).toHaveText(`${total} of ${total} shown`);
 });
@@ -35,5 +35,5 @@ test('the search looks into the pages of the rules @full', async ({ workbench, p
   const total = await workbench.countFindings();
   await page.getByRole('searchbox', { name: 'Search findings' }).fill('two writers would read old blocks');
   await expect(workbench.finding(PROTOCOL)).toBeVisible();
-  await expect(workbench.part(marks.findingsShown)).toHaveText(`1 of ${total} shown`);
+  await expect(workbench.part(testIds.findingsShown)).toHaveText(`1 of ${total} shown`);
 });

@@ -5,7 +5,7 @@ import { expect, test } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { launch, type ElementHandle, type Page } from 'puppeteer-core';
 import { findFirefox } from '../scripts/findBrowser.mjs';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { at } from './workbench.ts';
 
 /** Firefox resolves no names and starts no background services, so it only connects to the test server. */
@@ -78,14 +78,14 @@ test('Firefox opens a template, draws it, shows its findings and downloads the b
     });
 
     await page.goto(`${baseURL}/`);
-    await click(page, `${at(marks.start)} button`, 'DRBD, single-primary');
-    await find(page, `${at(marks.diagram)} svg[role="group"] text`, 'Data Disk');
+    await click(page, `${at(testIds.start)} button`, 'DRBD, single-primary');
+    await find(page, `${at(testIds.diagram)} svg[role="group"] text`, 'Data Disk');
 
     await click(page, '[role="tab"]', 'Findings');
-    await find(page, at(marks.finding), '');
+    await find(page, at(testIds.finding), '');
 
     await click(page, '[role="tab"]', 'Files');
-    await find(page, at(marks.fileRow), 'README.md');
+    await find(page, at(testIds.fileRow), 'README.md');
     await click(page, 'button:enabled', 'Download bundle');
     // Firefox writes to a .part file and renames it when the download is complete.
     const zip = join(downloads, 'drbd-single-primary.zip');

@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
 test('what is not accessible stands out more where high contrast is asked for @full', async ({ workbench, page }) => {
@@ -52,9 +52,9 @@ test('with the colours of the system, what is selected has a frame and the figur
       .locator(selector)
       .first()
       .evaluate((element) => getComputedStyle(element).outlineWidth);
-  await workbench.part(marks.outline).getByRole('treeitem').first().click();
-  expect(await widthOf(marks.outline, '[aria-selected="true"]')).toBe('2px');
-  const paper = await workbench.part(marks.diagram).evaluate((pane) => {
+  await workbench.part(testIds.outline).getByRole('treeitem').first().click();
+  expect(await widthOf(testIds.outline, '[aria-selected="true"]')).toBe('2px');
+  const paper = await workbench.part(testIds.diagram).evaluate((pane) => {
     const text = pane.querySelector('text');
     return { ink: text?.getAttribute('fill'), shown: text && getComputedStyle(text).fill };
   });

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { fixable, template, withFolder, type Folder } from './cli.ts';
 import { expect, test as base } from './workbench.ts';
 
@@ -31,7 +31,7 @@ test('the command and the page refuse a bad file with the same cause and place',
     const run = folder.sh(`NODE_OPTIONS=--max-old-space-size=256 quorate ${command} file`);
     expect(run).toMatchObject({ status: 2, out: '', err: expect.stringMatching(cause) });
     const [, place = '', message = ''] = /^quorate: file: (?:(line \d+, column \d+): )?(.*)\n$/.exec(run.err)!;
-    await workbench.part(marks.fileInput).setInputFiles(folder.path('file'));
+    await workbench.part(testIds.fileInput).setInputFiles(folder.path('file'));
     const dialog = page.getByRole('dialog', { name: 'Cannot open file' });
     await expect(dialog.getByRole('listitem')).toHaveText(message + place);
     await dialog.getByRole('button', { name: 'Close', exact: true }).last().click();
@@ -40,7 +40,7 @@ test('the command and the page refuse a bad file with the same cause and place',
 
 test('the page offers each graph of a document, and all of them', async ({ workbench, page, folder }) => {
   folder.write('page.txt', utf16(PAGE));
-  await workbench.part(marks.fileInput).setInputFiles(folder.path('page.txt'));
+  await workbench.part(testIds.fileInput).setInputFiles(folder.path('page.txt'));
   const dialog = page.getByRole('dialog', { name: 'Import page.txt' });
   await expect(dialog.getByRole('radio')).toHaveCount(4);
   await expect(dialog).toContainText(/8\s×\sServer/);
@@ -56,10 +56,10 @@ test('the page opens a UTF-16 design and a PNG from the command, whatever their 
   folder,
 }) => {
   folder.write('design.txt', utf16(template('nas')));
-  await workbench.part(marks.fileInput).setInputFiles(folder.path('design.txt'));
+  await workbench.part(testIds.fileInput).setInputFiles(folder.path('design.txt'));
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
   folder.sh('quorate new glusterfs | quorate render - --format png -o image');
-  await workbench.part(marks.fileInput).setInputFiles(folder.path('image'));
+  await workbench.part(testIds.fileInput).setInputFiles(folder.path('image'));
   await expect(workbench.drawn(/^GFS Mount,/)).toHaveCount(2);
 });
 

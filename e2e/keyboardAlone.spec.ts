@@ -1,13 +1,13 @@
 import type { Locator, Page } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
-import { restOf, tabTo } from './hands.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { restOf, tabTo } from './gestures.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 // Nothing here is reached but by Tab, arrows and keys.
 
 /** Starts from a card of the start page. */
 async function start(workbench: Workbench, title: string): Promise<void> {
-  await tabTo(workbench.part(marks.start).getByRole('button', { name: new RegExp(`^${title}`) }));
+  await tabTo(workbench.part(testIds.start).getByRole('button', { name: new RegExp(`^${title}`) }));
   await workbench.page.keyboard.press('Enter');
   await expect(workbench.figure()).toBeVisible();
 }
@@ -27,7 +27,7 @@ async function walkTo(wanted: Locator, key: string): Promise<void> {
 /** Tab leads to the canvas, arrows to the box. */
 async function goToBox(workbench: Workbench, name: RegExp): Promise<Locator> {
   const box = workbench.box(name);
-  await tabTo(workbench.part(marks.canvas).locator('[data-element]'));
+  await tabTo(workbench.part(testIds.canvas).locator('[data-element]'));
   await workbench.page.keyboard.press('Home');
   await walkTo(box, 'ArrowDown');
   await expect(box).toHaveAttribute('aria-pressed', 'true');
@@ -140,8 +140,8 @@ test('keys of the browser stay its own, and single keys mean nothing to those wh
   await start(workbench, 'NAS');
   expect(await takenKeys(page, true), 'the page').toEqual(['select all']);
   for (const place of [
-    workbench.part(marks.canvas).locator('[data-element]'),
-    workbench.part(marks.outline).getByRole('treeitem'),
+    workbench.part(testIds.canvas).locator('[data-element]'),
+    workbench.part(testIds.outline).getByRole('treeitem'),
     workbench.figure().getByRole('button'),
   ]) {
     await tabTo(place);
@@ -153,15 +153,15 @@ test('keys of the browser stay its own, and single keys mean nothing to those wh
   await page.keyboard.type('do n');
   await expect(page.getByRole('menuitemradio', { name: 'Do nothing' })).toBeFocused();
   await page.keyboard.press('Enter');
-  const undo = (await workbench.part(marks.undo).getAttribute('aria-label')) ?? '';
+  const undo = (await workbench.part(testIds.undo).getAttribute('aria-label')) ?? '';
   const box = await goToBox(workbench, /^Kolab Server 1, Server/);
   await page.keyboard.type('lLmM!sd1/?');
   await expect(box).toBeFocused();
   await expect(page.getByRole('dialog').or(page.getByRole('menu'))).toHaveCount(0);
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName(undo);
-  await tabTo(workbench.part(marks.outline).getByRole('treeitem'));
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(undo);
+  await tabTo(workbench.part(testIds.outline).getByRole('treeitem'));
   await page.keyboard.press('l');
-  await expect(workbench.part(marks.outline).getByRole('treeitem', { name: /^LDAP/ })).toBeFocused();
+  await expect(workbench.part(testIds.outline).getByRole('treeitem', { name: /^LDAP/ })).toBeFocused();
   await page.keyboard.press('Shift+F10');
   await expect(page.getByRole('menu', { name: 'Actions of LDAP' })).toBeVisible();
 });
@@ -221,7 +221,7 @@ test('a name that cannot be is refused in its box, with the reason @full', async
   await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('Tab');
   await expect(name).toHaveCount(0);
-  await expect(workbench.part(marks.status)).toContainText('This one is still called bob.');
+  await expect(workbench.part(testIds.status)).toContainText('This one is still called bob.');
   await expect(workbench.box(/^bob, Server/)).toBeVisible();
 });
 
@@ -244,8 +244,8 @@ test('the next key acts on what has the focus: a server just added, and what und
   await expect(charlie).toHaveCount(0);
   await expect(workbench.box(/^kolab · xfs, DRBD resource/)).toBeVisible();
 
-  const row = (name: RegExp): Locator => workbench.part(marks.outline).getByRole('treeitem', { name });
-  await tabTo(workbench.part(marks.outline).getByRole('treeitem'));
+  const row = (name: RegExp): Locator => workbench.part(testIds.outline).getByRole('treeitem', { name });
+  await tabTo(workbench.part(testIds.outline).getByRole('treeitem'));
   await page.keyboard.press('End');
   await walkTo(row(/^fence_bob, /), 'ArrowUp');
   await page.keyboard.press('Delete');
@@ -270,8 +270,8 @@ test('in the figure, too, the focus goes to what undo brings back @full', async 
 
 test('undo of an addition leads back to where it was made @full', async ({ workbench, page }) => {
   await start(workbench, 'DRBD, single-primary');
-  const bob = workbench.part(marks.outline).getByRole('treeitem', { name: /^bob, Server/ });
-  await tabTo(workbench.part(marks.outline).getByRole('treeitem'));
+  const bob = workbench.part(testIds.outline).getByRole('treeitem', { name: /^bob, Server/ });
+  await tabTo(workbench.part(testIds.outline).getByRole('treeitem'));
   await walkTo(bob, 'ArrowDown');
   await page.keyboard.press('Insert');
   await page.keyboard.type('data disk');
@@ -287,12 +287,12 @@ test('the first Down in a list of targets leads to the second of them @full', as
   await start(workbench, 'DRBD, single-primary');
   await goToBox(workbench, /^bob, Server/);
   await page.keyboard.press('Insert');
-  const targets = workbench.part(marks.targets).getByRole('listitem').getByRole('button');
+  const targets = workbench.part(testIds.targets).getByRole('listitem').getByRole('button');
   await page.keyboard.press('ArrowDown');
   await expect(targets.nth(1)).toBeFocused();
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('ArrowUp');
-  await expect(workbench.part(marks.targets).getByRole('textbox')).toBeFocused();
+  await expect(workbench.part(testIds.targets).getByRole('textbox')).toBeFocused();
 });
 
 test('a long text has the focus when it opens, so that keys scroll it @full', async ({ workbench, page }) => {
@@ -314,7 +314,7 @@ test('Ctrl+F and Ctrl+/ search from a field of the inspector, where / is a lette
   await start(workbench, 'DRBD, single-primary');
   await goToBox(workbench, /^bob, Server/);
   await page.keyboard.press('Alt+Enter');
-  const field = workbench.part(marks.inspector).getByLabel('Name', { exact: true });
+  const field = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });
   await expect(field).toBeFocused();
   for (const keys of ['Control+f', 'Control+/']) {
     await page.keyboard.press(keys);

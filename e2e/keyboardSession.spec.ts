@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
-import { restOf, tabTo } from './hands.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { restOf, tabTo } from './gestures.ts';
 import { CHOOSE } from './pickers.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
@@ -27,7 +27,7 @@ test('an architect selects, renames, replicates, adds a peer and makes room by k
 }) => {
   await workbench.startFrom('GlusterFS');
   const server = workbench.box(/^Kolab Server 1, Server/);
-  const inspector = workbench.part(marks.inspector);
+  const inspector = workbench.part(testIds.inspector);
   await server.press('Space');
   await page.keyboard.press('Shift+ArrowDown');
   await page.keyboard.press('Shift+ArrowDown');
@@ -44,7 +44,7 @@ test('an architect selects, renames, replicates, adds a peer and makes room by k
   await expect(disk).toBeFocused();
   await page.keyboard.press('l');
   await page.keyboard.type('os disk (mail)');
-  await expect(workbench.part(marks.targets).getByText('would be lost together')).toBeVisible();
+  await expect(workbench.part(testIds.targets).getByText('would be lost together')).toBeVisible();
   await page.keyboard.press('Escape');
   await choose(workbench, mail, 'replicate mail');
   await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(1);
@@ -62,14 +62,14 @@ test('an architect selects, renames, replicates, adds a peer and makes room by k
   await expect(last, 'the view follows the focus').toBeInViewport({ ratio: 1 });
 
   for (const [name, mark] of [
-    ['Width of the palette', marks.palette],
-    ['Width of the figure', marks.diagram],
+    ['Width of the palette', testIds.palette],
+    ['Width of the figure', testIds.diagram],
   ] as const) {
     const width = async (): Promise<number> => (await workbench.part(mark).boundingBox())?.width ?? 0;
     const before = await width();
     const divider = page.getByRole('separator', { name });
     await tabTo(divider);
-    await page.keyboard.press(mark === marks.palette ? 'ArrowRight' : 'ArrowLeft');
+    await page.keyboard.press(mark === testIds.palette ? 'ArrowRight' : 'ArrowLeft');
     await expect.poll(width).toBeGreaterThan(before + 20);
   }
 });
@@ -82,7 +82,7 @@ test('an author sets the figure up and gives it away by keys alone @full', async
     await list.focus();
     await page.keyboard.type(words);
   };
-  const settings = workbench.part(marks.inspector);
+  const settings = workbench.part(testIds.inspector);
   const server = workbench.drawn(/^alice/).first();
   await pick(settings.getByLabel('Server titles'), 'Names');
   const filled = await server.locator('rect').first().getAttribute('fill');
@@ -152,7 +152,7 @@ test('a writer chooses the look, opens a recent file and takes the design over b
   await expect.poll(height).toBeGreaterThan(dense + 4);
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await entry('File', 'save');
-  await expect(workbench.part(marks.fileState)).toHaveText('kolab.json');
+  await expect(workbench.part(testIds.fileState)).toHaveText('kolab.json');
   await entry('Templates', 'san');
   await expect(page.getByLabel('Name of the design')).toHaveValue(/^SAN/);
   await entry('File', 'kolab.json');
@@ -162,10 +162,10 @@ test('a writer chooses the look, opens a recent file and takes the design over b
   const second = new Workbench(await context.newPage());
   await second.open();
   await second.page.getByRole('button', { name: 'Edit here instead' }).press('Enter');
-  await expect(second.part(marks.banners)).toBeEmpty();
+  await expect(second.part(testIds.banners)).toBeEmpty();
   await second.box(/^IMAP, /).press('Space');
   await second.page.keyboard.press('Delete');
   await expect(second.box(/^IMAP, /)).toHaveCount(0);
   await page.bringToFront();
-  await expect(workbench.part(marks.banners)).toContainText('being edited in another tab');
+  await expect(workbench.part(testIds.banners)).toContainText('being edited in another tab');
 });

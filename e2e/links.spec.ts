@@ -1,5 +1,5 @@
-import { marks } from '../src/app/marks.ts';
-import { everyNth, sample } from '../tests/full.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 const NAME = 'Name of the design';
@@ -38,7 +38,7 @@ test('an architect sends a link, and a colleague opens it beside her own design'
   await expect(workbench.drawn(/^Data Disk/).first()).toBeVisible();
   expect(new URL(page.url()).hash).toBe('');
   await page.getByRole('button', { name: 'Designs' }).click();
-  const titles = workbench.part(marks.keptDesigns).getByRole('heading', { level: 4 });
+  const titles = workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 });
   await expect(titles.filter({ hasText: 'My own' })).toHaveCount(1);
   expect(downloads).toEqual([]);
 });
@@ -66,7 +66,7 @@ test('S-30: a link that is put aside changes nothing, and is not asked about aga
   await expect(page.getByLabel(NAME)).toHaveValue('My own');
   await expect(dialog).toHaveCount(0);
   await page.getByRole('button', { name: 'Designs' }).click();
-  await expect(workbench.part(marks.keptDesigns).getByRole('heading', { level: 4 })).toHaveText(['My own']);
+  await expect(workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 })).toHaveText(['My own']);
 });
 
 test.describe('S-25: a link that cannot be opened says why and what to do', () => {

@@ -1,17 +1,17 @@
-import { marks } from '../src/app/marks.ts';
-import { dragTo, restOf } from './hands.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { dragTo, restOf } from './gestures.ts';
 import { CHOOSE, READ } from './pickers.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 /** Takes an entry of the menu that a right click opens on a box. */
 async function choose(workbench: Workbench, box: RegExp, entry: string): Promise<void> {
   await workbench.box(box).click({ button: 'right', position: { x: 30, y: 8 } });
-  await workbench.part(marks.menu).getByRole('menuitem', { name: entry }).click();
+  await workbench.part(testIds.menu).getByRole('menuitem', { name: entry }).click();
 }
 
 test('an architect moves, cuts, replicates, links and resizes without a key @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
-  const targets = workbench.part(marks.targets);
+  const targets = workbench.part(testIds.targets);
   await choose(workbench, /^IMAP, /, 'Move to…');
   await targets.getByRole('button', { name: /^Kolab Server 2/ }).click();
   await expect(workbench.box(/^IMAP, /)).toHaveAccessibleName(/ in Kolab Server 2/);
@@ -35,9 +35,9 @@ test('an architect moves, cuts, replicates, links and resizes without a key @ful
   await first!.click();
   for (const box of [second!, workbench.box(/^OS Disk, Disk in Kolab Server 1/)])
     await box.click({ modifiers: ['Shift'] });
-  await expect(workbench.part(marks.inspector)).toContainText('3 elements selected');
+  await expect(workbench.part(testIds.inspector)).toContainText('3 elements selected');
   await workbench.box(/^OS Disk, Disk in Kolab Server 1/).click({ modifiers: ['Shift'] });
-  await workbench.part(marks.inspector).getByLabel('Size', { exact: true }).fill('3 TiB');
+  await workbench.part(testIds.inspector).getByLabel('Size', { exact: true }).fill('3 TiB');
   await expect(workbench.drawn(/^Data Disk, 3 TiB/)).toHaveCount(2);
   await expect(workbench.drawn(/^OS Disk, 3 TiB/)).toHaveCount(0);
 
@@ -53,20 +53,20 @@ test('a reader makes room, chooses what the figure tells and saves it, without a
   await workbench.startFrom('DRBD, single-primary');
   const widthOf = async (mark: string): Promise<number> =>
     Math.round((await workbench.part(mark).boundingBox())?.width ?? 0);
-  const palette = await widthOf(marks.palette);
+  const palette = await widthOf(testIds.palette);
   const divider = await restOf(page.getByRole('separator', { name: 'Width of the palette' }));
   await dragTo(page, divider, { x: divider.x + 70, y: divider.y });
-  await expect.poll(() => widthOf(marks.palette)).toBe(palette + 70);
+  await expect.poll(() => widthOf(testIds.palette)).toBe(palette + 70);
   await page.mouse.dblclick(divider.x + 70, divider.y);
-  await expect.poll(() => widthOf(marks.palette)).toBe(palette);
-  const figure = await widthOf(marks.diagram);
+  await expect.poll(() => widthOf(testIds.palette)).toBe(palette);
+  const figure = await widthOf(testIds.diagram);
   await page.getByRole('button', { name: /^Commands/ }).click();
   await page.getByRole('dialog').getByRole('combobox').fill('wider');
   await page.getByRole('option', { name: 'Wider figure' }).click();
-  await expect.poll(() => widthOf(marks.diagram)).toBe(figure + 80);
+  await expect.poll(() => widthOf(testIds.diagram)).toBe(figure + 80);
   await workbench.waitUntilSaved();
   await page.reload();
-  await expect.poll(() => widthOf(marks.diagram)).toBe(figure + 80);
+  await expect.poll(() => widthOf(testIds.diagram)).toBe(figure + 80);
 
   const master = workbench.drawn(/^Master/).first();
   const fitted = await restOf(master);
@@ -75,7 +75,7 @@ test('a reader makes room, chooses what the figure tells and saves it, without a
   await page.getByRole('button', { name: 'Fit the figure' }).click();
   expect(await restOf(master)).toEqual(fitted);
 
-  const settings = workbench.part(marks.inspector);
+  const settings = workbench.part(testIds.inspector);
   await settings.getByLabel('Server titles').selectOption({ label: 'Names' });
   await expect(workbench.drawn(/^alice/).first()).toBeVisible();
   await expect(master).toHaveCount(0);
@@ -95,11 +95,11 @@ test('a reader makes room, chooses what the figure tells and saves it, without a
   };
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await save('Save Ctrl+S');
-  await expect(workbench.part(marks.fileState)).toHaveText('kolab.json');
+  await expect(workbench.part(testIds.fileState)).toHaveText('kolab.json');
   await page.getByLabel('Name of the design').fill('Mail');
   await page.evaluate(CHOOSE, 'copy.json' as const);
   await save('Save as…');
-  await expect(workbench.part(marks.fileState)).toHaveText('copy.json');
+  await expect(workbench.part(testIds.fileState)).toHaveText('copy.json');
   expect(await page.evaluate(READ, 'copy.json')).toMatchObject({ title: 'Mail' });
   expect(await page.evaluate(READ, 'kolab.json')).toMatchObject({ title: 'DRBD, single-primary' });
 });

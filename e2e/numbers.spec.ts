@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
 test.use({ locale: 'de-DE' });
@@ -6,7 +6,7 @@ test.use({ locale: 'de-DE' });
 test('sizes are typed and shown as in the country of the reader, and figures keep the point', async ({ workbench }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.drawn(/^Data Disk, 500 GiB, no access/).click();
-  const inspector = workbench.part(marks.inspector);
+  const inspector = workbench.part(testIds.inspector);
   const size = inspector.getByLabel('Size', { exact: true });
   await expect(size).toHaveAccessibleDescription('≈ 537 GB');
   await size.fill('1.500 GiB');
@@ -40,6 +40,6 @@ test('a deployment is inserted with a plan of sizes and addresses, once the plan
   await expect(workbench.box(/^Data Disk/).filter({ hasText: '1.5 TiB' })).toHaveCount(3);
   await workbench.box(/^storage, Network/).click();
   await expect(
-    workbench.part(marks.inspector).getByRole('button', { name: /^10\.77\.1\.\d \([\w-]+\) Address/ }),
+    workbench.part(testIds.inspector).getByRole('button', { name: /^10\.77\.1\.\d \([\w-]+\) Address/ }),
   ).toHaveCount(3);
 });

@@ -1,7 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { readFileSync } from 'node:fs';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { fillStore } from './browserStore.ts';
 import { expect, test as base, Workbench } from './workbench.ts';
 
@@ -71,7 +71,7 @@ test('everything works with the network cut after the first load', async ({ kept
   await kept.expectAccessibleInAllLooks('footer');
   // Parts of the page that were never asked for before.
   await kept.openTab('Files');
-  await expect(kept.part(marks.fileTree)).toContainText('drbd');
+  await expect(kept.part(testIds.fileTree)).toContainText('drbd');
   const { bytes } = await kept.exportAs('SVG');
   expect(bytes.toString()).toContain('<svg');
 });
@@ -80,9 +80,9 @@ test('a newer build waits until the user asks for it, and nothing is lost @full'
   await kept.startFrom('NAS');
   site.build = 'newer-';
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
-  const banners = kept.part(marks.banners);
+  const banners = kept.part(testIds.banners);
   await expect(banners).toContainText('A new version of Quorate is ready');
-  await kept.expectAccessible(marks.banners);
+  await kept.expectAccessible(testIds.banners);
   await page.getByLabel('Name of the design').fill('Typed before the update');
   await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
   await expect(page.getByLabel('Name of the design')).toHaveValue('Typed before the update');
@@ -97,9 +97,9 @@ test('a newer build is not loaded over changes that are kept nowhere @full', asy
   await page.getByLabel('Name of the design').fill('Precious');
   site.build = 'newer-';
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
-  const banners = kept.part(marks.banners);
+  const banners = kept.part(testIds.banners);
   await banners.getByRole('button', { name: 'Update now' }).click();
-  await expect(kept.part(marks.status)).toContainText('Your last changes would be lost');
+  await expect(kept.part(testIds.status)).toContainText('Your last changes would be lost');
   await expect(banners).not.toContainText('Your design is kept');
   await kept.download(() => banners.getByRole('button', { name: 'Save design file' }).click());
   await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
@@ -115,19 +115,19 @@ test('a newer build can wait, and a tab that is left on the old one is told @ful
   await kept.waitUntilSaved();
   const second = new Workbench(await context.newPage());
   await second.page.goto(page.url());
-  await expect(second.part(marks.banners)).toContainText('edited in another tab');
+  await expect(second.part(testIds.banners)).toContainText('edited in another tab');
   site.build = 'newer-';
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
-  await kept.part(marks.banners).getByRole('button', { name: 'Later' }).press('Enter');
-  await expect(kept.part(marks.banners)).toBeEmpty();
+  await kept.part(testIds.banners).getByRole('button', { name: 'Later' }).press('Enter');
+  await expect(kept.part(testIds.banners)).toBeEmpty();
   await Promise.all([
     second.page.waitForEvent('load'),
-    second.part(marks.banners).getByRole('button', { name: 'Update now' }).tap(),
+    second.part(testIds.banners).getByRole('button', { name: 'Update now' }).tap(),
   ]);
-  await expect(kept.part(marks.banners)).toContainText('Quorate was updated from another tab');
+  await expect(kept.part(testIds.banners)).toContainText('Quorate was updated from another tab');
   await Promise.all([
     page.waitForEvent('load'),
-    kept.part(marks.banners).getByRole('button', { name: 'Reload' }).click(),
+    kept.part(testIds.banners).getByRole('button', { name: 'Reload' }).click(),
   ]);
   await expect(kept.drawn(/^Kolab Server 1/)).toBeVisible();
 });
@@ -149,5 +149,5 @@ test('the page can be installed: name, start, and icons of the sizes that they c
     const png = readFileSync(`public/${file}`);
     expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([size, size]);
   }
-  await expect(kept.part(marks.saveState)).toBeVisible();
+  await expect(kept.part(testIds.saveState)).toBeVisible();
 });

@@ -1,6 +1,6 @@
-import { marks } from '../src/app/marks.ts';
-import { Fingers } from './fingers.ts';
-import { dragTo, restOf } from './hands.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { dragTo, restOf } from './gestures.ts';
+import { Fingers } from './touchInput.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 const SERVERS = /^(alice|bob), Server/;
@@ -22,7 +22,7 @@ test('a server is put before its neighbour by mouse, and the outline follows', a
   const edge = (await workbench.box(/^alice, Server/).boundingBox())?.x ?? 0;
   await dragTo(page, { x: bob.x, y: bob.top + 8 }, { x: edge + 4, y: alice.top + 8 });
   await expect.poll(() => shown(workbench)).toEqual(['bob', 'alice']);
-  const rows = workbench.part(marks.outline).getByRole('treeitem', { name: SERVERS });
+  const rows = workbench.part(testIds.outline).getByRole('treeitem', { name: SERVERS });
   await expect(rows.first()).toHaveAccessibleName(/^bob/);
   await page.getByRole('button', { name: /^Undo: Reorder bob/ }).click();
   await expect.poll(() => shown(workbench)).toEqual(['alice', 'bob']);
@@ -35,7 +35,7 @@ test('a server that is dragged down where it is the last one stays there, and th
   await workbench.startFrom('DRBD, single-primary');
   const bob = await restOf(workbench.box(/^bob, Server/));
   await dragTo(page, { x: bob.x, y: bob.top + 8 }, { x: bob.x, y: bob.top + 60 });
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName(/Start from/);
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Start from/);
 });
 
 test('Alt and the arrows change the order, on the canvas and in the outline; at the end it says so @full', async ({
@@ -48,13 +48,13 @@ test('Alt and the arrows change the order, on the canvas and in the outline; at 
   await page.keyboard.press('Alt+ArrowDown');
   await expect.poll(() => shown(workbench)).toEqual(['bob', 'alice']);
   await expect(alice).toBeFocused();
-  const row = workbench.part(marks.outline).getByRole('treeitem', { name: /^alice, Server/ });
+  const row = workbench.part(testIds.outline).getByRole('treeitem', { name: /^alice, Server/ });
   await row.focus();
   await page.keyboard.press('Alt+ArrowUp');
   await expect.poll(() => shown(workbench)).toEqual(['alice', 'bob']);
   await expect(row).toBeFocused();
   await page.keyboard.press('Alt+ArrowUp');
-  await expect(workbench.part(marks.status)).toContainText('alice is the first one here.');
+  await expect(workbench.part(testIds.status)).toContainText('alice is the first one here.');
 });
 
 test.describe('on a touch screen', () => {
@@ -63,7 +63,7 @@ test.describe('on a touch screen', () => {
   test('the menu of an element moves it forward and back @full', async ({ workbench, page }) => {
     const fingers = await Fingers.on(page);
     await workbench.startFrom('DRBD, single-primary');
-    const menu = workbench.part(marks.menu);
+    const menu = workbench.part(testIds.menu);
     const at = await restOf(workbench.box(/^alice, Server/));
     await fingers.hold({ x: at.x, y: at.top + 8 });
     await expect(menu.getByRole('menuitem', { name: /^Move forward/ })).toBeDisabled();

@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { manyPairs } from './examples.ts';
 import { expect, test } from './workbench.ts';
 
@@ -8,7 +8,7 @@ test('an unfolded outline of 500 elements has only the rows near the view on the
 }) => {
   const design = manyPairs(16);
   await workbench.openDesign(design);
-  const rows = workbench.part(marks.outline).getByRole('treeitem');
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.first().click();
   await page.keyboard.press('*');
   await expect(rows.first()).toHaveAttribute('aria-expanded', 'true');
@@ -29,14 +29,14 @@ test('what is typed in one go leads to the name that begins so, though letters i
   page,
 }) => {
   await workbench.startFrom('NAS');
-  const rows = workbench.part(marks.outline).getByRole('treeitem');
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.first().focus();
   await page.clock.install();
   await page.keyboard.type('sm');
   await expect(rows.filter({ hasText: 'SMTP' })).toBeFocused();
-  await expect(workbench.part(marks.menu)).toHaveCount(0);
+  await expect(workbench.part(testIds.menu)).toHaveCount(0);
   // Past the pause that ends a typed word.
   await page.clock.runFor(800);
   await page.keyboard.press('m');
-  await expect(workbench.part(marks.menu)).toHaveAccessibleName('Actions of SMTP');
+  await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions of SMTP');
 });

@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { isFull } from '../tests/full.ts';
+import { isFull } from '../tests/support/full.ts';
 import { test, type Folder } from './cli.ts';
 import { Workbench } from './workbench.ts';
 

@@ -1,7 +1,7 @@
-import { marks } from '../src/app/marks.ts';
-import { Fingers } from './fingers.ts';
-import { restOf } from './hands.ts';
-import { PHONE, expectToFit, show, startFrom, tapOutline } from './phone.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { restOf } from './gestures.ts';
+import { expectToFit, PHONE, show, startFrom, tapOutline } from './phone.ts';
+import { Fingers } from './touchInput.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 test.use(PHONE);
@@ -11,13 +11,13 @@ test('the tour is taken by taps: it shows on the way what a phone shows one at a
   page,
 }) => {
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Take the tour' }).tap();
-  const card = workbench.part(marks.tour);
+  const card = workbench.part(testIds.tour);
   await expect(card.getByRole('heading')).toHaveText('Build');
-  await expect(workbench.part(marks.palette)).toBeInViewport();
+  await expect(workbench.part(testIds.palette)).toBeInViewport();
   await card.getByRole('button', { name: 'Next' }).tap();
-  await expect(workbench.part(marks.canvas)).toBeInViewport();
+  await expect(workbench.part(testIds.canvas)).toBeInViewport();
   await card.getByRole('button', { name: 'Next' }).tap();
-  await expect(workbench.part(marks.diagram)).toBeInViewport();
+  await expect(workbench.part(testIds.diagram)).toBeInViewport();
   await expectToFit(workbench);
   for (const title of ['Judge', 'Let it fail', 'Generate']) {
     await card.getByRole('button', { name: 'Next' }).tap();
@@ -39,18 +39,18 @@ test('a SAN is inserted to measure and undone, and an element renamed, by taps @
   await dialog.getByRole('button', { name: 'Insert' }).tap();
   await expect(dialog).toHaveCount(0);
   await tapOutline(workbench);
-  const count = workbench.part(marks.outline).getByRole('treeitem', { name: /, Server/ });
+  const count = workbench.part(testIds.outline).getByRole('treeitem', { name: /, Server/ });
   const added = await count.count();
   await page.getByRole('button', { name: /^Undo:/ }).tap();
   await expect.poll(() => count.count()).toBe(added - 3);
   await tapOutline(workbench);
   await expect(count).toHaveCount(0);
-  const canvas = await workbench.part(marks.canvas).boundingBox();
+  const canvas = await workbench.part(testIds.canvas).boundingBox();
   expect(canvas?.height, 'most of the screen is for what is built').toBeGreaterThan(PHONE.viewport.height * 0.6);
 
   const fingers = await Fingers.on(page);
   await fingers.hold(await restOf(workbench.box(/^OS Disk, Disk in Kolab Server 1/)));
-  await workbench.part(marks.menu).getByRole('menuitem', { name: 'Rename' }).tap();
+  await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Rename' }).tap();
   const name = page.getByRole('textbox', { name: 'New name of OS Disk' });
   const box = await name.boundingBox();
   expect(box?.height, 'what is typed is read, however small the box is').toBeGreaterThanOrEqual(40);
@@ -64,7 +64,7 @@ test('a failure is played and the picture saved by taps', async ({ workbench, pa
   await startFrom(workbench, 'DRBD, single-primary');
   await show(workbench, 'Details');
   await page.getByRole('tab', { name: 'Failure' }).tap();
-  await workbench.part(marks.failure).getByRole('button', { name: 'Fail', exact: true }).tap();
+  await workbench.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).tap();
   await expect(workbench.failureSteps().first()).toContainText('alice');
   await show(workbench, 'Diagram');
   await expect(workbench.drawn(/^Slave, .*failed|^Master, .*failed/)).toBeVisible();
@@ -93,9 +93,9 @@ test('a finger moves the figure under it, and a tap there shows the fields of wh
   await expect.poll(async () => Math.round((await restOf(master)).y - before.y)).toBe(0);
   await master.tap();
   await show(workbench, 'Details');
-  await expect(workbench.part(marks.inspector).getByLabel('Name', { exact: true })).toHaveValue('Data Disk');
+  await expect(workbench.part(testIds.inspector).getByLabel('Name', { exact: true })).toHaveValue('Data Disk');
   await show(workbench, 'Diagram');
-  const menu = workbench.part(marks.menu);
+  const menu = workbench.part(testIds.menu);
   await fingers.hold(await restOf(master));
   await menu.getByRole('menuitem', { name: 'Let it fail' }).tap();
   await expect(workbench.drawn(/^Data Disk, .*failed/)).toBeVisible();
@@ -110,12 +110,12 @@ test('a tap on a badge shows the findings that it counts @full', async ({ workbe
   await startFrom(workbench, 'DRBD, single-primary');
   const findings = page.getByRole('tab', { name: /^Findings/ });
   const badgeIn = (part: string): ReturnType<Workbench['part']> =>
-    workbench.part(part).locator(`[data-test="${marks.findingsBadge}"]`).first();
-  for (const part of [marks.canvas, marks.diagram]) {
-    if (part === marks.diagram) await show(workbench, 'Diagram');
+    workbench.part(part).locator(`[data-test="${testIds.findingsBadge}"]`).first();
+  for (const part of [testIds.canvas, testIds.diagram]) {
+    if (part === testIds.diagram) await show(workbench, 'Diagram');
     await badgeIn(part).tap();
     await expect(findings).toHaveAttribute('aria-selected', 'true');
-    await expect(workbench.part(marks.finding).first()).toBeInViewport();
+    await expect(workbench.part(testIds.finding).first()).toBeInViewport();
     await page.getByRole('tab', { name: 'Inspector' }).tap();
   }
 });

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, type Workbench } from './workbench.ts';
 
 /** A telephone, held upright. */
@@ -16,10 +16,10 @@ export async function show({ page }: Workbench, part: 'Build' | 'Diagram' | 'Det
 /** Starts from one of the cards of the empty page by a tap. */
 export async function startFrom(workbench: Workbench, title: string): Promise<void> {
   await workbench
-    .part(marks.start)
+    .part(testIds.start)
     .getByRole('button', { name: new RegExp(`^${title}`) })
     .tap();
-  await expect(workbench.part(marks.canvas)).toBeVisible();
+  await expect(workbench.part(testIds.canvas)).toBeVisible();
 }
 
 /** Unfolds the outline below the canvas, or folds it. */

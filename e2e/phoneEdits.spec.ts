@@ -1,13 +1,13 @@
-import { marks } from '../src/app/marks.ts';
-import { Fingers } from './fingers.ts';
-import { restOf } from './hands.ts';
-import { PHONE, expectToFit, show, startFrom, tapOutline } from './phone.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { restOf } from './gestures.ts';
+import { expectToFit, PHONE, show, startFrom, tapOutline } from './phone.ts';
+import { Fingers } from './touchInput.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 test.use(PHONE);
 
 function row(workbench: Workbench, name: RegExp): ReturnType<Workbench['part']> {
-  return workbench.part(marks.outline).getByRole('treeitem', { name });
+  return workbench.part(testIds.outline).getByRole('treeitem', { name });
 }
 
 /** Holds a finger on a row of the outline and taps an entry of its menu. */
@@ -16,7 +16,7 @@ async function choose(workbench: Workbench, name: RegExp, entry: string | RegExp
   const element = row(workbench, name);
   await element.scrollIntoViewIfNeeded();
   await fingers.hold(await restOf(element));
-  await workbench.part(marks.menu).getByRole('menuitem', { name: entry }).tap();
+  await workbench.part(testIds.menu).getByRole('menuitem', { name: entry }).tap();
 }
 
 test('a server is renamed, duplicated and deleted from its menu by taps @full', async ({ workbench, page }) => {
@@ -35,7 +35,7 @@ test('a server is renamed, duplicated and deleted from its menu by taps @full', 
 });
 
 test('a server is replicated to its peer by taps @full', async ({ workbench }) => {
-  await workbench.part(marks.start).getByRole('button', { name: 'Start empty' }).tap();
+  await workbench.part(testIds.start).getByRole('button', { name: 'Start empty' }).tap();
   await workbench.palette('cluster').tap();
   await tapOutline(workbench);
   for (const host of ['alice', 'bob']) {
@@ -76,7 +76,7 @@ test('two disks get one size by taps @full', async ({ workbench, page }) => {
     await fingers.tap(await restOf(workbench.box(new RegExp(`^Data Disk, Disk in ${host}`))));
   }
   await show(workbench, 'Details');
-  const inspector = workbench.part(marks.inspector);
+  const inspector = workbench.part(testIds.inspector);
   await expect(inspector).toContainText('2 elements selected');
   await inspector.getByLabel('Size', { exact: true }).fill('2 TiB');
   await show(workbench, 'Diagram');
@@ -91,16 +91,16 @@ test('a value that cannot be is refused beside its field on a phone @full', asyn
     .first()
     .tap();
   await show(workbench, 'Details');
-  await workbench.part(marks.inspector).getByLabel('Size', { exact: true }).fill('a lot');
-  await expect(workbench.part(marks.inspector).getByRole('alert')).toContainText('Not stored.');
-  await workbench.expectAccessible(marks.inspector);
+  await workbench.part(testIds.inspector).getByLabel('Size', { exact: true }).fill('a lot');
+  await expect(workbench.part(testIds.inspector).getByRole('alert')).toContainText('Not stored.');
+  await workbench.expectAccessible(testIds.inspector);
 });
 
 test('a held finger on the empty canvas offers what can be added there @full', async ({ workbench, page }) => {
-  await workbench.part(marks.start).getByRole('button', { name: 'Start empty' }).tap();
+  await workbench.part(testIds.start).getByRole('button', { name: 'Start empty' }).tap();
   const fingers = await Fingers.on(page);
-  await fingers.hold(await restOf(workbench.part(marks.canvas)));
-  await workbench.part(marks.menu).getByRole('menuitem', { name: 'Cluster' }).tap();
+  await fingers.hold(await restOf(workbench.part(testIds.canvas)));
+  await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Cluster' }).tap();
   await expect(workbench.box(/^Cluster 1, Cluster/)).toBeVisible();
 });
 
@@ -108,13 +108,13 @@ test('the row of items is pushed sideways, and an item is taken up to the canvas
   workbench,
   page,
 }) => {
-  await workbench.part(marks.start).getByRole('button', { name: 'Start empty' }).tap();
+  await workbench.part(testIds.start).getByRole('button', { name: 'Start empty' }).tap();
   const fingers = await Fingers.on(page);
   const disk = await restOf(workbench.palette('disk-data'));
   await fingers.drag(disk, { x: disk.x - 220, y: disk.y });
   const cluster = workbench.palette('cluster');
   await expect.poll(async () => (await restOf(workbench.palette('disk-data'))).x).toBeLessThan(disk.x - 60);
-  await fingers.drag(await restOf(cluster), await restOf(workbench.part(marks.canvas)));
+  await fingers.drag(await restOf(cluster), await restOf(workbench.part(testIds.canvas)));
   await expect(workbench.box(/^Cluster 1, Cluster/)).toBeVisible();
 });
 
@@ -149,7 +149,7 @@ test('a finding is waived with its reason, and an earlier version restored, by t
 test('the figure is laid out anew, and shows one view, by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   await show(workbench, 'Details');
-  const settings = workbench.part(marks.inspector);
+  const settings = workbench.part(testIds.inspector);
   await settings.getByLabel('It is about').selectOption({ label: 'Network: who talks where' });
   await settings.getByLabel('Lines').selectOption('Straight');
   await show(workbench, 'Diagram');
@@ -166,11 +166,11 @@ test('a larger deployment is printed and given away as a page by taps @full', as
     window.print = () => document.documentElement.setAttribute('data-printed', '');
   });
   await workbench
-    .part(marks.start)
+    .part(testIds.start)
     .getByRole('region', { name: 'Larger deployments' })
     .getByRole('button', { name: /^Kolab on all of them/ })
     .tap();
-  await expect(workbench.part(marks.canvas)).toBeVisible();
+  await expect(workbench.part(testIds.canvas)).toBeVisible();
   await page.getByRole('button', { name: 'File', exact: true }).tap();
   await page.getByRole('menuitem', { name: /^Print/ }).tap();
   await expect(page.locator('html[data-printed]')).toHaveCount(1);
@@ -203,7 +203,7 @@ test('a tab that reads along takes the design over by a tap @full', async ({ wor
   const second = new Workbench(await context.newPage());
   await second.open();
   await second.page.getByRole('button', { name: 'Edit here instead' }).tap();
-  await expect(second.part(marks.banners)).toBeEmpty();
+  await expect(second.part(testIds.banners)).toBeEmpty();
   await page.bringToFront();
-  await expect(workbench.part(marks.banners)).toContainText('being edited in another tab');
+  await expect(workbench.part(testIds.banners)).toContainText('being edited in another tab');
 });

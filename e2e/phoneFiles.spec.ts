@@ -1,5 +1,5 @@
-import { marks } from '../src/app/marks.ts';
-import { PHONE, expectToFit, startFrom } from './phone.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { expectToFit, PHONE, startFrom } from './phone.ts';
 import { expect, test } from './workbench.ts';
 
 test.use(PHONE);
@@ -10,7 +10,7 @@ test('designs are kept, copied, deleted, brought back and backed up by taps @ful
   await startFrom(workbench, 'NAS');
   await page.getByLabel(NAME).fill('Mail');
   await page.getByRole('button', { name: 'Designs' }).tap();
-  const kept = workbench.part(marks.keptDesigns);
+  const kept = workbench.part(testIds.keptDesigns);
   const titles = kept.getByRole('heading', { level: 4 });
   await kept.getByRole('button', { name: 'More for Mail', exact: true }).tap();
   await page.getByRole('menuitem', { name: 'Duplicate' }).tap();
@@ -54,7 +54,7 @@ test('a view-only link is looked at on a phone: a server fails by a tap @full', 
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
   await expect(workbench.figure()).toBeVisible();
   await page.getByRole('tab', { name: 'Failure' }).tap();
-  await workbench.part(marks.failure).getByRole('button', { name: 'Fail', exact: true }).tap();
+  await workbench.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).tap();
   await expect(workbench.failureSteps().first()).toContainText('alice');
   await expectToFit(workbench);
   await workbench.expectAccessibleInAllLooks();

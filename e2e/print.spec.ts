@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
 test('an architect prints the figure, the failure being played and the findings, whatever the theme', async ({
@@ -28,7 +28,7 @@ test('an architect prints the figure, the failure being played and the findings,
   expect(sheets[0]).toMatch(/^DRBD, single-primary\s+Debian 12, \d+ elements; the figure shows the failures below/);
   for (const words of ['active server', 'alice fails', 'bob fences alice', 'Findings', 'Add a quorum device'])
     expect(sheets[0]).toContain(words);
-  await expect(workbench.part(marks.printSheet)).toHaveCount(0);
+  await expect(workbench.part(testIds.printSheet)).toHaveCount(0);
 });
 
 test('an author gives away a page that stands alone, and no name in it runs @full', async ({

@@ -1,6 +1,6 @@
-import { marks } from '../src/app/marks.ts';
-import { everyNth, sample } from '../tests/full.ts';
-import { damageKept, fillStore, makeRoom, waitUntilRefused } from './browserStore.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
+import { damageSaved, fillStore, makeRoom, waitUntilRefused } from './browserStore.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 const NAME = 'Name of the design';
@@ -14,10 +14,10 @@ for (const name of sample(['QuotaExceededError', 'NS_ERROR_DOM_QUOTA_REACHED'], 
     await workbench.waitUntilSaved();
     await fillStore(page, name);
     await page.getByLabel(NAME).fill('Too much');
-    const banners = workbench.part(marks.banners);
+    const banners = workbench.part(testIds.banners);
     await expect(banners).toContainText('no room left');
-    await expect(workbench.part(marks.saveState)).toHaveText(/not kept in this browser/);
-    await workbench.expectAccessible(marks.banners);
+    await expect(workbench.part(testIds.saveState)).toHaveText(/not kept in this browser/);
+    await workbench.expectAccessible(testIds.banners);
     const file = await workbench.download(() => banners.getByRole('button', { name: 'Save design file' }).click());
     expect(file.name).toBe('too-much.quorate.json');
     expect(file.bytes.toString()).toContain('"title": "Too much"');
@@ -38,7 +38,7 @@ test('what could not be written is told of and tried again, also after another d
   await workbench.waitUntilSaved();
   await fillStore(page);
   await page.getByLabel(NAME).fill('Precious');
-  const banners = workbench.part(marks.banners);
+  const banners = workbench.part(testIds.banners);
   await expect(banners).toContainText('no room left');
   await page.getByRole('button', { name: 'Templates' }).click();
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
@@ -51,7 +51,7 @@ test('what could not be written is told of and tried again, also after another d
   await expect(banners).toBeEmpty();
   await page.reload();
   await page.getByRole('button', { name: 'Designs' }).click();
-  const titles = workbench.part(marks.keptDesigns).getByRole('heading', { level: 4 });
+  const titles = workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 });
   await expect(titles).toHaveCount(2);
   await expect(titles.filter({ hasText: 'Precious' })).toBeVisible();
 });
@@ -64,7 +64,7 @@ test('a browser that refuses storage says so, and the design can still be saved 
   });
   await page.reload();
   await workbench.startFrom('NAS');
-  const banners = workbench.part(marks.banners);
+  const banners = workbench.part(testIds.banners);
   await expect(banners).toContainText('keeps nothing for this page');
   const file = await workbench.download(() => banners.getByRole('button', { name: 'Save design file' }).click());
   expect(file.bytes.toString()).toContain('"format": "cluster-design"');
@@ -80,7 +80,7 @@ test.describe('S-32: a kept copy that cannot be opened is shown, can be saved an
     test(what, async ({ workbench, page }) => {
       await workbench.startFrom('NAS');
       await workbench.waitUntilSaved();
-      await damageKept(page, value);
+      await damageSaved(page, value);
       await page.reload();
       const dialog = page.getByRole('dialog', { name: 'The kept design cannot be opened' });
       await expect(dialog).toBeVisible();
@@ -113,7 +113,7 @@ test('what had no room and was overtaken by another tab is kept as a design of i
   await workbench.waitUntilSaved();
   await fillStore(page);
   await page.getByLabel(NAME).fill('Precious');
-  await expect(workbench.part(marks.banners)).toContainText('no room left');
+  await expect(workbench.part(testIds.banners)).toContainText('no room left');
   await page.getByRole('button', { name: 'Templates' }).click();
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
   await expect(page.getByLabel(NAME)).toHaveValue(/^SAN/);
@@ -122,11 +122,11 @@ test('what had no room and was overtaken by another tab is kept as a design of i
   await second.page.getByLabel(NAME).fill('NAS by another');
   await second.waitUntilSaved();
   await makeRoom(page);
-  await workbench.part(marks.banners).getByRole('button', { name: 'Try again' }).click();
-  await expect(workbench.part(marks.status)).toContainText('is kept as “Precious (this tab)”');
-  await expect(workbench.part(marks.banners)).toBeEmpty();
+  await workbench.part(testIds.banners).getByRole('button', { name: 'Try again' }).click();
+  await expect(workbench.part(testIds.status)).toContainText('is kept as “Precious (this tab)”');
+  await expect(workbench.part(testIds.banners)).toBeEmpty();
   await page.getByRole('button', { name: 'Designs' }).click();
-  const titles = workbench.part(marks.keptDesigns).getByRole('heading', { level: 4 });
+  const titles = workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 });
   await expect(titles.filter({ hasText: 'Precious (this tab)' })).toHaveCount(1);
   await expect(titles.filter({ hasText: 'NAS by another' })).toHaveCount(1);
   await expect(titles).toHaveCount(3);
@@ -144,13 +144,15 @@ test('a design for which there was no room but in the small store is listed afte
   });
   await workbench.startFrom('NAS');
   await page.getByLabel(NAME).fill('Only put aside');
-  await expect(workbench.part(marks.banners)).toContainText('no room left');
+  await expect(workbench.part(testIds.banners)).toContainText('no room left');
   const session = await context.newCDPSession(page);
   void session.send('Page.crash').catch(() => undefined);
   const second = new Workbench(await context.newPage());
   await second.open();
   await second.page.getByRole('button', { name: 'Designs' }).click();
-  await expect(second.part(marks.keptDesigns).getByRole('heading', { name: 'Only put aside', level: 4 })).toBeVisible();
+  await expect(
+    second.part(testIds.keptDesigns).getByRole('heading', { name: 'Only put aside', level: 4 }),
+  ).toBeVisible();
 });
 
 test('a part of the page that cannot be fetched says so in its place, and is tried again @full', async ({
@@ -168,7 +170,7 @@ test('a part of the page that cannot be fetched says so in its place, and is tri
   await tab.expectAccessibleInAllLooks();
   await tab.page.unroute('**/*.js');
   await panel.getByRole('button', { name: 'Try again' }).click();
-  const tree = tab.part(marks.fileTree);
+  const tree = tab.part(testIds.fileTree);
   await expect(tree.or(panel.getByText('still cannot be fetched'))).toBeVisible();
   // Chromium has forgotten the first failure since one of its versions between 150 and 156.
   if (!(await tree.isVisible())) {

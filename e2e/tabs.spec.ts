@@ -1,5 +1,5 @@
 import type { Route } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 const NAME = 'Name of the design';
@@ -9,13 +9,13 @@ test('S-33: a second tab reads along, takes over, and nothing is lost @full', as
   await workbench.waitUntilSaved();
   const second = new Workbench(await context.newPage());
   await second.open();
-  await expect(second.part(marks.banners)).toContainText('being edited in another tab');
-  await expect(second.part(marks.saveState)).toHaveText('read only');
+  await expect(second.part(testIds.banners)).toContainText('being edited in another tab');
+  await expect(second.part(testIds.saveState)).toHaveText('read only');
   await second.drawn(/^Kolab Server 1/).click();
   await second.page.keyboard.press('Delete');
-  await expect(second.part(marks.status)).toContainText('Take it over');
+  await expect(second.part(testIds.status)).toContainText('Take it over');
   await expect(second.drawn(/^Kolab Server 1/)).toBeVisible();
-  await second.expectAccessible(marks.banners);
+  await second.expectAccessible(testIds.banners);
 
   await page.getByLabel(NAME).fill('Seen in both');
   await expect(second.page.getByLabel(NAME)).toHaveValue('Seen in both');
@@ -29,17 +29,17 @@ test('S-33: a second tab reads along, takes over, and nothing is lost @full', as
   // Its card among the designs is no way around the lock.
   await second.page.getByRole('button', { name: 'Designs' }).click();
   await second
-    .part(marks.keptDesigns)
+    .part(testIds.keptDesigns)
     .getByRole('button', { name: /^Open Seen/ })
     .click();
-  await expect(second.part(marks.saveState)).toHaveText('read only');
+  await expect(second.part(testIds.saveState)).toHaveText('read only');
 
   // Not yet written when the other tab takes over.
   await page.getByLabel(NAME).fill('Typed last');
   await second.page.getByRole('button', { name: 'Edit here instead' }).click();
-  await expect(second.part(marks.banners)).toBeEmpty();
+  await expect(second.part(testIds.banners)).toBeEmpty();
   await expect(second.page.getByLabel(NAME)).toHaveValue('Typed last');
-  await expect(workbench.part(marks.banners)).toContainText('being edited in another tab');
+  await expect(workbench.part(testIds.banners)).toContainText('being edited in another tab');
   await second.page.getByLabel(NAME).fill('Changed by the second');
   await expect(page.getByLabel(NAME)).toHaveValue('Changed by the second');
 });
@@ -49,10 +49,10 @@ test('the tab that reads along may edit when the other is closed @full', async (
   await workbench.waitUntilSaved();
   const second = new Workbench(await context.newPage());
   await second.open();
-  await expect(second.part(marks.banners)).toContainText('being edited in another tab');
+  await expect(second.part(testIds.banners)).toContainText('being edited in another tab');
   await page.close();
-  await expect(second.part(marks.status)).toContainText('You can edit this design here now');
-  await expect(second.part(marks.banners)).toBeEmpty();
+  await expect(second.part(testIds.status)).toContainText('You can edit this design here now');
+  await expect(second.part(testIds.banners)).toBeEmpty();
 });
 
 test('a tab that does not answer is passed over, and keeps what it did as a design of its own @full', async ({
@@ -64,7 +64,7 @@ test('a tab that does not answer is passed over, and keeps what it did as a desi
   await workbench.waitUntilSaved();
   const second = new Workbench(await context.newPage());
   await second.open();
-  await expect(second.part(marks.banners)).toContainText('being edited in another tab');
+  await expect(second.part(testIds.banners)).toContainText('being edited in another tab');
   // A synchronous request blocks the first tab until the test answers it.
   let block: (route: Route) => void;
   const blocked = new Promise<Route>((resolve) => (block = resolve));
@@ -82,9 +82,9 @@ test('a tab that does not answer is passed over, and keeps what it did as a desi
   });
   const request = await blocked;
   await second.page.getByRole('button', { name: 'Edit here instead' }).click();
-  await expect(second.part(marks.banners)).toBeEmpty();
+  await expect(second.part(testIds.banners)).toBeEmpty();
   await second.page.getByLabel(NAME).fill('By the second');
-  await expect(second.part(marks.saveState)).toHaveText(/saved \d/);
+  await expect(second.part(testIds.saveState)).toHaveText(/saved \d/);
   await request.fulfill({ body: '' });
   await expect(page.getByLabel(NAME)).toHaveValue('Typed before the sleep (this tab)');
   await expect(second.page.getByLabel(NAME)).toHaveValue('By the second');
@@ -113,7 +113,7 @@ test('S-33: a tab that is killed in the middle of an edit loses nothing', async 
 
 test('the status bar tells when the design was kept @full', async ({ workbench }) => {
   await workbench.startFrom('NAS');
-  await expect(workbench.part(marks.saveState)).toHaveText(/saved \d{1,2}:\d{2}/);
+  await expect(workbench.part(testIds.saveState)).toHaveText(/saved \d{1,2}:\d{2}/);
 });
 
 test('undo that leads back to a design which another tab has changed meanwhile shows what that has made of it @full', async ({
@@ -130,18 +130,18 @@ test('undo that leads back to a design which another tab has changed meanwhile s
   const second = new Workbench(await context.newPage());
   await second.open();
   await second.page.getByRole('button', { name: 'Designs' }).click();
-  await second.part(marks.keptDesigns).getByRole('button', { name: 'Open NAS', exact: true }).click();
+  await second.part(testIds.keptDesigns).getByRole('button', { name: 'Open NAS', exact: true }).click();
   await expect(second.page.getByLabel(NAME)).toHaveValue('NAS');
   await second.page.getByLabel(NAME).fill('Newer');
   await second.waitUntilSaved();
-  await expect(second.part(marks.saveState)).toHaveAttribute('data-phase', 'saved');
+  await expect(second.part(testIds.saveState)).toHaveAttribute('data-phase', 'saved');
   await second.page.close();
-  await workbench.part(marks.undo).click();
+  await workbench.part(testIds.undo).click();
   await expect(page.getByLabel(NAME)).toHaveValue('Newer');
   await page.getByLabel(NAME).fill('Newer still');
   await workbench.waitUntilSaved();
   await page.getByRole('button', { name: 'Designs' }).click();
-  await expect(workbench.part(marks.keptDesigns).getByRole('heading', { level: 4 })).toHaveText([
+  await expect(workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 })).toHaveText([
     'Newer still',
     'SAN with two fabrics',
   ]);

@@ -1,5 +1,5 @@
 import type { Locator } from '@playwright/test';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { PHONE, show, smallTargets, startFrom } from './phone.ts';
 import { expect, test } from './workbench.ts';
 
@@ -57,7 +57,7 @@ test('a finger meets 44 pixels on the start page, in each menu of the bar and in
     await measure(tab);
   }
   await bar.getByRole('button', { name: 'Designs' }).tap();
-  await expect(workbench.part(marks.keptDesigns)).toBeVisible();
+  await expect(workbench.part(testIds.keptDesigns)).toBeVisible();
   await measure('kept designs');
   expect(small).toEqual({});
 });

@@ -1,14 +1,14 @@
-import { marks } from '../src/app/marks.ts';
-import { Fingers } from './fingers.ts';
-import { restOf } from './hands.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { restOf } from './gestures.ts';
 import { PHONE, show, smallTargets } from './phone.ts';
+import { Fingers } from './touchInput.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 test.use({ hasTouch: true, isMobile: true, viewport: { width: 1180, height: 820 } });
 
 /** A free place on the canvas, below everything. */
 async function freePlace(workbench: Workbench): Promise<{ x: number; y: number }> {
-  const area = await workbench.part(marks.canvas).boundingBox();
+  const area = await workbench.part(testIds.canvas).boundingBox();
   if (!area) throw new Error('There is no canvas.');
   return { x: area.x + area.width - 30, y: area.y + area.height - 30 };
 }
@@ -37,12 +37,14 @@ test('one finger selects, moves the view, and drags an element to another place'
   const replicated = await restOf(workbench.box(/^Data Disk, Disk in alice/));
   await fingers.tap(replicated);
   await fingers.carry(replicated, { x: bob.x, y: bob.top + 8 });
-  await expect(workbench.part(marks.gesture), 'why not is said before it is let go').toContainText('delete that first');
+  await expect(workbench.part(testIds.gesture), 'why not is said before it is let go').toContainText(
+    'delete that first',
+  );
   await fingers.lift();
   await expect(workbench.box(/^Data Disk, Disk in alice/)).toBeVisible();
 
   await fingers.hold(await restOf(workbench.box(/^kolab .*DRBD resource/)));
-  await expect(workbench.part(marks.menu)).toHaveAccessibleName('Actions of kolab');
+  await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions of kolab');
 });
 
 test('two fingers zoom canvas and figure where they lie, and move them along @full', async ({ workbench, page }) => {
@@ -63,9 +65,9 @@ test('two fingers zoom canvas and figure where they lie, and move them along @fu
   const other = await restOf(workbench.box(/^Kolab Server 2, Server/));
   await fingers.tap(service);
   await fingers.carry(service, { x: other.x, y: other.top + 8 });
-  await expect(workbench.part(marks.gesture)).toContainText('Move IMAP');
+  await expect(workbench.part(testIds.gesture)).toContainText('Move IMAP');
   await fingers.join({ x: other.x, y: other.top + 8 }, { x: other.x + 90, y: other.top + 8 });
-  await expect(workbench.part(marks.gesture), 'the second finger gives up what the first drags').toBeEmpty();
+  await expect(workbench.part(testIds.gesture), 'the second finger gives up what the first drags').toBeEmpty();
   await fingers.lift();
   await expect(workbench.box(/^IMAP, /)).toHaveAccessibleName(/ in Kolab Server 1/);
 });
@@ -80,9 +82,9 @@ test('two fingers on boxes edit nothing, whichever is lifted first, and the next
   await fingers.tap(from);
   await fingers.join(from, await restOf(workbench.box(/^SMTP, /)));
   await fingers.goOn({ x: from.x - 30, y: from.y }, { x: from.x - 30, y: from.y + 60 });
-  await expect(workbench.part(marks.gesture)).toBeEmpty();
+  await expect(workbench.part(testIds.gesture)).toBeEmpty();
   await fingers.lift();
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName('Undo: Start from NAS');
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Start from NAS');
 
   await page.getByRole('button', { name: 'Fit all' }).tap();
   const other = await restOf(workbench.box(/^Kolab Server 2, Server/));
@@ -97,7 +99,7 @@ test('two fingers give up a line that is drawn, and leave a link that waits for 
 }) => {
   const fingers = await Fingers.on(page);
   await workbench.startFrom('NAS');
-  const hint = workbench.part(marks.gesture);
+  const hint = workbench.part(testIds.gesture);
   const other = async (): Promise<{ x: number; y: number }> => {
     const { x, top } = await restOf(workbench.box(/^Kolab Server 2, Server/));
     return { x, y: top + 8 };
@@ -110,7 +112,7 @@ test('two fingers give up a line that is drawn, and leave a link that waits for 
   await fingers.join(at, { x: at.x + 60, y: at.y });
   await expect(hint).toBeEmpty();
   await fingers.lift();
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName('Undo: Start from NAS');
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Start from NAS');
 
   await page.getByRole('button', { name: 'Fit all' }).tap();
   await fingers.tap(await restOf(handle));
@@ -119,7 +121,7 @@ test('two fingers give up a line that is drawn, and leave a link that waits for 
   await fingers.pinch({ x: free.x - 40, y: free.y }, { x: free.x - 40, y: free.y }, [60, 80]);
   await expect(hint).toContainText('Tap or drop on the other end');
   await fingers.tap(await other());
-  await expect(workbench.part(marks.undo)).toHaveAccessibleName('Undo: Let NFS Mount move to Kolab Server 2');
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Let NFS Mount move to Kolab Server 2');
 });
 
 test('a thumb that rests on the canvas zooms nothing while a finger drags from the palette @full', async ({
@@ -144,7 +146,7 @@ test('holding a finger on an element opens its menu, and a tap there acts @full'
   await workbench.startFrom('NAS');
   const at = await restOf(workbench.box(/^Kolab Server 1, Server/));
   await fingers.hold({ x: at.x, y: at.top + 8 });
-  const menu = workbench.part(marks.menu);
+  const menu = workbench.part(testIds.menu);
   await expect(menu).toBeVisible();
   await menu.getByRole('menuitem', { name: 'Duplicate' }).tap();
   await expect(workbench.box(/^Kolab Server 3, Server/)).toBeVisible();
@@ -169,12 +171,12 @@ test('a cluster of two servers is built and linked by taps alone @full', async (
   const fingers = await Fingers.on(page);
   const disk = await restOf(workbench.box(/^Data Disk, Disk in alice/));
   await fingers.hold(disk);
-  await workbench.part(marks.menu).getByRole('menuitem', { name: 'Link to…' }).tap();
+  await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Link to…' }).tap();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^Data Disk \(bob\)/ })
     .tap();
-  await expect(workbench.part(marks.canvas).getByRole('button', { name: /^r0, DRBD resource/ })).toBeVisible();
+  await expect(workbench.part(testIds.canvas).getByRole('button', { name: /^r0, DRBD resource/ })).toBeVisible();
 });
 
 test('a finger links from the handle of a box: to another box, and to what it adds @full', async ({
@@ -185,14 +187,14 @@ test('a finger links from the handle of a box: to another box, and to what it ad
   await workbench.startFrom('NAS');
   const server = await restOf(workbench.box(/^Kolab Server 2, Server/));
   await fingers.hold({ x: server.x, y: server.top + 8 });
-  await workbench.part(marks.menu).getByRole('menuitem', { name: 'Add to it…' }).tap();
+  await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Add to it…' }).tap();
   await page
     .getByRole('dialog', { name: 'Add to Kolab Server 2' })
     .getByRole('button', { name: /^Data disk/ })
     .tap();
   await fingers.tap(await restOf(workbench.box(/^Data Disk, Disk in Kolab Server 2/)));
 
-  const hint = workbench.part(marks.gesture);
+  const hint = workbench.part(testIds.gesture);
   const handle = page.locator('.react-flow__node.selected > .link-handle');
   const dot = await restOf(handle);
   const other = await restOf(workbench.box(/^OS Disk, Disk in Kolab Server 2/));
@@ -228,7 +230,7 @@ test('a finger scrolls the palette, and drags an item from it onto a server @ful
   await fingers.drag(item, { x: first.x, y: first.top + 8 });
   await expect(workbench.box(/^Data Disk, Disk in Kolab Server 1/)).toBeVisible();
   await fingers.carry(item, await freePlace(workbench));
-  await expect(workbench.part(marks.gesture)).toContainText('A disk lives in a server; drop it onto one.');
+  await expect(workbench.part(testIds.gesture)).toContainText('A disk lives in a server; drop it onto one.');
   await fingers.lift();
   await expect(workbench.box(/^Data Disk, /)).toHaveCount(2);
   await fingers.drag(item, { x: item.x, y: item.y - 90 });
@@ -251,15 +253,15 @@ test('several elements are selected by taps, and by a frame that a finger draws 
   await fingers.drag(below, { x: network.x + network.width + 4, y: network.y - 4 });
   await expect(page.locator('.react-flow__node.selected')).toHaveCount(2);
 
-  const rows = workbench.part(marks.outline).getByRole('treeitem');
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
   for (const at of [0, 1]) await rows.nth(at).tap();
-  await expect(workbench.part(marks.inspector)).toContainText('4 elements selected');
+  await expect(workbench.part(testIds.inspector)).toContainText('4 elements selected');
 
   await page.getByRole('button', { name: 'Select several: each click or tap adds' }).tap();
   await fingers.tap(await restOf(workbench.box(/^bob, Server/)));
   await expect(page.locator('.react-flow__node.selected')).toHaveCount(1);
 
-  const palette = workbench.part(marks.palette);
+  const palette = workbench.part(testIds.palette);
   const { width } = (await palette.boundingBox())!;
   const divider = await restOf(page.getByRole('separator', { name: 'Width of the palette' }));
   await fingers.drag(divider, { x: divider.x + 50, y: divider.y });
@@ -279,7 +281,7 @@ test('several elements are dragged together with a finger @full', async ({ workb
 
   const held = await restOf(services[0]!);
   await fingers.hold(held);
-  await workbench.part(marks.menu).getByRole('menuitem', { name: 'Delete 2 elements' }).tap();
+  await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Delete 2 elements' }).tap();
   for (const service of services) await expect(service).toHaveCount(0);
   await page.getByRole('button', { name: /^Undo: Delete/ }).tap();
   for (const service of services) await expect(service).toBeVisible();
@@ -295,7 +297,7 @@ test('a tap on a row brings what it means into sight, on canvas and figure @full
     await expect(place).not.toBeInViewport();
   }
   await workbench
-    .part(marks.outline)
+    .part(testIds.outline)
     .getByRole('treeitem', { name: /^Kolab Server 2, Server/ })
     .tap();
   for (const place of places) await expect(place).toBeInViewport({ ratio: 1 });
@@ -310,14 +312,14 @@ test('what is tapped is 44 pixels high and wide: on a tablet and on a phone, in 
   const server = await restOf(workbench.box(/^Kolab Server 1, Server/));
   await fingers.tap({ x: server.x, y: server.top + 8 });
   expect(await smallTargets(page)).toEqual([]);
-  const row = workbench.part(marks.outline).getByRole('treeitem', { name: /^Kolab Server 1, Server/ });
+  const row = workbench.part(testIds.outline).getByRole('treeitem', { name: /^Kolab Server 1, Server/ });
   const wasOpen = await row.getAttribute('aria-expanded');
   const fold = await restOf(row.locator('svg').first());
   await fingers.tap({ x: fold.x + 18, y: fold.y + 14 });
   await expect(row).toHaveAttribute('aria-expanded', wasOpen === 'true' ? 'false' : 'true');
 
   await fingers.hold({ x: server.x, y: server.top + 8 });
-  await expect(workbench.part(marks.menu)).toBeVisible();
+  await expect(workbench.part(testIds.menu)).toBeVisible();
   expect(await smallTargets(page)).toEqual([]);
   await page.keyboard.press('Escape');
   for (const viewport of [undefined, PHONE.viewport]) {

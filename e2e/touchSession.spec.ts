@@ -1,8 +1,8 @@
-import { marks } from '../src/app/marks.ts';
-import { Fingers } from './fingers.ts';
-import { restOf } from './hands.ts';
-import { PHONE, expectToFit, show, startFrom, tapOutline } from './phone.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { restOf } from './gestures.ts';
+import { expectToFit, PHONE, show, startFrom, tapOutline } from './phone.ts';
 import { CHOOSE } from './pickers.ts';
+import { Fingers } from './touchInput.ts';
 import { expect, test } from './workbench.ts';
 
 test.describe('on a tablet', () => {
@@ -14,11 +14,11 @@ test.describe('on a tablet', () => {
     const choose = async (name: RegExp, entry: string | RegExp): Promise<void> => {
       const { x, top } = await restOf(workbench.box(name));
       await fingers.hold({ x, y: top + 6 });
-      await workbench.part(marks.menu).getByRole('menuitem', { name: entry }).tap();
+      await workbench.part(testIds.menu).getByRole('menuitem', { name: entry }).tap();
     };
     await choose(/^IMAP, /, 'Move to…');
     await workbench
-      .part(marks.targets)
+      .part(testIds.targets)
       .getByRole('button', { name: /^Kolab Server 2/ })
       .tap();
     await expect(workbench.box(/^IMAP, /)).toHaveAccessibleName(/ in Kolab Server 2/);
@@ -58,17 +58,17 @@ test.describe('on a phone', () => {
     const fingers = await Fingers.on(page);
     await startFrom(workbench, 'DRBD, single-primary');
     await tapOutline(workbench);
-    const rows = workbench.part(marks.outline).getByRole('treeitem');
+    const rows = workbench.part(testIds.outline).getByRole('treeitem');
     const last = rows.last();
     await expect(last).not.toBeInViewport();
-    const middle = await restOf(workbench.part(marks.outline));
+    const middle = await restOf(workbench.part(testIds.outline));
     for (let push = 0; push < 6; push += 1)
       await fingers.drag({ x: middle.x, y: middle.y + 100 }, { x: middle.x, y: middle.y - 120 });
     await expect(last, 'a finger scrolls the outline').toBeInViewport();
     await show(workbench, 'Details');
-    await workbench.part(marks.inspector).getByLabel('Server titles').selectOption({ label: 'Names' });
+    await workbench.part(testIds.inspector).getByLabel('Server titles').selectOption({ label: 'Names' });
     await page.getByRole('tab', { name: 'Failure' }).tap();
-    await workbench.part(marks.failure).getByRole('button', { name: 'Fail', exact: true }).tap();
+    await workbench.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).tap();
     await show(workbench, 'Diagram');
     await page.getByRole('button', { name: 'Legend' }).tap();
     await expect(page.getByRole('list', { name: 'Legend' })).toContainText('failed');
@@ -114,7 +114,7 @@ test.describe('on a phone', () => {
     await page.evaluate(CHOOSE, 'copy.json' as const);
     await page.getByRole('button', { name: 'File', exact: true }).tap();
     await page.getByRole('menuitem', { name: 'Save as…' }).tap();
-    await expect(workbench.part(marks.fileState)).toHaveText('copy.json');
+    await expect(workbench.part(testIds.fileState)).toHaveText('copy.json');
     await workbench.waitUntilSaved();
     const link = await page.evaluate(() => navigator.clipboard.readText());
     await page.goto('about:blank');

@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
 const TITLES = ['Build', 'Connect', 'See', 'Judge', 'Let it fail', 'Generate'];
@@ -6,7 +6,7 @@ const TITLES = ['Build', 'Connect', 'See', 'Judge', 'Let it fail', 'Generate'];
 test('a newcomer takes the tour by keyboard; it is offered once', async ({ workbench, page }) => {
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Take the tour' }).focus();
   await page.keyboard.press('Enter');
-  const card = workbench.part(marks.tour);
+  const card = workbench.part(testIds.tour);
   for (const [at, title] of TITLES.entries()) {
     await expect(card.getByRole('heading')).toHaveText(title);
     await expect(card).toBeFocused();
@@ -15,9 +15,9 @@ test('a newcomer takes the tour by keyboard; it is offered once', async ({ workb
     await page.keyboard.press('Enter');
   }
   await expect(card).toHaveCount(0);
-  await expect(workbench.part(marks.files)).toBeVisible();
+  await expect(workbench.part(testIds.files)).toBeVisible();
   await page.getByRole('button', { name: 'Designs' }).click();
-  await expect(workbench.part(marks.start)).toBeVisible();
+  await expect(workbench.part(testIds.start)).toBeVisible();
   await expect(page.getByRole('region', { name: 'Tour' })).toHaveCount(0);
 });
 
@@ -27,17 +27,17 @@ test('the tour can be skipped at any stop, and taken again on the design that is
 }) => {
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Not now' }).click();
   await page.reload();
-  await expect(workbench.part(marks.start)).toBeVisible();
+  await expect(workbench.part(testIds.start)).toBeVisible();
   await expect(page.getByRole('region', { name: 'Tour' })).toHaveCount(0);
   await workbench.startFrom('NAS');
   await page.keyboard.press('Control+k');
   await page.keyboard.type('take the tour');
   await page.keyboard.press('Enter');
-  const card = workbench.part(marks.tour);
+  const card = workbench.part(testIds.tour);
   await card.getByRole('button', { name: 'Next' }).click();
   await expect(card.getByRole('heading')).toHaveText('Connect');
   await page.keyboard.press('Escape');
   await expect(card).toHaveCount(0);
-  await expect(workbench.part(marks.palette)).toBeFocused();
+  await expect(workbench.part(testIds.palette)).toBeFocused();
   await expect(page.getByLabel('Name of the design')).toHaveValue('NAS');
 });

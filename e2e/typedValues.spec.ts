@@ -1,4 +1,4 @@
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
 test('the inspector stores typed values in their standard notation, and keeps a conflicting prefix', async ({
@@ -6,7 +6,7 @@ test('the inspector stores typed values in their standard notation, and keeps a 
   page,
 }) => {
   await workbench.startFrom('NAS');
-  const inspector = workbench.part(marks.inspector);
+  const inspector = workbench.part(testIds.inspector);
   const type = async (label: string, text: string, stored: string): Promise<void> => {
     const field = inspector.getByLabel(label, { exact: true });
     await field.focus();

@@ -1,5 +1,5 @@
-import { marks } from '../src/app/marks.ts';
-import { tabTo } from './hands.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { tabTo } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
 const NAME = 'Name of the design';
@@ -31,7 +31,7 @@ test('an earlier version is looked at, restored as one step, and undone: by mous
   await workbench.expectAccessibleInAllLooks();
   await dialog.getByRole('button', { name: 'Restore this version' }).click();
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
-  await workbench.part(marks.undo).click();
+  await workbench.part(testIds.undo).click();
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(1);
 
   await page.keyboard.press('Control+k');
@@ -56,7 +56,7 @@ test('thirty versions of a design are kept, each design has its own, and none tw
   for (let minute = 1; minute <= 33; minute += 1) {
     await page.getByLabel(NAME).fill(`Minute ${minute}`);
     await page.clock.fastForward(61_000);
-    await expect(workbench.part(marks.saveState)).toHaveAttribute('data-phase', 'saved');
+    await expect(workbench.part(testIds.saveState)).toHaveAttribute('data-phase', 'saved');
   }
   const open = async (): Promise<void> => {
     await page.getByRole('button', { name: 'File', exact: true }).click();

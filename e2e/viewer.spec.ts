@@ -1,8 +1,8 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { marks } from '../src/app/marks.ts';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
-import { restOf } from './hands.ts';
+import { restOf } from './gestures.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 /** What the export dialog puts on the clipboard under this name. */
@@ -30,16 +30,16 @@ test('a colleague looks at a design by a view-only link: findings and failures, 
   await viewer.page.goto(link);
   await expect(viewer.page.getByRole('heading', { level: 1 })).toHaveText('Mail </script> for Köln');
   await expect(viewer.drawn(/^Data Disk, .*no access, in Slave/)).toBeVisible();
-  await expect(viewer.part(marks.finding).first()).toBeVisible();
-  await expect(viewer.part(marks.findings).getByRole('button', { name: /…$/ })).toHaveCount(0);
+  await expect(viewer.part(testIds.finding).first()).toBeVisible();
+  await expect(viewer.part(testIds.findings).getByRole('button', { name: /…$/ })).toHaveCount(0);
   await viewer.expectAccessibleInAllLooks();
-  await viewer.part(marks.finding).first().getByRole('button').first().focus();
+  await viewer.part(testIds.finding).first().getByRole('button').first().focus();
   await viewer.page.keyboard.press('w');
   await viewer.page.keyboard.press('Enter');
   await expect(viewer.page.getByRole('dialog')).toHaveCount(0);
   await viewer.page.getByRole('tab', { name: 'Findings' }).focus();
   await viewer.page.keyboard.press('ArrowRight');
-  await viewer.part(marks.failure).getByRole('button', { name: 'Fail', exact: true }).click();
+  await viewer.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).click();
   await expect(viewer.failureSteps().first()).toContainText('alice');
   await expect(viewer.drawn('Slave, failed')).toBeVisible();
   await viewer.expectAccessibleInAllLooks();

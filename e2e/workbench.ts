@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test as base, type Download, type Locator, type Page } from '@playwright/test';
-import { marks, paletteMark } from '../src/app/marks.ts';
-import { isFull } from '../tests/full.ts';
+import { paletteTestId, testIds } from '../src/app/ui/testIds.ts';
+import { isFull } from '../tests/support/full.ts';
 
 const AXE_TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
@@ -38,38 +38,38 @@ export class Workbench {
 
   async open(): Promise<void> {
     await this.page.goto('./');
-    await expect(this.part(marks.saveState)).toBeVisible();
+    await expect(this.part(testIds.saveState)).toBeVisible();
   }
 
   /** Starts from one of the cards of the empty page. */
   async startFrom(title: string): Promise<void> {
-    await this.part(marks.start)
+    await this.part(testIds.start)
       .getByRole('button', { name: new RegExp(`^${title}`) })
       .click();
     await expect(this.figure()).toBeVisible();
   }
 
   async startEmpty(): Promise<void> {
-    await this.part(marks.start).getByRole('button', { name: 'Start empty' }).click();
-    await expect(this.part(marks.canvas)).toBeVisible();
+    await this.part(testIds.start).getByRole('button', { name: 'Start empty' }).click();
+    await expect(this.part(testIds.canvas)).toBeVisible();
   }
 
   /** Opens a design file. */
   async openDesign(design: object): Promise<void> {
     const buffer = Buffer.from(JSON.stringify(design));
-    await this.part(marks.fileInput).setInputFiles({ name: 'x.quorate.json', mimeType: 'application/json', buffer });
-    await expect(this.part(marks.start)).toHaveCount(0);
+    await this.part(testIds.fileInput).setInputFiles({ name: 'x.quorate.json', mimeType: 'application/json', buffer });
+    await expect(this.part(testIds.start)).toHaveCount(0);
     // Its keys come with it.
     await expect(this.page.getByRole('img', { name: 'The workbench is being loaded' })).toHaveCount(0);
   }
 
   figure(): Locator {
-    return this.part(marks.diagram).locator('svg[role="group"]');
+    return this.part(testIds.diagram).locator('svg[role="group"]');
   }
 
   /** An element's box on the canvas by its spoken name: "alice, Server in kolab". */
   box(name: RegExp): Locator {
-    return this.part(marks.canvas).getByRole('button', { name });
+    return this.part(testIds.canvas).getByRole('button', { name });
   }
 
   /** A part of the figure by its spoken label: "Data Disk, 500 GiB, no access, in Slave". */
@@ -85,7 +85,7 @@ export class Workbench {
   }
 
   palette(itemId: string): Locator {
-    return this.page.locator(at(paletteMark(itemId)));
+    return this.page.locator(at(paletteTestId(itemId)));
   }
 
   /** The label that follows the pointer while a palette item is dragged. */
@@ -99,7 +99,7 @@ export class Workbench {
 
   /** The row of a file or folder in the tree of the bundle. */
   bundleRow(path: string): Locator {
-    return this.page.locator(`${at(marks.fileRow)}[data-path="${path}"]`);
+    return this.page.locator(`${at(testIds.fileRow)}[data-path="${path}"]`);
   }
 
   /** Shows a file of the bundle; its folders are unfolded. */
@@ -113,23 +113,23 @@ export class Workbench {
   }
 
   finding(ruleId: string): Locator {
-    return this.page.locator(`${at(marks.finding)}[data-rule="${ruleId}"]`);
+    return this.page.locator(`${at(testIds.finding)}[data-rule="${ruleId}"]`);
   }
 
   /** The row of the list of findings that is looked at. */
   currentFinding(): Locator {
-    return this.page.locator(`${at(marks.finding)}[aria-current="true"]`);
+    return this.page.locator(`${at(testIds.finding)}[aria-current="true"]`);
   }
 
   /** The number of findings that stand, as the status bar counts them. */
   async countFindings(): Promise<number> {
-    const text = (await this.part(marks.findingsCount).textContent()) ?? '';
+    const text = (await this.part(testIds.findingsCount).textContent()) ?? '';
     return [...text.matchAll(/\d+(?!\d| waived)/g)].reduce((sum, [digits]) => sum + Number(digits), 0);
   }
 
   /** What the page says happened, one text for each step. */
   failureSteps(): Locator {
-    return this.part(marks.failureStep);
+    return this.part(testIds.failureStep);
   }
 
   /** Opens the export dialog, clicks a download button and gives the file's name and bytes. */
@@ -147,7 +147,7 @@ export class Workbench {
 
   /** Waits until the status bar says that the design is stored. */
   async waitUntilSaved(): Promise<void> {
-    await expect(this.part(marks.saveState)).toHaveText(/saved/);
+    await expect(this.part(testIds.saveState)).toHaveText(/saved/);
   }
 
   /** Fails when axe finds anything against WCAG 2.2 A and AA or best practice, on the page or in one part of it. */

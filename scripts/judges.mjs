@@ -27,7 +27,7 @@ async function judgeRandomDesigns() {
     QUORATE_SEED: values.seed,
     QUORATE_SLOW_EVERY: values['slow-every'],
   };
-  return (await runTool('vitest', ['run', '--project', 'judges', 'tests/judges/anyDesign.judge.ts'], { env })).code;
+  return (await runTool('vitest', ['run', '--project', 'judges', 'tests/integration/anyDesign.test.ts'], { env })).code;
 }
 
 process.exitCode = await judgeRandomDesigns();

@@ -46,7 +46,7 @@ export function readPlaywrightReport(report) {
   });
 }
 
-/** Where everything has to run, only the tests on outside material (tests/shared.ts) may be skipped. */
+/** Where everything has to run, only the tests on outside material (tests/support/shared.ts) may be skipped. */
 export function unexpectedSkips(files) {
   return files
     .filter(({ file, skipped }) => skipped > 0 && !/\bhasShared\b/.test(readFileSync(join(project, file), 'utf8')))

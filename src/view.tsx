@@ -1,6 +1,6 @@
 import { createRoot } from 'react-dom/client';
 import { ErrorBoundary } from './app/shell/ErrorBoundary.tsx';
-import { startTheme } from './app/shell/theme.ts';
+import { startTheme } from './app/state/theme.ts';
 import { ViewerPage } from './app/viewer/ViewerPage.tsx';
 import './app/theme.css';
 

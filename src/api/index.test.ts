@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { designOf } from '../../tests/designOf.ts';
+import { designOf } from '../../tests/support/designOf.ts';
 import { printDesign } from '../core/model/printDesign.ts';
 import { bundle, check, load, QuorateError, render, simulate } from './index.ts';
 

@@ -1,6 +1,6 @@
 // The package's entry point. It is covered by the compatibility promise: add to it, but do not change or remove.
-import { plainFindings } from '../core/rules/printFindings.ts';
-import { workbench } from '../workbench.ts';
+import { engine } from '../engine/engine.ts';
+import { plainFindings } from '../formats/findings/printFindings.ts';
 import { bundleDesign } from './bundleDesign.ts';
 import { loadInput, validated } from './loadInput.ts';
 import { renderDesign } from './renderDesign.ts';
@@ -20,7 +20,7 @@ export function load(content: string | Uint8Array): Design {
 
 /** Runs all rules. Errors come first. */
 export function check(design: Design, options: CheckOptions = {}): Finding[] {
-  const { findings } = workbench.analyse(validated(design));
+  const { findings } = engine.analyze(validated(design));
   return plainFindings(findings.filter(({ waived }) => waived === undefined || options.includeWaived === true));
 }
 

@@ -1,7 +1,7 @@
-import { readDesignInput } from '../core/imports/readInput.ts';
 import type { Design } from '../core/model/design.ts';
+import { engine } from '../engine/engine.ts';
+import { readDesignInput } from '../import/readInput.ts';
 import { decodeFile } from '../platform/decodeFile.ts';
-import { workbench } from '../workbench.ts';
 import { QuorateError } from './errors.ts';
 import type { Design as PublicDesign } from './types.ts';
 
@@ -10,7 +10,7 @@ const loaded = new WeakMap<object, Design>();
 
 /** Reads a design from the text or the bytes of a file. */
 export function loadInput(content: string | Uint8Array): PublicDesign {
-  const input = readDesignInput(textOf(content), workbench.load, 'Convert it with "quorate import".');
+  const input = readDesignInput(textOf(content), engine.load, 'Convert it with "quorate import".');
   if (!input.ok) throw new QuorateError('invalid-input', input.error);
   const design = deepFreeze(input.value.design);
   loaded.set(design, design);
@@ -25,7 +25,7 @@ export function validated(design: PublicDesign): Design {
   if (typeof design !== 'object' || design instanceof Uint8Array) {
     throw invalidInput('Expected a design. Pass the content of the file to load() first.');
   }
-  const result = workbench.load(JSON.stringify(design));
+  const result = engine.load(JSON.stringify(design));
   if (!result.ok) throw new QuorateError('invalid-input', result.error);
   return result.value;
 }

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import type * as Resvg from '@resvg/resvg-wasm';
-import { checkPngSize } from '../core/drawing/pngSize.ts';
-import type { SvgPicture } from '../core/drawing/printPicture.ts';
+import { checkPngSize } from '../diagram/image/pngSize.ts';
+import type { SvgImage } from '../diagram/image/printImage.ts';
 import { QuorateError } from './errors.ts';
 import { invalidOption } from './options.ts';
 import type { RenderOptions } from './types.ts';
@@ -22,7 +22,7 @@ let loading: Promise<typeof Resvg> | undefined;
 
 /** Paints an SVG as a PNG. It uses no system font, so a design gives the same image on every machine. */
 export async function rasterize(
-  picture: SvgPicture,
+  picture: SvgImage,
   { scale = 2, fonts = [], onWarning }: Pick<RenderOptions, 'scale' | 'fonts' | 'onWarning'>,
 ): Promise<Uint8Array> {
   if (!(scale >= 0.1 && scale <= 8)) throw invalidOption('scale', 'expected a number from 0.1 to 8.');

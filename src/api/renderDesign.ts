@@ -1,13 +1,13 @@
-import type { Diagram } from '../core/diagram/diagram.ts';
-import { hiddenIn, VIEW_NAMES } from '../core/diagram/namedViews.ts';
-import type { FigureLook } from '../core/diagram/theme.ts';
-import { printFigure } from '../core/dot/printFigure.ts';
-import { putDesignIntoPng } from '../core/drawing/designInPng.ts';
-import { printPicture, type PictureExtras, type SvgPicture } from '../core/drawing/printPicture.ts';
 import type { Design } from '../core/model/design.ts';
 import { printDesign } from '../core/model/printDesign.ts';
-import { layoutDiagram } from '../platform/layoutDiagram.ts';
-import { workbench } from '../workbench.ts';
+import { printDiagramDot } from '../diagram/dot/printDiagramDot.ts';
+import { embedDesignInPng } from '../diagram/image/designInPng.ts';
+import { printImage, type ImageExtras, type SvgImage } from '../diagram/image/printImage.ts';
+import type { Diagram } from '../diagram/model/diagram.ts';
+import { hiddenIn, VIEW_NAMES } from '../diagram/model/namedViews.ts';
+import type { DiagramAppearance } from '../diagram/model/theme.ts';
+import { engine } from '../engine/engine.ts';
+import { layoutDiagram } from '../platform/layout/layoutDiagram.ts';
 import { QuorateError } from './errors.ts';
 import { elementsNamed, invalidOption, oneOf } from './options.ts';
 import { rasterize } from './rasterize.ts';
@@ -21,44 +21,44 @@ type Choice = 'format' | 'style' | 'theme' | 'view' | 'background';
 /** Draws a design as DOT, SVG or PNG. An image of a part does not carry the design: it must reveal only what it shows. */
 export async function renderDesign(source: Design, options: UncheckedRenderOptions): Promise<string | Uint8Array> {
   const format = oneOf('format', options.format, ['svg', 'dot', 'png']);
-  const look: FigureLook = {
+  const look: DiagramAppearance = {
     style: oneOf('style', options.style, ['docs', 'workbench']),
     theme: oneOf('theme', options.theme, ['light', 'dark']),
   };
-  const extras: PictureExtras = {
+  const extras: ImageExtras = {
     background: oneOf('background', options.background, ['theme', 'transparent']),
     hasTitle: options.title === true,
     hasLegend: options.legend === true,
   };
   const design = withView(source, options.view);
   const diagram = diagramOf(design, options.only);
-  if (format === 'dot') return printFigure(diagram, look);
+  if (format === 'dot') return printDiagramDot(diagram, look);
   const metadata = options.only === undefined ? printDesign(design) : undefined;
   if (format === 'svg') {
     return (await drawSvg(diagram, look, metadata === undefined ? extras : { ...extras, metadata })).text;
   }
   const png = await rasterize(await drawSvg(diagram, look, extras), options);
-  return metadata === undefined ? png : putDesignIntoPng(png, metadata);
+  return metadata === undefined ? png : embedDesignInPng(png, metadata);
 }
 
 /** Lays out a diagram and draws it. */
-export async function drawSvg(diagram: Diagram, look: FigureLook, extras: PictureExtras): Promise<SvgPicture> {
+export async function drawSvg(diagram: Diagram, look: DiagramAppearance, extras: ImageExtras): Promise<SvgImage> {
   const layout = await layoutDiagram(diagram, look.style);
   if (!layout.ok) throw new QuorateError('cannot-generate', [{ place: '', message: layout.error }]);
-  return printPicture(layout.value, diagram, look, extras);
+  return printImage(layout.value, diagram, look, extras);
 }
 
 function withView(design: Design, view: string | undefined): Design {
   if (view === undefined) return design;
-  const layers = workbench.kinds.flatMap((kind) => kind.layers);
+  const layers = engine.kinds.flatMap((kind) => kind.layers);
   return { ...design, view: { ...design.view, hiddenLayers: hiddenIn(oneOf('view', view, VIEW_NAMES), layers) } };
 }
 
 function diagramOf(design: Design, only: readonly string[] | undefined): Diagram {
-  const analysis = workbench.analyse(design);
-  if (only === undefined) return workbench.draw(analysis);
+  const analysis = engine.analyze(design);
+  if (only === undefined) return engine.draw(analysis);
   const ids = elementsNamed(design, 'only', only).flatMap((elements) => elements.map(({ id }) => id));
-  const part = workbench.drawPart(analysis, ids);
+  const part = engine.drawPart(analysis, ids);
   if (!part) throw invalidOption('only', `the diagram does not show ${only.join(', ') || 'any of these elements'}.`);
   return part;
 }

@@ -1,25 +1,25 @@
-import { printTold } from '../core/kind/tellTopology.ts';
 import type { Design } from '../core/model/design.ts';
-import type { WorldEvent } from '../core/world/world.ts';
-import { workbench } from '../workbench.ts';
+import type { ScenarioEvent } from '../core/model/simulationState.ts';
+import { printDescription } from '../engine/describeTopology.ts';
+import { engine } from '../engine/engine.ts';
 import { elementsNamed, invalidOption } from './options.ts';
 import type { SimulateOptions, Simulation } from './types.ts';
 
 /** Fails the named elements one after the other. */
 export function simulateDesign(design: Design, { fail }: SimulateOptions): Simulation {
-  const analysis = workbench.analyse(design, fail === undefined ? undefined : failuresOf(design, fail));
-  const { failed, fenced, steps } = analysis.world;
+  const analysis = engine.analyze(design, fail === undefined ? undefined : failuresOf(design, fail));
+  const { failed, fenced, steps } = analysis.simulation;
   return {
     failed: [...failed],
     fenced: [...fenced],
     events: steps.map(({ elementIds, text, why }) => ({ elementIds: [...elementIds], message: text, reason: why })),
-    report: printTold(workbench.tell(analysis)),
+    report: printDescription(engine.tell(analysis)),
   };
 }
 
-function failuresOf(design: Design, names: readonly string[]): readonly WorldEvent[] {
+function failuresOf(design: Design, names: readonly string[]): readonly ScenarioEvent[] {
   return elementsNamed(design, 'fail', names).map((elements) => {
-    const ids = elements.filter(({ type }) => workbench.catalog.get(type)?.canFail).map(({ id }) => id);
+    const ids = elements.filter(({ type }) => engine.catalog.get(type)?.canFail).map(({ id }) => id);
     const [elementId] = ids;
     const name = elements[0]?.name;
     if (elementId === undefined) throw invalidOption('fail', `${name} cannot fail by itself.`);

@@ -11,7 +11,7 @@ export interface Arguments {
 }
 
 /** Misuse of the command: the message is for the user, the exit code is 2. */
-export class Misuse extends Error {}
+export class UsageError extends Error {}
 
 /** Sorts the arguments of a command; unknown options and missing values throw Misuse. `-` alone is a word. */
 export function readArguments(args: readonly string[], options: OptionSpec): Arguments {
@@ -19,7 +19,7 @@ export function readArguments(args: readonly string[], options: OptionSpec): Arg
     const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true, strict: true });
     return { words: positionals, options: values as Arguments['options'] };
   } catch (error) {
-    throw new Misuse(error instanceof Error ? error.message : String(error));
+    throw new UsageError(error instanceof Error ? error.message : String(error));
   }
 }
 
@@ -29,17 +29,17 @@ export function choose<const W extends string>(args: Arguments, option: string, 
 }
 
 /** Exactly one word, which the usage calls `name`. */
-export function onlyWord(args: Arguments, name: string): string {
+export function singleArgument(args: Arguments, name: string): string {
   const [word, ...more] = args.words;
-  if (word === undefined) throw new Misuse(`${name} is missing.`);
-  if (more.length > 0) throw new Misuse(`There is one ${name}, not ${args.words.length}.`);
+  if (word === undefined) throw new UsageError(`${name} is missing.`);
+  if (more.length > 0) throw new UsageError(`There is one ${name}, not ${args.words.length}.`);
   return word;
 }
 
 /** The value of a text option, if it was given. An empty value is usually an unset shell variable, and is refused. */
 export function textOption(args: Arguments, option: string): string | undefined {
   const value = args.options[option];
-  if (value === '') throw new Misuse(`--${option} is empty.`);
+  if (value === '') throw new UsageError(`--${option} is empty.`);
   return typeof value === 'string' ? value : undefined;
 }
 
@@ -52,6 +52,6 @@ export function listOption(args: Arguments, option: string): readonly string[] |
 export function integerOption(args: Arguments, option: string): number | undefined {
   const value = textOption(args, option);
   if (value !== undefined && !/^\d+$/.test(value))
-    throw new Misuse(`--${option}: expected a whole number, not "${value}".`);
+    throw new UsageError(`--${option}: expected a whole number, not "${value}".`);
   return value === undefined ? undefined : Number(value);
 }

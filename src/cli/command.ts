@@ -27,6 +27,6 @@ export class Failure extends Error {
 }
 
 /** Reports one line on standard error. Names in it may come from a file, so control characters are removed. */
-export function complain(message: string): void {
+export function printError(message: string): void {
   process.stderr.write(`quorate: ${message.replace(/\p{Cc}+/gu, ' ')}\n`);
 }

@@ -1,10 +1,32 @@
-import { QuorateError } from '../api/errors.ts';
-import { Misuse } from './arguments.ts';
-import { complain, EXIT, Failure } from './command.ts';
-import { commands } from './commands.ts';
-import { writeOutput } from './io/output.ts';
-import { wrapText } from './wrapText.ts';
 import manifest from '../../package.json' with { type: 'json' };
+import { QuorateError } from '../api/errors.ts';
+import { UsageError } from './arguments.ts';
+import { EXIT, Failure, printError, type Command } from './command.ts';
+import { bundle } from './commands/bundle.ts';
+import { check } from './commands/check.ts';
+import { tell } from './commands/describe.ts';
+import { explain } from './commands/explain.ts';
+import { importFiles } from './commands/import.ts';
+import { newDesign } from './commands/new.ts';
+import { render } from './commands/render.ts';
+import { rules } from './commands/rules.ts';
+import { serve } from './commands/serve.ts';
+import { templates } from './commands/templates.ts';
+import { writeOutput } from './io/output.ts';
+
+/** All commands, in the order of the help text. */
+const commands: readonly Command[] = [
+  templates,
+  newDesign,
+  render,
+  tell,
+  check,
+  rules,
+  explain,
+  bundle,
+  importFiles,
+  serve,
+];
 
 /** Characters of a line of the help. */
 const WIDTH = 100;
@@ -36,7 +58,7 @@ async function main([name, ...args]: readonly string[]): Promise<number> {
   }
   const command = commands.find((candidate) => candidate.name === name);
   if (!command) {
-    complain(name === undefined ? 'which command? Try --help.' : `there is no command "${name}". Try --help.`);
+    printError(name === undefined ? 'which command? Try --help.' : `there is no command "${name}". Try --help.`);
     return EXIT.misuse;
   }
   if (args.includes('--help') || args.includes('-h')) {
@@ -52,14 +74,14 @@ async function main([name, ...args]: readonly string[]): Promise<number> {
 /** Reports an expected error and gives the exit code. Anything else is a bug, and keeps its stack trace. */
 function report(error: unknown, usage: string | undefined): number {
   const isOption = error instanceof QuorateError && error.code === 'invalid-option';
-  if (error instanceof Misuse || isOption) {
-    complain(isOption ? `--${error.message}` : error.message);
+  if (error instanceof UsageError || isOption) {
+    printError(isOption ? `--${error.message}` : error.message);
     process.stderr.write(`${wrapText(`Usage: quorate ${usage}`, WIDTH, '  ')}\n`);
-  } else if (error instanceof Failure) error.lines.forEach(complain);
+  } else if (error instanceof Failure) error.lines.forEach(printError);
   else if (error instanceof QuorateError) {
-    for (const { place, message } of error.problems) complain(place === '' ? message : `${place}: ${message}`);
+    for (const { place, message } of error.problems) printError(place === '' ? message : `${place}: ${message}`);
     if (error.code !== 'design-has-errors') return EXIT.misuse;
-    complain('The design has errors, so no bundle was written.');
+    printError('The design has errors, so no bundle was written.');
     return EXIT.errors;
   } else throw error;
   return EXIT.misuse;
@@ -72,3 +94,19 @@ const words = process.argv.slice(2);
 process.exitCode = await main(words).catch((error: unknown) =>
   report(error, commands.find(({ name }) => name === words[0])?.usage),
 );
+
+/** Breaks a text between words into lines of at most `width` characters; lines after the first are indented. Space before the first word stays. */
+export function wrapText(text: string, width: number, indent = ''): string {
+  const lines: string[] = [];
+  const [start = ''] = /^ */.exec(text) ?? [];
+  let line = '';
+  // What is in brackets belongs together.
+  for (const word of text.match(/\[[^[\]]*(?:\[[^[\]]*\][^[\]]*)*\]|\S+/g) ?? []) {
+    const longer = line === '' ? start + word : `${line} ${word}`;
+    if (line !== '' && longer.length > width) {
+      lines.push(line);
+      line = indent + word;
+    } else line = longer;
+  }
+  return [...lines, line].join('\n');
+}

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 
 // Compiled parsers need eval, which the page's content policy forbids; asking for it would already be a breach.
-z.config({ jitless: true, customError: sayIssue });
+z.config({ jitless: true, customError: formatIssue });
 
 /** The schema library, set up for strict pages. Import it from here only. */
 export { z };
@@ -19,7 +19,7 @@ const WANTED: Readonly<Record<string, string>> = {
 const COUNTED: Readonly<Record<string, string>> = { string: ' characters', array: ' entries' };
 
 /** Says what is wrong with a value that a schema refuses, without a final stop; undefined leaves it to the schema library. */
-function sayIssue(issue: z.core.$ZodRawIssue): string | undefined {
+function formatIssue(issue: z.core.$ZodRawIssue): string | undefined {
   const missing = issue.input === undefined ? 'It is missing: ' : '';
   switch (issue.code) {
     case 'invalid_type':

@@ -1,9 +1,9 @@
-import { version as cluster } from './cluster/version.ts';
-import { version as common } from './common/version.ts';
-import { version as drbd } from './drbd/version.ts';
-import { version as gluster } from './gluster/version.ts';
-import { version as nas } from './nas/version.ts';
-import { version as san } from './san/version.ts';
+import { version as cluster } from './cluster/model/version.ts';
+import { version as common } from './common/model/version.ts';
+import { version as drbd } from './drbd/model/version.ts';
+import { version as gluster } from './gluster/model/version.ts';
+import { version as nas } from './nas/model/version.ts';
+import { version as san } from './san/model/version.ts';
 
 /** Schema version of each kind, for what has to begin a design before the kinds themselves are there. */
 export const versions: Readonly<Record<string, number>> = { common, cluster, drbd, san, nas, gluster };

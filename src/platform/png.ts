@@ -1,10 +1,10 @@
-import { checkPngSize, type PictureSize } from '../core/drawing/pngSize.ts';
 import { fail, succeed, type Result } from '../core/result.ts';
+import { checkPngSize, type ImageSize } from '../diagram/image/pngSize.ts';
 
 /** Paints SVG text `scale` times as large into a PNG. The SVG must name its own fonts and sizes. */
 export async function paintPng(
   svg: string,
-  { width, height }: PictureSize,
+  { width, height }: ImageSize,
   scale: number,
 ): Promise<Result<Blob, string>> {
   const columns = Math.ceil(width * scale);

@@ -1,18 +1,18 @@
 import * as fc from 'fast-check';
 import { waiverKey, type Design } from '../../src/core/model/design.ts';
 import type { ElementBase, ElementId, ElementType } from '../../src/core/model/element.ts';
-import { workbench } from '../../src/workbench.ts';
+import { engine } from '../../src/engine/engine.ts';
 import { arbitraryValue, canBeFilled, type Candidates } from './value.ts';
 
 /** How many elements of one type a design may have. */
-const MOST_OF_A_TYPE = 4;
+const MAX_OF_A_TYPE = 4;
 
 /**
  * Any design that the schemas accept: elements of all types, with references to any element that they may refer to, and
  * texts of which many collide or break a grammar. Sibling order is unique, so that it never falls back on ids.
  */
 export const arbitraryDesign: fc.Arbitrary<Design> = fc
-  .tuple(...[...workbench.catalog.values()].map((type) => fc.tuple(fc.constant(type), fc.nat({ max: MOST_OF_A_TYPE }))))
+  .tuple(...[...engine.catalog.values()].map((type) => fc.tuple(fc.constant(type), fc.nat({ max: MAX_OF_A_TYPE }))))
   .chain((counts) => {
     const ids = fillableIds(counts);
     const candidates = candidatesIn(ids);
@@ -27,7 +27,7 @@ export const arbitraryDesign: fc.Arbitrary<Design> = fc
     return fc.tuple(fc.constant(elements), orders, fc.constant(profile), arbitraryWaivers(elements));
   })
   .map(([elements, orders, profile, waivers]) => ({
-    ...workbench.newDesign('Any design'),
+    ...engine.newDesign('Any design'),
     profile,
     waivers,
     elements: Object.fromEntries(elements.map((element, at) => [element.id, { ...element, order: orders[at] ?? at }])),
@@ -54,7 +54,7 @@ function candidatesIn(ids: Ids): Candidates {
   const all = [...ids];
   return (to) =>
     all.flatMap(([type, list]) => {
-      const fits = to === 'storage' ? Object.hasOwn(workbench.layers, type.type) : to.includes(type.type);
+      const fits = to === 'storage' ? Object.hasOwn(engine.layers, type.type) : to.includes(type.type);
       return fits ? list : [];
     });
 }
@@ -71,7 +71,7 @@ function arbitraryElement(type: ElementType, id: ElementId, candidates: Candidat
 function arbitraryWaivers(elements: readonly ElementBase[]): fc.Arbitrary<Design['waivers']> {
   if (elements.length === 0) return fc.constant({});
   const waiver = fc.record({
-    ruleId: fc.constantFrom(...workbench.rules.map(({ id }) => id)),
+    ruleId: fc.constantFrom(...engine.rules.map(({ id }) => id)),
     elementId: fc.constantFrom(...elements.map(({ id }) => id)),
     reason: fc.constant('Because.'),
   });

@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { patchElement, putElements } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { ElementBase, ElementType } from '../../src/core/model/element.ts';
-import { isBlocking } from '../../src/core/rules/judge.ts';
-import { workbench } from '../../src/workbench.ts';
-import { glusterDesign } from '../glusterDesign.ts';
+import { isBlocking } from '../../src/core/rules/runRules.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { glusterDesign } from '../support/glusterDesign.ts';
 import { variants } from '../variants/index.ts';
 import { arbitraryValue, canBeFilled, type Candidates } from './value.ts';
 
@@ -16,7 +16,7 @@ export const SOUND_VOLUMES: readonly (() => Design)[] = [
 ];
 
 /** The most changes that are made to a sound design; with more of them, hardly any design would be without errors. */
-const MOST_CHANGES = 4;
+const MAX_CHANGES = 4;
 
 type Change = (design: Design) => fc.Arbitrary<Design>;
 
@@ -26,7 +26,7 @@ type Change = (design: Design) => fc.Arbitrary<Design>;
  */
 export function designNear(sound: readonly (() => Design)[]): fc.Arbitrary<Design> {
   return fc
-    .tuple(fc.constantFrom(...sound), fc.integer({ min: 1, max: MOST_CHANGES }))
+    .tuple(fc.constantFrom(...sound), fc.integer({ min: 1, max: MAX_CHANGES }))
     .chain(([make, count]) =>
       Array.from({ length: count }).reduce<fc.Arbitrary<Design>>((start) => start.chain(changed), fc.constant(make())),
     );
@@ -37,7 +37,7 @@ export const nearDesign: fc.Arbitrary<Design> = designNear(variants.map(({ desig
 
 /** A design of any kind without errors. */
 export const soundDesign: fc.Arbitrary<Design> = nearDesign.filter(
-  (design) => !workbench.analyse(design).findings.some(isBlocking),
+  (design) => !engine.analyze(design).findings.some(isBlocking),
 );
 
 function changed(design: Design): fc.Arbitrary<Design> {
@@ -53,7 +53,7 @@ const CHANGES = [setField, setField, setField, setField, setField, removeElement
 
 function setField(element: ElementBase): Change {
   return (design) => {
-    const type = workbench.catalog.get(element.type);
+    const type = engine.catalog.get(element.type);
     const candidates = candidatesIn(design);
     const fields = Object.entries(type?.fields ?? {}).filter(([, schema]) => canBeFilled(schema, candidates));
     if (fields.length === 0) return fc.constant(design);
@@ -65,7 +65,7 @@ function setField(element: ElementBase): Change {
 }
 
 function removeElement(element: ElementBase): Change {
-  return (design) => fc.constant(workbench.remove(design, [element.id]));
+  return (design) => fc.constant(engine.remove(design, [element.id]));
 }
 
 function copyElement(element: ElementBase): Change {
@@ -78,6 +78,6 @@ function copyElement(element: ElementBase): Change {
 function candidatesIn(design: Design): Candidates {
   const elements = Object.values(design.elements);
   const fits = (type: ElementType | undefined, to: Parameters<Candidates>[0]): boolean =>
-    type !== undefined && (to === 'storage' ? Object.hasOwn(workbench.layers, type.type) : to.includes(type.type));
-  return (to) => elements.filter(({ type }) => fits(workbench.catalog.get(type), to)).map(({ id }) => id);
+    type !== undefined && (to === 'storage' ? Object.hasOwn(engine.layers, type.type) : to.includes(type.type));
+  return (to) => elements.filter(({ type }) => fits(engine.catalog.get(type), to)).map(({ id }) => id);
 }

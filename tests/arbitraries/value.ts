@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
-import { z } from '../../src/core/schema.ts';
 import { referencePaths, type ReferenceSpec } from '../../src/core/model/reference.ts';
+import { z } from '../../src/core/schema.ts';
 
 /** Ids of the elements that a reference may point to. */
 export type Candidates = (to: ReferenceSpec['to']) => readonly string[];
@@ -23,7 +23,7 @@ const TEXTS: Readonly<Record<string, readonly string[]>> = {
 const HOSTILE = ['', ' ', '__proto__', 'constructor', '"', "'", '\n', '</script>', '$(id)', '\\', '😀'];
 
 /** Numbers small enough to collide. */
-const MOST_USUAL = 6;
+const MAX_USUAL = 6;
 
 /** True if a value of the schema can be made: every reference that it must hold has something to point to. */
 export function canBeFilled(schema: z.core.$ZodType, candidates: Candidates): boolean {
@@ -64,7 +64,7 @@ function arbitraryList(name: string, entry: z.core.$ZodType, candidates: Candida
 function arbitraryNumber(schema: z.ZodNumber): fc.Arbitrary<number> {
   const min = schema.minValue ?? 0;
   const max = Math.min(schema.maxValue ?? Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
-  return fc.oneof(fc.integer({ min, max: Math.min(max, min + MOST_USUAL) }), fc.integer({ min, max }));
+  return fc.oneof(fc.integer({ min, max: Math.min(max, min + MAX_USUAL) }), fc.integer({ min, max }));
 }
 
 function arbitraryText(name: string, schema: z.ZodString): fc.Arbitrary<string> {

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
+import { releases, type Release } from '../../e2e/releases.ts';
 import { callsFor, type Call } from './commands.ts';
 import { observe, type Observation } from './observe.ts';
-import { releases, type Release } from '../../e2e/releases.ts';
 
 const CLI = join(import.meta.dirname, '../../dist/cli/quorate.js');
 const RECORD_WITH = process.env['QUORATE_RECORD'];

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { readDesignLink } from '../../src/core/links/designLink.ts';
+import { contentOf, LINKED_DESIGN, releases } from '../../e2e/releases.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { printDesign } from '../../src/core/model/printDesign.ts';
-import { isBlocking } from '../../src/core/rules/judge.ts';
-import { workbench } from '../../src/workbench.ts';
-import { contentOf, LINKED_DESIGN, releases } from '../../e2e/releases.ts';
+import { isBlocking } from '../../src/core/rules/runRules.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { readDesignLink } from '../../src/formats/link/designLink.ts';
 
 function load(text: string): Design {
-  const loaded = workbench.load(text);
+  const loaded = engine.load(text);
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.error));
   return loaded.value;
 }
@@ -20,7 +20,7 @@ describe.each(releases)('release $name', ({ designs, read }) => {
   test.each(designs)('%s opens whole, has no errors, and its waivers still apply', (path) => {
     const design = load(read(path));
     expect(contentOf(printDesign(design))).toEqual(contentOf(read(path)));
-    const { findings } = workbench.analyse(design);
+    const { findings } = engine.analyze(design);
     expect(findings.filter(isBlocking)).toEqual([]);
     const waived = findings.flatMap(({ ruleId, elementId, waived: reason }) =>
       reason === undefined ? [] : `${ruleId} ${elementId}`,
@@ -35,7 +35,7 @@ describe.each(releases)('release $name', ({ designs, read }) => {
   });
 
   test('all its rule ids exist', () => {
-    const known = new Set(workbench.rules.map(({ id }) => id));
+    const known = new Set(engine.rules.map(({ id }) => id));
     const released = read('rule-ids.txt').trim().split('\n');
     expect(released.filter((id) => !known.has(id))).toEqual([]);
   });

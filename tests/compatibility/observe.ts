@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { unzipSync } from 'fflate';
-import type { Call } from './commands.ts';
 import type { Release } from '../../e2e/releases.ts';
+import type { Call } from './commands.ts';
 
 /** What a script can rely on after a call. */
 export interface Observation {

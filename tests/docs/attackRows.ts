@@ -6,8 +6,8 @@ export interface AttackRow {
   readonly shownBy: readonly (readonly [file: string, words: string])[];
 }
 
-const TABLE = 'src/app/exchange/attacks.test.ts';
-const STORIES = 'e2e/attacks.spec.ts';
+const TABLE = 'src/app/features/import/attacks.test.ts';
+const STORIES = 'e2e/badInput.spec.ts';
 
 function row(number: number, attack: string, ...shownBy: AttackRow['shownBy']): AttackRow {
   return { id: `S-${String(number).padStart(2, '0')}`, attack, shownBy };
@@ -38,8 +38,8 @@ export const attackRows: readonly AttackRow[] = [
   row(
     18,
     'Names that mean something to Graphviz',
-    ['tests/figures/labels.test.ts', 'any label is shown by Graphviz as it was written'],
-    ['src/core/dot/dotText.test.ts', 'any text is read back from its DOT form'],
+    ['tests/diagrams/labels.test.ts', 'any label is shown by Graphviz as it was written'],
+    ['src/formats/dot/dotText.test.ts', 'any text is read back from its DOT form'],
   ),
   row(19, 'Names of object properties as ids, types and keys', [TABLE, 'S-19 '], [STORIES, 'S-19: ']),
   row(20, 'Control characters, halves of characters, other encodings', [TABLE, 'S-20 ']),
@@ -47,33 +47,28 @@ export const attackRows: readonly AttackRow[] = [
     21,
     'A figure whose layout never ends',
     [TABLE, 'S-21 '],
-    ['src/platform/layoutClient.test.ts', 'a hung layout is stopped after five seconds'],
+    ['src/platform/layout/layoutClient.test.ts', 'a hung layout is stopped after five seconds'],
   ),
   row(22, 'Deep nesting, huge numbers, labels and graphs', [TABLE, 'S-22 '], [STORIES, 'S-22: ']),
   row(
     23,
     'The layout after a crash',
     [TABLE, '(S-23)'],
-    ['src/platform/graphviz.test.ts', 'the next picture is right'],
-    ['src/platform/layoutClient.test.ts', 'a crash is told, and the next question has a new worker'],
+    ['src/platform/layout/graphviz.test.ts', 'the next picture is right'],
+    ['src/platform/layout/layoutClient.test.ts', 'a crash is told, and the next question has a new worker'],
   ),
-  row(24, 'A link that unpacks to a hundred megabytes', ['src/core/links/designLink.test.ts', 'S-24: ']),
+  row(24, 'A link that unpacks to a hundred megabytes', ['src/formats/link/designLink.test.ts', 'S-24: ']),
   row(
     25,
     'Damaged, foreign and newer links',
-    ['src/core/links/designLink.test.ts', 'S-25: '],
+    ['src/formats/link/designLink.test.ts', 'S-25: '],
     ['e2e/links.spec.ts', 'S-25: '],
     ['e2e/viewer.spec.ts', 'S-25: '],
   ),
-  row(
-    26,
-    'Archives and pictures that unpack to far more',
-    [TABLE, 'S-26 '],
-    ['src/core/drawing/pngText.test.ts', 'S-26: '],
-  ),
-  row(27, 'Paths in the bundle made from names', ['tests/bundlePaths.test.ts', 'S-27: ']),
+  row(26, 'Archives and pictures that unpack to far more', [TABLE, 'S-26 '], ['src/formats/pngText.test.ts', 'S-26: ']),
+  row(27, 'Paths in the bundle made from names', ['tests/bundle/bundlePaths.test.ts', 'S-27: ']),
   row(28, 'The same design, another archive', [
-    'src/core/configs/assembleBundle.test.ts',
+    'src/bundle/assembleBundle.test.ts',
     'the zip has the same bytes each time, and opens',
   ]),
   row(29, 'Configuration that means more than the name in it', [

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { workbench } from '../../src/workbench.ts';
-import { hasShared, sharedPath } from '../shared.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { hasShared, sharedPath } from '../support/shared.ts';
 import { readRows, rulesOf } from './catalogueRows.ts';
 import { printCatalogue, printNotDecidable } from './printRows.ts';
 
@@ -25,7 +25,7 @@ test.skipIf(!STUDIES.every((file) => hasShared(file)))('every studied mistake ha
 });
 
 test('answers name rules that there are', () => {
-  const known = new Set(workbench.rules.map(({ id }) => id));
+  const known = new Set(engine.rules.map(({ id }) => id));
   const unknown = rows.flatMap(({ id, answer }) =>
     rulesOf(answer).flatMap((rule) => (known.has(rule) ? [] : [`${id}: ${rule}`])),
   );

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, test } from 'vitest';
 import { printDesign } from '../../src/core/model/printDesign.ts';
-import { workbench } from '../../src/workbench.ts';
+import { engine } from '../../src/engine/engine.ts';
 import { variants } from '../variants/index.ts';
 import { designSchema } from './printSchema.ts';
 
@@ -31,7 +31,7 @@ describe('another reader of JSON schemas judges as the loader does', () => {
     ['a name that is a number', { elements: { a: { ...server, name: 7 } } }, false],
     ['an id in capitals', { elements: { A: { ...server, id: 'A' } } }, false],
   ])('%s', (_what, change, isGood) => {
-    const json = { ...workbench.newDesign('x'), ...change };
-    expect([isDesign(json), workbench.load(JSON.stringify(json)).ok]).toEqual([isGood, isGood]);
+    const json = { ...engine.newDesign('x'), ...change };
+    expect([isDesign(json), engine.load(JSON.stringify(json)).ok]).toEqual([isGood, isGood]);
   });
 });

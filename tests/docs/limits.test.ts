@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { MOST_DESIGNS } from '../../src/app/keeping/backupFile.ts';
-import { MAX_DOT_DEPTH } from '../../src/core/dot/parseDot.ts';
-import { MAX_PNG_SIDE } from '../../src/core/drawing/pngSize.ts';
-import * as limits from '../../src/core/imports/limits.ts';
-import { MAX_LINK_LENGTH, MAX_LINKED_BYTES, MAX_LINKED_ELEMENTS } from '../../src/core/links/designLink.ts';
+import { MAX_DESIGNS } from '../../src/app/features/saved-designs/backupFile.ts';
 import { MAX_JSON_DEPTH } from '../../src/core/model/jsonError.ts';
 import { MAX_DESIGN_LENGTH } from '../../src/core/model/loadDesign.ts';
 import { MAX_NAME_LENGTH } from '../../src/core/model/nameLength.ts';
-import { MOST_VERSIONS } from '../../src/platform/kept/versions.ts';
-import { LONGEST_LAYOUT } from '../../src/platform/layoutClient.ts';
+import { MAX_PNG_SIDE } from '../../src/diagram/image/pngSize.ts';
+import { MAX_DOT_DEPTH } from '../../src/formats/dot/parseDot.ts';
+import { MAX_LINK_LENGTH, MAX_LINKED_BYTES, MAX_LINKED_ELEMENTS } from '../../src/formats/link/designLink.ts';
+import * as limits from '../../src/import/limits.ts';
+import { LAYOUT_TIMEOUT_MS } from '../../src/platform/layout/layoutClient.ts';
+import { MAX_VERSIONS } from '../../src/platform/persistence/versions.ts';
 
 test('the reference page states the limits that the code enforces', () => {
   const page = readFileSync(new URL('../../docs/reference/limits.md', import.meta.url), 'utf8');
@@ -29,9 +29,9 @@ test('the reference page states the limits that the code enforces', () => {
     'Characters in a link': MAX_LINK_LENGTH,
     'Bytes in the design of a link, unpacked': MAX_LINKED_BYTES,
     'Elements in the design of a link': MAX_LINKED_ELEMENTS,
-    'Designs in a backup file': MOST_DESIGNS,
-    'Saved versions of each design': MOST_VERSIONS,
+    'Designs in a backup file': MAX_DESIGNS,
+    'Saved versions of each design': MAX_VERSIONS,
     'Pixels on each side of an exported PNG': MAX_PNG_SIDE,
   });
-  expect(page).toContain(`after ${LONGEST_LAYOUT / 1000} seconds`);
+  expect(page).toContain(`after ${LAYOUT_TIMEOUT_MS / 1000} seconds`);
 });

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { printRuleList } from '../../src/core/rules/printRuleList.ts';
+import { printRuleList } from '../../src/formats/findings/printRuleList.ts';
 import { kinds } from '../../src/kinds/index.ts';
 
 test('docs/rules lists every rule; npm run docs renews it', async () => {

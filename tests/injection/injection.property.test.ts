@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { workbench } from '../../src/workbench.ts';
-import { everyNth, sample } from '../full.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { everyNth, sample } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
 import { HOSTILE } from './hostileTexts.ts';
 import { readBack } from './readBack.ts';
@@ -22,7 +22,7 @@ const fields = [
 describe('S-29: a hostile text is refused by a finding, or written as one word', () => {
   test('in all fields of all types of elements', () => {
     const ids = fields.map(({ field }) => field.id);
-    const wanted = [...workbench.catalog.values()].flatMap(({ type, fields: schemas }) => [
+    const wanted = [...engine.catalog.values()].flatMap(({ type, fields: schemas }) => [
       `${type}.name`,
       ...Object.entries(schemas).flatMap(([name, schema]) => textsOf(`${type}.${name}`, schema)),
     ]);

@@ -1,9 +1,9 @@
 import type { Design } from '../../src/core/model/design.ts';
-import { isBlocking } from '../../src/core/rules/judge.ts';
 import type { Finding } from '../../src/core/rules/rule.ts';
-import { workbench } from '../../src/workbench.ts';
-import { bundleFiles } from '../judges/offline/judgeBundle.ts';
-import type { BundleFile } from '../judges/offline/offlineJudge.ts';
+import { isBlocking } from '../../src/core/rules/runRules.ts';
+import { engine } from '../../src/engine/engine.ts';
+import type { BundleFile } from '../integration/offline/offlineValidator.ts';
+import { bundleFiles } from '../integration/offline/validateBundle.ts';
 import { leavesOf, strangeLeaves } from './leaves.ts';
 import type { TextField } from './textFields.ts';
 
@@ -42,7 +42,7 @@ export function readBack(design: Design, field: TextField, start: string, text: 
 }
 
 function errorsOf(design: Design): readonly Finding[] {
-  return workbench.analyse(design).findings.filter(isBlocking);
+  return engine.analyze(design).findings.filter(isBlocking);
 }
 
 /** Many texts are compared with the same harmless bundle, which is written once. */

@@ -1,9 +1,9 @@
-import { z } from '../../src/core/schema.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { ElementBase } from '../../src/core/model/element.ts';
 import { referencePaths } from '../../src/core/model/reference.ts';
-import { workbench } from '../../src/workbench.ts';
+import { z } from '../../src/core/schema.ts';
+import { engine } from '../../src/engine/engine.ts';
 
 /** A place of a design where an author writes what he likes. */
 export interface TextField {
@@ -36,7 +36,7 @@ function nameOf(design: Design, element: ElementBase): TextField {
 }
 
 function fieldsOf(design: Design, element: ElementBase): readonly TextField[] {
-  const fields = Object.entries(workbench.catalog.get(element.type)?.fields ?? {});
+  const fields = Object.entries(engine.catalog.get(element.type)?.fields ?? {});
   return fields.flatMap(([name, schema]): TextField[] => {
     const inner = schema instanceof z.ZodOptional ? schema.def.innerType : schema;
     const value: unknown = new Map(Object.entries(element)).get(name);

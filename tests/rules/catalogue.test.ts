@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { kinds } from '../../src/kinds/index.ts';
 import type { Rule, Source } from '../../src/core/rules/rule.ts';
-import { PAGE_HEADINGS, parseRulePage, type PageSection } from '../../src/core/rules/rulePage.ts';
+import { PAGE_HEADINGS, parseRulePage, type PageSection } from '../../src/formats/rulePage.ts';
+import { kinds } from '../../src/kinds/index.ts';
 
 const KINDS = join(import.meta.dirname, '../../src/kinds');
 

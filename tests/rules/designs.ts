@@ -1,8 +1,8 @@
 import { putElements } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { ElementBase, ElementId } from '../../src/core/model/element.ts';
+import { engine } from '../../src/engine/engine.ts';
 import { createBuilder, type Builder } from '../../src/templates/builder.ts';
-import { workbench } from '../../src/workbench.ts';
 
 /** Makes one design of a rule's table, when its test runs. */
 export type MakeDesign = () => Design;
@@ -13,7 +13,7 @@ export type Changes = Readonly<Record<ElementId, Readonly<Record<string, unknown
 /** A template as it stands. */
 export function template(templateId: string): MakeDesign {
   return () => {
-    const design = workbench.fromTemplate(templateId);
+    const design = engine.fromTemplate(templateId);
     if (!design) throw new Error(`There is no template "${templateId}".`);
     return design;
   };
@@ -28,7 +28,7 @@ export function change(base: string | MakeDesign, changes: Changes): MakeDesign 
     const changed = Object.entries(changes).flatMap(([id, fields]) =>
       fields ? [{ ...design.elements[id], ...fields } as ElementBase] : [],
     );
-    return workbench.remove(putElements(design, changed), doomed);
+    return engine.remove(putElements(design, changed), doomed);
   };
 }
 
@@ -50,7 +50,7 @@ export function extend(base: string | MakeDesign, add: (build: Builder) => void)
 
 /** A design drawn from an empty page. */
 export function draw(add: (build: Builder) => void): MakeDesign {
-  return extend(() => workbench.newDesign('Test'), add);
+  return extend(() => engine.newDesign('Test'), add);
 }
 
 /** The same design for the lab. */

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { patchElement } from '../../src/core/edits/edit.ts';
-import { workbench } from '../../src/workbench.ts';
+import { engine } from '../../src/engine/engine.ts';
 import { nearDesign } from '../arbitraries/nearDesign.ts';
-import { deepFreeze } from '../deepFreeze.ts';
-import { isFull } from '../full.ts';
+import { deepFreeze } from '../support/deepFreeze.ts';
+import { isFull } from '../support/full.ts';
 import { template } from './designs.ts';
 import { factsOf, rewrittenFacts } from './rewrittenFacts.ts';
 
@@ -16,7 +16,7 @@ test(
   () => {
     fc.assert(
       fc.property(nearDesign, (design) => {
-        for (const { ruleId, fix } of workbench.analyse(deepFreeze(design)).findings) {
+        for (const { ruleId, fix } of engine.analyze(deepFreeze(design)).findings) {
           if (!fix) continue;
           let count = Object.keys(design.elements).length;
           const fixed = fix.edit(design, (type) => `${type}-new-${(count += 1)}`);
@@ -67,5 +67,5 @@ test('a fact that is changed, told or taken away is found, and an option is none
   expect(rewrittenFacts(patched({ timeSync: 'none' }), patched({ timeSync: 'ntp' }))).toEqual(['server.timeSync']);
   expect(rewrittenFacts(patched({ timeSync: 'none' }), design)).toEqual(['server.timeSync']);
   expect(rewrittenFacts(design, patched({ hostName: 'other' }))).toEqual([]);
-  expect(rewrittenFacts(design, workbench.remove(design, ['server-alice']))).toEqual([]);
+  expect(rewrittenFacts(design, engine.remove(design, ['server-alice']))).toEqual([]);
 });

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
 import type { Finding } from '../../src/core/rules/rule.ts';
-import { workbench } from '../../src/workbench.ts';
+import { engine } from '../../src/engine/engine.ts';
 import { change, type MakeDesign } from './designs.ts';
 
 /** More clicks than any of these needs. */
-const MOST_CLICKS = 12;
+const MAX_CLICKS = 12;
 
 /** Clicks the first fix on offer until none is left; gives the design and what was clicked. */
 function clickFixes(design: Design): { readonly design: Design; readonly labels: readonly string[] } {
   const labels: string[] = [];
   let now = design;
   let count = 0;
-  for (let clicks = 0; clicks < MOST_CLICKS; clicks += 1) {
+  for (let clicks = 0; clicks < MAX_CLICKS; clicks += 1) {
     const next = unsettled(now).find(({ fix }) => fix !== undefined)?.fix;
     if (!next) break;
     labels.push(next.label);
@@ -22,9 +22,7 @@ function clickFixes(design: Design): { readonly design: Design; readonly labels:
 }
 
 function unsettled(design: Design): readonly Finding[] {
-  return workbench
-    .analyse(design)
-    .findings.filter(({ severity, waived }) => severity !== 'info' && waived === undefined);
+  return engine.analyze(design).findings.filter(({ severity, waived }) => severity !== 'info' && waived === undefined);
 }
 
 test.each<[string, MakeDesign]>([

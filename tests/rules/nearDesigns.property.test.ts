@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { printDesign } from '../../src/core/model/printDesign.ts';
 import type { Design } from '../../src/core/model/design.ts';
-import { isBlocking } from '../../src/core/rules/judge.ts';
+import { printDesign } from '../../src/core/model/printDesign.ts';
 import type { Finding } from '../../src/core/rules/rule.ts';
-import { printer } from '../../src/printer.ts';
-import { workbench } from '../../src/workbench.ts';
+import { isBlocking } from '../../src/core/rules/runRules.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { generator } from '../../src/engine/generator.ts';
 import { nearDesign } from '../arbitraries/nearDesign.ts';
-import { deepFreeze } from '../deepFreeze.ts';
-import { isFull } from '../full.ts';
+import { deepFreeze } from '../support/deepFreeze.ts';
+import { isFull } from '../support/full.ts';
 
 const RUNS = { numRuns: isFull ? 3_000 : 150 };
 const SLOW = isFull ? 1_800_000 : 60_000;
@@ -29,10 +29,10 @@ test(
     let sound = 0;
     fc.assert(
       fc.property(nearDesign, (design) => {
-        const analysis = workbench.analyse(design);
+        const analysis = engine.analyze(design);
         if (analysis.findings.some(isBlocking)) return;
         sound += 1;
-        expect(() => printer.configs(analysis)).not.toThrow();
+        expect(() => generator.configs(analysis)).not.toThrow();
       }),
       RUNS,
     );
@@ -46,11 +46,11 @@ test(
   () => {
     fc.assert(
       fc.property(nearDesign, (design) => {
-        const { findings } = workbench.analyse(deepFreeze(design));
+        const { findings } = engine.analyze(deepFreeze(design));
         for (const finding of findings) {
           if (!finding.fix) continue;
           const fixed = finding.fix.edit(design, idsFor(design));
-          const after = workbench.analyse(fixed).findings;
+          const after = engine.analyze(fixed).findings;
           expect(after.map(keyOf)).not.toContain(keyOf(finding));
           const known = new Set(errorsOf(findings));
           expect({ fix: finding.fix.label, errors: errorsOf(after).filter((error) => !known.has(error)) }).toEqual({
@@ -58,7 +58,7 @@ test(
             errors: [],
           });
           expect(finding.fix.edit(fixed, idsFor(fixed))).toEqual(fixed);
-          expect(workbench.load(printDesign(fixed))).toMatchObject({ ok: true });
+          expect(engine.load(printDesign(fixed))).toMatchObject({ ok: true });
         }
       }),
       RUNS,
@@ -73,7 +73,7 @@ test(
     fc.assert(
       fc.property(nearDesign, (design) => {
         const said = new Map<string, string>();
-        for (const { ruleId, elementId, message } of workbench.analyse(design).findings) {
+        for (const { ruleId, elementId, message } of engine.analyze(design).findings) {
           const key = `${elementId} ${message}`;
           expect(said.get(key) ?? ruleId).toBe(ruleId);
           said.set(key, ruleId);

@@ -1,13 +1,13 @@
-import { noteOf } from '../../src/core/model/field.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { ElementBase } from '../../src/core/model/element.ts';
-import { workbench } from '../../src/workbench.ts';
+import { metadataOf } from '../../src/core/model/field.ts';
+import { engine } from '../../src/engine/engine.ts';
 
 /** The fields that tell about the world, by type of element: their notes say `fact`. */
 export const factsOf: ReadonlyMap<string, readonly string[]> = new Map(
-  [...workbench.catalog].map(([type, { fields }]) => [
+  [...engine.catalog].map(([type, { fields }]) => [
     type,
-    Object.keys(fields).filter((name) => noteOf(fields[name] ?? fail(name))?.fact === true),
+    Object.keys(fields).filter((name) => metadataOf(fields[name] ?? fail(name))?.fact === true),
   ]),
 );
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { printDesign } from '../../src/core/model/printDesign.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { ElementId } from '../../src/core/model/element.ts';
-import { judge } from '../../src/core/rules/judge.ts';
+import { printDesign } from '../../src/core/model/printDesign.ts';
 import type { Finding, Rule } from '../../src/core/rules/rule.ts';
-import { workbench } from '../../src/workbench.ts';
-import { deepFreeze } from '../deepFreeze.ts';
+import { runRules } from '../../src/core/rules/runRules.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { deepFreeze } from '../support/deepFreeze.ts';
 import { inLab, type MakeDesign } from './designs.ts';
 import { rewrittenFacts } from './rewrittenFacts.ts';
 
@@ -13,9 +13,9 @@ import { rewrittenFacts } from './rewrittenFacts.ts';
 export interface BadCase {
   readonly design: MakeDesign;
   /** Every element that gets a finding; twice if it gets two. */
-  readonly blames: readonly ElementId[];
+  readonly reports: readonly ElementId[];
   /** Words that the messages hold, for facts that are worth pinning down. */
-  readonly says?: RegExp;
+  readonly message?: RegExp;
   /** True if a fix is offered, false if none is; left out where it does not matter. */
   readonly fixable?: boolean;
 }
@@ -30,7 +30,7 @@ export interface RuleTable {
 export function ruleCases(rule: Rule, { bad, good }: RuleTable): void {
   describe(rule.id, () => {
     test('is listed in its kind, with at least one bad and one good example', () => {
-      expect(workbench.rules).toContain(rule);
+      expect(engine.rules).toContain(rule);
       expect(Object.keys(bad).length).toBeGreaterThan(0);
       expect(Object.keys(good).length).toBeGreaterThan(0);
     });
@@ -42,16 +42,16 @@ export function ruleCases(rule: Rule, { bad, good }: RuleTable): void {
   });
 }
 
-function expectBlame(rule: Rule, { design, blames, says, fixable }: BadCase): void {
+function expectBlame(rule: Rule, { design, reports, message: pattern, fixable }: BadCase): void {
   const findings = findingsOf(rule, deepFreeze(design()));
-  expect(findings.map(({ elementId }) => elementId)).toEqual([...blames].sort());
+  expect(findings.map(({ elementId }) => elementId)).toEqual([...reports].sort());
   const inTheLab = findingsOf(rule, inLab(design)());
   expect(inTheLab.map(({ severity }) => severity)).toEqual(findings.map(() => rule.labSeverity ?? rule.severity));
   for (const { severity, message, fix } of findings) {
     expect(severity).toBe(rule.severity);
     expect(message).toMatch(/^[^!]+\.$/);
     expect(message).not.toMatch(/\bshould\b|undefined|\[object/);
-    if (says) expect(message).toMatch(says);
+    if (pattern) expect(message).toMatch(pattern);
     if (fixable !== undefined) expect(fix !== undefined).toBe(fixable);
   }
 }
@@ -60,25 +60,25 @@ function expectSafeFixes(rule: Rule, design: Design): void {
   const before = errorsIn(design);
   for (const finding of findingsOf(rule, design)) {
     if (!finding.fix) continue;
-    const fixed = finding.fix.edit(design, countingIds(design));
+    const fixed = finding.fix.edit(design, sequentialIds(design));
     expect(findingsOf(rule, fixed).map(keyOf)).not.toContain(keyOf(finding));
     expect([...errorsIn(fixed)].filter((error) => !before.has(error))).toEqual([]);
     expect(rewrittenFacts(design, fixed)).toEqual([]);
-    expect(finding.fix.edit(fixed, countingIds(fixed))).toEqual(fixed);
-    expect(workbench.load(printDesign(fixed))).toMatchObject({ ok: true });
+    expect(finding.fix.edit(fixed, sequentialIds(fixed))).toEqual(fixed);
+    expect(engine.load(printDesign(fixed))).toMatchObject({ ok: true });
   }
 }
 
 /** Findings of this rule alone, so that a mistake in another one is not blamed on it. */
 function findingsOf(rule: Rule, design: Design): Finding[] {
-  const { index, world, managed, managers, paths, offers } = workbench.analyse(design);
+  const { index, simulation, managed, managers, paths, offers } = engine.analyze(design);
   const { onCycle, offerOf } = offers;
-  const findings = judge([rule], { design, index, world, managed, managers, paths, onCycle, offerOf });
+  const findings = runRules([rule], { design, index, simulation, managed, managers, paths, onCycle, offerOf });
   return findings.filter(({ ruleId }) => ruleId === rule.id);
 }
 
 function errorsIn(design: Design): ReadonlySet<string> {
-  const errors = workbench.analyse(design).findings.filter(({ severity }) => severity === 'error');
+  const errors = engine.analyze(design).findings.filter(({ severity }) => severity === 'error');
   return new Set(errors.map(({ ruleId, elementId }) => `${ruleId} ${elementId}`));
 }
 
@@ -86,7 +86,7 @@ function keyOf({ elementId, message }: Finding): string {
   return `${elementId} ${message}`;
 }
 
-function countingIds(design: Design): (type: string) => ElementId {
+function sequentialIds(design: Design): (type: string) => ElementId {
   let count = Object.keys(design.elements).length;
   return (type) => `${type}-new-${(count += 1)}`;
 }

@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { printDesign } from '../../src/core/model/printDesign.ts';
 import type { Design } from '../../src/core/model/design.ts';
+import { printDesign } from '../../src/core/model/printDesign.ts';
 import type { Finding } from '../../src/core/rules/rule.ts';
-import { workbench } from '../../src/workbench.ts';
+import { engine } from '../../src/engine/engine.ts';
 import { arbitraryDesign } from '../arbitraries/design.ts';
-import { deepFreeze } from '../deepFreeze.ts';
-import { everyNth, sample, sampleRuns } from '../full.ts';
+import { deepFreeze } from '../support/deepFreeze.ts';
+import { everyNth, sample, sampleRuns } from '../support/full.ts';
 
 const RUNS = { numRuns: sampleRuns(60) };
 const SLOW = 60_000;
@@ -26,18 +26,18 @@ function isAmbiguous({ ruleId, elementId }: Finding): boolean {
 }
 
 const clearDesign = arbitraryDesign.map((design) => {
-  const { findings } = workbench.analyse(design);
-  return workbench.remove(
+  const { findings } = engine.analyze(design);
+  return engine.remove(
     design,
     findings.filter(isAmbiguous).map(({ elementId }) => elementId),
   );
 });
 
 /** What is found, without the order of the list and without the fixes, which are functions. */
-function sayFindings(design: Design, rename: (id: string) => string = (id) => id): string[] {
+function formatFindings(design: Design, rename: (id: string) => string = (id) => id): string[] {
   const say = ({ ruleId, severity, elementId, message, related, waived }: Finding): string =>
     JSON.stringify([ruleId, severity, rename(elementId), message, related.map(rename).sort(), waived]);
-  return workbench.analyse(design).findings.map(say).sort();
+  return engine.analyze(design).findings.map(say).sort();
 }
 
 /** Ten items spread over the list, or all in the full run. Each fix costs a check of the whole design. */
@@ -49,7 +49,7 @@ function someOf<T>(list: readonly T[]): readonly T[] {
 function countLike(design: Design, like: Pick<Finding, 'ruleId' | 'elementId' | 'message'>): number {
   const isLike = ({ ruleId, elementId, message }: Finding): boolean =>
     ruleId === like.ruleId && elementId === like.elementId && message === like.message;
-  return workbench.analyse(design).findings.filter(isLike).length;
+  return engine.analyze(design).findings.filter(isLike).length;
 }
 
 test(
@@ -58,12 +58,12 @@ test(
     const found = new Set<string>();
     fc.assert(
       fc.property(arbitraryDesign, (design) => {
-        expect(workbench.load(printDesign(design))).toMatchObject({ ok: true });
-        for (const { ruleId } of workbench.analyse(design).findings) found.add(ruleId);
+        expect(engine.load(printDesign(design))).toMatchObject({ ok: true });
+        for (const { ruleId } of engine.analyze(design).findings) found.add(ruleId);
       }),
       { numRuns: 60, seed: 1 },
     );
-    expect(found.size).toBeGreaterThan(workbench.rules.length * 0.6);
+    expect(found.size).toBeGreaterThan(engine.rules.length * 0.6);
   },
   SLOW,
 );
@@ -74,7 +74,7 @@ test(
     fc.assert(
       fc.property(arbitraryDesign, (design) => {
         const before = JSON.stringify(design);
-        for (const { message, remedy } of workbench.analyse(deepFreeze(design)).findings) {
+        for (const { message, remedy } of engine.analyze(deepFreeze(design)).findings) {
           expect(message.endsWith('.') && remedy.endsWith('.')).toBe(true);
         }
         expect(JSON.stringify(design)).toBe(before);
@@ -90,13 +90,13 @@ test(
   () => {
     fc.assert(
       fc.property(arbitraryDesign, (design) => {
-        const mendable = workbench.analyse(deepFreeze(design)).findings.filter(({ fix }) => fix !== undefined);
+        const mendable = engine.analyze(deepFreeze(design)).findings.filter(({ fix }) => fix !== undefined);
         for (const { ruleId, elementId, message, fix } of someOf(mendable)) {
           if (!fix) continue;
           let count = 0;
           const newId = (type: string): string => `${type}-new-${(count += 1)}`;
           const fixed = fix.edit(design, newId);
-          expect(workbench.load(printDesign(fixed))).toMatchObject({ ok: true });
+          expect(engine.load(printDesign(fixed))).toMatchObject({ ok: true });
           expect(fix.edit(fixed, newId)).toEqual(fixed);
           const like = { ruleId, elementId, message };
           expect(countLike(fixed, like)).toBeLessThan(countLike(design, like));
@@ -124,7 +124,7 @@ test(
     );
     fc.assert(
       fc.property(shuffled, ([design, other]) => {
-        expect(sayFindings(other)).toEqual(sayFindings(design));
+        expect(formatFindings(other)).toEqual(formatFindings(design));
       }),
       RUNS,
     );
@@ -148,8 +148,8 @@ test(
         const waivers = Object.values(other.waivers).map(
           (entry) => [`${entry.ruleId} ${entry.elementId}`, entry] as const,
         );
-        expect(sayFindings({ ...other, waivers: Object.fromEntries(waivers) })).toEqual(
-          sayFindings(design, (id) => renamed.get(id) ?? id),
+        expect(formatFindings({ ...other, waivers: Object.fromEntries(waivers) })).toEqual(
+          formatFindings(design, (id) => renamed.get(id) ?? id),
         );
       }),
       RUNS,

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { workbench } from '../../src/workbench.ts';
+import { engine } from '../../src/engine/engine.ts';
 import { template } from './designs.ts';
 
-describe.each(workbench.templates.map(({ id }) => id))('template %s', (id) => {
-  const findings = workbench.analyse(template(id)()).findings;
+describe.each(engine.templates.map(({ id }) => id))('template %s', (id) => {
+  const findings = engine.analyze(template(id)()).findings;
 
   test('is free of errors and warnings, apart from those that it waives', () => {
     const open = findings.filter(({ severity, waived }) => severity !== 'info' && waived === undefined);

@@ -1,12 +1,12 @@
-import { workbench } from '../../src/workbench.ts';
-import type { Design } from '../../src/core/model/design.ts';
 import { patchElement, putElements } from '../../src/core/edits/edit.ts';
+import type { Design } from '../../src/core/model/design.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { FenceDevice } from '../../src/kinds/cluster/index.ts';
 import { Address, FloatingAddress, Network } from '../../src/kinds/common/index.ts';
 import { Replica, Volume } from '../../src/kinds/drbd/index.ts';
-import { FenceDevice } from '../../src/kinds/cluster/index.ts';
 import { createBuilder } from '../../src/templates/builder.ts';
 import { change, extend } from '../rules/designs.ts';
-import { drbd84Design, externalMetadataDesign, threeReplicaDesign, tieBreakerDesign } from '../drbdVariants.ts';
+import { drbd84Design, externalMetadataDesign, threeReplicaDesign, tieBreakerDesign } from '../support/drbdVariants.ts';
 import type { Variant } from './variant.ts';
 
 /** A second volume of the resource `kolab`, with a disk on each server, its own filesystem and mount. */
@@ -18,7 +18,7 @@ function twoVolumes(): Design {
     const servers = ['server-alice', 'server-bob'] as const;
     build.mount('/srv/archive', build.filesystem('drbd-kolab-volume-1', 'ext4'), servers);
   })();
-  const analysis = workbench.analyse(design);
+  const analysis = engine.analyze(design);
   return analysis.index.all(Replica).reduce((changed, replica) => {
     const backingId = `disk-${replica.serverId.replace(/^server-/, '')}-archive`;
     const disks = [...replica.disks, { volumeId: 'drbd-kolab-volume-1', backingId }];
@@ -41,7 +41,7 @@ function inIpv6(text: string): string {
 
 /** The one-way pair with nothing but IPv6. */
 function ipv6(): Design {
-  const { index } = workbench.analyse(change('drbd-single-primary', {})());
+  const { index } = engine.analyze(change('drbd-single-primary', {})());
   const changes = [
     ...index.all(Network).map(({ id, cidr }) => [id, { cidr: inIpv6(cidr) }] as const),
     ...[Address, FloatingAddress, FenceDevice]

@@ -10,7 +10,7 @@ import {
   slesDesign,
   snmpCommunityDesign,
   switchedPduDesign,
-} from '../fencingDesigns.ts';
+} from '../support/fencingDesigns.ts';
 import type { Variant } from './variant.ts';
 
 /** All ways to switch a server off, and the votes that decide who may. */

@@ -1,5 +1,5 @@
 import { waiverKey } from '../../src/core/model/design.ts';
-import { glusterDesign } from '../glusterDesign.ts';
+import { glusterDesign } from '../support/glusterDesign.ts';
 import type { Variant } from './variant.ts';
 
 /** Volumes in all forms. */

@@ -1,6 +1,6 @@
-import { gallery } from '../../src/gallery/index.ts';
-import { workbench } from '../../src/workbench.ts';
-import { templateDesign } from '../drbdVariants.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { productionExamples } from '../../src/templates/production/index.ts';
+import { templateDesign } from '../support/drbdVariants.ts';
 import { drbdVariants } from './drbdVariants.ts';
 import { fencingVariants } from './fencingVariants.ts';
 import { glusterVariants } from './glusterVariants.ts';
@@ -12,16 +12,16 @@ import { sanVariants } from './sanVariants.ts';
 import { sharedVolumeVariants } from './sharedVolumeVariants.ts';
 import type { Variant } from './variant.ts';
 
-const templates: readonly Variant[] = workbench.templates.map(({ id, title }) => ({
+const templates: readonly Variant[] = engine.templates.map(({ id, title }) => ({
   id,
   title,
   design: () => templateDesign(id),
 }));
 
-const ofGallery: readonly Variant[] = gallery.map((template) => ({
+const ofGallery: readonly Variant[] = productionExamples.map((template) => ({
   id: `gallery-${template.id}`,
   title: `Gallery: ${template.title}`,
-  design: () => workbench.startFrom(template),
+  design: () => engine.startFrom(template),
 }));
 
 /** The templates and what people make of them: every combination of technologies that the judges see. */

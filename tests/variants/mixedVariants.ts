@@ -6,7 +6,7 @@ import { Brick, GlusterVolume, Peer, Pool } from '../../src/kinds/gluster/index.
 import { Export, Filer } from '../../src/kinds/nas/index.ts';
 import { createBuilder, TIB } from '../../src/templates/builder.ts';
 import { change, extend } from '../rules/designs.ts';
-import { templateDesign } from '../drbdVariants.ts';
+import { templateDesign } from '../support/drbdVariants.ts';
 import type { Variant } from './variant.ts';
 
 /** The pair keeps its mail on DRBD and its attachments on three GlusterFS nodes of their own. */

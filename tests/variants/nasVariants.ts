@@ -1,5 +1,5 @@
-import { twoFilers } from '../rules/nasFilers.ts';
 import { change } from '../rules/designs.ts';
+import { twoFilers } from '../rules/nasFilers.ts';
 import type { Variant } from './variant.ts';
 
 /** Exports of a given filer. */

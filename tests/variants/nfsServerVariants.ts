@@ -1,4 +1,10 @@
-import { ganeshaOnDrbd, ganeshaOnPlainLun, kernelNfs3OnDrbd, kernelNfsOnDrbd, kernelNfsOnLun } from '../nfsDesigns.ts';
+import {
+  ganeshaOnDrbd,
+  ganeshaOnPlainLun,
+  kernelNfs3OnDrbd,
+  kernelNfsOnDrbd,
+  kernelNfsOnLun,
+} from '../support/nfsDesigns.ts';
 import type { Variant } from './variant.ts';
 
 /** NFS that servers of one's own serve, one after the other. */

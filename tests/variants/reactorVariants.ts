@@ -1,4 +1,8 @@
-import { reactorCrossLinkDesign, reactorThreeReplicaDesign, reactorTieBreakerDesign } from '../reactorDesigns.ts';
+import {
+  reactorCrossLinkDesign,
+  reactorThreeReplicaDesign,
+  reactorTieBreakerDesign,
+} from '../support/reactorDesigns.ts';
 import type { Variant } from './variant.ts';
 
 /** DRBD that drbd-reactor manages, without Pacemaker. */

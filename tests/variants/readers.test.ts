@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { offlineJudges } from '../judges/offline/index.ts';
-import type { BundleFile } from '../judges/offline/offlineJudge.ts';
+import { offlineValidators } from '../integration/offline/index.ts';
+import type { BundleFile } from '../integration/offline/offlineValidator.ts';
 import { variants } from './index.ts';
 import { variantBundle } from './variantBundle.ts';
 
@@ -13,7 +13,7 @@ const WITHOUT_OWN_JUDGE: readonly (readonly [RegExp, string])[] = [
 const hasReader = (own: string): boolean => {
   const alone = (path: string): readonly BundleFile[] => [{ path, text: '', executable: false }];
   // Judges of every file look at its form only.
-  const special = offlineJudges.filter((judge) => !judge.appliesTo(alone('hosts/host/etc/unknown')));
+  const special = offlineValidators.filter((judge) => !judge.appliesTo(alone('hosts/host/etc/unknown')));
   return special.some((judge) => judge.appliesTo(alone(`hosts/host/etc/${own}`)));
 };
 

@@ -8,7 +8,7 @@ import {
   sanOcfs2Design,
   sanSharedGfs2Design,
   sanSharedOcfs2Design,
-} from '../sharedVolumeDesigns.ts';
+} from '../support/sharedVolumeDesigns.ts';
 import type { Variant } from './variant.ts';
 
 /** Volume groups and filesystems that several servers share. */

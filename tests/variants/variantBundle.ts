@@ -1,5 +1,5 @@
-import { bundleFiles } from '../judges/offline/judgeBundle.ts';
-import type { BundleFile } from '../judges/offline/offlineJudge.ts';
+import type { BundleFile } from '../integration/offline/offlineValidator.ts';
+import { bundleFiles } from '../integration/offline/validateBundle.ts';
 import type { Variant } from './variant.ts';
 
 const generated = new Map<string, readonly BundleFile[]>();

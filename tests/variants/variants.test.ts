@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { isBlocking } from '../../src/core/rules/judge.ts';
-import { workbench } from '../../src/workbench.ts';
+import { isBlocking } from '../../src/core/rules/runRules.ts';
+import { engine } from '../../src/engine/engine.ts';
 import { variants } from './index.ts';
 
 describe('variants', () => {
   test.each(variants.map((variant) => [variant.id, variant] as const))('%s has no errors', (_id, variant) => {
-    const { findings } = workbench.analyse(variant.design());
+    const { findings } = engine.analyze(variant.design());
     expect(findings.filter(isBlocking).map(({ ruleId, message }) => `${ruleId}: ${message}`)).toEqual([]);
   });
 

@@ -1,12 +1,39 @@
-import { Download, Eye, HardDrive, Pencil, RefreshCw, RotateCw } from 'lucide-react';
-import { saveDesignFile } from '../exchange/saveDesignFile.ts';
-import { marks } from '../marks.ts';
-import { saveNow, useSaving } from '../store/saving.ts';
-import { takeOver } from '../store/sharing.ts';
-import { useEditor } from '../store/store.ts';
-import { updateLater, updateNow, useUpdate } from '../store/updating.ts';
+import { Download, Eye, HardDrive, Pencil, RefreshCw, RotateCw, type LucideIcon } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { saveDesignFile } from '../commands/saveDesignFile.ts';
+import { saveNow, useSaving } from '../state/saving.ts';
+import { takeOver } from '../state/sharing.ts';
+import { useEditor } from '../state/store.ts';
+import { updateLater, updateNow, useUpdate } from '../state/updating.ts';
 import { Button } from '../ui/Button.tsx';
-import { Banner } from './Banner.tsx';
+import { testIds } from '../ui/testIds.ts';
+
+const MOODS = {
+  info: { box: 'bg-info-soft', icon: 'text-info' },
+  bad: { box: 'bg-bad-soft', icon: 'text-bad' },
+} as const;
+
+/** A line across the page that stays until what it tells of is settled, with the buttons that settle it. */
+function Banner({
+  icon: Icon,
+  mood,
+  text,
+  children,
+}: {
+  readonly icon: LucideIcon;
+  readonly mood: keyof typeof MOODS;
+  readonly text: string;
+  readonly children: ReactNode;
+}) {
+  return (
+    <div className={`flex flex-wrap items-center gap-x-3 gap-y-1 border-b border-line px-3 py-1.5 ${MOODS[mood].box}`}>
+      <p className="flex min-w-0 flex-1 basis-64 items-start gap-2 text-sm">
+        <Icon aria-hidden="true" size={16} className={`mt-0.5 shrink-0 ${MOODS[mood].icon}`} /> {text}
+      </p>
+      <div className="flex flex-wrap gap-2">{children}</div>
+    </div>
+  );
+}
 
 const TROUBLES = {
   full: 'This browser has no room left: your last changes are on this page only. Save the design to a file, or make room and try again.',
@@ -19,7 +46,7 @@ export function Banners() {
   const readOnly = useEditor((state) => state.readOnly);
   const trouble = useSaving((state) => (state.phase === 'failed' ? state.trouble : undefined));
   return (
-    <div role="status" data-test={marks.banners}>
+    <div role="status" data-test={testIds.banners}>
       {readOnly && (
         <Banner
           icon={Eye}

@@ -1,10 +1,10 @@
 import { BadgeCheck, BadgeMinus, Zap } from 'lucide-react';
 import type { Finding } from '../../core/rules/rule.ts';
-import { countFindings } from '../findings/countFindings.ts';
-import { marks } from '../marks.ts';
-import { useAnalysis } from '../store/useAnalysis.ts';
+import { countFindings } from '../state/findings/countFindings.ts';
+import { showTab } from '../state/shellState.ts';
+import { useAnalysis } from '../state/useAnalysis.ts';
 import { SEVERITIES, SEVERITY } from '../ui/severity.ts';
-import { showTab } from './shellState.ts';
+import { testIds } from '../ui/testIds.ts';
 
 /** The part of the status bar that is about a design: its findings, and whether a failure is being played. */
 export function DesignStatus() {
@@ -32,7 +32,7 @@ function FindingsCount({ findings }: { readonly findings: readonly Finding[] }) 
   return (
     <button
       type="button"
-      data-test={marks.findingsCount}
+      data-test={testIds.findingsCount}
       onClick={() => showTab('findings')}
       className="-ml-1 flex items-center gap-2.5 rounded px-1 py-0.5 font-medium text-ink hover:bg-hover"
     >

@@ -1,14 +1,14 @@
 import { Maximize2, Minimize2 } from 'lucide-react';
-import { FilesPanel } from '../bundle/FilesPanel.tsx';
-import { DotPanel } from '../exchange/DotPanel.tsx';
-import { FindingsPanel } from '../findings/FindingsPanel.tsx';
-import { Inspector } from '../inspector/Inspector.tsx';
-import { FailurePanel } from '../scenario/FailurePanel.tsx';
+import { FilesPanel } from '../features/bundle/FilesPanel.tsx';
+import { DotPanel } from '../features/export/DotPanel.tsx';
+import { FindingsPanel } from '../features/findings/FindingsPanel.tsx';
+import { Inspector } from '../features/inspector/Inspector.tsx';
+import { FailurePanel } from '../features/simulation/FailurePanel.tsx';
+import { useShell } from '../state/shellState.ts';
 import { IconButton } from '../ui/IconButton.tsx';
+import { useWide } from '../ui/useWide.ts';
+import { toggleDiagram } from './commands/diagramPanel.ts';
 import { Details, type DetailPanel } from './Details.tsx';
-import { toggleFigure } from './figurePanel.ts';
-import { useShell } from './shellState.ts';
-import { useWide } from './useWide.ts';
 
 const PANELS: readonly DetailPanel[] = [
   { id: 'inspector', label: 'Inspector', panel: Inspector },
@@ -25,12 +25,12 @@ export function DetailTabs() {
 
 /** Long files and lists want the whole column; the figure comes back with a second click. */
 function HeightButton() {
-  const isHidden = useShell((state) => state.isFigureHidden);
+  const isHidden = useShell((state) => state.isDiagramHidden);
   return (
     <IconButton
       icon={isHidden ? Minimize2 : Maximize2}
       label={isHidden ? 'Show the figure again' : 'Give the details the height of the figure'}
-      onClick={toggleFigure}
+      onClick={toggleDiagram}
     />
   );
 }

@@ -1,8 +1,8 @@
 import { Tabs } from 'radix-ui';
 import type { ReactNode } from 'react';
-import { marks } from '../marks.ts';
-import { FindingsTally } from './FindingsTally.tsx';
-import { showTab, useShell, type DetailTab } from './shellState.ts';
+import { showTab, useShell, type DetailTab } from '../state/shellState.ts';
+import { testIds } from '../ui/testIds.ts';
+import { FindingsCount } from './FindingsCount.tsx';
 
 /** One of the panels below the figure. */
 export interface DetailPanel {
@@ -28,7 +28,7 @@ export function Details({
         const chosen = panels.find(({ id }) => id === value);
         if (chosen) showTab(chosen.id);
       }}
-      data-test={marks.details}
+      data-test={testIds.details}
       className="flex h-full min-h-0 flex-col bg-surface"
     >
       <div className="@container flex shrink-0 items-center border-b border-line pr-1">
@@ -40,7 +40,7 @@ export function Details({
               className="-mb-px flex items-center gap-1.5 border-b-2 border-transparent px-1.5 py-2 @md:px-2.5 text-sm font-medium text-muted hover:text-ink data-[state=active]:border-accent data-[state=active]:text-ink"
             >
               {panel.label}
-              {panel.id === 'findings' && <FindingsTally />}
+              {panel.id === 'findings' && <FindingsCount />}
             </Tabs.Trigger>
           ))}
         </Tabs.List>

@@ -1,21 +1,41 @@
-import { later } from '../ui/later.tsx';
-import { closeDialog, useShell } from './shellState.ts';
+import { lazyWithPreload } from '../components/lazyWithPreload.tsx';
+import { closeDialog, useShell } from '../state/shellState.ts';
 
-const ImportDialog = later(() => import('../exchange/ImportDialog.tsx').then((module) => module.ImportDialog));
-const LostDialog = later(() => import('../exchange/LostDialog.tsx').then((module) => module.LostDialog));
-const PasteDialog = later(() => import('../exchange/PasteDialog.tsx').then((module) => module.PasteDialog));
-const InsertDialog = later(() => import('../insert/InsertDialog.tsx').then((module) => module.InsertDialog));
-const ProblemsDialog = later(() => import('../exchange/ProblemsDialog.tsx').then((module) => module.ProblemsDialog));
-const ExportDialog = later(() => import('../exchange/ExportDialog.tsx').then((module) => module.ExportDialog));
-const VersionsDialog = later(() => import('../keeping/VersionsDialog.tsx').then((module) => module.VersionsDialog));
-const FixDialog = later(() => import('../findings/FixDialog.tsx').then((module) => module.FixDialog));
-const WaiveDialog = later(() => import('../findings/WaiveDialog.tsx').then((module) => module.WaiveDialog));
-const CommandList = later(() => import('./CommandList.tsx').then((module) => module.CommandList));
-const WordsDialog = later(() => import('../diagram/WordsDialog.tsx').then((module) => module.WordsDialog));
-const HelpSheet = later(() => import('./HelpSheet.tsx').then((module) => module.HelpSheet));
+const ImportDialog = lazyWithPreload(() =>
+  import('../features/import/ImportDialog.tsx').then((module) => module.ImportDialog),
+);
+const CorruptDesignDialog = lazyWithPreload(() =>
+  import('../features/import/CorruptDesignDialog.tsx').then((module) => module.CorruptDesignDialog),
+);
+const PasteDialog = lazyWithPreload(() =>
+  import('../features/import/PasteDialog.tsx').then((module) => module.PasteDialog),
+);
+const InsertDialog = lazyWithPreload(() =>
+  import('../features/wizards/InsertDialog.tsx').then((module) => module.InsertDialog),
+);
+const ProblemsDialog = lazyWithPreload(() =>
+  import('../features/import/ProblemsDialog.tsx').then((module) => module.ProblemsDialog),
+);
+const ExportDialog = lazyWithPreload(() =>
+  import('../features/export/ExportDialog.tsx').then((module) => module.ExportDialog),
+);
+const VersionsDialog = lazyWithPreload(() =>
+  import('../features/saved-designs/VersionsDialog.tsx').then((module) => module.VersionsDialog),
+);
+const FixDialog = lazyWithPreload(() =>
+  import('../features/findings/FixDialog.tsx').then((module) => module.FixDialog),
+);
+const WaiveDialog = lazyWithPreload(() =>
+  import('../features/findings/WaiveDialog.tsx').then((module) => module.WaiveDialog),
+);
+const CommandList = lazyWithPreload(() => import('./commands/CommandList.tsx').then((module) => module.CommandList));
+const DescriptionDialog = lazyWithPreload(() =>
+  import('../features/diagram/DescriptionDialog.tsx').then((module) => module.DescriptionDialog),
+);
+const HelpSheet = lazyWithPreload(() => import('./commands/HelpSheet.tsx').then((module) => module.HelpSheet));
 
 /** Fetches the dialogs that a key opens: what is typed next must find them there. */
-export async function fetchKeyDialogs(): Promise<void> {
+export async function preloadShortcutDialogs(): Promise<void> {
   await Promise.all([CommandList, HelpSheet, FixDialog, WaiveDialog].map((dialog) => dialog.fetch()));
 }
 
@@ -28,7 +48,7 @@ export function Dialogs() {
     case 'help':
       return <HelpSheet onClose={closeDialog} />;
     case 'words':
-      return <WordsDialog onClose={closeDialog} />;
+      return <DescriptionDialog onClose={closeDialog} />;
     case 'commands':
       return <CommandList typed={dialog.typed} isEntered={dialog.isEntered} onClose={closeDialog} />;
     case 'export':
@@ -48,6 +68,6 @@ export function Dialogs() {
     case 'import':
       return <ImportDialog source={dialog.source} choices={dialog.choices} onClose={closeDialog} />;
     case 'lost':
-      return <LostDialog id={dialog.id} text={dialog.text} onClose={closeDialog} />;
+      return <CorruptDesignDialog id={dialog.id} text={dialog.text} onClose={closeDialog} />;
   }
 }

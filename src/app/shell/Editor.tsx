@@ -1,20 +1,20 @@
 import { useLayoutEffect } from 'react';
-import { useReachedElement } from '../build/chosen.ts';
-import { ElementOverlays } from '../build/ElementOverlays.tsx';
-import { useCopyKeys } from '../build/useCopyKeys.ts';
-import { useElementKeys } from '../build/useElementKeys.ts';
-import { useFocusOnSelection } from '../build/useFocusOnSelection.ts';
-import { Announcer } from '../findings/Announcer.tsx';
-import { marks } from '../marks.ts';
-import { designCommands } from './commands.ts';
+import { useCopyKeys } from '../commands/useCopyKeys.ts';
+import { useElementKeys } from '../commands/useElementKeys.ts';
+import { useFocusOnSelection } from '../commands/useFocusOnSelection.ts';
+import { ElementOverlays } from '../components/ElementOverlays.tsx';
+import { Announcer } from '../features/findings/Announcer.tsx';
+import { useFocusedElement } from '../state/selection.ts';
+import { testIds } from '../ui/testIds.ts';
+import { useWide } from '../ui/useWide.ts';
+import { designCommands } from './commands/commands.ts';
+import { useShortcuts } from './commands/useShortcuts.ts';
 import { NarrowWorkspace } from './NarrowWorkspace.tsx';
-import { useShortcuts } from './useShortcuts.ts';
-import { useWide } from './useWide.ts';
 import { Workspace } from './Workspace.tsx';
 
 /** Where a design is worked on, with its keys. `afterStart`: it takes the place of the start page. */
 export function Editor({ afterStart }: { readonly afterStart: boolean }) {
-  useReachedElement();
+  useFocusedElement();
   useElementKeys();
   useFocusOnSelection();
   useShortcuts(designCommands);
@@ -36,6 +36,6 @@ export function Editor({ afterStart }: { readonly afterStart: boolean }) {
 function useFocusAfterStart(afterStart: boolean): void {
   useLayoutEffect(() => {
     if (!afterStart || document.activeElement !== document.body) return;
-    document.querySelector<HTMLElement>(`[data-test="${marks.palette}"]`)?.focus();
+    document.querySelector<HTMLElement>(`[data-test="${testIds.palette}"]`)?.focus();
   }, [afterStart]);
 }

@@ -1,9 +1,9 @@
 import { ListTree } from 'lucide-react';
 import { Tabs } from 'radix-ui';
-import { CanvasArea, DiagramArea, OutlineArea, PaletteArea } from './Workspace.tsx';
+import { openOutline, showNarrowTab, useShell, type NarrowTab } from '../state/shellState.ts';
 import { DetailTabs } from './DetailTabs.tsx';
-import { FindingsTally } from './FindingsTally.tsx';
-import { openOutline, showNarrowTab, useShell, type NarrowTab } from './shellState.ts';
+import { FindingsCount } from './FindingsCount.tsx';
+import { CanvasArea, DiagramArea, OutlineArea, PaletteArea } from './Workspace.tsx';
 
 const TABS: readonly { readonly id: NarrowTab; readonly label: string }[] = [
   { id: 'build', label: 'Build' },
@@ -32,7 +32,7 @@ export function NarrowWorkspace() {
               className="flex min-h-11 flex-1 items-center justify-center gap-1.5 border-b-2 border-transparent text-sm font-medium text-muted data-[state=active]:border-accent data-[state=active]:text-ink"
             >
               {tab.label}
-              {tab.id === 'details' && <FindingsTally />}
+              {tab.id === 'details' && <FindingsCount />}
             </Tabs.Trigger>
           ))}
         </Tabs.List>

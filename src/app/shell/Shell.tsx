@@ -1,30 +1,32 @@
 import { useEffect, useState } from 'react';
-import { DropZone } from '../exchange/DropZone.tsx';
-import { usePasteKey } from '../exchange/usePasteKey.ts';
-import { FileInput } from '../exchange/FileInput.tsx';
-import { PrintDoor } from '../print/PrintDoor.tsx';
-import { useFileMark } from '../store/useFileMark.ts';
-import { useSaving } from '../store/saving.ts';
-import { useEditor } from '../store/store.ts';
-import { TourDoor } from '../tour/TourDoor.tsx';
-import { Notices } from '../ui/Notices.tsx';
+import { Notices } from '../components/Notices.tsx';
+import { DropZone } from '../features/import/DropZone.tsx';
+import { FileInput } from '../features/import/FileInput.tsx';
+import { usePasteKey } from '../features/import/usePasteKey.ts';
+import { LazyPrintSheet } from '../features/print/LazyPrintSheet.tsx';
+import { LazyTour } from '../features/tour/LazyTour.tsx';
+import { useSaving } from '../state/saving.ts';
+import { useShell } from '../state/shellState.ts';
+import { useEditor } from '../state/store.ts';
+import { useUpdate } from '../state/updating.ts';
+import { useFileStatus } from '../state/useFileStatus.ts';
+import { focusLocation, returnFocus, type FocusLocation } from '../ui/focusLocation.ts';
+import { isDialogOpen } from '../ui/isTyping.ts';
 import { Skeleton } from '../ui/Skeleton.tsx';
 import { Banners } from './Banners.tsx';
+import { pageCommands } from './commands/pageCommands.ts';
+import { useShortcuts } from './commands/useShortcuts.ts';
 import { Dialogs } from './Dialogs.tsx';
-import { pageCommands } from './pageCommands.ts';
-import { Editor } from './parts.tsx';
-import { useShell } from './shellState.ts';
-import { StartPanel } from './StartPanel.tsx';
+import { Editor } from './LazyEditor.tsx';
+import { StartPanel } from './start/StartPanel.tsx';
 import { StatusBar } from './StatusBar.tsx';
 import { TopBar } from './TopBar.tsx';
-import { useKeptFocus } from './useKeptFocus.ts';
-import { useShortcuts } from './useShortcuts.ts';
 
 /** The whole screen. */
 export function Shell() {
   useShortcuts(pageCommands);
   usePasteKey();
-  useKeptFocus();
+  useFocusRetention();
   useTitle();
   const isBlank = useEditor((state) => Object.keys(state.history.present.elements).length === 0);
   const dialogOpen = useShell((state) => state.dialog !== undefined);
@@ -38,9 +40,9 @@ export function Shell() {
       </div>
       <Dialogs />
       <Notices place="canvas" />
-      {!dialogOpen && <TourDoor />}
+      {!dialogOpen && <LazyTour />}
       <FileInput />
-      {!isBlank && <PrintDoor />}
+      {!isBlank && <LazyPrintSheet />}
     </DropZone>
   );
 }
@@ -64,8 +66,47 @@ function useIsStartPage(): boolean {
 /** The title of the page; a dot before it says that the file of the design is behind. */
 function useTitle(): void {
   const title = useEditor((state) => state.history.present.title);
-  const isBehind = useFileMark()?.isBehind ?? false;
+  const isBehind = useFileStatus()?.isBehind ?? false;
   useEffect(() => {
     document.title = `${isBehind ? '• ' : ''}${title === '' ? 'Quorate' : `${title} – Quorate`}`;
   }, [title, isBehind]);
+}
+
+/**
+ * What has the focus may go away with a change, or take no more clicks: a finding that is mended, a box that is deleted, the whole workbench when
+ * the first step is undone. The focus would fall to the page itself, where the next key means nothing; it goes to the
+ * nearest part around it that is left.
+ */
+function useFocusRetention(): void {
+  useEffect(() => {
+    let last: FocusLocation = { element: null, around: [] };
+    const note = ({ target }: FocusEvent): void => {
+      if (target instanceof Element) last = focusLocation(target);
+    };
+    // A frame for the change to be drawn, and one for those who move the focus themselves.
+    const look = (): void => {
+      requestAnimationFrame(() => requestAnimationFrame(mend));
+      // A row that has moved is drawn anew somewhat later.
+      setTimeout(mend, 150);
+    };
+    const mend = (): void => {
+      const { element } = last;
+      const isGone = element !== null && (!element.isConnected || element.matches(':disabled'));
+      if (document.activeElement === document.body && isGone && !isDialogOpen()) returnFocus(last);
+    };
+    addEventListener('focusin', note);
+    addEventListener('keydown', look, { capture: true });
+    addEventListener('click', look, { capture: true });
+    // A tablet that is turned has other columns.
+    addEventListener('resize', look);
+    // Banners come and go with the last two.
+    const unsubscribe = [useEditor, useSaving, useUpdate].map((store) => store.subscribe(look));
+    return () => {
+      removeEventListener('focusin', note);
+      removeEventListener('keydown', look, { capture: true });
+      removeEventListener('click', look, { capture: true });
+      removeEventListener('resize', look);
+      for (const stop of unsubscribe) stop();
+    };
+  }, []);
 }

@@ -1,22 +1,22 @@
-import { BadgeCheck, Check, CloudOff, Eye, FileCheck, FilePen, LoaderCircle } from 'lucide-react';
-import { marks } from '../marks.ts';
-import { useFileMark } from '../store/useFileMark.ts';
-import { useSaving } from '../store/saving.ts';
-import { useEditor } from '../store/store.ts';
-import { later } from '../ui/later.tsx';
-import { OfflineMark } from './OfflineMark.tsx';
+import { BadgeCheck, Check, CloudOff, Eye, FileCheck, FilePen, LoaderCircle, WifiOff } from 'lucide-react';
+import { useSyncExternalStore } from 'react';
+import { lazyWithPreload } from '../components/lazyWithPreload.tsx';
+import { useSaving } from '../state/saving.ts';
+import { useEditor } from '../state/store.ts';
+import { useFileStatus } from '../state/useFileStatus.ts';
+import { testIds } from '../ui/testIds.ts';
 
-const DesignStatus = later(() => import('./DesignStatus.tsx').then((module) => module.DesignStatus));
+const DesignStatus = lazyWithPreload(() => import('./DesignStatus.tsx').then((module) => module.DesignStatus));
 
 /** The line at the bottom: findings, scenario and save state, always in view. */
 export function StatusBar() {
   const size = useEditor((state) => Object.keys(state.history.present.elements).length);
   return (
     <footer className="flex min-h-7 items-center gap-3 border-t border-line bg-surface px-3 text-xs whitespace-nowrap text-muted max-lg:min-h-9">
-      {size === 0 ? <NothingToJudge /> : <DesignStatus />}
+      {size === 0 ? <NothingToValidator /> : <DesignStatus />}
       <span className="flex-1" />
       <span className="max-sm:hidden">{size === 1 ? '1 element' : `${size} elements`}</span>
-      <OfflineMark />
+      <OfflineIndicator />
       <FileState />
       <SaveState />
     </footer>
@@ -24,21 +24,21 @@ export function StatusBar() {
 }
 
 /** The verdict on an empty design needs no engine. */
-function NothingToJudge() {
+function NothingToValidator() {
   return (
-    <span data-test={marks.findingsCount} className="flex items-center gap-1 py-0.5 font-medium text-ink">
+    <span data-test={testIds.findingsCount} className="flex items-center gap-1 py-0.5 font-medium text-ink">
       <BadgeCheck aria-hidden="true" size={14} className="text-muted" /> No findings
     </span>
   );
 }
 
 function FileState() {
-  const file = useFileMark();
+  const file = useFileStatus();
   if (!file) return null;
   const Icon = file.isBehind ? FilePen : FileCheck;
   return (
     <span
-      data-test={marks.fileState}
+      data-test={testIds.fileState}
       className="flex min-w-0 items-center gap-1"
       title="File that the design is saved into"
     >
@@ -67,7 +67,7 @@ function SaveState() {
       }[phase];
   return (
     <span
-      data-test={marks.saveState}
+      data-test={testIds.saveState}
       data-phase={phase}
       className="flex items-center gap-1"
       title="Kept in this browser"
@@ -80,4 +80,25 @@ function SaveState() {
 /** The time of day as the reader's country writes it: "12:03". */
 function timeOf(at: number): string {
   return new Date(at).toLocaleTimeString(undefined, { hour: '2-digit', minute: '2-digit' });
+}
+
+/** Says that the browser has no network, which designs do not need. */
+function OfflineIndicator() {
+  const isOnline = useSyncExternalStore(followNetwork, () => navigator.onLine);
+  if (isOnline) return null;
+  return (
+    <span className="flex items-center gap-1">
+      <WifiOff aria-hidden="true" size={13} />
+      <span className="max-sm:sr-only">working offline</span>
+    </span>
+  );
+}
+
+function followNetwork(tell: () => void): () => void {
+  addEventListener('online', tell);
+  addEventListener('offline', tell);
+  return () => {
+    removeEventListener('online', tell);
+    removeEventListener('offline', tell);
+  };
 }

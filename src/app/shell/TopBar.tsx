@@ -1,6 +1,7 @@
 import {
   CircleHelp,
   Download,
+  File,
   FilePlus2,
   FolderOpen,
   History,
@@ -11,26 +12,73 @@ import {
   Save,
   SaveAll,
   Search,
+  SlidersHorizontal,
   SquarePen,
   Stamp,
   Undo2,
-  File,
 } from 'lucide-react';
-import { openFilePicker } from '../exchange/filePicker.ts';
-import { RecentFiles } from '../exchange/RecentFiles.tsx';
-import { marks } from '../marks.ts';
-import { useSaving } from '../store/saving.ts';
-import { currentDesign, redoStep, undoStep, useEditor } from '../store/store.ts';
+import { MAX_NAME_LENGTH } from '../../core/model/nameLength.ts';
+import { fail, succeed } from '../../core/result.ts';
+import { templateList } from '../../templates/basic/info.ts';
+import { startFromTemplate } from '../commands/startFrom.ts';
+import { openFilePicker } from '../features/import/filePicker.ts';
+import { RecentFiles } from '../features/import/RecentFiles.tsx';
+import { useDraft } from '../features/inspector/useDraft.ts';
+import { useSaving } from '../state/saving.ts';
+import { openDialog, showStart } from '../state/shellState.ts';
+import { commit, currentDesign, redoStep, undoStep, useEditor } from '../state/store.ts';
+import {
+  chooseContrast,
+  chooseDensity,
+  chooseTheme,
+  useContrastChoice,
+  useDensity,
+  useThemeChoice,
+} from '../state/theme.ts';
 import { Button } from '../ui/Button.tsx';
 import { IconButton } from '../ui/IconButton.tsx';
-import { Menu, MenuItem } from '../ui/Menu.tsx';
-import { templateList } from '../../templates/about.ts';
-import { DesignName } from './DesignName.tsx';
-import { PreferencesMenu } from './PreferencesMenu.tsx';
-import { pageCommands } from './pageCommands.ts';
-import { openDialog, showStart } from './shellState.ts';
-import { startFromTemplate } from './startFrom.ts';
-import { TopologyThumb } from './TopologyThumb.tsx';
+import { Menu, MenuChoice, MenuItem } from '../ui/Menu.tsx';
+import { chooseSingleKeys, useSingleKeys } from '../ui/singleKeys.ts';
+import { testIds } from '../ui/testIds.ts';
+import { chooseWheel, useWheelChoice } from '../ui/wheel.ts';
+import { pageCommands } from './commands/pageCommands.ts';
+import { TopologyThumbnail } from './start/TopologyThumbnail.tsx';
+
+const THEMES = [
+  ['system', 'As the system'],
+  ['light', 'Light'],
+  ['dark', 'Dark'],
+] as const;
+const CONTRASTS = [
+  ['system', 'As the system'],
+  ['normal', 'Normal contrast'],
+  ['more', 'High contrast'],
+] as const;
+const DENSITIES = [
+  ['dense', 'Dense'],
+  ['roomy', 'Roomy'],
+] as const;
+const SINGLE_KEYS = [
+  ['on', 'Are commands: S, D, F, H, 1 …'],
+  ['off', 'Do nothing'],
+] as const;
+const WHEEL = [
+  ['scrolls', 'Scrolls; with Ctrl it zooms'],
+  ['zooms', 'Zooms'],
+] as const;
+
+/** Light or dark, how strong, how dense, and what the wheel does; the command list offers the same. */
+function PreferencesMenu() {
+  return (
+    <Menu trigger={<IconButton icon={SlidersHorizontal} label="Preferences" />}>
+      <MenuChoice label="Theme" choices={THEMES} chosen={useThemeChoice()} onChoose={chooseTheme} />
+      <MenuChoice label="Contrast" choices={CONTRASTS} chosen={useContrastChoice()} onChoose={chooseContrast} />
+      <MenuChoice label="Density" choices={DENSITIES} chosen={useDensity()} onChoose={chooseDensity} />
+      <MenuChoice label="Wheel" choices={WHEEL} chosen={useWheelChoice()} onChoose={chooseWheel} />
+      <MenuChoice label="Single keys" choices={SINGLE_KEYS} chosen={useSingleKeys()} onChoose={chooseSingleKeys} />
+    </Menu>
+  );
+}
 
 /** Name, undo, templates, files, export, theme and help. */
 export function TopBar() {
@@ -87,14 +135,14 @@ function UndoButtons() {
         icon={Undo2}
         label={undo === undefined ? 'Nothing to undo' : `Undo: ${undo}`}
         disabled={undo === undefined}
-        data-test={marks.undo}
+        data-test={testIds.undo}
         onClick={undoStep}
       />
       <IconButton
         icon={Redo2}
         label={redo === undefined ? 'Nothing to redo' : `Redo: ${redo}`}
         disabled={redo === undefined}
-        data-test={marks.redo}
+        data-test={testIds.redo}
         onClick={redoStep}
       />
     </>
@@ -116,7 +164,7 @@ function TemplatesMenu() {
           key={template.id}
           icon={
             <span className="block w-20 rounded border border-line bg-surface">
-              <TopologyThumb templateId={template.id} />
+              <TopologyThumbnail templateId={template.id} />
             </span>
           }
           label={template.title}
@@ -168,5 +216,30 @@ function FileMenu() {
       />
       <RecentFiles />
     </Menu>
+  );
+}
+
+/** The title of the design, edited in place. */
+function DesignName() {
+  const title = useEditor((state) => state.history.present.title);
+  const draft = useDraft(title, (text) => {
+    if (text.length > MAX_NAME_LENGTH) return fail(`At most ${MAX_NAME_LENGTH} characters.`);
+    commit('Rename the design', (design) => ({ ...design, title: text }), 'title');
+    return succeed(text);
+  });
+  return (
+    <input
+      aria-label="Name of the design"
+      value={draft.text}
+      placeholder="Untitled design"
+      autoComplete="off"
+      spellCheck={false}
+      maxLength={MAX_NAME_LENGTH}
+      onChange={(event) => draft.type(event.target.value)}
+      data-live
+      onBlur={draft.leave}
+      onKeyDown={draft.press}
+      className="mr-1 h-8 w-64 min-w-0 shrink rounded-md border border-transparent bg-transparent px-2 text-sm font-medium text-ink placeholder:text-faint hover:border-line focus:border-line-strong max-lg:h-9 max-lg:flex-[1_1_5rem]"
+    />
   );
 }

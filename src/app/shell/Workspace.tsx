@@ -1,21 +1,21 @@
 import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
-import { keptPanes } from '../../platform/kept/keptPanes.ts';
-import { DiagramPane } from '../diagram/DiagramPane.tsx';
-import { marks } from '../marks.ts';
-import { Outline } from '../outline/Outline.tsx';
-import { Palette } from '../palette/Palette.tsx';
+import { savedPanes } from '../../platform/persistence/savedPanes.ts';
+import { Canvas } from '../features/canvas/LazyCanvas.tsx';
+import { DiagramPane } from '../features/diagram/DiagramPane.tsx';
+import { Outline } from '../features/outline/Outline.tsx';
+import { Palette } from '../features/palette/Palette.tsx';
+import { useShell } from '../state/shellState.ts';
+import { useContrast, useTheme } from '../state/theme.ts';
+import { testIds } from '../ui/testIds.ts';
+import { isWide } from '../ui/useWide.ts';
+import { setDiagramSize } from './commands/diagramPanel.ts';
+import { panes } from './commands/paneCommands.ts';
 import { DetailTabs } from './DetailTabs.tsx';
-import { noteFigureSize } from './figurePanel.ts';
-import { panes } from './paneCommands.ts';
-import { Canvas } from './parts.tsx';
-import { useShell } from './shellState.ts';
-import { useContrast, useTheme } from './theme.ts';
-import { isWide } from './useWide.ts';
 
 /** Three columns: what can be added and what there is, the canvas, the figure above its details. */
 export function Workspace() {
-  const columns = useDefaultLayout({ id: 'quorate-columns', storage: keptPanes });
-  const rows = useDefaultLayout({ id: 'quorate-rows', storage: keptPanes });
+  const columns = useDefaultLayout({ id: 'quorate-columns', storage: savedPanes });
+  const rows = useDefaultLayout({ id: 'quorate-rows', storage: savedPanes });
   return (
     <main className="h-full min-h-0">
       <Group orientation="horizontal" {...columns} className="h-full">
@@ -42,7 +42,7 @@ export function Workspace() {
               minSize="120px"
               collapsible
               panelRef={panes.figureHeight}
-              onResize={({ asPercentage }) => noteFigureSize(asPercentage)}
+              onResize={({ asPercentage }) => setDiagramSize(asPercentage)}
             >
               <DiagramArea />
             </Panel>
@@ -73,7 +73,7 @@ export function PaletteArea({ className }: { readonly className: string }) {
     <section
       aria-label="Palette"
       tabIndex={-1}
-      data-test={marks.palette}
+      data-test={testIds.palette}
       className={`focus-visible:-outline-offset-2 ${className}`}
     >
       <Palette />
@@ -84,7 +84,7 @@ export function PaletteArea({ className }: { readonly className: string }) {
 /** What there is. */
 export function OutlineArea({ className }: { readonly className: string }) {
   return (
-    <section aria-label="Outline" data-test={marks.outline} className={className}>
+    <section aria-label="Outline" data-test={testIds.outline} className={className}>
       <Outline />
     </section>
   );
@@ -93,7 +93,7 @@ export function OutlineArea({ className }: { readonly className: string }) {
 /** The canvas, which is loaded after the rest of the page. */
 export function CanvasArea() {
   return (
-    <section aria-label="Canvas" data-test={marks.canvas} className="h-full">
+    <section aria-label="Canvas" data-test={testIds.canvas} className="h-full">
       <Canvas />
     </section>
   );
@@ -101,9 +101,9 @@ export function CanvasArea() {
 
 /** The live figure. Without height it is not there for keys and screen readers either. */
 export function DiagramArea() {
-  const isHidden = useShell((state) => state.isFigureHidden) && isWide();
+  const isHidden = useShell((state) => state.isDiagramHidden) && isWide();
   return (
-    <section aria-label="Diagram" hidden={isHidden} data-test={marks.diagram} className="h-full bg-surface">
+    <section aria-label="Diagram" hidden={isHidden} data-test={testIds.diagram} className="h-full bg-surface">
       <DiagramPane theme={useTheme()} contrast={useContrast()} />
     </section>
   );

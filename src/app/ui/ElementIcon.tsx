@@ -11,6 +11,7 @@ import {
   Cylinder,
   Database,
   EthernetPort,
+  FileStack,
   FolderOutput,
   FolderSymlink,
   FolderTree,
@@ -37,7 +38,6 @@ import {
   UserCheck,
   Vote,
   Zap,
-  FileStack,
   type LucideIcon,
 } from 'lucide-react';
 import { createElement, memo } from 'react';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { goOnTyping, typeAhead } from './typeAhead.ts';
+import { continueTypeAhead, typeAhead } from './typeAhead.ts';
 
 const NAMES = ['IMAP', 'web', 'mail', 'witness', 'Web 2'];
 
@@ -29,8 +29,8 @@ test('a letter after a pause, or one that goes on with no name, begins anew', ()
 
 test('only within a word a letter is none by itself', () => {
   const start = performance.now() + 1e9;
-  expect(goOnTyping({ key: 'i', timeStamp: start }, NAMES, 0)).toBeUndefined();
+  expect(continueTypeAhead({ key: 'i', timeStamp: start }, NAMES, 0)).toBeUndefined();
   typeAhead({ key: 'w', timeStamp: start }, NAMES, 0);
-  expect(goOnTyping({ key: 'i', timeStamp: start + 100 }, NAMES, 1)).toBe(3);
-  expect(goOnTyping({ key: 'ArrowDown', timeStamp: start + 200 }, NAMES, 3)).toBeUndefined();
+  expect(continueTypeAhead({ key: 'i', timeStamp: start + 100 }, NAMES, 1)).toBe(3);
+  expect(continueTypeAhead({ key: 'ArrowDown', timeStamp: start + 200 }, NAMES, 3)).toBeUndefined();
 });

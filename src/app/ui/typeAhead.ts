@@ -11,7 +11,7 @@ type Press = Pick<KeyboardEvent, 'key' | 'timeStamp'>;
  * typed in one go lead to "witness", and "w" again and again from one such name to the next. Undefined if there is none.
  */
 export function typeAhead(press: Press, names: readonly string[], at: number): number | undefined {
-  const next = goOnTyping(press, names, at);
+  const next = continueTypeAhead(press, names, at);
   if (next !== undefined) return next;
   word = { text: press.key.toLowerCase(), until: press.timeStamp + PAUSE };
   return findFrom(names, at + 1, word.text);
@@ -21,7 +21,7 @@ export function typeAhead(press: Press, names: readonly string[], at: number): n
  * The same only for a letter within a word. There it is no command, even if it is one by itself; undefined if no word has begun,
  * or no name goes on so.
  */
-export function goOnTyping({ key, timeStamp }: Press, names: readonly string[], at: number): number | undefined {
+export function continueTypeAhead({ key, timeStamp }: Press, names: readonly string[], at: number): number | undefined {
   if (key.length !== 1 || timeStamp > word.until) return undefined;
   const text = word.text + key.toLowerCase();
   const found = findFrom(names, at, text);

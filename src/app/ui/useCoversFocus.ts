@@ -1,7 +1,7 @@
 import { useEffect, useState, type RefObject } from 'react';
 
 /** More of it than this is not to be covered. */
-const MOST_COVERED = 0.25;
+const MAX_COVERED = 0.25;
 
 /**
  * True as soon as the card, shown for `occasion`, lies over a good part of what has the focus (WCAG 2.2, 2.4.11 and 2.4.12); it
@@ -14,7 +14,7 @@ export function useCoversFocus(card: RefObject<HTMLElement | null>, occasion: nu
     const look = (): void => {
       const focused = document.activeElement;
       if (!card.current || !focused || focused === document.body || card.current.contains(focused)) return;
-      if (coveredShare(focused.getBoundingClientRect(), card.current.getBoundingClientRect()) > MOST_COVERED)
+      if (coveredShare(focused.getBoundingClientRect(), card.current.getBoundingClientRect()) > MAX_COVERED)
         setCoveredAt(occasion);
     };
     look();

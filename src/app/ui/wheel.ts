@@ -1,12 +1,14 @@
 import { create } from 'zustand';
-import { keepWord, readWord } from '../../platform/kept/keptWord.ts';
+import { readPreference, savePreference } from '../../platform/persistence/preferences.ts';
 
 /** What the wheel alone does over canvas and figure; with Ctrl, Cmd or Alt it zooms always. */
 export type WheelChoice = 'scrolls' | 'zooms';
 
 const KEY = 'quorate-wheel';
 
-const useWheel = create<{ readonly choice: WheelChoice }>(() => ({ choice: readWord(KEY, ['zooms'], 'scrolls') }));
+const useWheel = create<{ readonly choice: WheelChoice }>(() => ({
+  choice: readPreference(KEY, ['zooms'], 'scrolls'),
+}));
 
 /** What the user wants of the wheel. */
 export function useWheelChoice(): WheelChoice {
@@ -16,7 +18,7 @@ export function useWheelChoice(): WheelChoice {
 /** Takes and remembers it. */
 export function chooseWheel(choice: WheelChoice): void {
   useWheel.setState({ choice });
-  keepWord(KEY, choice);
+  savePreference(KEY, choice);
 }
 
 /** Whether a turn of the wheel zooms, rather than moves the view. */

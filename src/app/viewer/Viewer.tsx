@@ -1,16 +1,16 @@
 import { SquareArrowOutUpRight } from 'lucide-react';
 import { useEffect } from 'react';
 import { shownTitle } from '../../core/model/design.ts';
-import { DiagramPane } from '../diagram/DiagramPane.tsx';
-import { Announcer } from '../findings/Announcer.tsx';
-import { FindingsPanel } from '../findings/FindingsPanel.tsx';
-import { marks } from '../marks.ts';
-import { FailurePanel } from '../scenario/FailurePanel.tsx';
+import { Notices } from '../components/Notices.tsx';
+import { DiagramPane } from '../features/diagram/DiagramPane.tsx';
+import { Announcer } from '../features/findings/Announcer.tsx';
+import { FindingsPanel } from '../features/findings/FindingsPanel.tsx';
+import { FailurePanel } from '../features/simulation/FailurePanel.tsx';
 import { Details, type DetailPanel } from '../shell/Details.tsx';
 import { Dialogs } from '../shell/Dialogs.tsx';
-import { useContrast, useTheme } from '../shell/theme.ts';
-import { useEditor } from '../store/store.ts';
-import { Notices } from '../ui/Notices.tsx';
+import { useEditor } from '../state/store.ts';
+import { useContrast, useTheme } from '../state/theme.ts';
+import { testIds } from '../ui/testIds.ts';
 
 const PANELS: readonly DetailPanel[] = [
   { id: 'findings', label: 'Findings', panel: FindingsPanel },
@@ -27,7 +27,7 @@ export function Viewer({ isFigureOnly }: { readonly isFigureOnly: boolean }) {
       <main
         className={`grid min-h-0 ${isFigureOnly ? '' : 'max-lg:grid-rows-[minmax(0,1fr)_minmax(0,1fr)] lg:grid-cols-[minmax(0,1fr)_26rem]'}`}
       >
-        <section aria-label="Diagram" data-test={marks.diagram} className="min-h-0 min-w-0 bg-surface">
+        <section aria-label="Diagram" data-test={testIds.diagram} className="min-h-0 min-w-0 bg-surface">
           <DiagramPane theme={theme} contrast={contrast} isFixed />
         </section>
         {!isFigureOnly && (

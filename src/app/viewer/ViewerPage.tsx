@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
-import { isDesignLink } from '../../core/links/linkPrefix.ts';
 import type { LoadProblem } from '../../core/model/integrity.ts';
 import type { Result } from '../../core/result.ts';
-import { readLink } from '../links/readLink.ts';
-import { viewDesign } from '../store/store.ts';
-import { NoDesign } from './NoDesign.tsx';
+import { isDesignLink } from '../../formats/link/linkPrefix.ts';
+import { ProblemList } from '../features/import/ProblemList.tsx';
+import { readLink } from '../features/links/readLink.ts';
+import { viewDesign } from '../state/store.ts';
 import { Viewer } from './Viewer.tsx';
 
 /** The page that shows the design of its own address and changes nothing: neither the design nor what the browser keeps. */
@@ -17,7 +17,7 @@ export function ViewerPage() {
     return () => removeEventListener('hashchange', look);
   }, []);
   if (!shown) return null;
-  return shown.ok ? <Viewer isFigureOnly={isFigureOnly()} /> : <NoDesign problems={shown.error} />;
+  return shown.ok ? <Viewer isFigureOnly={isDiagramOnly()} /> : <NoDesign problems={shown.error} />;
 }
 
 function show(fragment: string): Result<undefined, readonly LoadProblem[]> {
@@ -29,6 +29,34 @@ function show(fragment: string): Result<undefined, readonly LoadProblem[]> {
 }
 
 /** `?figure` in the address leaves the details out, for frames in other pages. */
-function isFigureOnly(): boolean {
+function isDiagramOnly(): boolean {
   return new URLSearchParams(location.search).has('figure');
+}
+
+/** What stands in for a design that the address does not hold, or that cannot be read. */
+function NoDesign({ problems }: { readonly problems: readonly LoadProblem[] }) {
+  return (
+    <main className="grid h-full place-items-center p-4">
+      <div className="w-full max-w-md rounded-xl border border-line bg-surface p-6 shadow-raised">
+        <h1 className="text-base font-semibold">There is no design to show</h1>
+        {problems.length === 0 ? (
+          <p className="mt-2 text-sm text-muted">
+            The address holds none: what stands after “#” is missing. Copy the whole link once more.
+          </p>
+        ) : (
+          <div className="mt-3">
+            <ProblemList problems={problems} />
+          </div>
+        )}
+        <a
+          className="mt-4 inline-block text-sm font-medium text-accent underline"
+          href="./"
+          target="_blank"
+          rel="noopener"
+        >
+          Open Quorate
+        </a>
+      </div>
+    </main>
+  );
 }

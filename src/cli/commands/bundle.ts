@@ -1,7 +1,7 @@
 import { bundleDesign } from '../../api/bundleDesign.ts';
-import { zipBundle } from '../../core/configs/zipBundle.ts';
+import { zipBundle } from '../../bundle/zipBundle.ts';
 import { slugOf } from '../../core/model/slug.ts';
-import { Misuse, onlyWord, readArguments, textOption } from '../arguments.ts';
+import { readArguments, singleArgument, textOption, UsageError } from '../arguments.ts';
 import { EXIT, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { isStandardOutput, refuseToReplaceInput, writeFolder, writeOutput } from '../io/output.ts';
@@ -13,8 +13,8 @@ export const bundle: Command = {
   run: async (args) => {
     const read = readArguments(args, { output: { type: 'string', short: 'o' } });
     const output = textOption(read, 'output');
-    if (output === undefined) throw new Misuse('-o FOLDER, -o FILE.zip or -o - is missing.');
-    const path = onlyWord(read, 'FILE');
+    if (output === undefined) throw new UsageError('-o FOLDER, -o FILE.zip or -o - is missing.');
+    const path = singleArgument(read, 'FILE');
     const { design } = await readDesignFile(path);
     refuseToReplaceInput([path], output, 'a bundle');
     const entries = await bundleDesign(design);

@@ -2,17 +2,22 @@ import { isAbsolute, relative, resolve, sep } from 'node:path';
 import type { Design } from '../../core/model/design.ts';
 import { printDesign } from '../../core/model/printDesign.ts';
 import type { FindingsReport } from '../../core/rules/findingsReport.ts';
-import { isBlocking } from '../../core/rules/judge.ts';
-import { mendDesign } from '../../core/rules/mendDesign.ts';
-import { findingsAsJson, findingsAsSarif, findingsAsText, plainFindings } from '../../core/rules/printFindings.ts';
+import { fixDesign } from '../../core/rules/fixDesign.ts';
 import type { Finding } from '../../core/rules/rule.ts';
+import { isBlocking } from '../../core/rules/runRules.ts';
+import { engine } from '../../engine/engine.ts';
+import {
+  findingsAsJson,
+  findingsAsSarif,
+  findingsAsText,
+  plainFindings,
+} from '../../formats/findings/printFindings.ts';
 import { encodeLike } from '../../platform/decodeFile.ts';
-import { workbench } from '../../workbench.ts';
-import { choose, Misuse, readArguments, textOption, type Arguments } from '../arguments.ts';
-import { complain, EXIT, Failure, type Command } from '../command.ts';
-import { countingIds } from '../countingIds.ts';
+import { choose, readArguments, textOption, UsageError, type Arguments } from '../arguments.ts';
+import { EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { isSameFile, requireDesignFileName, writeOutput } from '../io/output.ts';
+import { sequentialIds } from '../sequentialIds.ts';
 
 interface Options {
   readonly format: 'text' | 'json' | 'sarif';
@@ -27,7 +32,7 @@ interface CheckedFile extends FindingsReport {
   readonly hasErrors: boolean;
 }
 
-const findingsOf = (design: Design): readonly Finding[] => workbench.analyse(design).findings;
+const findingsOf = (design: Design): readonly Finding[] => engine.analyze(design).findings;
 
 export const check: Command = {
   name: 'check',
@@ -50,7 +55,7 @@ export const check: Command = {
         checked.push(await checkFile(path, options));
       } catch (error) {
         if (!(error instanceof Failure)) throw error;
-        error.lines.forEach(complain);
+        error.lines.forEach(printError);
         failures.push(...error.lines);
       }
     }
@@ -65,12 +70,12 @@ function optionsOf(read: Arguments): Options {
   const [isFix, isDryRun] = [read.options['fix'] === true, read.options['dry-run'] === true];
   const output = textOption(read, 'output');
   const hasSeveralFiles = read.words.length > 1;
-  if (read.words.length === 0) throw new Misuse('FILE is missing.');
-  if (isDryRun && !isFix) throw new Misuse('--dry-run needs --fix.');
-  if (output !== undefined && !isFix) throw new Misuse('-o names the file for the fixed design; it needs --fix.');
-  if (output !== undefined && hasSeveralFiles) throw new Misuse('-o takes a single FILE.');
+  if (read.words.length === 0) throw new UsageError('FILE is missing.');
+  if (isDryRun && !isFix) throw new UsageError('--dry-run needs --fix.');
+  if (output !== undefined && !isFix) throw new UsageError('-o names the file for the fixed design; it needs --fix.');
+  if (output !== undefined && hasSeveralFiles) throw new UsageError('-o takes a single FILE.');
   if (isFix && (output === undefined ? !isDryRun && read.words.includes('-') : output === '-')) {
-    throw new Misuse('The findings go to standard output; name a file for the fixed design with -o.');
+    throw new UsageError('The findings go to standard output; name a file for the fixed design with -o.');
   }
   return { format, isFix, isDryRun, output, hasSeveralFiles };
 }
@@ -79,7 +84,7 @@ async function checkFile(path: string, options: Options): Promise<CheckedFile> {
   const input = await readDesignFile(path);
   const result = (fileName: string, design: Design, text: string | undefined): CheckedFile => ({
     fileName,
-    rules: workbench.rules,
+    rules: engine.rules,
     design,
     text,
     findings: findingsOf(design),
@@ -89,9 +94,9 @@ async function checkFile(path: string, options: Options): Promise<CheckedFile> {
   if (!options.isFix) return result(path, input.design, original);
 
   // Findings of severity "info" are advice, and are left to the author.
-  const { design, done } = mendDesign(input.design, {
+  const { design, done } = fixDesign(input.design, {
     judge: findingsOf,
-    newId: countingIds(input.design.elements),
+    newId: sequentialIds(input.design.elements),
     wants: ({ severity }) => severity !== 'info',
   });
   const target = options.output ?? path;

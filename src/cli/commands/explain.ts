@@ -1,11 +1,11 @@
-import { loadRuleText } from '../../rulePages.ts';
-import { workbench } from '../../workbench.ts';
-import { onlyWord, readArguments } from '../arguments.ts';
+import { engine } from '../../engine/engine.ts';
+import { loadRuleText } from '../../engine/rulePages.ts';
+import { readArguments, singleArgument } from '../arguments.ts';
 import { EXIT, Failure, type Command } from '../command.ts';
 import { writeOutput } from '../io/output.ts';
 
 /** How many rules are offered when there is none of the name. */
-const MOST_OFFERS = 8;
+const MAX_OFFERS = 8;
 /** So many letters of a word count, so that a slip of the pen behind them does no harm. */
 const BEGINNING = 4;
 
@@ -14,7 +14,7 @@ export const explain: Command = {
   usage: 'explain RULE',
   summary: 'Print the page of a rule: what, why it hurts, examples, remedy, sources.',
   run: async (args) => {
-    const ruleId = onlyWord(readArguments(args, {}), 'RULE');
+    const ruleId = singleArgument(readArguments(args, {}), 'RULE');
     const page = await loadRuleText(ruleId);
     if (page === undefined) throw new Failure(`there is no rule "${ruleId}". ${offer(ruleId)}`);
     await writeOutput(undefined, page);
@@ -29,8 +29,8 @@ function offer(wanted: string): string {
     .split(/[^a-z0-9]+/)
     .map((word) => word.slice(0, BEGINNING));
   const likeness = (id: string): number => words.filter((word) => word !== '' && id.includes(word)).length;
-  const ids = workbench.rules.map(({ id }) => id);
+  const ids = engine.rules.map(({ id }) => id);
   const best = Math.max(...ids.map(likeness));
-  const near = best === 0 ? [] : ids.filter((id) => likeness(id) === best).slice(0, MOST_OFFERS);
+  const near = best === 0 ? [] : ids.filter((id) => likeness(id) === best).slice(0, MAX_OFFERS);
   return near.length === 0 ? '"quorate rules" lists them.' : `Near it are: ${near.join(', ')}.`;
 }

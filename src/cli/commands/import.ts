@@ -1,16 +1,16 @@
-import type { Draft } from '../../core/imports/draft.ts';
-import type { GraphSource } from '../../core/imports/findGraphs.ts';
-import { importGraphs, parseGraphs } from '../../core/imports/importGraphs.ts';
-import { readInput } from '../../core/imports/readInput.ts';
 import type { Design } from '../../core/model/design.ts';
 import { printDesign } from '../../core/model/printDesign.ts';
-import { readDot } from '../../platform/readDot.ts';
-import { workbench } from '../../workbench.ts';
-import { integerOption, Misuse, readArguments, textOption } from '../arguments.ts';
-import { complain, EXIT, type Command } from '../command.ts';
-import { countingIds } from '../countingIds.ts';
+import { engine } from '../../engine/engine.ts';
+import type { Draft } from '../../import/draft.ts';
+import type { GraphSource } from '../../import/findGraphs.ts';
+import { importGraphs, parseGraphs } from '../../import/importGraphs.ts';
+import { readInput } from '../../import/readInput.ts';
+import { readDot } from '../../platform/layout/readDot.ts';
+import { integerOption, readArguments, textOption, UsageError } from '../arguments.ts';
+import { EXIT, printError, type Command } from '../command.ts';
 import { formatProblem, readFileText, unreadable } from '../io/input.ts';
 import { refuseToReplaceInput, requireDesignFileName, writeOutput } from '../io/output.ts';
+import { sequentialIds } from '../sequentialIds.ts';
 
 export const importFiles: Command = {
   name: 'import',
@@ -19,9 +19,9 @@ export const importFiles: Command = {
     'Convert DOT graphs, also inside reST, Markdown or plain text, into one design, and list what was assumed or left out. --graph imports only the Nth graph of a file. From an SVG or PNG image exported by Quorate, extract the design.',
   run: async (args) => {
     const read = readArguments(args, { graph: { type: 'string' }, output: { type: 'string', short: 'o' } });
-    if (read.words.length === 0) throw new Misuse('FILE is missing.');
+    if (read.words.length === 0) throw new UsageError('FILE is missing.');
     const number = integerOption(read, 'graph');
-    if (number !== undefined && read.words.length > 1) throw new Misuse('--graph takes a single FILE.');
+    if (number !== undefined && read.words.length > 1) throw new UsageError('--graph takes a single FILE.');
     const output = textOption(read, 'output');
     refuseToReplaceInput(read.words, output, 'the imported design');
     requireDesignFileName(output);
@@ -32,11 +32,11 @@ export const importFiles: Command = {
 };
 
 async function importDesign(paths: readonly string[], number: number | undefined): Promise<Design> {
-  const importer = { importDot: workbench.importDot, newId: countingIds() };
+  const importer = { importDot: engine.importDot, newId: sequentialIds() };
   let draft: Draft | undefined;
   for (const path of paths) {
     const file = await readFileText(path);
-    const input = readInput(file.text, workbench.load);
+    const input = readInput(file.text, engine.load);
     if (!input.ok) throw unreadable(path, input.error);
     if (input.value.format !== 'dot') {
       const isImage = input.value.format === 'svg' || file.encoding === 'png';
@@ -50,20 +50,20 @@ async function importDesign(paths: readonly string[], number: number | undefined
     const imported = importGraphs(graphs, importer, draft);
     if (!imported.ok) throw unreadable(path, imported.error);
     draft = imported.value;
-    for (const problem of draft.problems) complain(formatProblem(path, problem));
+    for (const problem of draft.problems) printError(formatProblem(path, problem));
     if (graphs.length > 1) {
       const list = graphs.map(({ label, graph }) => (graph.ok ? `${label} "${graph.value.name}"` : label)).join(', ');
       const message = `the file has ${graphs.length} graphs: ${list}. They go into one design; --graph N imports only one.`;
-      complain(formatProblem(path, { place: '', message }));
+      printError(formatProblem(path, { place: '', message }));
     }
   }
-  return draft ? workbench.openDraft(draft) : workbench.newDesign('');
+  return draft ? engine.openDraft(draft) : engine.newDesign('');
 }
 
 function select(graphs: readonly GraphSource[], number: number | undefined): readonly GraphSource[] {
   if (number === undefined) return graphs;
   const graph = graphs[number - 1];
   if (!graph)
-    throw new Misuse(`--graph: expected a number from 1 to ${graphs.length}, the number of graphs in the file.`);
+    throw new UsageError(`--graph: expected a number from 1 to ${graphs.length}, the number of graphs in the file.`);
   return [graph];
 }

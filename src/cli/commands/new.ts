@@ -1,7 +1,7 @@
 import { printDesign } from '../../core/model/printDesign.ts';
-import { gallery } from '../../gallery/index.ts';
-import { workbench } from '../../workbench.ts';
-import { Misuse, onlyWord, readArguments, textOption } from '../arguments.ts';
+import { engine } from '../../engine/engine.ts';
+import { productionExamples } from '../../templates/production/index.ts';
+import { readArguments, singleArgument, textOption, UsageError } from '../arguments.ts';
 import { EXIT, type Command } from '../command.ts';
 import { requireDesignFileName, writeOutput } from '../io/output.ts';
 
@@ -11,16 +11,16 @@ export const newDesign: Command = {
   summary: 'Write the design of a template or of the gallery.',
   run: async (args) => {
     const read = readArguments(args, { output: { type: 'string', short: 'o' } });
-    const id = onlyWord(read, 'TEMPLATE');
-    const ready = [...workbench.templates, ...gallery];
+    const id = singleArgument(read, 'TEMPLATE');
+    const ready = [...engine.templates, ...productionExamples];
     const template = ready.find((candidate) => candidate.id === id);
     if (!template) {
       const known = ready.map((candidate) => candidate.id).join(', ');
-      throw new Misuse(`There is no template "${id}"; there are ${known}.`);
+      throw new UsageError(`There is no template "${id}"; there are ${known}.`);
     }
     const output = textOption(read, 'output');
     requireDesignFileName(output);
-    await writeOutput(output, printDesign(workbench.startFrom(template)));
+    await writeOutput(output, printDesign(engine.startFrom(template)));
     return EXIT.fine;
   },
 };

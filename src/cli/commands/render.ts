@@ -1,8 +1,16 @@
 import { readFile } from 'node:fs/promises';
 import { extname } from 'node:path';
 import { renderDesign } from '../../api/renderDesign.ts';
-import { choose, listOption, Misuse, onlyWord, readArguments, textOption, type Arguments } from '../arguments.ts';
-import { complain, EXIT, Failure, type Command } from '../command.ts';
+import {
+  choose,
+  listOption,
+  readArguments,
+  singleArgument,
+  textOption,
+  UsageError,
+  type Arguments,
+} from '../arguments.ts';
+import { EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
 import { reasonOf } from '../io/systemError.ts';
@@ -34,7 +42,7 @@ export const render: Command = {
     });
     const output = textOption(read, 'output');
     const format = formatOf(read, output);
-    const path = onlyWord(read, 'FILE');
+    const path = singleArgument(read, 'FILE');
     const input = await readDesignFile(path);
     const only = listOption(read, 'only');
     // An image may be drawn again in place, as long as it still carries the design.
@@ -55,7 +63,7 @@ export const render: Command = {
       legend: read.options['legend'] === true,
       scale: read.options['scale'] === undefined ? undefined : Number(read.options['scale']),
       fonts: await readFont(font),
-      onWarning: (message) => complain(`warning: ${message}`),
+      onWarning: (message) => printError(`warning: ${message}`),
     });
     await writeOutput(output, diagram);
     return EXIT.fine;
@@ -67,15 +75,15 @@ function formatOf(read: Arguments, output = ''): Format {
   const extension = extname(output).slice(1).toLowerCase();
   const isExplicit = read.options['format'] !== undefined;
   if (!isExplicit && OTHER_IMAGES.test(extension)) {
-    throw new Misuse(`${output}: Quorate does not write ${extension.toUpperCase()} files. Use .svg, .png or .dot.`);
+    throw new UsageError(`${output}: Quorate does not write ${extension.toUpperCase()} files. Use .svg, .png or .dot.`);
   }
   const isImage = !isExplicit && (extension === 'svg' || extension === 'png');
   const format = isImage ? extension : choose(read, 'format', ['dot', 'svg', 'png']);
   const given = (...options: readonly string[]): string | undefined =>
     options.find((option) => read.options[option] !== undefined);
   const [forImages, forPng] = [given('background', 'title', 'legend'), given('scale', 'font')];
-  if (format === 'dot' && forImages !== undefined) throw new Misuse(`--${forImages} is for SVG and PNG.`);
-  if (format !== 'png' && forPng !== undefined) throw new Misuse(`--${forPng} is for PNG.`);
+  if (format === 'dot' && forImages !== undefined) throw new UsageError(`--${forImages} is for SVG and PNG.`);
+  if (format !== 'png' && forPng !== undefined) throw new UsageError(`--${forPng} is for PNG.`);
   return format;
 }
 

@@ -1,7 +1,7 @@
-import { describeRules, listRules } from '../../core/rules/printRules.ts';
-import { workbench } from '../../workbench.ts';
+import { engine } from '../../engine/engine.ts';
+import { describeRules, listRules } from '../../formats/findings/printRules.ts';
 import { choose, readArguments } from '../arguments.ts';
-import { complain, EXIT, type Command } from '../command.ts';
+import { EXIT, printError, type Command } from '../command.ts';
 import { writeOutput } from '../io/output.ts';
 
 export const rules: Command = {
@@ -12,12 +12,12 @@ export const rules: Command = {
     const read = readArguments(args, { format: { type: 'string' } });
     const isJson = choose(read, 'format', ['text', 'json']) === 'json';
     const words = read.words.map((word) => word.toLowerCase());
-    const found = workbench.rules.filter(({ id, severity, title, remedy }) => {
+    const found = engine.rules.filter(({ id, severity, title, remedy }) => {
       const text = [id, severity, title, remedy].join('\n').toLowerCase();
       return words.every((word) => text.includes(word));
     });
     if (found.length === 0) {
-      complain(`no rule has the words "${read.words.join(' ')}"; "quorate rules" lists all.`);
+      printError(`no rule has the words "${read.words.join(' ')}"; "quorate rules" lists all.`);
       return EXIT.misuse;
     }
     await writeOutput(undefined, isJson ? describeRules(found) : listRules(found));

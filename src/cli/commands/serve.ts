@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import sirv from 'sirv';
 import { hostHeaders } from '../../platform/hostHeaders.ts';
-import { integerOption, Misuse, readArguments, textOption } from '../arguments.ts';
+import { integerOption, readArguments, textOption, UsageError } from '../arguments.ts';
 import { EXIT, Failure, type Command } from '../command.ts';
 import { writeOutput } from '../io/output.ts';
 import { codeOf, reasonOf } from '../io/systemError.ts';
@@ -27,9 +27,9 @@ export const serve: Command = {
   summary: `Serve the web app until Ctrl+C. The default is port ${DEFAULT_PORT} on ${LOOPBACK}, which only this machine can reach. Port 0 picks a free port.`,
   run: async (args) => {
     const read = readArguments(args, { port: { type: 'string' }, host: { type: 'string' } });
-    if (read.words.length > 0) throw new Misuse(`Unexpected argument "${read.words[0]}".`);
+    if (read.words.length > 0) throw new UsageError(`Unexpected argument "${read.words[0]}".`);
     const port = integerOption(read, 'port') ?? DEFAULT_PORT;
-    if (port > 65_535) throw new Misuse('--port: expected a number from 0 to 65535.');
+    if (port > 65_535) throw new UsageError('--port: expected a number from 0 to 65535.');
     const host = textOption(read, 'host');
     const server = createServer(serveFolder(webAppFolder()));
     try {

@@ -1,5 +1,5 @@
-import { gallery } from '../../gallery/index.ts';
-import { workbench } from '../../workbench.ts';
+import { engine } from '../../engine/engine.ts';
+import { productionExamples } from '../../templates/production/index.ts';
 import { readArguments } from '../arguments.ts';
 import { EXIT, type Command } from '../command.ts';
 import { writeOutput } from '../io/output.ts';
@@ -10,7 +10,10 @@ export const templates: Command = {
   summary: 'List the templates, then the gallery, one id a line.',
   run: async (args) => {
     readArguments(args, {});
-    await writeOutput(undefined, [...workbench.templates, ...gallery].map((template) => `${template.id}\n`).join(''));
+    await writeOutput(
+      undefined,
+      [...engine.templates, ...productionExamples].map((template) => `${template.id}\n`).join(''),
+    );
     return EXIT.fine;
   },
 };

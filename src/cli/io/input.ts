@@ -1,11 +1,11 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { FILE_TOO_LARGE, MAX_FILE_BYTES } from '../../core/imports/limits.ts';
-import { readDesignInput } from '../../core/imports/readInput.ts';
 import type { Design } from '../../core/model/design.ts';
 import type { LoadProblem } from '../../core/model/integrity.ts';
+import { engine } from '../../engine/engine.ts';
+import { FILE_TOO_LARGE, MAX_FILE_BYTES } from '../../import/limits.ts';
+import { readDesignInput } from '../../import/readInput.ts';
 import { decodeFile, type DecodedFile } from '../../platform/decodeFile.ts';
-import { workbench } from '../../workbench.ts';
 import { Failure } from '../command.ts';
 import { reasonOf } from './systemError.ts';
 
@@ -37,7 +37,7 @@ export async function readFileText(path: string): Promise<DecodedFile> {
  */
 export async function readDesignFile(path: string): Promise<DesignFile> {
   const file = await readFileText(path);
-  const input = readDesignInput(file.text, workbench.load, 'Convert it with "quorate import".');
+  const input = readDesignInput(file.text, engine.load, 'Convert it with "quorate import".');
   if (!input.ok) throw unreadable(path, input.error);
   return { design: input.value.design, format: file.encoding === 'png' ? 'png' : input.value.format, file };
 }

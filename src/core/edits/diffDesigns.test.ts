@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { change } from '../../../tests/rules/designs.ts';
-import { workbench } from '../../workbench.ts';
+import { engine } from '../../engine/engine.ts';
 import type { Design } from '../model/design.ts';
 import { diffDesigns } from './diffDesigns.ts';
 import { patchElement, putElement } from './edit.ts';
@@ -11,7 +11,7 @@ const base = change('drbd-single-primary', {})();
 const newId = (type: string): string => type;
 
 function diff(after: Design, before: Design = base) {
-  return diffDesigns(workbench.analyse(before).index, workbench.analyse(after).index);
+  return diffDesigns(engine.analyze(before).index, engine.analyze(after).index);
 }
 
 /** One line for each field that differs. */
@@ -56,13 +56,13 @@ test('the same values written in another order are no change', () => {
 });
 
 test('added elements come with what is set in them, removed ones by name alone', () => {
-  const added = diff(base, workbench.remove(base, ['disk-alice-kolab'])).filter(({ kind }) => kind === 'added');
+  const added = diff(base, engine.remove(base, ['disk-alice-kolab'])).filter(({ kind }) => kind === 'added');
   expect(added.find(({ elementId }) => elementId === 'disk-alice-kolab')).toMatchObject({
     typeLabel: 'Disk',
     fields: expect.arrayContaining([{ label: 'Size', before: undefined, after: '500 GiB' }]) as unknown,
   });
   expect(added.flatMap(({ fields }) => fields).every(({ after }) => after !== undefined)).toBe(true);
-  const removed = diff(workbench.remove(base, ['disk-alice-kolab'])).filter(({ kind }) => kind === 'removed');
+  const removed = diff(engine.remove(base, ['disk-alice-kolab'])).filter(({ kind }) => kind === 'removed');
   expect(removed.map(({ elementId }) => elementId)).toContain('disk-alice-kolab');
   expect(removed.every(({ fields }) => fields.length === 0)).toBe(true);
 });

@@ -1,11 +1,36 @@
+import { SEPARATION, TARGET_OS, type Design, type ViewSettings } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
-import { SEPARATION, TARGET_OS, type Design } from '../model/design.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
-import { noteOf } from '../model/field.ts';
+import { metadataOf } from '../model/field.ts';
 import type { FieldChange } from './fieldChange.ts';
-import { movedSiblings } from './movedSiblings.ts';
-import { sayField } from './sayField.ts';
-import { viewChanges } from './viewChanges.ts';
+import { formatFieldValue } from './formatFieldValue.ts';
+
+const DIRECTIONS = { LR: 'Left to right', TB: 'Top to bottom' } as const;
+const TITLES = { names: 'Names', roles: 'Roles (Master, Slave)' } as const;
+const LINES = { curved: 'Curved', straight: 'Straight', angular: 'With corners' } as const;
+const FRAMES = { filled: 'Filled', outlined: 'Outlined' } as const;
+
+/** What differs in the settings of the figure, in the words of the inspector. */
+function viewChanges(before: ViewSettings, after: ViewSettings): FieldChange[] {
+  const told = (view: ViewSettings): readonly (readonly [string, string])[] => [
+    ['Direction', DIRECTIONS[view.direction]],
+    ['Server titles', TITLES[view.titles]],
+    ['Lines', LINES[view.lines ?? 'curved']],
+    ['Frames', FRAMES[view.frames ?? 'filled']],
+  ];
+  const now = new Map(told(after));
+  return [
+    ...told(before).map(([label, value]) => ({ label, before: value, after: now.get(label) })),
+    { label: 'Left out of the figure', before: undefined, after: addedLayers(before, after) },
+    { label: 'Shown in the figure again', before: undefined, after: addedLayers(after, before) },
+  ].filter((change) => change.before !== change.after);
+}
+
+/** Layers that only the second view hides. */
+function addedLayers(one: ViewSettings, other: ViewSettings): string | undefined {
+  const layers = other.hiddenLayers.filter((layer) => !one.hiddenLayers.includes(layer));
+  return layers.length === 0 ? undefined : layers.map((layer) => layer.replaceAll('-', ' ')).join(', ');
+}
 
 /** What happens to one element, or (without id) to the settings of the design itself. */
 export interface ElementChange {
@@ -78,9 +103,9 @@ function fieldChanges(before: DesignIndex, after: DesignIndex, id: ElementId): F
     const [was, is] = [old?.[name], now?.[name]];
     if (isSame(was, is)) return [];
     const schema = fields[name];
-    const change = { before: sayField(was, schema, before), after: sayField(is, schema, after) };
+    const change = { before: formatFieldValue(was, schema, before), after: formatFieldValue(is, schema, after) };
     if (!old && change.after === undefined) return [];
-    return [{ label: (schema && noteOf(schema)?.label) ?? (name === 'name' ? 'Name' : name), ...change }];
+    return [{ label: (schema && metadataOf(schema)?.label) ?? (name === 'name' ? 'Name' : name), ...change }];
   });
 }
 
@@ -126,4 +151,40 @@ function isSame(a: unknown, b: unknown): boolean {
   const [left, right] = [a as Record<string, unknown>, b as Record<string, unknown>];
   const keys = new Set([...Object.keys(left), ...Object.keys(right)]);
   return Array.isArray(a) === Array.isArray(b) && [...keys].every((key) => isSame(left[key], right[key]));
+}
+
+/**
+ * Whether an element stands elsewhere among its siblings: the fewest that have to move from one order to the other. Those
+ * whose rank only made room for others stay where they are.
+ */
+function movedSiblings(before: DesignIndex, after: DesignIndex): (id: ElementId) => boolean {
+  const ranks = new Map(before.elements.map(({ id }, rank) => [id, rank]));
+  const moved = new Map<ElementId | undefined, ReadonlySet<ElementId>>();
+  return (id) => {
+    const element = after.get(id);
+    const parentId = element && after.parentOf(element)?.id;
+    const known = moved.get(parentId) ?? movedAmong(after.children(parentId), ranks);
+    moved.set(parentId, known);
+    return known.has(id);
+  };
+}
+
+function movedAmong(
+  siblings: readonly { readonly id: ElementId }[],
+  ranks: ReadonlyMap<ElementId, number>,
+): ReadonlySet<ElementId> {
+  const common = siblings.flatMap(({ id }) => {
+    const rank = ranks.get(id);
+    return rank === undefined ? [] : [{ id, rank }];
+  });
+  // The longest run of rising ranks stays; of each length, `ends` has the one that ends lowest.
+  const ends: { readonly id: ElementId; readonly rank: number; readonly before: unknown }[] = [];
+  for (const { id, rank } of common) {
+    const found = ends.findIndex((end) => end.rank > rank);
+    const at = found === -1 ? ends.length : found;
+    ends[at] = { id, rank, before: ends[at - 1] };
+  }
+  const staying = new Set<ElementId>();
+  for (let at = ends.at(-1); at; at = at.before as typeof at | undefined) staying.add(at.id);
+  return new Set(common.flatMap(({ id }) => (staying.has(id) ? [] : [id])));
 }

@@ -1,6 +1,6 @@
 import type { Design } from '../model/design.ts';
-import type { ElementBase, ElementCatalog, ElementId } from '../model/element.ts';
 import { indexDesign, type Referrer } from '../model/designIndex.ts';
+import type { ElementBase, ElementCatalog, ElementId } from '../model/element.ts';
 import { referencesIn } from '../model/reference.ts';
 
 /** Makes a new id for an element of the type; passed in, because the engine has no randomness of its own. */

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { workbench } from '../../workbench.ts';
+import { engine } from '../../engine/engine.ts';
 import { Mount } from '../../kinds/common/index.ts';
 import { Replica } from '../../kinds/drbd/index.ts';
 import type { Design } from '../model/design.ts';
 import { patchElement } from './edit.ts';
 
 function start(): Design {
-  return workbench.fromTemplate('drbd-single-primary') ?? workbench.newDesign('x');
+  return engine.fromTemplate('drbd-single-primary') ?? engine.newDesign('x');
 }
 
 function without(design: Design, ...ids: string[]): Design {
-  const left = workbench.remove(design, ids);
-  expect(workbench.load(JSON.stringify(left))).toMatchObject({ ok: true });
+  const left = engine.remove(design, ids);
+  expect(engine.load(JSON.stringify(left))).toMatchObject({ ok: true });
   return left;
 }
 
@@ -20,13 +20,13 @@ test('what belongs to a server goes with it, and others forget it', () => {
   expect(left.elements['disk-bob-os']).toBeUndefined();
   expect(left.elements['drbd-kolab-bob']).toBeUndefined();
   expect(left.elements['member-bob']).toBeUndefined();
-  const { index } = workbench.analyse(left);
+  const { index } = engine.analyze(left);
   expect(index.all(Mount).map((mount) => mount.standbyIds)).toEqual([[]]);
 });
 
 test('a replica loses the disk, not itself', () => {
   const left = without(start(), 'disk-bob-kolab');
-  const { index } = workbench.analyse(left);
+  const { index } = engine.analyze(left);
   expect(index.find(Replica, 'drbd-kolab-bob')?.disks).toEqual([]);
   expect(index.find(Replica, 'drbd-kolab-alice')?.disks).toHaveLength(1);
 });
@@ -34,7 +34,7 @@ test('a replica loses the disk, not itself', () => {
 test('a replica whose metadata disk goes keeps its data disk', () => {
   const share = { volumeId: 'drbd-kolab-volume-0', backingId: 'disk-bob-kolab' };
   const design = patchElement(start(), 'drbd-kolab-bob', { disks: [{ ...share, metaId: 'disk-bob-os' }] });
-  const { index } = workbench.analyse(without(design, 'disk-bob-os'));
+  const { index } = engine.analyze(without(design, 'disk-bob-os'));
   expect(index.find(Replica, 'drbd-kolab-bob')?.disks).toEqual([share]);
 });
 
@@ -48,7 +48,7 @@ test('a text that reads like an id is a text', () => {
 });
 
 test('waivers of what is gone are gone', () => {
-  const design = workbench.fromTemplate('glusterfs') ?? start();
+  const design = engine.fromTemplate('glusterfs') ?? start();
   expect(Object.keys(without(design, 'gluster-volume-gv0').waivers)).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { startHand } from '../../../tests/hand.ts';
+import { startHand } from '../../../tests/support/editor.ts';
+import { engine } from '../../engine/engine.ts';
 import { emptyDesign, type Design } from '../model/design.ts';
-import { workbench } from '../../workbench.ts';
 import { patchElement, putElement } from './edit.ts';
 import { renameElement } from './rename.ts';
 
@@ -19,13 +19,13 @@ test.each([
   ['r0', { resourceName: 'r0', note: 'r0' }, 'mail', { resourceName: 'mail', note: 'r0' }],
 ])('%s with %j renamed to %s', (name, fields, wanted, expected) => {
   const design = putElement(emptyDesign('x', {}), { id: 'a', type: 'x', name, order: 0, ...fields });
-  expect(renameElement(workbench.catalog, 'a', wanted)(design, newId).elements['a']).toMatchObject(expected);
+  expect(renameElement(engine.catalog, 'a', wanted)(design, newId).elements['a']).toMatchObject(expected);
 });
 
 test('the same name again is no step', () => {
   const design = putElement(emptyDesign('x', {}), { id: 'a', type: 'x', name: 'alice', order: 0 });
-  expect(renameElement(workbench.catalog, 'a', 'alice')(design, newId)).toBe(design);
-  expect(renameElement(workbench.catalog, 'gone', 'alice')(design, newId)).toBe(design);
+  expect(renameElement(engine.catalog, 'a', 'alice')(design, newId)).toBe(design);
+  expect(renameElement(engine.catalog, 'gone', 'alice')(design, newId)).toBe(design);
 });
 
 test('names that were made of it follow, and those that a person chose stay', () => {
@@ -38,21 +38,21 @@ test('names that were made of it follow, and those that a person chose stay', ()
   hand.link('vdb on alice', 'vdb on bob');
   hand.drop('fence-device', 'bob');
   const namesIn = (design: Design): string[] => Object.values(design.elements).map(({ name }) => name);
-  const chosen = renameElement(workbench.catalog, hand.find('power_bob').id, 'PDU of bob')(hand.design, newId);
-  const after = namesIn(renameElement(workbench.catalog, hand.find('bob').id, 'Mail B')(chosen, newId));
+  const chosen = renameElement(engine.catalog, hand.find('power_bob').id, 'PDU of bob')(hand.design, newId);
+  const after = namesIn(renameElement(engine.catalog, hand.find('bob').id, 'Mail B')(chosen, newId));
   expect(after.filter((name) => /bob/.test(name))).toEqual(['PDU of bob']);
   expect(after).toEqual(
     expect.arrayContaining(['Mail B', 'fence_mail-b', 'r0 on Mail B', 'fence_alice', 'r0 on alice']),
   );
-  expect(namesIn(renameElement(workbench.catalog, hand.find('r0').id, 'mail')(hand.design, newId))).toEqual(
+  expect(namesIn(renameElement(engine.catalog, hand.find('r0').id, 'mail')(hand.design, newId))).toEqual(
     expect.arrayContaining(['mail', 'mail/0', 'mail on alice', 'mail on bob']),
   );
 });
 
 test('a service that bears the name of its server keeps it', () => {
-  const pair = workbench.fromTemplate('drbd-single-primary') ?? workbench.newDesign('x');
+  const pair = engine.fromTemplate('drbd-single-primary') ?? engine.newDesign('x');
   const named = patchElement(pair, 'service-imap', { name: 'alice' });
-  const after = renameElement(workbench.catalog, 'server-alice', 'mx1')(named, () => 'none');
+  const after = renameElement(engine.catalog, 'server-alice', 'mx1')(named, () => 'none');
   expect(after.elements['service-imap']?.name).toBe('alice');
   expect(Object.values(after.elements).find(({ type }) => type === 'member')?.name).toBe('mx1');
 });

@@ -1,10 +1,26 @@
 import type { Design } from '../model/design.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../model/element.ts';
-import type { FieldNote } from '../model/field.ts';
+import type { FieldMetadata } from '../model/field.ts';
 import { fieldValue } from '../model/fieldValue.ts';
+import { isHostName } from '../network/isHostName.ts';
+import { derivedName } from './derivedName.ts';
 import { patchElement, putElements, type Edit } from './edit.ts';
-import { hostNameFor } from './hostNameFor.ts';
-import { nameAfter } from './nameAfter.ts';
+
+const LONGEST = 63;
+
+/** A host name for something that is called so: the name itself, or what is left of it ("Mail server" gives mail-server). */
+function hostNameFor(name: string): string | undefined {
+  if (isHostName(name)) return name;
+  const made = name
+    .normalize('NFKD')
+    .replace(/[\u0300-\u036f]/g, '')
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^-/, '')
+    .slice(0, LONGEST)
+    .replace(/-$/, '');
+  return isHostName(made) ? made : undefined;
+}
 
 /** Fields that hold a machine name: `hostName`, `resourceName`, `volumeName`, `clusterName`, `path`. */
 const MACHINE_NAME = /Name$|^path$/;
@@ -66,7 +82,7 @@ export function patchNamed(
     // A service with the name of its server was called so by a person.
     const lender = catalog.get(element.type)?.namedAfter;
     if (element.name === before.name && (lender === undefined || fieldValue(element, lender) !== id)) return [];
-    const name = nameAfter(element.name, shown, machine);
+    const name = derivedName(element.name, shown, machine);
     return name === element.name ? [] : [{ ...element, name }];
   });
   return called.length === 0 ? after : putElements(after, called);
@@ -93,7 +109,7 @@ export function followName(
   element: ElementBase,
   field: string,
   value: unknown,
-  options: FieldNote['options'] = {},
+  options: FieldMetadata['options'] = {},
 ): { readonly name?: string } {
   const old: unknown = Object.entries(element).find(([name]) => name === field)?.[1];
   if (typeof old !== 'string' || typeof value !== 'string') return {};

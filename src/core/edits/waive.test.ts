@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { workbench } from '../../workbench.ts';
+import { engine } from '../../engine/engine.ts';
 import { unwaiveFinding, waiveFinding } from './waive.ts';
 
 const newId = (type: string): string => type;
 const complaint = { ruleId: 'drbd/x', elementId: 'disk-1' };
-const design = workbench.newDesign('d');
+const design = engine.newDesign('d');
 
 test('a waiver keeps the reason, and taking it back gives the design as it was', () => {
   const waived = waiveFinding(complaint, 'lab only')(design, newId);

@@ -2,7 +2,7 @@ import type { z } from '../schema.ts';
 import type { ValueFormat } from './valueFormat.ts';
 
 /** What the inspector shows beside a field: label, help, unit and the manual page that the field comes from. */
-export interface FieldNote {
+export interface FieldMetadata {
   readonly label: string;
   readonly help?: string;
   /** `bytes` fields are edited as sizes; the others are shown as a suffix. */
@@ -33,15 +33,15 @@ export interface FieldNote {
   readonly advanced?: boolean;
 }
 
-const notes = new WeakMap<z.ZodType, FieldNote>();
+const notes = new WeakMap<z.ZodType, FieldMetadata>();
 
 /** Attaches the inspector's note to a field schema; call it on the outermost schema of the field. */
-export function field<S extends z.ZodType>(schema: S, note: FieldNote): S {
+export function field<S extends z.ZodType>(schema: S, note: FieldMetadata): S {
   notes.set(schema, note);
   return schema;
 }
 
 /** The note of a field schema, or undefined for fields that the inspector does not show. */
-export function noteOf(schema: z.ZodType): FieldNote | undefined {
+export function metadataOf(schema: z.ZodType): FieldMetadata | undefined {
   return notes.get(schema);
 }

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { workbench } from '../../workbench.ts';
-import { noteOf } from './field.ts';
+import { engine } from '../../engine/engine.ts';
+import { metadataOf } from './field.ts';
 import { fieldShape } from './fieldShape.ts';
 
-const fields = [...workbench.catalog.values()].flatMap((type) =>
+const fields = [...engine.catalog.values()].flatMap((type) =>
   Object.entries(type.fields).map(([name, schema]) => ({ field: `${type.type}.${name}`, schema })),
 );
 
 test.each(fields)('$field has a note and an editor', ({ schema }) => {
-  expect(noteOf(schema)?.label).toBeTruthy();
+  expect(metadataOf(schema)?.label).toBeTruthy();
   expect(fieldShape(schema)).toBeDefined();
 });
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { workbench } from '../../workbench.ts';
-import { printDesign } from './printDesign.ts';
+import { engine } from '../../engine/engine.ts';
 import { MAX_DESIGN_LENGTH } from './loadDesign.ts';
+import { printDesign } from './printDesign.ts';
 
-const good = printDesign(workbench.fromTemplate('drbd-single-primary') ?? workbench.newDesign('x'));
+const good = printDesign(engine.fromTemplate('drbd-single-primary') ?? engine.newDesign('x'));
 
 interface Json {
   versions: Record<string, number>;
@@ -22,7 +22,7 @@ function put(json: Json, field: string, value: unknown): void {
 }
 
 function problemsOf(text: string): { place: string; message: string }[] {
-  const result = workbench.load(text);
+  const result = engine.load(text);
   return result.ok ? [] : result.error;
 }
 
@@ -93,5 +93,5 @@ describe('a file that is not a design is refused with a sentence and a place', (
 });
 
 test('a byte order mark is read over', () => {
-  expect(workbench.load(`\uFEFF${good}`).ok).toBe(true);
+  expect(engine.load(`\uFEFF${good}`).ok).toBe(true);
 });

@@ -1,11 +1,11 @@
-import { z } from '../schema.ts';
 import { fail, succeed, type Result } from '../result.ts';
+import { z } from '../schema.ts';
 import { SEPARATION, TARGET_OS, type Design, type Separation, type TargetOs } from './design.ts';
-import { MAX_NAME_LENGTH } from './nameLength.ts';
-import { findJsonError } from './jsonError.ts';
 import { checkIntegrity, type LoadProblem } from './integrity.ts';
+import { findJsonError } from './jsonError.ts';
+import { MAX_NAME_LENGTH } from './nameLength.ts';
 import { parseLeniently } from './parseLeniently.ts';
-import { failAt, MOST_PROBLEMS, problemsOf, readElements, sayBadId, type LoadContext } from './readElements.ts';
+import { failAt, formatBadId, MAX_PROBLEMS, problemsOf, readElements, type LoadContext } from './readElements.ts';
 import { ELEMENT_ID } from './reference.ts';
 
 /** The largest design text that is read, in characters. Real designs of 1,000 servers stay under 4 million. */
@@ -74,7 +74,7 @@ function loadElements(outer: z.output<typeof designEnvelope>, context: LoadConte
   const versions = Object.fromEntries(context.kinds.map((kind) => [kind.id, kind.version]));
   const design: Design = { ...outer, versions, elements: read.value };
   const problems = checkIntegrity(design, context.catalog, context.isStorage);
-  return problems.length > 0 ? fail(problems.slice(0, MOST_PROBLEMS)) : succeed(design);
+  return problems.length > 0 ? fail(problems.slice(0, MAX_PROBLEMS)) : succeed(design);
 }
 
 /** Parses text as JSON. A problem gives the line, the column and the cause; a duplicate key is one. */
@@ -92,7 +92,7 @@ function findBadKey(json: Record<string, unknown>): LoadProblem | undefined {
   if (bad !== undefined) {
     return {
       place: '/elements',
-      message: sayBadId(bad),
+      message: formatBadId(bad),
     };
   }
   const forbidden = ['waivers', 'versions'].find((part) => own(json[part]).includes('__proto__'));

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { workbench } from '../../workbench.ts';
+import { engine } from '../../engine/engine.ts';
 import { removeElements } from '../edits/edit.ts';
 import type { DesignIndex } from './designIndex.ts';
 import { nearestShown } from './nearestShown.ts';
 
 function indexWithout(...ids: readonly string[]): DesignIndex {
-  const design = workbench.fromTemplate('drbd-cross-link');
+  const design = engine.fromTemplate('drbd-cross-link');
   if (!design) throw new Error('no template');
-  return workbench.analyse(removeElements(workbench.catalog, design, ids)).index;
+  return engine.analyze(removeElements(engine.catalog, design, ids)).index;
 }
 
 const among =

@@ -1,6 +1,6 @@
+import { ancestorsOf } from './ancestorsOf.ts';
 import type { DesignIndex } from './designIndex.ts';
 import type { ElementId } from './element.ts';
-import { lineOf } from './lineOf.ts';
 import { referencesIn } from './reference.ts';
 
 /**
@@ -17,7 +17,7 @@ export function nearestShown<T>(
   // What has parts of its own, such as a cluster, is no part of the networks that it names.
   const isPart = element !== undefined && index.children(id).length === 0;
   const named = isPart ? referencesIn(element, paths).map(({ targetId }) => targetId) : [];
-  return first([...lineOf(index, id).map((one) => one.id), ...named], find);
+  return first([...ancestorsOf(index, id).map((one) => one.id), ...named], find);
 }
 
 function first<T>(ids: readonly ElementId[], find: (id: ElementId) => T | undefined): T | undefined {

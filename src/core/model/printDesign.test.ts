@@ -1,28 +1,28 @@
 import { expect, test } from 'vitest';
-import { workbench } from '../../workbench.ts';
+import { engine } from '../../engine/engine.ts';
 import { printDesign } from './printDesign.ts';
 
-test.each(workbench.templates.map(({ id }) => id))('%s is the same text before and after loading', (id) => {
-  const design = workbench.fromTemplate(id) ?? workbench.newDesign('x');
-  const loaded = workbench.load(printDesign(design));
+test.each(engine.templates.map(({ id }) => id))('%s is the same text before and after loading', (id) => {
+  const design = engine.fromTemplate(id) ?? engine.newDesign('x');
+  const loaded = engine.load(printDesign(design));
   expect(loaded.ok && printDesign(loaded.value)).toBe(printDesign(design));
 });
 
 test('the order in which elements were added does not show', () => {
-  const design = workbench.fromTemplate('san') ?? workbench.newDesign('x');
+  const design = engine.fromTemplate('san') ?? engine.newDesign('x');
   const turned = { ...design, elements: Object.fromEntries(Object.entries(design.elements).reverse()) };
   expect(printDesign(turned)).toBe(printDesign(design));
 });
 
 test('a link to the schema is kept, in front', () => {
-  const text = printDesign({ ...workbench.newDesign('x'), $schema: './design.schema.json' });
+  const text = printDesign({ ...engine.newDesign('x'), $schema: './design.schema.json' });
   expect(text).toMatch(/^\{\n {2}"\$schema": "\.\/design\.schema\.json",\n {2}"format"/);
-  const loaded = workbench.load(text);
+  const loaded = engine.load(text);
   expect(loaded.ok && printDesign(loaded.value)).toBe(text);
 });
 
-test.each(workbench.templates.map(({ id }) => id))('%s is plain JSON of two spaces, whatever its names hold', (id) => {
-  const design = workbench.fromTemplate(id) ?? workbench.newDesign('x');
+test.each(engine.templates.map(({ id }) => id))('%s is plain JSON of two spaces, whatever its names hold', (id) => {
+  const design = engine.fromTemplate(id) ?? engine.newDesign('x');
   const [first] = Object.values(design.elements);
   const name = 'line\nend,\n  "elements": {} $& "quoted" \\';
   const odd = { ...design, title: name, elements: first ? { ...design.elements, [first.id]: { ...first, name } } : {} };

@@ -1,12 +1,12 @@
-import type { z } from '../schema.ts';
 import { fail, succeed, type Result } from '../result.ts';
+import type { z } from '../schema.ts';
 import type { ElementBase, ElementCatalog } from './element.ts';
 import type { LoadProblem } from './integrity.ts';
 import { parseLeniently } from './parseLeniently.ts';
 import { ELEMENT_ID } from './reference.ts';
 
 /** So many problems are told at once. */
-export const MOST_PROBLEMS = 20;
+export const MAX_PROBLEMS = 20;
 
 /** Schema versions and migrations of one kind, as far as loading is concerned. */
 export interface VersionedKind {
@@ -35,7 +35,7 @@ export function readElements(
   context: Pick<LoadContext, 'catalog' | 'kinds'>,
 ): Result<Record<string, ElementBase>, LoadProblem[]> {
   const badKey = Object.keys(elements).find((key) => !ELEMENT_ID.test(key));
-  if (badKey !== undefined) return failAt('/elements', sayBadId(badKey));
+  if (badKey !== undefined) return failAt('/elements', formatBadId(badKey));
   const versionProblem = checkVersions(versions, context.kinds);
   if (versionProblem) return fail([versionProblem]);
   const raw: Record<string, Record<string, unknown>> = {};
@@ -52,11 +52,11 @@ export function readElements(
     if (one.ok) read[id] = one.value;
     else problems.push(...one.error);
   }
-  return problems.length > 0 ? fail(problems.slice(0, MOST_PROBLEMS)) : succeed(read);
+  return problems.length > 0 ? fail(problems.slice(0, MAX_PROBLEMS)) : succeed(read);
 }
 
 /** The complaint about a key that can be no element id. */
-export function sayBadId(key: string): string {
+export function formatBadId(key: string): string {
   return `"${key.slice(0, 80)}" is no element id: lower-case letters, digits and "-".`;
 }
 
@@ -108,7 +108,7 @@ function migrate(
 
 /** What a schema complained of, with JSON pointers that begin with `prefix`. */
 export function problemsOf(error: z.ZodError, prefix: string): LoadProblem[] {
-  return error.issues.slice(0, MOST_PROBLEMS).map((issue) => ({
+  return error.issues.slice(0, MAX_PROBLEMS).map((issue) => ({
     place: `${prefix}/${issue.path.map(String).join('/')}`,
     message: `${issue.message}.`,
   }));

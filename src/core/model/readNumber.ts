@@ -1,7 +1,7 @@
 import { fail, succeed, type Result } from '../result.ts';
 
 /** A point or a comma, by the habits of the country. */
-export type DecimalMark = '.' | ',';
+export type DecimalSeparator = '.' | ',';
 
 /**
  * Reads a number as people write it anywhere: "1500", "1 500", "1'500.5", "1.500,5", "1,500,000". Spaces and apostrophes part
@@ -9,7 +9,7 @@ export type DecimalMark = '.' | ',';
  * refused, whatever the country: it parts thousands for some readers, and the fraction for others. Digits may be Arabic,
  * Persian, Devanagari or of full width. What is wrong is a sentence, with numbers as the reader writes them.
  */
-export function readNumber(text: string, mark: DecimalMark = '.'): Result<number, string> {
+export function readNumber(text: string, mark: DecimalSeparator = '.'): Result<number, string> {
   const plain = plainNumber(text);
   const [, whole = '', thousands = ''] = /^-?([1-9]\d{0,2})[.,](\d{3})$/.exec(plain) ?? [];
   if (whole !== '') {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { printSize, parseSize } from './size.ts';
+import { parseSize, printSize } from './size.ts';
 
 test.each([
   ['500 GiB', 500 * 1024 ** 3],

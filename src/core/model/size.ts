@@ -1,5 +1,5 @@
 import { fail, succeed, type Result } from '../result.ts';
-import { readNumber, type DecimalMark } from './readNumber.ts';
+import { readNumber, type DecimalSeparator } from './readNumber.ts';
 
 const UNITS: Readonly<Record<string, number>> = {
   PiB: 1024 ** 5,
@@ -20,7 +20,7 @@ const BY_LOWER_CASE = new Map(Object.entries(UNITS).map(([unit, bytes]) => [unit
  * Reads "500 GiB", "2 TB", "1.5tb", "1 500,5 GB"; numbers are read by `readNumber`. A unit is wanted, and bytes: "Gb" are bits.
  * Gives whole bytes, or a sentence on what is wrong, with numbers as the reader writes them.
  */
-export function parseSize(text: string, mark: DecimalMark = '.'): Result<number, string> {
+export function parseSize(text: string, mark: DecimalSeparator = '.'): Result<number, string> {
   const [, digits, unit = ''] = /^([^\p{L}-]*\p{Nd})\s*([a-zA-Z]*)\s*$/u.exec(text) ?? [];
   if (digits === undefined) return fail('Write a number and a unit, such as 500 GiB or 2 TB.');
   const amount = readNumber(digits, mark);
@@ -39,7 +39,7 @@ export function parseSize(text: string, mark: DecimalMark = '.'): Result<number,
  * Writes bytes exactly, in the unit that needs the fewest digits, two of them behind a point at most: "500 GiB", "2 TB", "1.5 TiB".
  * Files, figures and messages have the point; what a reader is to edit has the reader's own mark.
  */
-export function printSize(bytes: number, mark: DecimalMark = '.'): string {
+export function printSize(bytes: number, mark: DecimalSeparator = '.'): string {
   const exact = Object.entries(UNITS).flatMap(([unit, factor]) => {
     const amount = bytes / factor;
     const text = String(Math.round(amount * 100) / 100);

@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementType } from '../model/element.ts';
+import { byName } from './formatNames.ts';
 import { perIndex } from './perIndex.ts';
-import { byName } from './sayNames.ts';
 
 /** What an element is looked up by; none, one or several keys. */
 export type KeysOf<T extends ElementBase> = (element: T, index: DesignIndex) => readonly string[];

@@ -1,11 +1,10 @@
-import type { Edit } from '../edits/edit.ts';
-import { patchElement } from '../edits/edit.ts';
+import { patchElement, type Edit } from '../edits/edit.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase } from '../model/element.ts';
-import { noteOf } from '../model/field.ts';
+import { metadataOf } from '../model/field.ts';
 import { fieldValue } from '../model/fieldValue.ts';
 import { normalizeValue } from '../model/valueFormat.ts';
-import type { Blame } from './rule.ts';
+import type { Violation } from './rule.ts';
 
 /** The text of a field, or one entry of a list, that a configuration language requires in a certain form. */
 export interface FieldText {
@@ -29,9 +28,9 @@ export function quoteValue(text: string): string {
  * The finding for a malformed text whose only fault is its notation, such as a trailing slash. It names the cause, and has a
  * fix unless that would lose information or rewrite a fact. Undefined if the text is wrong in another way.
  */
-export function explainNotation({ owner, index, field, text, what, isGood }: FieldText): Blame | undefined {
+export function explainNotation({ owner, index, field, text, what, isGood }: FieldText): Violation | undefined {
   const schema = index.catalog.get(owner.type)?.fields[field];
-  const note = schema && noteOf(schema);
+  const note = schema && metadataOf(schema);
   const normal = normalizeValue(text, note?.format, { element: owner, index });
   const start = `The ${what} of ${owner.name} is ${quoteValue(text)}, which has`;
   if (normal.conflict !== undefined) return { message: `${start} ${normal.conflict}.` };

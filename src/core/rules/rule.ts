@@ -2,9 +2,9 @@ import type { Edit } from '../edits/edit.ts';
 import type { Design } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../model/element.ts';
-import type { ManagedResource, ResourceManager } from '../configs/managedResource.ts';
+import type { SimulationState } from '../model/simulationState.ts';
+import type { ManagedResource, ResourceManager } from '../resources/managedResource.ts';
 import type { Offer, PathContext } from '../storage/offer.ts';
-import type { World } from '../world/world.ts';
 
 /** `error`: the tools or the kernel refuse it, or data will be lost. `warning`: fails under a foreseeable fault. `info`: better practice. */
 export type Severity = 'error' | 'warning' | 'info';
@@ -15,11 +15,11 @@ export interface Source {
   readonly url?: string;
 }
 
-/** What a rule may look at. Everything is the healthy world, unless it asks `world` for more. */
+/** What a rule may look at. Everything is the healthy world, unless it asks `simulation` for more. */
 export interface RuleContext {
   readonly design: Design;
   readonly index: DesignIndex;
-  readonly world: World;
+  readonly simulation: SimulationState;
   readonly managed: readonly ManagedResource[];
   readonly managers: readonly ResourceManager[];
   readonly paths: PathContext;
@@ -29,7 +29,7 @@ export interface RuleContext {
 }
 
 /** One complaint about the element under test. */
-export interface Blame {
+export interface Violation {
   /** States the fact with names, no "should", one or two sentences, each with a full stop. */
   readonly message: string;
   /** Other elements that take part. */
@@ -51,7 +51,7 @@ export interface Rule<T extends ElementBase = ElementBase> {
   readonly sources: readonly Source[];
   /** Element types that it judges; `all` for rules about what every element may do wrong. */
   readonly appliesTo: readonly ElementType<T>[] | 'all';
-  check(element: T, context: RuleContext): readonly Blame[];
+  check(element: T, context: RuleContext): readonly Violation[];
 }
 
 /** Makes a rule; only for inference of the element type. */

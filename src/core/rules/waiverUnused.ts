@@ -1,7 +1,7 @@
 import type { Rule } from './rule.ts';
 
 /**
- * A waiver that hides nothing is itself a finding: it would hide the next mistake. `judge` finds it, because only it
+ * A waiver that hides nothing is itself a finding: it would hide the next mistake. `runRules` finds it, because only it
  * knows what the other rules found; here stand the words, so that the rule is listed and explained like the others.
  */
 export const waiverUnused: Rule = {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { workbench } from '../../workbench.ts';
+import { engine } from '../../engine/engine.ts';
 import { indexDesign } from '../model/designIndex.ts';
 import type { ElementBase } from '../model/element.ts';
 import { findCycles } from './findCycles.ts';
@@ -11,7 +11,7 @@ function cyclesOf(graph: Graph): string[] {
   const elements = Object.fromEntries(
     Object.keys(graph).map((id, order): [string, ElementBase] => [id, { id, type: 'disk', name: id, order }]),
   );
-  const index = indexDesign({ ...workbench.newDesign('x'), elements }, workbench.catalog);
+  const index = indexDesign({ ...engine.newDesign('x'), elements }, engine.catalog);
   return [...findCycles(index, (id) => graph[id] ?? [])].sort();
 }
 

@@ -1,6 +1,6 @@
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
-import type { World } from '../world/world.ts';
+import type { SimulationState } from '../model/simulationState.ts';
 
 export type Access = 'read-write' | 'read-only' | 'none';
 
@@ -32,7 +32,7 @@ export interface StorageLoss {
   /** They wait without an end once it is lost: what uses it cannot be stopped then. */
   readonly isEndless: boolean;
   /** Why the server cannot use the storage in this world; undefined while it can. */
-  whyLost(world: World): string | undefined;
+  whyLost(simulation: SimulationState): string | undefined;
 }
 
 /** A managed resource that must be active on a server before storage can be used there. */
@@ -44,7 +44,7 @@ export interface Need {
 /** What a storage layer may ask while it answers. */
 export interface StorageContext {
   readonly index: DesignIndex;
-  readonly world: World;
+  readonly simulation: SimulationState;
   /** What `elementId` gives to the server; only for elements named by `restsOn`. */
   offerOf(elementId: ElementId, serverId: ElementId): Offer;
 }

@@ -1,6 +1,6 @@
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
-import type { World } from '../world/world.ts';
+import type { SimulationState } from '../model/simulationState.ts';
 import { findCycles } from './findCycles.ts';
 import { noOffer, type Need, type Offer, type PathContext, type StorageLayer, type StorageLayers } from './offer.ts';
 
@@ -14,7 +14,7 @@ export interface Offers {
 type Layer = StorageLayer<ElementBase>;
 
 /** Resolves offers lazily, each once. Cycles are found beforehand, so that the answer never depends on who asks first. */
-export function resolveOffers(index: DesignIndex, layers: StorageLayers, world: World): Offers {
+export function resolveOffers(index: DesignIndex, layers: StorageLayers, simulation: SimulationState): Offers {
   const onCycle = cyclesIn(index, layers);
   const known = new Map<string, Offer>();
 
@@ -25,7 +25,7 @@ export function resolveOffers(index: DesignIndex, layers: StorageLayers, world: 
     if (onCycle.has(element.id)) return noOffer('block', `${element.name} stands on itself.`);
     const key = `${element.id} ${serverId}`;
     let offer = known.get(key);
-    if (!offer) known.set(key, (offer = layer.offer(element, serverId, { index, world, offerOf })));
+    if (!offer) known.set(key, (offer = layer.offer(element, serverId, { index, simulation, offerOf })));
     return offer;
   };
   return { offerOf, onCycle };

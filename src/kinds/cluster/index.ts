@@ -1,15 +1,15 @@
-import { defineKind } from '../../core/kind/clusterKind.ts';
-import { diagram, layers } from './diagram.ts';
-import { edits } from './edits.ts';
-import { Cluster, FenceDevice, Member, QuorumDevice } from './elements.ts';
-import { completeDraft } from './completeDraft.ts';
-import { managed } from './managed.ts';
-import { managers } from './managers.ts';
-import { narrative } from './narrative.ts';
+import { defineKind } from '../contract/kind.ts';
+import { diagram, layers } from './diagram/index.ts';
+import { edits } from './edits/index.ts';
+import { completeDraft } from './import/completeDraft.ts';
+import { Cluster, FenceDevice, Member, QuorumDevice } from './model/elements.ts';
+import { managers } from './model/managers.ts';
+import { version } from './model/version.ts';
 import { rules } from './rules/index.ts';
-import { noStorage, storage } from './storage.ts';
-import { world } from './world.ts';
-import { version } from './version.ts';
+import { describeState } from './simulation/describeState.ts';
+import { simulation } from './simulation/index.ts';
+import { managed } from './simulation/managed.ts';
+import { noStorage, storage } from './simulation/storage.ts';
 
 export const cluster = defineKind({
   id: 'cluster',
@@ -18,11 +18,11 @@ export const cluster = defineKind({
   elements: [Cluster, FenceDevice, Member, QuorumDevice],
   storage,
   noStorage,
-  world,
+  simulation,
   edits,
   layers,
   diagram,
-  narrative,
+  describeState,
   managed,
   managers,
   completeDraft,
@@ -30,4 +30,4 @@ export const cluster = defineKind({
   rules,
 });
 
-export * from './elements.ts';
+export * from './model/elements.ts';

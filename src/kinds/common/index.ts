@@ -1,13 +1,24 @@
-import { defineKind } from '../../core/kind/clusterKind.ts';
-import { diagram, layers } from './diagram.ts';
-import { edits } from './edits.ts';
-import { Address, Disk, FailureDomain, Filesystem, Mount, Network, Server, Service, Site } from './elements.ts';
-import { FloatingAddress } from './floatingAddresses.ts';
-import { managed } from './managed.ts';
-import { narrative } from './narrative.ts';
+import { defineKind } from '../contract/kind.ts';
+import { diagram, layers } from './diagram/index.ts';
+import { edits } from './edits/index.ts';
+import {
+  Address,
+  Disk,
+  FailureDomain,
+  Filesystem,
+  Mount,
+  Network,
+  Server,
+  Service,
+  Site,
+} from './model/elements/index.ts';
+import { FloatingAddress } from './model/floatingAddresses.ts';
+import { version } from './model/version.ts';
 import { rules } from './rules/index.ts';
-import { noStorage, storage } from './storage.ts';
-import { world } from './world.ts';
+import { describeState } from './simulation/describeState.ts';
+import { simulation } from './simulation/index.ts';
+import { managed } from './simulation/managed.ts';
+import { noStorage, storage } from './simulation/storage.ts';
 
 export const common = defineKind({
   id: 'common',
@@ -16,49 +27,58 @@ export const common = defineKind({
   elements: [Address, Disk, FailureDomain, Filesystem, FloatingAddress, Mount, Network, Server, Service, Site],
   storage,
   noStorage,
-  world,
+  simulation,
   edits,
   layers,
   diagram,
-  narrative,
+  describeState,
   managed,
   migrations: [],
   rules,
 });
 
-export * from './elements.ts';
-export { raidDisksField, raidField, writeCacheField } from './elements/raidFields.ts';
-export { fallenWith } from './fallenWith.ts';
-export { losableDomains, placeOf, placesAround, sharedFates, soleDomains, type SharedFate } from './failureDomains.ts';
-export { STACK_NAMES, standingOf } from './lifeCycle.ts';
-export { isKernelName } from './isKernelName.ts';
-export { isConnected, isOnNetwork, type Wiring } from './isConnected.ts';
-export { isLinked } from './isLinked.ts';
-export { sayBytes } from './sayBytes.ts';
-export { pathInside } from './pathInside.ts';
-export { movedPath } from './movedPath.ts';
-export { movedMounts } from './edits/movedMounts.ts';
-export { isClusterFilesystem, usesO2cb } from './storage.ts';
-export { servicesIn, servicesOn } from './servicesOn.ts';
-export { inodeShareOptions } from './inodeShareOptions.ts';
-export { dataMountOf, homesOf, inServerOrder, isBelow, isClusterMount, isFloating, mountAround } from './dataMount.ts';
-export { hostNow } from './diagram/hostNow.ts';
-export { drawAddress } from './diagram/drawNetworks.ts';
-export { mountsOf } from './mountsOf.ts';
-export { FloatingAddress, floatingAddressesOf } from './floatingAddresses.ts';
-export { groupOf, groupServices, idPart, type ServiceGroup } from './serviceGroups.ts';
-export { DLM_ID, GROUP_RANK, idEnd } from './managedIds.ts';
-export { dataOwner, dataUser } from './serviceData.ts';
-export { isMapName } from './isMapName.ts';
-export { uniqueNames } from './uniqueNames.ts';
-export { activationNeeds, manageVolumeGroup, offerThroughGroup } from './volumeGroups/manageVolumeGroup.ts';
+export * from './model/elements/index.ts';
+export { raidDisksField, raidField, writeCacheField } from './model/elements/raidFields.ts';
+export { failedWith } from './simulation/failedWith.ts';
 export {
-  logicalVolume,
-  needsDlm,
-  sharersOfVolumeGroup,
-  volumeGroupOn,
-  volumeGroupUse,
-} from './volumeGroups/volumeGroups.ts';
+  losableDomains,
+  placeOf,
+  placesAround,
+  sharedFailures,
+  soleDomains,
+  type SharedFailure,
+} from './model/failureDomains.ts';
+export { STACK_NAMES, supportStatusOf } from './model/lifeCycle.ts';
+export { isKernelName } from './model/isKernelName.ts';
+export { isConnected, isOnNetwork, type Wiring } from './model/isConnected.ts';
+export { isLinked } from './model/isLinked.ts';
+export { formatBytes } from './model/formatBytes.ts';
+export { pathInside } from './model/pathInside.ts';
+export { movedPath } from './model/movedPath.ts';
+export { movedMounts } from './edits/movedMounts.ts';
+export { isClusterFilesystem, usesO2cb } from './model/elements/filesystem.ts';
+export { servicesIn, servicesOn } from './model/servicesOn.ts';
+export { inodeShareOptions } from './model/inodeShareOptions.ts';
+export {
+  dataMountOf,
+  candidateServersOf,
+  inServerOrder,
+  isBelow,
+  isClusterMount,
+  isFloating,
+  mountAround,
+} from './model/dataMount.ts';
+export { currentHost } from './simulation/currentHost.ts';
+export { drawAddress } from './diagram/drawNetworks.ts';
+export { mountsOf } from './model/mountsOf.ts';
+export { FloatingAddress, floatingAddressesOf } from './model/floatingAddresses.ts';
+export { groupOf, groupServices, idPart, type ServiceGroup } from './model/serviceGroups.ts';
+export { DLM_ID, GROUP_RANK, idEnd } from './model/managedIds.ts';
+export { dataOwner, dataUser } from './model/serviceData.ts';
+export { isMapName } from './model/isMapName.ts';
+export { uniqueNames } from './model/uniqueNames.ts';
+export { activationNeeds, manageVolumeGroup, offerThroughGroup } from './simulation/manageVolumeGroup.ts';
+export { logicalVolume, needsDlm, sharersOfVolumeGroup, volumeGroupOn, volumeGroupUse } from './model/volumeGroups.ts';
 export {
   groupGuards,
   hasDevicesFile,
@@ -67,34 +87,40 @@ export {
   prepareHead,
   type NewVolumeGroup,
   type PreparedDevice,
-} from './volumeGroups/groupScripts.ts';
-export { actionOf, MOST_TARGETS } from './edits/actions.ts';
+} from './generate/config/groupScripts.ts';
+export { actionOf, MAX_TARGETS } from './edits/actions.ts';
 export { addDisk, diskLike, fittingDisk, freeDataDisks, nameWithServer, whyDiskIsTaken } from './edits/disks.ts';
 export { formatActions } from './edits/formatActions.ts';
-export { addMount, addTwinMount, formatWith, keepMountOff, letMountMove, rehomeMount } from './edits/mounts.ts';
-export { addNetwork, giveAddress, hasAddress, joinNetwork, spareAddress, spareHostName } from './edits/networks.ts';
+export {
+  addMount,
+  addTwinMount,
+  formatWith,
+  removeMountStandby,
+  addMountStandby,
+  setPreferredServer,
+} from './edits/mounts.ts';
+export { addNetwork, assignAddress, hasAddress, joinNetwork, spareAddress, spareHostName } from './edits/networks.ts';
 export { addServer } from './edits/servers.ts';
-export { canonicalAddress } from './configs/canonicalAddress.ts';
-export { FSTAB_PLACE, fstabLine, isFixed } from './configs/fstabLines.ts';
-export { LVM_FILE, LVM_PLACE } from './configs/lvmLocalConf.ts';
-export { HOSTS_PLACE, hostsLines, LOOPBACK_LINES } from './configs/hostsLines.ts';
+export { canonicalAddress } from './generate/config/canonicalAddress.ts';
+export { FSTAB_PLACE, fstabLine, isFixed } from './generate/config/fstabLines.ts';
+export { LVM_FILE, LVM_PLACE } from './generate/config/lvmLocalConf.ts';
+export { HOSTS_PLACE, hostsLines, LOOPBACK_LINES } from './generate/config/hostsLines.ts';
 export {
   importNetwork,
   importServer,
   isOsDisk,
   reportAssumptions,
-  UNDRAWN_LAYERS,
+  IMPORT_HIDDEN_LAYERS,
   type ImportedServer,
-} from './importServers.ts';
-import { version } from './version.ts';
-export { dataPlaces } from './deploy/dataPlaces.ts';
-export { FORMAT_PLACE, filesystemThing, formatStep, mkfsLine } from './deploy/formatStep.ts';
-export { isOn } from './deploy/isOn.ts';
-export { prepareLine } from './deploy/prepareLine.ts';
-export { groupSteps } from './deploy/groupSteps.ts';
-export { disableStep, verifyDisabledStep } from './deploy/bootSteps.ts';
-export { leaveSteps } from './deploy/serviceSteps.ts';
-export { systemFamily, type SystemFamily } from './deploy/systemFamily.ts';
-export { LVMLOCKD_ID } from './volumeGroups/manageLvmLocks.ts';
-export { addressFormat, hostNameFormat, hostOrAddressFormat } from './formats/addressFormats.ts';
-export { pathFormat } from './formats/pathFormat.ts';
+} from './import/importServers.ts';
+export { dataPlaces } from './generate/runbook/dataPlaces.ts';
+export { FORMAT_PLACE, filesystemStateKey, formatStep, mkfsLine } from './generate/runbook/formatStep.ts';
+export { isEnabledCheck } from './generate/runbook/isEnabledCheck.ts';
+export { prepareLine } from './generate/runbook/prepareLine.ts';
+export { groupSteps } from './generate/runbook/groupSteps.ts';
+export { disableStep, verifyDisabledStep } from './generate/runbook/bootSteps.ts';
+export { disableManagedUnitSteps } from './generate/runbook/serviceSteps.ts';
+export { systemFamily, type SystemFamily } from './model/systemFamily.ts';
+export { LVMLOCKD_ID } from './simulation/manageLvmLocks.ts';
+export { addressFormat, hostNameFormat, hostOrAddressFormat } from './model/addressFormats.ts';
+export { pathFormat } from './model/pathFormat.ts';

@@ -1,14 +1,14 @@
-import { defineKind } from '../../core/kind/clusterKind.ts';
-import { diagram, layers } from './diagram.ts';
-import { edits } from './edits.ts';
-import { Brick, GlusterVolume, Peer, Pool } from './elements.ts';
-import { importDot } from './importDot.ts';
-import { managed } from './managed.ts';
-import { narrative } from './narrative.ts';
+import { defineKind } from '../contract/kind.ts';
+import { diagram, layers } from './diagram/index.ts';
+import { edits } from './edits/index.ts';
+import { importDot } from './import/index.ts';
+import { Brick, GlusterVolume, Peer, Pool } from './model/elements.ts';
+import { version } from './model/version.ts';
 import { rules } from './rules/index.ts';
-import { noStorage, storage } from './storage.ts';
-import { world } from './world.ts';
-import { version } from './version.ts';
+import { describeState } from './simulation/describeState.ts';
+import { simulation } from './simulation/index.ts';
+import { managed } from './simulation/managed.ts';
+import { noStorage, storage } from './simulation/storage.ts';
 
 export const gluster = defineKind({
   id: 'gluster',
@@ -17,16 +17,16 @@ export const gluster = defineKind({
   elements: [Brick, GlusterVolume, Peer, Pool],
   storage,
   noStorage,
-  world,
+  simulation,
   edits,
   layers,
   graphName: 'glusterfs',
   diagram,
-  narrative,
+  describeState,
   managed,
   importDot,
   migrations: [],
   rules,
 });
 
-export * from './elements.ts';
+export * from './model/elements.ts';

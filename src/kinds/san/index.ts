@@ -1,13 +1,13 @@
-import { defineKind } from '../../core/kind/clusterKind.ts';
-import { diagram, layers } from './diagram.ts';
-import { edits } from './edits.ts';
-import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from './elements.ts';
-import { managed } from './managed.ts';
-import { narrative } from './narrative.ts';
+import { defineKind } from '../contract/kind.ts';
+import { diagram, layers } from './diagram/index.ts';
+import { edits } from './edits/index.ts';
+import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from './model/elements.ts';
+import { version } from './model/version.ts';
 import { rules } from './rules/index.ts';
-import { noStorage, storage } from './storage.ts';
-import { world } from './world.ts';
-import { version } from './version.ts';
+import { describeState } from './simulation/describeState.ts';
+import { simulation } from './simulation/index.ts';
+import { managed } from './simulation/managed.ts';
+import { noStorage, storage } from './simulation/storage.ts';
 
 export const san = defineKind({
   id: 'san',
@@ -16,15 +16,15 @@ export const san = defineKind({
   elements: [Initiator, Lun, SanArray, SanController, SanPath, SanSwitch],
   storage,
   noStorage,
-  world,
+  simulation,
   edits,
   layers,
   graphName: 'san',
   diagram,
-  narrative,
+  describeState,
   managed,
   migrations: [],
   rules,
 });
 
-export * from './elements.ts';
+export * from './model/elements.ts';

@@ -1,12 +1,12 @@
-import { sketchEdit } from '../../../core/edits/sketch.ts';
-import { allow, type Action } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
+import { allow, refuse, type Action, type Verdict } from '../../../core/edits/verdict.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
-import { actionOf, MOST_TARGETS, Mount, Server, Service } from '../../common/index.ts';
-import { Cluster, Member } from '../elements.ts';
-import { isReactor } from '../managers.ts';
+import { actionOf, candidateServersOf, isFloating, MAX_TARGETS, Mount, Server, Service } from '../../common/index.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { Cluster, Member } from '../model/elements.ts';
+import { isReactor } from '../model/managers.ts';
+import { memberServers } from '../model/memberServers.ts';
 import { dropMoved, dropNew } from './drop.ts';
-import { changeManager } from './manager.ts';
 import { clusterOf, leaveCluster } from './members.ts';
 
 /** What can be done with clusters and with what takes part in them. */
@@ -26,7 +26,7 @@ function clusterActions(cluster: Cluster, context: EditContext): Action[] {
   return [
     ...actionOf('add-server', dropNew('server', cluster, context), 'Add a server'),
     ...outsiders
-      .slice(0, MOST_TARGETS)
+      .slice(0, MAX_TARGETS)
       .flatMap((server) =>
         actionOf(`take-${server.id}`, dropMoved(server, cluster, context), `Take in ${server.name}`),
       ),
@@ -46,16 +46,37 @@ function serverActions(server: Server, context: EditContext): Action[] {
   const own = clusterOf(index, server.id);
   const joins = index
     .all(Cluster)
-    .slice(0, MOST_TARGETS)
+    .slice(0, MAX_TARGETS)
     .flatMap((cluster) => actionOf(`join-${cluster.id}`, dropMoved(server, cluster, context), `Join ${cluster.name}`));
   if (!own) return joins;
   const leave = allow(
     `Leave ${own.name}`,
-    sketchEdit(index.catalog, (sketch) => leaveCluster(sketch, own.id, server.id)),
+    buildEdit(index.catalog, (sketch) => leaveCluster(sketch, own.id, server.id)),
   );
   return [...joins, ...addFence(server, context), ...actionOf('leave-cluster', leave)];
 }
 
 function addFence(whom: Server | Member, context: EditContext): Action[] {
   return actionOf('add-fence-device', dropNew('fence-device', whom, context), 'Add a fence device');
+}
+
+/** Hands a cluster to the other manager. What the old one had is kept, so that the way back loses nothing. */
+function changeManager(cluster: Cluster, { index, paths }: EditContext): Verdict {
+  const back = isReactor(cluster);
+  const memberIds = new Set(memberServers(index, cluster.id).map(({ id }) => id));
+  const onDrbd = index
+    .all(Mount)
+    .some(
+      (mount) =>
+        isFloating(mount) &&
+        candidateServersOf(mount).some((id) => memberIds.has(id)) &&
+        paths.needs(mount.sourceId).some(({ action }) => action === 'promote'),
+    );
+  if (!back && !onDrbd) return refuse(`drbd-reactor moves what lies on DRBD, and ${cluster.name} has no such mount.`);
+  return allow(
+    `Manage ${cluster.name} with ${back ? 'Pacemaker' : 'drbd-reactor'}`,
+    buildEdit(index.catalog, (sketch) =>
+      sketch.patch(cluster, { manager: back ? undefined : ('drbd-reactor' as const) }),
+    ),
+  );
 }

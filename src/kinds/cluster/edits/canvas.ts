@@ -1,9 +1,9 @@
-import type { CanvasPart } from '../../../core/diagram/canvasPart.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
 import { FloatingAddress, Mount, Server, Service } from '../../common/index.ts';
-import { Cluster, FenceDevice, Member, QuorumDevice } from '../elements.ts';
-import { frameCluster } from '../frameCluster.ts';
-import { memberServers } from '../memberServers.ts';
+import { frameCluster } from '../diagram/frameCluster.ts';
+import { Cluster, FenceDevice, Member, QuorumDevice } from '../model/elements.ts';
+import { memberServers } from '../model/memberServers.ts';
 
 /** Clusters around their members, and the small things at their foot. */
 export function canvas(index: DesignIndex): readonly CanvasPart[] {

@@ -1,11 +1,11 @@
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
-import { joinNames } from '../../../core/rules/sayNames.ts';
+import { joinNames } from '../../../core/rules/formatNames.ts';
 import { addServer, FloatingAddress, Mount, Server, Service, Site } from '../../common/index.ts';
-import { Cluster, FenceDevice, Member } from '../elements.ts';
-import { addFloatingAddress, addVote, guardCluster, guardServer } from './guards.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { Cluster, FenceDevice, Member } from '../model/elements.ts';
+import { addClusterFencing, addFloatingAddress, addQuorumDevice, addServerFencing } from './guards.ts';
 import { addCluster, clusterOf, joinCluster, leaveCluster, ownFenceDevices } from './members.ts';
 
 /** What dropping an item of the palette onto the target makes. */
@@ -17,7 +17,7 @@ export function dropNew(item: string, target: ElementBase | undefined, context: 
         ? undefined
         : allow(
             'Add a cluster',
-            sketchEdit(index.catalog, (sketch) => addCluster(sketch)),
+            buildEdit(index.catalog, (sketch) => addCluster(sketch)),
           );
     case 'server':
       return isA(Cluster, target) ? addMember(target, context) : undefined;
@@ -35,31 +35,31 @@ export function dropNew(item: string, target: ElementBase | undefined, context: 
 function addMember(cluster: Cluster, { index }: EditContext): Verdict {
   return allow(
     `Add a server to ${cluster.name}`,
-    sketchEdit(index.catalog, (sketch) => joinCluster(sketch, cluster.id, addServer(sketch).id)),
+    buildEdit(index.catalog, (sketch) => joinCluster(sketch, cluster.id, addServer(sketch).id)),
   );
 }
 
 function dropFenceDevice(target: ElementBase | undefined, context: EditContext): Verdict | undefined {
   const { index } = context;
   const only = onlyCluster(context);
-  if (isA(Cluster, target)) return guardCluster(target, context);
+  if (isA(Cluster, target)) return addClusterFencing(target, context);
   if (!target)
-    return only ? guardCluster(only, context) : refuse('A fence device belongs to a cluster; drop it onto one.');
+    return only ? addClusterFencing(only, context) : refuse('A fence device belongs to a cluster; drop it onto one.');
   const server = isA(Member, target) ? index.find(Server, target.serverId) : target;
   if (!isA(Server, server)) return undefined;
   const cluster = clusterOf(index, server.id);
   if (!cluster) return refuse(`${server.name} is in no cluster; only a cluster fences its members.`);
-  return guardServer(cluster, server, index);
+  return addServerFencing(cluster, server, index);
 }
 
 function dropQuorumDevice(target: ElementBase | undefined, context: EditContext): Verdict | undefined {
-  if (isA(Cluster, target)) return addVote(target, {}, context);
+  if (isA(Cluster, target)) return addQuorumDevice(target, {}, context);
   if (target && !isA(Server, target) && !isA(Site, target)) return undefined;
   const own = isA(Server, target) ? clusterOf(context.index, target.id) : undefined;
   const cluster = own ?? onlyCluster(context);
   if (!cluster) return refuse('A quorum device votes in a cluster; drop it onto one.');
   const place = isA(Server, target) ? { host: target } : isA(Site, target) ? { site: target } : {};
-  return addVote(cluster, place, context);
+  return addQuorumDevice(cluster, place, context);
 }
 
 function dropFloatingAddress(target: ElementBase | undefined, context: EditContext): Verdict | undefined {
@@ -106,14 +106,14 @@ function moveServer(
     const lost = ownFenceDevices(index, own.id, server.id).map(({ name }) => name);
     return allow(
       `Take ${server.name} out of ${own.name}${lost.length > 0 ? `, and delete ${joinNames(lost)}` : ''}`,
-      sketchEdit(index.catalog, (sketch) => leaveCluster(sketch, own.id, server.id)),
+      buildEdit(index.catalog, (sketch) => leaveCluster(sketch, own.id, server.id)),
     );
   }
   if (!isA(Cluster, target)) return undefined;
   if (own?.id === target.id) return refuse(`${server.name} is a member of ${target.name} already.`);
   return allow(
     own ? `Move ${server.name} from ${own.name} to ${target.name}` : `Add ${server.name} to ${target.name}`,
-    sketchEdit(index.catalog, (sketch) => joinCluster(sketch, target.id, server.id)),
+    buildEdit(index.catalog, (sketch) => joinCluster(sketch, target.id, server.id)),
   );
 }
 
@@ -128,7 +128,7 @@ function follow(
   if (cluster?.id !== address.clusterId) return refuse(`${target.name} is not in the cluster of ${address.name}.`);
   return allow(
     `Let ${address.name} move with ${target.name}`,
-    sketchEdit(index.catalog, (sketch) => sketch.patch(address, { followsId: target.id })),
+    buildEdit(index.catalog, (sketch) => sketch.patch(address, { followsId: target.id })),
   );
 }
 
@@ -138,6 +138,6 @@ function aim(device: FenceDevice, server: Server, { index }: EditContext): Verdi
     return refuse(`${server.name} is not in the cluster of ${device.name}.`);
   return allow(
     `Let ${device.name} switch ${server.name} off`,
-    sketchEdit(index.catalog, (sketch) => sketch.patch(device, { targetIds: [...device.targetIds, server.id] })),
+    buildEdit(index.catalog, (sketch) => sketch.patch(device, { targetIds: [...device.targetIds, server.id] })),
   );
 }

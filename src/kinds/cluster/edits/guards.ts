@@ -1,13 +1,11 @@
-import type { Sketch } from '../../../core/edits/sketch.ts';
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit, type EditBuilder } from '../../../core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import {
-  FloatingAddress,
   addServer,
-  giveAddress,
+  assignAddress,
+  FloatingAddress,
   joinNetwork,
   Mount,
   Network,
@@ -17,43 +15,44 @@ import {
   type Server,
   type Site,
 } from '../../common/index.ts';
-import { QuorumDevice, type Cluster } from '../elements.ts';
-import { isReactor } from '../managers.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { QuorumDevice, type Cluster } from '../model/elements.ts';
+import { isReactor } from '../model/managers.ts';
+import { memberServers } from '../model/memberServers.ts';
 import { addFenceDevice, clusterOf, fenceDevicesOf } from './members.ts';
-import { memberServers } from '../memberServers.ts';
 
 /** Host number from which floating addresses are handed out. */
 export const FIRST_FLOATING = 10;
 
 /** Adds a fence device for the first member that has none. */
-export function guardCluster(cluster: Cluster, { index }: EditContext): Verdict {
+export function addClusterFencing(cluster: Cluster, { index }: EditContext): Verdict {
   const members = memberServers(index, cluster.id);
   const bare = members.find((server) => fenceDevicesOf(index, cluster.id, server.id).length === 0);
   if (members.length === 0) return refuse(`${cluster.name} has no members yet; a fence device switches a member off.`);
   if (!bare)
     return refuse(`Every member of ${cluster.name} has a fence device; drop a second one onto the member itself.`);
-  return guardServer(cluster, bare, index);
+  return addServerFencing(cluster, bare, index);
 }
 
 /** Adds a fence device, or a further one, for a member. */
-export function guardServer(cluster: Cluster, server: Server, index: DesignIndex): Verdict {
+export function addServerFencing(cluster: Cluster, server: Server, index: DesignIndex): Verdict {
   if (isReactor(cluster)) return refuse(`drbd-reactor manages ${cluster.name}; it fences nobody.`);
   return allow(
     `Add a fence device for ${server.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       addFenceDevice(sketch, cluster.id, server.id);
     }),
   );
 }
 
 /** Where a quorum device goes: onto a server that is there, or onto a new one, which may stand in a place. */
-export interface VotePlace {
+export interface QuorumDeviceHost {
   readonly host?: Server;
   readonly site?: Site;
 }
 
 /** Adds a quorum device on a server outside the cluster; on a new one if there is none. */
-export function addVote(cluster: Cluster, { host, site }: VotePlace, { index }: EditContext): Verdict {
+export function addQuorumDevice(cluster: Cluster, { host, site }: QuorumDeviceHost, { index }: EditContext): Verdict {
   if (isReactor(cluster)) return refuse(`drbd-reactor manages ${cluster.name}; the servers of DRBD vote.`);
   const [known] = index.by(QuorumDevice, 'clusterId', cluster.id);
   if (known) return refuse(`${cluster.name} has a quorum device already.`);
@@ -65,25 +64,25 @@ export function addVote(cluster: Cluster, { host, site }: VotePlace, { index }: 
     host
       ? `Add a quorum device for ${cluster.name} on ${host.name}`
       : `Add a quorum device and its server for ${cluster.name}${site ? ` in ${site.name}` : ''}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const server = host ?? addWitness(sketch, site);
       placeVote(sketch, cluster, { server, memberIds: members.map((member) => member.id) });
     }),
   );
 }
 
-function addWitness(sketch: Sketch, site: Site | undefined): Server {
+function addWitness(sketch: EditBuilder, site: Site | undefined): Server {
   return addServer(sketch, { hostName: spareHostName(sketch.index, ['witness'], 'witness'), siteId: site?.id });
 }
 
 function placeVote(
-  sketch: Sketch,
+  sketch: EditBuilder,
   cluster: Cluster,
   { server, memberIds }: { readonly server: Server; readonly memberIds: readonly ElementId[] },
 ): void {
   const clients = cluster.ringNetworkIds.find((id) => sketch.index.find(Network, id)?.purpose === 'client');
   if (clients === undefined) joinNetwork(sketch, 'client', [...memberIds, server.id]);
-  else giveAddress(sketch, server.id, clients);
+  else assignAddress(sketch, server.id, clients);
   // ffsplit gives its one vote to one half of an even cluster; it is of no use to an odd one (corosync-qdevice(8)).
   const algorithm = memberIds.length % 2 === 0 ? 'ffsplit' : 'lms';
   sketch.add(QuorumDevice, 'Quorum device', { clusterId: cluster.id, serverId: server.id, algorithm });
@@ -98,7 +97,7 @@ export function addFloatingAddress(
   const mover = followed ?? moverWithoutAddress(index, cluster);
   return allow(
     mover ? `Add a floating address for ${mover.name}` : `Add a floating address to ${cluster.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const memberIds = memberServers(sketch.index, cluster.id).map((server) => server.id);
       const network = joinNetwork(sketch, 'client', memberIds);
       const ip = spareAddress(sketch.index, network, FIRST_FLOATING) ?? '';

@@ -1,11 +1,11 @@
-import { nameForMachines } from '../../../core/edits/nameAfter.ts';
-import type { Sketch } from '../../../core/edits/sketch.ts';
+import { machineName } from '../../../core/edits/derivedName.ts';
+import type { EditBuilder } from '../../../core/edits/editBuilder.ts';
 import { unusedNumber, unusedText } from '../../../core/edits/unused.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { giveAddress, joinNetwork, Network, Server, spareAddress } from '../../common/index.ts';
-import { Cluster, FenceDevice, Member } from '../elements.ts';
-import { isReactor } from '../managers.ts';
+import { assignAddress, joinNetwork, Network, Server, spareAddress } from '../../common/index.ts';
+import { Cluster, FenceDevice, Member } from '../model/elements.ts';
+import { isReactor } from '../model/managers.ts';
 
 /** Seconds by which one member wins a fencing race in a cluster of two (pacemaker-fenced(7), pcmk_delay_base). */
 const HEAD_START = 5;
@@ -13,7 +13,7 @@ const HEAD_START = 5;
 const MANAGEMENT = { cidr: '10.3.1.0/24' };
 
 /** Adds a cluster with fencing on and two rings: the network for cluster messages and that of the clients. */
-export function addCluster(sketch: Sketch): Cluster {
+export function addCluster(sketch: EditBuilder): Cluster {
   const clusters = sketch.index.all(Cluster);
   const at = unusedNumber(
     clusters.map((cluster) => Number(/\d+$/.exec(cluster.clusterName)?.[0] ?? 0)),
@@ -36,7 +36,7 @@ export function addCluster(sketch: Sketch): Cluster {
  * Makes a server a member: of this cluster only, with a node id of its own, addresses in the rings and client networks,
  * and a fence device, if the cluster fences.
  */
-export function joinCluster(sketch: Sketch, clusterId: ElementId, serverId: ElementId): void {
+export function joinCluster(sketch: EditBuilder, clusterId: ElementId, serverId: ElementId): void {
   leaveOthers(sketch, clusterId, serverId);
   const server = sketch.index.find(Server, serverId);
   const members = sketch.index.by(Member, 'clusterId', clusterId);
@@ -54,12 +54,12 @@ export function joinCluster(sketch: Sketch, clusterId: ElementId, serverId: Elem
     .all(Network)
     .filter((network) => network.purpose === 'client')
     .map((network) => network.id);
-  for (const networkId of new Set([...rings, ...clientIds])) giveAddress(sketch, serverId, networkId);
+  for (const networkId of new Set([...rings, ...clientIds])) assignAddress(sketch, serverId, networkId);
   const isFenced = fenceDevicesOf(sketch.index, clusterId, serverId).length > 0;
   if (!isFenced && !(cluster && isReactor(cluster))) addFenceDevice(sketch, clusterId, serverId);
 }
 
-function leaveOthers(sketch: Sketch, clusterId: ElementId, serverId: ElementId): void {
+function leaveOthers(sketch: EditBuilder, clusterId: ElementId, serverId: ElementId): void {
   const [, ...surplus] = sketch.index.by(Member, 'serverId', serverId);
   sketch.remove(surplus.map((member) => member.id));
   for (const device of sketch.index.by(FenceDevice, 'targetIds', serverId)) {
@@ -75,7 +75,7 @@ export function ownFenceDevices(index: DesignIndex, clusterId: ElementId, server
 }
 
 /** Takes a server out of its cluster, together with the fence devices that are for it alone. */
-export function leaveCluster(sketch: Sketch, clusterId: ElementId, serverId: ElementId): void {
+export function leaveCluster(sketch: EditBuilder, clusterId: ElementId, serverId: ElementId): void {
   const members = sketch.index.by(Member, 'serverId', serverId).filter((member) => member.clusterId === clusterId);
   const devices = fenceDevicesOf(sketch.index, clusterId, serverId);
   const lonely = ownFenceDevices(sketch.index, clusterId, serverId);
@@ -84,12 +84,12 @@ export function leaveCluster(sketch: Sketch, clusterId: ElementId, serverId: Ele
 }
 
 /** Adds a fence device for a server: IPMI first, a switched power strip as the second one. */
-export function addFenceDevice(sketch: Sketch, clusterId: ElementId, serverId: ElementId): FenceDevice {
+export function addFenceDevice(sketch: EditBuilder, clusterId: ElementId, serverId: ElementId): FenceDevice {
   const { index } = sketch;
   const host = index.find(Server, serverId)?.hostName ?? 'server';
   const isRaceOpen = index.by(FenceDevice, 'clusterId', clusterId).every((device) => device.delay === 0);
   const isSecondary = fenceDevicesOf(index, clusterId, serverId).length > 0;
-  const stem = `${isSecondary ? 'power' : 'fence'}_${nameForMachines(host)}`;
+  const stem = `${isSecondary ? 'power' : 'fence'}_${machineName(host)}`;
   const names = new Set(index.all(FenceDevice).map((device) => device.name));
   const at = unusedNumber(
     [...names].map((name) => Number(name.startsWith(`${stem}_`) ? name.slice(stem.length + 1) : 1)),

@@ -1,12 +1,12 @@
 import type { Edit } from '../../../core/edits/edit.ts';
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { unusedText } from '../../../core/edits/unused.ts';
-import type { RuleContext } from '../../../core/rules/rule.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { FenceDevice, QuorumDevice, type Cluster } from '../elements.ts';
-import { fenceDevicesFor, hasFenceLevels, levelOf } from '../fenceAlternatives.ts';
-import { memberServers } from '../memberServers.ts';
+import type { RuleContext } from '../../../core/rules/rule.ts';
+import { FenceDevice, QuorumDevice, type Cluster } from '../model/elements.ts';
+import { fenceDevicesFor, hasFenceLevels, levelOf } from '../model/fenceAlternatives.ts';
+import { memberServers } from '../model/memberServers.ts';
 
 /** The last level that a device may have. */
 const LAST_LEVEL = 9;
@@ -31,7 +31,7 @@ export function addWatchdog(
   if (!plan || plan.device?.diskIds?.every(reachesAll) === false) return undefined;
   return {
     label: `Let the watchdogs of ${cluster.name} vouch for lost servers`,
-    edit: sketchEdit(index.catalog, (sketch) => {
+    edit: buildEdit(index.catalog, (sketch) => {
       const plan = planWatchdog(cluster, sketch.index);
       if (!plan) return;
       const { device, level, newIds } = plan;

@@ -1,8 +1,8 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../../core/model/element.ts';
 import { defineRule, type Rule } from '../../../core/rules/rule.ts';
-import { Cluster } from '../elements.ts';
-import { isReactor } from '../managers.ts';
+import { Cluster } from '../model/elements.ts';
+import { isReactor } from '../model/managers.ts';
 
 /** A cluster, or what belongs to one. */
 type OfCluster = Cluster | (ElementBase & { readonly clusterId: ElementId });

@@ -1,9 +1,9 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { countVotes } from '../countVotes.ts';
-import { Member, QuorumDevice, type Cluster } from '../elements.ts';
-import { holdsTieBreaker, sumVotes, votesOfDevice } from '../quorum.ts';
-import { quorumOptions } from '../quorumOptions.ts';
+import { Member, QuorumDevice, type Cluster } from '../model/elements.ts';
+import { quorumOptions } from '../model/quorumOptions.ts';
+import { countVotes } from '../simulation/countVotes.ts';
+import { holdsTieBreaker, sumVotes, votesOfDevice } from '../simulation/quorum.ts';
 
 /**
  * True if the rest of a cluster in good health still has quorum when these servers fail at the same moment. Of a cluster

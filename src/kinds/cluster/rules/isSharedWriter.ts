@@ -1,4 +1,4 @@
-import type { ManagedResource } from '../../../core/configs/managedResource.ts';
+import type { ManagedResource } from '../../../core/resources/managedResource.ts';
 
 /** True for what several servers write at once: two DRBD primaries, and the clones of a cluster filesystem and its locks. */
 export function isSharedWriter({ form }: ManagedResource): boolean {

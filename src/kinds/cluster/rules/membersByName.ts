@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { byName } from '../../../core/rules/sayNames.ts';
-import { Member } from '../elements.ts';
+import { byName } from '../../../core/rules/formatNames.ts';
+import { Member } from '../model/elements.ts';
 
 /** The members of a cluster, by name, so that what is said of them does not depend on their order. */
 export function membersByName(clusterId: ElementId, index: DesignIndex): readonly Member[] {

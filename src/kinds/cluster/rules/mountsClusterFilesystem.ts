@@ -1,6 +1,6 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isClusterMount, Mount } from '../../common/index.ts';
-import type { Cluster } from '../elements.ts';
+import type { Cluster } from '../model/elements.ts';
 import { membersByName } from './membersByName.ts';
 
 /** True if a member of the cluster mounts GFS2 or OCFS2. */

@@ -1,7 +1,7 @@
-import type { DiagramBox, DiagramPart } from '../../../core/diagram/diagram.ts';
-import type { ViewContext } from '../../../core/kind/clusterKind.ts';
-import { FailureDomain } from '../elements.ts';
-import { hangingOn } from '../failureDomains.ts';
+import type { DiagramBox, DiagramPart } from '../../../diagram/model/diagram.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { FailureDomain } from '../model/elements/index.ts';
+import { dependentsOf } from '../model/failureDomains.ts';
 
 const LAYER = 'failure-domains';
 
@@ -32,7 +32,7 @@ export function drawFailureDomains({ index }: ViewContext): DiagramPart[] {
       order: domain.order,
       layer: LAYER,
     },
-    ...hangingOn(domain, index).map((element): DiagramPart => ({
+    ...dependentsOf(domain, index).map((element): DiagramPart => ({
       part: 'arrow',
       elementId: domain.id,
       key: element.id,

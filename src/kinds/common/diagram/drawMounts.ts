@@ -1,8 +1,8 @@
-import type { DiagramPart } from '../../../core/diagram/diagram.ts';
-import type { ViewContext } from '../../../core/kind/clusterKind.ts';
-import { Disk, Mount, Server } from '../elements.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { hostNow } from './hostNow.ts';
+import type { DiagramPart } from '../../../diagram/model/diagram.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Disk, Mount, Server } from '../model/elements/index.ts';
+import { currentHost } from '../simulation/currentHost.ts';
 
 /** Mounts in the server that has them now, with an arrow to their source, and columns below the OS disks. */
 export function drawMounts(context: ViewContext): DiagramPart[] {
@@ -14,7 +14,7 @@ export function drawMounts(context: ViewContext): DiagramPart[] {
 }
 
 function drawMount(mount: Mount, context: ViewContext): DiagramPart[] {
-  const { serverId, runs } = hostNow(mount, context);
+  const { serverId, runs } = currentHost(mount, context);
   const access = runs ? context.offerOf(mount.sourceId, serverId).access : 'none';
   const source = mount.sourceId;
   return [
@@ -55,7 +55,7 @@ function stackDisks(serverId: ElementId, context: ViewContext): DiagramPart[] {
   const { index } = context;
   const isDown = index.design.view.direction === 'TB';
   const disks = index.by(Disk, 'serverId', serverId);
-  const mounts = index.all(Mount).filter((mount) => isDown && hostNow(mount, context).serverId === serverId);
+  const mounts = index.all(Mount).filter((mount) => isDown && currentHost(mount, context).serverId === serverId);
   const below = [...disks.filter((disk) => disk.purpose === 'data'), ...mounts];
   const stacks = disks
     .filter((disk) => disk.purpose === 'os')

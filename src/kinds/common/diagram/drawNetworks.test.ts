@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { hiddenIn } from '../../../core/diagram/namedViews.ts';
-import { groupware } from '../../../gallery/groupware.ts';
-import { workbench } from '../../../workbench.ts';
+import { hiddenIn } from '../../../diagram/model/namedViews.ts';
+import { engine } from '../../../engine/engine.ts';
+import { groupware } from '../../../templates/production/groupware.ts';
 
 test('the network view leads to everything that has an address: servers, filers, floating addresses', () => {
-  const design = workbench.startFrom(groupware);
+  const design = engine.startFrom(groupware);
   const view = {
     ...design.view,
     hiddenLayers: hiddenIn(
       'network',
-      workbench.kinds.flatMap((kind) => kind.layers),
+      engine.kinds.flatMap((kind) => kind.layers),
     ),
   };
-  const { arrows } = workbench.draw(workbench.analyse({ ...design, view }));
+  const { arrows } = engine.draw(engine.analyze({ ...design, view }));
   const lines = arrows.filter(({ meaning }) => meaning === 'path').map(({ from, to, label }) => [from, to, label]);
   expect(lines).toContainEqual(['network-storage', 'filer', '10.9.1.41']);
   expect(lines).toContainEqual(['network-client', 'floating-address-192-0-2-10', undefined]);

@@ -1,8 +1,8 @@
-import type { DiagramPart } from '../../../core/diagram/diagram.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import type { ViewContext } from '../../../core/kind/clusterKind.ts';
-import { Address, Network } from '../elements.ts';
+import type { DiagramPart } from '../../../diagram/model/diagram.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Address, Network } from '../model/elements/index.ts';
 
 /** Networks beside the servers, and the addresses that servers have in them as lines. */
 export function drawNetworks({ index }: ViewContext): DiagramPart[] {

@@ -1,7 +1,7 @@
-import type { DiagramPart } from '../../../core/diagram/diagram.ts';
 import { printSize } from '../../../core/model/size.ts';
-import type { ViewContext } from '../../../core/kind/clusterKind.ts';
-import { Disk, Filesystem, Server, Site, type Site as Place } from '../elements.ts';
+import type { DiagramPart } from '../../../diagram/model/diagram.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Disk, Filesystem, Server, Site, type Site as Place } from '../model/elements/index.ts';
 
 /** Sites, servers and disks. A filesystem is no box of its own: arrows to it lead to what it lies on. */
 export function drawPlaces({ index, offerOf }: ViewContext): DiagramPart[] {

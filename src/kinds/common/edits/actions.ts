@@ -1,17 +1,17 @@
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import type { Action, Verdict } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
-import { Disk, Filesystem, Mount, Network, Server, Service, Site } from '../elements.ts';
-import { connectPair, letServiceMove } from './connect.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { Disk, Filesystem, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
+import { addServiceStandby, connectPair } from './connect.ts';
 import { dropMoved } from './dropMoved.ts';
 import { dropNew, mountDisk } from './dropNew.ts';
-import { hangActions } from './failureDomains.ts';
+import { domainActions } from './failureDomains.ts';
 import { formatActions } from './formatActions.ts';
 import { SERVICE_ITEMS } from './palette.ts';
 
 /** The longest list of servers or places that a menu offers; "Link to…" and "Move to…" list them all. */
-export const MOST_TARGETS = 8;
+export const MAX_TARGETS = 8;
 
 /** Turns an allowed verdict into an entry of a menu. */
 export function actionOf(id: string, verdict: Verdict | undefined, label?: string): Action[] {
@@ -20,7 +20,7 @@ export function actionOf(id: string, verdict: Verdict | undefined, label?: strin
 
 /** What can be done with places, servers, disks, mounts and services, besides renaming and deleting. */
 export function actions(element: ElementBase, context: EditContext): readonly Action[] {
-  return [...ownActions(element, context), ...hangActions(element, context, MOST_TARGETS)];
+  return [...ownActions(element, context), ...domainActions(element, context, MAX_TARGETS)];
 }
 
 function ownActions(element: ElementBase, context: EditContext): readonly Action[] {
@@ -49,7 +49,7 @@ function serviceActions(service: Service, context: EditContext): Action[] {
     ),
     ...index
       .all(Server)
-      .flatMap((server) => actionOf(`may-move-${server.id}`, letServiceMove(service, server, context))),
+      .flatMap((server) => actionOf(`may-move-${server.id}`, addServiceStandby(service, server, context))),
   ];
 }
 
@@ -70,11 +70,11 @@ function serverActions(server: Server, context: EditContext): Action[] {
     ...(hasSystem ? [] : actionOf('add-disk-os', dropNew('disk-os', server, context), 'Add an OS disk')),
     ...actionOf('add-mount', dropNew('mount', server, context), 'Add a mount'),
     ...[...SERVICE_ITEMS].flatMap(([item]) => actionOf(`add-${item}`, dropNew(item, server, context))),
-    ...sites.slice(0, MOST_TARGETS).flatMap((site) => actionOf(`into-${site.id}`, dropMoved(server, site, context))),
+    ...sites.slice(0, MAX_TARGETS).flatMap((site) => actionOf(`into-${site.id}`, dropMoved(server, site, context))),
     ...leaveSite(server, context),
     ...index
       .all(Network)
-      .slice(0, MOST_TARGETS)
+      .slice(0, MAX_TARGETS)
       .flatMap((network) => actionOf(`join-${network.id}`, connectPair(server, network, context))),
   ];
 }
@@ -82,7 +82,7 @@ function serverActions(server: Server, context: EditContext): Action[] {
 function leaveSite(server: Server, { index }: EditContext): Action[] {
   const site = index.find(Site, server.siteId);
   if (!site) return [];
-  const edit = sketchEdit(index.catalog, (sketch) => sketch.patch(server, { siteId: undefined }));
+  const edit = buildEdit(index.catalog, (sketch) => sketch.patch(server, { siteId: undefined }));
   return [{ id: 'leave-site', label: `Take ${server.name} out of ${site.name}`, edit }];
 }
 
@@ -90,14 +90,14 @@ function mountActions(mount: Mount, context: EditContext): Action[] {
   const { index } = context;
   const known = mount.sourceId === undefined ? [] : context.paths.reaches(mount.sourceId);
   const others = index.all(Server).filter((server) => server.id !== mount.serverId && known.includes(server.id));
-  const stay = sketchEdit(index.catalog, (sketch) => sketch.patch(mount, { standbyIds: [] }));
+  const stay = buildEdit(index.catalog, (sketch) => sketch.patch(mount, { standbyIds: [] }));
   return [
     ...[...SERVICE_ITEMS].flatMap(([item]) => actionOf(`add-${item}`, dropNew(item, mount, context))),
     ...others
-      .slice(0, MOST_TARGETS)
+      .slice(0, MAX_TARGETS)
       .flatMap((server) => actionOf(`may-move-${server.id}`, connectPair(mount, server, context))),
     ...others
-      .slice(0, MOST_TARGETS)
+      .slice(0, MAX_TARGETS)
       .flatMap((server) =>
         actionOf(`home-${server.id}`, dropMoved(mount, server, context), `Make ${server.name} its home`),
       ),

@@ -1,9 +1,9 @@
-import type { CanvasPart } from '../../../core/diagram/canvasPart.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { printSize } from '../../../core/model/size.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { hangingOn } from '../failureDomains.ts';
-import { Disk, FailureDomain, Filesystem, Mount, Network, Server, Service, Site } from '../elements.ts';
+import { printSize } from '../../../core/model/size.ts';
+import type { CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
+import { Disk, FailureDomain, Filesystem, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
+import { dependentsOf } from '../model/failureDomains.ts';
 
 /** Sites, servers, disks, mounts, services and networks as the canvas shows them. */
 export function canvas(index: DesignIndex): readonly CanvasPart[] {
@@ -22,7 +22,7 @@ export function canvas(index: DesignIndex): readonly CanvasPart[] {
       insideIds: domain.siteId === undefined ? [] : [domain.siteId],
       icon: domain.sort,
       ...withDetail(
-        hangingOn(domain, index)
+        dependentsOf(domain, index)
           .map(({ name }) => name)
           .join(', ') || undefined,
       ),

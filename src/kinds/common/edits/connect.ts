@@ -1,14 +1,14 @@
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
-import { dataMountOf } from '../dataMount.ts';
-import { Disk, FailureDomain, Filesystem, Mount, Network, Server, Service, Site } from '../elements.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { dataMountOf } from '../model/dataMount.ts';
+import { Disk, FailureDomain, Filesystem, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
 import { nameWithServer, whyDiskIsTaken } from './disks.ts';
 import { dropMoved } from './dropMoved.ts';
 import { moveDomain } from './failureDomains.ts';
-import { formatWith, letMountMove } from './mounts.ts';
-import { giveAddress, hasAddress, spareAddress } from './networks.ts';
+import { addMountStandby, formatWith } from './mounts.ts';
+import { assignAddress, hasAddress, spareAddress } from './networks.ts';
 import { refuseSecondService } from './refuseSecondService.ts';
 
 /** What linking two elements makes, whichever end the link was begun at; undefined where another kind may know. */
@@ -19,7 +19,8 @@ export function connectPair(a: ElementBase, b: ElementBase, context: EditContext
 
 function connectOneWay(from: ElementBase, to: ElementBase, context: EditContext): Verdict | undefined {
   if (isA(FailureDomain, from)) return moveDomain(from, to, context);
-  if (isA(Service, from) && isA(Server, to)) return letServiceMove(from, to, context) ?? dropMoved(from, to, context);
+  if (isA(Service, from) && isA(Server, to))
+    return addServiceStandby(from, to, context) ?? dropMoved(from, to, context);
   if (isA(Service, from) && isA(Mount, to)) return dropMoved(from, to, context);
   if (isA(Mount, from) && isA(Disk, to)) return mountSource(from, to, context);
   if (isA(Mount, from) && isA(Filesystem, to)) return linkSource(from, to, context);
@@ -39,7 +40,7 @@ function mountSource(mount: Mount, disk: Disk, context: EditContext): Verdict {
     return refuse(`${nameWithServer(index, disk)} is in another server than ${mount.name}.`);
   return allow(
     `Mount ${nameWithServer(index, disk)} at ${mount.path}`,
-    sketchEdit(index.catalog, (sketch) => sketch.patch(mount, { sourceId: formatWith(sketch, disk.id, 'xfs').id })),
+    buildEdit(index.catalog, (sketch) => sketch.patch(mount, { sourceId: formatWith(sketch, disk.id, 'xfs').id })),
   );
 }
 
@@ -51,7 +52,7 @@ function linkSource(mount: Mount, filesystem: Filesystem, { index, paths }: Edit
   }
   return allow(
     `Mount ${filesystem.name} at ${mount.path}`,
-    sketchEdit(index.catalog, (sketch) => sketch.patch(mount, { sourceId: filesystem.id })),
+    buildEdit(index.catalog, (sketch) => sketch.patch(mount, { sourceId: filesystem.id })),
   );
 }
 
@@ -66,12 +67,12 @@ function letMove(mount: Mount, server: Server, { index, paths }: EditContext): V
   }
   return allow(
     `Let ${mount.name} move to ${server.name}`,
-    sketchEdit(index.catalog, (sketch) => letMountMove(sketch, mount, server.id)),
+    buildEdit(index.catalog, (sketch) => addMountStandby(sketch, mount, server.id)),
   );
 }
 
 /** A service may move to a server where the storage that holds its data is mounted at the same path. */
-export function letServiceMove(service: Service, server: Server, { index }: EditContext): Verdict | undefined {
+export function addServiceStandby(service: Service, server: Server, { index }: EditContext): Verdict | undefined {
   const holder = dataMountOf(service, service.serverId, index);
   if (holder?.sourceId === undefined || server.id === service.serverId) return undefined;
   const isThere = index
@@ -83,7 +84,7 @@ export function letServiceMove(service: Service, server: Server, { index }: Edit
   if (second) return second;
   return allow(
     `Let ${service.name} move to ${server.name}`,
-    sketchEdit(index.catalog, (sketch) => sketch.patch(service, { standbyIds: [...service.standbyIds, server.id] })),
+    buildEdit(index.catalog, (sketch) => sketch.patch(service, { standbyIds: [...service.standbyIds, server.id] })),
   );
 }
 
@@ -94,6 +95,6 @@ function joinSubnet(server: Server, network: Network, { index }: EditContext): V
     return refuse(`${network.name} (${network.cidr}) has no free address.`);
   return allow(
     `Give ${server.name} an address in ${network.name}`,
-    sketchEdit(index.catalog, (sketch) => giveAddress(sketch, server.id, network.id)),
+    buildEdit(index.catalog, (sketch) => assignAddress(sketch, server.id, network.id)),
   );
 }

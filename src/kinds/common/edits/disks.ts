@@ -1,13 +1,13 @@
-import type { Sketch } from '../../../core/edits/sketch.ts';
+import type { EditBuilder } from '../../../core/edits/editBuilder.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../../core/model/element.ts';
-import { Disk, Server } from '../elements.ts';
+import { Disk, Server } from '../model/elements/index.ts';
 
 const GIB = 1024 ** 3;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 /** Adds a disk with the next free device name; a data disk is as large as `like`, or as the latest one, so that pairs match. */
-export function addDisk(sketch: Sketch, serverId: ElementId, purpose: Disk['purpose'], like?: Disk): Disk {
+export function addDisk(sketch: EditBuilder, serverId: ElementId, purpose: Disk['purpose'], like?: Disk): Disk {
   const model = like ?? sketch.index.all(Disk).findLast((disk) => disk.purpose === 'data');
   const size = purpose === 'os' ? 20 * GIB : (model?.size ?? 500 * GIB);
   const name = purpose === 'os' ? 'OS Disk' : 'Data Disk';
@@ -56,7 +56,7 @@ export function fittingDisk(index: DesignIndex, model: Disk | undefined, serverI
 }
 
 /** A disk of a server for a copy of what is on `model`: a free one that is large enough, else a new one. */
-export function diskLike(sketch: Sketch, model: Disk | undefined, serverId: ElementId): Disk {
+export function diskLike(sketch: EditBuilder, model: Disk | undefined, serverId: ElementId): Disk {
   return fittingDisk(sketch.index, model, serverId) ?? addDisk(sketch, serverId, 'data', model);
 }
 

@@ -1,13 +1,13 @@
-import { disksBeside } from '../../../core/edits/part/nextValue.ts';
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
+import { disksBeside } from '../../../core/edits/nextValue.ts';
 import { allow, refuse, type Verdict } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import { isA, type ElementBase, type ElementId } from '../../../core/model/element.ts';
-import { dataMountOf } from '../dataMount.ts';
-import { Disk, FailureDomain, Mount, Server, Service, Site } from '../elements.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { dataMountOf } from '../model/dataMount.ts';
+import { Disk, FailureDomain, Mount, Server, Service, Site } from '../model/elements/index.ts';
 import { describeUser, nameWithServer, userOf } from './disks.ts';
-import { canHang, hangOn, moveDomain } from './failureDomains.ts';
-import { rehomeMount, servicesOf } from './mounts.ts';
+import { addDomainDependency, canDependOnDomain, moveDomain } from './failureDomains.ts';
+import { servicesOf, setPreferredServer } from './mounts.ts';
 import { putIntoMount } from './services.ts';
 
 /** What moving an element to the target makes; undefined where another kind may know. */
@@ -17,7 +17,8 @@ export function dropMoved(
   context: EditContext,
 ): Verdict | undefined {
   if (isA(FailureDomain, moved)) return moveDomain(moved, target, context);
-  if (isA(FailureDomain, target) && canHang(moved, context.index)) return hangOn(moved, target, context);
+  if (isA(FailureDomain, target) && canDependOnDomain(moved, context.index))
+    return addDomainDependency(moved, target, context);
   if (isA(Server, moved) || isA(Site, moved)) return moveToSite(moved, target, context);
   if (isA(Disk, moved)) return moveDisk(moved, target, context);
   if (isA(Mount, moved)) return moveMount(moved, target, context);
@@ -33,7 +34,7 @@ function moveToSite(moved: Server | Site, target: ElementBase | undefined, conte
       site &&
       allow(
         `Take ${moved.name} out of ${site.name}`,
-        sketchEdit(index.catalog, (sketch) => sketch.patch<Server | Site>(moved, { siteId: undefined })),
+        buildEdit(index.catalog, (sketch) => sketch.patch<Server | Site>(moved, { siteId: undefined })),
       )
     );
   }
@@ -43,7 +44,7 @@ function moveToSite(moved: Server | Site, target: ElementBase | undefined, conte
   if (moved.siteId === target.id) return refuse(`${moved.name} stands in ${target.name} already.`);
   return allow(
     `Put ${moved.name} into ${target.name}`,
-    sketchEdit(index.catalog, (sketch) => sketch.patch<Server | Site>(moved, { siteId: target.id })),
+    buildEdit(index.catalog, (sketch) => sketch.patch<Server | Site>(moved, { siteId: target.id })),
   );
 }
 
@@ -64,7 +65,7 @@ function moveDisk(disk: Disk, target: ElementBase | undefined, { index }: EditCo
   if (user) return refuse(`${nameWithServer(index, disk)} holds ${describeUser(index, user)}; delete that first.`);
   return allow(
     `Move ${disk.name} to ${target.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const devices = sketch.index.by(Disk, 'serverId', target.id).map((other) => other.device);
       sketch.patch(disk, {
         serverId: target.id,
@@ -95,8 +96,8 @@ function moveMount(mount: Mount, target: ElementBase | undefined, context: EditC
   }
   return allow(
     `Move ${mount.name} to ${target.name}`,
-    sketchEdit(index.catalog, (sketch) => {
-      if (mount.standbyIds.includes(target.id)) return rehomeMount(sketch, mount, target.id);
+    buildEdit(index.catalog, (sketch) => {
+      if (mount.standbyIds.includes(target.id)) return setPreferredServer(sketch, mount, target.id);
       const services = servicesOf(sketch.index, mount);
       sketch.patch(mount, { serverId: target.id });
       for (const service of services) {
@@ -113,7 +114,7 @@ function moveService(service: Service, target: ElementBase | undefined, { index 
     if (target.id === holder?.id) return refuse(`${service.name} keeps its data in ${target.name} already.`);
     return allow(
       `Move ${service.name} into ${nameWithServer(index, target)}`,
-      sketchEdit(index.catalog, (sketch) => putIntoMount(sketch, service, target)),
+      buildEdit(index.catalog, (sketch) => putIntoMount(sketch, service, target)),
     );
   }
   if (!isA(Server, target)) return undefined;
@@ -123,7 +124,7 @@ function moveService(service: Service, target: ElementBase | undefined, { index 
   }
   return allow(
     `Move ${service.name} to ${target.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const standbyIds = service.standbyIds.map((id) => (id === target.id ? service.serverId : id));
       sketch.patch(service, { serverId: target.id, standbyIds });
     }),

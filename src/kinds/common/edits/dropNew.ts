@@ -1,17 +1,17 @@
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
-import { homesOf } from '../dataMount.ts';
-import { Disk, Filesystem, Mount, Server, Site } from '../elements.ts';
-import { dropDomain, isDomainItem } from './failureDomains.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { candidateServersOf } from '../model/dataMount.ts';
+import { Disk, Filesystem, Mount, Server, Site } from '../model/elements/index.ts';
 import { addDisk, nameWithServer, whyDiskIsTaken } from './disks.ts';
+import { dropDomain, isDomainItem } from './failureDomains.ts';
 import { addMount, formatWith } from './mounts.ts';
 import { addNetwork } from './networks.ts';
 import { SERVICE_ITEMS } from './palette.ts';
 import { refuseSecondService } from './refuseSecondService.ts';
 import { addServer } from './servers.ts';
-import { addService, SERVICE_WORDS, type Role } from './services.ts';
+import { addService, SERVICE_LABELS, type Role } from './services.ts';
 
 /** What dropping an item of this kind's palette onto the target makes; undefined where another kind may know. */
 export function dropNew(item: string, target: ElementBase | undefined, context: EditContext): Verdict | undefined {
@@ -34,7 +34,7 @@ export function dropNew(item: string, target: ElementBase | undefined, context: 
         ? undefined
         : allow(
             'Add a network',
-            sketchEdit(context.index.catalog, (sketch) => addNetwork(sketch, 'client')),
+            buildEdit(context.index.catalog, (sketch) => addNetwork(sketch, 'client')),
           );
     default:
       return undefined;
@@ -50,7 +50,7 @@ function dropSite(item: 'site' | 'rack', target: ElementBase | undefined, { inde
   const inside = around ? { siteId: around.id } : {};
   return allow(
     around ? `Add a ${scale} in ${around.name}` : `Add a ${scale}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const taken = new Set(sketch.index.all(Site).map((site) => site.name));
       let at = 1;
       while (taken.has(`${scale}-${at}`)) at += 1;
@@ -63,7 +63,7 @@ function dropServer(target: ElementBase | undefined, { index }: EditContext): Ve
   if (target && !isA(Site, target)) return undefined;
   return allow(
     target ? `Add a server in ${target.name}` : 'Add a server',
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       addServer(sketch, { siteId: target?.id });
     }),
   );
@@ -79,7 +79,7 @@ function dropDisk(
   const words = purpose === 'os' ? 'an OS disk' : 'a data disk';
   return allow(
     `Add ${words} to ${target.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       addDisk(sketch, target.id, purpose);
     }),
   );
@@ -93,7 +93,7 @@ function dropMount(target: ElementBase | undefined, context: EditContext): Verdi
   if (!isA(Server, target)) return undefined;
   return allow(
     `Add a mount to ${target.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       addMount(sketch, { serverId: target.id, stem: 'volume' });
     }),
   );
@@ -106,7 +106,7 @@ export function mountDisk(disk: Disk, { index }: EditContext): Verdict {
   if (why !== undefined) return refuse(why);
   return allow(
     `Mount ${nameWithServer(index, disk)}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const source = formatWith(sketch, disk.id, 'xfs');
       addMount(sketch, { serverId: disk.serverId, sourceId: source.id, stem: disk.device.replace(/^.*\//, '') });
     }),
@@ -120,21 +120,21 @@ function mountFilesystem(filesystem: Filesystem, { index, paths }: EditContext):
   if (!server) return refuse(`No server reaches ${filesystem.name}.`);
   return allow(
     `Mount ${filesystem.name} on ${server.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       addMount(sketch, { serverId: server.id, sourceId: filesystem.id, stem: filesystem.name });
     }),
   );
 }
 
 function dropService(role: Role, target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
-  const { name } = SERVICE_WORDS[role];
+  const { name } = SERVICE_LABELS[role];
   if (!target) return refuse(`${name} runs on a server; drop it onto one, or onto a mount.`);
   if (isA(Mount, target)) {
     return (
-      refuseSecondService(role, homesOf(target), index) ??
+      refuseSecondService(role, candidateServersOf(target), index) ??
       allow(
         `Add ${name} in ${target.path}`,
-        sketchEdit(index.catalog, (sketch) => {
+        buildEdit(index.catalog, (sketch) => {
           addService(sketch, role, { serverId: target.serverId, mount: target });
         }),
       )
@@ -145,7 +145,7 @@ function dropService(role: Role, target: ElementBase | undefined, { index }: Edi
     refuseSecondService(role, [target.id], index) ??
     allow(
       `Add ${name} to ${target.name}`,
-      sketchEdit(index.catalog, (sketch) => {
+      buildEdit(index.catalog, (sketch) => {
         addService(sketch, role, { serverId: target.id });
       }),
     )

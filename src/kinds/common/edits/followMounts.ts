@@ -2,16 +2,16 @@ import { patchElement, type Edit } from '../../../core/edits/edit.ts';
 import { followName, patchNamed } from '../../../core/edits/rename.ts';
 import type { Design } from '../../../core/model/design.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { homesOf, mountAround } from '../dataMount.ts';
-import { Service, type Mount } from '../elements.ts';
-import { movedPath } from '../movedPath.ts';
+import { candidateServersOf, mountAround } from '../model/dataMount.ts';
+import { Service, type Mount } from '../model/elements/index.ts';
+import { movedPath } from '../model/movedPath.ts';
 import { movedMounts } from './movedMounts.ts';
 
 /** Where a service keeps its data, and the log that belongs to it, which may lie in another mount. */
 const PATHS = ['dataPath', 'logPath'] as const;
 
 /** A path of a service with the mounts that hold it, on each of the servers that the service may run on. */
-interface KeptPath {
+interface SavedPath {
   readonly service: Service;
   readonly field: (typeof PATHS)[number];
   readonly path: string;
@@ -26,7 +26,7 @@ export function followMounts(before: DesignIndex, after: DesignIndex): Edit {
   const moves = movedMounts(before, after);
   if (moves.length === 0) return (design) => design;
   // Whoever gives a service or a mount another place in the same step means that place.
-  const kept = keptPaths(before).filter(
+  const kept = savedPaths(before).filter(
     ({ service, field, path }) => after.find(Service, service.id)?.[field] === path,
   );
   return (design) =>
@@ -49,10 +49,10 @@ export function followMounts(before: DesignIndex, after: DesignIndex): Edit {
  */
 function findCompany(
   old: Mount,
-  kept: readonly KeptPath[],
-): { readonly inside: readonly KeptPath[]; readonly twins: readonly Mount[] } {
+  kept: readonly SavedPath[],
+): { readonly inside: readonly SavedPath[]; readonly twins: readonly Mount[] } {
   const going = new Set([old]);
-  const goesAlong = ({ mounts: [first, ...others] }: KeptPath): boolean =>
+  const goesAlong = ({ mounts: [first, ...others] }: SavedPath): boolean =>
     first !== undefined && (going.has(first) || (isTwin(first, old) && others.some((mount) => going.has(mount))));
   for (let size = 0; size < going.size;) {
     size = going.size;
@@ -63,12 +63,12 @@ function findCompany(
   return { inside: kept.filter(goesAlong), twins: [...going].filter((mount) => mount !== old) };
 }
 
-function keptPaths(index: DesignIndex): readonly KeptPath[] {
+function savedPaths(index: DesignIndex): readonly SavedPath[] {
   return index.all(Service).flatMap((service) =>
     PATHS.flatMap((field) => {
       const path = service[field];
       if (path === undefined) return [];
-      const mounts = homesOf(service).flatMap((id) => mountAround(path, id, index) ?? []);
+      const mounts = candidateServersOf(service).flatMap((id) => mountAround(path, id, index) ?? []);
       return [{ service, field, path, mounts }];
     }),
   );

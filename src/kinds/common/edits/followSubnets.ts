@@ -1,12 +1,12 @@
-import { addressIn, narrowestSubnet } from '../../../core/configs/hosts.ts';
-import { isInSubnet, parseSubnet } from '../../../core/configs/subnet.ts';
 import { putElements, type Edit } from '../../../core/edits/edit.ts';
 import { textsIn } from '../../../core/edits/unused.ts';
 import type { Design } from '../../../core/model/design.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
 import { fieldValue } from '../../../core/model/fieldValue.ts';
-import { Network } from '../elements.ts';
+import { addressIn, narrowestSubnet } from '../../../core/network/addressAllocation.ts';
+import { isInSubnet, parseSubnet } from '../../../core/network/subnet.ts';
+import { Network } from '../model/elements/index.ts';
 
 /**
  * A network that gets another subnet takes along every address in it, whichever element holds it: each keeps its host

@@ -1,9 +1,9 @@
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { followName } from '../../../core/edits/rename.ts';
-import { sketchEdit } from '../../../core/edits/sketch.ts';
 import type { Action } from '../../../core/edits/verdict.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementId } from '../../../core/model/element.ts';
-import { Disk, Filesystem } from '../elements.ts';
+import { Disk, Filesystem } from '../model/elements/index.ts';
 import { userOf } from './disks.ts';
 import { formatWith } from './mounts.ts';
 
@@ -22,7 +22,7 @@ export function formatActions(backingId: ElementId, index: DesignIndex): Action[
     ({ fsType, words }) => ({
       id: `format-${fsType}`,
       label: filesystem ? `Change the filesystem to ${words}` : `Format with ${words}`,
-      edit: sketchEdit(index.catalog, (sketch) => {
+      edit: buildEdit(index.catalog, (sketch) => {
         if (filesystem) sketch.patch(filesystem, { fsType, ...followName(filesystem, 'fsType', fsType) });
         else formatWith(sketch, backingId, fsType);
       }),

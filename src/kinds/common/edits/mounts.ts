@@ -1,9 +1,9 @@
-import type { Sketch } from '../../../core/edits/sketch.ts';
+import type { EditBuilder } from '../../../core/edits/editBuilder.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { dataMountOf, homesOf } from '../dataMount.ts';
-import { Filesystem, Mount, Service } from '../elements.ts';
-import { mountsOn } from '../mountsOf.ts';
+import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
+import { Filesystem, Mount, Service } from '../model/elements/index.ts';
+import { mountsOn } from '../model/mountsOf.ts';
 
 /** What is to be mounted where. */
 export interface NewMount {
@@ -16,7 +16,7 @@ export interface NewMount {
 }
 
 /** Adds a mount at a path that the server, and the servers that may take it over, have free. */
-export function addMount(sketch: Sketch, { sourceId, serverId, standbyIds = [], stem, name }: NewMount): Mount {
+export function addMount(sketch: EditBuilder, { sourceId, serverId, standbyIds = [], stem, name }: NewMount): Mount {
   const path = freePath(sketch.index, [serverId, ...standbyIds], stem);
   return sketch.add(Mount, name ?? path, {
     serverId,
@@ -41,7 +41,7 @@ function freePath(index: DesignIndex, serverIds: readonly ElementId[], stem: str
 }
 
 /** The filesystem on a block device; a new one of the type if there is none. */
-export function formatWith(sketch: Sketch, backingId: ElementId, fsType: Filesystem['fsType']): Filesystem {
+export function formatWith(sketch: EditBuilder, backingId: ElementId, fsType: Filesystem['fsType']): Filesystem {
   const [known] = sketch.index.by(Filesystem, 'backingId', backingId);
   return known ?? sketch.add(Filesystem, fsType.toUpperCase(), { backingId, fsType });
 }
@@ -54,7 +54,7 @@ export function servicesOf(index: DesignIndex, mount: Mount, serverId = mount.se
 }
 
 /** Makes `serverId` the home of a floating mount and of the services in it; the old home becomes a standby. */
-export function rehomeMount(sketch: Sketch, mount: Mount, serverId: ElementId): void {
+export function setPreferredServer(sketch: EditBuilder, mount: Mount, serverId: ElementId): void {
   if (mount.serverId === serverId || !mount.standbyIds.includes(serverId)) return;
   const services = servicesOf(sketch.index, mount);
   const swap = (standbyIds: readonly ElementId[], home: ElementId): ElementId[] =>
@@ -67,7 +67,7 @@ export function rehomeMount(sketch: Sketch, mount: Mount, serverId: ElementId): 
 }
 
 /** Lets a floating mount move to one more server, with the services whose data it holds. */
-export function letMountMove(sketch: Sketch, mount: Mount, serverId: ElementId): void {
+export function addMountStandby(sketch: EditBuilder, mount: Mount, serverId: ElementId): void {
   if (mount.serverId === serverId || mount.standbyIds.includes(serverId)) return;
   const services = servicesOf(sketch.index, mount);
   sketch.patch(mount, { standbyIds: [...mount.standbyIds, serverId] });
@@ -78,16 +78,16 @@ export function letMountMove(sketch: Sketch, mount: Mount, serverId: ElementId):
 }
 
 /** Keeps a floating mount off some servers, with the services whose data it holds; its home stays. */
-export function keepMountOff(sketch: Sketch, mount: Mount, serverIds: readonly ElementId[]): void {
+export function removeMountStandby(sketch: EditBuilder, mount: Mount, serverIds: readonly ElementId[]): void {
   const without = (standbyIds: readonly ElementId[]): ElementId[] => standbyIds.filter((id) => !serverIds.includes(id));
-  const followers = homesOf(mount).flatMap((home) => servicesOf(sketch.index, mount, home));
+  const followers = candidateServersOf(mount).flatMap((home) => servicesOf(sketch.index, mount, home));
   sketch.patch(mount, { standbyIds: without(mount.standbyIds) });
   for (const service of followers) sketch.patch(service, { standbyIds: without(service.standbyIds) });
 }
 
 /** Adds a mount of storage that several servers may use at once, at the path where the others have it. */
 export function addTwinMount(
-  sketch: Sketch,
+  sketch: EditBuilder,
   sourceId: ElementId,
   { serverId, stem }: { serverId: ElementId; stem: string },
 ): Mount {

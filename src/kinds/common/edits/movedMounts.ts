@@ -1,6 +1,6 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { Mount } from '../elements.ts';
-import { pathInside } from '../pathInside.ts';
+import { Mount } from '../model/elements/index.ts';
+import { pathInside } from '../model/pathInside.ts';
 
 /**
  * Mounts that an edit by hand has given another path: as they were, and where they are now. Not those that have none yet, or the

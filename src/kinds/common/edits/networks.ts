@@ -1,11 +1,11 @@
-import { nextAddress } from '../../../core/configs/hosts.ts';
-import { canonicalIp } from '../../../core/configs/subnet.ts';
-import type { Sketch } from '../../../core/edits/sketch.ts';
+import type { EditBuilder } from '../../../core/edits/editBuilder.ts';
 import { firstFree, textsIn } from '../../../core/edits/unused.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
+import { nextAddress } from '../../../core/network/addressAllocation.ts';
+import { canonicalIp } from '../../../core/network/subnet.ts';
 import { perIndex } from '../../../core/rules/perIndex.ts';
-import { Address, Network, Server } from '../elements.ts';
+import { Address, Network, Server } from '../model/elements/index.ts';
 
 type Purpose = Network['purpose'];
 
@@ -22,7 +22,7 @@ const NEW_NETWORKS: Readonly<Record<Purpose, { readonly name: string; readonly c
 };
 
 /** Adds a network with a subnet that no other network has. */
-export function addNetwork(sketch: Sketch, purpose: Purpose): Network {
+export function addNetwork(sketch: EditBuilder, purpose: Purpose): Network {
   const networks = sketch.index.all(Network);
   const { name, cidr } = NEW_NETWORKS[purpose];
   const names = networks.map((network) => network.name);
@@ -35,7 +35,7 @@ export function addNetwork(sketch: Sketch, purpose: Purpose): Network {
 }
 
 /** Gives a server an address in a network, unless it has one; none if the subnet is full or no subnet at all. */
-export function giveAddress(sketch: Sketch, serverId: ElementId, networkId: ElementId): void {
+export function assignAddress(sketch: EditBuilder, serverId: ElementId, networkId: ElementId): void {
   const network = sketch.index.find(Network, networkId);
   if (!network || hasAddress(sketch.index, serverId, networkId)) return;
   const ip = spareAddress(sketch.index, network);
@@ -51,11 +51,11 @@ export function hasAddress(index: DesignIndex, serverId: ElementId, networkId: E
  * A network of the purpose in which all the servers have addresses: one that they share, else the first of that purpose
  * with the missing addresses added, else a new one.
  */
-export function joinNetwork(sketch: Sketch, purpose: Purpose, serverIds: readonly ElementId[]): Network {
+export function joinNetwork(sketch: EditBuilder, purpose: Purpose, serverIds: readonly ElementId[]): Network {
   const candidates = sketch.index.all(Network).filter((network) => network.purpose === purpose);
   const shared = candidates.find((network) => serverIds.every((id) => hasAddress(sketch.index, id, network.id)));
   const network = shared ?? candidates[0] ?? addNetwork(sketch, purpose);
-  for (const serverId of serverIds) giveAddress(sketch, serverId, network.id);
+  for (const serverId of serverIds) assignAddress(sketch, serverId, network.id);
   return network;
 }
 

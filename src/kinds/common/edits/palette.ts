@@ -1,5 +1,5 @@
 import type { PaletteItem } from '../../../core/edits/verdict.ts';
-import { SERVICE_ROLES, SERVICE_WORDS, type Role } from './services.ts';
+import { SERVICE_LABELS, SERVICE_ROLES, type Role } from './services.ts';
 
 /** Palette ids of services, `service-imap`, by role. */
 export const SERVICE_ITEMS = new Map<string, Role>(SERVICE_ROLES.map((role) => [`service-${role}`, role]));
@@ -86,8 +86,8 @@ export const palette: readonly PaletteItem[] = [
   },
   ...[...SERVICE_ITEMS].map(([id, role]): PaletteItem => ({
     id,
-    label: SERVICE_WORDS[role].name,
-    icon: SERVICE_WORDS[role].icon,
+    label: SERVICE_LABELS[role].name,
+    icon: SERVICE_LABELS[role].icon,
     section: 'Services',
     hint: SERVICE_HINTS[role],
   })),

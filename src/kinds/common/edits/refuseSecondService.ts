@@ -1,8 +1,8 @@
 import { refuse, type Verdict } from '../../../core/edits/verdict.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { sayName } from '../../../core/rules/sayNames.ts';
-import { servicesOfRole } from '../servicesOfRole.ts';
+import { formatName } from '../../../core/rules/formatNames.ts';
+import { servicesOfRole } from '../model/servicesOfRole.ts';
 import type { Role } from './services.ts';
 
 /** The refusal of another service of this kind on these servers; undefined if none of them has one yet. */
@@ -15,7 +15,9 @@ export function refuseSecondService(
     const [first] = servicesOfRole(role, serverId, index);
     if (!first) continue;
     const how = first.serverId === serverId ? 'runs on' : 'may move to';
-    return refuse(`${first.name} ${how} ${sayName(index, serverId)} already; a server has one service of each kind.`);
+    return refuse(
+      `${first.name} ${how} ${formatName(index, serverId)} already; a server has one service of each kind.`,
+    );
   }
   return undefined;
 }

@@ -1,8 +1,8 @@
-import type { Sketch } from '../../../core/edits/sketch.ts';
+import type { EditBuilder } from '../../../core/edits/editBuilder.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { Network, Server } from '../elements.ts';
+import { Network, Server } from '../model/elements/index.ts';
 import { addDisk } from './disks.ts';
-import { giveAddress, spareHostName } from './networks.ts';
+import { assignAddress, spareHostName } from './networks.ts';
 
 /** What is known of a new server. */
 export interface NewServer {
@@ -11,11 +11,14 @@ export interface NewServer {
 }
 
 /** Adds a server with an OS disk and an address in every client network that there is. */
-export function addServer(sketch: Sketch, { hostName = spareHostName(sketch.index), siteId }: NewServer = {}): Server {
+export function addServer(
+  sketch: EditBuilder,
+  { hostName = spareHostName(sketch.index), siteId }: NewServer = {},
+): Server {
   const server = sketch.add(Server, hostName, { hostName, ...(siteId === undefined ? {} : { siteId }) });
   addDisk(sketch, server.id, 'os');
   for (const network of sketch.index.all(Network)) {
-    if (network.purpose === 'client') giveAddress(sketch, server.id, network.id);
+    if (network.purpose === 'client') assignAddress(sketch, server.id, network.id);
   }
   return server;
 }

@@ -1,15 +1,15 @@
-import { isPlainPath } from '../../../core/configs/isPlainPath.ts';
-import type { Sketch } from '../../../core/edits/sketch.ts';
+import type { EditBuilder } from '../../../core/edits/editBuilder.ts';
 import { unusedName } from '../../../core/edits/unused.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { homesOf, isBelow } from '../dataMount.ts';
-import { Mount, Service } from '../elements.ts';
+import { isPlainPath } from '../../../core/model/isPlainPath.ts';
+import { candidateServersOf, isBelow } from '../model/dataMount.ts';
+import { Mount, Service } from '../model/elements/index.ts';
 
 export type Role = Service['role'];
 
 /** Name, directory under a mount, and path on the OS disk of each service (the last as Debian packages have it). */
-export const SERVICE_WORDS: Readonly<
+export const SERVICE_LABELS: Readonly<
   Record<Role, { readonly name: string; readonly directory: string; readonly home: string; readonly icon: string }>
 > = {
   ldap: { name: 'LDAP', directory: 'ldap', home: '/var/lib/ldap', icon: 'ldap' },
@@ -20,15 +20,15 @@ export const SERVICE_WORDS: Readonly<
 };
 
 /** All roles of services, in the order of the palette. */
-export const SERVICE_ROLES = Object.keys(SERVICE_WORDS) as Role[];
+export const SERVICE_ROLES = Object.keys(SERVICE_LABELS) as Role[];
 
 /** Adds a service to a server; in the mount if one is given, else in the first that lives there. */
 export function addService(
-  sketch: Sketch,
+  sketch: EditBuilder,
   role: Role,
   { serverId, mount }: { serverId: ElementId; mount?: Mount | undefined },
 ): Service {
-  const { name, directory, home } = SERVICE_WORDS[role];
+  const { name, directory, home } = SERVICE_LABELS[role];
   const below = mount ?? mountForService(sketch.index, serverId);
   const dataPath = below ? freeDataPath(sketch.index, below, directory) : home;
   const standbyIds = below ? standbysIn(sketch.index, below, serverId) : [];
@@ -36,17 +36,17 @@ export function addService(
 }
 
 /** Puts the data of a service into a mount: it runs where the mount lives and moves with it. */
-export function putIntoMount(sketch: Sketch, service: Service, mount: Mount): void {
-  const dataPath = freeDataPath(sketch.index, mount, SERVICE_WORDS[service.role].directory, service.id);
+export function putIntoMount(sketch: EditBuilder, service: Service, mount: Mount): void {
+  const dataPath = freeDataPath(sketch.index, mount, SERVICE_LABELS[service.role].directory, service.id);
   const standbyIds = standbysIn(sketch.index, mount, mount.serverId);
   sketch.patch(service, { serverId: mount.serverId, standbyIds, dataPath });
 }
 
 /** The first mount of its server that can go wherever the service may. */
-export function mountThatGoesAlong(index: DesignIndex, service: Service): Mount | undefined {
+export function mountThatFollows(index: DesignIndex, service: Service): Mount | undefined {
   return mountsForServices(index, service.serverId).find((mount) => {
     const homes = [mount.serverId, ...standbysIn(index, mount, mount.serverId)];
-    return isPlainPath(mount.path) && homesOf(service).every((id) => homes.includes(id));
+    return isPlainPath(mount.path) && candidateServersOf(service).every((id) => homes.includes(id));
   });
 }
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { startHand, type Hand } from '../../../../tests/hand.ts';
-import { kernelNfsOnDrbd } from '../../../../tests/nfsDesigns.ts';
 import { extend } from '../../../../tests/rules/designs.ts';
+import { startHand, type Hand } from '../../../../tests/support/editor.ts';
+import { kernelNfsOnDrbd } from '../../../../tests/support/nfsDesigns.ts';
 import { patchElement } from '../../../core/edits/edit.ts';
-import { workbench } from '../../../workbench.ts';
+import { engine } from '../../../engine/engine.ts';
 
 function from(templateId: string): Hand {
-  return startHand(workbench.fromTemplate(templateId));
+  return startHand(engine.fromTemplate(templateId));
 }
 
 const dataPaths = (hand: Hand): string[] => hand.all<{ dataPath: string }>('service').map(({ dataPath }) => dataPath);
@@ -23,7 +23,7 @@ test('services keep their data in a mount that gets another path', () => {
 
 test('so they do when its name is its path and it is renamed', () => {
   const hand = from('drbd-single-primary');
-  const renamed = workbench.rename(hand.find('/srv/kolab').id, '/var/mail')(hand.design, (type) => type);
+  const renamed = engine.rename(hand.find('/srv/kolab').id, '/var/mail')(hand.design, (type) => type);
   expect(dataPaths(startHand(renamed))).toContain('/var/mail/imap');
 });
 
@@ -45,7 +45,7 @@ test.each(['no service may move', 'the mounts have no source'])('mounts of other
     (design, mount) => (isLoose ? patchElement(design, mount?.id ?? '', { sourceId: undefined }) : design),
     hand.design,
   );
-  const edited = workbench.fieldVerdict(loose, other?.id ?? '', 'path', '/mnt/backup');
+  const edited = engine.fieldVerdict(loose, other?.id ?? '', 'path', '/mnt/backup');
   const after = startHand(edited.ok ? edited.edit(loose, (type) => type) : undefined);
   expect(after.all('mount')).toMatchObject([{ path: '/srv/kolab' }, { path: '/mnt/backup' }]);
   expect(dataPaths(after)).toEqual(dataPaths(hand));

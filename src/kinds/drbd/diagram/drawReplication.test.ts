@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { change, template } from '../../../../tests/rules/designs.ts';
 import type { Design } from '../../../core/model/design.ts';
-import { workbench } from '../../../workbench.ts';
+import { engine } from '../../../engine/engine.ts';
 
 function arrows(design: Design): readonly string[] {
-  return workbench
-    .draw(workbench.analyse(design))
+  return engine
+    .draw(engine.analyze(design))
     .arrows.filter(({ meaning }) => meaning === 'replication')
     .map(({ from, to, heads }) => `${from} ${heads === 'both' ? '<->' : '->'} ${to}`);
 }

@@ -1,9 +1,9 @@
-import type { DiagramPart } from '../../../core/diagram/diagram.ts';
-import type { ViewContext } from '../../../core/kind/clusterKind.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { Replica, Resource, Volume } from '../elements.ts';
-import { pairOf, resourceFacts } from '../facts.ts';
-import { primariesOf } from '../primaries.ts';
+import type { DiagramPart } from '../../../diagram/model/diagram.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Replica, Resource, Volume } from '../model/elements.ts';
+import { pairOf, resourceFacts } from '../simulation/facts.ts';
+import { primariesOf } from '../simulation/primaries.ts';
 
 /** A replica's share of one volume. */
 interface Share {
@@ -22,8 +22,8 @@ export function drawReplication(context: ViewContext): DiagramPart[] {
   });
 }
 
-function drawVolume(volume: Volume, resource: Resource, { index, world }: ViewContext): DiagramPart[] {
-  const facts = resourceFacts(world, resource.id);
+function drawVolume(volume: Volume, resource: Resource, { index, simulation }: ViewContext): DiagramPart[] {
+  const facts = resourceFacts(simulation, resource.id);
   const isApart = (one: Replica, other: Replica): boolean =>
     facts?.connected.includes(pairOf(one.serverId, other.serverId)) === false;
   const isDetached = ({ serverId }: Replica): boolean => facts?.replicas[serverId]?.disk === 'Diskless';
@@ -31,7 +31,7 @@ function drawVolume(volume: Volume, resource: Resource, { index, world }: ViewCo
   const shares = replicas.flatMap((replica) =>
     replica.disks.filter((disk) => disk.volumeId === volume.id).map(({ backingId }): Share => ({ replica, backingId })),
   );
-  const primaries = primariesOf(resource, world);
+  const primaries = primariesOf(resource, simulation);
   const source =
     shares.find(({ replica }) => primaries.includes(replica.serverId)) ??
     shares.find(({ replica }) => replica.role === 'primary') ??
@@ -40,7 +40,7 @@ function drawVolume(volume: Volume, resource: Resource, { index, world }: ViewCo
   const followers = shares.filter((share) => share !== source);
   const tieBreakers = replicas.filter((replica) => replica.role === 'tie-breaker');
   return [
-    ...shares.map((share) => standIn(volume, share)),
+    ...shares.map((share) => standby(volume, share)),
     ...followers.map((share) => {
       const isCut = isApart(source.replica, share.replica) || [source, share].some((one) => isDetached(one.replica));
       return drawArrow({ volume, resource, source, share, isCut });
@@ -51,7 +51,7 @@ function drawVolume(volume: Volume, resource: Resource, { index, world }: ViewCo
   ];
 }
 
-function standIn(volume: Volume, { replica, backingId }: Share): DiagramPart {
+function standby(volume: Volume, { replica, backingId }: Share): DiagramPart {
   return { part: 'stand-in', elementId: volume.id, serverId: replica.serverId, drawnAs: backingId };
 }
 

@@ -1,17 +1,17 @@
-import type { DiagramPart } from '../../../core/diagram/diagram.ts';
-import type { ViewContext } from '../../../core/kind/clusterKind.ts';
 import type { ElementId } from '../../../core/model/element.ts';
+import type { DiagramPart } from '../../../diagram/model/diagram.ts';
 import { Disk, Server } from '../../common/index.ts';
-import { Replica, Resource } from '../elements.ts';
-import { primariesOf } from '../primaries.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Replica, Resource } from '../model/elements.ts';
+import { primariesOf } from '../simulation/primaries.ts';
 import { findMasters } from './findMasters.ts';
 
 /** Roles of the servers with replicas, and what each server may do with its replicated disks: all read from the world. */
 export function markRoles(context: ViewContext): DiagramPart[] {
-  const { index, world } = context;
+  const { index, simulation } = context;
   const resources = index.all(Resource).map((resource) => ({
     serverIds: replicasWithDisk(context, resource.id).map((replica) => replica.serverId),
-    primaries: primariesOf(resource, world),
+    primaries: primariesOf(resource, simulation),
   }));
   const inOrder = index.all(Server).map((server) => server.id);
   const masters = findMasters(resources, inOrder);

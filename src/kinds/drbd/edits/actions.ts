@@ -1,12 +1,12 @@
-import type { ResourceManager } from '../../../core/configs/managedResource.ts';
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import type { Action } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
-import { actionOf, addServer, Disk, formatActions, freeDataDisks, MOST_TARGETS, Server } from '../../common/index.ts';
-import { diskfulReplicas } from '../diskfulReplicas.ts';
-import { Replica, Resource, Volume } from '../elements.ts';
+import type { ResourceManager } from '../../../core/resources/managedResource.ts';
+import { actionOf, addServer, Disk, formatActions, freeDataDisks, MAX_TARGETS, Server } from '../../common/index.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { diskfulReplicas } from '../model/diskfulReplicas.ts';
+import { Replica, Resource, Volume } from '../model/elements.ts';
 import { volumeOf } from './drop.ts';
 import { mountVolume } from './mountVolume.ts';
 import { replicateToServer } from './replicate.ts';
@@ -71,12 +71,12 @@ function tieBreakerActions(resource: Resource, index: DesignIndex, isNamed = fal
   const offer = (server: Server | undefined): Action => ({
     id: `add-tie-breaker-${isNamed ? `${resource.id}-` : ''}${server?.id ?? 'new'}`,
     label: `Add a diskless tie-breaker${isNamed ? ` for ${resource.name}` : ''} on ${server?.name ?? 'a new server'}`,
-    edit: sketchEdit(index.catalog, (sketch) => {
+    edit: buildEdit(index.catalog, (sketch) => {
       addTieBreaker(sketch, resource, server?.id ?? addServer(sketch).id);
     }),
   });
   const others = index.all(Server).filter((server) => !taken.has(server.id));
-  return [...others.slice(0, MOST_TARGETS).map(offer), offer(undefined)];
+  return [...others.slice(0, MAX_TARGETS).map(offer), offer(undefined)];
 }
 
 /** A further volume, where every server with a disk has one more to spare. */
@@ -86,7 +86,7 @@ function volumeAction(resource: Resource, index: DesignIndex): Action[] {
     disk: freeDataDisks(index, replica.serverId)[0],
   }));
   if (shares.length < 2 || shares.some(({ disk }) => disk === undefined)) return [];
-  const edit = sketchEdit(index.catalog, (sketch) => {
+  const edit = buildEdit(index.catalog, (sketch) => {
     const volume = addVolume(sketch, resource);
     for (const { replica, disk } of shares) {
       if (disk) sketch.patch(replica, { disks: [...replica.disks, { volumeId: volume.id, backingId: disk.id }] });
@@ -101,7 +101,7 @@ function diskActions(disk: Disk, index: DesignIndex): Action[] {
     return index
       .all(Server)
       .filter((server) => server.id !== disk.serverId)
-      .slice(0, MOST_TARGETS)
+      .slice(0, MAX_TARGETS)
       .flatMap((server) =>
         actionOf(
           `replicate-${server.id}`,

@@ -1,8 +1,8 @@
-import type { CanvasPart } from '../../../core/diagram/canvasPart.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
 import { Filesystem } from '../../common/index.ts';
-import { diskfulReplicas } from '../diskfulReplicas.ts';
-import { Resource, Volume, type Replica } from '../elements.ts';
+import { diskfulReplicas } from '../model/diskfulReplicas.ts';
+import { Resource, Volume, type Replica } from '../model/elements.ts';
 import { replicasOf } from './resources.ts';
 
 /** Replication as lines between the backing disks, the resource as a pill on them, tie-breakers as boxes. */

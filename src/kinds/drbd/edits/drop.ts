@@ -1,10 +1,10 @@
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
 import { Disk, fittingDisk, freeDataDisks, Mount, nameWithServer, Server, whyDiskIsTaken } from '../../common/index.ts';
-import { Replica, Resource, Volume } from '../elements.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { Replica, Resource, Volume } from '../model/elements.ts';
 import { linkMount, mountVolume } from './mountVolume.ts';
 import { replicate, replicateToServer } from './replicate.ts';
 import { addResource, resourceOn } from './resources.ts';
@@ -76,7 +76,7 @@ function pairAmong(servers: readonly Server[], place: string, index: DesignIndex
   if (!from || !to) return refuse(`DRBD joins free data disks of two servers; ${place} has no two such servers.`);
   return allow(
     `Replicate ${nameWithServer(index, from)} to ${nameWithServer(index, to)}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       addResource(sketch, [from, to]);
     }),
   );

@@ -1,4 +1,4 @@
-import { sketchEdit, type Sketch } from '../../../core/edits/sketch.ts';
+import { buildEdit, type EditBuilder } from '../../../core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '../../../core/edits/verdict.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
@@ -11,15 +11,15 @@ import {
   Server,
   type Mount,
 } from '../../common/index.ts';
-import { diskfulReplicas } from '../diskfulReplicas.ts';
-import type { Resource, Volume } from '../elements.ts';
+import { diskfulReplicas } from '../model/diskfulReplicas.ts';
+import type { Resource, Volume } from '../model/elements.ts';
 
 /**
  * Mounts a volume: single-primary on the primary, free to move to the other replicas; dual-primary with a cluster
  * filesystem on all of them at once. `wantedId` asks for one server.
  */
 export function mountVolume(volume: Volume, resource: Resource, index: DesignIndex, wantedId?: ElementId): Verdict {
-  const homes = homesOf(volume, resource, index);
+  const homes = candidateServersOf(volume, resource, index);
   const wanted = wantedId === undefined ? undefined : index.find(Server, wantedId);
   if (wanted && !diskfulReplicas(resource.id, index).some((replica) => replica.serverId === wanted.id)) {
     return refuse(`${wanted.name} has no replica of ${resource.resourceName}; replicate to one of its disks first.`);
@@ -43,7 +43,7 @@ export function mountVolume(volume: Volume, resource: Resource, index: DesignInd
   const standbys = standbysOf(volume, resource, index, first);
   return allow(
     describe(index, resource, serverIds, standbys),
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       mountOn(sketch, { volume, resource, serverIds, standbyIds: standbys, twin: mounts[0] });
     }),
   );
@@ -55,7 +55,7 @@ function isShared(volume: Volume, index: DesignIndex): boolean {
 }
 
 /** Servers that mount it in good health. */
-function homesOf(volume: Volume, resource: Resource, index: DesignIndex): ElementId[] {
+function candidateServersOf(volume: Volume, resource: Resource, index: DesignIndex): ElementId[] {
   const primaries = diskfulReplicas(resource.id, index).filter((replica) => replica.role === 'primary');
   const [filesystem] = index.by(Filesystem, 'backingId', volume.id);
   const several = resource.mode === 'dual-primary' && (!filesystem || isClusterFilesystem(filesystem));
@@ -94,7 +94,7 @@ interface MountPlan {
   readonly twin: Mount | undefined;
 }
 
-function mountOn(sketch: Sketch, { volume, resource, serverIds, standbyIds, twin }: MountPlan): void {
+function mountOn(sketch: EditBuilder, { volume, resource, serverIds, standbyIds, twin }: MountPlan): void {
   const filesystem = formatWith(sketch, volume.id, resource.mode === 'dual-primary' ? 'gfs2' : 'xfs');
   const stem = volume.number === 0 ? resource.resourceName : `${resource.resourceName}-${volume.number}`;
   let path = twin?.path;
@@ -117,7 +117,7 @@ export function linkMount(mount: Mount, volume: Volume, resource: Resource, inde
   if (own.role !== 'primary') return refuse(`${server} is secondary for ${resource.resourceName} and cannot open it.`);
   return allow(
     `Mount ${resource.resourceName} at ${mount.path} of ${server}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const standbyIds = standbysOf(volume, resource, sketch.index, mount.serverId);
       const filesystem = formatWith(sketch, volume.id, resource.mode === 'dual-primary' ? 'gfs2' : 'xfs');
       sketch.patch(mount, { sourceId: filesystem.id, standbyIds });

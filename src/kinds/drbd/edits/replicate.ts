@@ -1,9 +1,9 @@
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '../../../core/edits/verdict.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { diskLike, fittingDisk, nameWithServer, Server, whyDiskIsTaken, type Disk } from '../../common/index.ts';
-import { diskfulReplicas } from '../diskfulReplicas.ts';
-import type { Resource } from '../elements.ts';
+import { diskfulReplicas } from '../model/diskfulReplicas.ts';
+import type { Resource } from '../model/elements.ts';
 import { addReplica, addResource, replicasOf, resourceOn } from './resources.ts';
 
 /** Replicates one data disk to another: a new resource, or a further replica of the one that either belongs to. */
@@ -21,7 +21,7 @@ export function replicate(from: Disk, to: Disk, index: DesignIndex): Verdict {
   if (why !== undefined) return refuse(why);
   return allow(
     `Replicate ${nameWithServer(index, from)} to ${nameWithServer(index, to)}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       addResource(sketch, [from, to]);
     }),
   );
@@ -39,7 +39,7 @@ function extend(resource: Resource, disk: Disk, index: DesignIndex): Verdict {
   if (full !== undefined) return refuse(full);
   return allow(
     `Add ${nameWithServer(index, disk)} to ${resource.resourceName}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       addReplica(sketch, resource, disk);
     }),
   );
@@ -65,7 +65,7 @@ export function replicateToServer(disk: Disk, server: Server, index: DesignIndex
   if (server.id === disk.serverId) return refuse(`${disk.name} is in ${server.name} itself.`);
   return allow(
     `Replicate ${disk.name} to a new disk of ${server.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       addResource(sketch, [disk, diskLike(sketch, disk, server.id)]);
     }),
   );

@@ -1,10 +1,10 @@
-import { sketchEdit, type Sketch } from '../../../core/edits/sketch.ts';
+import { buildEdit, type EditBuilder } from '../../../core/edits/editBuilder.ts';
 import type { Action } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { addServer, Disk, diskLike, freeDataDisks, MOST_TARGETS, Server } from '../../common/index.ts';
-import { diskfulReplicas } from '../diskfulReplicas.ts';
-import type { Resource } from '../elements.ts';
+import { addServer, Disk, diskLike, freeDataDisks, MAX_TARGETS, Server } from '../../common/index.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { diskfulReplicas } from '../model/diskfulReplicas.ts';
+import type { Resource } from '../model/elements.ts';
 import { whyNoMoreReplicas } from './replicate.ts';
 import { addReplica, addResource, replicasOf } from './resources.ts';
 
@@ -18,17 +18,17 @@ export function replicateServerActions(server: Server, { index, managers }: Edit
   const others = index.all(Server).filter((other) => other.id !== server.id);
   const isManaged = managers.some(({ serverIds }) => serverIds.includes(server.id));
   const targets = [
-    ...others.slice(0, MOST_TARGETS).map((other) => ({ id: other.id, name: other.name, in: (): Server => other })),
-    ...(isManaged ? [] : [{ id: 'new', name: 'a new server', in: (sketch: Sketch) => addServer(sketch) }]),
+    ...others.slice(0, MAX_TARGETS).map((other) => ({ id: other.id, name: other.name, in: (): Server => other })),
+    ...(isManaged ? [] : [{ id: 'new', name: 'a new server', in: (sketch: EditBuilder) => addServer(sketch) }]),
   ];
   return targets.map((target) => ({
     id: `replicate-server-${target.id}`,
     label: `Replicate ${server.name} to ${target.name}`,
-    edit: sketchEdit(index.catalog, (sketch) => replicateAll(sketch, disks, target.in(sketch))),
+    edit: buildEdit(index.catalog, (sketch) => replicateAll(sketch, disks, target.in(sketch))),
   }));
 }
 
-function replicateAll(sketch: Sketch, disks: readonly Disk[], { id }: Server): void {
+function replicateAll(sketch: EditBuilder, disks: readonly Disk[], { id }: Server): void {
   for (const disk of disks) {
     addResource(sketch, [disk, diskLike(sketch, disk, id)]);
   }
@@ -44,11 +44,11 @@ export function replicaActions(resource: Resource, index: DesignIndex): Action[]
   return index
     .all(Server)
     .filter((server) => known.every((replica) => replica.serverId !== server.id))
-    .slice(0, MOST_TARGETS)
+    .slice(0, MAX_TARGETS)
     .map((server) => ({
       id: `add-replica-${server.id}`,
       label: `Add a replica on ${server.name}`,
-      edit: sketchEdit(index.catalog, (sketch) => {
+      edit: buildEdit(index.catalog, (sketch) => {
         addReplica(sketch, resource, diskLike(sketch, model, server.id));
       }),
     }));

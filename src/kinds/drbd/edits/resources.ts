@@ -1,15 +1,15 @@
-import type { Sketch } from '../../../core/edits/sketch.ts';
+import type { EditBuilder } from '../../../core/edits/editBuilder.ts';
 import { unusedNumber, unusedText } from '../../../core/edits/unused.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementId } from '../../../core/model/element.ts';
-import { addDisk, Disk, giveAddress, hasAddress, joinNetwork, Network, Server } from '../../common/index.ts';
-import { Replica, Resource, Volume } from '../elements.ts';
+import { addDisk, assignAddress, Disk, hasAddress, joinNetwork, Network, Server } from '../../common/index.ts';
+import { Replica, Resource, Volume } from '../model/elements.ts';
 
 /** The first port of DRBD's customary range (drbd.conf(5), examples). */
 const FIRST_PORT = 7788;
 
 /** Makes a resource of data disks of different servers; the server of the first is the primary. */
-export function addResource(sketch: Sketch, disks: readonly Disk[]): Resource {
+export function addResource(sketch: EditBuilder, disks: readonly Disk[]): Resource {
   const { index } = sketch;
   const resources = index.all(Resource);
   const resourceName = unusedText(index, (at) => `r${at}`);
@@ -43,7 +43,7 @@ export function addResource(sketch: Sketch, disks: readonly Disk[]): Resource {
 }
 
 /** The replication network, and the ring that the servers share as a second path (drbd.conf(5), path). */
-function pathsBetween(sketch: Sketch, serverIds: readonly ElementId[]): ElementId[] {
+function pathsBetween(sketch: EditBuilder, serverIds: readonly ElementId[]): ElementId[] {
   // Addresses rise with the servers as they are listed, whichever of them is the primary.
   const listed = sketch.index.all(Server).flatMap(({ id }) => (serverIds.includes(id) ? [id] : []));
   const replication = joinNetwork(sketch, 'replication', listed);
@@ -56,7 +56,7 @@ function pathsBetween(sketch: Sketch, serverIds: readonly ElementId[]): ElementI
 }
 
 /** Adds a volume with the next number and a minor that no other resource has. */
-export function addVolume(sketch: Sketch, resource: Resource): Volume {
+export function addVolume(sketch: EditBuilder, resource: Resource): Volume {
   const number = unusedNumber(
     sketch.index.by(Volume, 'resourceId', resource.id).map((volume) => volume.number),
     0,
@@ -69,7 +69,7 @@ export function addVolume(sketch: Sketch, resource: Resource): Volume {
 }
 
 /** Adds a secondary on a further disk; a resource of several volumes gets new disks of the same size for the others. */
-export function addReplica(sketch: Sketch, resource: Resource, disk: Disk): Replica {
+export function addReplica(sketch: EditBuilder, resource: Resource, disk: Disk): Replica {
   const [first, ...more] = sketch.index.by(Volume, 'resourceId', resource.id);
   const shares = replicasOf(sketch.index, resource.id).flatMap((replica) => replica.disks);
   const addTwin = (volume: Volume): Disk => {
@@ -86,19 +86,23 @@ export function addReplica(sketch: Sketch, resource: Resource, disk: Disk): Repl
 }
 
 /** Adds a replica without a disk, so that a majority exists when one of two servers is lost. */
-export function addTieBreaker(sketch: Sketch, resource: Resource, serverId: ElementId): Replica {
+export function addTieBreaker(sketch: EditBuilder, resource: Resource, serverId: ElementId): Replica {
   const replica = putReplica(sketch, resource, { serverId, role: 'tie-breaker', disks: [] });
   wantQuorum(sketch, resource);
   return replica;
 }
 
-function putReplica(sketch: Sketch, resource: Resource, share: Pick<Replica, 'serverId' | 'role' | 'disks'>): Replica {
+function putReplica(
+  sketch: EditBuilder,
+  resource: Resource,
+  share: Pick<Replica, 'serverId' | 'role' | 'disks'>,
+): Replica {
   const known = replicasOf(sketch.index, resource.id);
   const nodeId = unusedNumber(
     known.map((replica) => replica.nodeId),
     0,
   );
-  for (const networkId of resource.networkIds) giveAddress(sketch, share.serverId, networkId);
+  for (const networkId of resource.networkIds) assignAddress(sketch, share.serverId, networkId);
   return sketch.add(Replica, replicaName(sketch.index, resource, share.serverId), {
     resourceId: resource.id,
     nodeId,
@@ -107,7 +111,7 @@ function putReplica(sketch: Sketch, resource: Resource, share: Pick<Replica, 'se
 }
 
 /** With three servers the majority can decide (drbd.conf(5), quorum); a resource that has a policy keeps it. */
-function wantQuorum(sketch: Sketch, resource: Resource): void {
+function wantQuorum(sketch: EditBuilder, resource: Resource): void {
   const count = replicasOf(sketch.index, resource.id).length;
   if (count >= 3 && resource.generation === '9' && resource.quorum === 'off')
     sketch.patch(resource, { quorum: 'majority' });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { startHand, type Hand } from '../../../../tests/hand.ts';
-import { workbench } from '../../../workbench.ts';
+import { startHand, type Hand } from '../../../../tests/support/editor.ts';
+import { engine } from '../../../engine/engine.ts';
 
 /** The one-way template's cluster, with a third server. */
 function clusterOfThree(): Hand {
-  const design = workbench.fromTemplate('drbd-single-primary');
+  const design = engine.fromTemplate('drbd-single-primary');
   if (!design) throw new Error('There is no such template.');
   const hand = startHand(design);
   const [cluster] = hand.all('cluster');
@@ -46,7 +46,7 @@ test('a resource that is new in a cluster of drbd-reactor is not set up for Pace
   hand.act(clusterOf(hand), 'change-manager');
   const servers = hand.all('server').slice(0, 2);
   const disks = servers.map(({ name }) => hand.drop('disk-data', name).id);
-  const verdict = workbench.connectVerdict(hand.design, disks[0] ?? '', disks[1] ?? '');
+  const verdict = engine.connectVerdict(hand.design, disks[0] ?? '', disks[1] ?? '');
   if (!verdict.ok) throw new Error(verdict.why);
   let count = 0;
   const after = startHand(verdict.edit(hand.design, (type) => `${type}-x${(count += 1)}`));
@@ -59,7 +59,7 @@ test('a resource that is new in a cluster of drbd-reactor is not set up for Pace
 test.each(['dragged', 'chosen in its field'])(
   'the home of a mount that is %s has the primary and all that lies in it',
   (how) => {
-    const hand = startHand(workbench.fromTemplate('drbd-single-primary'));
+    const hand = startHand(engine.fromTemplate('drbd-single-primary'));
     const errors = hand.errors();
     if (how === 'dragged') hand.move('/srv/kolab', 'bob');
     else hand.fill('/srv/kolab', 'serverId', hand.find('bob').id);

@@ -1,17 +1,21 @@
-import type { ResourceManager } from '../../../core/configs/managedResource.ts';
-import { managerOn } from '../../../core/configs/managerOn.ts';
-import { sketchEdit } from '../../../core/edits/sketch.ts';
 import type { Edit } from '../../../core/edits/edit.ts';
-import type { Managership } from '../../../core/kind/clusterKind.ts';
-import { decidesItself } from '../decidesItself.ts';
-import { diskfulReplicas } from '../diskfulReplicas.ts';
-import { Resource } from '../elements.ts';
-import { followHome } from './followHome.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { ResourceManager } from '../../../core/resources/managedResource.ts';
+import { managerOn } from '../../../core/resources/managerOn.ts';
+import { Mount, mountsOf } from '../../common/index.ts';
+import type { ManagerInfo } from '../../contract/kind.ts';
+import { diskfulReplicas } from '../model/diskfulReplicas.ts';
+import { Resource, Volume, type Replica } from '../model/elements.ts';
+import { replicaOn } from '../model/replicaOn.ts';
+import { resourceUnder } from '../model/resourceUnder.ts';
+import { usesDrbdQuorumManager } from '../model/usesDrbdQuorumManager.ts';
 import { replicasOf } from './resources.ts';
+import { swapPrimary } from './roles.ts';
 
 /** What goes along with another manager, and with another home of what is mounted. */
-export function settle(before: Managership, after: Managership): Edit {
-  const [manager, home] = [followManager(before, after), followHome(before.index, after.index)];
+export function settle(before: ManagerInfo, after: ManagerInfo): Edit {
+  const [manager, home] = [followManager(before, after), followPreferredServer(before.index, after.index)];
   return (design, newId) => home(manager(design, newId), newId);
 }
 
@@ -20,14 +24,17 @@ export function settle(before: Managership, after: Managership): Edit {
  * wants quorum, errors instead of frozen writes, and no fencing policy (drbd-reactor, promoter.md, DRBD resource
  * configuration); Pacemaker gets its fencing policy back.
  */
-function followManager(before: Managership, after: Managership): Edit {
+function followManager(before: ManagerInfo, after: ManagerInfo): Edit {
   const ofNine = after.index
     .all(Resource)
     .filter((resource) => resource.generation === '9' && resource.mode === 'single-primary');
-  return sketchEdit(after.index.catalog, (sketch) => {
+  return buildEdit(after.index.catalog, (sketch) => {
     for (const resource of ofNine) {
       const old = before.index.find(Resource, resource.id);
-      const [was, is] = [old !== undefined && decidesItself(old, before), decidesItself(resource, after)];
+      const [was, is] = [
+        old !== undefined && usesDrbdQuorumManager(old, before),
+        usesDrbdQuorumManager(resource, after),
+      ];
       if (is && !was) {
         sketch.patch(resource, {
           fencing: 'dont-care',
@@ -44,8 +51,35 @@ function followManager(before: Managership, after: Managership): Edit {
   });
 }
 
-function isVotedOn(resource: Resource, { index, managers }: Managership): boolean {
+function isVotedOn(resource: Resource, { index, managers }: ManagerInfo): boolean {
   const decidesBy = ({ serverId }: { serverId: string }): ResourceManager['decidesBy'] | undefined =>
     managerOn(serverId, managers)?.decidesBy;
   return diskfulReplicas(resource.id, index).some((replica) => decidesBy(replica) === 'votes');
+}
+
+/** A mount that gets another home takes the primary along, and with it all that is mounted from the same resource. */
+function followPreferredServer(before: DesignIndex, after: DesignIndex): Edit {
+  const moves = after.all(Mount).flatMap((mount) => moveOf(mount, before, after));
+  return buildEdit(after.catalog, (sketch) => {
+    for (const { replica, resource } of moves) swapPrimary(sketch, replica, resource);
+  });
+}
+
+function moveOf(
+  mount: Mount,
+  before: DesignIndex,
+  after: DesignIndex,
+): readonly { readonly replica: Replica; readonly resource: Resource }[] {
+  const home = before.find(Mount, mount.id)?.serverId;
+  if (home === undefined || home === mount.serverId) return [];
+  const resource = resourceUnder(mount.sourceId, after);
+  if (resource?.mode !== 'single-primary') return [];
+  const [old, next] = [replicaOn(home, resource.id, after), replicaOn(mount.serverId, resource.id, after)];
+  // What stays behind would lose its storage.
+  const stays = after
+    .by(Volume, 'resourceId', resource.id)
+    .flatMap((volume) => mountsOf(after, volume.id))
+    .some((other) => other.serverId === home && !other.standbyIds.includes(mount.serverId));
+  // Where the edit itself has changed the roles, they are as meant.
+  return old?.role === 'primary' && next?.role === 'secondary' && !stays ? [{ replica: next, resource }] : [];
 }

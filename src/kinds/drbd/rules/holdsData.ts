@@ -1,6 +1,6 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { Disk } from '../../common/index.ts';
-import type { Replica } from '../elements.ts';
+import type { Replica } from '../model/elements.ts';
 
 /** True if a backing disk of a replica is told to hold something already: data to keep, or a running copy. */
 export function holdsData(replica: Replica, index: DesignIndex): boolean {

@@ -92,8 +92,8 @@ import { rule as tieBreakerCannotRestore } from './tie-breaker-cannot-restore/ru
 import { rule as tieBreakerWithDisk } from './tie-breaker-with-disk/rule.ts';
 import { rule as tieBreakerWithoutQuorum } from './tie-breaker-without-quorum/rule.ts';
 import { rule as timeoutOrder } from './timeout-order/rule.ts';
-import { rule as tooManyReplicas } from './too-many-replicas/rule.ts';
 import { rule as tooManyReplicasFor84 } from './too-many-replicas-for-8-4/rule.ts';
+import { rule as tooManyReplicas } from './too-many-replicas/rule.ts';
 import { rule as twoGenerationsOnServer } from './two-generations-on-server/rule.ts';
 import { rule as twoPrimariesInSinglePrimaryMode } from './two-primaries-in-single-primary-mode/rule.ts';
 import { rule as volumeBackedTwice } from './volume-backed-twice/rule.ts';

@@ -1,6 +1,6 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import type { Replica } from '../elements.ts';
-import { diskfulReplicas } from '../diskfulReplicas.ts';
+import { diskfulReplicas } from '../model/diskfulReplicas.ts';
+import type { Replica } from '../model/elements.ts';
 
 /** True if the data of a replica may be what the others get first: it is meant to be primary, or none of them is. */
 export function isSyncSource(replica: Replica, index: DesignIndex): boolean {

@@ -1,14 +1,14 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
 import { Server, Site } from '../../common/index.ts';
-import type { Replica } from '../elements.ts';
-import { storageUnder } from '../storageUnder.ts';
+import type { Replica } from '../model/elements.ts';
+import { storageUnder } from '../model/storageUnder.ts';
 
 /**
  * What the share of a server in a resource stands on: the server, its backing disks, and whatever holds those, such as the
  * array of a LUN. Places are not among them.
  */
-export function supportsOf(replica: Replica, index: DesignIndex): readonly ElementBase[] {
+export function dependenciesOf(replica: Replica, index: DesignIndex): readonly ElementBase[] {
   const server = index.find(Server, replica.serverId);
   const storage = replica.disks.flatMap((disk) => storageUnder(disk)).flatMap((id) => index.get(id) ?? []);
   return [...new Set([...(server ? [server] : []), ...storage, ...storage.flatMap((part) => holdersOf(part, index))])];

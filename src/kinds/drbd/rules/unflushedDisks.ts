@@ -1,7 +1,8 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import type { Disk } from '../../common/index.ts';
-import type { Resource } from '../elements.ts';
-import { backingDisksOf } from './backingDisksOf.ts';
+import { Disk } from '../../common/index.ts';
+import { diskfulReplicas } from '../model/diskfulReplicas.ts';
+import type { Resource } from '../model/elements.ts';
+import { storageUnder } from '../model/storageUnder.ts';
 
 /** The disks to which a resource sends no flushes (drbd.conf(5), disk-flushes, md-flushes). */
 export function unflushedDisks(resource: Resource, index: DesignIndex): readonly Disk[] {
@@ -11,4 +12,12 @@ export function unflushedDisks(resource: Resource, index: DesignIndex): readonly
       ...(resource.mdFlushes === 'no' ? backingDisksOf(resource, 'metadata', index) : []),
     ]),
   ];
+}
+
+/** The disks that hold the data of a resource, or its metadata, on all servers; LUNs and the like are not among them. */
+function backingDisksOf(resource: Resource, part: 'data' | 'metadata', index: DesignIndex): readonly Disk[] {
+  const ids = diskfulReplicas(resource.id, index)
+    .flatMap(({ disks }) => disks)
+    .flatMap((share) => (part === 'data' ? share.backingId : (storageUnder(share).at(-1) ?? [])));
+  return [...new Set(ids)].flatMap((id) => index.find(Disk, id) ?? []);
 }

@@ -1,10 +1,10 @@
-import type { DiagramPart } from '../../../core/diagram/diagram.ts';
-import type { ViewContext } from '../../../core/kind/clusterKind.ts';
 import type { ElementId } from '../../../core/model/element.ts';
+import type { DiagramPart } from '../../../diagram/model/diagram.ts';
 import { isConnected, Mount, Server } from '../../common/index.ts';
-import { bricksOf, brickSetsOf } from '../brickSets.ts';
-import { GlusterVolume, Pool, type Brick } from '../elements.ts';
-import { stopsBricks } from '../serverQuorum.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { brickSetsOf, bricksOf } from '../model/brickSets.ts';
+import { GlusterVolume, Pool, type Brick } from '../model/elements.ts';
+import { stopsBricks } from '../simulation/serverQuorum.ts';
 
 /** Bricks that copy each other, and for each client the brick at which its arrow to the volume ends. */
 export function drawVolumes(context: ViewContext): DiagramPart[] {
@@ -14,12 +14,12 @@ export function drawVolumes(context: ViewContext): DiagramPart[] {
 }
 
 /** Within a replica set every later brick points to the one before it, both ways, as in the seed. */
-function drawPeers(volume: GlusterVolume, { index, world: { failed } }: ViewContext): DiagramPart[] {
+function drawPeers(volume: GlusterVolume, { index, simulation: { failed } }: ViewContext): DiagramPart[] {
   const wiring = { index, failed };
   const networkId = index.find(Pool, volume.poolId)?.networkId;
   const isStopped = ({ serverId }: Brick): boolean => stopsBricks(volume, serverId, wiring);
   const stands = bricksOf(index, volume).map((brick) => [
-    ...standInOf(brick),
+    ...standbyOf(brick),
     ...(isStopped(brick) ? markStopped(brick) : []),
   ]);
   if (volume.form === 'distribute') return stands.flat();
@@ -55,7 +55,7 @@ function markStopped({ backingId }: Brick): DiagramPart[] {
   return backingId === undefined ? [] : [{ part: 'mark', elementId: backingId, access: 'none' }];
 }
 
-function standInOf(brick: Brick): DiagramPart[] {
+function standbyOf(brick: Brick): DiagramPart[] {
   return brick.backingId === undefined ? [] : [{ part: 'stand-in', elementId: brick.id, drawnAs: brick.backingId }];
 }
 

@@ -1,14 +1,14 @@
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import type { Action } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
-import { actionOf, Disk, freeDataDisks, MOST_TARGETS, Server } from '../../common/index.ts';
-import { bricksOf } from '../brickSets.ts';
-import { Brick, GlusterVolume, Peer, Pool } from '../elements.ts';
+import { actionOf, Disk, freeDataDisks, MAX_TARGETS, Server } from '../../common/index.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { bricksOf } from '../model/brickSets.ts';
+import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 import { brickVerdict, mountGluster } from './bricks.ts';
 import { dropMoved, dropNew } from './drop.ts';
-import { topUp } from './volumes.ts';
+import { fillBrickSet } from './volumes.ts';
 
 /** What can be done with pools, volumes and bricks, and with the disks that may become bricks. */
 export function actions(element: ElementBase, context: EditContext): readonly Action[] {
@@ -19,13 +19,13 @@ export function actions(element: ElementBase, context: EditContext): readonly Ac
   if (isA(Disk, element) && element.purpose === 'data') {
     return index
       .all(GlusterVolume)
-      .slice(0, MOST_TARGETS)
+      .slice(0, MAX_TARGETS)
       .flatMap((volume) => actionOf(`brick-${volume.id}`, brickVerdict(element, volume, index)));
   }
   if (isA(Server, element)) {
     return index
       .all(Pool)
-      .slice(0, MOST_TARGETS)
+      .slice(0, MAX_TARGETS)
       .flatMap((pool) => actionOf(`join-${pool.id}`, dropMoved(element, pool, context)));
   }
   return [];
@@ -44,10 +44,10 @@ function volumeActions(volume: GlusterVolume, index: DesignIndex): Action[] {
   const disks = index.all(Server).flatMap((server) => freeDataDisks(index, server.id));
   return [
     ...clients
-      .slice(0, MOST_TARGETS)
+      .slice(0, MAX_TARGETS)
       .flatMap((server) => actionOf(`mount-${server.id}`, mountGluster(volume, server, index))),
     ...formActions(volume, index),
-    ...disks.slice(0, MOST_TARGETS).flatMap((disk) => actionOf(`brick-${disk.id}`, brickVerdict(disk, volume, index))),
+    ...disks.slice(0, MAX_TARGETS).flatMap((disk) => actionOf(`brick-${disk.id}`, brickVerdict(disk, volume, index))),
   ];
 }
 
@@ -56,9 +56,9 @@ function formActions(volume: GlusterVolume, index: DesignIndex): Action[] {
   const bricks = bricksOf(index, volume);
   if (bricks.length > 3) return [];
   const become = (fields: Partial<Pick<GlusterVolume, 'form' | 'setSize' | 'redundancy'>>): Action['edit'] =>
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       sketch.patch(volume, { redundancy: 0, ...fields });
-      topUp(sketch, volume.id, { count: 3 });
+      fillBrickSet(sketch, volume.id, { count: 3 });
       sketch.patch(volume, { setSize: 3 });
     });
   const isReplica3 = volume.form === 'replicate' && bricks.length === 3;
@@ -86,14 +86,14 @@ function arbiterActions(volume: GlusterVolume, index: DesignIndex): Action[] {
   if (volume.form !== 'replicate' || bricks.length !== 2) return [];
   const busy = new Set(bricks.map((brick) => brick.serverId));
   const addTo = (serverId: string | undefined): Action['edit'] =>
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       sketch.patch(volume, { form: 'arbiter', setSize: 3, redundancy: 0 });
-      topUp(sketch, volume.id, { count: 3, ...(serverId === undefined ? {} : { firstId: serverId }) });
+      fillBrickSet(sketch, volume.id, { count: 3, ...(serverId === undefined ? {} : { firstId: serverId }) });
     });
   const others = index.all(Server).filter((server) => !busy.has(server.id));
   return [
     { id: 'add-arbiter', label: 'Add an arbiter on a new server', edit: addTo(undefined) },
-    ...others.slice(0, MOST_TARGETS).map((server) => ({
+    ...others.slice(0, MAX_TARGETS).map((server) => ({
       id: `add-arbiter-${server.id}`,
       label: `Add an arbiter on ${server.name}`,
       edit: addTo(server.id),
@@ -111,7 +111,7 @@ function brickActions(brick: Brick, index: DesignIndex): Action[] {
           {
             id,
             label,
-            edit: sketchEdit(index.catalog, (sketch) => {
+            edit: buildEdit(index.catalog, (sketch) => {
               sketch.patch(brick, { position: other.position });
               sketch.patch(other, { position: brick.position });
             }),

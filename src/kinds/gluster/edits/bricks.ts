@@ -1,9 +1,9 @@
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '../../../core/edits/verdict.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import {
   addTwinMount,
-  giveAddress,
+  assignAddress,
   mountsOf,
   nameWithServer,
   Server,
@@ -11,20 +11,23 @@ import {
   type Disk,
   type Mount,
 } from '../../common/index.ts';
-import { Pool, type GlusterVolume } from '../elements.ts';
-import { addBrick, comrades } from './volumes.ts';
+import { Pool, type GlusterVolume } from '../model/elements.ts';
+import { addBrick, bricksInSameSet } from './volumes.ts';
 
 /** Makes a brick of a data disk. */
 export function brickVerdict(disk: Disk, volume: GlusterVolume, index: DesignIndex): Verdict {
   const why = whyDiskIsTaken(index, disk);
   if (why !== undefined) return refuse(why);
   const server = index.find(Server, disk.serverId)?.name ?? 'The server';
-  if (volume.form !== 'distribute' && comrades(index, volume).some((brick) => brick.serverId === disk.serverId)) {
+  if (
+    volume.form !== 'distribute' &&
+    bricksInSameSet(index, volume).some((brick) => brick.serverId === disk.serverId)
+  ) {
     return refuse(`${server} has a brick of this set of ${volume.name} already; both would be lost together.`);
   }
   return allow(
     `Add ${nameWithServer(index, disk)} to ${volume.name} as a brick`,
-    sketchEdit(index.catalog, (sketch) => addBrick(sketch, volume.id, disk)),
+    buildEdit(index.catalog, (sketch) => addBrick(sketch, volume.id, disk)),
   );
 }
 
@@ -35,9 +38,9 @@ export function mountGluster(volume: GlusterVolume, server: Server, index: Desig
   }
   return allow(
     `Mount ${volume.name} on ${server.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const networkId = sketch.index.find(Pool, volume.poolId)?.networkId;
-      if (networkId !== undefined) giveAddress(sketch, server.id, networkId);
+      if (networkId !== undefined) assignAddress(sketch, server.id, networkId);
       addTwinMount(sketch, volume.id, { serverId: server.id, stem: volume.volumeName });
     }),
   );
@@ -48,10 +51,10 @@ export function linkMount(mount: Mount, volume: GlusterVolume, index: DesignInde
   if (mount.sourceId === volume.id) return refuse(`${mount.name} mounts ${volume.name} already.`);
   return allow(
     `Mount ${volume.name} at ${mount.path} of ${index.find(Server, mount.serverId)?.name ?? 'its server'}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const networkId = sketch.index.find(Pool, volume.poolId)?.networkId;
       for (const serverId of [mount.serverId, ...mount.standbyIds]) {
-        if (networkId !== undefined) giveAddress(sketch, serverId, networkId);
+        if (networkId !== undefined) assignAddress(sketch, serverId, networkId);
       }
       sketch.patch(mount, { sourceId: volume.id });
     }),

@@ -1,7 +1,7 @@
-import type { CanvasPart } from '../../../core/diagram/canvasPart.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { bricksOf } from '../brickSets.ts';
-import { Brick, GlusterVolume, Peer, Pool } from '../elements.ts';
+import type { CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
+import { bricksOf } from '../model/brickSets.ts';
+import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 
 /** Pools around their peers, volumes inside them, and a line from each brick's disk to its volume. */
 export function canvas(index: DesignIndex): readonly CanvasPart[] {

@@ -1,11 +1,11 @@
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { allow, firstAllowed, refuse, type Verdict } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
 import { addDisk, Disk, fittingDisk, Mount, Server } from '../../common/index.ts';
-import { bricksOf } from '../brickSets.ts';
-import { Brick, GlusterVolume, Peer, Pool } from '../elements.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { bricksOf } from '../model/brickSets.ts';
+import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 import { brickVerdict, linkMount, mountGluster } from './bricks.ts';
 import { addBrick, addGlusterVolume, addPeer, addPool, isGrowing, joinPool, leavePool, modelDisk } from './volumes.ts';
 
@@ -32,13 +32,13 @@ function dropVolume(target: ElementBase | undefined, index: DesignIndex): Verdic
   if (isA(Pool, target)) {
     return allow(
       `Add a volume to ${target.name}`,
-      sketchEdit(index.catalog, (sketch) => addGlusterVolume(sketch, target.id)),
+      buildEdit(index.catalog, (sketch) => addGlusterVolume(sketch, target.id)),
     );
   }
   if (target) return undefined;
   return allow(
     'Add a GlusterFS pool with a volume',
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       addGlusterVolume(sketch, addPool(sketch).id);
     }),
   );
@@ -54,7 +54,7 @@ function addServerTo(pool: Pool, index: DesignIndex): Verdict {
   const volume = growingVolume(pool, index);
   return allow(
     volume ? `Add a server with a brick of ${volume.name} to ${pool.name}` : `Add a server to ${pool.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const serverId = addPeer(sketch, pool.id);
       const disk = addDisk(sketch, serverId, 'data');
       if (volume) addBrick(sketch, volume.id, disk);
@@ -107,7 +107,7 @@ function moveServer(
   if (!isLeaving) return undefined;
   return allow(
     `Take ${server.name} out of ${own.name}`,
-    sketchEdit(index.catalog, (sketch) => leavePool(sketch, own.id, server.id)),
+    buildEdit(index.catalog, (sketch) => leavePool(sketch, own.id, server.id)),
   );
 }
 
@@ -117,7 +117,7 @@ function takeIn(server: Server, pool: Pool, index: DesignIndex): Verdict {
   const brick = disk ? ` with a brick of ${volume.name}` : '';
   return allow(
     `Add ${server.name}${brick} to ${pool.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       joinPool(sketch, pool.id, server.id);
       if (volume && disk) addBrick(sketch, volume.id, disk);
     }),

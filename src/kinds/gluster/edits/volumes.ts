@@ -1,10 +1,10 @@
-import type { Sketch } from '../../../core/edits/sketch.ts';
+import type { EditBuilder } from '../../../core/edits/editBuilder.ts';
 import { unusedText } from '../../../core/edits/unused.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { addServer, Disk, diskLike, giveAddress, joinNetwork, Server, spareHostName } from '../../common/index.ts';
-import { bricksOf, bricksPerSet } from '../brickSets.ts';
-import { Brick, GlusterVolume, Peer, Pool } from '../elements.ts';
+import { addServer, assignAddress, Disk, diskLike, joinNetwork, Server, spareHostName } from '../../common/index.ts';
+import { bricksOf, bricksPerSet } from '../model/brickSets.ts';
+import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 
 /** Bricks up to which a replicated volume stays one set that grows: a third brick makes it replica 3. */
 const LARGEST_SINGLE_SET = 3;
@@ -13,7 +13,7 @@ const LARGEST_SINGLE_SET = 3;
 const LEAST_MAJORITY = 3;
 
 /** Adds a pool whose peers and clients meet in the storage network; that is made if there is none. */
-export function addPool(sketch: Sketch): Pool {
+export function addPool(sketch: EditBuilder): Pool {
   const count = sketch.index.all(Pool).length;
   const pool = sketch.add(Pool, count === 0 ? 'GlusterFS' : `GlusterFS ${count + 1}`, {});
   sketch.patch(pool, { networkId: joinNetwork(sketch, 'storage', []).id });
@@ -21,7 +21,7 @@ export function addPool(sketch: Sketch): Pool {
 }
 
 /** Adds a replicated volume without bricks. */
-export function addGlusterVolume(sketch: Sketch, poolId: ElementId): GlusterVolume {
+export function addGlusterVolume(sketch: EditBuilder, poolId: ElementId): GlusterVolume {
   const volumeName = unusedText(sketch.index, (at) => `gv${at}`);
   return sketch.add(GlusterVolume, volumeName, {
     poolId,
@@ -36,23 +36,23 @@ export function addGlusterVolume(sketch: Sketch, poolId: ElementId): GlusterVolu
 }
 
 /** Makes a server a peer of this pool only, with an address in its network. */
-export function joinPool(sketch: Sketch, poolId: ElementId, serverId: ElementId): void {
+export function joinPool(sketch: EditBuilder, poolId: ElementId, serverId: ElementId): void {
   const [known] = sketch.index.by(Peer, 'serverId', serverId);
   const name = sketch.index.find(Server, serverId)?.hostName ?? 'peer';
   if (known) sketch.patch(known, { poolId });
   else sketch.add(Peer, name, { poolId, serverId });
   const networkId = sketch.index.find(Pool, poolId)?.networkId;
-  if (networkId !== undefined) giveAddress(sketch, serverId, networkId);
+  if (networkId !== undefined) assignAddress(sketch, serverId, networkId);
 }
 
 /** Takes a server out of a pool. Its bricks stay behind as a finding, unless it has none. */
-export function leavePool(sketch: Sketch, poolId: ElementId, serverId: ElementId): void {
+export function leavePool(sketch: EditBuilder, poolId: ElementId, serverId: ElementId): void {
   const peers = sketch.index.by(Peer, 'serverId', serverId).filter((peer) => peer.poolId === poolId);
   sketch.remove(peers.map((peer) => peer.id));
 }
 
 /** Adds a brick on a data disk behind the others; its server becomes a peer. A single set grows up to three. */
-export function addBrick(sketch: Sketch, volumeId: ElementId, disk: Disk): void {
+export function addBrick(sketch: EditBuilder, volumeId: ElementId, disk: Disk): void {
   const volume = sketch.index.find(GlusterVolume, volumeId);
   if (!volume) return;
   const isPeer = sketch.index.by(Peer, 'serverId', disk.serverId).some((peer) => peer.poolId === volume.poolId);
@@ -81,7 +81,7 @@ export function isGrowing(volume: GlusterVolume, brickCount: number): boolean {
 }
 
 /** The bricks with which one more brick would share its files. */
-export function comrades(index: DesignIndex, volume: GlusterVolume): readonly Brick[] {
+export function bricksInSameSet(index: DesignIndex, volume: GlusterVolume): readonly Brick[] {
   const bricks = bricksOf(index, volume);
   if (isGrowing(volume, bricks.length)) return bricks;
   return bricks.slice(bricks.length - (bricks.length % bricksPerSet(volume)));
@@ -97,8 +97,8 @@ function brickPath(index: DesignIndex, volume: GlusterVolume, serverId: ElementI
 }
 
 /** Adds bricks until there are `count`: on peers without one, then on a new server. `firstId` is asked first. */
-export function topUp(
-  sketch: Sketch,
+export function fillBrickSet(
+  sketch: EditBuilder,
   volumeId: ElementId,
   { count, firstId }: { count: number; firstId?: ElementId },
 ): void {
@@ -124,7 +124,7 @@ function idlePeers(index: DesignIndex, volume: GlusterVolume): ElementId[] {
 }
 
 /** Adds a server to the pool: gluster1, gluster2 … */
-export function addPeer(sketch: Sketch, poolId: ElementId): ElementId {
+export function addPeer(sketch: EditBuilder, poolId: ElementId): ElementId {
   const hostName = spareHostName(sketch.index, ['gluster1', 'gluster2', 'gluster3'], 'gluster');
   const server = addServer(sketch, { hostName });
   joinPool(sketch, poolId, server.id);

@@ -1,6 +1,6 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { bricksOf } from '../brickSets.ts';
-import type { GlusterVolume } from '../elements.ts';
+import { bricksOf } from '../model/brickSets.ts';
+import type { GlusterVolume } from '../model/elements.ts';
 
 /** True if no two bricks of the volume share a position, so that it is certain which of them form a set. */
 export function hasClearOrder(volume: GlusterVolume, index: DesignIndex): boolean {

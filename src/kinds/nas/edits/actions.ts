@@ -1,8 +1,8 @@
 import type { Action } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
-import { actionOf, isFloating, MOST_TARGETS, Mount, Server } from '../../common/index.ts';
-import { Export, Filer, NfsServer } from '../elements.ts';
+import { actionOf, isFloating, MAX_TARGETS, Mount, Server } from '../../common/index.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { Export, Filer, NfsServer } from '../model/elements.ts';
 import { dropNew } from './drop.ts';
 import { mountExport } from './exports.ts';
 import { serveMount } from './nfsServers.ts';
@@ -17,6 +17,6 @@ export function actions(element: ElementBase, context: EditContext): readonly Ac
   if (!isA(Export, element)) return [];
   return index
     .all(Server)
-    .slice(0, MOST_TARGETS)
+    .slice(0, MAX_TARGETS)
     .flatMap((server) => actionOf(`mount-${server.id}`, mountExport(element, server, index)));
 }

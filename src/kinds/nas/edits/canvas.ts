@@ -1,9 +1,9 @@
-import type { CanvasPart } from '../../../core/diagram/canvasPart.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { printSize } from '../../../core/model/size.ts';
+import type { CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
 import { Mount } from '../../common/index.ts';
-import { Export, Filer, NfsServer } from '../elements.ts';
-import { ipOf } from '../nfsHosts.ts';
+import { Export, Filer, NfsServer } from '../model/elements.ts';
+import { ipOf } from '../model/nfsHosts.ts';
 
 /** Filers and NFS servers with their exports; an NFS server of our own stands in the server of its mount. */
 export function canvas(index: DesignIndex): readonly CanvasPart[] {

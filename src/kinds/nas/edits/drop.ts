@@ -1,14 +1,14 @@
-import { sketchEdit } from '../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { unusedNumber } from '../../../core/edits/unused.ts';
 import { allow, firstAllowed, refuse, type Verdict } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
 import { Mount, Server, Site } from '../../common/index.ts';
-import { Export, Filer, NfsServer } from '../elements.ts';
-import { rootOf } from '../exportRoot.ts';
-import { nfsHosts, type NfsHost } from '../nfsHosts.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { Export, Filer, NfsServer } from '../model/elements.ts';
+import { rootOf } from '../model/exportRoot.ts';
+import { nfsHosts, type NfsHost } from '../model/nfsHosts.ts';
 import { addExport, addFiler, linkMount, mountExport } from './exports.ts';
-import { pathOn, serveMount, serveSomething } from './nfsServers.ts';
+import { addNfsService, pathOn, serveMount } from './nfsServers.ts';
 
 /** What dropping an item of the palette onto the target makes. */
 export function dropNew(item: string, target: ElementBase | undefined, context: EditContext): Verdict | undefined {
@@ -18,7 +18,7 @@ export function dropNew(item: string, target: ElementBase | undefined, context: 
     if (target && !site) return undefined;
     return allow(
       site ? `Add a NAS filer in ${site.name}` : 'Add a NAS filer',
-      sketchEdit(index.catalog, (sketch) => addFiler(sketch, site?.id)),
+      buildEdit(index.catalog, (sketch) => addFiler(sketch, site?.id)),
     );
   }
   if (item === 'nfs-server') return dropNfsServer(target, context);
@@ -39,7 +39,7 @@ function dropExport(target: ElementBase | undefined, { index }: EditContext): Ve
   }
   return allow(
     `Add an export to ${host.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       addExport(sketch, host.id, isA(NfsServer, host) ? rootOf(host, sketch.index) : undefined);
     }),
   );
@@ -47,7 +47,7 @@ function dropExport(target: ElementBase | undefined, { index }: EditContext): Ve
 
 function dropNfsServer(target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
   if (isA(Mount, target)) return serveMount(target, index);
-  return !target || isA(Server, target) ? serveSomething(target, index) : undefined;
+  return !target || isA(Server, target) ? addNfsService(target, index) : undefined;
 }
 
 function isNfsHost(element: ElementBase | undefined): element is NfsHost {
@@ -76,7 +76,7 @@ export function dropMoved(
   if (isA(Site, target) && moved.siteId !== target.id) {
     return allow(
       `Put ${moved.name} into ${target.name}`,
-      sketchEdit(index.catalog, (sketch) => sketch.patch(moved, { siteId: target.id })),
+      buildEdit(index.catalog, (sketch) => sketch.patch(moved, { siteId: target.id })),
     );
   }
   const site = target ? undefined : index.find(Site, moved.siteId);
@@ -84,7 +84,7 @@ export function dropMoved(
     site &&
     allow(
       `Take ${moved.name} out of ${site.name}`,
-      sketchEdit(index.catalog, (sketch) => sketch.patch(moved, { siteId: undefined })),
+      buildEdit(index.catalog, (sketch) => sketch.patch(moved, { siteId: undefined })),
     )
   );
 }
@@ -95,7 +95,7 @@ function moveExport(share: Export, host: NfsHost, index: EditContext['index']): 
   const fsid = fsids.includes(share.fsid) ? unusedNumber(fsids, 1) : share.fsid;
   return allow(
     `Move ${share.name} to ${host.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const path = isA(NfsServer, host) ? pathOn(share, host, sketch.index) : share.path;
       sketch.patch(share, { filerId: host.id, fsid, path });
     }),

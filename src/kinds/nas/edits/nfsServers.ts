@@ -1,11 +1,11 @@
-import { sketchEdit, type Sketch } from '../../../core/edits/sketch.ts';
+import { buildEdit, type EditBuilder } from '../../../core/edits/editBuilder.ts';
 import { unusedName } from '../../../core/edits/unused.ts';
 import { allow, firstAllowed, refuse, type Verdict } from '../../../core/edits/verdict.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isFloating, Mount, Server, spareHostName } from '../../common/index.ts';
-import { NfsServer, type Export } from '../elements.ts';
-import { rootOf } from '../exportRoot.ts';
-import { ownServersOn } from '../ownServersOn.ts';
+import { NfsServer, type Export } from '../model/elements.ts';
+import { rootOf } from '../model/exportRoot.ts';
+import { ownServersOn } from '../model/ownServersOn.ts';
 import { addExport } from './exports.ts';
 
 /** Serves what is in a mount by NFS, with a first export. */
@@ -14,7 +14,7 @@ export function serveMount(mount: Mount, index: DesignIndex): Verdict {
   if (why !== undefined) return refuse(why);
   return allow(
     `Serve ${mount.name} by NFS`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const server = addNfsServer(sketch, mount);
       addExport(sketch, server.id, rootOf(server, sketch.index));
     }),
@@ -22,7 +22,7 @@ export function serveMount(mount: Mount, index: DesignIndex): Verdict {
 }
 
 /** Serves one of the mounts of a server, or of the whole design. */
-export function serveSomething(server: Server | undefined, index: DesignIndex): Verdict {
+export function addNfsService(server: Server | undefined, index: DesignIndex): Verdict {
   const mounts = server ? index.by(Mount, 'serverId', server.id) : index.all(Mount);
   const floating = mounts.filter(isFloating);
   const [first, second] = floating;
@@ -40,7 +40,7 @@ function whyNotServed(mount: Mount, index: DesignIndex): string | undefined {
   return undefined;
 }
 
-function addNfsServer(sketch: Sketch, mount: Mount): NfsServer {
+function addNfsServer(sketch: EditBuilder, mount: Mount): NfsServer {
   return sketch.add(NfsServer, unusedName(sketch.index.all(NfsServer), 'NFS'), {
     mountId: mount.id,
     hostName: spareHostName(sketch.index, ['nfs1', 'nfs2', 'nfs3'], 'nfs'),

@@ -1,8 +1,8 @@
 import type { Action } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
-import { actionOf, formatActions, MOST_TARGETS, Server } from '../../common/index.ts';
-import { Lun, SanArray } from '../elements.ts';
+import { actionOf, formatActions, MAX_TARGETS, Server } from '../../common/index.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { Lun, SanArray } from '../model/elements.ts';
 import { dropNew } from './drop.ts';
 import { mapVerdict, mountLun } from './mapping.ts';
 
@@ -11,7 +11,7 @@ export function actions(element: ElementBase, context: EditContext): readonly Ac
   const { index } = context;
   if (isA(SanArray, element)) return actionOf('add-lun', dropNew('lun', element, context), 'Add a LUN');
   if (!isA(Lun, element)) return [];
-  const servers = index.all(Server).slice(0, MOST_TARGETS);
+  const servers = index.all(Server).slice(0, MAX_TARGETS);
   return [
     ...servers.flatMap((server) => actionOf(`mount-${server.id}`, mountLun(element, server, index))),
     ...servers.flatMap((server) => actionOf(`map-${server.id}`, mapVerdict(element, server, index))),

@@ -1,15 +1,15 @@
-import type { Sketch } from '../../../core/edits/sketch.ts';
+import type { EditBuilder } from '../../../core/edits/editBuilder.ts';
 import { unusedNumber, unusedText } from '../../../core/edits/unused.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import { addNetwork, Network, spareAddress } from '../../common/index.ts';
-import { Lun, SanArray, SanController, SanSwitch } from '../elements.ts';
+import { Lun, SanArray, SanController, SanSwitch } from '../model/elements.ts';
 
 /** Host number from which storage devices get addresses. */
 const FIRST_DEVICE = 41;
 const TIB = 1024 ** 4;
 
 /** Adds an iSCSI array with two controllers, one in each fabric; makes the two fabrics if there are none. */
-export function addArray(sketch: Sketch, siteId?: ElementId): SanArray {
+export function addArray(sketch: EditBuilder, siteId?: ElementId): SanArray {
   const { index } = sketch;
   const count = index.all(SanArray).length;
   const targetName = unusedText(index, (at) => `iqn.2024-05.org.example.san:array${at + 1}`);
@@ -32,7 +32,7 @@ export function addArray(sketch: Sketch, siteId?: ElementId): SanArray {
 }
 
 /** Adds a switch with a storage network of its own, so that two switches never share a fault. */
-export function addSwitch(sketch: Sketch, siteId?: ElementId): SanSwitch {
+export function addSwitch(sketch: EditBuilder, siteId?: ElementId): SanSwitch {
   const names = new Set(sketch.index.all(SanSwitch).map((fabric) => fabric.name));
   const letters = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'];
   const letter = letters.find((candidate) => !names.has(`Switch ${candidate}`)) ?? String(names.size + 1);
@@ -45,7 +45,7 @@ export function addSwitch(sketch: Sketch, siteId?: ElementId): SanSwitch {
 }
 
 /** Adds a LUN of 1 TiB with a number, alias and WWID that no other has, under HA-LVM (lvmsystemid(7)). */
-export function addLun(sketch: Sketch, arrayId: ElementId): Lun {
+export function addLun(sketch: EditBuilder, arrayId: ElementId): Lun {
   const { index } = sketch;
   const number = unusedNumber(
     index.by(Lun, 'arrayId', arrayId).map((lun) => lun.number),

@@ -1,8 +1,8 @@
-import type { CanvasBox, CanvasPart } from '../../../core/diagram/canvasPart.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { printSize } from '../../../core/model/size.ts';
+import type { CanvasBox, CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
 import { Network } from '../../common/index.ts';
-import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../elements.ts';
+import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../model/elements.ts';
 
 /** Arrays with their controllers and LUNs, switches, and the paths between. */
 export function canvas(index: DesignIndex): readonly CanvasPart[] {

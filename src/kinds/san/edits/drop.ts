@@ -1,10 +1,10 @@
-import { sketchEdit } from '../../../core/edits/sketch.ts';
-import { allow, firstAllowed, refuse, type Verdict } from '../../../core/edits/verdict.ts';
-import type { EditContext } from '../../../core/kind/clusterKind.ts';
-import { isA, type ElementBase } from '../../../core/model/element.ts';
+import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { unusedNumber } from '../../../core/edits/unused.ts';
+import { allow, firstAllowed, refuse, type Verdict } from '../../../core/edits/verdict.ts';
+import { isA, type ElementBase } from '../../../core/model/element.ts';
 import { Mount, Server, Site } from '../../common/index.ts';
-import { Lun, SanArray, SanSwitch } from '../elements.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { Lun, SanArray, SanSwitch } from '../model/elements.ts';
 import { addArray, addLun, addSwitch } from './arrays.ts';
 import { addPaths, linkMount, mountLun } from './mapping.ts';
 
@@ -17,13 +17,13 @@ export function dropNew(item: string, target: ElementBase | undefined, { index }
       if (target && !site) return undefined;
       return allow(
         `Add a SAN array${where}`,
-        sketchEdit(index.catalog, (sketch) => addArray(sketch, site?.id)),
+        buildEdit(index.catalog, (sketch) => addArray(sketch, site?.id)),
       );
     case 'san-switch':
       if (target && !site) return undefined;
       return allow(
         `Add a SAN switch${where}`,
-        sketchEdit(index.catalog, (sketch) => addSwitch(sketch, site?.id)),
+        buildEdit(index.catalog, (sketch) => addSwitch(sketch, site?.id)),
       );
     case 'lun':
       return dropLun(target, { index });
@@ -47,7 +47,7 @@ function dropLun(target: ElementBase | undefined, { index }: Pick<EditContext, '
   }
   return allow(
     `Add a LUN to ${array.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       addLun(sketch, array.id);
     }),
   );
@@ -72,7 +72,7 @@ export function dropMoved(
   if (isA(Site, target) && moved.siteId !== target.id) {
     return allow(
       `Put ${moved.name} into ${target.name}`,
-      sketchEdit(index.catalog, (sketch) => sketch.patch<SanArray | SanSwitch>(moved, { siteId: target.id })),
+      buildEdit(index.catalog, (sketch) => sketch.patch<SanArray | SanSwitch>(moved, { siteId: target.id })),
     );
   }
   const site = target ? undefined : index.find(Site, moved.siteId);
@@ -80,7 +80,7 @@ export function dropMoved(
     site &&
     allow(
       `Take ${moved.name} out of ${site.name}`,
-      sketchEdit(index.catalog, (sketch) => sketch.patch<SanArray | SanSwitch>(moved, { siteId: undefined })),
+      buildEdit(index.catalog, (sketch) => sketch.patch<SanArray | SanSwitch>(moved, { siteId: undefined })),
     )
   );
 }
@@ -89,7 +89,7 @@ function moveLun(lun: Lun, array: SanArray, { index }: EditContext): Verdict {
   if (lun.arrayId === array.id) return refuse(`${lun.name} is cut out of ${array.name} already.`);
   return allow(
     `Move ${lun.name} to ${array.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       const taken = sketch.index.by(Lun, 'arrayId', array.id).map((other) => other.number);
       sketch.patch(lun, {
         arrayId: array.id,
@@ -110,7 +110,7 @@ function connectOneWay(from: ElementBase, to: ElementBase, { index }: EditContex
   if (isA(Server, from) && isA(SanArray, to)) {
     return allow(
       `Connect ${from.name} to ${to.name} over every switch`,
-      sketchEdit(index.catalog, (sketch) => addPaths(sketch, to, from.id)),
+      buildEdit(index.catalog, (sketch) => addPaths(sketch, to, from.id)),
     );
   }
   return undefined;

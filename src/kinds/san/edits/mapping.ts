@@ -1,26 +1,26 @@
-import { isInSubnet } from '../../../core/configs/subnet.ts';
-import { sketchEdit, type Sketch } from '../../../core/edits/sketch.ts';
+import { buildEdit, type EditBuilder } from '../../../core/edits/editBuilder.ts';
 import { unusedText } from '../../../core/edits/unused.ts';
 import { allow, refuse, type Verdict } from '../../../core/edits/verdict.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
+import { isInSubnet } from '../../../core/network/subnet.ts';
 import {
   addMount,
+  addMountStandby,
   addTwinMount,
+  assignAddress,
   Filesystem,
   formatWith,
-  giveAddress,
   isClusterFilesystem,
-  letMountMove,
   mountsOf,
   Network,
   Server,
   type Mount,
 } from '../../common/index.ts';
-import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../elements.ts';
+import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../model/elements.ts';
 
 /** Makes a LUN visible to a server: initiator name, a path through every switch, address in every fabric, mapping. */
-export function mapLun(sketch: Sketch, lunId: ElementId, serverId: ElementId): void {
+export function mapLun(sketch: EditBuilder, lunId: ElementId, serverId: ElementId): void {
   const lun = sketch.index.find(Lun, lunId);
   const array = sketch.index.find(SanArray, lun?.arrayId);
   if (!lun || !array) return;
@@ -30,7 +30,7 @@ export function mapLun(sketch: Sketch, lunId: ElementId, serverId: ElementId): v
   addPaths(sketch, array, serverId);
 }
 
-function addInitiator(sketch: Sketch, array: SanArray, serverId: ElementId): Initiator {
+function addInitiator(sketch: EditBuilder, array: SanArray, serverId: ElementId): Initiator {
   const host =
     sketch.index
       .find(Server, serverId)
@@ -45,7 +45,7 @@ function addInitiator(sketch: Sketch, array: SanArray, serverId: ElementId): Ini
 }
 
 /** One path through each switch to each controller of the array that the switch reaches. */
-export function addPaths(sketch: Sketch, array: SanArray, serverId: ElementId): void {
+export function addPaths(sketch: EditBuilder, array: SanArray, serverId: ElementId): void {
   const { index } = sketch;
   const host = index.find(Server, serverId)?.name ?? 'server';
   const known = new Set(index.by(SanPath, 'serverId', serverId).map((path) => `${path.switchId} ${path.controllerId}`));
@@ -58,7 +58,7 @@ export function addPaths(sketch: Sketch, array: SanArray, serverId: ElementId): 
         controllerId: controller.id,
       });
       if (array.transport === 'iscsi' && fabric.networkId !== undefined)
-        giveAddress(sketch, serverId, fabric.networkId);
+        assignAddress(sketch, serverId, fabric.networkId);
     }
   }
 }
@@ -89,7 +89,7 @@ export function mapVerdict(lun: Lun, server: Server, index: DesignIndex): Verdic
   if (isMapped(index, lun, server.id)) return refuse(`${lun.name} is mapped to ${server.name} already.`);
   return allow(
     `Map ${lun.name} to ${server.name}`,
-    sketchEdit(index.catalog, (sketch) => mapLun(sketch, lun.id, server.id)),
+    buildEdit(index.catalog, (sketch) => mapLun(sketch, lun.id, server.id)),
   );
 }
 
@@ -109,15 +109,15 @@ export function mountLun(lun: Lun, server: Server, index: DesignIndex): Verdict 
   if (mount && !(filesystem && isClusterFilesystem(filesystem))) {
     return allow(
       `Let the mount of ${lun.name} move to ${server.name}`,
-      sketchEdit(index.catalog, (sketch) => {
+      buildEdit(index.catalog, (sketch) => {
         mapLun(sketch, lun.id, server.id);
-        letMountMove(sketch, mount, server.id);
+        addMountStandby(sketch, mount, server.id);
       }),
     );
   }
   return allow(
     `Mount ${lun.name} on ${server.name}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       mapLun(sketch, lun.id, server.id);
       const source = formatWith(sketch, lun.id, 'xfs');
       if (mount) addTwinMount(sketch, source.id, { serverId: server.id, stem: lun.alias });
@@ -127,7 +127,7 @@ export function mountLun(lun: Lun, server: Server, index: DesignIndex): Verdict 
 }
 
 function addFirstMount(
-  sketch: Sketch,
+  sketch: EditBuilder,
   lun: Lun,
   { sourceId, serverId }: { sourceId: ElementId; serverId: ElementId },
 ): void {
@@ -148,7 +148,7 @@ export function linkMount(mount: Mount, lun: Lun, index: DesignIndex): Verdict {
   }
   return allow(
     `Mount ${lun.name} at ${mount.path}${server ? ` of ${server.name}` : ''}`,
-    sketchEdit(index.catalog, (sketch) => {
+    buildEdit(index.catalog, (sketch) => {
       for (const serverId of [mount.serverId, ...mount.standbyIds]) mapLun(sketch, lun.id, serverId);
       sketch.patch(mount, { sourceId: formatWith(sketch, lun.id, 'xfs').id });
     }),

@@ -1,6 +1,6 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { byName } from '../../../core/rules/sayNames.ts';
-import { Lun, SanArray, type Initiator } from '../elements.ts';
+import { byName } from '../../../core/rules/formatNames.ts';
+import { Lun, SanArray, type Initiator } from '../model/elements.ts';
 
 /** The arrays that have LUNs mapped to an initiator. */
 export function arraysOf(initiator: Initiator, index: DesignIndex): readonly SanArray[] {

@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { byName } from '../../../core/rules/sayNames.ts';
+import { byName } from '../../../core/rules/formatNames.ts';
 import { Network } from '../../common/index.ts';
-import { SanController, SanPath, SanSwitch, type SanArray } from '../elements.ts';
+import { SanController, SanPath, SanSwitch, type SanArray } from '../model/elements.ts';
 
 /** The networks over which servers log in to an array, by name. */
 export function loginNetworks(array: SanArray, index: DesignIndex): readonly Network[] {

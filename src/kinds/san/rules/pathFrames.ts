@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementBase } from '../../../core/model/element.ts';
 import { Network } from '../../common/index.ts';
-import { SanArray, SanController, SanSwitch, type SanPath } from '../elements.ts';
+import { SanArray, SanController, SanSwitch, type SanPath } from '../model/elements.ts';
 
 /** A part of a path and the bytes of its largest frame, where told. */
 export interface FramePart {
@@ -39,7 +39,7 @@ export function pathFrames(path: SanPath, index: DesignIndex): PathFrames | unde
 }
 
 /** The MTUs for a message: "9000 bytes (san-a), 1500 bytes (Switch A)". */
-export function sayFrames({ ends, between }: PathFrames): string {
+export function formatFrames({ ends, between }: PathFrames): string {
   const told = between === undefined ? ends : [...ends, between];
   return told.map(({ part, mtu }) => `${mtu} bytes (${part.name})`).join(', ');
 }

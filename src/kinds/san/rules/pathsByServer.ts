@@ -1,6 +1,6 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { SanController, SanPath, type SanArray } from '../elements.ts';
+import { SanController, SanPath, type SanArray } from '../model/elements.ts';
 
 /** The drawn paths that end at an array, by the server that they begin at. */
 export function pathsByServer(array: SanArray, index: DesignIndex): ReadonlyMap<ElementId, readonly SanPath[]> {

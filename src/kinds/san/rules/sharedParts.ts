@@ -1,9 +1,9 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../../core/model/element.ts';
 import { perIndex } from '../../../core/rules/perIndex.ts';
-import { Network, placeOf, type Server, soleDomains } from '../../common/index.ts';
-import { SanController, SanPath, SanSwitch, type SanArray } from '../elements.ts';
-import { portsOf } from '../sanPaths.ts';
+import { Network, placeOf, soleDomains, type Server } from '../../common/index.ts';
+import { SanController, SanPath, SanSwitch, type SanArray } from '../model/elements.ts';
+import { portsOf } from '../model/sanPaths.ts';
 
 /** The switches that lead to an array, by the array. */
 const fabricsOf = perIndex((index) => {

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'stop, with GFS2': {
       design: change('drbd-dual-primary', { 'cluster-kolab': { noQuorumPolicy: 'stop' } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: true,
     },
   },

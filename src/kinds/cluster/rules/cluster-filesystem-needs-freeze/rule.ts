@@ -1,5 +1,5 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
-import { Cluster } from '../../elements.ts';
+import { Cluster } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { mountsClusterFilesystem } from '../mountsClusterFilesystem.ts';
 

@@ -11,7 +11,7 @@ ruleCases(rule, {
         }),
         { 'cluster-other': { clusterName: 'kolab' } },
       ),
-      blames: ['cluster-kolab', 'cluster-other'],
+      reports: ['cluster-kolab', 'cluster-other'],
     },
   },
   good: {

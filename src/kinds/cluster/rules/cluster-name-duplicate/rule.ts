@@ -1,7 +1,7 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Cluster } from '../../elements.ts';
+import { Cluster } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'cluster/cluster-name-duplicate',
@@ -15,11 +15,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${cluster.name} has the cluster name ${cluster.clusterName}, as has ${sayNames(others)}.`,
+        message: `${cluster.name} has the cluster name ${cluster.clusterName}, as has ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Cluster, ({ clusterName }) => (clusterName === '' ? [] : [clusterName]));
+const findSharers = findDuplicates(Cluster, ({ clusterName }) => (clusterName === '' ? [] : [clusterName]));

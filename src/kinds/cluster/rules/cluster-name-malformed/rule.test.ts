@@ -6,15 +6,15 @@ ruleCases(rule, {
   bad: {
     'a blank': {
       design: change('drbd-single-primary', { 'cluster-kolab': { clusterName: 'my cluster' } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
     },
     '33 characters': {
       design: change('drbd-single-primary', { 'cluster-kolab': { clusterName: 'x'.repeat(33) } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
     },
     none: {
       design: change('drbd-single-primary', { 'cluster-kolab': { clusterName: '' } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Cluster } from '../../elements.ts';
-import { isClusterName } from '../../isClusterName.ts';
+import { Cluster } from '../../model/elements.ts';
+import { isClusterName } from '../../model/isClusterName.ts';
 
 export const rule = defineRule({
   id: 'cluster/cluster-name-malformed',
@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'corosync.conf(5), cluster_name' }, { title: 'mkfs.gfs2(8), locktable' }],
   appliesTo: [Cluster],
   check(cluster, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: cluster,
       index,
       field: 'clusterName',

@@ -12,8 +12,8 @@ ruleCases(rule, {
   bad: {
     '17 characters': {
       design: ocfs2('abcdefghijklmnopq'),
-      blames: ['cluster-kolab'],
-      says: /17 characters/,
+      reports: ['cluster-kolab'],
+      message: /17 characters/,
       fixable: false,
     },
   },

@@ -1,8 +1,8 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Filesystem, Mount } from '../../../common/index.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Cluster } from '../../elements.ts';
-import { isClusterName } from '../../isClusterName.ts';
+import { Cluster } from '../../model/elements.ts';
+import { isClusterName } from '../../model/isClusterName.ts';
 import { membersByName } from '../membersByName.ts';
 
 export const rule = defineRule({
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (onOcfs2.length === 0) return [];
     return [
       {
-        message: `The cluster name ${cluster.clusterName} has ${cluster.clusterName.length} characters; the OCFS2 of ${sayNames(onOcfs2)} holds 16.`,
+        message: `The cluster name ${cluster.clusterName} has ${cluster.clusterName.length} characters; the OCFS2 of ${formatNames(onOcfs2)} holds 16.`,
         related: onOcfs2.map(({ id }) => id),
       },
     ];

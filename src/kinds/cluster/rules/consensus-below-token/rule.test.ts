@@ -7,13 +7,13 @@ ruleCases(rule, {
   bad: {
     'what is right for two is too short for three': {
       design: change(threeMembers, { 'cluster-kolab': { consensus: 4_379 } }),
-      blames: ['cluster-kolab'],
-      says: /4379 ms .* 3650 ms/,
+      reports: ['cluster-kolab'],
+      message: /4379 ms .* 3650 ms/,
       fixable: true,
     },
     'a longer token': {
       design: change(threeMembers, { 'cluster-kolab': { token: 10_000, consensus: 12_000 } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
     },
   },
   good: {

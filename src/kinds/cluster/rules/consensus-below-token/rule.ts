@@ -1,6 +1,6 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
-import { Cluster } from '../../elements.ts';
-import { tokenTimeout } from '../../tokenTimeout.ts';
+import { Cluster } from '../../model/elements.ts';
+import { tokenTimeout } from '../../model/tokenTimeout.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { membersByName } from '../membersByName.ts';
 

@@ -1,6 +1,6 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Member, QuorumDevice } from '../../elements.ts';
+import { Member, QuorumDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -15,8 +15,8 @@ ruleCases(rule, {
             votes: 1,
           });
       }),
-      blames: ['cluster-kolab'],
-      says: /4 votes/,
+      reports: ['cluster-kolab'],
+      message: /4 votes/,
     },
     'three members, one with two votes': {
       design: extend('drbd-single-primary', (build) => {
@@ -27,7 +27,7 @@ ruleCases(rule, {
           votes: 2,
         });
       }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
     },
   },
   good: {

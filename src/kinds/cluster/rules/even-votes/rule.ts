@@ -1,5 +1,5 @@
-import { Cluster, QuorumDevice } from '../../elements.ts';
-import { quorumOptions } from '../../quorumOptions.ts';
+import { Cluster, QuorumDevice } from '../../model/elements.ts';
+import { quorumOptions } from '../../model/quorumOptions.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { membersByName } from '../membersByName.ts';
 

@@ -6,12 +6,12 @@ ruleCases(rule, {
   bad: {
     'no address': {
       design: change('drbd-single-primary', { 'fence-bob': { ip: '' } }),
-      blames: ['fence-bob'],
-      says: /has no address/,
+      reports: ['fence-bob'],
+      message: /has no address/,
     },
     'a blank in it': {
       design: change('drbd-single-primary', { 'fence-bob': { ip: '10.3.1.32 ' } }),
-      blames: ['fence-bob'],
+      reports: ['fence-bob'],
     },
   },
   good: {

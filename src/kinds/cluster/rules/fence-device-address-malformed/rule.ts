@@ -1,7 +1,7 @@
-import { isHostName } from '../../../../core/configs/isHostName.ts';
-import { isIpAddress } from '../../../../core/configs/isIpAddress.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
-import { FenceDevice } from '../../elements.ts';
+import { isHostName } from '../../../../core/network/isHostName.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
+import { FenceDevice } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -13,7 +13,7 @@ export const rule = definePacemakerRule({
   appliesTo: [FenceDevice],
   check(device, { index }) {
     if (device.agent === 'fence_sbd' || device.agent === 'fence_kdump') return [];
-    return refuseMalformed({
+    return reportMalformed({
       owner: device,
       index,
       field: 'ip',

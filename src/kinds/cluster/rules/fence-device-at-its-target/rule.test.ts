@@ -9,11 +9,11 @@ ruleCases(rule, {
   bad: {
     'an address of the server': {
       design: at('192.0.2.32'),
-      blames: ['fence-bob'],
-      says: /which is bob itself/,
+      reports: ['fence-bob'],
+      message: /which is bob itself/,
       fixable: false,
     },
-    'its host name': { design: at('bob'), blames: ['fence-bob'] },
+    'its host name': { design: at('bob'), reports: ['fence-bob'] },
   },
   good: {
     'a board of its own': template('drbd-single-primary'),

@@ -1,8 +1,8 @@
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { canonicalIp } from '../../../../core/configs/subnet.ts';
+import { canonicalIp } from '../../../../core/network/subnet.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { Address, Server } from '../../../common/index.ts';
-import { FenceDevice } from '../../elements.ts';
-import { fenceAddress } from '../../fenceAddress.ts';
+import { FenceDevice } from '../../model/elements.ts';
+import { fenceAddress } from '../../model/fenceAddress.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -30,7 +30,7 @@ export const rule = definePacemakerRule({
     if (own === undefined) return [];
     return [
       {
-        message: `${device.name} is told to be at ${address}, which is ${sayName(index, own)} itself.`,
+        message: `${device.name} is told to be at ${address}, which is ${formatName(index, own)} itself.`,
         related: [own],
       },
     ];

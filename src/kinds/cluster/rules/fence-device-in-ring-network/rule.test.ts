@@ -1,6 +1,6 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { FenceDevice } from '../../elements.ts';
+import { FenceDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const inRing = change('drbd-single-primary', { 'fence-bob': { ip: '10.2.1.132' } });
@@ -14,12 +14,12 @@ ruleCases(rule, {
   bad: {
     'IPMI in a ring': {
       design: inRing,
-      blames: ['member-bob'],
-      says: /fence_bob reaches bob only over ring/,
+      reports: ['member-bob'],
+      message: /fence_bob reaches bob only over ring/,
       fixable: false,
     },
-    'both ways in a ring': { design: also({ ip: '10.2.1.140' }), blames: ['member-bob'] },
-    'both have to succeed': { design: also({ level: 1 }), blames: ['member-bob'] },
+    'both ways in a ring': { design: also({ ip: '10.2.1.140' }), reports: ['member-bob'] },
+    'both have to succeed': { design: also({ level: 1 }), reports: ['member-bob'] },
   },
   good: {
     'a management network': template('drbd-single-primary'),

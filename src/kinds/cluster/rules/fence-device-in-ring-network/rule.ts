@@ -1,9 +1,9 @@
-import { isInSubnet } from '../../../../core/configs/subnet.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
+import { isInSubnet } from '../../../../core/network/subnet.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { Network } from '../../../common/index.ts';
-import { Cluster, Member } from '../../elements.ts';
-import { fenceAddress } from '../../fenceAddress.ts';
-import { fenceAlternatives } from '../../fenceAlternatives.ts';
+import { Cluster, Member } from '../../model/elements.ts';
+import { fenceAddress } from '../../model/fenceAddress.ts';
+import { fenceAlternatives } from '../../model/fenceAlternatives.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -31,7 +31,7 @@ export const rule = definePacemakerRule({
     const devices = ways.flat();
     return [
       {
-        message: `${sayNames(devices)} reaches ${sayName(index, member.serverId)} only over ${sayNames(networks)}, a ring of ${cluster.name}.`,
+        message: `${formatNames(devices)} reaches ${formatName(index, member.serverId)} only over ${formatNames(networks)}, a ring of ${cluster.name}.`,
         related: [...devices, ...networks].map(({ id }) => id),
       },
     ];

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { fencingDesigns, quorumDeviceDesign } from '../../../../../tests/fencingDesigns.ts';
 import { change, extend, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { fencingDesigns, quorumDeviceDesign } from '../../../../../tests/support/fencingDesigns.ts';
+import { engine } from '../../../../engine/engine.ts';
 import { FailureDomain, Site } from '../../../common/index.ts';
-import { workbench } from '../../../../workbench.ts';
-import { FenceDevice } from '../../elements.ts';
+import { FenceDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const powered = extend('drbd-single-primary', (build) => {
@@ -49,14 +49,14 @@ ruleCases(rule, {
   bad: {
     'IPMI alone, on the feed of its server': {
       design: onOneFeed,
-      blames: ['member-alice'],
-      says: /When feed-a fails, alice is down and fence_alice/,
+      reports: ['member-alice'],
+      message: /When feed-a fails, alice is down and fence_alice/,
       fixable: false,
     },
     'the second level hangs on the same feed': {
       design: change(withStrip, { pdu: { domainIds: ['feed-a'] } }),
-      blames: ['member-alice'],
-      says: /fence_alice and pdu/,
+      reports: ['member-alice'],
+      message: /fence_alice and pdu/,
     },
     'a virtual server and its hypervisor': {
       design: change(powered, {
@@ -64,50 +64,50 @@ ruleCases(rule, {
         'server-alice': { domainIds: ['feed-a'] },
         'fence-alice': { agent: 'fence_virsh', domainIds: ['feed-a'] },
       }),
-      blames: ['member-alice'],
+      reports: ['member-alice'],
     },
     'one of two strips that must both act': {
       design: change(withStrip, { 'fence-alice': { agent: 'fence_apc_snmp', level: 2, domainIds: ['feed-a'] } }),
-      blames: ['member-alice'],
+      reports: ['member-alice'],
     },
     'IPMI alone, in a room of its own': {
       design: rooms,
-      blames: ['member-alice', 'member-bob'],
-      says: /^When Room [12] fails, (alice|bob) is down and fence_(alice|bob) cannot confirm it/,
+      reports: ['member-alice', 'member-bob'],
+      message: /^When Room [12] fails, (alice|bob) is down and fence_(alice|bob) cannot confirm it/,
       fixable: true,
     },
     'a room and a feed': {
       design: change(inRooms(onOneFeed), { 'server-bob': { siteId: undefined } }),
-      blames: ['member-alice'],
-      says: /^When Room 1 or feed-a fails/,
+      reports: ['member-alice'],
+      message: /^When Room 1 or feed-a fails/,
     },
     'two rooms without a third vote, where a watchdog stops nobody': {
       design: inRooms('drbd-single-primary'),
-      blames: ['member-alice', 'member-bob'],
+      reports: ['member-alice', 'member-bob'],
       fixable: false,
     },
     'quorum is ignored': {
       design: change(rooms, { 'cluster-kolab': { noQuorumPolicy: 'ignore' } }),
-      blames: ['member-alice', 'member-bob'],
+      reports: ['member-alice', 'member-bob'],
       fixable: false,
     },
     'racks are to be apart, and only rooms are told': {
       design: () => ({ ...rooms(), separation: 'rack' }),
-      blames: ['member-alice', 'member-bob'],
+      reports: ['member-alice', 'member-bob'],
     },
     'the watchdog vouches for bob only': {
       design: also({ targetIds: ['server-bob'] }),
-      blames: ['member-alice'],
+      reports: ['member-alice'],
       fixable: true,
     },
     'SBD vouches for bob only, on a disk that alice does not reach': {
       design: also({ targetIds: ['server-bob'], diskIds: ['disk-bob-os'] }),
-      blames: ['member-alice', 'member-bob'],
+      reports: ['member-alice', 'member-bob'],
       fixable: false,
     },
     'the watchdog and IPMI have to agree': {
       design: also({ level: 1 }),
-      blames: ['member-alice', 'member-bob'],
+      reports: ['member-alice', 'member-bob'],
       fixable: false,
     },
   },
@@ -133,8 +133,8 @@ const ofAlice = Object.entries(fencingDesigns).filter(([, make]) => 'server-alic
 
 test.each(ofAlice)('warns of what the simulation shows when a room is lost: %s', (_, make) => {
   const design = inRooms(make)();
-  const { world } = workbench.analyse(design, [{ type: 'fail', elementId: 'room-1' }]);
-  const isStuck = world.steps.some(({ text }) => text.startsWith('alice cannot be fenced'));
-  const { findings } = workbench.analyse(design);
+  const { simulation } = engine.analyze(design, [{ type: 'fail', elementId: 'room-1' }]);
+  const isStuck = simulation.steps.some(({ text }) => text.startsWith('alice cannot be fenced'));
+  const { findings } = engine.analyze(design);
   expect(findings.some(({ ruleId, elementId }) => ruleId === rule.id && elementId === 'member-alice')).toBe(isStuck);
 });

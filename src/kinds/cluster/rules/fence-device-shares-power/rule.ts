@@ -1,12 +1,12 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import { byName, sayNames } from '../../../../core/rules/sayNames.ts';
-import type { World } from '../../../../core/world/world.ts';
-import { fallenWith, losableDomains, Server } from '../../../common/index.ts';
-import { Cluster, Member } from '../../elements.ts';
-import { fenceDevicesFor } from '../../fenceAlternatives.ts';
-import { findFence } from '../../findFence.ts';
-import { memberServers } from '../../memberServers.ts';
+import type { SimulationState } from '../../../../core/model/simulationState.ts';
+import { byName, formatNames } from '../../../../core/rules/formatNames.ts';
+import { failedWith, losableDomains, Server } from '../../../common/index.ts';
+import { Cluster, Member } from '../../model/elements.ts';
+import { fenceDevicesFor } from '../../model/fenceAlternatives.ts';
+import { memberServers } from '../../model/memberServers.ts';
+import { findFence } from '../../simulation/findFence.ts';
 import { addWatchdog } from '../addWatchdog.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { isQuorateWithout } from '../isQuorateWithout.ts';
@@ -28,22 +28,24 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [Member],
-  check(member, { index, world, paths }) {
+  check(member, { index, simulation, paths }) {
     const server = index.find(Server, member.serverId);
     const cluster = index.find(Cluster, member.clusterId);
-    if (!server || cluster?.fencing !== 'on' || !isFenced(cluster, server.id, index, world)) return [];
+    if (!server || cluster?.fencing !== 'on' || !isFenced(cluster, server.id, index, simulation)) return [];
     const losses = losableDomains(server, index).filter((domain) => {
-      const failed = fallenWith(domain.id, index);
+      const failed = failedWith(domain.id, index);
       // A switch takes no power away, and where the others stop anyway another rule says so.
       if ('sort' in domain && domain.sort === 'switch') return false;
-      return isQuorateWithout(cluster, failed, index) && !isFenced(cluster, server.id, index, { ...world, failed });
+      return (
+        isQuorateWithout(cluster, failed, index) && !isFenced(cluster, server.id, index, { ...simulation, failed })
+      );
     });
     if (losses.length === 0) return [];
     const devices = fenceDevicesFor(cluster.id, server.id, index);
     const events = byName(losses).map(({ name }) => name);
     return [
       {
-        message: `When ${events.join(' or ')} fails, ${server.name} is down and ${sayNames(devices)} cannot confirm it: nothing is taken over.`,
+        message: `When ${events.join(' or ')} fails, ${server.name} is down and ${formatNames(devices)} cannot confirm it: nothing is taken over.`,
         related: [...losses, ...devices].map(({ id }) => id),
         fix: addWatchdog(cluster, { index, paths }),
       },
@@ -52,7 +54,7 @@ export const rule = definePacemakerRule({
 });
 
 /** Whether those who are left can switch the server off, as the simulation sees it. */
-function isFenced(cluster: Cluster, serverId: ElementId, index: DesignIndex, world: World): boolean {
-  const left = memberServers(index, cluster.id).flatMap(({ id }) => (world.failed.has(id) ? [] : [id]));
-  return findFence(cluster, serverId, left, { index, world }).ok;
+function isFenced(cluster: Cluster, serverId: ElementId, index: DesignIndex, simulation: SimulationState): boolean {
+  const left = memberServers(index, cluster.id).flatMap(({ id }) => (simulation.failed.has(id) ? [] : [id]));
+  return findFence(cluster, serverId, left, { index, simulation }).ok;
 }

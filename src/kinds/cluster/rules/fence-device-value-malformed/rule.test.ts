@@ -1,6 +1,6 @@
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { hypervisorDesign, sbdOnLunDesign, switchedPduDesign } from '../../../../../tests/fencingDesigns.ts';
+import { hypervisorDesign, sbdOnLunDesign, switchedPduDesign } from '../../../../../tests/support/fencingDesigns.ts';
 import { rule } from './rule.ts';
 
 const plug = (text: string) => ({ plugs: [{ targetId: 'server-alice', plug: text }] });
@@ -9,26 +9,26 @@ ruleCases(rule, {
   bad: {
     'outlets with a semicolon': {
       design: change(switchedPduDesign, { 'pdu-a': plug('1;2') }),
-      blames: ['pdu-a'],
-      says: /The outlet of pdu_a is "1;2"/,
+      reports: ['pdu-a'],
+      message: /The outlet of pdu_a is "1;2"/,
       fixable: false,
     },
-    'outlet 0': { design: change(switchedPduDesign, { 'pdu-a': plug('0') }), blames: ['pdu-a'] },
+    'outlet 0': { design: change(switchedPduDesign, { 'pdu-a': plug('0') }), reports: ['pdu-a'] },
     'an empty machine name': {
       design: change(hypervisorDesign, { 'fence-alice': plug('') }),
-      blames: ['fence-alice'],
-      says: /has no machine name/,
+      reports: ['fence-alice'],
+      message: /has no machine name/,
     },
-    'two machines': { design: change(hypervisorDesign, { 'fence-alice': plug('a,b') }), blames: ['fence-alice'] },
+    'two machines': { design: change(hypervisorDesign, { 'fence-alice': plug('a,b') }), reports: ['fence-alice'] },
     'a login with a blank': {
       design: change('drbd-single-primary', { 'fence-bob': { userName: 'root user' } }),
-      blames: ['fence-bob'],
-      says: /login name/,
+      reports: ['fence-bob'],
+      message: /login name/,
     },
     'a watchdog that is no path': {
       design: change(sbdOnLunDesign, { sbd: { watchdogDevice: 'watchdog0' } }),
-      blames: ['sbd'],
-      says: /watchdog/,
+      reports: ['sbd'],
+      message: /watchdog/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
-import { isPlainPath } from '../../../../core/configs/isPlainPath.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
-import { FenceDevice } from '../../elements.ts';
-import { isLoginName, isPlug } from '../../fenceTexts.ts';
+import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
+import { FenceDevice } from '../../model/elements.ts';
+import { isLoginName, isPlug } from '../../model/fenceTexts.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -21,7 +21,7 @@ export const rule = definePacemakerRule({
     const hasLogin = hasPlugs || agent === 'fence_ipmilan';
     return [
       ...(hasPlugs ? plugs : []).flatMap(({ plug }) =>
-        refuseMalformed({
+        reportMalformed({
           owner: device,
           index,
           field: 'plugs',
@@ -33,7 +33,7 @@ export const rule = definePacemakerRule({
         }),
       ),
       ...(hasLogin && userName !== undefined
-        ? refuseMalformed({
+        ? reportMalformed({
             owner: device,
             index,
             field: 'userName',
@@ -44,7 +44,7 @@ export const rule = definePacemakerRule({
           })
         : []),
       ...(agent === 'fence_sbd' && watchdogDevice !== undefined
-        ? refuseMalformed({
+        ? reportMalformed({
             owner: device,
             index,
             field: 'watchdogDevice',

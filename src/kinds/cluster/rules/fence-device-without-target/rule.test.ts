@@ -4,7 +4,7 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    'no target': { design: change('drbd-single-primary', { 'fence-bob': { targetIds: [] } }), blames: ['fence-bob'] },
+    'no target': { design: change('drbd-single-primary', { 'fence-bob': { targetIds: [] } }), reports: ['fence-bob'] },
   },
   good: {
     'each has one': template('drbd-single-primary'),

@@ -1,4 +1,4 @@
-import { FenceDevice } from '../../elements.ts';
+import { FenceDevice } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({

@@ -1,19 +1,19 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { FenceDevice, Member, QuorumDevice } from '../../elements.ts';
+import { FenceDevice, Member, QuorumDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'no delay at all': {
       design: change('drbd-single-primary', { 'fence-alice': { delay: 0 } }),
-      blames: ['cluster-kolab'],
-      says: /0 seconds/,
+      reports: ['cluster-kolab'],
+      message: /0 seconds/,
       fixable: true,
     },
     'the same delay for both': {
       design: change('drbd-single-primary', { 'fence-bob': { delay: 5 } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: true,
     },
     'one device for both': {
@@ -21,7 +21,7 @@ ruleCases(rule, {
         'fence-bob': null,
         'fence-alice': { targetIds: ['server-alice', 'server-bob'] },
       }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: false,
     },
     'only the second level waits': {
@@ -32,8 +32,8 @@ ruleCases(rule, {
         }),
         { 'fence-alice': { delay: 0, level: 1 } },
       ),
-      blames: ['cluster-kolab'],
-      says: /0 seconds/,
+      reports: ['cluster-kolab'],
+      message: /0 seconds/,
     },
     'a head start for the busier one, and both are idle': {
       design: change('drbd-dual-primary', {
@@ -41,11 +41,11 @@ ruleCases(rule, {
         'fence-alice': { delay: 0 },
         'service-web': null,
       }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
     },
     'a head start of nothing': {
       design: change('drbd-single-primary', { 'cluster-kolab': { priorityDelay: 0 }, 'fence-alice': { delay: 0 } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
     },
   },
   good: {

@@ -1,8 +1,8 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
-import { Cluster } from '../../elements.ts';
-import { fenceAlternatives } from '../../fenceAlternatives.ts';
-import { nodePriority } from '../../nodePriority.ts';
-import { quorumOptions } from '../../quorumOptions.ts';
+import { Cluster } from '../../model/elements.ts';
+import { fenceAlternatives } from '../../model/fenceAlternatives.ts';
+import { quorumOptions } from '../../model/quorumOptions.ts';
+import { nodePriority } from '../../simulation/nodePriority.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { membersByName } from '../membersByName.ts';
 
@@ -17,11 +17,11 @@ export const rule = definePacemakerRule({
     { title: 'Red Hat, high availability clusters: fencing delays' },
   ],
   appliesTo: [Cluster],
-  check(cluster, { index, managed, world }) {
+  check(cluster, { index, managed, simulation }) {
     const members = membersByName(cluster.id, index);
     if (cluster.fencing !== 'on' || members.length !== 2) return [];
     if (!quorumOptions(cluster, index).twoNode) return [];
-    const priorities = members.map(({ serverId }) => nodePriority(serverId, managed, world));
+    const priorities = members.map(({ serverId }) => nodePriority(serverId, managed, simulation));
     if (cluster.priorityDelay && priorities[0] !== priorities[1]) return [];
     const devices = members.map(({ serverId }) => fenceAlternatives(cluster.id, serverId, index)[0] ?? []);
     const delays = devices.map((list) => list.reduce((sum, { delay }) => sum + delay, 0));

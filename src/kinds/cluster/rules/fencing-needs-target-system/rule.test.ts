@@ -1,6 +1,6 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { FenceDevice } from '../../elements.ts';
+import { FenceDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const dump = change('drbd-single-primary', { 'fence-alice': { agent: 'fence_kdump', ip: '' } });
@@ -14,11 +14,11 @@ ruleCases(rule, {
   bad: {
     'a crash dump alone': {
       design: dump,
-      blames: ['member-alice'],
-      says: /alice is fenced by fence_alice alone/,
+      reports: ['member-alice'],
+      message: /alice is fenced by fence_alice alone/,
       fixable: false,
     },
-    'both have to succeed': { design: both(1), blames: ['member-alice'] },
+    'both have to succeed': { design: both(1), reports: ['member-alice'] },
   },
   good: {
     IPMI: template('drbd-single-primary'),

@@ -1,7 +1,7 @@
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { Cluster, Member } from '../../elements.ts';
-import { fenceAlternatives } from '../../fenceAlternatives.ts';
-import { NEEDS_TARGET } from '../../needsTarget.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
+import { Cluster, Member } from '../../model/elements.ts';
+import { fenceAlternatives } from '../../model/fenceAlternatives.ts';
+import { NEEDS_TARGET } from '../../model/needsTarget.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -26,7 +26,7 @@ export const rule = definePacemakerRule({
     const devices = ways.flat();
     return [
       {
-        message: `${sayName(index, member.serverId)} is fenced by ${sayNames(devices)} alone, which needs the system of the server that it is to stop.`,
+        message: `${formatName(index, member.serverId)} is fenced by ${formatNames(devices)} alone, which needs the system of the server that it is to stop.`,
         related: devices.map(({ id }) => id),
       },
     ];

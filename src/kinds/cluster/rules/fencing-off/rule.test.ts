@@ -6,12 +6,12 @@ ruleCases(rule, {
   bad: {
     'switched off': {
       design: change('drbd-single-primary', { 'cluster-kolab': { fencing: 'off' } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: true,
     },
     'switched off, and no device is there': {
       design: change('drbd-single-primary', { 'cluster-kolab': { fencing: 'off' }, 'fence-bob': null }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: false,
     },
   },

@@ -1,7 +1,7 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { QuorumDevice } from '../../elements.ts';
 import { threeMembers } from '../../../../../tests/rules/threeMembers.ts';
+import { QuorumDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const device = { clusterId: 'cluster-kolab', algorithm: 'ffsplit' } as const;
@@ -11,7 +11,7 @@ const three = extend(threeMembers, (build) => {
 
 ruleCases(rule, {
   bad: {
-    'three members': { design: three, blames: ['qdevice'], says: /3 members/, fixable: false },
+    'three members': { design: three, reports: ['qdevice'], message: /3 members/, fixable: false },
   },
   good: {
     lms: change(three, { qdevice: { algorithm: 'lms' } }),

@@ -1,5 +1,5 @@
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { QuorumDevice } from '../../elements.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
+import { QuorumDevice } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { membersByName } from '../membersByName.ts';
 
@@ -20,7 +20,7 @@ export const rule = definePacemakerRule({
     if (device.algorithm !== 'ffsplit' || members.length < 3 || members.length % 2 === 0) return [];
     return [
       {
-        message: `${sayName(index, device.clusterId)} has ${members.length} members, and ${device.name} decides between equal halves, which an odd number does not have.`,
+        message: `${formatName(index, device.clusterId)} has ${members.length} members, and ${device.name} decides between equal halves, which an odd number does not have.`,
         related: members.map(({ id }) => id),
       },
     ];

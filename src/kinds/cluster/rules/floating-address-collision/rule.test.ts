@@ -6,12 +6,12 @@ ruleCases(rule, {
   bad: {
     'it is the address of alice': {
       design: change('drbd-single-primary', { 'floating-address-192-0-2-10': { ip: '192.0.2.31' } }),
-      blames: ['floating-address-192-0-2-10'],
-      says: /alice/,
+      reports: ['floating-address-192-0-2-10'],
+      message: /alice/,
     },
     'two groups share it': {
       design: change('drbd-cross-link', { 'floating-address-192-0-2-12': { ip: '192.0.2.11' } }),
-      blames: ['floating-address-192-0-2-11', 'floating-address-192-0-2-12'],
+      reports: ['floating-address-192-0-2-11', 'floating-address-192-0-2-12'],
     },
   },
   good: {

@@ -1,8 +1,8 @@
-import { canonicalIp } from '../../../../core/configs/subnet.ts';
+import { canonicalIp } from '../../../../core/network/subnet.ts';
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
 import { Address, FloatingAddress } from '../../../common/index.ts';
 
 export const rule = defineRule({
@@ -19,13 +19,13 @@ export const rule = defineRule({
     if (users.length === 0) return [];
     return [
       {
-        message: `The floating address ${address.ip} is used again by ${sayNames(users)}.`,
+        message: `The floating address ${address.ip} is used again by ${formatNames(users)}.`,
         related: users.flatMap((user) => user?.id ?? []),
       },
     ];
   },
 });
 
-const findSharers = sharing(FloatingAddress, ({ ip }) => [canonicalIp(ip) ?? []].flat());
+const findSharers = findDuplicates(FloatingAddress, ({ ip }) => [canonicalIp(ip) ?? []].flat());
 
 const fixedAddresses = elementsByKey(Address, ({ ip }) => [canonicalIp(ip) ?? []].flat());

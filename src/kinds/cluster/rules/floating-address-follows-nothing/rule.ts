@@ -1,8 +1,8 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { isA } from '../../../../core/model/element.ts';
+import { byName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { byName } from '../../../../core/rules/sayNames.ts';
 import { dataMountOf, FloatingAddress, groupOf, Mount, Service } from '../../../common/index.ts';
 
 export const rule = defineRule({

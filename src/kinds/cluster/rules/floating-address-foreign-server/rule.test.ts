@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'bob is not in the network': {
       design: change('drbd-single-primary', { 'address-bob-client': null }),
-      blames: ['floating-address-192-0-2-10'],
-      says: /bob/,
+      reports: ['floating-address-192-0-2-10'],
+      message: /bob/,
     },
   },
   good: {

@@ -1,5 +1,5 @@
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
 import { Address, FloatingAddress, groupOf } from '../../../common/index.ts';
 
 export const rule = defineRule({
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (strangers.length === 0) return [];
     return [
       {
-        message: `The floating address ${address.ip} may move to ${sayNames(strangers.map((id) => index.get(id)))}, which has no address in ${sayName(index, address.networkId)}.`,
+        message: `The floating address ${address.ip} may move to ${formatNames(strangers.map((id) => index.get(id)))}, which has no address in ${formatName(index, address.networkId)}.`,
         related: strangers,
       },
     ];

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'a number above 255': {
       design: change('drbd-single-primary', { 'floating-address-192-0-2-10': { ip: '192.0.2.300' } }),
-      blames: ['floating-address-192-0-2-10'],
+      reports: ['floating-address-192-0-2-10'],
     },
   },
   good: {

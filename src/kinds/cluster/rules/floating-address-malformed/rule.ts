@@ -1,5 +1,5 @@
-import { isIpAddress } from '../../../../core/configs/isIpAddress.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { FloatingAddress } from '../../../common/index.ts';
 
@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'ocf_heartbeat_IPaddr2(7), ip' }],
   appliesTo: [FloatingAddress],
   check(address, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: address,
       index,
       field: 'ip',

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'another subnet': {
       design: change('drbd-single-primary', { 'floating-address-192-0-2-10': { ip: '198.51.100.10' } }),
-      blames: ['floating-address-192-0-2-10'],
-      says: /192.0.2.0\/24/,
+      reports: ['floating-address-192-0-2-10'],
+      message: /192.0.2.0\/24/,
     },
   },
   good: {

@@ -1,4 +1,4 @@
-import { canonicalIp, isInSubnet, parseSubnet } from '../../../../core/configs/subnet.ts';
+import { canonicalIp, isInSubnet, parseSubnet } from '../../../../core/network/subnet.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { FloatingAddress, Network } from '../../../common/index.ts';
 

@@ -10,7 +10,7 @@ const mountedOn = (count: number) =>
 
 ruleCases(rule, {
   bad: {
-    '17 servers': { design: mountedOn(17), blames: [FS], says: /17 servers/, fixable: false },
+    '17 servers': { design: mountedOn(17), reports: [FS], message: /17 servers/, fixable: false },
   },
   good: {
     '16 servers': mountedOn(16),

@@ -8,8 +8,8 @@ ruleCases(rule, {
   bad: {
     'two servers': {
       design: change('drbd-dual-primary', { [FS]: { locking: 'lock_nolock' } }),
-      blames: [FS],
-      says: /alice and bob mount it/,
+      reports: [FS],
+      message: /alice and bob mount it/,
       fixable: true,
     },
   },

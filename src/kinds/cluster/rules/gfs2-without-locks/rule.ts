@@ -1,6 +1,6 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Filesystem } from '../../../common/index.ts';
 import { mountingServers } from '../mountingServers.ts';
 
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (serverIds.length < 2) return [];
     return [
       {
-        message: `${filesystem.name} is made with lock_nolock, and ${sayNames(serverIds.map((id) => index.get(id)))} mount it without knowing of each other.`,
+        message: `${filesystem.name} is made with lock_nolock, and ${formatNames(serverIds.map((id) => index.get(id)))} mount it without knowing of each other.`,
         related: serverIds,
         fix: {
           label: `Let ${filesystem.name} lock through DLM`,

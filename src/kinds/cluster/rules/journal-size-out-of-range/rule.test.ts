@@ -7,8 +7,8 @@ const sized = (journalSize: number) => change('drbd-dual-primary', { [FS]: { jou
 
 ruleCases(rule, {
   bad: {
-    'below the least': { design: sized(7), blames: [FS], says: /have 7 MiB/, fixable: true },
-    'above the most': { design: sized(1_025), blames: [FS] },
+    'below the least': { design: sized(7), reports: [FS], message: /have 7 MiB/, fixable: true },
+    'above the most': { design: sized(1_025), reports: [FS] },
   },
   good: {
     'the least': sized(8),

@@ -1,5 +1,5 @@
-import { defineRule } from '../../../../core/rules/rule.ts';
 import { printSize } from '../../../../core/model/size.ts';
+import { defineRule } from '../../../../core/rules/rule.ts';
 import { Disk, Filesystem } from '../../../common/index.ts';
 import { possibleServers } from '../mountingServers.ts';
 

@@ -8,13 +8,13 @@ ruleCases(rule, {
   bad: {
     'one journal for two': {
       design: change('drbd-dual-primary', { [FS]: { journals: 1 } }),
-      blames: [FS],
-      says: /room for 1 servers at once, and 2 mount it: alice and bob/,
+      reports: [FS],
+      message: /room for 1 servers at once, and 2 mount it: alice and bob/,
       fixable: true,
     },
     'one slot for two': {
       design: change('drbd-dual-primary', { [FS]: { journals: 1, fsType: 'ocfs2' } }),
-      blames: [FS],
+      reports: [FS],
     },
   },
   good: {

@@ -1,6 +1,6 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Filesystem, isClusterFilesystem } from '../../../common/index.ts';
 import { mountingServers } from '../mountingServers.ts';
 
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (filesystem.journals === undefined || !isClusterFilesystem(filesystem)) return [];
     const serverIds = mountingServers(filesystem, index);
     if (serverIds.length <= filesystem.journals) return [];
-    const servers = sayNames(serverIds.map((id) => index.get(id)));
+    const servers = formatNames(serverIds.map((id) => index.get(id)));
     return [
       {
         message: `${filesystem.name} has room for ${filesystem.journals} servers at once, and ${serverIds.length} mount it: ${servers}.`,

@@ -7,7 +7,7 @@ ruleCases(rule, {
   bad: {
     'three members': {
       design: change(threeMembers, { 'cluster-kolab': { lastManStanding: 'on', waitForAll: 'off' } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: true,
     },
   },

@@ -1,6 +1,6 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
-import { Cluster } from '../../elements.ts';
-import { quorumOptions } from '../../quorumOptions.ts';
+import { Cluster } from '../../model/elements.ts';
+import { quorumOptions } from '../../model/quorumOptions.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({

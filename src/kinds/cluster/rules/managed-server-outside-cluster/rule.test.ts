@@ -1,14 +1,14 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
-import { tieBreakerDesign } from '../../../../../tests/drbdVariants.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'bob left the cluster': {
       design: change('drbd-single-primary', { 'member-bob': null }),
-      blames: ['server-bob'],
-      says: /bob is to run/,
+      reports: ['server-bob'],
+      message: /bob is to run/,
     },
     'a server with nothing but a replica that may be promoted': {
       design: change(tieBreakerDesign, {
@@ -16,11 +16,11 @@ ruleCases(rule, {
         'mount-alice-srv-r0': { standbyIds: [] },
         'service-imap': { standbyIds: [] },
       }),
-      blames: ['server-bob'],
+      reports: ['server-bob'],
     },
     'a server with a replica that may be promoted': {
       design: change(tieBreakerDesign, { 'member-bob': null }),
-      blames: ['server-bob'],
+      reports: ['server-bob'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
-import type { ManagedResource } from '../../../../core/configs/managedResource.ts';
+import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
 import { defineRule, type RuleContext } from '../../../../core/rules/rule.ts';
 import { Server } from '../../../common/index.ts';
-import { Member } from '../../elements.ts';
+import { Member } from '../../model/elements.ts';
 import { isSharedWriter } from '../isSharedWriter.ts';
 import { managedOn } from '../managedOn.ts';
 
@@ -15,10 +15,10 @@ export const rule = defineRule({
     { title: 'Kolab documentation, deployment on redundant servers' },
   ],
   appliesTo: [Server],
-  check(server, { index, managed, world }) {
+  check(server, { index, managed, simulation }) {
     if (index.by(Member, 'serverId', server.id).length > 0) return [];
     const waiting = managedOn(server.id, managed).filter(
-      (resource) => !isSharedWriter(resource) && !isOnlyWitness(resource, server.id, { index, world }),
+      (resource) => !isSharedWriter(resource) && !isOnlyWitness(resource, server.id, { index, simulation }),
     );
     if (waiting.length === 0) return [];
     const titles = [...new Set(waiting.map(({ title }) => title))].sort();
@@ -35,7 +35,7 @@ export const rule = defineRule({
 function isOnlyWitness(
   resource: ManagedResource,
   serverId: string,
-  { index, world }: Pick<RuleContext, 'index' | 'world'>,
+  { index, simulation }: Pick<RuleContext, 'index' | 'simulation'>,
 ): boolean {
-  return resource.form.type === 'promotable' && resource.eligible?.(serverId, world, index).score === null;
+  return resource.form.type === 'promotable' && resource.eligible?.(serverId, simulation, index).score === null;
 }

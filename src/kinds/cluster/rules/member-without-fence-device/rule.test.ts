@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'bob has none': {
       design: change('drbd-single-primary', { 'fence-bob': null }),
-      blames: ['member-bob'],
-      says: /switches bob off/,
+      reports: ['member-bob'],
+      message: /switches bob off/,
     },
     'his device belongs to another cluster': {
       design: change(
@@ -16,7 +16,7 @@ ruleCases(rule, {
         }),
         { 'fence-bob': { clusterId: 'cluster-other' } },
       ),
-      blames: ['member-bob'],
+      reports: ['member-bob'],
     },
   },
   good: {

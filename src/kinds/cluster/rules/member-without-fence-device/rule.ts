@@ -1,5 +1,5 @@
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { Cluster, FenceDevice, Member } from '../../elements.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
+import { Cluster, FenceDevice, Member } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -17,7 +17,7 @@ export const rule = definePacemakerRule({
       return [];
     return [
       {
-        message: `No fence device of ${cluster.name} switches ${sayName(index, member.serverId)} off.`,
+        message: `No fence device of ${cluster.name} switches ${formatName(index, member.serverId)} off.`,
         related: [member.serverId, cluster.id],
       },
     ];

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'bob is not on the ring': {
       design: change('drbd-single-primary', { 'address-bob-ring': null }),
-      blames: ['member-bob'],
-      says: /bob has no address in ring/,
+      reports: ['member-bob'],
+      message: /bob has no address in ring/,
     },
   },
   good: {

@@ -1,6 +1,6 @@
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { Address } from '../../../common/index.ts';
-import { Cluster, Member } from '../../elements.ts';
+import { Cluster, Member } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -17,7 +17,7 @@ export const rule = definePacemakerRule({
     if (missing.length === 0) return [];
     return [
       {
-        message: `${sayName(index, member.serverId)} has no address in ${sayNames(missing.map((id) => index.get(id)))}, which carries the cluster messages.`,
+        message: `${formatName(index, member.serverId)} has no address in ${formatNames(missing.map((id) => index.get(id)))}, which carries the cluster messages.`,
         related: [member.serverId, ...missing],
       },
     ];

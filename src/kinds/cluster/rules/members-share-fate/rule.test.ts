@@ -1,8 +1,8 @@
 import { change, extend, inLab, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { FailureDomain, Site } from '../../../common/index.ts';
-import { QuorumDevice } from '../../elements.ts';
 import { threeMembers } from '../../../../../tests/rules/threeMembers.ts';
+import { FailureDomain, Site } from '../../../common/index.ts';
+import { QuorumDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const placed = (base: Parameters<typeof extend>[0], ...servers: readonly string[]) =>
@@ -18,22 +18,22 @@ ruleCases(rule, {
   bad: {
     'both of two in one rack': {
       design: placed('drbd-single-primary', 'server-alice', 'server-bob'),
-      blames: ['cluster-kolab'],
-      says: /When rack-1 fails, alice and bob fail with it, and of kolab nobody is left/,
+      reports: ['cluster-kolab'],
+      message: /When rack-1 fails, alice and bob fail with it, and of kolab nobody is left/,
       fixable: false,
     },
     'two of three in one rack': {
       design: placed(threeMembers, 'server-alice', 'server-charlie'),
-      blames: ['cluster-kolab'],
-      says: /bob cannot go on without quorum/,
+      reports: ['cluster-kolab'],
+      message: /bob cannot go on without quorum/,
     },
     'both on one feed': {
       design: change(placed('drbd-single-primary'), {
         'server-alice': { domainIds: ['feed-a'] },
         'server-bob': { domainIds: ['feed-a'] },
       }),
-      blames: ['cluster-kolab'],
-      says: /feed-a/,
+      reports: ['cluster-kolab'],
+      message: /feed-a/,
     },
   },
   good: {

@@ -1,6 +1,6 @@
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Server, sharedFates } from '../../../common/index.ts';
-import { Cluster } from '../../elements.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { Server, sharedFailures } from '../../../common/index.ts';
+import { Cluster } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { isQuorateWithout } from '../isQuorateWithout.ts';
 import { membersByName } from '../membersByName.ts';
@@ -21,14 +21,14 @@ export const rule = definePacemakerRule({
   appliesTo: [Cluster],
   check(cluster, { index }) {
     const servers = membersByName(cluster.id, index).flatMap(({ serverId }) => index.find(Server, serverId) ?? []);
-    return sharedFates(servers, index).flatMap(({ domain, elements }) => {
+    return sharedFailures(servers, index).flatMap(({ domain, elements }) => {
       const lost = new Set(elements.map(({ id }) => id));
       if (isQuorateWithout(cluster, lost, index)) return [];
       const rest = servers.filter(({ id }) => !lost.has(id));
-      const outcome = rest.length === 0 ? 'nobody is left' : `${sayNames(rest)} cannot go on without quorum`;
+      const outcome = rest.length === 0 ? 'nobody is left' : `${formatNames(rest)} cannot go on without quorum`;
       return [
         {
-          message: `When ${domain.name} fails, ${sayNames(elements)} fail with it, and of ${cluster.name} ${outcome}.`,
+          message: `When ${domain.name} fails, ${formatNames(elements)} fail with it, and of ${cluster.name} ${outcome}.`,
           related: [domain.id, ...lost],
         },
       ];

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'switched off': {
       design: change('drbd-single-primary', { 'cluster-kolab': { encryption: 'off' } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: true,
     },
   },

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     none: {
       design: change('drbd-single-primary', { 'cluster-kolab': { ringNetworkIds: [] } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
     },
   },
   good: {

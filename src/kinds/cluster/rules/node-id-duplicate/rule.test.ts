@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'both are node 1': {
       design: change('drbd-single-primary', { 'member-bob': { nodeId: 1 } }),
-      blames: ['member-alice', 'member-bob'],
-      says: /node id 1/,
+      reports: ['member-alice', 'member-bob'],
+      message: /node id 1/,
       fixable: true,
     },
   },

@@ -1,7 +1,7 @@
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { Member } from '../../elements.ts';
+import { Member } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -16,7 +16,7 @@ export const rule = definePacemakerRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${member.name} has the node id ${member.nodeId}, which ${sayNames(others)} has too.`,
+        message: `${member.name} has the node id ${member.nodeId}, which ${formatNames(others)} has too.`,
         related: others.map(({ id }) => id),
         fix: {
           label: `Give ${member.name} a free node id`,
@@ -34,4 +34,4 @@ export const rule = definePacemakerRule({
   },
 });
 
-const findSharers = sharing(Member, ({ clusterId, nodeId }) => [`${clusterId} ${nodeId}`]);
+const findSharers = findDuplicates(Member, ({ clusterId, nodeId }) => [`${clusterId} ${nodeId}`]);

@@ -9,8 +9,8 @@ ruleCases(rule, {
   bad: {
     'O2CB in a cluster of Pacemaker': {
       design: change('drbd-dual-primary', { [FS]: o2cb }),
-      blames: [FS],
-      says: /alice and bob/,
+      reports: [FS],
+      message: /alice and bob/,
       fixable: true,
     },
   },

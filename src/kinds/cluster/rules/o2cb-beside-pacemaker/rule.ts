@@ -1,8 +1,8 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Filesystem, usesO2cb } from '../../../common/index.ts';
-import { Member } from '../../elements.ts';
+import { Member } from '../../model/elements.ts';
 import { possibleServers } from '../mountingServers.ts';
 
 export const rule = defineRule({
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (members.length < 2) return [];
     return [
       {
-        message: `${filesystem.name} has its members from O2CB, while Pacemaker has its own for ${sayNames(members.map((id) => index.get(id)))}; after one and the same fault each may take another server for dead.`,
+        message: `${filesystem.name} has its members from O2CB, while Pacemaker has its own for ${formatNames(members.map((id) => index.get(id)))}; after one and the same fault each may take another server for dead.`,
         related: members,
         fix: {
           label: `Let ${filesystem.name} use Pacemaker's stack`,

@@ -13,14 +13,18 @@ ruleCases(rule, {
   bad: {
     'a name with a hyphen': {
       design: o2cb({ [CLUSTER]: { clusterName: 'my-kolab' } }),
-      blames: [CLUSTER],
-      says: /my-kolab/,
+      reports: [CLUSTER],
+      message: /my-kolab/,
     },
-    'a node id above 254': { design: o2cb({ 'member-bob': { nodeId: 255 } }), blames: [CLUSTER], says: /254.* bob/ },
+    'a node id above 254': {
+      design: o2cb({ 'member-bob': { nodeId: 255 } }),
+      reports: [CLUSTER],
+      message: /254.* bob/,
+    },
     'no IPv4 on any ring': {
       design: o2cb({ 'address-bob-ring': { ip: 'fd00::2' }, 'address-bob-replication': { ip: 'fd01::2' } }),
-      blames: [CLUSTER],
-      says: /IPv4 .* bob/,
+      reports: [CLUSTER],
+      message: /IPv4 .* bob/,
     },
   },
   good: {

@@ -1,8 +1,8 @@
-import { defineRule, type Blame } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Cluster, type Member } from '../../elements.ts';
-import { isClusterName } from '../../isClusterName.ts';
-import { HIGHEST_O2CB_NUMBER, isO2cbName, o2cbAddress, o2cbMembers } from '../../o2cb.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { defineRule, type Violation } from '../../../../core/rules/rule.ts';
+import { Cluster, type Member } from '../../model/elements.ts';
+import { isClusterName } from '../../model/isClusterName.ts';
+import { HIGHEST_O2CB_NUMBER, isO2cbName, o2cbAddress, o2cbMembers } from '../../model/o2cb.ts';
 
 export const rule = defineRule({
   id: 'cluster/o2cb-cannot-hold-cluster',
@@ -33,7 +33,7 @@ export const rule = defineRule({
   },
 });
 
-function blame(members: readonly Member[], what: string): readonly Blame[] {
+function blame(members: readonly Member[], what: string): readonly Violation[] {
   if (members.length === 0) return [];
-  return [{ message: `${what} ${sayNames(members)}.`, related: members.map(({ id }) => id) }];
+  return [{ message: `${what} ${formatNames(members)}.`, related: members.map(({ id }) => id) }];
 }

@@ -1,7 +1,7 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { switchedPduDesign } from '../../../../../tests/fencingDesigns.ts';
-import { FenceDevice } from '../../elements.ts';
+import { switchedPduDesign } from '../../../../../tests/support/fencingDesigns.ts';
+import { FenceDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const PAIR = ['server-alice', 'server-bob'];
@@ -14,8 +14,8 @@ const pdu = (fields: Partial<FenceDevice>) =>
 
 ruleCases(rule, {
   bad: {
-    'no outlet at all': { design: pdu({}), blames: ['pdu'], says: /no outlet for alice and bob/, fixable: false },
-    'one of two': { design: pdu({ plugs }), blames: ['pdu'], says: /no outlet for bob/ },
+    'no outlet at all': { design: pdu({}), reports: ['pdu'], message: /no outlet for alice and bob/, fixable: false },
+    'one of two': { design: pdu({ plugs }), reports: ['pdu'], message: /no outlet for bob/ },
   },
   good: {
     'every outlet': switchedPduDesign,

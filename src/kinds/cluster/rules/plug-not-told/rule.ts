@@ -1,6 +1,6 @@
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { FenceDevice } from '../../elements.ts';
-import { plugsOf } from '../../fenceTexts.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { FenceDevice } from '../../model/elements.ts';
+import { plugsOf } from '../../model/fenceTexts.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -14,7 +14,7 @@ export const rule = definePacemakerRule({
     if (device.agent !== 'fence_apc_snmp') return [];
     const untold = device.targetIds.filter((serverId) => plugsOf(device, serverId).length === 0);
     if (untold.length === 0) return [];
-    const who = sayNames(untold.map((id) => index.get(id)));
+    const who = formatNames(untold.map((id) => index.get(id)));
     return [{ message: `${device.name} has no outlet for ${who}.`, related: untold }];
   },
 });

@@ -1,7 +1,7 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { hypervisorDesign, switchedPduDesign } from '../../../../../tests/fencingDesigns.ts';
-import { FenceDevice } from '../../elements.ts';
+import { hypervisorDesign, switchedPduDesign } from '../../../../../tests/support/fencingDesigns.ts';
+import { FenceDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const plugs = (alice: string, bob: string) => ({
@@ -25,19 +25,19 @@ ruleCases(rule, {
   bad: {
     'one outlet': {
       design: change(switchedPduDesign, { 'pdu-a': plugs('3', '3') }),
-      blames: ['pdu-a'],
-      says: /alice and bob by the same outlet, 3/,
+      reports: ['pdu-a'],
+      message: /alice and bob by the same outlet, 3/,
       fixable: false,
     },
-    'one of several': { design: change(switchedPduDesign, { 'pdu-a': plugs('1,2', '2,3') }), blames: ['pdu-a'] },
+    'one of several': { design: change(switchedPduDesign, { 'pdu-a': plugs('1,2', '2,3') }), reports: ['pdu-a'] },
     'one machine, told apart': {
       design: change(hypervisorDesign, {
         'fence-alice': machine('alice', 'mail'),
         'fence-bob': machine('bob', 'mail'),
       }),
-      blames: ['fence-alice', 'fence-bob'],
+      reports: ['fence-alice', 'fence-bob'],
     },
-    'one PDU, told twice': { design: second('10.3.1.40'), blames: ['pdu-a', 'pdu-c'] },
+    'one PDU, told twice': { design: second('10.3.1.40'), reports: ['pdu-a', 'pdu-c'] },
   },
   good: {
     'outlets of their own': switchedPduDesign,

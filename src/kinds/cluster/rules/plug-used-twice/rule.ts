@@ -1,6 +1,6 @@
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { canonicalIp } from '../../../../core/configs/subnet.ts';
-import { FenceDevice } from '../../elements.ts';
+import { canonicalIp } from '../../../../core/network/subnet.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
+import { FenceDevice } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -26,11 +26,11 @@ export const rule = definePacemakerRule({
     return [...own].flatMap((plug) => {
       const serverIds = [...(users.get(plug) ?? [])];
       if (serverIds.length < 2) return [];
-      const who = sayNames(serverIds.map((id) => index.get(id)));
+      const who = formatNames(serverIds.map((id) => index.get(id)));
       const others = here.filter(({ id }) => id !== device.id).map(({ id }) => id);
       return [
         {
-          message: `${sayName(index, device.id)} switches ${who} by the same ${agent === 'fence_virsh' ? 'machine' : 'outlet'}, ${plug}.`,
+          message: `${formatName(index, device.id)} switches ${who} by the same ${agent === 'fence_virsh' ? 'machine' : 'outlet'}, ${plug}.`,
           related: [...serverIds, ...others],
         },
       ];

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'one second short': {
       design: change('drbd-single-primary', { 'cluster-kolab': { priorityDelay: 9 } }),
-      blames: ['cluster-kolab'],
-      says: /9 seconds, and a fence device waits 5/,
+      reports: ['cluster-kolab'],
+      message: /9 seconds, and a fence device waits 5/,
       fixable: true,
     },
   },

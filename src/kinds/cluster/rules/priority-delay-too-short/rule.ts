@@ -1,5 +1,5 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
-import { Cluster, FenceDevice } from '../../elements.ts';
+import { Cluster, FenceDevice } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({

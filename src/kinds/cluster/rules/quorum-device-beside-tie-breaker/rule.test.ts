@@ -1,6 +1,6 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { QuorumDevice } from '../../elements.ts';
+import { QuorumDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const withDevice = extend('drbd-single-primary', (build) => {
@@ -12,19 +12,19 @@ ruleCases(rule, {
   bad: {
     'with the tie-breaker': {
       design: change(withDevice, { 'cluster-kolab': { autoTieBreaker: 'lowest' } }),
-      blames: ['cluster-kolab'],
-      says: /auto_tie_breaker;/,
+      reports: ['cluster-kolab'],
+      message: /auto_tie_breaker;/,
       fixable: true,
     },
     'with last man standing': {
       design: change(withDevice, { 'cluster-kolab': { lastManStanding: 'on' } }),
-      blames: ['cluster-kolab'],
-      says: /device and last_man_standing;/,
+      reports: ['cluster-kolab'],
+      message: /device and last_man_standing;/,
     },
     'with both': {
       design: change(withDevice, { 'cluster-kolab': { autoTieBreaker: 'highest', lastManStanding: 'on' } }),
-      blames: ['cluster-kolab'],
-      says: /auto_tie_breaker and last_man_standing/,
+      reports: ['cluster-kolab'],
+      message: /auto_tie_breaker and last_man_standing/,
     },
   },
   good: {

@@ -1,6 +1,6 @@
 import { extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { QuorumDevice } from '../../elements.ts';
+import { QuorumDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -13,8 +13,8 @@ ruleCases(rule, {
           algorithm: 'ffsplit',
         });
       }),
-      blames: ['qdevice'],
-      says: /bob/,
+      reports: ['qdevice'],
+      message: /bob/,
     },
   },
   good: {

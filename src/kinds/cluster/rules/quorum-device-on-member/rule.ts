@@ -1,5 +1,5 @@
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { Member, QuorumDevice } from '../../elements.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
+import { Member, QuorumDevice } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -16,7 +16,7 @@ export const rule = definePacemakerRule({
     if (!isInside) return [];
     return [
       {
-        message: `${device.name} runs on ${sayName(index, device.serverId)}, a member of the cluster that it is to arbitrate.`,
+        message: `${device.name} runs on ${formatName(index, device.serverId)}, a member of the cluster that it is to arbitrate.`,
         related: [device.serverId],
       },
     ];

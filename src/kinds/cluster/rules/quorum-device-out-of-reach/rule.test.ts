@@ -1,6 +1,6 @@
 import { extend, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { QuorumDevice } from '../../elements.ts';
+import { QuorumDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 /** Alice and bob with a quorum device on charlie, who has the addresses. */
@@ -19,10 +19,10 @@ ruleCases(rule, {
   bad: {
     'charlie is in a network of his own': {
       design: onCharlie({ 'network-storage': '10.9.1.33' }),
-      blames: ['qdevice'],
-      says: /charlie/,
+      reports: ['qdevice'],
+      message: /charlie/,
     },
-    'charlie has no address': { design: onCharlie({}), blames: ['qdevice'], says: /charlie/ },
+    'charlie has no address': { design: onCharlie({}), reports: ['qdevice'], message: /charlie/ },
   },
   good: {
     'charlie is in the client network': onCharlie({ 'network-client': '192.0.2.33' }),

@@ -1,6 +1,6 @@
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { QuorumDevice } from '../../elements.ts';
-import { quorumDeviceAddress } from '../../quorumDeviceAddress.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
+import { QuorumDevice } from '../../model/elements.ts';
+import { quorumDeviceAddress } from '../../model/quorumDeviceAddress.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { membersByName } from '../membersByName.ts';
 
@@ -14,7 +14,7 @@ export const rule = definePacemakerRule({
   check(device, { index }) {
     const members = membersByName(device.clusterId, index);
     if (members.length === 0 || quorumDeviceAddress(device, index)) return [];
-    const host = sayName(index, device.serverId);
+    const host = formatName(index, device.serverId);
     return [
       {
         message: `${host}, which runs ${device.name}, has no address in a network that all members are in.`,

@@ -1,7 +1,7 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { FailureDomain, Site } from '../../../common/index.ts';
-import { Member, QuorumDevice } from '../../elements.ts';
+import { Member, QuorumDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const witness = extend('drbd-single-primary', (build) => {
@@ -17,14 +17,14 @@ ruleCases(rule, {
   bad: {
     'in the rack of a member': {
       design: inRack('server-alice', 'server-witness'),
-      blames: ['qdevice'],
-      says: /When rack-1 fails, alice and witness fail, which runs qnetd/,
+      reports: ['qdevice'],
+      message: /When rack-1 fails, alice and witness fail, which runs qnetd/,
       fixable: false,
     },
     'on the feed of a member': {
       design: change(witness, { 'server-bob': { domainIds: ['feed-a'] }, 'server-witness': { domainIds: ['feed-a'] } }),
-      blames: ['qdevice'],
-      says: /feed-a fails, bob/,
+      reports: ['qdevice'],
+      message: /feed-a fails, bob/,
     },
   },
   good: {

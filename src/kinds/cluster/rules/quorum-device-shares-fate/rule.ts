@@ -1,6 +1,6 @@
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { Server, sharedFates } from '../../../common/index.ts';
-import { Cluster, QuorumDevice } from '../../elements.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
+import { Server, sharedFailures } from '../../../common/index.ts';
+import { Cluster, QuorumDevice } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { isQuorateWithout } from '../isQuorateWithout.ts';
 import { membersByName } from '../membersByName.ts';
@@ -27,15 +27,15 @@ export const rule = definePacemakerRule({
     const serverIds = membersByName(device.clusterId, index).map(({ serverId }) => serverId);
     if (!cluster || serverIds.includes(device.serverId)) return [];
     const servers = [...serverIds, device.serverId].flatMap((id) => index.find(Server, id) ?? []);
-    return sharedFates(servers, index).flatMap(({ domain, elements }) => {
+    return sharedFailures(servers, index).flatMap(({ domain, elements }) => {
       const lost = new Set(elements.map(({ id }) => id));
       const members = new Set([...lost].filter((id) => id !== device.serverId));
       const blamesDevice = lost.has(device.serverId) && isQuorateWithout(cluster, members, index);
       if (!blamesDevice || isQuorateWithout(cluster, lost, index)) return [];
-      const fallen = sayNames([...members].map((id) => index.get(id)));
+      const fallen = formatNames([...members].map((id) => index.get(id)));
       return [
         {
-          message: `When ${domain.name} fails, ${fallen} and ${sayName(index, device.serverId)} fail, which runs ${device.name}: the others lose quorum with the vote that was to save them.`,
+          message: `When ${domain.name} fails, ${fallen} and ${formatName(index, device.serverId)} fail, which runs ${device.name}: the others lose quorum with the vote that was to save them.`,
           related: [domain.id, ...lost],
         },
       ];

@@ -6,12 +6,12 @@ ruleCases(rule, {
   bad: {
     ignore: {
       design: change('drbd-single-primary', { 'cluster-kolab': { noQuorumPolicy: 'ignore' } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: true,
     },
     'ignore, with GFS2': {
       design: change('drbd-dual-primary', { 'cluster-kolab': { noQuorumPolicy: 'ignore' } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: true,
     },
   },

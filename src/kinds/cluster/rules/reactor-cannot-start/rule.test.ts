@@ -4,33 +4,33 @@ import {
   reactorCrossLinkDesign,
   reactorThreeReplicaDesign,
   reactorTieBreakerDesign,
-} from '../../../../../tests/reactorDesigns.ts';
+} from '../../../../../tests/support/reactorDesigns.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'a filesystem on a SAN': {
       design: change('san', { 'cluster-kolab': { manager: 'drbd-reactor' } }),
-      blames: ['cluster-kolab'],
-      says: /lie on no DRBD resource/,
+      reports: ['cluster-kolab'],
+      message: /lie on no DRBD resource/,
       fixable: false,
     },
     'an export of a filer': {
       design: change('nas', { 'cluster-kolab': { manager: 'drbd-reactor' } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
     },
     'a service whose data does not move': {
       design: change(reactorTieBreakerDesign, { 'service-imap': { dataPath: '/var/spool/imap' } }),
-      blames: ['cluster-kolab'],
-      says: /^IMAP lies on no DRBD resource, so drbd-reactor does not start it\.$/,
+      reports: ['cluster-kolab'],
+      message: /^IMAP lies on no DRBD resource, so drbd-reactor does not start it\.$/,
     },
     'a group on two resources': {
       design: change(reactorCrossLinkDesign, {
         'mount-bob-srv-imap': { path: '/srv/ldap/imap', serverId: 'server-alice', standbyIds: ['server-bob'] },
         'service-imap': { dataPath: '/srv/ldap/imap', serverId: 'server-alice', standbyIds: ['server-bob'] },
       }),
-      blames: ['cluster-kolab'],
-      says: /need the resources imap and ldap at once/,
+      reports: ['cluster-kolab'],
+      message: /need the resources imap and ldap at once/,
     },
     'the mount is where no replica is': {
       design: change(reactorThreeReplicaDesign, {
@@ -39,8 +39,8 @@ ruleCases(rule, {
         'mount-alice-srv-r0': { standbyIds: ['server-charlie'] },
         'service-imap': { standbyIds: ['server-charlie'] },
       }),
-      blames: ['cluster-kolab'],
-      says: /no server that could run everything on r0/,
+      reports: ['cluster-kolab'],
+      message: /no server that could run everything on r0/,
     },
   },
   good: {

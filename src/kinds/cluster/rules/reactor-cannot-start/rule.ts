@@ -1,9 +1,9 @@
+import { joinNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Cluster } from '../../elements.ts';
-import { isReactor } from '../../managers.ts';
-import { startLists } from '../../startLists.ts';
-import { joinNames } from '../../../../core/rules/sayNames.ts';
-import { arrangeUnits, type Unit } from '../../units.ts';
+import { Cluster } from '../../model/elements.ts';
+import { isReactor } from '../../model/managers.ts';
+import { startLists } from '../../model/startLists.ts';
+import { arrangeUnits, type Unit } from '../../model/units.ts';
 import { membersByName } from '../membersByName.ts';
 
 export const rule = defineRule({

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'the same network twice': {
       design: change('drbd-single-primary', { 'cluster-kolab': { ringNetworkIds: ['network-ring', 'network-ring'] } }),
-      blames: ['cluster-kolab'],
-      says: /names ring more than once/,
+      reports: ['cluster-kolab'],
+      message: /names ring more than once/,
       fixable: true,
     },
   },

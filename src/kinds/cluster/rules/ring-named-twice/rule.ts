@@ -1,6 +1,6 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Cluster } from '../../elements.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { Cluster } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -22,7 +22,7 @@ export const rule = definePacemakerRule({
     if (twice.length === 0) return [];
     return [
       {
-        message: `${cluster.name} names ${sayNames(twice.map((id) => index.get(id)))} more than once among its rings, so that two links have the same addresses.`,
+        message: `${cluster.name} names ${formatNames(twice.map((id) => index.get(id)))} more than once among its rings, so that two links have the same addresses.`,
         related: twice,
         fix: {
           label: `Name each ring of ${cluster.name} once`,

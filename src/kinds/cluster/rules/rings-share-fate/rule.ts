@@ -1,6 +1,6 @@
-import { Network, sharedFates } from '../../../common/index.ts';
-import { Cluster } from '../../elements.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { Network, sharedFailures } from '../../../common/index.ts';
+import { Cluster } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -16,10 +16,10 @@ export const rule = definePacemakerRule({
   check(cluster, { index }) {
     const rings = [...new Set(cluster.ringNetworkIds)].flatMap((id) => index.find(Network, id) ?? []);
     if (rings.length < 2) return [];
-    return sharedFates(rings, index)
+    return sharedFailures(rings, index)
       .filter(({ elements }) => elements.length === rings.length)
       .map(({ domain }) => ({
-        message: `All rings of ${cluster.name}, ${sayNames(rings)}, hang on ${domain.name}; when it fails, all servers take each other for dead.`,
+        message: `All rings of ${cluster.name}, ${formatNames(rings)}, hang on ${domain.name}; when it fails, all servers take each other for dead.`,
         related: [domain.id, ...rings.map(({ id }) => id)],
       }));
   },

@@ -1,5 +1,5 @@
-import { sayName, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { FenceDevice } from '../../elements.ts';
+import { formatName, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
+import { FenceDevice } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { membersByName } from '../membersByName.ts';
 
@@ -30,8 +30,8 @@ export const rule = definePacemakerRule({
       const differs = new Set(reach.map(({ path }) => path)).size > 1;
       if (!disk || (!without && !differs)) return [];
       const message = without
-        ? `${sayName(index, without.serverId)} does not reach ${sayPlaced(disk, index)}, a disk of ${device.name}.`
-        : `${sayPlaced(disk, index)}, a disk of ${device.name}, has not the same path on all members.`;
+        ? `${formatName(index, without.serverId)} does not reach ${formatQualifiedName(disk, index)}, a disk of ${device.name}.`
+        : `${formatQualifiedName(disk, index)}, a disk of ${device.name}, has not the same path on all members.`;
       return [{ message, related: [diskId, ...members.map(({ serverId }) => serverId)] }];
     });
   },

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { sbdDisklessDesign, sbdOnLunDesign } from '../../../../../tests/fencingDesigns.ts';
-import { workbench } from '../../../../workbench.ts';
-import { FenceDevice } from '../../elements.ts';
+import { sbdDisklessDesign, sbdOnLunDesign } from '../../../../../tests/support/fencingDesigns.ts';
+import { engine } from '../../../../engine/engine.ts';
+import { FenceDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const device = { clusterId: 'cluster-kolab', ip: '', delay: 10, agent: 'fence_sbd' } as const;
@@ -22,31 +22,31 @@ ruleCases(rule, {
   bad: {
     'one without disks for each member': {
       design: oneEach,
-      blames: ['cluster-kolab'],
-      says: /^sbd, sbd_bob and sbd_charlie are SBD without disks/,
+      reports: ['cluster-kolab'],
+      message: /^sbd, sbd_bob and sbd_charlie are SBD without disks/,
       fixable: true,
     },
     'another watchdog': {
       design: change(oneEach, { 'sbd-bob': { watchdogDevice: '/dev/watchdog1' } }),
-      blames: ['cluster-kolab'],
-      says: /different settings/,
+      reports: ['cluster-kolab'],
+      message: /different settings/,
       fixable: false,
     },
     'one of them on another level': {
       design: change(oneEach, { 'sbd-bob': { level: 2 } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: false,
     },
     'a level that would move the other devices of bob': {
       design: change(oneEach, { sbd: { level: 1 } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: false,
     },
-    'one without disks': { design: second({ diskIds: [] }), blames: ['cluster-kolab'], fixable: false },
+    'one without disks': { design: second({ diskIds: [] }), reports: ['cluster-kolab'], fixable: false },
     'another timeout': {
       design: second({ watchdogTimeout: 30 }),
-      blames: ['cluster-kolab'],
-      says: /sbd and sbd_2 ask/,
+      reports: ['cluster-kolab'],
+      message: /sbd and sbd_2 ask/,
     },
   },
   good: {
@@ -59,8 +59,8 @@ ruleCases(rule, {
 
 test('the fix keeps one device that switches off all whom the others did', () => {
   const design = oneEach();
-  const fix = workbench.analyse(design).findings.find(({ ruleId }) => ruleId === rule.id)?.fix;
-  const { index } = workbench.analyse(fix?.edit(design, (type) => type) ?? design);
+  const fix = engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)?.fix;
+  const { index } = engine.analyze(fix?.edit(design, (type) => type) ?? design);
   const left = index.all(FenceDevice).map(({ targetIds, delay }) => [targetIds.toSorted(), delay]);
   expect(left).toEqual([[['server-alice', 'server-bob', 'server-charlie'], 0]]);
 });

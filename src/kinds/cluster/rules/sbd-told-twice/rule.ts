@@ -1,9 +1,9 @@
-import { sketchEdit, type Sketch } from '../../../../core/edits/sketch.ts';
+import { buildEdit, type EditBuilder } from '../../../../core/edits/editBuilder.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Cluster, FenceDevice } from '../../elements.ts';
-import { isDiskless } from '../../sbdTimings.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { Cluster, FenceDevice } from '../../model/elements.ts';
+import { isDiskless } from '../../model/sbdTimings.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -20,7 +20,7 @@ export const rule = definePacemakerRule({
     const devices = sbdDevices(cluster.id, index);
     const differ = devices.some((device) => settingsOf(device) !== settingsOf(devices[0]));
     if (devices.length < 2 || (!differ && !devices.some(isDiskless))) return [];
-    const names = sayNames(devices);
+    const names = formatNames(devices);
     return [
       {
         message: differ
@@ -30,7 +30,7 @@ export const rule = definePacemakerRule({
         fix: areAlike(devices)
           ? {
               label: `Keep one SBD device for all members of ${cluster.name}`,
-              edit: sketchEdit(index.catalog, (sketch) => joinDevices(sketch, cluster.id)),
+              edit: buildEdit(index.catalog, (sketch) => joinDevices(sketch, cluster.id)),
             }
           : undefined,
       },
@@ -53,7 +53,7 @@ function areAlike(devices: readonly FenceDevice[]): boolean {
 }
 
 /** The first device switches off what all did; without a head start for anybody, as a lost server stops by itself. */
-function joinDevices(sketch: Sketch, clusterId: ElementId): void {
+function joinDevices(sketch: EditBuilder, clusterId: ElementId): void {
   const [first, ...others] = sbdDevices(clusterId, sketch.index);
   if (!first) return;
   const targetIds = [...new Set([first, ...others].flatMap((device) => device.targetIds))];

@@ -1,6 +1,10 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { sbdDisklessDesign, sbdOnLunDesign, sbdWithQuorumDeviceDesign } from '../../../../../tests/fencingDesigns.ts';
+import {
+  sbdDisklessDesign,
+  sbdOnLunDesign,
+  sbdWithQuorumDeviceDesign,
+} from '../../../../../tests/support/fencingDesigns.ts';
 import { rule } from './rule.ts';
 
 const two = change('drbd-single-primary', {
@@ -10,8 +14,8 @@ const two = change('drbd-single-primary', {
 
 ruleCases(rule, {
   bad: {
-    'two members': { design: two, blames: ['fence-alice'], says: /has no disk/, fixable: false },
-    'the disk was deleted': { design: change(sbdOnLunDesign, { 'lun-sbd': null }), blames: ['sbd'] },
+    'two members': { design: two, reports: ['fence-alice'], message: /has no disk/, fixable: false },
+    'the disk was deleted': { design: change(sbdOnLunDesign, { 'lun-sbd': null }), reports: ['sbd'] },
   },
   good: {
     'a disk': sbdOnLunDesign,

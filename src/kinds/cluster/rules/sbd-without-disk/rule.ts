@@ -1,5 +1,5 @@
-import { Cluster, FenceDevice, QuorumDevice } from '../../elements.ts';
-import { isDiskless } from '../../sbdTimings.ts';
+import { Cluster, FenceDevice, QuorumDevice } from '../../model/elements.ts';
+import { isDiskless } from '../../model/sbdTimings.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { membersByName } from '../membersByName.ts';
 

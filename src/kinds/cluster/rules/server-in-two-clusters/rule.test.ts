@@ -1,6 +1,6 @@
 import { extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Member } from '../../elements.ts';
+import { Member } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -14,8 +14,8 @@ ruleCases(rule, {
           votes: 1,
         });
       }),
-      blames: ['again', 'member-bob'],
-      says: /bob is a member of kolab/,
+      reports: ['again', 'member-bob'],
+      message: /bob is a member of kolab/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Member } from '../../elements.ts';
+import { Member } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'cluster/server-in-two-clusters',
@@ -15,11 +15,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${sayName(index, member.serverId)} is a member of ${sayName(index, member.clusterId)} and again of ${sayNames(others.map(({ clusterId }) => index.get(clusterId)))}.`,
+        message: `${formatName(index, member.serverId)} is a member of ${formatName(index, member.clusterId)} and again of ${formatNames(others.map(({ clusterId }) => index.get(clusterId)))}.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Member, ({ serverId }) => [serverId]);
+const findSharers = findDuplicates(Member, ({ serverId }) => [serverId]);

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'the address is gone': {
       design: change('drbd-cross-link', { 'floating-address-192-0-2-11': null }),
-      blames: ['service-database', 'service-ldap'],
+      reports: ['service-database', 'service-ldap'],
       fixable: true,
     },
     'a server has the first address, in another spelling': {
@@ -15,12 +15,12 @@ ruleCases(rule, {
         'network-client': { cidr: '2001:db8::/64' },
         'address-alice-client': { ip: '2001:DB8::10' },
       }),
-      blames: ['service-database', 'service-ldap'],
+      reports: ['service-database', 'service-ldap'],
       fixable: true,
     },
     'one server is not on the client network': {
       design: change('drbd-cross-link', { 'floating-address-192-0-2-11': null, 'address-bob-client': null }),
-      blames: ['service-database', 'service-ldap'],
+      reports: ['service-database', 'service-ldap'],
       fixable: false,
     },
     'two client networks to choose from': {
@@ -28,12 +28,12 @@ ruleCases(rule, {
         'floating-address-192-0-2-11': null,
         'network-replication': { purpose: 'client' },
       }),
-      blames: ['service-database', 'service-ldap'],
+      reports: ['service-database', 'service-ldap'],
       fixable: false,
     },
     'one server is in no cluster': {
       design: change('drbd-cross-link', { 'floating-address-192-0-2-11': null, 'member-bob': null }),
-      blames: ['service-database', 'service-ldap'],
+      reports: ['service-database', 'service-ldap'],
       fixable: false,
     },
     'the servers are in two clusters': {
@@ -44,7 +44,7 @@ ruleCases(rule, {
         }),
         { 'floating-address-192-0-2-11': null, 'member-bob': { clusterId: 'cluster-other' } },
       ),
-      blames: ['service-database', 'service-ldap'],
+      reports: ['service-database', 'service-ldap'],
       fixable: false,
     },
     'the client network is full': {
@@ -54,7 +54,7 @@ ruleCases(rule, {
         'address-alice-client': { ip: '192.0.2.33' },
         'address-bob-client': { ip: '192.0.2.34' },
       }),
-      blames: ['service-database', 'service-ldap'],
+      reports: ['service-database', 'service-ldap'],
       fixable: false,
     },
     'the client network is no subnet': {
@@ -62,7 +62,7 @@ ruleCases(rule, {
         'floating-address-192-0-2-11': null,
         'network-client': { cidr: '192.0.2.1/24' },
       }),
-      blames: ['service-database', 'service-ldap'],
+      reports: ['service-database', 'service-ldap'],
       fixable: false,
     },
   },

@@ -1,8 +1,8 @@
-import { sketchEdit } from '../../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../../core/edits/editBuilder.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import { defineRule, type Blame } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { defineRule, type Violation } from '../../../../core/rules/rule.ts';
 import {
   Address,
   FloatingAddress,
@@ -13,7 +13,7 @@ import {
   spareAddress,
 } from '../../../common/index.ts';
 import { FIRST_FLOATING } from '../../edits/guards.ts';
-import { Member } from '../../elements.ts';
+import { Member } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'cluster/service-without-floating-address',
@@ -27,7 +27,7 @@ export const rule = defineRule({
     if (service.standbyIds.length === 0 || !group || floatingAddressesOf(group, index).length > 0) return [];
     return [
       {
-        message: `${service.name} may move to ${sayNames(service.standbyIds.map((id) => index.get(id)))}, and no address moves with it.`,
+        message: `${service.name} may move to ${formatNames(service.standbyIds.map((id) => index.get(id)))}, and no address moves with it.`,
         related: service.standbyIds,
         fix: addressFix(service, index),
       },
@@ -36,12 +36,12 @@ export const rule = defineRule({
 });
 
 /** Adds a free address of the client network, where there is one such network of all servers and one cluster of them. */
-function addressFix(service: Service, index: DesignIndex): Blame['fix'] {
+function addressFix(service: Service, index: DesignIndex): Violation['fix'] {
   const place = placeFor(service, index);
   if (!place) return undefined;
   return {
     label: `Add the floating address ${place.ip} for ${service.name}`,
-    edit: sketchEdit(index.catalog, (sketch) => {
+    edit: buildEdit(index.catalog, (sketch) => {
       const now = sketch.index.find(Service, service.id);
       const group = groupOf(service.id, sketch.index);
       const fields =

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'bob left the cluster': {
       design: change('drbd-dual-primary', { 'member-bob': null }),
-      blames: ['server-bob'],
-      says: /bob writes/,
+      reports: ['server-bob'],
+      message: /bob writes/,
     },
   },
   good: {

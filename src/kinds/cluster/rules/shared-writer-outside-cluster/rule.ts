@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Server } from '../../../common/index.ts';
-import { Member } from '../../elements.ts';
+import { Member } from '../../model/elements.ts';
 import { isSharedWriter } from '../isSharedWriter.ts';
 import { managedOn } from '../managedOn.ts';
 

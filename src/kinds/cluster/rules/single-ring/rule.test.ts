@@ -6,11 +6,11 @@ ruleCases(rule, {
   bad: {
     'one ring': {
       design: change('drbd-single-primary', { 'cluster-kolab': { ringNetworkIds: ['network-ring'] } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
     },
     'one ring that is named twice': {
       design: change('drbd-single-primary', { 'cluster-kolab': { ringNetworkIds: ['network-ring', 'network-ring'] } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
     },
   },
   good: {

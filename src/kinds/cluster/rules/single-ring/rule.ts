@@ -1,4 +1,4 @@
-import { Cluster } from '../../elements.ts';
+import { Cluster } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({

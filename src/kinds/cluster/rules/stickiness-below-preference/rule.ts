@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Cluster } from '../../elements.ts';
-import { arrangeUnits, preferenceFor } from '../../units.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { Cluster } from '../../model/elements.ts';
+import { arrangeUnits, preferenceFor } from '../../model/units.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { managedOn } from '../managedOn.ts';
 import { membersByName } from '../membersByName.ts';
@@ -34,7 +34,7 @@ export const rule = definePacemakerRule({
     const elements = restless.flatMap(({ resources }) => resources.flatMap(({ elementIds }) => elementIds));
     return [
       {
-        message: `With a stickiness of ${cluster.stickiness} in ${cluster.name}, ${sayNames(elements.map((id) => index.get(id)))} move back as soon as their first server returns, which is a second outage.`,
+        message: `With a stickiness of ${cluster.stickiness} in ${cluster.name}, ${formatNames(elements.map((id) => index.get(id)))} move back as soon as their first server returns, which is a second outage.`,
         related: [...new Set(elements)],
         fix: {
           label: `Let the services of ${cluster.name} stay where they are`,

@@ -7,8 +7,8 @@ ruleCases(rule, {
   bad: {
     'too short for four tries': {
       design: change('drbd-single-primary', { 'cluster-kolab': { token: 125 } }),
-      blames: ['cluster-kolab'],
-      says: /125 ms; below 126 ms/,
+      reports: ['cluster-kolab'],
+      message: /125 ms; below 126 ms/,
     },
   },
   good: {

@@ -6,12 +6,12 @@ ruleCases(rule, {
   bad: {
     'one member': {
       design: change('drbd-single-primary', { 'member-bob': null }),
-      blames: ['cluster-kolab'],
-      says: /one member, alice/,
+      reports: ['cluster-kolab'],
+      message: /one member, alice/,
     },
     'no member': {
       design: change('drbd-single-primary', { 'member-bob': null, 'member-alice': null }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
     },
   },
   good: {

@@ -1,5 +1,5 @@
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Cluster } from '../../elements.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { Cluster } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { membersByName } from '../membersByName.ts';
 
@@ -16,7 +16,7 @@ export const rule = definePacemakerRule({
     const who =
       members.length === 0
         ? 'no member'
-        : `one member, ${sayNames(members.map(({ serverId }) => index.get(serverId)))}`;
+        : `one member, ${formatNames(members.map(({ serverId }) => index.get(serverId)))}`;
     return [{ message: `${cluster.name} has ${who}; nobody can take over.`, related: members.map(({ id }) => id) }];
   },
 });

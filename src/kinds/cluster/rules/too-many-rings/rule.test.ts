@@ -17,8 +17,8 @@ ruleCases(rule, {
           },
         })();
       },
-      blames: ['cluster-kolab'],
-      says: /9 rings/,
+      reports: ['cluster-kolab'],
+      message: /9 rings/,
     },
   },
   good: {

@@ -1,30 +1,30 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { QuorumDevice } from '../../elements.ts';
 import { threeMembers } from '../../../../../tests/rules/threeMembers.ts';
+import { QuorumDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'the lowest node id': {
       design: change('drbd-single-primary', { 'cluster-kolab': { autoTieBreaker: 'lowest' } }),
-      blames: ['cluster-kolab'],
-      says: /only alice goes/,
+      reports: ['cluster-kolab'],
+      message: /only alice goes/,
       fixable: true,
     },
     'the highest node id': {
       design: change('drbd-single-primary', { 'cluster-kolab': { autoTieBreaker: 'highest' } }),
-      blames: ['cluster-kolab'],
-      says: /only bob goes/,
+      reports: ['cluster-kolab'],
+      message: /only bob goes/,
     },
     'it starts without waiting for the other': {
       design: change('drbd-single-primary', { 'cluster-kolab': { autoTieBreaker: 'lowest', waitForAll: 'off' } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: true,
     },
     'without fencing it alone keeps two halves apart': {
       design: change('drbd-single-primary', { 'cluster-kolab': { autoTieBreaker: 'lowest', fencing: 'off' } }),
-      blames: ['cluster-kolab'],
+      reports: ['cluster-kolab'],
       fixable: false,
     },
   },

@@ -1,8 +1,8 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Cluster } from '../../elements.ts';
-import { holdsTieBreaker } from '../../quorum.ts';
-import { quorumOptions } from '../../quorumOptions.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { Cluster } from '../../model/elements.ts';
+import { quorumOptions } from '../../model/quorumOptions.ts';
+import { holdsTieBreaker } from '../../simulation/quorum.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { membersByName } from '../membersByName.ts';
 
@@ -25,7 +25,7 @@ export const rule = definePacemakerRule({
     const options = quorumOptions(cluster, index);
     const { tieBreaker } = options;
     const holders = members.filter((member) => holdsTieBreaker([member], members, { ...options, waitForAll: true }));
-    const keeper = sayNames(holders.map(({ serverId }) => index.get(serverId)));
+    const keeper = formatNames(holders.map(({ serverId }) => index.get(serverId)));
     if (members.length !== 2 || tieBreaker === undefined) return [];
     return [
       {

@@ -1,11 +1,11 @@
-import { sketchEdit } from '../../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../../core/edits/editBuilder.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { byName } from '../../../../core/rules/formatNames.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
-import { byName } from '../../../../core/rules/sayNames.ts';
-import { Server, sharedFates } from '../../../common/index.ts';
-import { Cluster, Member, QuorumDevice } from '../../elements.ts';
-import { quorumDeviceAddress } from '../../quorumDeviceAddress.ts';
-import { quorumOptions } from '../../quorumOptions.ts';
+import { Server, sharedFailures } from '../../../common/index.ts';
+import { Cluster, Member, QuorumDevice } from '../../model/elements.ts';
+import { quorumDeviceAddress } from '../../model/quorumDeviceAddress.ts';
+import { quorumOptions } from '../../model/quorumOptions.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { membersByName } from '../membersByName.ts';
 
@@ -26,7 +26,7 @@ export const rule = definePacemakerRule({
         related: members.map(({ id }) => id),
         fix: witness && {
           label: `Add a quorum device for ${cluster.name} on ${witness.name}`,
-          edit: sketchEdit(index.catalog, (sketch) => {
+          edit: buildEdit(index.catalog, (sketch) => {
             if (!isWitnessFor(cluster, witness.id, sketch.index)) return;
             const fields = { clusterId: cluster.id, serverId: witness.id, algorithm: 'ffsplit' } as const;
             sketch.add(QuorumDevice, 'Quorum device', fields);
@@ -38,11 +38,11 @@ export const rule = definePacemakerRule({
 });
 
 /** More servers than these are not looked at for a place for the device. */
-const MOST_CANDIDATES = 8;
+const MAX_CANDIDATES = 8;
 
 /** Servers that are in no cluster, by name. */
 const spareWitness = perIndex((index) =>
-  byName(index.all(Server).filter(({ id }) => index.by(Member, 'serverId', id).length === 0)).slice(0, MOST_CANDIDATES),
+  byName(index.all(Server).filter(({ id }) => index.by(Member, 'serverId', id).length === 0)).slice(0, MAX_CANDIDATES),
 );
 
 /** True if the cluster lacks a third vote, and the server can give it: within reach of both, and not fallen with one. */
@@ -53,5 +53,5 @@ function isWitnessFor(cluster: Cluster, serverId: string, index: DesignIndex): b
   const device = { id: '', type: 'quorum-device', name: '', order: 0, algorithm: 'ffsplit' } as const;
   if (!quorumDeviceAddress({ ...device, clusterId: cluster.id, serverId }, index)) return false;
   const servers = [serverId, ...members.map((member) => member.serverId)].flatMap((id) => index.find(Server, id) ?? []);
-  return sharedFates(servers, index).every(({ elements }) => elements.every(({ id }) => id !== serverId));
+  return sharedFailures(servers, index).every(({ elements }) => elements.every(({ id }) => id !== serverId));
 }

@@ -1,6 +1,6 @@
 import { extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { QuorumDevice } from '../../elements.ts';
+import { QuorumDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -18,7 +18,7 @@ ruleCases(rule, {
           algorithm: 'lms',
         });
       }),
-      blames: ['qdevice', 'second'],
+      reports: ['qdevice', 'second'],
     },
   },
   good: {

@@ -1,6 +1,6 @@
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { QuorumDevice } from '../../elements.ts';
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
+import { QuorumDevice } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -15,11 +15,11 @@ export const rule = definePacemakerRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${sayName(index, device.clusterId)} has more than one quorum device: ${sayNames([device, ...others])}.`,
+        message: `${formatName(index, device.clusterId)} has more than one quorum device: ${formatNames([device, ...others])}.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(QuorumDevice, ({ clusterId }) => [clusterId]);
+const findSharers = findDuplicates(QuorumDevice, ({ clusterId }) => [clusterId]);

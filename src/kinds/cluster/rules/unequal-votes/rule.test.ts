@@ -1,7 +1,7 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { QuorumDevice } from '../../elements.ts';
 import { threeMembers } from '../../../../../tests/rules/threeMembers.ts';
+import { QuorumDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const withDevice = (algorithm: 'ffsplit' | 'lms') =>
@@ -17,14 +17,14 @@ ruleCases(rule, {
   bad: {
     'beside ffsplit': {
       design: withDevice('ffsplit'),
-      blames: ['member-alice'],
-      says: /2 votes, .* ffsplit/,
+      reports: ['member-alice'],
+      message: /2 votes, .* ffsplit/,
       fixable: true,
     },
     'with last man standing': {
       design: change(threeMembers, { 'cluster-kolab': { lastManStanding: 'on' }, 'member-bob': { votes: 0 } }),
-      blames: ['member-bob'],
-      says: /0 votes, and last man standing/,
+      reports: ['member-bob'],
+      message: /0 votes, and last man standing/,
     },
   },
   good: {

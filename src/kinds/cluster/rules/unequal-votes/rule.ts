@@ -1,6 +1,6 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { Cluster, Member, QuorumDevice } from '../../elements.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
+import { Cluster, Member, QuorumDevice } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -26,10 +26,10 @@ export const rule = definePacemakerRule({
     const who = splits ? 'a quorum device with ffsplit' : 'last man standing';
     return [
       {
-        message: `${sayName(index, member.serverId)} has ${member.votes} votes, and ${who} counts on one for each member.`,
+        message: `${formatName(index, member.serverId)} has ${member.votes} votes, and ${who} counts on one for each member.`,
         related: [member.clusterId],
         fix: {
-          label: `Give ${sayName(index, member.serverId)} one vote`,
+          label: `Give ${formatName(index, member.serverId)} one vote`,
           edit: (design) => patchElement(design, member.id, { votes: 1 }),
         },
       },

@@ -1,10 +1,10 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { isA } from '../../../../core/model/element.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Network } from '../../../common/index.ts';
-import { Cluster, FenceDevice, QuorumDevice } from '../../elements.ts';
-import { isReactor } from '../../managers.ts';
+import { Cluster, FenceDevice, QuorumDevice } from '../../model/elements.ts';
+import { isReactor } from '../../model/managers.ts';
 
 export const rule = defineRule<Cluster | FenceDevice | QuorumDevice>({
   id: 'cluster/unused-beside-reactor',
@@ -29,7 +29,7 @@ export const rule = defineRule<Cluster | FenceDevice | QuorumDevice>({
     const rings = cluster.ringNetworkIds.map((id) => index.find(Network, id));
     return [
       {
-        message: `${cluster.name} has the rings ${sayNames(rings)}, and drbd-reactor sends no cluster messages.`,
+        message: `${cluster.name} has the rings ${formatNames(rings)}, and drbd-reactor sends no cluster messages.`,
         related: cluster.ringNetworkIds,
         fix: {
           label: `Take the rings out of ${cluster.name}`,

@@ -1,6 +1,10 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { sbdDisklessDesign, sbdOnLunDesign, sbdWithQuorumDeviceDesign } from '../../../../../tests/fencingDesigns.ts';
+import {
+  sbdDisklessDesign,
+  sbdOnLunDesign,
+  sbdWithQuorumDeviceDesign,
+} from '../../../../../tests/support/fencingDesigns.ts';
 import { rule } from './rule.ts';
 
 const waits = (watchdogTimeout: number) => ({ sbd: { watchdogTimeout } });
@@ -9,11 +13,11 @@ ruleCases(rule, {
   bad: {
     'ten seconds': {
       design: change(sbdWithQuorumDeviceDesign, waits(10)),
-      blames: ['sbd'],
-      says: /after 10 of the 30 seconds/,
+      reports: ['sbd'],
+      message: /after 10 of the 30 seconds/,
       fixable: true,
     },
-    'just as long': { design: change(sbdWithQuorumDeviceDesign, waits(30)), blames: ['sbd'] },
+    'just as long': { design: change(sbdWithQuorumDeviceDesign, waits(30)), reports: ['sbd'] },
   },
   good: {
     'a little longer': change(sbdWithQuorumDeviceDesign, waits(31)),

@@ -1,7 +1,7 @@
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { patchElement } from '../../../../core/edits/edit.ts';
-import { FenceDevice, QuorumDevice } from '../../elements.ts';
-import { isDiskless, QUORUM_DEVICE_SYNC } from '../../sbdTimings.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { FenceDevice, QuorumDevice } from '../../model/elements.ts';
+import { isDiskless, QUORUM_DEVICE_SYNC } from '../../model/sbdTimings.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -28,7 +28,7 @@ export const rule = definePacemakerRule({
     const wanted = QUORUM_DEVICE_SYNC + 5;
     return [
       {
-        message: `The watchdog of ${device.name} runs out after ${watchdogTimeout} of the ${QUORUM_DEVICE_SYNC} seconds that ${sayNames(quorumDevices)} may take to answer.`,
+        message: `The watchdog of ${device.name} runs out after ${watchdogTimeout} of the ${QUORUM_DEVICE_SYNC} seconds that ${formatNames(quorumDevices)} may take to answer.`,
         related: quorumDevices.map(({ id }) => id).sort(),
         fix: {
           label: `Let the watchdog of ${device.name} wait ${wanted} seconds`,

@@ -6,14 +6,14 @@ ruleCases(rule, {
   bad: {
     'bob has the address of alice': {
       design: change('drbd-single-primary', { 'address-bob-replication': { ip: '10.1.1.31' } }),
-      blames: ['address-alice-replication', 'address-bob-replication'],
+      reports: ['address-alice-replication', 'address-bob-replication'],
     },
     'written in two ways': {
       design: change('drbd-single-primary', {
         'address-bob-replication': { ip: 'fd00::1' },
         'address-alice-replication': { ip: 'FD00:0::1' },
       }),
-      blames: ['address-alice-replication', 'address-bob-replication'],
+      reports: ['address-alice-replication', 'address-bob-replication'],
     },
   },
   good: {

@@ -1,8 +1,8 @@
-import { canonicalIp } from '../../../../core/configs/subnet.ts';
+import { canonicalIp } from '../../../../core/network/subnet.ts';
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Address } from '../../elements.ts';
+import { Address } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/address-duplicate',
@@ -16,11 +16,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${sayPlaced(address, index)} is used again by ${sayNames(others.map(({ serverId }) => index.get(serverId)))}.`,
+        message: `${formatQualifiedName(address, index)} is used again by ${formatNames(others.map(({ serverId }) => index.get(serverId)))}.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Address, ({ ip }) => [canonicalIp(ip) ?? []].flat());
+const findSharers = findDuplicates(Address, ({ ip }) => [canonicalIp(ip) ?? []].flat());

@@ -6,16 +6,16 @@ ruleCases(rule, {
   bad: {
     'a number above 255': {
       design: change('drbd-single-primary', { 'address-alice-replication': { ip: '10.1.1.311' } }),
-      blames: ['address-alice-replication'],
-      says: /10.1.1.311/,
+      reports: ['address-alice-replication'],
+      message: /10.1.1.311/,
     },
     'a name': {
       design: change('drbd-single-primary', { 'address-alice-replication': { ip: 'alice' } }),
-      blames: ['address-alice-replication'],
+      reports: ['address-alice-replication'],
     },
     nothing: {
       design: change('drbd-single-primary', { 'address-alice-replication': { ip: '' } }),
-      blames: ['address-alice-replication'],
+      reports: ['address-alice-replication'],
     },
   },
   good: {

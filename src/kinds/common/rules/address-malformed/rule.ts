@@ -1,7 +1,7 @@
-import { isIpAddress } from '../../../../core/configs/isIpAddress.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Address } from '../../elements.ts';
+import { Address } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/address-malformed',
@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'inet_pton(3)' }],
   appliesTo: [Address],
   check(address, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: address,
       index,
       field: 'ip',

@@ -9,17 +9,17 @@ ruleCases(rule, {
   bad: {
     'the last address of a small subnet': {
       design: client('192.0.2.0/28', '192.0.2.15'),
-      blames: ['address-alice-client'],
-      says: /^alice has 192\.0\.2\.15, the broadcast address of 192\.0\.2\.0\/28\.$/,
+      reports: ['address-alice-client'],
+      message: /^alice has 192\.0\.2\.15, the broadcast address of 192\.0\.2\.0\/28\.$/,
     },
     'its first address': {
       design: client('192.0.2.0/28', '192.0.2.0'),
-      blames: ['address-alice-client'],
-      says: /the network address/,
+      reports: ['address-alice-client'],
+      message: /the network address/,
     },
     'a floating address': {
       design: change('drbd-single-primary', { 'floating-address-192-0-2-10': { ip: '192.0.2.255' } }),
-      blames: ['floating-address-192-0-2-10'],
+      reports: ['floating-address-192-0-2-10'],
     },
   },
   good: {

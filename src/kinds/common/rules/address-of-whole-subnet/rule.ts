@@ -1,7 +1,7 @@
-import { wholeSubnetMeant } from '../../../../core/configs/hosts.ts';
+import { intendedSubnet } from '../../../../core/network/addressAllocation.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Address, Network } from '../../elements.ts';
-import { FloatingAddress } from '../../floatingAddresses.ts';
+import { Address, Network } from '../../model/elements/index.ts';
+import { FloatingAddress } from '../../model/floatingAddresses.ts';
 
 export const rule = defineRule<Address | FloatingAddress>({
   id: 'common/address-of-whole-subnet',
@@ -15,7 +15,7 @@ export const rule = defineRule<Address | FloatingAddress>({
   appliesTo: [Address, FloatingAddress],
   check(address, { index }) {
     const network = index.find(Network, address.networkId);
-    const meant = network && wholeSubnetMeant(address.ip, network.cidr);
+    const meant = network && intendedSubnet(address.ip, network.cidr);
     if (!meant) return [];
     const owner = index.parentOf(address)?.name ?? 'A host';
     return [{ message: `${owner} has ${address.ip}, the ${meant} address of ${network.cidr}.`, related: [network.id] }];

@@ -6,18 +6,18 @@ ruleCases(rule, {
   bad: {
     'another subnet': {
       design: change('drbd-single-primary', { 'address-alice-replication': { ip: '10.1.2.31' } }),
-      blames: ['address-alice-replication'],
-      says: /10.1.1.0\/24/,
+      reports: ['address-alice-replication'],
+      message: /10.1.1.0\/24/,
       fixable: true,
     },
     'another family': {
       design: change('drbd-single-primary', { 'address-alice-replication': { ip: 'fd00::31' } }),
-      blames: ['address-alice-replication'],
+      reports: ['address-alice-replication'],
       fixable: false,
     },
     'another one has that number there': {
       design: change('drbd-single-primary', { 'address-alice-replication': { ip: '10.1.2.32' } }),
-      blames: ['address-alice-replication'],
+      reports: ['address-alice-replication'],
       fixable: false,
     },
   },

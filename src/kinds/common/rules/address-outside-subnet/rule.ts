@@ -1,13 +1,13 @@
-import { canonicalIp, isInSubnet, parseSubnet } from '../../../../core/configs/subnet.ts';
-import { addressLike } from '../../../../core/configs/hosts.ts';
 import { followName, patchNamed } from '../../../../core/edits/rename.ts';
 import { textsIn } from '../../../../core/edits/unused.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { addressLike } from '../../../../core/network/addressAllocation.ts';
+import { canonicalIp, isInSubnet, parseSubnet } from '../../../../core/network/subnet.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
-import { defineRule, type Blame } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Address, Network } from '../../elements.ts';
+import { defineRule, type Violation } from '../../../../core/rules/rule.ts';
+import { Address, Network } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/address-outside-subnet',
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (isInSubnet(address.ip, network.cidr)) return [];
     return [
       {
-        message: `${sayPlaced(address, index)} does not lie in ${network.name}, which is ${network.cidr}.`,
+        message: `${formatQualifiedName(address, index)} does not lie in ${network.name}, which is ${network.cidr}.`,
         related: [network.id],
         fix: moveInto(network, address, index),
       },
@@ -40,7 +40,7 @@ const holders = perIndex((index) => {
 });
 
 /** The host keeps its number, as long as nobody else has it there. */
-function moveInto(network: Network, address: Address, index: DesignIndex): Blame['fix'] {
+function moveInto(network: Network, address: Address, index: DesignIndex): Violation['fix'] {
   const ip = addressLike(network.cidr, address.ip);
   if (
     ip === undefined ||

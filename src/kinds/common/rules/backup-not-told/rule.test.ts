@@ -9,13 +9,13 @@ ruleCases(rule, {
   bad: {
     'a volume with two mounts is asked for once': {
       design: template('glusterfs'),
-      blames: ['gluster-volume-gv0'],
-      says: /gv0 keeps the data of Database, IMAP, LDAP, SMTP and 1 more/,
+      reports: ['gluster-volume-gv0'],
+      message: /gv0 keeps the data of Database, IMAP, LDAP, SMTP and 1 more/,
       fixable: false,
     },
     'each data set is asked for': {
       design: template('drbd-cross-link'),
-      blames: ['filesystem-drbd-imap-volume-0', 'filesystem-drbd-ldap-volume-0'],
+      reports: ['filesystem-drbd-imap-volume-0', 'filesystem-drbd-ldap-volume-0'],
     },
     'another mount of the same server is told': {
       design: change(
@@ -26,7 +26,7 @@ ruleCases(rule, {
         }),
         { 'mount-kolab1-srv-other': { backup: 'other-site' } },
       ),
-      blames: ['export-kolab'],
+      reports: ['export-kolab'],
     },
   },
   good: {

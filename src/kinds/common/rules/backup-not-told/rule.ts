@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Mount } from '../../elements.ts';
-import { keptData } from '../../keptData.ts';
+import { Mount } from '../../model/elements/index.ts';
+import { storedData } from '../../model/storedData.ts';
 
 export const rule = defineRule({
   id: 'common/backup-not-told',
@@ -16,12 +16,12 @@ export const rule = defineRule({
   ],
   appliesTo: 'all',
   check(element, { index }) {
-    const services = keptData(index).get(element.id)?.services;
+    const services = storedData(index).get(element.id)?.services;
     const mounts = index.by(Mount, 'sourceId', element.id);
     if (!services || mounts.some(({ backup }) => backup !== undefined)) return [];
     return [
       {
-        message: `${element.name} keeps the data of ${sayNames(services)}, and nothing tells where its backup is.`,
+        message: `${element.name} keeps the data of ${formatNames(services)}, and nothing tells where its backup is.`,
         related: mounts.map(({ id }) => id),
       },
     ];

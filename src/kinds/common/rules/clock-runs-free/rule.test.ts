@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'it runs free': {
       design: change('nas', { 'server-kolab2': { timeSync: 'none' } }),
-      blames: ['server-kolab2'],
-      says: /The clock of Kolab Server 2 runs free/,
+      reports: ['server-kolab2'],
+      message: /The clock of Kolab Server 2 runs free/,
       fixable: false,
     },
   },

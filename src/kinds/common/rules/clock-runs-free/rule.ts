@@ -1,5 +1,5 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Server } from '../../elements.ts';
+import { Server } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/clock-runs-free',

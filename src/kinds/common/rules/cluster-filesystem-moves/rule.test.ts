@@ -9,12 +9,12 @@ ruleCases(rule, {
         'mount-bob-srv-data': null,
         'mount-alice-srv-data': { standbyIds: ['server-bob'] },
       }),
-      blames: ['mount-alice-srv-data'],
+      reports: ['mount-alice-srv-data'],
       fixable: true,
     },
     'it moves to a server where something else is mounted at its path': {
       design: change('drbd-dual-primary', { 'mount-alice-srv-data': { standbyIds: ['server-bob'] } }),
-      blames: ['mount-alice-srv-data'],
+      reports: ['mount-alice-srv-data'],
       fixable: false,
     },
     'it has a journal for one server': {
@@ -23,7 +23,7 @@ ruleCases(rule, {
         'mount-alice-srv-data': { standbyIds: ['server-bob'] },
         'filesystem-drbd-data-volume-0': { journals: 1 },
       }),
-      blames: ['mount-alice-srv-data'],
+      reports: ['mount-alice-srv-data'],
       fixable: false,
     },
     'it has a journal for each': {
@@ -32,7 +32,7 @@ ruleCases(rule, {
         'mount-alice-srv-data': { standbyIds: ['server-bob'] },
         'filesystem-drbd-data-volume-0': { journals: 2 },
       }),
-      blames: ['mount-alice-srv-data'],
+      reports: ['mount-alice-srv-data'],
       fixable: true,
     },
     'it is made without locks': {
@@ -41,7 +41,7 @@ ruleCases(rule, {
         'mount-alice-srv-data': { standbyIds: ['server-bob'] },
         'filesystem-drbd-data-volume-0': { locking: 'lock_nolock' },
       }),
-      blames: ['mount-alice-srv-data'],
+      reports: ['mount-alice-srv-data'],
       fixable: false,
     },
     'it moves to a server without the data': {
@@ -51,7 +51,7 @@ ruleCases(rule, {
         }),
         { 'mount-alice-srv-data': { standbyIds: ['server-charlie'] } },
       ),
-      blames: ['mount-alice-srv-data'],
+      reports: ['mount-alice-srv-data'],
       fixable: false,
     },
   },

@@ -1,11 +1,11 @@
-import { type Edit, nextOrder, patchElement, putElements } from '../../../../core/edits/edit.ts';
+import { nextOrder, patchElement, putElements, type Edit } from '../../../../core/edits/edit.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { isA } from '../../../../core/model/element.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { homesOf, isClusterMount, isFloating } from '../../dataMount.ts';
-import { mountsOn } from '../../mountsOf.ts';
-import { Filesystem, Mount } from '../../elements.ts';
+import { candidateServersOf, isClusterMount, isFloating } from '../../model/dataMount.ts';
+import { Filesystem, Mount } from '../../model/elements/index.ts';
+import { mountsOn } from '../../model/mountsOf.ts';
 
 export const rule = defineRule({
   id: 'common/cluster-filesystem-moves',
@@ -26,7 +26,7 @@ export const rule = defineRule({
       );
     return [
       {
-        message: `${mount.name} moves between servers, and ${sayName(index, mount.sourceId ?? '')} is made to be mounted on all of them at once.`,
+        message: `${mount.name} moves between servers, and ${formatName(index, mount.sourceId ?? '')} is made to be mounted on all of them at once.`,
         related: mount.standbyIds,
         fix: isSafe ? { label: `Mount ${mount.name} on all its servers`, edit: mountEverywhere(mount) } : undefined,
       },
@@ -37,7 +37,7 @@ export const rule = defineRule({
 /** False if the filesystem is made without locks, or with fewer journals than all its servers need at once. */
 function hasRoom(mount: Mount, index: DesignIndex): boolean {
   const filesystem = index.find(Filesystem, mount.sourceId);
-  const serverIds = new Set(index.by(Mount, 'sourceId', mount.sourceId ?? '').flatMap(homesOf));
+  const serverIds = new Set(index.by(Mount, 'sourceId', mount.sourceId ?? '').flatMap(candidateServersOf));
   return filesystem?.locking !== 'lock_nolock' && (filesystem?.journals ?? serverIds.size) >= serverIds.size;
 }
 

@@ -1,7 +1,7 @@
 import { change, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import type { TargetOs } from '../../../../core/model/design.ts';
-import type { Filesystem } from '../../elements.ts';
+import type { Filesystem } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
 const FILESYSTEM = 'filesystem-drbd-data-volume-0';
@@ -15,11 +15,11 @@ ruleCases(rule, {
   bad: {
     'GFS2 on RHEL 10': {
       design: on('el-10', 'gfs2'),
-      blames: [FILESYSTEM],
-      says: /GFS2, which RHEL, Alma, Rocky 10 does not have: it is gone/,
+      reports: [FILESYSTEM],
+      message: /GFS2, which RHEL, Alma, Rocky 10 does not have: it is gone/,
       fixable: false,
     },
-    'OCFS2 on RHEL 9': { design: on('el-9', 'ocfs2'), blames: [FILESYSTEM], says: /kernel of Oracle Linux/ },
+    'OCFS2 on RHEL 9': { design: on('el-9', 'ocfs2'), reports: [FILESYSTEM], message: /kernel of Oracle Linux/ },
   },
   good: {
     'GFS2 on Debian 12': template('drbd-dual-primary'),

@@ -1,7 +1,7 @@
 import { TARGET_OS } from '../../../../core/model/design.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Filesystem } from '../../elements.ts';
-import { STACK_NAMES, standingOf } from '../../lifeCycle.ts';
+import { Filesystem } from '../../model/elements/index.ts';
+import { STACK_NAMES, supportStatusOf } from '../../model/lifeCycle.ts';
 
 export const rule = defineRule({
   id: 'common/cluster-filesystem-not-on-target',
@@ -26,7 +26,7 @@ export const rule = defineRule({
   check(filesystem, { design }) {
     const { fsType } = filesystem;
     if (fsType !== 'gfs2' && fsType !== 'ocfs2') return [];
-    const standing = standingOf(fsType, design.targetOs);
+    const standing = supportStatusOf(fsType, design.targetOs);
     if (standing?.have !== 'absent') return [];
     return [
       {

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'bob does not mount it': {
       design: change('drbd-dual-primary', { 'mount-bob-srv-data': null }),
-      blames: ['filesystem-drbd-data-volume-0'],
-      says: /only alice/,
+      reports: ['filesystem-drbd-data-volume-0'],
+      message: /only alice/,
     },
   },
   good: {

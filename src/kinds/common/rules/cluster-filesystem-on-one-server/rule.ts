@@ -1,8 +1,8 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { isFloating } from '../../dataMount.ts';
-import { Filesystem, Mount } from '../../elements.ts';
-import { isClusterFilesystem } from '../../storage.ts';
+import { isFloating } from '../../model/dataMount.ts';
+import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
+import { Filesystem, Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/cluster-filesystem-on-one-server',
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (!isClusterFilesystem(filesystem) || servers.size !== 1 || mounts.some(isFloating)) return [];
     return [
       {
-        message: `${filesystem.name} is a cluster filesystem, and only ${sayNames([...servers].map((id) => index.get(id)))} mounts it.`,
+        message: `${filesystem.name} is a cluster filesystem, and only ${formatNames([...servers].map((id) => index.get(id)))} mounts it.`,
         related: mounts.map(({ id }) => id),
       },
     ];

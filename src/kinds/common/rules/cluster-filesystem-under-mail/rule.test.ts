@@ -9,8 +9,8 @@ ruleCases(rule, {
   bad: {
     'all services on GFS2': {
       design: template('drbd-dual-primary'),
-      blames: [FILESYSTEM],
-      says: /^Database, IMAP, LDAP and SMTP work with/,
+      reports: [FILESYSTEM],
+      message: /^Database, IMAP, LDAP and SMTP work with/,
       fixable: false,
     },
     'a database on OCFS2': {
@@ -19,7 +19,7 @@ ruleCases(rule, {
         'service-web': { role: 'database' },
         [FILESYSTEM]: { fsType: 'ocfs2' },
       }),
-      blames: [FILESYSTEM],
+      reports: [FILESYSTEM],
     },
   },
   good: {

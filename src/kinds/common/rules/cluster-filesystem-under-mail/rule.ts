@@ -1,8 +1,8 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Filesystem, Mount } from '../../elements.ts';
-import { keptData } from '../../keptData.ts';
-import { isClusterFilesystem } from '../../storage.ts';
+import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
+import { Filesystem, Mount } from '../../model/elements/index.ts';
+import { storedData } from '../../model/storedData.ts';
 
 export const rule = defineRule({
   id: 'common/cluster-filesystem-under-mail',
@@ -25,11 +25,11 @@ export const rule = defineRule({
     if (!isClusterFilesystem(filesystem)) return [];
     const mounts = index.by(Mount, 'sourceId', filesystem.id);
     if (new Set(mounts.map(({ serverId }) => serverId)).size < 2) return [];
-    const services = (keptData(index).get(filesystem.id)?.services ?? []).filter(({ role }) => role !== 'web');
+    const services = (storedData(index).get(filesystem.id)?.services ?? []).filter(({ role }) => role !== 'web');
     if (services.length === 0) return [];
     return [
       {
-        message: `${sayNames(services)} work with many small files or with memory-mapped ones on ${filesystem.name}, where each lock may have to come from another server.`,
+        message: `${formatNames(services)} work with many small files or with memory-mapped ones on ${filesystem.name}, where each lock may have to come from another server.`,
         related: services.map(({ id }) => id),
       },
     ];

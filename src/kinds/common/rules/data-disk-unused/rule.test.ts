@@ -8,8 +8,8 @@ ruleCases(rule, {
       design: extend('drbd-single-primary', (build) => {
         build.dataDisk('server-alice', '/dev/sdx');
       }),
-      blames: ['disk-alice-sdx'],
-      says: /Data Disk of alice/,
+      reports: ['disk-alice-sdx'],
+      message: /Data Disk of alice/,
     },
   },
   good: {

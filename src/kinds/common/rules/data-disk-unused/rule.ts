@@ -1,6 +1,6 @@
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Disk } from '../../elements.ts';
+import { Disk } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/data-disk-unused',
@@ -11,6 +11,6 @@ export const rule = defineRule({
   appliesTo: [Disk],
   check(disk, { index }) {
     if (disk.purpose !== 'data' || index.referrers(disk.id).some(({ spec }) => spec.to === 'storage')) return [];
-    return [{ message: `${sayPlaced(disk, index)} is used by no resource, filesystem, brick or mount.` }];
+    return [{ message: `${formatQualifiedName(disk, index)} is used by no resource, filesystem, brick or mount.` }];
   },
 });

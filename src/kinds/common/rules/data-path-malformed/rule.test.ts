@@ -6,11 +6,11 @@ ruleCases(rule, {
   bad: {
     'a relative path': {
       design: change('drbd-single-primary', { 'service-imap': { dataPath: 'srv/imap' } }),
-      blames: ['service-imap'],
+      reports: ['service-imap'],
     },
     'a blank': {
       design: change('drbd-single-primary', { 'service-imap': { dataPath: '/srv/my mail' } }),
-      blames: ['service-imap'],
+      reports: ['service-imap'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
-import { isPlainPath } from '../../../../core/configs/isPlainPath.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Service } from '../../elements.ts';
+import { Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/data-path-malformed',
@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'systemd.unit(5), RequiresMountsFor=' }],
   appliesTo: [Service],
   check(service, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: service,
       index,
       field: 'dataPath',

@@ -9,8 +9,13 @@ function keeps(quota: number, service = 'service-imap'): MakeDesign {
 
 ruleCases(rule, {
   bad: {
-    'a byte above half': { design: keeps(501), blames: ['export-kolab'], says: /stays for 69 days/, fixable: false },
-    'four fifths': { design: keeps(800), blames: ['export-kolab'] },
+    'a byte above half': {
+      design: keeps(501),
+      reports: ['export-kolab'],
+      message: /stays for 69 days/,
+      fixable: false,
+    },
+    'four fifths': { design: keeps(800), reports: ['export-kolab'] },
   },
   good: {
     half: keeps(500),

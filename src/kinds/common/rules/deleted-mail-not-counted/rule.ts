@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { keptData } from '../../keptData.ts';
-import { sayBytes } from '../../sayBytes.ts';
+import { formatBytes } from '../../model/formatBytes.ts';
+import { storedData } from '../../model/storedData.ts';
 import { FULLEST } from '../quotas-exceed-storage/rule.ts';
 
 /** Of the storage; heuristic: with fuller quotas a season of deleted mail does not fit beside them. */
@@ -20,7 +20,7 @@ export const rule = defineRule({
   ],
   appliesTo: 'all',
   check(storage, { index, paths }) {
-    const kept = keptData(index).get(storage.id);
+    const kept = storedData(index).get(storage.id);
     const size = paths.sizeOf(storage.id);
     const mail = kept?.services.find(
       ({ role, users, quota }) => role === 'imap' && users !== undefined && quota !== undefined,
@@ -29,7 +29,7 @@ export const rule = defineRule({
     if (!mail || size === undefined || quotas <= size * HALF || quotas > size * FULLEST) return [];
     return [
       {
-        message: `Quotas take ${sayBytes(quotas)} of the ${sayBytes(size)} of ${storage.name}; deleted mail stays for 69 days beside them and counts towards no quota.`,
+        message: `Quotas take ${formatBytes(quotas)} of the ${formatBytes(size)} of ${storage.name}; deleted mail stays for 69 days beside them and counts towards no quota.`,
         related: [mail.id],
       },
     ];

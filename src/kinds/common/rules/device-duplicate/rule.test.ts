@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'both are /dev/vg0/ldap': {
       design: change('drbd-cross-link', { 'disk-alice-imap': { device: '/dev/vg0/ldap' } }),
-      blames: ['disk-alice-imap', 'disk-alice-ldap'],
-      says: /Data Disk of alice/,
+      reports: ['disk-alice-imap', 'disk-alice-ldap'],
+      message: /Data Disk of alice/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Disk } from '../../elements.ts';
+import { Disk } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/device-duplicate',
@@ -15,11 +15,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${sayPlaced(disk, index)} is ${disk.device}, and so is another disk of the same server.`,
+        message: `${formatQualifiedName(disk, index)} is ${disk.device}, and so is another disk of the same server.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Disk, ({ serverId, device }) => (device === '' ? [] : [`${serverId} ${device}`]));
+const findSharers = findDuplicates(Disk, ({ serverId, device }) => (device === '' ? [] : [`${serverId} ${device}`]));

@@ -6,15 +6,15 @@ ruleCases(rule, {
   bad: {
     'a blank': {
       design: change('drbd-single-primary', { 'disk-alice-kolab': { device: '/dev/my disk' } }),
-      blames: ['disk-alice-kolab'],
+      reports: ['disk-alice-kolab'],
     },
     'not below /dev': {
       design: change('drbd-single-primary', { 'disk-alice-kolab': { device: '/srv/disk.img' } }),
-      blames: ['disk-alice-kolab'],
+      reports: ['disk-alice-kolab'],
     },
     'an escape out of /dev': {
       design: change('drbd-single-primary', { 'disk-alice-kolab': { device: '/dev/../etc/passwd' } }),
-      blames: ['disk-alice-kolab'],
+      reports: ['disk-alice-kolab'],
     },
   },
   good: {

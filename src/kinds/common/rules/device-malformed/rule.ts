@@ -1,7 +1,7 @@
-import { isPlainPath } from '../../../../core/configs/isPlainPath.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Disk } from '../../elements.ts';
+import { Disk } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/device-malformed',
@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'drbd.conf(5), disk' }, { title: 'fstab(5)' }],
   appliesTo: [Disk],
   check(disk, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: disk,
       index,
       field: 'device',

@@ -1,6 +1,6 @@
 import { draw, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { FailureDomain, Network, Server } from '../../elements.ts';
+import { FailureDomain, Network, Server } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
 function hung(domainIds: string[]): MakeDesign {
@@ -15,14 +15,14 @@ ruleCases(rule, {
   bad: {
     'both supplies on one feed': {
       design: hung(['feed-a', 'feed-a']),
-      blames: ['alice'],
-      says: /alice names feed-a more than once/,
+      reports: ['alice'],
+      message: /alice names feed-a more than once/,
       fixable: true,
     },
     'two feeds, both twice': {
       design: hung(['feed-a', 'feed-b', 'feed-b', 'feed-a']),
-      blames: ['alice'],
-      says: /names feed-a and feed-b more than once/,
+      reports: ['alice'],
+      message: /names feed-a and feed-b more than once/,
     },
   },
   good: {

@@ -1,6 +1,6 @@
 import { draw, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { FailureDomain, Network } from '../../elements.ts';
+import { FailureDomain, Network } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
 function switchOf(domainIds: string[]): MakeDesign {
@@ -11,6 +11,8 @@ function switchOf(domainIds: string[]): MakeDesign {
 }
 
 ruleCases(rule, {
-  bad: { 'a switch of no network': { design: switchOf([]), blames: ['switch'], says: /Nothing hangs on Switch 1/ } },
+  bad: {
+    'a switch of no network': { design: switchOf([]), reports: ['switch'], message: /Nothing hangs on Switch 1/ },
+  },
   good: { 'a switch of a network': switchOf(['switch']) },
 });

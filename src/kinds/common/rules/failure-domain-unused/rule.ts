@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { FailureDomain } from '../../elements.ts';
-import { hangingOn } from '../../failureDomains.ts';
+import { FailureDomain } from '../../model/elements/index.ts';
+import { dependentsOf } from '../../model/failureDomains.ts';
 
 export const rule = defineRule({
   id: 'common/failure-domain-unused',
@@ -10,6 +10,6 @@ export const rule = defineRule({
   sources: [{ title: 'Quorate: parts fail what hangs on them' }],
   appliesTo: [FailureDomain],
   check(domain, { index }) {
-    return hangingOn(domain, index).length > 0 ? [] : [{ message: `Nothing hangs on ${domain.name}.` }];
+    return dependentsOf(domain, index).length > 0 ? [] : [{ message: `Nothing hangs on ${domain.name}.` }];
   },
 });

@@ -11,12 +11,12 @@ ruleCases(rule, {
         }),
         { 'mount-kolab1-srv-kolab': { standbyIds: [] } },
       ),
-      blames: ['filesystem-lun-0'],
-      says: /Kolab Server 1 and Kolab Server 2/,
+      reports: ['filesystem-lun-0'],
+      message: /Kolab Server 1 and Kolab Server 2/,
     },
     'ext4 on a replicated volume': {
       design: change('drbd-dual-primary', { 'filesystem-drbd-data-volume-0': { fsType: 'ext4' } }),
-      blames: ['filesystem-drbd-data-volume-0'],
+      reports: ['filesystem-drbd-data-volume-0'],
     },
   },
   good: {

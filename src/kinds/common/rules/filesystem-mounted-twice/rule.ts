@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Filesystem, Mount } from '../../elements.ts';
-import { isClusterFilesystem } from '../../storage.ts';
+import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
+import { Filesystem, Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/filesystem-mounted-twice',
@@ -19,7 +19,7 @@ export const rule = defineRule({
     const mounts = index.by(Mount, 'sourceId', filesystem.id);
     const servers = [...new Set(mounts.map(({ serverId }) => serverId))];
     if (servers.length < 2) return [];
-    const names = sayNames(servers.map((id) => index.get(id)));
+    const names = formatNames(servers.map((id) => index.get(id)));
     return [
       {
         message: `${filesystem.name} is ${filesystem.fsType}, made for one server, and is mounted on ${names} at once.`,

@@ -8,7 +8,7 @@ ruleCases(rule, {
       design: extend('drbd-single-primary', (build) => {
         build.mount('/srv/copy', 'filesystem-drbd-kolab-volume-0', ['server-bob', 'server-alice']);
       }),
-      blames: ['filesystem-drbd-kolab-volume-0'],
+      reports: ['filesystem-drbd-kolab-volume-0'],
     },
   },
   good: {

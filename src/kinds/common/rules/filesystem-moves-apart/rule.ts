@@ -1,8 +1,8 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { homesOf, isFloating } from '../../dataMount.ts';
-import { Filesystem, Mount } from '../../elements.ts';
-import { isClusterFilesystem } from '../../storage.ts';
+import { candidateServersOf, isFloating } from '../../model/dataMount.ts';
+import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
+import { Filesystem, Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/filesystem-moves-apart',
@@ -13,11 +13,11 @@ export const rule = defineRule({
   appliesTo: [Filesystem],
   check(filesystem, { index }) {
     const moving = index.by(Mount, 'sourceId', filesystem.id).filter(isFloating);
-    const ways = new Set(moving.map((mount) => homesOf(mount).join(' ')));
+    const ways = new Set(moving.map((mount) => candidateServersOf(mount).join(' ')));
     if (isClusterFilesystem(filesystem) || ways.size < 2) return [];
     return [
       {
-        message: `${filesystem.name} is mounted by ${sayNames(moving)}, which move between different servers and so may part.`,
+        message: `${filesystem.name} is mounted by ${formatNames(moving)}, which move between different servers and so may part.`,
         related: moving.map(({ id }) => id),
       },
     ];

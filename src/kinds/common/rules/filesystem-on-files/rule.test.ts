@@ -8,13 +8,13 @@ ruleCases(rule, {
       design: extend('nas', (build) => {
         build.filesystem('export-kolab', 'gfs2');
       }),
-      blames: ['filesystem-export-kolab'],
+      reports: ['filesystem-export-kolab'],
     },
     'XFS on a GlusterFS volume': {
       design: extend('glusterfs', (build) => {
         build.filesystem('gluster-volume-gv0', 'xfs');
       }),
-      blames: ['filesystem-gluster-volume-gv0'],
+      reports: ['filesystem-gluster-volume-gv0'],
     },
   },
   good: {

@@ -1,5 +1,5 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Filesystem } from '../../elements.ts';
+import { Filesystem } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/filesystem-on-files',

@@ -1,35 +1,35 @@
-import { type MakeDesign, change, template } from '../../../../../tests/rules/designs.ts';
+import { change, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 const TIB = 1024 ** 4;
 const lun = (size: number): MakeDesign => change('san', { 'lun-0': { size } });
-const blames = ['filesystem-lun-0'];
+const reports = ['filesystem-lun-0'];
 
 ruleCases(rule, {
   bad: {
     'just too large': {
       design: lun(16 * TIB + 1),
-      blames,
+      reports,
       fixable: false,
-      says: /^The mail of IMAP lies in one filesystem of 17592186044417 B on LUN 0;/,
+      message: /^The mail of IMAP lies in one filesystem of 17592186044417 B on LUN 0;/,
     },
     'the filesystem is told': {
       design: change(lun(TIB), { 'filesystem-lun-0': { size: 20 * TIB } }),
-      blames,
-      says: /of 20 TiB on LUN 0;/,
+      reports,
+      message: /of 20 TiB on LUN 0;/,
     },
     'it lies on DRBD': {
       design: change('drbd-single-primary', {
         'disk-alice-kolab': { size: 40 * TIB },
         'disk-bob-kolab': { size: 40 * TIB },
       }),
-      blames: ['filesystem-drbd-kolab-volume-0'],
+      reports: ['filesystem-drbd-kolab-volume-0'],
     },
     'two services keep mail in it': {
       design: change(lun(32 * TIB), { 'service-web': { role: 'imap' } }),
-      blames,
-      says: /^The mail of IMAP and Web lies/,
+      reports,
+      message: /^The mail of IMAP and Web lies/,
     },
   },
   good: {

@@ -1,8 +1,8 @@
 import { printSize } from '../../../../core/model/size.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { Filesystem } from '../../elements.ts';
-import { servicesOn } from '../../servicesOn.ts';
+import { Filesystem } from '../../model/elements/index.ts';
+import { servicesOn } from '../../model/servicesOn.ts';
 
 export const rule = defineRule({
   id: 'common/filesystem-too-large',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (spools.length === 0) return [];
     return [
       {
-        message: `The mail of ${sayNames(spools)} lies in one filesystem of ${printSize(size)} on ${sayName(index, filesystem.backingId)}; until it is checked or restored, nobody reads mail.`,
+        message: `The mail of ${formatNames(spools)} lies in one filesystem of ${printSize(size)} on ${formatName(index, filesystem.backingId)}; until it is checked or restored, nobody reads mail.`,
         related: spools.map(({ id }) => id),
       },
     ];

@@ -1,6 +1,6 @@
-import type { Design } from '../../../../core/model/design.ts';
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import type { Design } from '../../../../core/model/design.ts';
 import { rule } from './rule.ts';
 
 const VOLUME = 'drbd-data-volume-0';
@@ -11,8 +11,8 @@ const on = (targetOs: Design['targetOs'], changes: Parameters<typeof change>[1] 
 
 ruleCases(rule, {
   bad: {
-    'bare DRBD on RHEL 9': { design: on('el-9'), blames: [FS], says: /data\/0/ },
-    'bare DRBD on RHEL 8': { design: on('el-8'), blames: [FS] },
+    'bare DRBD on RHEL 9': { design: on('el-9'), reports: [FS], message: /data\/0/ },
+    'bare DRBD on RHEL 8': { design: on('el-8'), reports: [FS] },
   },
   good: {
     'a shared volume group': on('el-9', { [VOLUME]: { volumeGroup: 'vg_data' } }),

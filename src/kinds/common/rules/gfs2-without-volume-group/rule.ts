@@ -1,8 +1,8 @@
 import { TARGET_OS } from '../../../../core/model/design.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { Filesystem, Mount } from '../../elements.ts';
-import { volumeGroupOn } from '../../volumeGroups/volumeGroups.ts';
+import { Filesystem, Mount } from '../../model/elements/index.ts';
+import { volumeGroupOn } from '../../model/volumeGroups.ts';
 
 export const rule = defineRule({
   id: 'common/gfs2-without-volume-group',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (new Set(index.by(Mount, 'sourceId', filesystem.id).map(({ serverId }) => serverId)).size < 2) return [];
     return [
       {
-        message: `${filesystem.name} lies on ${sayName(index, backingId)} without a shared volume group; on ${TARGET_OS[design.targetOs]} GFS2 is supported only on one.`,
+        message: `${filesystem.name} lies on ${formatName(index, backingId)} without a shared volume group; on ${TARGET_OS[design.targetOs]} GFS2 is supported only on one.`,
         related: [backingId],
       },
     ];

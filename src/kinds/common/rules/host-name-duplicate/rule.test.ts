@@ -6,19 +6,19 @@ ruleCases(rule, {
   bad: {
     'both are called alice': {
       design: change('drbd-single-primary', { 'server-bob': { hostName: 'alice' } }),
-      blames: ['server-alice', 'server-bob'],
+      reports: ['server-alice', 'server-bob'],
     },
     'case makes no difference': {
       design: change('drbd-single-primary', { 'server-bob': { hostName: 'ALICE' } }),
-      blames: ['server-alice', 'server-bob'],
+      reports: ['server-alice', 'server-bob'],
     },
     'one is the other with a domain, which drbdadm takes for one host': {
       design: change('drbd-single-primary', {
         'server-alice': { hostName: 'Alice' },
         'server-bob': { hostName: 'alice.example.org' },
       }),
-      blames: ['server-alice', 'server-bob'],
-      says: /differs only by a domain from that of (alice|bob)/,
+      reports: ['server-alice', 'server-bob'],
+      message: /differs only by a domain from that of (alice|bob)/,
     },
   },
   good: {

@@ -1,9 +1,9 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Server } from '../../elements.ts';
+import { Server } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/host-name-duplicate',
@@ -23,7 +23,7 @@ export const rule = defineRule({
         ? []
         : [
             {
-              message: `${server.name} has the host name ${server.hostName}, ${fact} ${sayNames(others)}.`,
+              message: `${server.name} has the host name ${server.hostName}, ${fact} ${formatNames(others)}.`,
               related: others.map(({ id }) => id),
             },
           ],
@@ -36,10 +36,10 @@ function findAlike({ hostName }: Server, index: DesignIndex): readonly Server[] 
   const name = hostName.toLowerCase();
   const [label = '', ...domain] = name.split('.');
   const found = domain.length > 0 ? byShortName(index).get(label) : byFirstLabel(index).get(name);
-  return (found ?? []).slice(0, MOST_NAMED);
+  return (found ?? []).slice(0, MAX_NAMED);
 }
 
-const MOST_NAMED = 8;
+const MAX_NAMED = 8;
 
 const byShortName = elementsByKey(Server, ({ hostName }) =>
   hostName === '' || hostName.includes('.') ? [] : [hostName.toLowerCase()],
@@ -48,4 +48,4 @@ const byFirstLabel = elementsByKey(Server, ({ hostName }) =>
   hostName.includes('.') ? [hostName.toLowerCase().split('.')[0] ?? ''] : [],
 );
 
-const findSharers = sharing(Server, ({ hostName }) => (hostName === '' ? [] : [hostName.toLowerCase()]));
+const findSharers = findDuplicates(Server, ({ hostName }) => (hostName === '' ? [] : [hostName.toLowerCase()]));

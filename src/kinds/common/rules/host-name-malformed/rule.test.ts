@@ -6,22 +6,22 @@ ruleCases(rule, {
   bad: {
     'an underscore': {
       design: change('drbd-single-primary', { 'server-alice': { hostName: 'kolab_1' } }),
-      blames: ['server-alice'],
-      says: /"kolab_1"/,
+      reports: ['server-alice'],
+      message: /"kolab_1"/,
     },
     'no name': {
       design: change('drbd-single-primary', { 'server-alice': { hostName: '' } }),
-      blames: ['server-alice'],
-      says: /has no host name/,
+      reports: ['server-alice'],
+      message: /has no host name/,
     },
     'a line end': {
       design: change('drbd-single-primary', { 'server-alice': { hostName: 'alice\nbob' } }),
-      blames: ['server-alice'],
-      says: /alice\\nbob/,
+      reports: ['server-alice'],
+      message: /alice\\nbob/,
     },
     'a name too long': {
       design: change('drbd-single-primary', { 'server-alice': { hostName: 'x'.repeat(254) } }),
-      blames: ['server-alice'],
+      reports: ['server-alice'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
-import { isHostName } from '../../../../core/configs/isHostName.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { isHostName } from '../../../../core/network/isHostName.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Server } from '../../elements.ts';
+import { Server } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/host-name-malformed',
@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'hostname(7)' }, { title: 'RFC 1123, 2.1', url: 'https://www.rfc-editor.org/rfc/rfc1123' }],
   appliesTo: [Server],
   check(server, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: server,
       index,
       field: 'hostName',

@@ -16,24 +16,24 @@ ruleCases(rule, {
   bad: {
     'a fixed mount below one that moves': {
       design: beside('/srv/kolab/imap'),
-      blames: [INNER],
-      says: /Inner of alice at \/srv\/kolab\/imap lies under \/srv\/kolab/,
+      reports: [INNER],
+      message: /Inner of alice at \/srv\/kolab\/imap lies under \/srv\/kolab/,
       fixable: false,
     },
     'two levels below, with another slash': {
       design: beside('/srv/kolab//a/b/'),
-      blames: ['mount-alice-srv-kolab-a-b'],
+      reports: ['mount-alice-srv-kolab-a-b'],
     },
     'both move, in different order': {
       design: beside('/srv/kolab/imap', ['server-bob', 'server-alice']),
-      blames: ['mount-bob-srv-kolab-imap'],
+      reports: ['mount-bob-srv-kolab-imap'],
     },
     'below a GFS2': {
       design: extend('drbd-dual-primary', (build) => {
         const disk = build.dataDisk('server-alice', '/dev/sdx');
         build.mount('/srv/data/inner', build.filesystem(disk, 'xfs'), ['server-alice'], 'Inner');
       }),
-      blames: ['mount-alice-srv-data-inner'],
+      reports: ['mount-alice-srv-data-inner'],
     },
   },
   good: {

@@ -1,9 +1,9 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
+import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { homesOf, isClusterMount, isFloating } from '../../dataMount.ts';
-import { Mount } from '../../elements.ts';
+import { candidateServersOf, isClusterMount, isFloating } from '../../model/dataMount.ts';
+import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-hidden-by-another',
@@ -19,14 +19,14 @@ export const rule = defineRule({
   appliesTo: [Mount],
   check(mount, { index }) {
     const above = pathsAbove(mount.path);
-    const outer = homesOf(mount).flatMap((serverId) =>
+    const outer = candidateServersOf(mount).flatMap((serverId) =>
       above.flatMap((path) => mountsAt(index).get(`${serverId} ${path}`) ?? []),
     );
     const later = [...new Set(outer)].filter((other) => other.id !== mount.id && comesLater(other, mount, index));
     if (later.length === 0) return [];
     return [
       {
-        message: `${sayPlaced(mount, index)} at ${mount.path} lies under ${sayNames(later)}, which the cluster mounts afterwards and over it.`,
+        message: `${formatQualifiedName(mount, index)} at ${mount.path} lies under ${formatNames(later)}, which the cluster mounts afterwards and over it.`,
         related: later.map(({ id }) => id),
       },
     ];
@@ -34,13 +34,13 @@ export const rule = defineRule({
 });
 
 const mountsAt = elementsByKey(Mount, (mount) =>
-  homesOf(mount).map((serverId) => `${serverId} ${partsOf(mount.path).join('/')}`),
+  candidateServersOf(mount).map((serverId) => `${serverId} ${partsOf(mount.path).join('/')}`),
 );
 
 /** Fixed mounts are there before the cluster starts, in the order of their paths; a group mounts outer ones first. */
 function comesLater(outer: Mount, inner: Mount, index: DesignIndex): boolean {
   if (!isFloating(outer)) return isClusterMount(outer, index);
-  return homesOf(outer).join(' ') !== homesOf(inner).join(' ');
+  return candidateServersOf(outer).join(' ') !== candidateServersOf(inner).join(' ');
 }
 
 function pathsAbove(path: string): string[] {

@@ -11,8 +11,8 @@ ruleCases(rule, {
           'server-bob',
         ]);
       }),
-      blames: ['mount-alice-srv-x'],
-      says: /on bob/,
+      reports: ['mount-alice-srv-x'],
+      message: /on bob/,
     },
   },
   good: {

@@ -1,8 +1,8 @@
 import { isA } from '../../../../core/model/element.ts';
+import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { homesOf } from '../../dataMount.ts';
-import { Disk, Filesystem, Mount } from '../../elements.ts';
+import { candidateServersOf } from '../../model/dataMount.ts';
+import { Disk, Filesystem, Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-of-foreign-disk',
@@ -15,12 +15,12 @@ export const rule = defineRule({
     const source = index.get(mount.sourceId);
     const disk = index.find(Disk, isA(Filesystem, source) ? source.backingId : undefined);
     if (!disk) return [];
-    const strangers = homesOf(mount).filter((serverId) => serverId !== disk.serverId);
+    const strangers = candidateServersOf(mount).filter((serverId) => serverId !== disk.serverId);
     if (strangers.length === 0) return [];
-    const names = sayNames(strangers.map((id) => index.get(id)));
+    const names = formatNames(strangers.map((id) => index.get(id)));
     return [
       {
-        message: `${mount.name} is to be mounted on ${names}, and its data is on ${sayPlaced(disk, index)}, which only that server reaches.`,
+        message: `${mount.name} is to be mounted on ${names}, and its data is on ${formatQualifiedName(disk, index)}, which only that server reaches.`,
         related: [disk.id, ...strangers],
       },
     ];

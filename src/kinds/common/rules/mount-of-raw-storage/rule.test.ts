@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'the bare volume is mounted': {
       design: change('drbd-single-primary', { 'mount-alice-srv-kolab': { sourceId: 'drbd-kolab-volume-0' } }),
-      blames: ['mount-alice-srv-kolab'],
+      reports: ['mount-alice-srv-kolab'],
     },
     'a bare disk is mounted': {
       design: extend('drbd-single-primary', (build) => {
         build.mount('/srv/x', build.dataDisk('server-alice', '/dev/sdx'), ['server-alice']);
       }),
-      blames: ['mount-alice-srv-x'],
+      reports: ['mount-alice-srv-x'],
     },
   },
   good: {

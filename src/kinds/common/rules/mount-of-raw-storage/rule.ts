@@ -1,6 +1,6 @@
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Mount } from '../../elements.ts';
+import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-of-raw-storage',
@@ -14,7 +14,7 @@ export const rule = defineRule({
     if (!source || onCycle.has(source.id) || offerOf(source.id, mount.serverId).medium !== 'block') return [];
     return [
       {
-        message: `${sayPlaced(mount, index)} mounts ${source.name}, a device without a filesystem.`,
+        message: `${formatQualifiedName(mount, index)} mounts ${source.name}, a device without a filesystem.`,
         related: [source.id],
       },
     ];

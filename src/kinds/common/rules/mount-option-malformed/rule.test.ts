@@ -6,12 +6,12 @@ ruleCases(rule, {
   bad: {
     'a blank': {
       design: change('drbd-single-primary', { 'mount-alice-srv-kolab': { options: ['noatime', 'a b'] } }),
-      blames: ['mount-alice-srv-kolab'],
-      says: /"a b"/,
+      reports: ['mount-alice-srv-kolab'],
+      message: /"a b"/,
     },
     'a comma': {
       design: change('drbd-single-primary', { 'mount-alice-srv-kolab': { options: ['noatime,ro'] } }),
-      blames: ['mount-alice-srv-kolab'],
+      reports: ['mount-alice-srv-kolab'],
     },
   },
   good: {

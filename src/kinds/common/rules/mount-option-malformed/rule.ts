@@ -1,6 +1,6 @@
 import { explainNotation } from '../../../../core/rules/explainNotation.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Mount } from '../../elements.ts';
+import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-option-malformed',

@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'two at one path': {
       design: change('drbd-cross-link', { 'mount-bob-srv-imap': { path: '/srv/ldap' } }),
-      blames: ['mount-alice-srv-ldap', 'mount-bob-srv-imap'],
+      reports: ['mount-alice-srv-ldap', 'mount-bob-srv-imap'],
     },
     'they meet after a failover only': {
       design: extend('drbd-single-primary', (build) => {
         build.mount('/srv/kolab', build.filesystem(build.dataDisk('server-bob', '/dev/sdx'), 'xfs'), ['server-bob']);
       }),
-      blames: ['mount-alice-srv-kolab', 'mount-bob-srv-kolab'],
+      reports: ['mount-alice-srv-kolab', 'mount-bob-srv-kolab'],
     },
   },
   good: {

@@ -1,8 +1,8 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { homesOf } from '../../dataMount.ts';
-import { Mount } from '../../elements.ts';
+import { candidateServersOf } from '../../model/dataMount.ts';
+import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-path-duplicate',
@@ -16,11 +16,13 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${sayPlaced(mount, index)} is at ${mount.path}, where ${sayNames(others)} may be mounted on the same server.`,
+        message: `${formatQualifiedName(mount, index)} is at ${mount.path}, where ${formatNames(others)} may be mounted on the same server.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Mount, (mount) => homesOf(mount).map((serverId) => `${serverId} ${mount.path}`));
+const findSharers = findDuplicates(Mount, (mount) =>
+  candidateServersOf(mount).map((serverId) => `${serverId} ${mount.path}`),
+);

@@ -6,15 +6,15 @@ ruleCases(rule, {
   bad: {
     'a relative path': {
       design: change('drbd-single-primary', { 'mount-alice-srv-kolab': { path: 'srv/kolab' } }),
-      blames: ['mount-alice-srv-kolab'],
+      reports: ['mount-alice-srv-kolab'],
     },
     'the root': {
       design: change('drbd-single-primary', { 'mount-alice-srv-kolab': { path: '/' } }),
-      blames: ['mount-alice-srv-kolab'],
+      reports: ['mount-alice-srv-kolab'],
     },
     'a quote': {
       design: change('drbd-single-primary', { 'mount-alice-srv-kolab': { path: '/srv/"kolab"' } }),
-      blames: ['mount-alice-srv-kolab'],
+      reports: ['mount-alice-srv-kolab'],
     },
   },
   good: {

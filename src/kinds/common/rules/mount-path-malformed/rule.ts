@@ -1,7 +1,7 @@
-import { isPlainPath } from '../../../../core/configs/isPlainPath.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Mount } from '../../elements.ts';
+import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-path-malformed',
@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'fstab(5)' }, { title: 'ocf_heartbeat_Filesystem(7), directory' }],
   appliesTo: [Mount],
   check(mount, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: mount,
       index,
       field: 'path',

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'the filesystem is gone': {
       design: change('drbd-single-primary', { 'mount-alice-srv-kolab': { sourceId: undefined } }),
-      blames: ['mount-alice-srv-kolab'],
+      reports: ['mount-alice-srv-kolab'],
     },
   },
   good: {

@@ -1,6 +1,6 @@
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Mount } from '../../elements.ts';
+import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-without-source',
@@ -11,6 +11,6 @@ export const rule = defineRule({
   appliesTo: [Mount],
   check(mount, { index }) {
     if (index.get(mount.sourceId)) return [];
-    return [{ message: `${sayPlaced(mount, index)} has no source: nothing is mounted there.` }];
+    return [{ message: `${formatQualifiedName(mount, index)} has no source: nothing is mounted there.` }];
   },
 });

@@ -1,19 +1,19 @@
 import { change, draw, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Server } from '../../elements.ts';
+import { Server } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'a server whose services move': {
       design: change('nas', { 'server-kolab1': { nameSource: 'own-service' } }),
-      blames: ['server-kolab1'],
-      says: /Kolab Server 1 gets its names from a service that runs in its own cluster/,
+      reports: ['server-kolab1'],
+      message: /Kolab Server 1 gets its names from a service that runs in its own cluster/,
       fixable: false,
     },
     'the standby': {
       design: change('drbd-single-primary', { 'server-bob': { nameSource: 'own-service' } }),
-      blames: ['server-bob'],
+      reports: ['server-bob'],
     },
     'a server with nothing but a mount of GFS2': {
       design: change('drbd-dual-primary', {
@@ -24,7 +24,7 @@ ruleCases(rule, {
         'service-smtp': null,
         'service-web': null,
       }),
-      blames: ['server-bob'],
+      reports: ['server-bob'],
     },
   },
   good: {

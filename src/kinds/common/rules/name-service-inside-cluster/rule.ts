@@ -1,7 +1,7 @@
 import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Server } from '../../elements.ts';
-import { groupServices } from '../../serviceGroups.ts';
+import { Server } from '../../model/elements/index.ts';
+import { groupServices } from '../../model/serviceGroups.ts';
 
 export const rule = defineRule({
   id: 'common/name-service-inside-cluster',

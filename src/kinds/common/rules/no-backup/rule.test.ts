@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { workbench } from '../../../../workbench.ts';
+import { engine } from '../../../../engine/engine.ts';
 import { rule } from './rule.ts';
 
 const FIRST = 'mount-kolab1-srv-kolab';
@@ -11,22 +11,22 @@ ruleCases(rule, {
   bad: {
     'nothing is copied': {
       design: change('glusterfs', { [FIRST]: { backup: 'none' } }),
-      blames: [FIRST],
-      says: /GFS Mount of Kolab Server 1 has no backup/,
+      reports: [FIRST],
+      message: /GFS Mount of Kolab Server 1 has no backup/,
       fixable: false,
     },
     'snapshots on the same storage': {
       design: change('nas', { [FIRST]: { backup: 'same-storage' } }),
-      blames: [FIRST],
-      says: /only snapshots/,
+      reports: [FIRST],
+      message: /only snapshots/,
     },
     'both mounts tell the same': {
       design: change('nas', { [FIRST]: { backup: 'none' }, [SECOND]: { backup: 'same-storage' } }),
-      blames: [FIRST, SECOND],
+      reports: [FIRST, SECOND],
     },
     'a mount without source': {
       design: change('nas', { [FIRST]: { backup: 'none', sourceId: undefined } }),
-      blames: [FIRST],
+      reports: [FIRST],
     },
   },
   good: {
@@ -45,6 +45,6 @@ ruleCases(rule, {
 });
 
 test('complains with the storage', () => {
-  const { findings } = workbench.analyse(change('nas', { [FIRST]: { backup: 'none' } })());
+  const { findings } = engine.analyze(change('nas', { [FIRST]: { backup: 'none' } })());
   expect(findings.find(({ ruleId }) => ruleId === rule.id)?.related).toEqual(['export-kolab']);
 });

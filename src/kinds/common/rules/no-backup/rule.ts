@@ -1,7 +1,7 @@
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { isBackedUp } from '../../backups.ts';
-import { Mount } from '../../elements.ts';
+import { isBackedUp } from '../../model/backups.ts';
+import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/no-backup',
@@ -22,7 +22,10 @@ export const rule = defineRule({
     const has =
       mount.backup === 'none' ? 'has no backup' : 'has only snapshots, on the storage that they are to replace';
     return [
-      { message: `${sayPlaced(mount, index)} ${has}.`, related: mount.sourceId === undefined ? [] : [mount.sourceId] },
+      {
+        message: `${formatQualifiedName(mount, index)} ${has}.`,
+        related: mount.sourceId === undefined ? [] : [mount.sourceId],
+      },
     ];
   },
 });

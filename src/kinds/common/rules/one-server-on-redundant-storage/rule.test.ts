@@ -1,6 +1,6 @@
 import { change, draw, extend, inLab, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Service } from '../../elements.ts';
+import { Service } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
 const ROLES = ['ldap', 'database', 'imap', 'smtp', 'web'];
@@ -14,20 +14,23 @@ ruleCases(rule, {
   bad: {
     'GlusterFS with one client that runs services': {
       design: bound('glusterfs'),
-      blames: ['server-kolab1'],
-      says: /Database, IMAP, LDAP, SMTP and 1 more can run on Kolab Server 1 only, and the data lies on gv0/,
+      reports: ['server-kolab1'],
+      message: /Database, IMAP, LDAP, SMTP and 1 more can run on Kolab Server 1 only, and the data lies on gv0/,
       fixable: false,
     },
-    'a filer behind one server': { design: change(bound('nas'), { 'server-kolab2': null }), blames: ['server-kolab1'] },
+    'a filer behind one server': {
+      design: change(bound('nas'), { 'server-kolab2': null }),
+      reports: ['server-kolab1'],
+    },
     'a replica that no service may move to': {
       design: change(bound('drbd-single-primary'), { 'mount-alice-srv-kolab': { standbyIds: [] } }),
-      blames: ['server-alice'],
-      says: /lies on XFS/,
+      reports: ['server-alice'],
+      message: /lies on XFS/,
     },
     'IMAP alone stays behind': {
       design: change('nas', { 'service-imap': { standbyIds: [] } }),
-      blames: ['server-kolab1'],
-      says: /^IMAP can run on/,
+      reports: ['server-kolab1'],
+      message: /^IMAP can run on/,
     },
   },
   good: {

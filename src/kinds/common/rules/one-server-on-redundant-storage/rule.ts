@@ -1,10 +1,10 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { isA, type ElementBase } from '../../../../core/model/element.ts';
+import { byName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { byName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { dataMountOf, homesOf } from '../../dataMount.ts';
-import { Disk, Filesystem, Server, Service } from '../../elements.ts';
+import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
+import { Disk, Filesystem, Server, Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/one-server-on-redundant-storage',
@@ -28,7 +28,7 @@ export const rule = defineRule({
     const stores = new Set(bound.map((service) => dataSourceOf(service, index)));
     return [
       {
-        message: `${sayNames(bound)} can run on ${server.name} only, and the data lies on ${sayNames([...stores])}, which would serve another server as well.`,
+        message: `${formatNames(bound)} can run on ${server.name} only, and the data lies on ${formatNames([...stores])}, which would serve another server as well.`,
         related: byName(bound).map(({ id }) => id),
       },
     ];
@@ -41,7 +41,7 @@ const serversOf = perIndex((index) => {
   for (const service of index.all(Service)) {
     const known = servers.get(service.role) ?? new Set();
     servers.set(service.role, known);
-    for (const id of homesOf(service)) known.add(id);
+    for (const id of candidateServersOf(service)) known.add(id);
   }
   return servers;
 });

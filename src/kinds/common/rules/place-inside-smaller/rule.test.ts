@@ -1,6 +1,6 @@
 import { draw, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Site } from '../../elements.ts';
+import { Site } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
 function nested(inner: Site['scale'], outer: Site['scale']): MakeDesign {
@@ -14,13 +14,13 @@ ruleCases(rule, {
   bad: {
     'a site in a rack': {
       design: nested('site', 'rack'),
-      blames: ['inner'],
-      says: /inner is a site and stands inside outer, which is a rack/,
+      reports: ['inner'],
+      message: /inner is a site and stands inside outer, which is a rack/,
       fixable: true,
     },
-    'a room in a rack': { design: nested('room', 'rack'), blames: ['inner'], says: /which is a rack only/ },
-    'a rack in a rack': { design: nested('rack', 'rack'), blames: ['inner'], says: /which is a rack too/ },
-    'a site in a room': { design: nested('site', 'room'), blames: ['inner'] },
+    'a room in a rack': { design: nested('room', 'rack'), reports: ['inner'], message: /which is a rack only/ },
+    'a rack in a rack': { design: nested('rack', 'rack'), reports: ['inner'], message: /which is a rack too/ },
+    'a site in a room': { design: nested('site', 'room'), reports: ['inner'] },
   },
   good: {
     'a rack in a room': nested('rack', 'room'),

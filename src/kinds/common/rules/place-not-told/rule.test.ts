@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { change, draw, extend, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import type { Separation } from '../../../../core/model/design.ts';
-import { Server, Site } from '../../elements.ts';
-import { workbench } from '../../../../workbench.ts';
+import { engine } from '../../../../engine/engine.ts';
+import { Server, Site } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
 /** The pair of the single-primary template in the places told, in a hall with two rooms of a rack each. */
@@ -23,36 +23,36 @@ ruleCases(rule, {
   bad: {
     'no place at all, said once': {
       design: template('drbd-single-primary'),
-      blames: ['server-alice'],
-      says: /in which rack alice and bob stand/,
+      reports: ['server-alice'],
+      message: /in which rack alice and bob stand/,
       fixable: false,
     },
     'the nodes of a GlusterFS pool, without any cluster': {
       design: change('glusterfs', { 'cluster-kolab': null }),
-      blames: ['server-gluster1'],
-      says: /GlusterFS Node 1 and GlusterFS Node 2 stand/,
+      reports: ['server-gluster1'],
+      message: /GlusterFS Node 1 and GlusterFS Node 2 stand/,
     },
     'one of them is told': {
       design: pairIn('rack-1', undefined),
-      blames: ['server-bob'],
-      says: /in which rack bob stands/,
+      reports: ['server-bob'],
+      message: /in which rack bob stands/,
     },
-    'both in one room': { design: pairIn('room-1', 'room-1'), blames: ['server-alice'] },
+    'both in one room': { design: pairIn('room-1', 'room-1'), reports: ['server-alice'] },
     'one in a rack of the room that the other stands in': {
       design: pairIn('rack-1', 'room-1'),
-      blames: ['server-bob'],
+      reports: ['server-bob'],
     },
     'no site told where sites are wanted': {
       design: change(pairIn('rack-1', 'rack-2', 'site'), { hall: null }),
-      blames: ['server-alice'],
-      says: /in which site/,
+      reports: ['server-alice'],
+      message: /in which site/,
     },
     'a server without part in it is not asked for': {
       design: extend('drbd-single-primary', (build) => {
         build.server('aaron', {});
       }),
-      blames: ['server-alice'],
-      says: /alice and bob stand/,
+      reports: ['server-alice'],
+      message: /alice and bob stand/,
     },
   },
   good: {
@@ -71,6 +71,6 @@ ruleCases(rule, {
 });
 
 test('complains with the other servers', () => {
-  const { findings } = workbench.analyse(template('drbd-single-primary')());
+  const { findings } = engine.analyze(template('drbd-single-primary')());
   expect(findings.find(({ ruleId }) => ruleId === rule.id)?.related).toEqual(['server-bob']);
 });

@@ -1,9 +1,9 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Address, Disk, Mount, Server, Service } from '../../elements.ts';
-import { PLACE_RANK, placeOf, placesAround } from '../../failureDomains.ts';
+import { Address, Disk, Mount, Server, Service } from '../../model/elements/index.ts';
+import { PLACE_RANK, placeOf, placesAround } from '../../model/failureDomains.ts';
 
 export const rule = defineRule({
   id: 'common/place-not-told',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     const servers = [...open.servers];
     return [
       {
-        message: `Nothing tells in which ${index.design.separation} ${sayNames(servers)} ${servers.length === 1 ? 'stands' : 'stand'}, so that nobody knows whether one event takes several of them.`,
+        message: `Nothing tells in which ${index.design.separation} ${formatNames(servers)} ${servers.length === 1 ? 'stands' : 'stand'}, so that nobody knows whether one event takes several of them.`,
         related: servers.flatMap(({ id }) => (id === server.id ? [] : [id])),
       },
     ];

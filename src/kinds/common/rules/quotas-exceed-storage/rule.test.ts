@@ -12,41 +12,41 @@ ruleCases(rule, {
   bad: {
     'an export': {
       design: mail(1000, 2 * GIB),
-      blames: ['export-kolab'],
-      says: /IMAP may come to 1\.95 TiB by quota, and \/export\/kolab holds 2 TiB/,
+      reports: ['export-kolab'],
+      message: /IMAP may come to 1\.95 TiB by quota, and \/export\/kolab holds 2 TiB/,
       fixable: false,
     },
     'a byte above four fifths': {
       design: change('nas', { 'export-kolab': { size: 1000 }, 'service-imap': { users: 1, quota: 801 } }),
-      blames: ['export-kolab'],
+      reports: ['export-kolab'],
     },
     'two services together': {
       design: change('nas', {
         'service-imap': { users: 1000, quota: GIB },
         'service-database': { users: 1000, quota: GIB },
       }),
-      blames: ['export-kolab'],
-      says: /Database and IMAP/,
+      reports: ['export-kolab'],
+      message: /Database and IMAP/,
     },
     'one that tells only its users is not named': {
       design: change('nas', { 'service-imap': { users: 1000, quota: 2 * GIB }, 'service-database': { users: 1000 } }),
-      blames: ['export-kolab'],
-      says: /^IMAP may come/,
+      reports: ['export-kolab'],
+      message: /^IMAP may come/,
     },
     'a DRBD volume, whose smaller disk counts': {
       design: change('drbd-single-primary', {
         'disk-bob-kolab': { size: 100 * GIB },
         'service-imap': { users: 100, quota: GIB },
       }),
-      blames: ['filesystem-drbd-kolab-volume-0'],
+      reports: ['filesystem-drbd-kolab-volume-0'],
     },
     'a filesystem that is smaller than its LUN': {
       design: change('san', {
         'filesystem-lun-0': { size: 100 * GIB },
         'service-imap': { users: 100, quota: GIB },
       }),
-      blames: ['filesystem-lun-0'],
-      says: /XFS holds 100 GiB/,
+      reports: ['filesystem-lun-0'],
+      message: /XFS holds 100 GiB/,
     },
   },
   good: {

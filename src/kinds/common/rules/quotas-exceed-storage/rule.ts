@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { keptData } from '../../keptData.ts';
-import { sayBytes } from '../../sayBytes.ts';
+import { formatBytes } from '../../model/formatBytes.ts';
+import { storedData } from '../../model/storedData.ts';
 
 /** Of the storage: above it there is no room for deleted mail, indexes and growth until somebody has bought disks. */
 export const FULLEST = 0.8;
@@ -19,13 +19,13 @@ export const rule = defineRule({
   ],
   appliesTo: 'all',
   check(storage, { index, paths }) {
-    const kept = keptData(index).get(storage.id);
+    const kept = storedData(index).get(storage.id);
     const size = paths.sizeOf(storage.id);
     if (kept?.quotas === undefined || size === undefined || kept.quotas <= size * FULLEST) return [];
     const keepers = kept.services.filter(({ users, quota }) => users !== undefined && quota !== undefined);
     return [
       {
-        message: `${sayNames(keepers)} may come to ${sayBytes(kept.quotas)} by quota, and ${storage.name} holds ${sayBytes(size)}.`,
+        message: `${formatNames(keepers)} may come to ${formatBytes(kept.quotas)} by quota, and ${storage.name} holds ${formatBytes(size)}.`,
         related: keepers.map(({ id }) => id),
       },
     ];

@@ -1,6 +1,6 @@
 import { draw, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { FailureDomain, Server } from '../../elements.ts';
+import { FailureDomain, Server } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
 function hung(domainIds: string[]): MakeDesign {
@@ -16,8 +16,8 @@ ruleCases(rule, {
   bad: {
     'two blade chassis': {
       design: hung(['chassis-1', 'chassis-2']),
-      blames: ['alice'],
-      says: /the enclosures chassis-1 and chassis-2/,
+      reports: ['alice'],
+      message: /the enclosures chassis-1 and chassis-2/,
       fixable: false,
     },
   },

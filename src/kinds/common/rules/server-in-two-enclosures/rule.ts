@@ -1,6 +1,6 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { FailureDomain, Server } from '../../elements.ts';
+import { FailureDomain, Server } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/server-in-two-enclosures',
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (enclosures.length < 2) return [];
     return [
       {
-        message: `${server.name} hangs on the enclosures ${sayNames(enclosures)}, of which it can sit in one only.`,
+        message: `${server.name} hangs on the enclosures ${formatNames(enclosures)}, of which it can sit in one only.`,
         related: enclosures.map(({ id }) => id),
       },
     ];

@@ -1,7 +1,7 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { GIB } from '../../../../templates/builder.ts';
-import { Service } from '../../elements.ts';
+import { Service } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
 const GIB_8 = { memory: 8 * GIB };
@@ -15,8 +15,8 @@ ruleCases(rule, {
         'service-imap': { memory: 4 * GIB },
         'service-web': { memory: GIB },
       }),
-      blames: ['server-alice'],
-      says: /needs 8 GiB once it runs what it takes over from bob/,
+      reports: ['server-alice'],
+      message: /needs 8 GiB once it runs what it takes over from bob/,
       fixable: false,
     },
     'the home among the standbys is none': {
@@ -24,7 +24,7 @@ ruleCases(rule, {
         'server-alice': GIB_8,
         'service-imap': { memory: 9 * GIB, standbyIds: ['server-bob', 'server-alice'] },
       }),
-      blames: ['server-alice'],
+      reports: ['server-alice'],
     },
     'its own services want too much': {
       design: change('drbd-cross-link', {
@@ -32,8 +32,8 @@ ruleCases(rule, {
         'service-imap': { memory: 7 * GIB },
         'service-web': { memory: 2 * GIB },
       }),
-      blames: ['server-bob'],
-      says: /The services of bob need 9 GiB of memory, and it has 8 GiB/,
+      reports: ['server-bob'],
+      message: /The services of bob need 9 GiB of memory, and it has 8 GiB/,
     },
   },
   good: {

@@ -2,9 +2,9 @@ import { addSizes } from '../../../../core/model/addSizes.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { printSize } from '../../../../core/model/size.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Server, Service } from '../../elements.ts';
+import { Server, Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/server-overloaded-after-failover',
@@ -27,7 +27,7 @@ export const rule = defineRule({
     const most = addSizes([own, Math.max(...heavy.map(([, services]) => memoryOf(services)))]);
     return [
       {
-        message: `${server.name} has ${printSize(server.memory)} of memory, and needs ${printSize(most)} once it runs what it takes over from ${sayNames(heavy.map(([id]) => index.get(id)))}.`,
+        message: `${server.name} has ${printSize(server.memory)} of memory, and needs ${printSize(most)} once it runs what it takes over from ${formatNames(heavy.map(([id]) => index.get(id)))}.`,
         related: heavy.flatMap(([id, services]) => [id, ...services.map((service) => service.id)]),
       },
     ];

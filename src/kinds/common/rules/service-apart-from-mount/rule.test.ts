@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'IMAP starts where the LUN is not mounted': {
       design: change('san', { 'service-imap': { serverId: 'server-kolab2', standbyIds: ['server-kolab1'] } }),
-      blames: ['service-imap'],
-      says: /Kolab Server 2/,
+      reports: ['service-imap'],
+      message: /Kolab Server 2/,
       fixable: true,
     },
   },

@@ -1,9 +1,9 @@
-import { type Edit, patchElement } from '../../../../core/edits/edit.ts';
+import { patchElement, type Edit } from '../../../../core/edits/edit.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { dataMountOf } from '../../dataMount.ts';
-import { Service } from '../../elements.ts';
+import { dataMountOf } from '../../model/dataMount.ts';
+import { Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/service-apart-from-mount',
@@ -19,11 +19,11 @@ export const rule = defineRule({
     const isThere = dataMountOf(service, mount.serverId, index) === mount;
     return [
       {
-        message: `${service.name} starts on ${sayName(index, service.serverId)}, and ${mount.name} with its data is mounted on ${sayName(index, mount.serverId)}.`,
+        message: `${service.name} starts on ${formatName(index, service.serverId)}, and ${mount.name} with its data is mounted on ${formatName(index, mount.serverId)}.`,
         related: [mount.id],
         fix: isThere
           ? {
-              label: `Place ${service.name} on ${sayName(index, mount.serverId)}`,
+              label: `Place ${service.name} on ${formatName(index, mount.serverId)}`,
               edit: moveTo(service, mount.serverId),
             }
           : undefined,

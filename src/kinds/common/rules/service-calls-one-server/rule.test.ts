@@ -8,19 +8,19 @@ ruleCases(rule, {
   bad: {
     'IMAP calls LDAP by the name of a server': {
       design: change('drbd-cross-link', { 'service-imap': { ...CALLS, callsBy: 'server-name' } }),
-      blames: ['service-imap'],
-      says: /IMAP\? calls LDAP\? by the name of a server/,
+      reports: ['service-imap'],
+      message: /IMAP\? calls LDAP\? by the name of a server/,
       fixable: false,
     },
     'by the name of a server that both leave together': {
       design: change('drbd-single-primary', { 'service-imap': { ...CALLS, callsBy: 'server-name' } }),
-      blames: ['service-imap'],
+      reports: ['service-imap'],
       fixable: false,
     },
     'at localhost, and LDAP is elsewhere': {
       design: change('drbd-cross-link', { 'service-imap': { ...CALLS, callsBy: 'localhost' } }),
-      blames: ['service-imap'],
-      says: /at localhost/,
+      reports: ['service-imap'],
+      message: /at localhost/,
       fixable: false,
     },
     'at localhost, and LDAP does not move along': {
@@ -28,7 +28,7 @@ ruleCases(rule, {
         'service-imap': { ...CALLS, callsBy: 'localhost' },
         'service-ldap': { standbyIds: [] },
       }),
-      blames: ['service-imap'],
+      reports: ['service-imap'],
     },
   },
   good: {

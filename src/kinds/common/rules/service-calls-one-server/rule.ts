@@ -1,6 +1,6 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Service } from '../../elements.ts';
+import { Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/service-calls-one-server',
@@ -18,7 +18,7 @@ export const rule = defineRule({
     const by = callsBy === 'localhost' ? 'at localhost' : 'by the name of a server';
     return [
       {
-        message: `${service.name} calls ${sayNames(lost)} ${by}, and will not find it there after a failover.`,
+        message: `${service.name} calls ${formatNames(lost)} ${by}, and will not find it there after a failover.`,
         related: lost.map(({ id }) => id),
       },
     ];

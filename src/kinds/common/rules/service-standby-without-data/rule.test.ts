@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { workbench } from '../../../../workbench.ts';
+import { engine } from '../../../../engine/engine.ts';
 import { Export } from '../../../nas/index.ts';
 import { rule } from './rule.ts';
 
@@ -9,24 +9,24 @@ ruleCases(rule, {
   bad: {
     'the mount stays behind': {
       design: change('drbd-single-primary', { 'mount-alice-srv-kolab': { standbyIds: [] } }),
-      blames: ['service-database', 'service-imap', 'service-ldap', 'service-smtp', 'service-web'],
-      says: /may move to bob/,
+      reports: ['service-database', 'service-imap', 'service-ldap', 'service-smtp', 'service-web'],
+      message: /may move to bob/,
       fixable: true,
     },
     'a volume is mounted on one of them only': {
       design: change('glusterfs', { 'mount-kolab2-srv-kolab': null }),
-      blames: ['service-database', 'service-imap', 'service-ldap', 'service-smtp', 'service-web'],
+      reports: ['service-database', 'service-imap', 'service-ldap', 'service-smtp', 'service-web'],
       fixable: true,
     },
     'the data lies on the OS disk': {
       design: change('drbd-single-primary', { 'service-imap': { dataPath: '/var/spool/imap' } }),
-      blames: ['service-imap'],
-      says: /may move to bob, and its data at \/var\/spool\/imap stays on the OS disk of alice/,
+      reports: ['service-imap'],
+      message: /may move to bob, and its data at \/var\/spool\/imap stays on the OS disk of alice/,
       fixable: true,
     },
     'the same volume is mounted at another path': {
       design: change('drbd-dual-primary', { 'mount-alice-srv-data': { path: '/srv/other' } }),
-      blames: ['service-database', 'service-imap', 'service-ldap', 'service-smtp', 'service-web'],
+      reports: ['service-database', 'service-imap', 'service-ldap', 'service-smtp', 'service-web'],
       fixable: true,
     },
     'another source is mounted there': {
@@ -38,7 +38,7 @@ ruleCases(rule, {
         }),
         {},
       ),
-      blames: ['service-imap'],
+      reports: ['service-imap'],
     },
   },
   good: {
@@ -71,9 +71,7 @@ test('a fix leaves a mount alone that holds the data of another service', () => 
     'mount-kolab2-srv-kolab': { sourceId: 'export-archive' },
     'service-database': { serverId: 'server-kolab2', standbyIds: [] },
   })();
-  const fixes = workbench
-    .analyse(design)
-    .findings.flatMap(({ ruleId, fix }) => (ruleId === rule.id && fix ? [fix] : []));
+  const fixes = engine.analyze(design).findings.flatMap(({ ruleId, fix }) => (ruleId === rule.id && fix ? [fix] : []));
   expect(fixes).not.toEqual([]);
   for (const { edit } of fixes) {
     const after = edit(design, (type) => type);

@@ -1,13 +1,14 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { buildEdit } from '../../../../core/edits/editBuilder.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import { defineRule, type Blame, type RuleContext } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { dataMountOf, homesOf } from '../../dataMount.ts';
-import { Mount, Service } from '../../elements.ts';
-import { keepInMount } from '../keepInMount.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
+import { defineRule, type RuleContext, type Violation } from '../../../../core/rules/rule.ts';
+import { addMountStandby, addTwinMount } from '../../edits/mounts.ts';
+import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
+import { Mount, Service } from '../../model/elements/index.ts';
 import { mayMoveWithoutData } from '../mayMoveWithoutData.ts';
-import { mountThere } from '../mountThere.ts';
+import { moveDataToMount } from '../moveDataToMount.ts';
 
 export const rule = defineRule({
   id: 'common/service-standby-without-data',
@@ -25,34 +26,34 @@ export const rule = defineRule({
     if (mayMoveWithoutData(service, index)) return [leftBehind(service, context)];
     const bare = service.standbyIds.filter((id) => id !== service.serverId && !holdsSame(service, id, home, index));
     if (!home || bare.length === 0) return [];
-    const names = sayNames(bare.map((id) => index.get(id)));
+    const names = formatNames(bare.map((id) => index.get(id)));
     return [
       {
         message: `${service.name} may move to ${names}, where the data of ${home.name} is not mounted.`,
         related: [home.id, ...bare],
-        fix: mountThere(service, { home, serverIds: bare }, context) ?? stayOff(service, bare, index),
+        fix: extendMount(service, { home, serverIds: bare }, context) ?? stayOff(service, bare, index),
       },
     ];
   },
 });
 
 /** The data lies on the OS disk, which goes nowhere. */
-function leftBehind(service: Service, context: RuleContext): Blame {
+function leftBehind(service: Service, context: RuleContext): Violation {
   const { index } = context;
-  const others = homesOf(service).filter((id) => id !== service.serverId);
-  const names = sayNames(others.map((id) => index.get(id)));
-  const server = sayName(index, service.serverId);
+  const others = candidateServersOf(service).filter((id) => id !== service.serverId);
+  const names = formatNames(others.map((id) => index.get(id)));
+  const server = formatName(index, service.serverId);
   return {
     message: `${service.name} may move to ${names}, and its data${service.dataPath === '' ? '' : ` at ${service.dataPath}`} stays on the OS disk of ${server}.`,
     // One of the mounts there may have been meant.
     related: [service.serverId, ...others, ...index.by(Mount, 'serverId', service.serverId).map(({ id }) => id)],
-    fix: keepInMount(service, context) ?? stayOff(service, others, index),
+    fix: moveDataToMount(service, context) ?? stayOff(service, others, index),
   };
 }
 
-function stayOff(service: Service, serverIds: readonly ElementId[], index: DesignIndex): Blame['fix'] {
+function stayOff(service: Service, serverIds: readonly ElementId[], index: DesignIndex): Violation['fix'] {
   return {
-    label: `Keep ${service.name} off ${sayNames(serverIds.map((id) => index.get(id)))}`,
+    label: `Keep ${service.name} off ${formatNames(serverIds.map((id) => index.get(id)))}`,
     edit: (design) =>
       patchElement(design, service.id, { standbyIds: service.standbyIds.filter((id) => !serverIds.includes(id)) }),
   };
@@ -60,4 +61,36 @@ function stayOff(service: Service, serverIds: readonly ElementId[], index: Desig
 
 function holdsSame(service: Service, serverId: ElementId, home: Mount | undefined, index: DesignIndex): boolean {
   return dataMountOf(service, serverId, index)?.sourceId === home?.sourceId;
+}
+
+/**
+ * Brings the data of a service to more servers, so that it keeps its failover: the mount moves there, too, or its source is
+ * mounted there as well if several servers may use it at once. Nothing where a server does not reach it, or has another mount
+ * in the way.
+ */
+function extendMount(
+  service: Service,
+  { home, serverIds }: { readonly home: Mount; readonly serverIds: readonly ElementId[] },
+  { index, paths, offerOf }: RuleContext,
+): Violation['fix'] {
+  const { sourceId, path } = home;
+  if (sourceId === undefined || !serverIds.every((id) => paths.reaches(sourceId).includes(id))) return undefined;
+  const isShared = offerOf(sourceId, home.serverId).concurrent;
+  const there = serverIds.map((id) => dataMountOf(service, id, index));
+  const isUnfinished = (mount: Mount): boolean => mount.sourceId === undefined && mount.standbyIds.length === 0;
+  if (there.some((mount) => mount && !(isShared && mount.path === path && isUnfinished(mount)))) return undefined;
+  const names = formatNames(serverIds.map((id) => index.get(id)));
+  return {
+    label: isShared
+      ? `Mount ${formatName(index, sourceId)} on ${names}, too`
+      : `Let ${home.name} move to ${names}, too`,
+    edit: buildEdit(index.catalog, (sketch) => {
+      for (const serverId of serverIds) {
+        const twin = dataMountOf(service, serverId, sketch.index);
+        if (!isShared) addMountStandby(sketch, home, serverId);
+        else if (twin) sketch.patch(twin, { sourceId });
+        else sketch.patch(addTwinMount(sketch, sourceId, { serverId, stem: home.name }), { path, name: home.name });
+      }
+    }),
+  };
 }

@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'another path than the mount': {
       design: change('drbd-single-primary', { 'service-imap': { dataPath: '/var/spool/imap', standbyIds: [] } }),
-      blames: ['service-imap'],
-      says: /\/var\/spool\/imap/,
+      reports: ['service-imap'],
+      message: /\/var\/spool\/imap/,
       fixable: true,
     },
     'a path that only begins like it': {
       design: change('drbd-single-primary', { 'service-imap': { dataPath: '/srv/kolab2/imap', standbyIds: [] } }),
-      blames: ['service-imap'],
+      reports: ['service-imap'],
     },
   },
   good: {

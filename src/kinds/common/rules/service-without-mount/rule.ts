@@ -1,9 +1,9 @@
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { dataMountOf } from '../../dataMount.ts';
-import { Service } from '../../elements.ts';
-import { keepInMount } from '../keepInMount.ts';
+import { dataMountOf } from '../../model/dataMount.ts';
+import { Service } from '../../model/elements/index.ts';
 import { mayMoveWithoutData } from '../mayMoveWithoutData.ts';
+import { moveDataToMount } from '../moveDataToMount.ts';
 
 export const rule = defineRule({
   id: 'common/service-without-mount',
@@ -20,9 +20,9 @@ export const rule = defineRule({
     if (dataMountOf(service, service.serverId, index) || mayMoveWithoutData(service, index)) return [];
     return [
       {
-        message: `${service.name} keeps its data at ${service.dataPath || 'no path'}, where ${sayName(index, service.serverId)} mounts nothing.`,
+        message: `${service.name} keeps its data at ${service.dataPath || 'no path'}, where ${formatName(index, service.serverId)} mounts nothing.`,
         related: [service.serverId],
-        fix: keepInMount(service, context),
+        fix: moveDataToMount(service, context),
       },
     ];
   },

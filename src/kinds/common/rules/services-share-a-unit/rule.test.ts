@@ -8,13 +8,13 @@ ruleCases(rule, {
   bad: {
     'two databases on a server': {
       design: change('drbd-single-primary', { 'service-web': { role: 'database' } }),
-      blames: ['service-database', 'service-web'],
-      says: /the unit mariadb on alice/,
+      reports: ['service-database', 'service-web'],
+      message: /the unit mariadb on alice/,
     },
     'they meet after a failover': {
       design: change('drbd-single-primary', { 'service-web': ON_BOB }),
-      blames: ['service-database', 'service-web'],
-      says: /on bob/,
+      reports: ['service-database', 'service-web'],
+      message: /on bob/,
     },
   },
   good: {

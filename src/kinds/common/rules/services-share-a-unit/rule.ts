@@ -1,9 +1,9 @@
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { homesOf } from '../../dataMount.ts';
-import { Service } from '../../elements.ts';
-import { servicesOfRole } from '../../servicesOfRole.ts';
-import { serviceUnit } from '../../serviceUnits.ts';
+import { candidateServersOf } from '../../model/dataMount.ts';
+import { Service } from '../../model/elements/index.ts';
+import { servicesOfRole } from '../../model/servicesOfRole.ts';
+import { serviceUnit } from '../../model/serviceUnits.ts';
 
 export const rule = defineRule({
   id: 'common/services-share-a-unit',
@@ -13,11 +13,11 @@ export const rule = defineRule({
   sources: [{ title: 'Pacemaker Explained, systemd resources and multiple-active' }, { title: 'systemd.unit(5)' }],
   appliesTo: [Service],
   check(service, { index }) {
-    for (const serverId of homesOf(service)) {
+    for (const serverId of candidateServersOf(service)) {
       const other = servicesOfRole(service.role, serverId, index).find(({ id }) => id !== service.id);
       if (!other) continue;
       const unit = serviceUnit(service.role, index.design.targetOs);
-      const message = `${service.name} and ${other.name} would both be the unit ${unit} on ${sayName(index, serverId)}.`;
+      const message = `${service.name} and ${other.name} would both be the unit ${unit} on ${formatName(index, serverId)}.`;
       return [{ message, related: [other.id, serverId] }];
     }
     return [];

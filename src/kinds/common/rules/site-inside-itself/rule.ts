@@ -2,7 +2,7 @@ import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Site } from '../../elements.ts';
+import { Site } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/site-inside-itself',

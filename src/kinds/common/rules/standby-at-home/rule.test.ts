@@ -6,12 +6,12 @@ ruleCases(rule, {
   bad: {
     'it may move to where it is': {
       design: change('drbd-single-primary', { 'service-imap': { standbyIds: ['server-alice'] } }),
-      blames: ['service-imap'],
+      reports: ['service-imap'],
       fixable: true,
     },
     'bob is listed twice': {
       design: change('drbd-single-primary', { 'mount-alice-srv-kolab': { standbyIds: ['server-bob', 'server-bob'] } }),
-      blames: ['mount-alice-srv-kolab'],
+      reports: ['mount-alice-srv-kolab'],
       fixable: true,
     },
   },

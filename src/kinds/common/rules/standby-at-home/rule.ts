@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Mount, Service } from '../../elements.ts';
+import { Mount, Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule<Mount | Service>({
   id: 'common/standby-at-home',
@@ -16,7 +16,7 @@ export const rule = defineRule<Mount | Service>({
     if (distinct.length === servers.length) return [];
     return [
       {
-        message: `${sayPlaced(element, index)} names a server twice as the place where it may be.`,
+        message: `${formatQualifiedName(element, index)} names a server twice as the place where it may be.`,
         fix: {
           label: `Name each server of ${element.name} once`,
           edit: (design) => patchElement(design, element.id, { standbyIds: distinct.slice(1) }),

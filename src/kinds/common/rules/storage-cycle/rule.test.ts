@@ -8,14 +8,14 @@ ruleCases(rule, {
       design: change('drbd-single-primary', {
         'drbd-kolab-alice': { disks: [{ volumeId: 'drbd-kolab-volume-0', backingId: 'drbd-kolab-volume-0' }] },
       }),
-      blames: ['drbd-kolab-volume-0'],
+      reports: ['drbd-kolab-volume-0'],
     },
     'two resources on each other': {
       design: change('drbd-cross-link', {
         'drbd-imap-alice': { disks: [{ volumeId: 'drbd-imap-volume-0', backingId: 'drbd-ldap-volume-0' }] },
         'drbd-ldap-alice': { disks: [{ volumeId: 'drbd-ldap-volume-0', backingId: 'drbd-imap-volume-0' }] },
       }),
-      blames: ['drbd-imap-volume-0', 'drbd-ldap-volume-0'],
+      reports: ['drbd-imap-volume-0', 'drbd-ldap-volume-0'],
     },
   },
   good: {

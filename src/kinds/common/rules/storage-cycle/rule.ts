@@ -1,5 +1,5 @@
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
 
 export const rule = defineRule({
   id: 'common/storage-cycle',
@@ -10,6 +10,8 @@ export const rule = defineRule({
   appliesTo: 'all',
   check(element, { index, onCycle }) {
     if (!onCycle.has(element.id)) return [];
-    return [{ message: `${sayPlaced(element, index)} stands on itself in the end, so that it holds no data.` }];
+    return [
+      { message: `${formatQualifiedName(element, index)} stands on itself in the end, so that it holds no data.` },
+    ];
   },
 });

@@ -23,8 +23,8 @@ ruleCases(rule, {
   bad: {
     'DRBD on a LUN': {
       design: replicatedLun,
-      blames: ['filesystem-lun-0'],
-      says: /passes through 2 layers, .*: DRBD volume, LUN\./,
+      reports: ['filesystem-lun-0'],
+      message: /passes through 2 layers, .*: DRBD volume, LUN\./,
       fixable: false,
     },
     'GlusterFS on DRBD': {
@@ -43,7 +43,7 @@ ruleCases(rule, {
         }),
         { 'brick-1': { backingId: 'drbd-r0-volume-0' } },
       ),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
   },
   good: {

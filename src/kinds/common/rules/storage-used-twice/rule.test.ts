@@ -1,7 +1,7 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Filesystem } from '../../elements.ts';
-import { Volume } from '../../../../../src/kinds/drbd/index.ts';
+import { Volume } from '../../../drbd/index.ts';
+import { Filesystem } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -10,26 +10,26 @@ ruleCases(rule, {
       design: change('drbd-cross-link', {
         'drbd-imap-alice': { disks: [{ volumeId: 'drbd-imap-volume-0', backingId: 'disk-alice-ldap' }] },
       }),
-      blames: ['disk-alice-ldap'],
-      says: /imap on alice and ldap on alice/,
+      reports: ['disk-alice-ldap'],
+      message: /imap on alice and ldap on alice/,
     },
     'a resource and a filesystem': {
       design: extend('drbd-single-primary', (build) => {
         build.filesystem('disk-alice-kolab', 'xfs');
       }),
-      blames: ['disk-alice-kolab'],
+      reports: ['disk-alice-kolab'],
     },
     'two filesystems on a LUN': {
       design: extend('san', (build) => {
         build.add(Filesystem, 'second', 'second', { backingId: 'lun-0', fsType: 'ext4' });
       }),
-      blames: ['lun-0'],
+      reports: ['lun-0'],
     },
     'a filesystem and a mount of the device below it': {
       design: extend('drbd-single-primary', (build) => {
         build.mount('/srv/raw', 'drbd-kolab-volume-0', ['server-alice']);
       }),
-      blames: ['drbd-kolab-volume-0'],
+      reports: ['drbd-kolab-volume-0'],
     },
     'two volumes of a resource on one disk': {
       design: change(
@@ -45,8 +45,8 @@ ruleCases(rule, {
           },
         },
       ),
-      blames: ['disk-alice-kolab'],
-      says: /two purposes/,
+      reports: ['disk-alice-kolab'],
+      message: /two purposes/,
     },
     'the data of a replica and its metadata': {
       design: change('drbd-single-primary', {
@@ -54,8 +54,8 @@ ruleCases(rule, {
           disks: [{ volumeId: 'drbd-kolab-volume-0', backingId: 'disk-alice-kolab', metaId: 'disk-alice-kolab' }],
         },
       }),
-      blames: ['disk-alice-kolab'],
-      says: /two purposes/,
+      reports: ['disk-alice-kolab'],
+      message: /two purposes/,
     },
     'the metadata of one resource and the data of another': {
       design: change('drbd-cross-link', {
@@ -63,8 +63,8 @@ ruleCases(rule, {
           disks: [{ volumeId: 'drbd-imap-volume-0', backingId: 'disk-alice-imap', metaId: 'disk-alice-ldap' }],
         },
       }),
-      blames: ['disk-alice-ldap'],
-      says: /imap on alice and ldap on alice/,
+      reports: ['disk-alice-ldap'],
+      message: /imap on alice and ldap on alice/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
 import { isA } from '../../../../core/model/element.ts';
+import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Mount } from '../../elements.ts';
+import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/storage-used-twice',
@@ -19,7 +19,9 @@ export const rule = defineRule({
     const owners = uses.filter((use) => !isA(Mount, use.element));
     if (owners.length === 0 || uses.length < 2 || uses.every(({ spec }) => spec.takesSlot === true)) return [];
     const users = [...new Set(uses.map((use) => use.element))];
-    const who = users.length === 1 ? `${sayNames(users)} for two purposes` : `${sayNames(users)} at once`;
-    return [{ message: `${sayPlaced(element, index)} is used by ${who}.`, related: users.map(({ id }) => id) }];
+    const who = users.length === 1 ? `${formatNames(users)} for two purposes` : `${formatNames(users)} at once`;
+    return [
+      { message: `${formatQualifiedName(element, index)} is used by ${who}.`, related: users.map(({ id }) => id) },
+    ];
   },
 });

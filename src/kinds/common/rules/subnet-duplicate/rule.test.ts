@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'both are one subnet': {
       design: change('drbd-single-primary', { 'network-ring': { cidr: '10.1.1.0/24' } }),
-      blames: ['network-replication', 'network-ring'],
+      reports: ['network-replication', 'network-ring'],
     },
   },
   good: {

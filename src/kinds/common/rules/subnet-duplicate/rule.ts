@@ -1,8 +1,8 @@
-import { parseSubnet } from '../../../../core/configs/subnet.ts';
+import { parseSubnet } from '../../../../core/network/subnet.ts';
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Network } from '../../elements.ts';
+import { Network } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/subnet-duplicate',
@@ -19,11 +19,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${network.name} and ${sayNames(others)} are all ${network.cidr}, and so one network for the servers.`,
+        message: `${network.name} and ${formatNames(others)} are all ${network.cidr}, and so one network for the servers.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Network, ({ cidr }) => (parseSubnet(cidr) ? [cidr] : []));
+const findSharers = findDuplicates(Network, ({ cidr }) => (parseSubnet(cidr) ? [cidr] : []));

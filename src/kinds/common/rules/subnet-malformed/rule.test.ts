@@ -6,11 +6,11 @@ ruleCases(rule, {
   bad: {
     'no prefix length': {
       design: change('drbd-single-primary', { 'network-replication': { cidr: '10.1.1.0' } }),
-      blames: ['network-replication'],
+      reports: ['network-replication'],
     },
     'host bits are set': {
       design: change('drbd-single-primary', { 'network-replication': { cidr: '10.1.1.31/24' } }),
-      blames: ['network-replication'],
+      reports: ['network-replication'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
-import { parseSubnet } from '../../../../core/configs/subnet.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { parseSubnet } from '../../../../core/network/subnet.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Network } from '../../elements.ts';
+import { Network } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/subnet-malformed',
@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'ip-address(8)' }, { title: 'RFC 4632, 3.1', url: 'https://www.rfc-editor.org/rfc/rfc4632' }],
   appliesTo: [Network],
   check(network, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: network,
       index,
       field: 'cidr',

@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Filesystem } from '../../elements.ts';
-import { keptData } from '../../keptData.ts';
+import { Filesystem } from '../../model/elements/index.ts';
+import { storedData } from '../../model/storedData.ts';
 
 const TIB = 1024 ** 4;
 
@@ -17,13 +17,13 @@ export const rule = defineRule({
   ],
   appliesTo: [Filesystem],
   check(filesystem, { index, paths }) {
-    const files = keptData(index).get(filesystem.id)?.files;
+    const files = storedData(index).get(filesystem.id)?.files;
     const size = paths.sizeOf(filesystem.id);
     const most = size === undefined ? undefined : inodesOf(filesystem, size);
     if (files === undefined || most === undefined || files <= most) return [];
     return [
       {
-        message: `${filesystem.name} has room for about ${sayCount(most)} files, and its services keep ${sayCount(files)}.`,
+        message: `${filesystem.name} has room for about ${formatCount(most)} files, and its services keep ${formatCount(files)}.`,
       },
     ];
   },
@@ -42,6 +42,6 @@ function inodesOf({ fsType, inodeShare }: Filesystem, size: number): number | un
 }
 
 /** A count for a message: "65.5 million", "900". */
-function sayCount(count: number): string {
+function formatCount(count: number): string {
   return count >= 1_000_000 ? `${Number((count / 1_000_000).toPrecision(3))} million` : String(Math.floor(count));
 }

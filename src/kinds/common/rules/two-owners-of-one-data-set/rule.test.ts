@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { change, extend, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Service } from '../../elements.ts';
-import { workbench } from '../../../../workbench.ts';
+import { engine } from '../../../../engine/engine.ts';
+import { Service } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
 /** The template with a second service of a role on the other server; the first one stays where it is. */
@@ -19,34 +19,34 @@ ruleCases(rule, {
   bad: {
     'Cyrus on both clients of a GlusterFS volume': {
       design: doubled('glusterfs', 'imap', '/srv/kolab/imap', 'server-kolab2'),
-      blames: both('imap'),
-      says: /is active on Kolab Server 1 and Kolab Server 2 at once, over the same data/,
+      reports: both('imap'),
+      message: /is active on Kolab Server 1 and Kolab Server 2 at once, over the same data/,
       fixable: false,
     },
     'a database on both clients of an export': {
       design: doubled('nas', 'database', '/srv/kolab/mysql', 'server-kolab2'),
-      blames: both('database'),
+      reports: both('database'),
     },
     'LDAP on both mounts of a GFS2': {
       design: doubled('drbd-dual-primary', 'ldap', '/srv/data/ldap', 'server-bob'),
-      blames: both('ldap'),
+      reports: both('ldap'),
     },
     'the mail queue, with the path written in another way': {
       design: doubled('nas', 'smtp', '/srv/kolab//postfix/', 'server-kolab2'),
-      blames: both('smtp'),
+      reports: both('smtp'),
     },
     'the second server mounts the export elsewhere': {
       design: change(doubled('nas', 'imap', '/mail/imap', 'server-kolab2'), {
         'mount-kolab2-srv-kolab': { path: '/mail' },
       }),
-      blames: both('imap'),
+      reports: both('imap'),
     },
     'standbys that cross over one GFS2': {
       design: change(doubled('drbd-dual-primary', 'ldap', '/srv/data/ldap', 'server-bob'), {
         'service-ldap': { standbyIds: ['server-bob'] },
         'service-second': { standbyIds: ['server-alice'] },
       }),
-      blames: both('ldap'),
+      reports: both('ldap'),
     },
     'two mounts of one filesystem, one of which moves': {
       design: change(
@@ -55,8 +55,8 @@ ruleCases(rule, {
         }),
         { 'service-second': { dataPath: '/srv/again/imap' } },
       ),
-      blames: both('imap'),
-      says: /alice and bob/,
+      reports: both('imap'),
+      message: /alice and bob/,
     },
   },
   good: {
@@ -86,7 +86,7 @@ ruleCases(rule, {
 });
 
 test('complains with the mount and the other service', () => {
-  const { findings } = workbench.analyse(doubled('nas', 'imap', '/srv/kolab/imap', 'server-kolab2')());
+  const { findings } = engine.analyze(doubled('nas', 'imap', '/srv/kolab/imap', 'server-kolab2')());
   expect(findings.find(({ ruleId }) => ruleId === rule.id)?.related).toEqual([
     'mount-kolab1-srv-kolab',
     'service-second',

@@ -1,7 +1,7 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { dataMountOf } from '../../dataMount.ts';
-import { MOST_OWNERS_NAMED, ownersOf } from '../../dataOwners.ts';
-import { Service } from '../../elements.ts';
+import { dataMountOf } from '../../model/dataMount.ts';
+import { MAX_OWNERS_NAMED, ownersOf } from '../../model/dataOwners.ts';
+import { Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/two-owners-of-one-data-set',
@@ -25,7 +25,7 @@ export const rule = defineRule({
     const owners = ownersOf(index).get(service.id);
     const mount = dataMountOf(service, service.serverId, index);
     if (!owners || !mount || owners.serverCount < 2) return [];
-    const others = owners.services.slice(0, MOST_OWNERS_NAMED).filter(({ id }) => id !== service.id);
+    const others = owners.services.slice(0, MAX_OWNERS_NAMED).filter(({ id }) => id !== service.id);
     return [
       {
         message: `${service.name} at ${service.dataPath} is active on ${owners.saidServers} at once, over the same data.`,

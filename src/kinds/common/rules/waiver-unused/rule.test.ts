@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { change, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { waiveFinding } from '../../../../core/edits/waive.ts';
-import { workbench } from '../../../../workbench.ts';
+import { engine } from '../../../../engine/engine.ts';
 import { rule } from './rule.ts';
 
 const waiving =
@@ -14,14 +14,14 @@ ruleCases(rule, {
   bad: {
     'a rule that is content': {
       design: waiving('drbd/no-primary', 'drbd-kolab'),
-      blames: ['drbd-kolab'],
-      says: /drbd\/no-primary on kolab/,
+      reports: ['drbd-kolab'],
+      message: /drbd\/no-primary on kolab/,
       fixable: true,
     },
     'an element that is gone': {
       design: waiving('drbd/no-primary', 'drbd-gone'),
-      blames: ['drbd-gone'],
-      says: /drbd-gone/,
+      reports: ['drbd-gone'],
+      message: /drbd-gone/,
       fixable: true,
     },
   },
@@ -30,7 +30,7 @@ ruleCases(rule, {
 
 test('a waiver that hides a finding is used, and the finding blocks nothing', () => {
   const careless = change('drbd-dual-primary', { 'drbd-data': { protocol: 'A' } });
-  const { findings } = workbench.analyse(waiving('drbd/dual-primary-needs-protocol-c', 'drbd-data', careless)());
+  const { findings } = engine.analyze(waiving('drbd/dual-primary-needs-protocol-c', 'drbd-data', careless)());
   expect(findings.filter(({ ruleId }) => ruleId === rule.id)).toEqual([]);
   expect(findings.find(({ ruleId }) => ruleId === 'drbd/dual-primary-needs-protocol-c')?.waived).toBe(
     'It is only a test.',

@@ -9,20 +9,20 @@ ruleCases(rule, {
   bad: {
     'the side with fewer changes is restarted': {
       design: dual(calling({ afterSb0pri: 'discard-least-changes' })),
-      blames: ['drbd-data'],
-      says: /the one that discard-least-changes picks; after-sb-1pri discard-secondary then decides/,
+      reports: ['drbd-data'],
+      message: /the one that discard-least-changes picks; after-sb-1pri discard-secondary then decides/,
       fixable: true,
     },
     'the younger primary is restarted': {
       design: dual(calling({ afterSb0pri: 'discard-younger-primary', afterSb1pri: 'disconnect' })),
-      blames: ['drbd-data'],
-      says: /after-sb-1pri disconnect/,
+      reports: ['drbd-data'],
+      message: /after-sb-1pri disconnect/,
       fixable: true,
     },
     'the older one, in single-primary mode after two promotions': {
       design: change('drbd-single-primary', { 'drbd-kolab': calling({ afterSb0pri: 'discard-older-primary' }) }),
-      blames: ['drbd-kolab'],
-      says: /after-sb-1pri consensus/,
+      reports: ['drbd-kolab'],
+      message: /after-sb-1pri consensus/,
       fixable: true,
     },
   },

@@ -1,6 +1,6 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
 
 /** Policies that pick a victim though both sides have changes (drbd.conf(5), after-sb-0pri). */
 const PICKING: readonly unknown[] = ['discard-least-changes', 'discard-younger-primary', 'discard-older-primary'];

@@ -8,14 +8,14 @@ ruleCases(rule, {
   bad: {
     'one primary': {
       design: set({ afterSb1pri: 'violently-as0p' }),
-      blames: ['drbd-kolab'],
-      says: /after-sb-1pri violently-as0p/,
+      reports: ['drbd-kolab'],
+      message: /after-sb-1pri violently-as0p/,
       fixable: true,
     },
     'two primaries and the resync': {
       design: set({ afterSb2pri: 'violently-as0p', rrConflict: 'violently' }),
-      blames: ['drbd-kolab'],
-      says: /after-sb-2pri violently-as0p and rr-conflict violently/,
+      reports: ['drbd-kolab'],
+      message: /after-sb-2pri violently-as0p and rr-conflict violently/,
       fixable: true,
     },
   },

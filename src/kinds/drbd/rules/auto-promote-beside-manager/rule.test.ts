@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'a mount that the cluster moves': {
       design: change('drbd-single-primary', { 'drbd-kolab': { autoPromote: 'yes' } }),
-      blames: ['drbd-kolab'],
-      says: /for \/srv\/kolab/,
+      reports: ['drbd-kolab'],
+      message: /for \/srv\/kolab/,
       fixable: true,
     },
     'a filesystem that the cluster mounts on both': {
       design: change('drbd-dual-primary', { 'drbd-data': { autoPromote: 'yes' } }),
-      blames: ['drbd-data'],
+      reports: ['drbd-data'],
       fixable: true,
     },
   },

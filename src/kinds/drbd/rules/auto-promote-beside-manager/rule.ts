@@ -1,8 +1,8 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { isClusterMount, isFloating } from '../../../common/index.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
 import { mountsOfResource } from '../mountsOfResource.ts';
 
 export const rule = defineRule({
@@ -26,7 +26,7 @@ export const rule = defineRule({
     if (managed.length === 0) return [];
     return [
       {
-        message: `The cluster manager promotes ${resource.name} for ${sayNames(managed)}, and so does everybody who opens the device.`,
+        message: `The cluster manager promotes ${resource.name} for ${formatNames(managed)}, and so does everybody who opens the device.`,
         related: managed.map(({ id }) => id),
         fix: {
           label: `Leave the promotion of ${resource.name} to the cluster manager`,

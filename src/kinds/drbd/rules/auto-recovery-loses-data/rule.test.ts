@@ -1,6 +1,6 @@
-import { tieBreakerDesign } from '../../../../../tests/drbdVariants.ts';
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { rule } from './rule.ts';
 
 const open = (fields: Record<string, unknown>) =>
@@ -10,19 +10,19 @@ ruleCases(rule, {
   bad: {
     'fewer changes lose': {
       design: open({ afterSb0pri: 'discard-least-changes' }),
-      blames: ['drbd-kolab'],
-      says: /\(after-sb-0pri discard-least-changes\)/,
+      reports: ['drbd-kolab'],
+      message: /\(after-sb-0pri discard-least-changes\)/,
       fixable: true,
     },
     'who was primary later loses, and every secondary': {
       design: open({ afterSb0pri: 'discard-younger-primary', afterSb1pri: 'discard-secondary' }),
-      blames: ['drbd-kolab'],
-      says: /\(after-sb-0pri discard-younger-primary, after-sb-1pri discard-secondary\)/,
+      reports: ['drbd-kolab'],
+      message: /\(after-sb-0pri discard-younger-primary, after-sb-1pri discard-secondary\)/,
       fixable: true,
     },
     'a quorum that DRBD 8.4 does not have': {
       design: open({ afterSb0pri: 'discard-older-primary', quorum: 'majority', generation: '8.4' }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
   },

@@ -12,23 +12,23 @@ ruleCases(rule, {
   bad: {
     'bob has a hard disk': {
       design: change('drbd-single-primary', disks({ media: 'ssd' }, { media: 'hdd' })),
-      blames: [VOLUME],
-      says: /disk on bob/,
+      reports: [VOLUME],
+      message: /disk on bob/,
     },
     'alice has no NVMe': {
       design: change('drbd-single-primary', disks({ media: 'ssd' }, { media: 'nvme' })),
-      blames: [VOLUME],
-      says: /disk on alice/,
+      reports: [VOLUME],
+      message: /disk on alice/,
     },
     'bob computes parity': {
       design: change('drbd-single-primary', disks({ media: 'ssd', raid: 'raid-10' }, { media: 'ssd', raid: 'raid-5' })),
-      blames: [VOLUME],
-      says: /disk on bob/,
+      reports: [VOLUME],
+      message: /disk on bob/,
     },
     'alice computes more of it': {
       design: change('drbd-single-primary', disks({ raid: 'raid-6' }, { raid: 'none' })),
-      blames: [VOLUME],
-      says: /disk on alice/,
+      reports: [VOLUME],
+      message: /disk on alice/,
     },
   },
   good: {

@@ -1,8 +1,8 @@
+import { byName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { byName, sayNames } from '../../../../core/rules/sayNames.ts';
 import { Disk } from '../../../common/index.ts';
-import { Resource, Volume } from '../../elements.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Resource, Volume } from '../../model/elements.ts';
 
 type Medium = NonNullable<Disk['media']>;
 
@@ -30,7 +30,7 @@ export const rule = defineRule({
     );
     const slow = disks.filter((disk) => disks.some((other) => isSlower(disk, other)));
     if (slow.length === 0) return [];
-    const servers = sayNames(slow.map(({ serverId }) => index.get(serverId)));
+    const servers = formatNames(slow.map(({ serverId }) => index.get(serverId)));
     return [
       {
         message: `Every write to ${volume.name} waits for the backing disk on ${servers}, which is slower than another one.`,

@@ -8,7 +8,7 @@ ruleCases(rule, {
       design: change('drbd-single-primary', {
         'drbd-kolab-alice': { disks: [{ volumeId: 'drbd-kolab-volume-0', backingId: 'drbd-kolab-volume-0' }] },
       }),
-      blames: ['drbd-kolab-alice'],
+      reports: ['drbd-kolab-alice'],
     },
     'the metadata of a resource lies on another resource': {
       design: change('drbd-cross-link', {
@@ -16,8 +16,8 @@ ruleCases(rule, {
           disks: [{ volumeId: 'drbd-ldap-volume-0', backingId: 'disk-alice-ldap', metaId: 'drbd-imap-volume-0' }],
         },
       }),
-      blames: ['drbd-ldap-alice'],
-      says: /imap\/0/,
+      reports: ['drbd-ldap-alice'],
+      message: /imap\/0/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Replica, Volume } from '../../elements.ts';
-import { storageUnder } from '../../storageUnder.ts';
+import { Replica, Volume } from '../../model/elements.ts';
+import { storageUnder } from '../../model/storageUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/backing-is-drbd',
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (volumes.length === 0) return [];
     return [
       {
-        message: `${replica.name} lies on ${sayNames(volumes)}, which is a DRBD device itself.`,
+        message: `${replica.name} lies on ${formatNames(volumes)}, which is a DRBD device itself.`,
         related: volumes.map(({ id }) => id),
       },
     ];

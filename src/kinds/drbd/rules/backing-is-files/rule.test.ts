@@ -15,8 +15,8 @@ ruleCases(rule, {
         }),
         { ...shares('filesystem-disk-alice-files') },
       ),
-      blames: ['drbd-kolab-alice'],
-      says: /XFS, which offers files/,
+      reports: ['drbd-kolab-alice'],
+      message: /XFS, which offers files/,
     },
     'its metadata on an export': {
       design: () => {
@@ -25,7 +25,7 @@ ruleCases(rule, {
         const both = { ...design, elements: { ...nas.elements, ...design.elements } };
         return change(() => both, { ...shares('disk-alice-kolab', { metaId: 'export-kolab' }) })();
       },
-      blames: ['drbd-kolab-alice'],
+      reports: ['drbd-kolab-alice'],
       fixable: false,
     },
   },

@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Replica } from '../../elements.ts';
-import { storageUnder } from '../../storageUnder.ts';
+import { Replica } from '../../model/elements.ts';
+import { storageUnder } from '../../model/storageUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/backing-is-files',
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (files.length === 0) return [];
     return [
       {
-        message: `${replica.name} lies on ${sayNames(files)}, which offers files, not a block device.`,
+        message: `${replica.name} lies on ${formatNames(files)}, which offers files, not a block device.`,
         related: files.flatMap((storage) => storage?.id ?? []),
       },
     ];

@@ -8,8 +8,8 @@ ruleCases(rule, {
       design: change('drbd-single-primary', {
         'drbd-kolab-bob': { disks: [{ volumeId: 'drbd-kolab-volume-0', backingId: 'disk-alice-os' }] },
       }),
-      blames: ['drbd-kolab-bob'],
-      says: /bob does not reach/,
+      reports: ['drbd-kolab-bob'],
+      message: /bob does not reach/,
     },
     "bob's metadata lies on a disk of alice": {
       design: change('drbd-single-primary', {
@@ -17,8 +17,8 @@ ruleCases(rule, {
           disks: [{ volumeId: 'drbd-kolab-volume-0', backingId: 'disk-bob-kolab', metaId: 'disk-alice-os' }],
         },
       }),
-      blames: ['drbd-kolab-bob'],
-      says: /OS Disk, which bob does not reach/,
+      reports: ['drbd-kolab-bob'],
+      message: /OS Disk, which bob does not reach/,
     },
   },
   good: {

@@ -1,8 +1,8 @@
 import type { ElementId } from '../../../../core/model/element.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { Replica } from '../../elements.ts';
-import { storageUnder } from '../../storageUnder.ts';
+import { Replica } from '../../model/elements.ts';
+import { storageUnder } from '../../model/storageUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/backing-out-of-reach',
@@ -14,7 +14,7 @@ export const rule = defineRule({
   check(replica, { index, paths, onCycle }) {
     const isOutOfReach = (id: ElementId): boolean => !onCycle.has(id) && !paths.reaches(id).includes(replica.serverId);
     return [...new Set(replica.disks.flatMap((share) => storageUnder(share)))].filter(isOutOfReach).map((id) => ({
-      message: `${replica.name} lies on ${sayName(index, id)}, which ${sayName(index, replica.serverId)} does not reach.`,
+      message: `${replica.name} lies on ${formatName(index, id)}, which ${formatName(index, replica.serverId)} does not reach.`,
       related: [id],
     }));
   },

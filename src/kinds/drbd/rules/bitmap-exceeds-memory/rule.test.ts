@@ -10,8 +10,8 @@ ruleCases(rule, {
   bad: {
     'a byte less than the bitmap': {
       design: change('drbd-single-primary', { 'server-bob': { memory: BITMAP - 1 } }),
-      blames: ['server-bob'],
-      says: /bob needs 16000 KiB of memory for the bitmaps of its replicas, and has/,
+      reports: ['server-bob'],
+      message: /bob needs 16000 KiB of memory for the bitmaps of its replicas, and has/,
       fixable: false,
     },
     'the services take the rest': {
@@ -20,12 +20,12 @@ ruleCases(rule, {
         'service-imap': { memory: 3 * GIB },
         'service-ldap': { memory: GIB },
       }),
-      blames: ['server-alice'],
-      says: /beside 4 GiB for its services/,
+      reports: ['server-alice'],
+      message: /beside 4 GiB for its services/,
     },
     'the bitmaps of two replicas': {
       design: change('drbd-cross-link', { 'server-alice': { memory: BITMAP } }),
-      blames: ['server-alice'],
+      reports: ['server-alice'],
     },
   },
   good: {

@@ -3,9 +3,9 @@ import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { printSize } from '../../../../core/model/size.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Server, Service } from '../../../common/index.ts';
-import { Replica } from '../../elements.ts';
-import { bitmapSize } from '../../metadataSize.ts';
-import { deviceSize, metadataPeers } from '../../deviceSize.ts';
+import { deviceSize, metadataPeers } from '../../model/deviceSize.ts';
+import { Replica } from '../../model/elements.ts';
+import { bitmapSize } from '../../model/metadataSize.ts';
 
 export const rule = defineRule({
   id: 'drbd/bitmap-exceeds-memory',

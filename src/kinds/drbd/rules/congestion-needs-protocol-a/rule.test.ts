@@ -6,16 +6,16 @@ ruleCases(rule, {
   bad: {
     'ahead with protocol C': {
       design: change('drbd-single-primary', { 'drbd-kolab': { onCongestion: 'pull-ahead' } }),
-      blames: ['drbd-kolab'],
-      says: /pull-ahead with protocol C/,
+      reports: ['drbd-kolab'],
+      message: /pull-ahead with protocol C/,
       fixable: true,
     },
     'parting with protocol B, DRBD 8.4': {
       design: change('drbd-single-primary', {
         'drbd-kolab': { onCongestion: 'disconnect', protocol: 'B', generation: '8.4' },
       }),
-      blames: ['drbd-kolab'],
-      says: /disconnect with protocol B/,
+      reports: ['drbd-kolab'],
+      message: /disconnect with protocol B/,
       fixable: true,
     },
   },

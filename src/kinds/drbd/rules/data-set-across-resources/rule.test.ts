@@ -1,6 +1,6 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Volume } from '../../elements.ts';
+import { Volume } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const CROSS = change('drbd-cross-link', {
@@ -11,21 +11,21 @@ ruleCases(rule, {
   bad: {
     'the database has its log in another resource': {
       design: change(CROSS, { 'service-database': { logPath: '/srv/imap/binlog' } }),
-      blames: ['service-database'],
-      says: /data in ldap and its log in imap/,
+      reports: ['service-database'],
+      message: /data in ldap and its log in imap/,
       fixable: false,
     },
     'the log stays on the disk of the system': {
       design: change('drbd-single-primary', { 'service-database': { logPath: '/var/lib/mysql-log' } }),
-      blames: ['service-database'],
-      says: /data in kolab and its log in no DRBD resource/,
+      reports: ['service-database'],
+      message: /data in kolab and its log in no DRBD resource/,
     },
     'the data stays there, and the log is replicated': {
       design: change('drbd-single-primary', {
         'service-database': { dataPath: '/var/lib/mysql', logPath: '/srv/kolab/binlog' },
       }),
-      blames: ['service-database'],
-      says: /data in no DRBD resource and its log in kolab/,
+      reports: ['service-database'],
+      message: /data in no DRBD resource and its log in kolab/,
     },
   },
   good: {

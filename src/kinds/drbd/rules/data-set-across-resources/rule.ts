@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { dataMountOf, Service } from '../../../common/index.ts';
-import { resourceUnder } from '../../resourceUnder.ts';
+import { resourceUnder } from '../../model/resourceUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/data-set-across-resources',

@@ -12,13 +12,13 @@ ruleCases(rule, {
   bad: {
     '2 PiB on both servers': {
       design: change('drbd-single-primary', disks(2 * PIB)),
-      blames: [VOLUME],
-      says: /at most 1 PiB/,
+      reports: [VOLUME],
+      message: /at most 1 PiB/,
       fixable: false,
     },
     'a few blocks more': {
       design: change('drbd-single-primary', disks(PIB + METADATA + 4096)),
-      blames: [VOLUME],
+      reports: [VOLUME],
     },
   },
   good: {

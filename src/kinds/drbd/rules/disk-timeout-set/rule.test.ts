@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'a tenth of a second': {
       design: change('drbd-single-primary', { 'drbd-kolab': { diskTimeout: 1 } }),
-      blames: ['drbd-kolab'],
-      says: /after 0.1 seconds/,
+      reports: ['drbd-kolab'],
+      message: /after 0.1 seconds/,
       fixable: true,
     },
   },

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'with the module of 9.0': {
       design: change('drbd-dual-primary', { 'drbd-data': { release: '9.0' } }),
-      blames: ['drbd-data'],
+      reports: ['drbd-data'],
       fixable: false,
     },
   },

@@ -1,6 +1,6 @@
 import { extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -17,8 +17,8 @@ ruleCases(rule, {
           disks: [{ volumeId: 'drbd-data-volume-0', backingId }],
         });
       }),
-      blames: ['drbd-data'],
-      says: /3 replicas/,
+      reports: ['drbd-data'],
+      message: /3 replicas/,
     },
   },
   good: {

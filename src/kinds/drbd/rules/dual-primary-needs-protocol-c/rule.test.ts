@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'protocol A with two primaries': {
       design: change('drbd-dual-primary', { 'drbd-data': { protocol: 'A' } }),
-      blames: ['drbd-data'],
-      says: /protocol A/,
+      reports: ['drbd-data'],
+      message: /protocol A/,
       fixable: true,
     },
     'protocol B with two primaries': {
       design: change('drbd-dual-primary', { 'drbd-data': { protocol: 'B' } }),
-      blames: ['drbd-data'],
+      reports: ['drbd-data'],
       fixable: true,
     },
   },

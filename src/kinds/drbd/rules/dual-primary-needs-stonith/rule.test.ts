@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'nobody is fenced': {
       design: change('drbd-dual-primary', { 'drbd-data': { fencing: 'dont-care' } }),
-      blames: ['drbd-data'],
+      reports: ['drbd-data'],
       fixable: true,
     },
     'only the resource is fenced': {
       design: change('drbd-dual-primary', { 'drbd-data': { fencing: 'resource-only', protocol: 'A' } }),
-      blames: ['drbd-data'],
-      says: /resource-only/,
+      reports: ['drbd-data'],
+      message: /resource-only/,
       fixable: true,
     },
   },

@@ -12,8 +12,8 @@ ruleCases(rule, {
         'service-smtp': ON_ALICE,
         'service-web': ON_ALICE,
       }),
-      blames: ['drbd-data'],
-      says: /runs on alice: Database, IMAP, LDAP, SMTP and 1 more/,
+      reports: ['drbd-data'],
+      message: /runs on alice: Database, IMAP, LDAP, SMTP and 1 more/,
       fixable: false,
     },
     'one service is left': {
@@ -23,8 +23,8 @@ ruleCases(rule, {
         'service-smtp': null,
         'service-web': null,
       }),
-      blames: ['drbd-data'],
-      says: /runs on bob: IMAP/,
+      reports: ['drbd-data'],
+      message: /runs on bob: IMAP/,
     },
   },
   good: {

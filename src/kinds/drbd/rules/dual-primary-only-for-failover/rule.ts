@@ -1,11 +1,11 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { byName, formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { byName, sayName, sayNames } from '../../../../core/rules/sayNames.ts';
 import { dataMountOf, Service } from '../../../common/index.ts';
-import { Resource } from '../../elements.ts';
-import { resourceUnder } from '../../resourceUnder.ts';
+import { Resource } from '../../model/elements.ts';
+import { resourceUnder } from '../../model/resourceUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-only-for-failover',
@@ -30,7 +30,7 @@ export const rule = defineRule({
     if (services.some(({ serverId }) => serverId !== first.serverId)) return [];
     return [
       {
-        message: `${resource.name} is primary on two servers, and all that uses it runs on ${sayName(index, first.serverId)}: ${sayNames(services)}.`,
+        message: `${resource.name} is primary on two servers, and all that uses it runs on ${formatName(index, first.serverId)}: ${formatNames(services)}.`,
         related: services.map(({ id }) => id),
       },
     ];

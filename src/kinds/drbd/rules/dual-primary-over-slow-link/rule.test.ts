@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'three milliseconds': {
       design: change('drbd-dual-primary', { 'network-replication': { roundTrip: 3 } }),
-      blames: ['drbd-data'],
-      says: /replication, where .* 3 milliseconds/,
+      reports: ['drbd-data'],
+      message: /replication, where .* 3 milliseconds/,
       fixable: false,
     },
     'the second path is slow': {
@@ -15,8 +15,8 @@ ruleCases(rule, {
         'network-ring': { roundTrip: 20 },
         'network-replication': { roundTrip: 4 },
       }),
-      blames: ['drbd-data'],
-      says: /replication and ring, where .* 20 milliseconds/,
+      reports: ['drbd-data'],
+      message: /replication and ring, where .* 20 milliseconds/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Resource } from '../../elements.ts';
-import { replicationNetworks } from '../replicationNetworks.ts';
+import { Resource } from '../../model/elements.ts';
+import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
 /** In milliseconds; a rule of thumb: a lock of DLM and a write of protocol C each wait for a round trip. */
 const LONGEST = 2;
@@ -28,7 +28,7 @@ export const rule = defineRule({
     const longest = Math.max(...slow.map(({ roundTrip }) => roundTrip ?? 0));
     return [
       {
-        message: `${resource.name} is dual-primary over ${sayNames(slow)}, where every write and every lock may wait ${longest} milliseconds.`,
+        message: `${resource.name} is dual-primary over ${formatNames(slow)}, where every write and every lock may wait ${longest} milliseconds.`,
         related: slow.map(({ id }) => id),
       },
     ];

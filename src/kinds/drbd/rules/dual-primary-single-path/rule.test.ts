@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'one network': {
       design: change('drbd-dual-primary', { 'drbd-data': { networkIds: ['network-replication'] } }),
-      blames: ['drbd-data'],
+      reports: ['drbd-data'],
     },
   },
   good: {

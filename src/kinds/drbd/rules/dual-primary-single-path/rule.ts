@@ -1,5 +1,5 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-single-path',

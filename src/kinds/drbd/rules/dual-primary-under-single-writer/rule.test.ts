@@ -1,6 +1,6 @@
-import { addOneBrick } from '../../../../../tests/addOneBrick.ts';
 import { extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { addOneBrick } from '../../../../../tests/support/addOneBrick.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -9,8 +9,8 @@ ruleCases(rule, {
       design: extend('drbd-dual-primary', (build) => {
         addOneBrick(build, { name: 'gv0', serverId: 'server-alice', backingId: 'drbd-data-volume-0' });
       }),
-      blames: ['drbd-data-volume-0'],
-      says: /Brick of gv0/,
+      reports: ['drbd-data-volume-0'],
+      message: /Brick of gv0/,
     },
   },
   good: {

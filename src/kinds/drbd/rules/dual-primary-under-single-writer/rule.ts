@@ -1,8 +1,8 @@
-import { type ElementBase, isA } from '../../../../core/model/element.ts';
+import { isA, type ElementBase } from '../../../../core/model/element.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Filesystem, Mount } from '../../../common/index.ts';
-import { Resource, Volume } from '../../elements.ts';
+import { Resource, Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-under-single-writer',
@@ -27,7 +27,7 @@ export const rule = defineRule({
     if (resource?.mode !== 'dual-primary') return [];
     const users = index.referrers(volume.id).filter(({ spec, element }) => spec.to === 'storage' && !isShared(element));
     if (users.length === 0) return [];
-    const names = sayNames(users.map(({ element }) => element));
+    const names = formatNames(users.map(({ element }) => element));
     return [
       {
         message: `${names} on ${volume.name} expects to be the only writer, and ${resource.name} is primary on two servers.`,

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'XFS on two primaries': {
       design: change('drbd-dual-primary', { 'filesystem-drbd-data-volume-0': { fsType: 'xfs' } }),
-      blames: ['filesystem-drbd-data-volume-0'],
-      says: /xfs/,
+      reports: ['filesystem-drbd-data-volume-0'],
+      message: /xfs/,
       fixable: true,
     },
     'ext4 on a pair that was made dual-primary': {
@@ -15,7 +15,7 @@ ruleCases(rule, {
         'drbd-kolab': { mode: 'dual-primary' },
         'filesystem-drbd-kolab-volume-0': { fsType: 'ext4' },
       }),
-      blames: ['filesystem-drbd-kolab-volume-0'],
+      reports: ['filesystem-drbd-kolab-volume-0'],
       fixable: true,
     },
     'XFS with data, over which GFS2 would be made': {
@@ -23,7 +23,7 @@ ruleCases(rule, {
         'filesystem-drbd-data-volume-0': { fsType: 'xfs' },
         'disk-bob-data': { content: 'in-use' },
       }),
-      blames: ['filesystem-drbd-data-volume-0'],
+      reports: ['filesystem-drbd-data-volume-0'],
       fixable: false,
     },
     'XFS on disks that are told empty': {
@@ -31,7 +31,7 @@ ruleCases(rule, {
         'filesystem-drbd-data-volume-0': { fsType: 'xfs' },
         'disk-bob-data': { content: 'empty' },
       }),
-      blames: ['filesystem-drbd-data-volume-0'],
+      reports: ['filesystem-drbd-data-volume-0'],
       fixable: true,
     },
   },

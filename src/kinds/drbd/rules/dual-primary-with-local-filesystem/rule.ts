@@ -2,9 +2,9 @@ import { patchElement } from '../../../../core/edits/edit.ts';
 import { followName } from '../../../../core/edits/rename.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Filesystem, isClusterFilesystem } from '../../../common/index.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { resourceUnder } from '../../model/resourceUnder.ts';
 import { holdsData } from '../holdsData.ts';
-import { resourceUnder } from '../../resourceUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-with-local-filesystem',

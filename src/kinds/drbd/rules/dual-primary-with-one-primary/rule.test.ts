@@ -6,12 +6,12 @@ ruleCases(rule, {
   bad: {
     'bob stays secondary': {
       design: change('drbd-dual-primary', { 'drbd-data-bob': { role: 'secondary' } }),
-      blames: ['drbd-data'],
+      reports: ['drbd-data'],
       fixable: true,
     },
     'a pair was made dual-primary and nothing else': {
       design: change('drbd-single-primary', { 'drbd-kolab': { mode: 'dual-primary' } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
     "bob's disk holds data, of which nobody knows whether it is the same": {
@@ -19,7 +19,7 @@ ruleCases(rule, {
         'drbd-data-bob': { role: 'secondary' },
         'disk-bob-data': { content: 'keep' },
       }),
-      blames: ['drbd-data'],
+      reports: ['drbd-data'],
       fixable: false,
     },
   },

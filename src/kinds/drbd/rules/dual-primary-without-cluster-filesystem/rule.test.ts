@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'nothing lies on the volume of two primaries': {
       design: change('drbd-dual-primary', { 'filesystem-drbd-data-volume-0': null }),
-      blames: ['drbd-data-volume-0'],
+      reports: ['drbd-data-volume-0'],
       fixable: true,
     },
     'the bare device has a user already': {
@@ -14,7 +14,7 @@ ruleCases(rule, {
         'filesystem-drbd-data-volume-0': null,
         'mount-alice-srv-data': { sourceId: 'drbd-data-volume-0' },
       }),
-      blames: ['drbd-data-volume-0'],
+      reports: ['drbd-data-volume-0'],
       fixable: false,
     },
     'its disks hold data, over which GFS2 would be made': {
@@ -22,7 +22,7 @@ ruleCases(rule, {
         'filesystem-drbd-data-volume-0': null,
         'disk-alice-data': { content: 'keep' },
       }),
-      blames: ['drbd-data-volume-0'],
+      reports: ['drbd-data-volume-0'],
       fixable: false,
     },
   },

@@ -1,10 +1,10 @@
-import { type Edit, nextOrder, putElement } from '../../../../core/edits/edit.ts';
+import { nextOrder, putElement, type Edit } from '../../../../core/edits/edit.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
-import { type ElementId, isA } from '../../../../core/model/element.ts';
+import { isA, type ElementId } from '../../../../core/model/element.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Filesystem } from '../../../common/index.ts';
-import { Resource, Volume } from '../../elements.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Resource, Volume } from '../../model/elements.ts';
 import { holdsData } from '../holdsData.ts';
 
 export const rule = defineRule({

@@ -9,13 +9,13 @@ ruleCases(rule, {
   bad: {
     'a mount moves; whether the cluster fences at all is not asked here': {
       design: weak(),
-      blames: ['drbd-kolab'],
-      says: /below \/srv\/kolab/,
+      reports: ['drbd-kolab'],
+      message: /below \/srv\/kolab/,
       fixable: false,
     },
     'DRBD 8.4, whose quorum setting means nothing': {
       design: weak({ generation: '8.4', quorum: 'majority' }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: false,
     },
   },

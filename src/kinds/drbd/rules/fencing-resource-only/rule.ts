@@ -1,9 +1,9 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { isFloating } from '../../../common/index.ts';
-import { Resource } from '../../elements.ts';
-import { quorumPolicyOf } from '../../quorumPolicy.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Resource } from '../../model/elements.ts';
+import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 import { mountsOfResource } from '../mountsOfResource.ts';
 
 export const rule = defineRule({
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (moving.length === 0) return [];
     return [
       {
-        message: `${resource.name} fences the resource only: its primary goes on writing below ${sayNames(moving)} while the peer may still be promoted.`,
+        message: `${resource.name} fences the resource only: its primary goes on writing below ${formatNames(moving)} while the peer may still be promoted.`,
         related: moving.map(({ id }) => id),
       },
     ];

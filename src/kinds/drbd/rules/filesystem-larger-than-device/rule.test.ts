@@ -12,13 +12,13 @@ ruleCases(rule, {
   bad: {
     'as large as the disk, with the metadata on it': {
       design: change('drbd-single-primary', { [FILESYSTEM]: { size: 500 * GIB } }),
-      blames: [FILESYSTEM],
-      says: /500 GiB, and kolab\/0 has 524271964 KiB/,
+      reports: [FILESYSTEM],
+      message: /500 GiB, and kolab\/0 has 524271964 KiB/,
       fixable: false,
     },
     'one byte too large': {
       design: change('drbd-single-primary', { [FILESYSTEM]: { size: DEVICE + 1 } }),
-      blames: [FILESYSTEM],
+      reports: [FILESYSTEM],
       fixable: false,
     },
     'the smaller disk counts': {
@@ -26,7 +26,7 @@ ruleCases(rule, {
         [FILESYSTEM]: { size: 450 * GIB },
         'disk-bob-kolab': { size: 400 * GIB },
       }),
-      blames: [FILESYSTEM],
+      reports: [FILESYSTEM],
       fixable: false,
     },
     'metadata apart on one server only': {
@@ -34,19 +34,19 @@ ruleCases(rule, {
         [FILESYSTEM]: { size: 500 * GIB },
         'drbd-kolab-alice': { disks: [share] },
       }),
-      blames: [FILESYSTEM],
+      reports: [FILESYSTEM],
     },
     'a filesystem with data fills the disk, and telling it smaller would not shrink it': {
       design: change('drbd-single-primary', {
         [FILESYSTEM]: { size: 500 * GIB },
         'disk-alice-kolab': { content: 'keep' },
       }),
-      blames: [FILESYSTEM],
+      reports: [FILESYSTEM],
       fixable: false,
     },
     'a disk that holds nothing but metadata': {
       design: change('drbd-single-primary', { [FILESYSTEM]: { size: 1 }, 'disk-bob-kolab': { size: 4096 } }),
-      blames: [FILESYSTEM],
+      reports: [FILESYSTEM],
       fixable: false,
     },
   },

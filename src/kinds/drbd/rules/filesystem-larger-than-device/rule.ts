@@ -1,8 +1,8 @@
 import { printSize } from '../../../../core/model/size.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Filesystem } from '../../../common/index.ts';
-import { Volume } from '../../elements.ts';
-import { deviceSize } from '../../deviceSize.ts';
+import { deviceSize } from '../../model/deviceSize.ts';
+import { Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/filesystem-larger-than-device',

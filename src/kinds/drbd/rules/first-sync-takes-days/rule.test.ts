@@ -1,7 +1,7 @@
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { GIB, TIB } from '../../../../templates/builder.ts';
-import { usableSize } from '../../metadataSize.ts';
+import { usableSize } from '../../model/metadataSize.ts';
 import { rule } from './rule.ts';
 
 const sized = (size: number, resource: Record<string, unknown> = {}, network: Record<string, unknown> = {}) =>
@@ -24,29 +24,29 @@ ruleCases(rule, {
   bad: {
     'a page more than a day': {
       design: sized(diskForOneDay() + 4_096, { cMaxRate: 1_024 }),
-      blames: ['drbd-kolab'],
-      says: /takes 24 hours/,
+      reports: ['drbd-kolab'],
+      message: /takes 24 hours/,
     },
     'ten tebibytes at the limit that DRBD has by itself': {
       design: sized(10 * TIB),
-      blames: ['drbd-kolab'],
-      says: /copies 10 TiB and takes 29 hours at best/,
+      reports: ['drbd-kolab'],
+      message: /copies 10 TiB and takes 29 hours at best/,
       fixable: false,
     },
     'a slow line': {
       design: sized(500 * GIB, {}, { speed: 45 }),
-      blames: ['drbd-kolab'],
-      says: /takes 26 hours/,
+      reports: ['drbd-kolab'],
+      message: /takes 26 hours/,
     },
     'without the controller nobody set the rate': {
       design: sized(50 * GIB, { cPlanAhead: 0 }),
-      blames: ['drbd-kolab'],
-      says: /takes 58 hours/,
+      reports: ['drbd-kolab'],
+      message: /takes 58 hours/,
     },
     'no limit, and a line that is slow all the same': {
       design: sized(10 * TIB, { cMaxRate: 0 }, { speed: 1_000 }),
-      blames: ['drbd-kolab'],
-      says: /takes 24 hours/,
+      reports: ['drbd-kolab'],
+      message: /takes 24 hours/,
     },
   },
   good: {

@@ -1,8 +1,8 @@
 import { printSize } from '../../../../core/model/size.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Resource } from '../../elements.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
-import { firstSync } from '../../firstSync.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Resource } from '../../model/elements.ts';
+import { initialSync } from '../../model/initialSync.ts';
 
 const GIB = 1_024 ** 3;
 const HOUR = 3_600;
@@ -26,7 +26,7 @@ export const rule = defineRule({
   appliesTo: [Resource],
   check(resource, { index }) {
     if (diskfulReplicas(resource.id, index).length < 2) return [];
-    const { bytes, seconds } = firstSync(resource, index);
+    const { bytes, seconds } = initialSync(resource, index);
     if (seconds <= DAY) return [];
     return [
       {

@@ -8,14 +8,14 @@ ruleCases(rule, {
   bad: {
     'nothing is told of any cache': {
       design: change('drbd-single-primary', off),
-      blames: ['drbd-kolab'],
-      says: /on alice and bob/,
+      reports: ['drbd-kolab'],
+      message: /on alice and bob/,
       fixable: false,
     },
     "nothing is told of bob's cache": {
       design: change('drbd-single-primary', { ...off, 'disk-alice-kolab': { cache: 'protected' } }),
-      blames: ['drbd-kolab'],
-      says: /on bob, and/,
+      reports: ['drbd-kolab'],
+      message: /on bob, and/,
     },
   },
   good: {

@@ -1,6 +1,6 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
 import { unflushedDisks } from '../unflushedDisks.ts';
 
 export const rule = defineRule({
@@ -19,7 +19,7 @@ export const rule = defineRule({
   check(resource, { index }) {
     const disks = unflushedDisks(resource, index).filter(({ cache }) => cache === undefined);
     if (disks.length === 0) return [];
-    const servers = sayNames([...new Set(disks.map(({ serverId }) => index.get(serverId)))]);
+    const servers = formatNames([...new Set(disks.map(({ serverId }) => index.get(serverId)))]);
     return [
       {
         message: `${resource.name} does not flush its disks on ${servers}, and the design does not tell whether their write cache outlives a power failure.`,

@@ -19,13 +19,13 @@ ruleCases(rule, {
   bad: {
     "bob's cache has no battery": {
       design: change('drbd-single-primary', { ...resource({ diskFlushes: 'no' }), ...bobs('unprotected') }),
-      blames: ['drbd-kolab'],
-      says: /its disks on bob, whose/,
+      reports: ['drbd-kolab'],
+      message: /its disks on bob, whose/,
       fixable: true,
     },
     'the metadata beside the data is not flushed': {
       design: change('drbd-single-primary', { ...resource({ mdFlushes: 'no' }), ...bobs('unprotected') }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
     'the metadata apart is not flushed': {
@@ -33,7 +33,7 @@ ruleCases(rule, {
         ...resource({ mdFlushes: 'no' }),
         ...bobs('unprotected', 'disk-bob-os'),
       }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
   },

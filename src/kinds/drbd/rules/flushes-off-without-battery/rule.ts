@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
 import { unflushedDisks } from '../unflushedDisks.ts';
 
 export const rule = defineRule({
@@ -20,7 +20,7 @@ export const rule = defineRule({
   check(resource, { index }) {
     const disks = unflushedDisks(resource, index).filter(({ cache }) => cache === 'unprotected');
     if (disks.length === 0) return [];
-    const servers = sayNames([...new Set(disks.map(({ serverId }) => index.get(serverId)))]);
+    const servers = formatNames([...new Set(disks.map(({ serverId }) => index.get(serverId)))]);
     return [
       {
         message: `${resource.name} does not flush its disks on ${servers}, whose write cache loses what it holds when the power fails.`,

@@ -12,12 +12,12 @@ ruleCases(rule, {
   bad: {
     'DRBD 9 on Debian 12': {
       design: template('drbd-single-primary'),
-      blames: ['drbd-kolab'],
-      says: /needs DRBD 9, which is no part of Debian 12; it comes as packages of LINBIT, and the runbook stops/,
+      reports: ['drbd-kolab'],
+      message: /needs DRBD 9, which is no part of Debian 12; it comes as packages of LINBIT, and the runbook stops/,
       fixable: false,
     },
-    'DRBD 9 on RHEL 8': { design: on('el-8', '9'), blames: ['drbd-kolab'], says: /LINBIT or ELRepo/ },
-    'DRBD 8.4 on RHEL 9': { design: on('el-9', '8.4'), blames: ['drbd-kolab'], says: /DRBD 8\.4.*ELRepo/ },
+    'DRBD 9 on RHEL 8': { design: on('el-8', '9'), reports: ['drbd-kolab'], message: /LINBIT or ELRepo/ },
+    'DRBD 8.4 on RHEL 9': { design: on('el-9', '8.4'), reports: ['drbd-kolab'], message: /DRBD 8\.4.*ELRepo/ },
   },
   good: {
     'the module of the kernel': on('debian-12', '8.4'),

@@ -1,7 +1,7 @@
 import { TARGET_OS } from '../../../../core/model/design.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { STACK_NAMES, standingOf } from '../../../common/index.ts';
-import { Resource } from '../../elements.ts';
+import { STACK_NAMES, supportStatusOf } from '../../../common/index.ts';
+import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/generation-not-on-target',
@@ -30,7 +30,7 @@ export const rule = defineRule({
   appliesTo: [Resource],
   check(resource, { design }) {
     const stack = resource.generation === '9' ? 'drbd-9' : 'drbd-8.4';
-    const standing = standingOf(stack, design.targetOs);
+    const standing = supportStatusOf(stack, design.targetOs);
     if (standing?.have !== 'elsewhere') return [];
     return [
       {

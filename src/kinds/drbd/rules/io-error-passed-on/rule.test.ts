@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'errors are passed on': {
       design: change('drbd-single-primary', { 'drbd-kolab': { onIoError: 'pass_on' } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
   },

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     "bob's disk holds data, and he is secondary": {
       design: change('drbd-single-primary', { 'disk-bob-kolab': { content: 'keep' } }),
-      blames: ['drbd-kolab-bob'],
-      says: /Data Disk on bob/,
+      reports: ['drbd-kolab-bob'],
+      message: /Data Disk on bob/,
       fixable: false,
     },
   },

@@ -1,7 +1,7 @@
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
 import { Disk } from '../../../common/index.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 import { isSyncSource } from '../isSyncSource.ts';
 
 export const rule = defineRule({
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (disks.length === 0) return [];
     return [
       {
-        message: `${sayNames(disks)} on ${sayName(index, replica.serverId)} holds data to keep, and ${replica.name} gets all its blocks from the primary first.`,
+        message: `${formatNames(disks)} on ${formatName(index, replica.serverId)} holds data to keep, and ${replica.name} gets all its blocks from the primary first.`,
         related: disks.flatMap((disk) => disk?.id ?? []),
       },
     ];

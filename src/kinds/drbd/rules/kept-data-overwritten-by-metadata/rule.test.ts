@@ -10,13 +10,13 @@ ruleCases(rule, {
   bad: {
     'the disk of the primary holds data': {
       design: change('drbd-single-primary', KEPT),
-      blames: ['drbd-kolab-alice'],
-      says: /Data Disk of kolab on alice/,
+      reports: ['drbd-kolab-alice'],
+      message: /Data Disk of kolab on alice/,
       fixable: false,
     },
     'no replica is meant to be primary, so that any may be the source': {
       design: change('drbd-single-primary', { ...KEPT, 'drbd-kolab-alice': { role: 'secondary' } }),
-      blames: ['drbd-kolab-alice'],
+      reports: ['drbd-kolab-alice'],
     },
   },
   good: {

@@ -1,8 +1,8 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Disk, Filesystem } from '../../../common/index.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 import { isSyncSource } from '../isSyncSource.ts';
 
 export const rule = defineRule({
@@ -27,7 +27,7 @@ export const rule = defineRule({
     if (disks.length === 0) return [];
     return [
       {
-        message: `${sayNames(disks)} of ${replica.name} holds data to keep, and the metadata is written over its end.`,
+        message: `${formatNames(disks)} of ${replica.name} holds data to keep, and the metadata is written over its end.`,
         related: disks.flatMap((disk) => disk?.id ?? []),
       },
     ];

@@ -1,6 +1,6 @@
-import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/drbdVariants.ts';
 import { change, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { rule } from './rule.ts';
 
 const hundred = { 'network-replication': { speed: 100 } };
@@ -11,8 +11,8 @@ ruleCases(rule, {
   bad: {
     'one service writes more than the line carries': {
       design: change('drbd-single-primary', { ...hundred, 'service-imap': { writeRate: 101 } }),
-      blames: ['drbd-kolab'],
-      says: /IMAP on kolab write 101 Mbit\/s, and replication carries 100/,
+      reports: ['drbd-kolab'],
+      message: /IMAP on kolab write 101 Mbit\/s, and replication carries 100/,
       fixable: false,
     },
     'two together': {
@@ -21,13 +21,13 @@ ruleCases(rule, {
         'service-imap': { writeRate: 60 },
         'service-smtp': { writeRate: 41 },
       }),
-      blames: ['drbd-kolab'],
-      says: /IMAP and SMTP/,
+      reports: ['drbd-kolab'],
+      message: /IMAP and SMTP/,
     },
     'each of two peers is sent the writes': {
       design: three(threeReplicaDesign, 51),
-      blames: ['drbd-r0'],
-      says: /write 51 Mbit\/s, which is 102 Mbit\/s to 2 peers, and .* carries 100/,
+      reports: ['drbd-r0'],
+      message: /write 51 Mbit\/s, which is 102 Mbit\/s to 2 peers, and .* carries 100/,
     },
   },
   good: {

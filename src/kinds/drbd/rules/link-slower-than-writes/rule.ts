@@ -1,11 +1,11 @@
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { dataMountOf, Service } from '../../../common/index.ts';
-import { Resource } from '../../elements.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
-import { resourceUnder } from '../../resourceUnder.ts';
-import { slowestLink } from '../slowestLink.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Resource } from '../../model/elements.ts';
+import { resourceUnder } from '../../model/resourceUnder.ts';
+import { slowestLink } from '../../model/slowestLink.ts';
 
 export const rule = defineRule({
   id: 'drbd/link-slower-than-writes',
@@ -29,7 +29,7 @@ export const rule = defineRule({
     const sent = peers === 1 ? '' : `, which is ${written * peers} Mbit/s to ${peers} peers`;
     return [
       {
-        message: `${sayNames(writers)} on ${resource.name} write ${written} Mbit/s${sent}, and ${link.network.name} carries ${link.speed} Mbit/s.`,
+        message: `${formatNames(writers)} on ${resource.name} write ${written} Mbit/s${sent}, and ${link.network.name} carries ${link.speed} Mbit/s.`,
         related: [link.network.id, ...writers.map(({ id }) => id)],
       },
     ];

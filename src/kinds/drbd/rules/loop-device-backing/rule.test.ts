@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'a loop device': {
       design: change('drbd-single-primary', { 'disk-bob-kolab': { device: '/dev/loop0' } }),
-      blames: ['drbd-kolab-bob'],
-      says: /Data Disk, a loop device/,
+      reports: ['drbd-kolab-bob'],
+      message: /Data Disk, a loop device/,
       fixable: false,
     },
     'the metadata on one': {
@@ -17,8 +17,8 @@ ruleCases(rule, {
           disks: [{ volumeId: 'drbd-kolab-volume-0', backingId: 'disk-bob-kolab', metaId: 'disk-bob-os' }],
         },
       }),
-      blames: ['drbd-kolab-bob'],
-      says: /OS Disk/,
+      reports: ['drbd-kolab-bob'],
+      message: /OS Disk/,
     },
   },
   good: {

@@ -1,8 +1,8 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Disk } from '../../../common/index.ts';
-import { Replica } from '../../elements.ts';
-import { storageUnder } from '../../storageUnder.ts';
+import { Replica } from '../../model/elements.ts';
+import { storageUnder } from '../../model/storageUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/loop-device-backing',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (loops.length === 0) return [];
     return [
       {
-        message: `${replica.name} lies on ${sayNames(loops)}, a loop device: under memory pressure it waits for itself.`,
+        message: `${replica.name} lies on ${formatNames(loops)}, a loop device: under memory pressure it waits for itself.`,
         related: loops.flatMap((disk) => disk?.id ?? []),
       },
     ];

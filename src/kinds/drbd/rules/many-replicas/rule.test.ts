@@ -1,6 +1,6 @@
 import { change, extend, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 /** The resource of alice and bob with replicas on so many servers altogether. */
@@ -19,11 +19,11 @@ ruleCases(rule, {
   bad: {
     six: {
       design: withServers(6),
-      blames: ['drbd-kolab'],
-      says: /keeps 6 copies, and its primary sends every write 5 times/,
+      reports: ['drbd-kolab'],
+      message: /keeps 6 copies, and its primary sends every write 5 times/,
       fixable: false,
     },
-    'as many as DRBD 9 can count': { design: withServers(32), blames: ['drbd-kolab'] },
+    'as many as DRBD 9 can count': { design: withServers(32), reports: ['drbd-kolab'] },
   },
   good: {
     five: withServers(5),

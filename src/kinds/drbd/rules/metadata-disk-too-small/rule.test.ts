@@ -20,19 +20,19 @@ ruleCases(rule, {
   bad: {
     'a byte short': {
       design: apart(NEEDED - 1),
-      blames: ['drbd-kolab-alice'],
-      says: /needs 16036 KiB, and Data Disk has 16420863 B/,
+      reports: ['drbd-kolab-alice'],
+      message: /needs 16036 KiB, and Data Disk has 16420863 B/,
       fixable: false,
     },
     'less than any metadata device, for a small volume': {
       design: apart(MIB - 1, {}, { 'disk-alice-kolab': { size: 1024 * MIB }, 'disk-bob-kolab': { size: 1024 * MIB } }),
-      blames: ['drbd-kolab-alice'],
-      says: /needs 1 MiB/,
+      reports: ['drbd-kolab-alice'],
+      message: /needs 1 MiB/,
     },
     'a slot beyond the end of the device': {
       design: apart(256 * MIB - 1, { metaIndex: 1 }),
-      blames: ['drbd-kolab-alice'],
-      says: /needs 256 MiB/,
+      reports: ['drbd-kolab-alice'],
+      message: /needs 256 MiB/,
     },
   },
   good: {

@@ -1,10 +1,10 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { printSize } from '../../../../core/model/size.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { Replica } from '../../elements.ts';
-import { metadataSize, SLOT_SIZE } from '../../metadataSize.ts';
-import { deviceSize, metadataPeers, sizeOf } from '../../deviceSize.ts';
+import { deviceSize, metadataPeers, sizeOf } from '../../model/deviceSize.ts';
+import { Replica } from '../../model/elements.ts';
+import { metadataSize, SLOT_SIZE } from '../../model/metadataSize.ts';
 
 /** The kernel takes no smaller device for metadata (drbdsetup(8): meta device too small). */
 const LEAST = 1024 ** 2;
@@ -35,7 +35,7 @@ export const rule = defineRule({
       if (metaId === undefined || size === undefined || size >= needed) return [];
       return [
         {
-          message: `The metadata of ${replica.name} needs ${printSize(needed)}, and ${sayName(index, metaId)} has ${printSize(size)}.`,
+          message: `The metadata of ${replica.name} needs ${printSize(needed)}, and ${formatName(index, metaId)} has ${printSize(size)}.`,
           related: [metaId],
         },
       ];

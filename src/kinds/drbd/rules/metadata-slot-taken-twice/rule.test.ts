@@ -1,6 +1,6 @@
 import { change, extend, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Volume } from '../../elements.ts';
+import { Volume } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 /** Both resources of the cross-link keep alice's metadata on one disk, at these indices; bob's role may be changed. */
@@ -24,15 +24,15 @@ ruleCases(rule, {
   bad: {
     'both take the whole device': {
       design: shared(undefined, undefined),
-      blames: ['drbd-imap-alice', 'drbd-ldap-alice'],
-      says: /in the same place of Data Disk as (imap|ldap) on alice/,
+      reports: ['drbd-imap-alice', 'drbd-ldap-alice'],
+      message: /in the same place of Data Disk as (imap|ldap) on alice/,
       fixable: false,
     },
     'one takes all of it, the other a slot': {
       design: shared(undefined, 1),
-      blames: ['drbd-imap-alice', 'drbd-ldap-alice'],
+      reports: ['drbd-imap-alice', 'drbd-ldap-alice'],
     },
-    'both have the same index': { design: shared(2, 2), blames: ['drbd-imap-alice', 'drbd-ldap-alice'] },
+    'both have the same index': { design: shared(2, 2), reports: ['drbd-imap-alice', 'drbd-ldap-alice'] },
     'two volumes of one resource': {
       design: change(
         extend(shared(0, 1), (build) => {
@@ -48,8 +48,8 @@ ruleCases(rule, {
           },
         },
       ),
-      blames: ['drbd-ldap-alice'],
-      says: /for two volumes/,
+      reports: ['drbd-ldap-alice'],
+      message: /for two volumes/,
     },
   },
   good: {

@@ -1,12 +1,12 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { byName, formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { byName, sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 
 /** More users of one place than these are not named. */
-const MOST_USERS = 9;
+const MAX_USERS = 9;
 
 export const rule = defineRule({
   id: 'drbd/metadata-slot-taken-twice',
@@ -30,9 +30,9 @@ export const rule = defineRule({
     return [...new Set(clashes.map(({ metaId }) => metaId))].map((metaId) => {
       const users = clashes.filter((clash) => clash.metaId === metaId).flatMap((clash) => clash.users);
       const others = [...new Set(users)].filter(({ id }) => id !== replica.id);
-      const who = others.length === 0 ? 'for two volumes' : `as ${sayNames(others)}`;
+      const who = others.length === 0 ? 'for two volumes' : `as ${formatNames(others)}`;
       return {
-        message: `${replica.name} keeps its metadata in the same place of ${sayName(index, metaId)} ${who}.`,
+        message: `${replica.name} keeps its metadata in the same place of ${formatName(index, metaId)} ${who}.`,
         related: [metaId, ...others.map(({ id }) => id)],
       };
     });
@@ -56,7 +56,7 @@ const slotsOf: (index: DesignIndex) => ReadonlyMap<ElementId, Slots> = perIndex(
       const slots = devices.get(metaId) ?? new Map<number | 'whole' | 'any', Replica[]>();
       devices.set(metaId, slots);
       for (const slot of [metaIndex ?? 'whole', 'any'] as const) {
-        slots.set(slot, [...(slots.get(slot) ?? []), replica].slice(0, MOST_USERS));
+        slots.set(slot, [...(slots.get(slot) ?? []), replica].slice(0, MAX_USERS));
       }
     }
   }

@@ -24,8 +24,8 @@ ruleCases(rule, {
   bad: {
     '4 TiB do not fit into a slot': {
       design: apart(128 * MIB, { metaIndex: 0 }, disks(LARGEST + 4096)),
-      blames: ['drbd-kolab-alice'],
-      says: /a slot of Data Disk has 128 MiB/,
+      reports: ['drbd-kolab-alice'],
+      message: /a slot of Data Disk has 128 MiB/,
       fixable: false,
     },
   },

@@ -1,9 +1,9 @@
 import { printSize } from '../../../../core/model/size.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { Replica } from '../../elements.ts';
-import { metadataSize, SLOT_SIZE } from '../../metadataSize.ts';
-import { deviceSize, metadataPeers } from '../../deviceSize.ts';
+import { deviceSize, metadataPeers } from '../../model/deviceSize.ts';
+import { Replica } from '../../model/elements.ts';
+import { metadataSize, SLOT_SIZE } from '../../model/metadataSize.ts';
 
 export const rule = defineRule({
   id: 'drbd/metadata-slot-too-small',
@@ -21,7 +21,7 @@ export const rule = defineRule({
       if (needed <= SLOT_SIZE) return [];
       return [
         {
-          message: `${sayName(index, volumeId)} has ${printSize(device)} and needs ${printSize(needed)} of metadata; a slot of ${sayName(index, metaId)} has 128 MiB.`,
+          message: `${formatName(index, volumeId)} has ${printSize(device)} and needs ${printSize(needed)} of metadata; a slot of ${formatName(index, metaId)} has 128 MiB.`,
           related: [metaId, volumeId],
         },
       ];

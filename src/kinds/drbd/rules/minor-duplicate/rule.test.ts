@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'both are /dev/drbd0': {
       design: change('drbd-cross-link', { 'drbd-imap-volume-0': { minor: 0 } }),
-      blames: ['drbd-imap-volume-0', 'drbd-ldap-volume-0'],
-      says: /drbd0/,
+      reports: ['drbd-imap-volume-0', 'drbd-ldap-volume-0'],
+      message: /drbd0/,
       fixable: true,
     },
   },

@@ -1,8 +1,8 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { Replica, Volume } from '../../elements.ts';
+import { Replica, Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/minor-duplicate',
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${volume.name} is /dev/drbd${volume.minor} on a server where ${sayNames(others)} is that too.`,
+        message: `${volume.name} is /dev/drbd${volume.minor} on a server where ${formatNames(others)} is that too.`,
         related: others.map(({ id }) => id),
         fix: {
           label: `Give ${volume.name} a free minor`,
@@ -27,6 +27,6 @@ export const rule = defineRule({
   },
 });
 
-const findMinorSharers = sharing(Volume, (volume, index) =>
+const findMinorSharers = findDuplicates(Volume, (volume, index) =>
   index.by(Replica, 'resourceId', volume.resourceId).map(({ serverId }) => `${serverId} ${volume.minor}`),
 );

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'two million': {
       design: change('drbd-single-primary', { 'drbd-kolab-volume-0': { minor: 2_000_000 } }),
-      blames: ['drbd-kolab-volume-0'],
-      says: /1048575/,
+      reports: ['drbd-kolab-volume-0'],
+      message: /1048575/,
       fixable: true,
     },
   },

@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { Volume } from '../../elements.ts';
+import { Volume } from '../../model/elements.ts';
 
 /** Linux keeps device minors in 20 bits. */
 const HIGHEST_MINOR = 1_048_575;

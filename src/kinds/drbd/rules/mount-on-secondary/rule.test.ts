@@ -8,15 +8,15 @@ ruleCases(rule, {
       design: change('drbd-single-primary', {
         'mount-alice-srv-kolab': { serverId: 'server-bob', standbyIds: ['server-alice'] },
       }),
-      blames: ['mount-alice-srv-kolab'],
-      says: /bob/,
+      reports: ['mount-alice-srv-kolab'],
+      message: /bob/,
       fixable: true,
     },
     'both servers mount a single-primary volume': {
       design: extend('drbd-single-primary', (build) => {
         build.mount('/srv/copy', 'filesystem-drbd-kolab-volume-0', ['server-bob']);
       }),
-      blames: ['mount-bob-srv-copy'],
+      reports: ['mount-bob-srv-copy'],
       fixable: false,
     },
   },

@@ -1,11 +1,11 @@
-import { type Edit, patchElement } from '../../../../core/edits/edit.ts';
+import { patchElement, type Edit } from '../../../../core/edits/edit.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
 import { Mount } from '../../../common/index.ts';
-import { Replica } from '../../elements.ts';
-import { replicaOn } from '../../replicaOn.ts';
-import { resourceUnder } from '../../resourceUnder.ts';
+import { Replica } from '../../model/elements.ts';
+import { replicaOn } from '../../model/replicaOn.ts';
+import { resourceUnder } from '../../model/resourceUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/mount-on-secondary',
@@ -29,10 +29,10 @@ export const rule = defineRule({
       .find(({ role, serverId }) => role === 'primary' && mount.standbyIds.includes(serverId));
     return [
       {
-        message: `${mount.name} is mounted on ${sayName(index, mount.serverId)}, where ${resource.name} is secondary and cannot be read.`,
+        message: `${mount.name} is mounted on ${formatName(index, mount.serverId)}, where ${resource.name} is secondary and cannot be read.`,
         related: [replica.id],
         fix: primary && {
-          label: `Mount it on ${sayName(index, primary.serverId)}`,
+          label: `Mount it on ${formatName(index, primary.serverId)}`,
           edit: moveHome(mount, primary.serverId),
         },
       },

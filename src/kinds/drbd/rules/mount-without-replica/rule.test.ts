@@ -1,7 +1,7 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { kernelNfsOnDrbd } from '../../../../../tests/nfsDesigns.ts';
-import { workbench } from '../../../../workbench.ts';
+import { kernelNfsOnDrbd } from '../../../../../tests/support/nfsDesigns.ts';
+import { engine } from '../../../../engine/engine.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -13,25 +13,25 @@ ruleCases(rule, {
         }),
         { 'mount-alice-srv-kolab': { standbyIds: ['server-bob', 'server-charlie'] } },
       ),
-      blames: ['mount-alice-srv-kolab'],
-      says: /charlie/,
+      reports: ['mount-alice-srv-kolab'],
+      message: /charlie/,
     },
     'the replica of its standby was deleted; services that follow the mount stay with it': {
       design: change('drbd-single-primary', { 'drbd-kolab-bob': null }),
-      blames: ['mount-alice-srv-kolab'],
-      says: /bob/,
+      reports: ['mount-alice-srv-kolab'],
+      message: /bob/,
       fixable: true,
     },
     'an NFS server has to move with it, so that it cannot stay': {
-      design: () => workbench.remove(kernelNfsOnDrbd(), ['drbd-nfs-bob']),
-      blames: ['mount-alice-srv-nfs'],
-      says: /bob/,
+      design: () => engine.remove(kernelNfsOnDrbd(), ['drbd-nfs-bob']),
+      reports: ['mount-alice-srv-nfs'],
+      message: /bob/,
       fixable: false,
     },
     'it lives on a server without a replica': {
       design: change('drbd-single-primary', { 'drbd-kolab-alice': null }),
-      blames: ['mount-alice-srv-kolab'],
-      says: /alice/,
+      reports: ['mount-alice-srv-kolab'],
+      message: /alice/,
       fixable: false,
     },
   },

@@ -1,11 +1,11 @@
-import { sketchEdit } from '../../../../core/edits/sketch.ts';
+import { buildEdit } from '../../../../core/edits/editBuilder.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { homesOf, keepMountOff, Mount } from '../../../common/index.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
-import { resourceUnder } from '../../resourceUnder.ts';
+import { candidateServersOf, Mount, removeMountStandby } from '../../../common/index.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { resourceUnder } from '../../model/resourceUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/mount-without-replica',
@@ -23,9 +23,9 @@ export const rule = defineRule({
     const resource = resourceUnder(mount.sourceId, index);
     if (!resource) return [];
     const holders = new Set(diskfulReplicas(resource.id, index).map(({ serverId }) => serverId));
-    const strangers = homesOf(mount).filter((serverId) => !holders.has(serverId));
+    const strangers = candidateServersOf(mount).filter((serverId) => !holders.has(serverId));
     if (strangers.length === 0) return [];
-    const names = sayNames(strangers.map((id) => index.get(id)));
+    const names = formatNames(strangers.map((id) => index.get(id)));
     return [
       {
         message: `${mount.name} lies on ${resource.name}, which has no replica with a disk on ${names}.`,
@@ -35,7 +35,7 @@ export const rule = defineRule({
             ? undefined
             : {
                 label: `Keep ${mount.name} off ${names}`,
-                edit: sketchEdit(index.catalog, (sketch) => keepMountOff(sketch, mount, strangers)),
+                edit: buildEdit(index.catalog, (sketch) => removeMountStandby(sketch, mount, strangers)),
               },
       },
     ];

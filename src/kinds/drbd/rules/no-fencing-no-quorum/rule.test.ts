@@ -6,19 +6,19 @@ ruleCases(rule, {
   bad: {
     'failover without both': {
       design: change('drbd-single-primary', { 'drbd-kolab': { fencing: 'dont-care' } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
     'protocol A': {
       design: change('drbd-single-primary', { 'drbd-kolab': { fencing: 'dont-care', protocol: 'A' } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
     'DRBD 8.4 knows no quorum': {
       design: change('drbd-single-primary', {
         'drbd-kolab': { fencing: 'dont-care', quorum: 'majority', generation: '8.4' },
       }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
     },
   },
   good: {

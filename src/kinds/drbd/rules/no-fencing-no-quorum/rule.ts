@@ -1,9 +1,9 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { isFloating } from '../../../common/index.ts';
-import { decidesItself } from '../../decidesItself.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
+import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 import { mountsOfResource } from '../mountsOfResource.ts';
 
 export const rule = defineRule({
@@ -24,13 +24,13 @@ export const rule = defineRule({
     const hasQuorum = resource.generation === '9' && resource.quorum !== 'off';
     if (resource.mode === 'dual-primary' || resource.fencing !== 'dont-care' || hasQuorum) return [];
     // drbd-reactor knows quorum only, and has a rule of its own.
-    if (decidesItself(resource, { index, managers })) return [];
+    if (usesDrbdQuorumManager(resource, { index, managers })) return [];
     const moving = mountsOfResource(resource.id, index).filter(isFloating);
     if (moving.length === 0) return [];
     const fencing = resource.protocol === 'A' ? 'resource-only' : 'resource-and-stonith';
     return [
       {
-        message: `${sayNames(moving)} moves between servers by itself, and ${resource.name} has neither a fencing policy nor quorum.`,
+        message: `${formatNames(moving)} moves between servers by itself, and ${resource.name} has neither a fencing policy nor quorum.`,
         related: moving.map(({ id }) => id),
         fix: {
           label: `Set the fencing policy of ${resource.name} to ${fencing}`,

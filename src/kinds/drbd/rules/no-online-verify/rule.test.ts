@@ -8,25 +8,25 @@ ruleCases(rule, {
   bad: {
     'no algorithm': {
       design: checked({ verifyAlg: 'none' }),
-      blames: ['drbd-kolab'],
-      says: /without an algorithm/,
+      reports: ['drbd-kolab'],
+      message: /without an algorithm/,
       fixable: true,
     },
     'an algorithm that nobody uses': {
       design: checked({ verifyAlg: 'crc32c', verifySchedule: 'never' }),
-      blames: ['drbd-kolab'],
-      says: /never compared/,
+      reports: ['drbd-kolab'],
+      message: /never compared/,
       fixable: true,
     },
     'a schedule without an algorithm': {
       design: checked({ verifyAlg: 'none', verifySchedule: 'weekly' }),
-      blames: ['drbd-kolab'],
-      says: /without an algorithm/,
+      reports: ['drbd-kolab'],
+      message: /without an algorithm/,
       fixable: true,
     },
     'neither of both': {
       design: checked({ verifyAlg: 'none', verifySchedule: 'never' }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
   },

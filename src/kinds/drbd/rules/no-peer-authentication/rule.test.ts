@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'no secret is asked for': {
       design: change('drbd-single-primary', { 'drbd-kolab': { cramHmacAlg: 'none' } }),
-      blames: ['drbd-kolab'],
-      says: /7788/,
+      reports: ['drbd-kolab'],
+      message: /7788/,
       fixable: true,
     },
   },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { workbench } from '../../../../workbench.ts';
+import { engine } from '../../../../engine/engine.ts';
 import { rule } from './rule.ts';
 
 const SECONDARY = { 'drbd-kolab-alice': { role: 'secondary' } };
@@ -11,17 +11,17 @@ ruleCases(rule, {
   bad: {
     'all are secondary': {
       design: change('drbd-single-primary', SECONDARY),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
     'both disks hold data, and whichever is not primary is overwritten': {
       design: change('drbd-single-primary', { ...SECONDARY, 'disk-alice-kolab': KEPT, 'disk-bob-kolab': KEPT }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: false,
     },
     'one disk holds data, though the mount is at home elsewhere': {
       design: change('drbd-single-primary', { ...SECONDARY, 'disk-bob-kolab': KEPT }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
   },
@@ -36,6 +36,6 @@ test.each([
   ['where it is mounted, if both disks are empty', { 'disk-bob-kolab': { content: 'empty' } }, 'drbd-kolab-alice'],
 ])('the primary is chosen %s', (_, disks, chosen) => {
   const design = change('drbd-single-primary', { ...SECONDARY, ...disks })();
-  const finding = workbench.analyse(design).findings.find(({ ruleId }) => ruleId === rule.id);
+  const finding = engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id);
   expect(finding?.fix?.edit(design, (type) => type).elements[chosen]).toMatchObject({ role: 'primary' });
 });

@@ -1,9 +1,9 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { byName, formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { byName, sayName } from '../../../../core/rules/sayNames.ts';
-import { Resource, type Replica } from '../../elements.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Resource, type Replica } from '../../model/elements.ts';
 import { holdsData } from '../holdsData.ts';
 import { mountsOfResource } from '../mountsOfResource.ts';
 
@@ -29,7 +29,7 @@ export const rule = defineRule({
         message: `No replica of ${resource.name} is meant to be primary, so that nothing can use it and the first synchronization has no source.`,
         related: replicas.map(({ id }) => id),
         fix: chosen && {
-          label: `Make ${resource.name} primary on ${sayName(index, chosen.serverId)}`,
+          label: `Make ${resource.name} primary on ${formatName(index, chosen.serverId)}`,
           edit: (design) => patchElement(design, chosen.id, { role: 'primary' }),
         },
       },

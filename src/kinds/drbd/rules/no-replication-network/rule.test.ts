@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'none is named': {
       design: change('drbd-single-primary', { 'drbd-kolab': { networkIds: [] } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
     },
   },
   good: {

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'both are node 0': {
       design: change('drbd-single-primary', { 'drbd-kolab-bob': { nodeId: 0 } }),
-      blames: ['drbd-kolab-alice', 'drbd-kolab-bob'],
-      says: /node id 0/,
+      reports: ['drbd-kolab-alice', 'drbd-kolab-bob'],
+      message: /node id 0/,
       fixable: true,
     },
   },

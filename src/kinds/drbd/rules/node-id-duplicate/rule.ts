@@ -1,8 +1,8 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/node-id-duplicate',
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${replica.name} has the node id ${replica.nodeId}, which ${sayNames(others)} has too.`,
+        message: `${replica.name} has the node id ${replica.nodeId}, which ${formatNames(others)} has too.`,
         related: others.map(({ id }) => id),
         fix: {
           label: `Give ${replica.name} a free node id`,
@@ -34,4 +34,4 @@ export const rule = defineRule({
   },
 });
 
-const findSameNodeId = sharing(Replica, ({ resourceId, nodeId }) => [`${resourceId} ${nodeId}`]);
+const findSameNodeId = findDuplicates(Replica, ({ resourceId, nodeId }) => [`${resourceId} ${nodeId}`]);

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'node 32': {
       design: change('drbd-single-primary', { 'drbd-kolab-bob': { nodeId: 32 } }),
-      blames: ['drbd-kolab-bob'],
-      says: /32/,
+      reports: ['drbd-kolab-bob'],
+      message: /32/,
       fixable: true,
     },
   },

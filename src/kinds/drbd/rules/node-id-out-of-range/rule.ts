@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/node-id-out-of-range',

@@ -1,6 +1,6 @@
-import { tieBreakerDesign } from '../../../../../tests/drbdVariants.ts';
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { rule } from './rule.ts';
 
 const answers = (fields: Record<string, unknown>) => change(tieBreakerDesign, { 'drbd-r0': fields });
@@ -9,8 +9,8 @@ ruleCases(rule, {
   bad: {
     'errors without quorum, a freeze without data': {
       design: answers({ onNoQuorum: 'io-error', onNoData: 'suspend-io' }),
-      blames: ['drbd-r0'],
-      says: /lost quorum with io-error and lost data with suspend-io/,
+      reports: ['drbd-r0'],
+      message: /lost quorum with io-error and lost data with suspend-io/,
       fixable: true,
     },
   },

@@ -8,8 +8,8 @@ ruleCases(rule, {
       design: change('drbd-single-primary', {
         'drbd-kolab-alice': { disks: [{ volumeId: 'drbd-kolab-volume-0', backingId: 'disk-alice-os' }] },
       }),
-      blames: ['drbd-kolab-alice'],
-      says: /replicates OS Disk/,
+      reports: ['drbd-kolab-alice'],
+      message: /replicates OS Disk/,
     },
     'alice keeps the metadata on her OS disk': {
       design: change('drbd-single-primary', {
@@ -17,8 +17,8 @@ ruleCases(rule, {
           disks: [{ volumeId: 'drbd-kolab-volume-0', backingId: 'disk-alice-kolab', metaId: 'disk-alice-os' }],
         },
       }),
-      blames: ['drbd-kolab-alice'],
-      says: /keeps its metadata on OS Disk/,
+      reports: ['drbd-kolab-alice'],
+      message: /keeps its metadata on OS Disk/,
     },
   },
   good: {

@@ -1,8 +1,8 @@
 import type { ElementId } from '../../../../core/model/element.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
 import { Disk } from '../../../common/index.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/os-disk-replicated',
@@ -26,7 +26,7 @@ export const rule = defineRule({
     const does = data.length > 0 ? 'replicates' : 'keeps its metadata on';
     return [
       {
-        message: `${replica.name} ${does} ${sayNames(disks)}, on which ${sayName(index, replica.serverId)} runs.`,
+        message: `${replica.name} ${does} ${formatNames(disks)}, on which ${formatName(index, replica.serverId)} runs.`,
         related: disks.map(({ id }) => id),
       },
     ];

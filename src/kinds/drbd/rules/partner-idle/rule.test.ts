@@ -1,7 +1,7 @@
 import { change, draw, extend, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { Service } from '../../../common/index.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const TO_ALICE = { serverId: 'server-alice', standbyIds: ['server-bob'] };
@@ -19,8 +19,8 @@ ruleCases(rule, {
   bad: {
     'bob only waits': {
       design: allOnAlice,
-      blames: ['server-alice'],
-      says: /imap and ldap are all meant to be primary on alice, and bob has nothing to do/,
+      reports: ['server-alice'],
+      message: /imap and ldap are all meant to be primary on alice, and bob has nothing to do/,
       fixable: false,
     },
   },

@@ -1,9 +1,9 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Mount, Server, Service } from '../../../common/index.ts';
-import { Replica, Resource } from '../../elements.ts';
+import { Replica, Resource } from '../../model/elements.ts';
 import { mountsOfResource } from '../mountsOfResource.ts';
 
 export const rule = defineRule({
@@ -32,7 +32,7 @@ export const rule = defineRule({
     const partner = index.get(partnerId);
     return [
       {
-        message: `${sayNames(resources)} are all meant to be primary on ${server.name}, and ${partner?.name ?? partnerId} has nothing to do.`,
+        message: `${formatNames(resources)} are all meant to be primary on ${server.name}, and ${partner?.name ?? partnerId} has nothing to do.`,
         related: [partnerId, ...resources.map(({ id }) => id)],
       },
     ];

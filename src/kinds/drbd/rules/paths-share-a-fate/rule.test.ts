@@ -1,6 +1,6 @@
-import { FailureDomain } from '../../../common/index.ts';
 import { change, extend, type Changes } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { FailureDomain } from '../../../common/index.ts';
 import { rule } from './rule.ts';
 
 /** Replication over two networks, in a house with two switches. */
@@ -17,8 +17,8 @@ ruleCases(rule, {
   bad: {
     'both on one switch': {
       design: withSwitches({ 'network-replication': on('switch-1'), 'network-ring': on('switch-1') }),
-      blames: ['drbd-kolab'],
-      says: /replication and ring, hang on switch-1/,
+      reports: ['drbd-kolab'],
+      message: /replication and ring, hang on switch-1/,
       fixable: false,
     },
   },

@@ -1,8 +1,8 @@
+import { byName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { byName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharedFates } from '../../../common/index.ts';
-import { Resource } from '../../elements.ts';
-import { replicationNetworks } from '../replicationNetworks.ts';
+import { sharedFailures } from '../../../common/index.ts';
+import { Resource } from '../../model/elements.ts';
+import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
 export const rule = defineRule({
   id: 'drbd/paths-share-a-fate',
@@ -22,9 +22,9 @@ export const rule = defineRule({
   appliesTo: [Resource],
   check(resource, { index }) {
     const networks = replicationNetworks(resource, index);
-    const shared = sharedFates(networks, index).filter(({ elements }) => elements.length === networks.length);
+    const shared = sharedFailures(networks, index).filter(({ elements }) => elements.length === networks.length);
     return byName(shared.map(({ domain }) => domain)).map((domain) => ({
-      message: `All paths of ${resource.name}, ${sayNames(networks)}, hang on ${domain.name}; when it fails, replication stops.`,
+      message: `All paths of ${resource.name}, ${formatNames(networks)}, hang on ${domain.name}; when it fails, replication stops.`,
       related: [domain.id, ...networks.map(({ id }) => id)],
     }));
   },

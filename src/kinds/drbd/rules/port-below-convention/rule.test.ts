@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'the port before the first': {
       design: change('drbd-single-primary', { 'drbd-kolab': { port: 7787 } }),
-      blames: ['drbd-kolab'],
-      says: /7787/,
+      reports: ['drbd-kolab'],
+      message: /7787/,
       fixable: true,
     },
     'one of two, and 7789 is taken': {
       design: change('drbd-cross-link', { 'drbd-ldap': { port: 5000 } }),
-      blames: ['drbd-ldap'],
+      reports: ['drbd-ldap'],
       fixable: true,
     },
   },

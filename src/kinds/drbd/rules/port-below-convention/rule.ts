@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
 
 /** Where the customary range of DRBD begins (DRBD user's guide, preparing your network configuration). */
 const FIRST_PORT = 7_788;

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'both on 7788': {
       design: change('drbd-cross-link', { 'drbd-imap': { port: 7788 } }),
-      blames: ['drbd-imap', 'drbd-ldap'],
-      says: /7788/,
+      reports: ['drbd-imap', 'drbd-ldap'],
+      message: /7788/,
       fixable: true,
     },
   },

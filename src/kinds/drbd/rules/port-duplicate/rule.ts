@@ -1,8 +1,8 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { Replica, Resource } from '../../elements.ts';
+import { Replica, Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/port-duplicate',
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${resource.name} uses TCP port ${resource.port} on a server where ${sayNames(others)} uses it too.`,
+        message: `${resource.name} uses TCP port ${resource.port} on a server where ${formatNames(others)} uses it too.`,
         related: others.map(({ id }) => id),
         fix: {
           label: `Give ${resource.name} a free port`,
@@ -33,6 +33,6 @@ export const rule = defineRule({
   },
 });
 
-const findPortSharers = sharing(Resource, (resource, index) =>
+const findPortSharers = findDuplicates(Resource, (resource, index) =>
   index.by(Replica, 'resourceId', resource.id).map(({ serverId }) => `${serverId} ${resource.port}`),
 );

@@ -6,14 +6,14 @@ ruleCases(rule, {
   bad: {
     'the LDAP port, where LDAP runs and where it may move': {
       design: change('drbd-single-primary', { 'drbd-kolab': { port: 389 } }),
-      blames: ['drbd-kolab', 'drbd-kolab'],
-      says: /port 389, a usual one of LDAP of (alice|bob)/,
+      reports: ['drbd-kolab', 'drbd-kolab'],
+      message: /port 389, a usual one of LDAP of (alice|bob)/,
       fixable: true,
     },
     'LDAP on one of the servers': {
       design: change('drbd-single-primary', { 'drbd-kolab': { port: 389 }, 'service-ldap': { standbyIds: [] } }),
-      blames: ['drbd-kolab'],
-      says: /LDAP of alice/,
+      reports: ['drbd-kolab'],
+      message: /LDAP of alice/,
     },
   },
   good: {

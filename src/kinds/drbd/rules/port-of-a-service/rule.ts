@@ -1,9 +1,9 @@
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
+import { byName, formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { byName, sayName, sayNames } from '../../../../core/rules/sayNames.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { homesOf, Service } from '../../../common/index.ts';
-import { Replica, Resource } from '../../elements.ts';
+import { candidateServersOf, Service } from '../../../common/index.ts';
+import { Replica, Resource } from '../../model/elements.ts';
 
 /** TCP ports on which services of a kind usually listen (services(5), IANA); a design does not tell them. */
 const PORTS: Readonly<Record<Service['role'], readonly number[]>> = {
@@ -33,7 +33,7 @@ export const rule = defineRule({
     return byName(replicas).flatMap(({ serverId }) => {
       const services = listeners.get(`${serverId} ${resource.port}`) ?? [];
       if (services.length === 0) return [];
-      const names = `${sayNames(services)} of ${sayName(index, serverId)}`;
+      const names = `${formatNames(services)} of ${formatName(index, serverId)}`;
       return [
         {
           message: `${resource.name} replicates over TCP port ${resource.port}, a usual one of ${names}.`,
@@ -49,5 +49,5 @@ export const rule = defineRule({
 });
 
 const listenersByPort = elementsByKey(Service, (service) =>
-  homesOf(service).flatMap((serverId) => PORTS[service.role].map((port) => `${serverId} ${port}`)),
+  candidateServersOf(service).flatMap((serverId) => PORTS[service.role].map((port) => `${serverId} ${port}`)),
 );

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'protocol A': {
       design: change('drbd-single-primary', { 'drbd-kolab': { protocol: 'A' } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
   },

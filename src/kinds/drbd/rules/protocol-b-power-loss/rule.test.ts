@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'protocol B': {
       design: change('drbd-single-primary', { 'drbd-kolab': { protocol: 'B' } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
   },

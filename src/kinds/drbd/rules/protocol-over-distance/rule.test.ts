@@ -8,21 +8,21 @@ ruleCases(rule, {
   bad: {
     'six milliseconds': {
       design: change('drbd-single-primary', far),
-      blames: ['drbd-kolab'],
-      says: /replication, 6 ms there and back, because of protocol C/,
+      reports: ['drbd-kolab'],
+      message: /replication, 6 ms there and back, because of protocol C/,
       fixable: false,
     },
     'protocol B waits for the line as well': {
       design: change('drbd-single-primary', { ...far, 'drbd-kolab': { protocol: 'B' } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
     },
     'the second path is the long one': {
       design: change('drbd-single-primary', {
         'network-ring': { roundTrip: 30 },
         'drbd-kolab': { networkIds: ['network-replication', 'network-ring'] },
       }),
-      blames: ['drbd-kolab'],
-      says: /over ring, 30 ms/,
+      reports: ['drbd-kolab'],
+      message: /over ring, 30 ms/,
     },
   },
   good: {

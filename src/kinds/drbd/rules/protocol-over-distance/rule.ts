@@ -1,7 +1,7 @@
+import { byName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { byName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { Resource } from '../../elements.ts';
-import { replicationNetworks } from '../replicationNetworks.ts';
+import { Resource } from '../../model/elements.ts';
+import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
 /** Milliseconds that writers are made to wait without complaint; a rule of thumb. */
 const BEARABLE = 5;
@@ -26,7 +26,7 @@ export const rule = defineRule({
     const longest = Math.max(...distant.map(({ roundTrip = 0 }) => roundTrip));
     return [
       {
-        message: `Every write to ${resource.name} waits for an answer over ${sayNames(distant)}, ${longest} ms there and back, because of protocol ${resource.protocol}.`,
+        message: `Every write to ${resource.name} waits for an answer over ${formatNames(distant)}, ${longest} ms there and back, because of protocol ${resource.protocol}.`,
         related: byName(distant).map(({ id }) => id),
       },
     ];

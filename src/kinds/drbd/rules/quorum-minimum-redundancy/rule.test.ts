@@ -1,6 +1,6 @@
-import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/drbdVariants.ts';
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { rule } from './rule.ts';
 
 const wanting = (minimumRedundancy: number, fields: Record<string, unknown> = {}) =>
@@ -8,10 +8,10 @@ const wanting = (minimumRedundancy: number, fields: Record<string, unknown> = {}
 
 ruleCases(rule, {
   bad: {
-    'two copies': { design: wanting(2), blames: ['drbd-r0'], says: /wants 2 up-to-date copies/, fixable: true },
+    'two copies': { design: wanting(2), reports: ['drbd-r0'], message: /wants 2 up-to-date copies/, fixable: true },
     'both copies beside a tie-breaker': {
       design: change(tieBreakerDesign, { 'drbd-r0': { minimumRedundancy: 2 } }),
-      blames: ['drbd-r0'],
+      reports: ['drbd-r0'],
       fixable: true,
     },
   },

@@ -1,6 +1,6 @@
-import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/drbdVariants.ts';
 import { change, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { rule } from './rule.ts';
 
 const asking = (number: number | undefined, make: MakeDesign = threeReplicaDesign) =>
@@ -8,16 +8,16 @@ const asking = (number: number | undefined, make: MakeDesign = threeReplicaDesig
 
 ruleCases(rule, {
   bad: {
-    'one of three': { design: asking(1), blames: ['drbd-r0'], says: /1 of 3 servers/, fixable: true },
+    'one of three': { design: asking(1), reports: ['drbd-r0'], message: /1 of 3 servers/, fixable: true },
     'half of two; the tie-breaker has no vote': {
       design: asking(1, tieBreakerDesign),
-      blames: ['drbd-r0'],
-      says: /1 of 2 servers/,
+      reports: ['drbd-r0'],
+      message: /1 of 2 servers/,
       fixable: true,
     },
     'half of two without a third': {
       design: change('drbd-single-primary', { 'drbd-kolab': { quorum: 'number', quorumNumber: 1 } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: false,
     },
   },

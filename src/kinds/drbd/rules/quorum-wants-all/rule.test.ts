@@ -1,37 +1,37 @@
-import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/drbdVariants.ts';
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'all of three': {
       design: change(threeReplicaDesign, { 'drbd-r0': { quorum: 'all' } }),
-      blames: ['drbd-r0'],
-      says: /all of its 3 servers/,
+      reports: ['drbd-r0'],
+      message: /all of its 3 servers/,
       fixable: true,
     },
     'three of three': {
       design: change(threeReplicaDesign, { 'drbd-r0': { quorum: 'number', quorumNumber: 3 } }),
-      blames: ['drbd-r0'],
+      reports: ['drbd-r0'],
       fixable: true,
     },
     'the majority of three, with all three copies up to date': {
       design: change(threeReplicaDesign, { 'drbd-r0': { minimumRedundancy: 3 } }),
-      blames: ['drbd-r0'],
-      says: /all of its 3 copies up to date/,
+      reports: ['drbd-r0'],
+      message: /all of its 3 copies up to date/,
       fixable: true,
     },
     'two of three, with all three copies up to date': {
       design: change(threeReplicaDesign, { 'drbd-r0': { quorum: 'number', quorumNumber: 2, minimumRedundancy: 3 } }),
-      blames: ['drbd-r0'],
-      says: /copies/,
+      reports: ['drbd-r0'],
+      message: /copies/,
       fixable: true,
     },
     'all of three, in both ways': {
       design: change(threeReplicaDesign, { 'drbd-r0': { quorum: 'all', minimumRedundancy: 3 } }),
-      blames: ['drbd-r0'],
-      says: /all of its 3 servers/,
+      reports: ['drbd-r0'],
+      message: /all of its 3 servers/,
       fixable: true,
     },
   },

@@ -1,9 +1,9 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { hasDrbdQuorum } from '../../countDrbdQuorum.ts';
-import { Replica, Resource } from '../../elements.ts';
-import { quorumPolicyOf, votesNeeded } from '../../quorumPolicy.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Replica, Resource } from '../../model/elements.ts';
+import { quorumPolicyOf, votesNeeded } from '../../model/quorumPolicy.ts';
+import { hasDrbdQuorum } from '../../simulation/countDrbdQuorum.ts';
 
 export const rule = defineRule({
   id: 'drbd/quorum-wants-all',

@@ -1,6 +1,6 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -9,24 +9,24 @@ ruleCases(rule, {
       design: change('drbd-single-primary', {
         'drbd-kolab': { quorum: 'majority', fencing: 'dont-care', protocol: 'A' },
       }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
     'two of two': {
       design: change('drbd-single-primary', { 'drbd-kolab': { quorum: 'number', quorumNumber: 2 } }),
-      blames: ['drbd-kolab'],
-      says: /\(2\)/,
+      reports: ['drbd-kolab'],
+      message: /\(2\)/,
       fixable: true,
     },
     'majority of two': {
       design: change('drbd-single-primary', { 'drbd-kolab': { quorum: 'majority' } }),
-      blames: ['drbd-kolab'],
-      says: /majority/,
+      reports: ['drbd-kolab'],
+      message: /majority/,
       fixable: true,
     },
     'all of two, and no fencing': {
       design: change('drbd-single-primary', { 'drbd-kolab': { quorum: 'all', fencing: 'dont-care' } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
   },

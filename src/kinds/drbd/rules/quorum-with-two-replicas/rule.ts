@@ -1,8 +1,8 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { decidesItself } from '../../decidesItself.ts';
-import { Replica, Resource } from '../../elements.ts';
-import { quorumPolicyOf, votesNeeded } from '../../quorumPolicy.ts';
+import { Replica, Resource } from '../../model/elements.ts';
+import { quorumPolicyOf, votesNeeded } from '../../model/quorumPolicy.ts';
+import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/quorum-with-two-replicas',
@@ -26,7 +26,7 @@ export const rule = defineRule({
     // A number that one server has alone stops nobody; it is a mistake of another sort.
     if (servers !== 2 || votesNeeded(policy, servers) < 2) return [];
     // drbd-reactor needs the quorum, and a rule of its own asks for the third server.
-    if (decidesItself(resource, { index, managers })) return [];
+    if (usesDrbdQuorumManager(resource, { index, managers })) return [];
     const fencing = resource.protocol === 'A' ? 'resource-only' : 'resource-and-stonith';
     return [
       {

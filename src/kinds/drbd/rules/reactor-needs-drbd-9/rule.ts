@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { decidesItself } from '../../decidesItself.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
+import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/reactor-needs-drbd-9',
@@ -15,7 +15,7 @@ export const rule = defineRule({
   ],
   appliesTo: [Resource],
   check(resource, context) {
-    if (resource.generation === '9' || !decidesItself(resource, context)) return [];
+    if (resource.generation === '9' || !usesDrbdQuorumManager(resource, context)) return [];
     return [
       {
         message: `drbd-reactor is to promote ${resource.name}, and DRBD 8.4 has neither quorum nor the events that it waits for.`,

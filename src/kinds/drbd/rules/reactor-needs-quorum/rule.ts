@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { decidesItself } from '../../decidesItself.ts';
-import { Replica, Resource } from '../../elements.ts';
+import { Replica, Resource } from '../../model/elements.ts';
+import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/reactor-needs-quorum',
@@ -20,7 +20,8 @@ export const rule = defineRule({
   ],
   appliesTo: [Resource],
   check(resource, context) {
-    if (resource.generation !== '9' || resource.quorum !== 'off' || !decidesItself(resource, context)) return [];
+    if (resource.generation !== '9' || resource.quorum !== 'off' || !usesDrbdQuorumManager(resource, context))
+      return [];
     const servers = context.index.by(Replica, 'resourceId', resource.id).length;
     return [
       {

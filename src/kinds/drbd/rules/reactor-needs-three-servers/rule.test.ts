@@ -1,20 +1,20 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { reactorThreeReplicaDesign, reactorTieBreakerDesign } from '../../../../../tests/reactorDesigns.ts';
+import { reactorThreeReplicaDesign, reactorTieBreakerDesign } from '../../../../../tests/support/reactorDesigns.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'two replicas': {
       design: change(reactorTieBreakerDesign, { 'drbd-r0-charlie': null }),
-      blames: ['drbd-r0'],
-      says: /two servers are no majority/,
+      reports: ['drbd-r0'],
+      message: /two servers are no majority/,
       fixable: false,
     },
     'one replica': {
       design: change(reactorTieBreakerDesign, { 'drbd-r0-charlie': null, 'drbd-r0-bob': null }),
-      blames: ['drbd-r0'],
-      says: /one server is no majority/,
+      reports: ['drbd-r0'],
+      message: /one server is no majority/,
     },
   },
   good: {

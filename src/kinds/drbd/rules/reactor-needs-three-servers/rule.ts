@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { decidesItself } from '../../decidesItself.ts';
-import { Replica, Resource } from '../../elements.ts';
+import { Replica, Resource } from '../../model/elements.ts';
+import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/reactor-needs-three-servers',
@@ -21,7 +21,7 @@ export const rule = defineRule({
   check(resource, context) {
     const replicas = context.index.by(Replica, 'resourceId', resource.id);
     const servers = new Set(replicas.map(({ serverId }) => serverId)).size;
-    if (servers >= 3 || resource.generation !== '9' || !decidesItself(resource, context)) return [];
+    if (servers >= 3 || resource.generation !== '9' || !usesDrbdQuorumManager(resource, context)) return [];
     return [
       {
         message: `drbd-reactor goes by the quorum of ${resource.name}, and ${servers < 2 ? 'one server is' : 'two servers are'} no majority once one is lost.`,

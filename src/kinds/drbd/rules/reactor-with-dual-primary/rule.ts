@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { decidesItself } from '../../decidesItself.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
+import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/reactor-with-dual-primary',
@@ -15,7 +15,7 @@ export const rule = defineRule({
   ],
   appliesTo: [Resource],
   check(resource, context) {
-    if (resource.mode !== 'dual-primary' || !decidesItself(resource, context)) return [];
+    if (resource.mode !== 'dual-primary' || !usesDrbdQuorumManager(resource, context)) return [];
     return [
       {
         message: `drbd-reactor is to manage ${resource.name}, which two servers write at once; it knows no locks and no fencing, which that needs.`,

@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { decidesItself } from '../../decidesItself.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
+import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/reactor-with-fencing-policy',
@@ -17,7 +17,8 @@ export const rule = defineRule({
   ],
   appliesTo: [Resource],
   check(resource, context) {
-    if (resource.generation !== '9' || resource.fencing === 'dont-care' || !decidesItself(resource, context)) return [];
+    if (resource.generation !== '9' || resource.fencing === 'dont-care' || !usesDrbdQuorumManager(resource, context))
+      return [];
     const isSafe = resource.quorum !== 'off' && resource.mode === 'single-primary';
     return [
       {

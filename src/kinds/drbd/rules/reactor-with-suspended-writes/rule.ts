@@ -1,9 +1,9 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { decidesItself } from '../../decidesItself.ts';
-import { Resource } from '../../elements.ts';
-import { quorumPolicyOf } from '../../quorumPolicy.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Resource } from '../../model/elements.ts';
+import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
+import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/reactor-with-suspended-writes',
@@ -20,7 +20,7 @@ export const rule = defineRule({
   check(resource, context) {
     const disks = diskfulReplicas(resource.id, context.index).length;
     if (resource.onNoQuorum !== 'suspend-io' || quorumPolicyOf(resource, disks) === 'off') return [];
-    if (!decidesItself(resource, context)) return [];
+    if (!usesDrbdQuorumManager(resource, context)) return [];
     return [
       {
         message: `Without quorum the writes to ${resource.name} are frozen, and so are the services that drbd-reactor has to stop.`,

@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Disk, sayBytes } from '../../../common/index.ts';
-import { Replica, Volume } from '../../elements.ts';
+import { Disk, formatBytes } from '../../../common/index.ts';
+import { Replica, Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/replica-size-mismatch',
@@ -28,7 +28,7 @@ export const rule = defineRule({
     const lost = Math.max(...sizes) - Math.min(...sizes);
     return [
       {
-        message: `The backing disks of ${volume.name} differ in size; it is as large as the smallest, and ${sayBytes(lost)} of the largest stay unused.`,
+        message: `The backing disks of ${volume.name} differ in size; it is as large as the smallest, and ${formatBytes(lost)} of the largest stay unused.`,
         related: disks.map(({ id }) => id),
       },
     ];

@@ -6,11 +6,11 @@ ruleCases(rule, {
   bad: {
     'bob has no disk': {
       design: change('drbd-single-primary', { 'drbd-kolab-bob': { disks: [] } }),
-      blames: ['drbd-kolab-bob'],
+      reports: ['drbd-kolab-bob'],
     },
     'the disk was taken away': {
       design: change('drbd-single-primary', { 'disk-bob-kolab': null }),
-      blames: ['drbd-kolab-bob'],
+      reports: ['drbd-kolab-bob'],
     },
   },
   good: {

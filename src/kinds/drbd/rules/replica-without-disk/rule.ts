@@ -1,6 +1,6 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Replica, Volume } from '../../elements.ts';
+import { Replica, Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/replica-without-disk',
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (missing.length === 0) return [];
     return [
       {
-        message: `${replica.name} has no backing disk for ${sayNames(missing)}.`,
+        message: `${replica.name} has no backing disk for ${formatNames(missing)}.`,
         related: missing.map(({ id }) => id),
       },
     ];

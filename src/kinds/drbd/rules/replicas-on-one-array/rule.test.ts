@@ -1,8 +1,8 @@
-import { Lun, SanArray } from '../../../san/index.ts';
-import { threeReplicaDesign } from '../../../../../tests/drbdVariants.ts';
 import { change, extend, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { threeReplicaDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { GIB } from '../../../../templates/builder.ts';
+import { Lun, SanArray } from '../../../san/index.ts';
 import { rule } from './rule.ts';
 
 /** LUNs by name, each on the array that is named for it. */
@@ -27,8 +27,8 @@ ruleCases(rule, {
   bad: {
     'two LUNs of one array': {
       design: pair({ 'lun-a': 'array-1', 'lun-b': 'array-1' }),
-      blames: ['drbd-kolab'],
-      says: /All copies of kolab lie on array-1/,
+      reports: ['drbd-kolab'],
+      message: /All copies of kolab lie on array-1/,
       fixable: false,
     },
   },

@@ -1,10 +1,10 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementBase } from '../../../../core/model/element.ts';
+import { byName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { byName } from '../../../../core/rules/sayNames.ts';
-import { Resource, type Replica } from '../../elements.ts';
-import { storageUnder } from '../../storageUnder.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Resource, type Replica } from '../../model/elements.ts';
+import { storageUnder } from '../../model/storageUnder.ts';
 import { holdersOf } from '../supports.ts';
 
 export const rule = defineRule({

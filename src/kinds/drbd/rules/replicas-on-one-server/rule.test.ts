@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'both replicas are on alice': {
       design: change('drbd-single-primary', { 'drbd-kolab-bob': { serverId: 'server-alice' } }),
-      blames: ['drbd-kolab-alice', 'drbd-kolab-bob'],
+      reports: ['drbd-kolab-alice', 'drbd-kolab-bob'],
     },
   },
   good: {

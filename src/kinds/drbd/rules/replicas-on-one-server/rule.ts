@@ -1,7 +1,7 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/replicas-on-one-server',
@@ -19,14 +19,14 @@ export const rule = defineRule({
   check(replica, { index }) {
     const others = findOthersHere(replica, index);
     if (others.length === 0) return [];
-    const resource = sayName(index, replica.resourceId);
+    const resource = formatName(index, replica.resourceId);
     return [
       {
-        message: `${replica.name} is on ${sayName(index, replica.serverId)}, as is ${sayNames(others)}; ${resource} is not redundant there.`,
+        message: `${replica.name} is on ${formatName(index, replica.serverId)}, as is ${formatNames(others)}; ${resource} is not redundant there.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findOthersHere = sharing(Replica, ({ resourceId, serverId }) => [`${resourceId} ${serverId}`]);
+const findOthersHere = findDuplicates(Replica, ({ resourceId, serverId }) => [`${resourceId} ${serverId}`]);

@@ -1,9 +1,9 @@
+import { change, extend, template, type Changes, type MakeDesign } from '../../../../../tests/rules/designs.ts';
+import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
+import { GIB } from '../../../../templates/builder.ts';
 import { FailureDomain, Site } from '../../../common/index.ts';
 import { Lun, SanArray } from '../../../san/index.ts';
-import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/drbdVariants.ts';
-import { change, extend, template, type Changes, type MakeDesign } from '../../../../../tests/rules/designs.ts';
-import { GIB } from '../../../../templates/builder.ts';
-import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 /** A design with three racks in one room, two power feeds, a hypervisor and two shelves. */
@@ -27,8 +27,8 @@ ruleCases(rule, {
   bad: {
     'both in one rack': {
       design: housed('drbd-single-primary', { 'server-alice': at('rack-1'), 'server-bob': at('rack-1') }),
-      blames: ['drbd-kolab'],
-      says: /When rack-1 fails, it takes the replicas of kolab on alice and bob along: every copy\./,
+      reports: ['drbd-kolab'],
+      message: /When rack-1 fails, it takes the replicas of kolab on alice and bob along: every copy\./,
       fixable: false,
     },
     'both in one room, where rooms are to be apart': {
@@ -36,22 +36,22 @@ ruleCases(rule, {
         ...housed('drbd-single-primary', { 'server-alice': at('rack-1'), 'server-bob': at('rack-2') })(),
         separation: 'room',
       }),
-      blames: ['drbd-kolab'],
-      says: /When room fails/,
+      reports: ['drbd-kolab'],
+      message: /When room fails/,
     },
     'the same feed and the same hypervisor': {
       design: housed('drbd-single-primary', { 'server-alice': on('feed-a', 'esx'), 'server-bob': on('feed-a', 'esx') }),
-      blames: ['drbd-kolab', 'drbd-kolab'],
-      says: /When (feed-a|esx) fails/,
+      reports: ['drbd-kolab', 'drbd-kolab'],
+      message: /When (feed-a|esx) fails/,
     },
     'their disks in one shelf': {
       design: housed('drbd-single-primary', { 'disk-alice-kolab': on('shelf-1'), 'disk-bob-kolab': on('shelf-1') }),
-      blames: ['drbd-kolab'],
-      says: /shelf-1/,
+      reports: ['drbd-kolab'],
+      message: /shelf-1/,
     },
     "the disk of one with the other's server": {
       design: housed('drbd-single-primary', { 'disk-alice-kolab': on('feed-a'), 'server-bob': on('feed-a') }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
     },
     'the tie-breaker beside a replica': {
       design: housed(tieBreakerDesign, {
@@ -59,13 +59,13 @@ ruleCases(rule, {
         'server-bob': at('rack-2'),
         'server-charlie': at('rack-1'),
       }),
-      blames: ['drbd-r0'],
-      says: /on alice and charlie along: the quorum of the rest\./,
+      reports: ['drbd-r0'],
+      message: /on alice and charlie along: the quorum of the rest\./,
     },
     'two of three, which decide': {
       design: housed(threeReplicaDesign, { 'server-alice': at('rack-1'), 'server-bob': at('rack-1') }),
-      blames: ['drbd-r0'],
-      says: /the quorum of the rest/,
+      reports: ['drbd-r0'],
+      message: /the quorum of the rest/,
     },
     'two of three without quorum': {
       design: housed(threeReplicaDesign, {
@@ -73,8 +73,8 @@ ruleCases(rule, {
         'server-bob': at('rack-1'),
         'drbd-r0': { quorum: 'off' },
       }),
-      blames: ['drbd-r0'],
-      says: /2 of 3 copies/,
+      reports: ['drbd-r0'],
+      message: /2 of 3 copies/,
     },
     'an array in the rack of the other server': {
       design: change(
@@ -97,8 +97,8 @@ ruleCases(rule, {
         }),
         { 'drbd-kolab-alice': { disks: [{ volumeId: 'drbd-kolab-volume-0', backingId: 'lun' }] } },
       ),
-      blames: ['drbd-kolab'],
-      says: /rack-2/,
+      reports: ['drbd-kolab'],
+      message: /rack-2/,
     },
   },
   good: {

@@ -1,11 +1,11 @@
 import type { ElementBase } from '../../../../core/model/element.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharedFates } from '../../../common/index.ts';
-import { hasDrbdQuorum } from '../../countDrbdQuorum.ts';
-import { Replica, Resource } from '../../elements.ts';
-import { quorumPolicyOf } from '../../quorumPolicy.ts';
-import { supportsOf } from '../supports.ts';
+import { sharedFailures } from '../../../common/index.ts';
+import { Replica, Resource } from '../../model/elements.ts';
+import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
+import { hasDrbdQuorum } from '../../simulation/countDrbdQuorum.ts';
+import { dependenciesOf } from '../supports.ts';
 
 export const rule = defineRule({
   id: 'drbd/replicas-share-a-failure-domain',
@@ -24,19 +24,19 @@ export const rule = defineRule({
     const replicas = index.by(Replica, 'resourceId', resource.id);
     const carried = new Map<ElementBase, Replica[]>();
     for (const replica of replicas) {
-      for (const support of supportsOf(replica, index)) {
+      for (const support of dependenciesOf(replica, index)) {
         const list = carried.get(support);
         if (list) list.push(replica);
         else carried.set(support, [replica]);
       }
     }
     const all = countVoters(replicas);
-    return sharedFates([...carried.keys()], index).flatMap(({ domain, elements }) => {
+    return sharedFailures([...carried.keys()], index).flatMap(({ domain, elements }) => {
       const lost = [...new Set(elements.flatMap((element) => carried.get(element) ?? []))];
       const servers = [...new Set(lost.map(({ serverId }) => serverId))];
       const loss = servers.length < 2 ? undefined : lossOf(resource, all, countVoters(lost));
       if (loss === undefined) return [];
-      const names = sayNames(servers.map((id) => index.get(id)));
+      const names = formatNames(servers.map((id) => index.get(id)));
       return [
         {
           message: `When ${domain.name} fails, it takes the replicas of ${resource.name} on ${names} along: ${loss}.`,

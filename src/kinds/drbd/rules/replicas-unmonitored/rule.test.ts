@@ -1,6 +1,6 @@
-import { tieBreakerDesign } from '../../../../../tests/drbdVariants.ts';
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { rule } from './rule.ts';
 
 const none = { monitoring: 'none' };
@@ -9,8 +9,8 @@ ruleCases(rule, {
   bad: {
     'neither server': {
       design: change('drbd-single-primary', { 'server-alice': none, 'server-bob': none }),
-      blames: ['drbd-kolab'],
-      says: /None of alice and bob is monitored/,
+      reports: ['drbd-kolab'],
+      message: /None of alice and bob is monitored/,
       fixable: false,
     },
     'only the tie-breaker, which does not see the disks': {
@@ -19,7 +19,7 @@ ruleCases(rule, {
         'server-bob': none,
         'server-charlie': { monitoring: 'alerts' },
       }),
-      blames: ['drbd-r0'],
+      reports: ['drbd-r0'],
     },
   },
   good: {

@@ -1,8 +1,8 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Server } from '../../../common/index.ts';
-import { Resource } from '../../elements.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/replicas-unmonitored',
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (servers.length < 2 || servers.some(({ monitoring }) => monitoring !== 'none')) return [];
     return [
       {
-        message: `None of ${sayNames(servers)} is monitored; when the copies of ${resource.name} part, nobody learns of it.`,
+        message: `None of ${formatNames(servers)} is monitored; when the copies of ${resource.name} part, nobody learns of it.`,
         related: servers.map(({ id }) => id),
       },
     ];

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'over the client network': {
       design: change('drbd-single-primary', { 'drbd-kolab': { networkIds: ['network-client'] } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Network } from '../../../common/index.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/replication-on-client-network',
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (shared.length === 0) return [];
     return [
       {
-        message: `${resource.name} replicates over ${sayNames(shared)}, which carries the clients.`,
+        message: `${resource.name} replicates over ${formatNames(shared)}, which carries the clients.`,
         related: shared.flatMap((network) => network?.id ?? []),
       },
     ];

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'two are called ldap': {
       design: change('drbd-cross-link', { 'drbd-imap': { resourceName: 'ldap' } }),
-      blames: ['drbd-imap', 'drbd-ldap'],
+      reports: ['drbd-imap', 'drbd-ldap'],
     },
   },
   good: {

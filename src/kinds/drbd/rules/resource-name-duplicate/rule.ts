@@ -1,7 +1,7 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/resource-name-duplicate',
@@ -15,11 +15,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${resource.name} is called ${resource.resourceName} in drbd.conf, and so is ${sayNames(others)}.`,
+        message: `${resource.name} is called ${resource.resourceName} in drbd.conf, and so is ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findNamesakes = sharing(Resource, ({ resourceName }) => (resourceName === '' ? [] : [resourceName]));
+const findNamesakes = findDuplicates(Resource, ({ resourceName }) => (resourceName === '' ? [] : [resourceName]));

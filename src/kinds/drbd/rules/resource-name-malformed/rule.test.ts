@@ -6,17 +6,17 @@ ruleCases(rule, {
   bad: {
     'a blank': {
       design: change('drbd-single-primary', { 'drbd-kolab': { resourceName: 'mail spool' } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
     },
     'a plus, which no Pacemaker id can hold': {
       design: change('drbd-single-primary', { 'drbd-kolab': { resourceName: 'mail+spool' } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
     },
-    all: { design: change('drbd-single-primary', { 'drbd-kolab': { resourceName: 'all' } }), blames: ['drbd-kolab'] },
+    all: { design: change('drbd-single-primary', { 'drbd-kolab': { resourceName: 'all' } }), reports: ['drbd-kolab'] },
     none: {
       design: change('drbd-single-primary', { 'drbd-kolab': { resourceName: '' } }),
-      blames: ['drbd-kolab'],
-      says: /has no resource name/,
+      reports: ['drbd-kolab'],
+      message: /has no resource name/,
     },
   },
   good: {

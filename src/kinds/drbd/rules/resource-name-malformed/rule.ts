@@ -1,7 +1,7 @@
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Resource } from '../../elements.ts';
-import { isResourceName } from '../../isResourceName.ts';
+import { Resource } from '../../model/elements.ts';
+import { isResourceName } from '../../model/isResourceName.ts';
 
 export const rule = defineRule({
   id: 'drbd/resource-name-malformed',
@@ -17,7 +17,7 @@ export const rule = defineRule({
   ],
   appliesTo: [Resource],
   check(resource, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: resource,
       index,
       field: 'resourceName',

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'the volume is gone': {
       design: change('drbd-single-primary', { 'drbd-kolab-volume-0': null }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
     },
   },
   good: {

@@ -1,5 +1,5 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Resource, Volume } from '../../elements.ts';
+import { Resource, Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/resource-without-volume',

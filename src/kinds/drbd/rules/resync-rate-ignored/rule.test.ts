@@ -6,19 +6,19 @@ ruleCases(rule, {
   bad: {
     'a fixed rate beside the controller': {
       design: change('drbd-single-primary', { 'drbd-kolab': { resyncRate: 10_000 } }),
-      blames: ['drbd-kolab'],
-      says: /sets resync-rate, which has no effect, because the controller/,
+      reports: ['drbd-kolab'],
+      message: /sets resync-rate, which has no effect, because the controller/,
       fixable: true,
     },
     'a fixed rate beside a controller that is told to plan': {
       design: change('drbd-single-primary', { 'drbd-kolab': { resyncRate: 10_000, cPlanAhead: 1 } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
     'a limit for a controller that is off': {
       design: change('drbd-single-primary', { 'drbd-kolab': { cMaxRate: 10_000, cPlanAhead: 0 } }),
-      blames: ['drbd-kolab'],
-      says: /sets c-max-rate, which has no effect, because c-plan-ahead 0/,
+      reports: ['drbd-kolab'],
+      message: /sets c-max-rate, which has no effect, because c-plan-ahead 0/,
       fixable: true,
     },
   },

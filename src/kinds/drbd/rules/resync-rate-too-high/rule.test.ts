@@ -10,8 +10,8 @@ ruleCases(rule, {
   bad: {
     'just above three tenths': {
       design: change('drbd-single-primary', { ...gigabit, 'drbd-kolab': fixed(36_622) }),
-      blames: ['drbd-kolab'],
-      says: /goes at 36622 KiB\/s whatever else is written, and replication carries 122070 KiB\/s/,
+      reports: ['drbd-kolab'],
+      message: /goes at 36622 KiB\/s whatever else is written, and replication carries 122070 KiB\/s/,
       fixable: true,
     },
     'the slower of two paths counts': {
@@ -20,12 +20,12 @@ ruleCases(rule, {
         'network-ring': { speed: 1_000 },
         'drbd-kolab': { ...fixed(100_000), networkIds: ['network-replication', 'network-ring'] },
       }),
-      blames: ['drbd-kolab'],
-      says: /ring carries/,
+      reports: ['drbd-kolab'],
+      message: /ring carries/,
     },
     'the slowest line that can be told': {
       design: change('drbd-single-primary', { 'network-replication': { speed: 1 }, 'drbd-kolab': fixed(37) }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
   },

@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Resource } from '../../elements.ts';
-import { slowestLink } from '../slowestLink.ts';
+import { Resource } from '../../model/elements.ts';
+import { slowestLink } from '../../model/slowestLink.ts';
 
 /** The share of a link that a resync leaves the writers enough of (DRBD user's guide, estimating a synchronization speed). */
 const SHARE = 0.3;

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     "bob's address is missing": {
       design: change('drbd-single-primary', { 'address-bob-replication': null }),
-      blames: ['drbd-kolab-bob'],
-      says: /bob has no address in replication/,
+      reports: ['drbd-kolab-bob'],
+      message: /bob has no address in replication/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
 import { Address } from '../../../common/index.ts';
-import { Replica, Resource } from '../../elements.ts';
+import { Replica, Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/server-without-replication-address',
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (!resource || missing.length === 0) return [];
     return [
       {
-        message: `${sayName(index, replica.serverId)} has no address in ${sayNames(missing.map((id) => index.get(id)))}, over which ${resource.name} replicates.`,
+        message: `${formatName(index, replica.serverId)} has no address in ${formatNames(missing.map((id) => index.get(id)))}, over which ${resource.name} replicates.`,
         related: [replica.serverId, ...missing],
       },
     ];

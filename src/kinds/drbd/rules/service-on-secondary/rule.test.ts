@@ -8,13 +8,13 @@ ruleCases(rule, {
       design: change('drbd-single-primary', {
         'service-imap': { serverId: 'server-bob', standbyIds: ['server-alice'] },
       }),
-      blames: ['service-imap'],
-      says: /IMAP runs on bob/,
+      reports: ['service-imap'],
+      message: /IMAP runs on bob/,
       fixable: true,
     },
     'LDAP sits on the wrong side of a cross-link': {
       design: change('drbd-cross-link', { 'service-ldap': { serverId: 'server-bob', standbyIds: [] } }),
-      blames: ['service-ldap'],
+      reports: ['service-ldap'],
       fixable: false,
     },
   },

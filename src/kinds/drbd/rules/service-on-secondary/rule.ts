@@ -1,11 +1,11 @@
-import { type Edit, patchElement } from '../../../../core/edits/edit.ts';
+import { patchElement, type Edit } from '../../../../core/edits/edit.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { Service, dataMountOf } from '../../../common/index.ts';
-import { Replica } from '../../elements.ts';
-import { replicaOn } from '../../replicaOn.ts';
-import { resourceUnder } from '../../resourceUnder.ts';
+import { dataMountOf, Service } from '../../../common/index.ts';
+import { Replica } from '../../model/elements.ts';
+import { replicaOn } from '../../model/replicaOn.ts';
+import { resourceUnder } from '../../model/resourceUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/service-on-secondary',
@@ -30,10 +30,10 @@ export const rule = defineRule({
       .find(({ role, serverId }) => role === 'primary' && service.standbyIds.includes(serverId));
     return [
       {
-        message: `${service.name} runs on ${sayName(index, service.serverId)}, where ${resource.name} with its data is secondary and cannot be read.`,
+        message: `${service.name} runs on ${formatName(index, service.serverId)}, where ${resource.name} with its data is secondary and cannot be read.`,
         related: [replica.id],
         fix: primary && {
-          label: `Run it on ${sayName(index, primary.serverId)}`,
+          label: `Run it on ${formatName(index, primary.serverId)}`,
           edit: moveHome(service, primary.serverId),
         },
       },

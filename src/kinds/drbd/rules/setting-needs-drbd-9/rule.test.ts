@@ -9,20 +9,20 @@ ruleCases(rule, {
   bad: {
     'retry-connect': {
       design: old({ rrConflict: 'retry-connect' }),
-      blames: ['drbd-kolab'],
-      says: /rr-conflict retry-connect/,
+      reports: ['drbd-kolab'],
+      message: /rr-conflict retry-connect/,
       fixable: true,
     },
     'auto-discard, and a rate that is too slow': {
       design: old({ rrConflict: 'auto-discard', cMaxRate: 249 }),
-      blames: ['drbd-kolab'],
-      says: /rr-conflict auto-discard and c-max-rate 249/,
+      reports: ['drbd-kolab'],
+      message: /rr-conflict auto-discard and c-max-rate 249/,
       fixable: true,
     },
     'no limit for the resync': {
       design: old({ cMaxRate: 0 }),
-      blames: ['drbd-kolab'],
-      says: /c-max-rate 0/,
+      reports: ['drbd-kolab'],
+      message: /c-max-rate 0/,
       fixable: true,
     },
   },

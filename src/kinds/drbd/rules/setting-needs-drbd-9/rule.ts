@@ -1,6 +1,6 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Resource } from '../../elements.ts';
+import { Resource } from '../../model/elements.ts';
 
 /** The slowest limit that DRBD 8.4 takes, in KiB/s (drbdsetup-84(8), c-max-rate). */
 const LEAST_MAX_RATE = 250;

@@ -6,17 +6,17 @@ ruleCases(rule, {
   bad: {
     'only alice holds the data': {
       design: change('drbd-single-primary', { 'drbd-kolab-bob': null }),
-      blames: ['drbd-kolab'],
-      says: /on alice/,
+      reports: ['drbd-kolab'],
+      message: /on alice/,
     },
     'nobody holds the data': {
       design: change('drbd-single-primary', { 'drbd-kolab-bob': null, 'drbd-kolab-alice': null }),
-      blames: ['drbd-kolab'],
-      says: /no replica/,
+      reports: ['drbd-kolab'],
+      message: /no replica/,
     },
     'the second one is a tie-breaker': {
       design: change('drbd-single-primary', { 'drbd-kolab-bob': { role: 'tie-breaker', disks: [] } }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Resource } from '../../elements.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/single-replica',
@@ -21,7 +21,7 @@ export const rule = defineRule({
     const where =
       replicas.length === 0
         ? 'no replica'
-        : `one replica, on ${sayNames(replicas.map(({ serverId }) => index.get(serverId)))}`;
+        : `one replica, on ${formatNames(replicas.map(({ serverId }) => index.get(serverId)))}`;
     return [
       { message: `${resource.name} has ${where}; nothing is replicated.`, related: replicas.map(({ id }) => id) },
     ];

@@ -1,6 +1,6 @@
-import { FailureDomain } from '../../../common/index.ts';
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { FailureDomain } from '../../../common/index.ts';
 import { rule } from './rule.ts';
 
 const withSwitches = (...domainIds: string[]) =>
@@ -16,16 +16,16 @@ ruleCases(rule, {
   bad: {
     'one network': {
       design: template('drbd-single-primary'),
-      blames: ['drbd-kolab'],
-      says: /over replication alone/,
+      reports: ['drbd-kolab'],
+      message: /over replication alone/,
       fixable: false,
     },
-    'one network on one switch': { design: withSwitches('switch-1', 'feed'), blames: ['drbd-kolab'] },
+    'one network on one switch': { design: withSwitches('switch-1', 'feed'), reports: ['drbd-kolab'] },
     'DRBD 8.4 uses the first of two': {
       design: change('drbd-single-primary', {
         'drbd-kolab': { networkIds: ['network-replication', 'network-ring'], generation: '8.4' },
       }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
     },
   },
   good: {

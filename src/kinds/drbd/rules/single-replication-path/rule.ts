@@ -1,8 +1,8 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { FailureDomain, type Network } from '../../../common/index.ts';
-import { Resource } from '../../elements.ts';
-import { replicationNetworks } from '../replicationNetworks.ts';
+import { Resource } from '../../model/elements.ts';
+import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
 export const rule = defineRule({
   id: 'drbd/single-replication-path',

@@ -1,14 +1,14 @@
-import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/drbdVariants.ts';
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'two disks and a tie-breaker': {
       design: tieBreakerDesign,
-      blames: ['drbd-r0-charlie'],
-      says: /With charlie, half of the disks of r0/,
+      reports: ['drbd-r0-charlie'],
+      message: /With charlie, half of the disks of r0/,
       fixable: false,
     },
   },

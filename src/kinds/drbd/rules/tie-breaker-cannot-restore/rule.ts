@@ -1,8 +1,8 @@
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { Replica, Resource } from '../../elements.ts';
-import { quorumPolicyOf } from '../../quorumPolicy.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Replica, Resource } from '../../model/elements.ts';
+import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 
 export const rule = defineRule({
   id: 'drbd/tie-breaker-cannot-restore',
@@ -22,7 +22,7 @@ export const rule = defineRule({
     const disks = diskfulReplicas(resource.id, index).length;
     // Ties happen among an even number only.
     if (disks === 0 || disks % 2 === 1 || quorumPolicyOf(resource, disks) === 'off') return [];
-    const server = sayName(index, replica.serverId);
+    const server = formatName(index, replica.serverId);
     return [
       {
         message: `With ${server}, half of the disks of ${resource.name} keep quorum; once they have lost it, or restarted, ${server} cannot give it back.`,

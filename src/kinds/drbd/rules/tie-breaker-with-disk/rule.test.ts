@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'the tie-breaker has a disk': {
       design: change('drbd-single-primary', { 'drbd-kolab-bob': { role: 'tie-breaker' } }),
-      blames: ['drbd-kolab-bob'],
+      reports: ['drbd-kolab-bob'],
       fixable: true,
     },
   },

@@ -1,6 +1,6 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/tie-breaker-with-disk',

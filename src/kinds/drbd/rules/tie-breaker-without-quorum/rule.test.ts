@@ -1,14 +1,14 @@
-import { templateDesign, threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/drbdVariants.ts';
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { templateDesign, threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'quorum is off': {
       design: change(tieBreakerDesign, { 'drbd-r0': { quorum: 'off' } }),
-      blames: ['drbd-r0-charlie'],
-      says: /charlie is to break ties over r0, whose quorum is off/,
+      reports: ['drbd-r0-charlie'],
+      message: /charlie is to break ties over r0, whose quorum is off/,
       fixable: true,
     },
   },

@@ -1,10 +1,10 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { decidesItself } from '../../decidesItself.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
-import { Replica, Resource } from '../../elements.ts';
-import { quorumPolicyOf } from '../../quorumPolicy.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Replica, Resource } from '../../model/elements.ts';
+import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
+import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/tie-breaker-without-quorum',
@@ -22,13 +22,13 @@ export const rule = defineRule({
     const { index } = context;
     const resource = index.find(Resource, replica.resourceId);
     if (replica.role !== 'tie-breaker' || resource?.generation !== '9') return [];
-    if (decidesItself(resource, context)) return [];
+    if (usesDrbdQuorumManager(resource, context)) return [];
     const disks = diskfulReplicas(resource.id, index).length;
     // With one disk there is no tie, and asking for a majority would only let the tie-breaker stop it.
     if (disks < 2 || quorumPolicyOf(resource, disks) !== 'off') return [];
     return [
       {
-        message: `${sayName(index, replica.serverId)} is to break ties over ${resource.name}, whose quorum is off: nobody counts its vote.`,
+        message: `${formatName(index, replica.serverId)} is to break ties over ${resource.name}, whose quorum is off: nobody counts its vote.`,
         related: [resource.id],
         fix:
           resource.mode === 'single-primary'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { workbench } from '../../../../workbench.ts';
+import { engine } from '../../../../engine/engine.ts';
 import { rule } from './rule.ts';
 
 const timed = (fields: Record<string, unknown>) => change('drbd-single-primary', { 'drbd-kolab': fields });
@@ -10,30 +10,30 @@ ruleCases(rule, {
   bad: {
     'as long as both intervals, which nobody told': {
       design: timed({ timeout: 100 }),
-      blames: ['drbd-kolab'],
-      says: /is 10 s, which is not below ping-int \(10 s\) and connect-int \(10 s\)/,
+      reports: ['drbd-kolab'],
+      message: /is 10 s, which is not below ping-int \(10 s\) and connect-int \(10 s\)/,
       fixable: true,
     },
     'a ping as often as the timeout, which nobody told': {
       design: timed({ pingInt: 6 }),
-      blames: ['drbd-kolab'],
-      says: /is 6 s, which is not below ping-int \(6 s\)\./,
+      reports: ['drbd-kolab'],
+      message: /is 6 s, which is not below ping-int \(6 s\)\./,
       fixable: true,
     },
     'a ping of five seconds, and the timeout of DRBD itself': {
       design: timed({ pingInt: 5 }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
     'the shortest intervals there are': {
       design: timed({ pingInt: 1, connectInt: 1 }),
-      blames: ['drbd-kolab'],
+      reports: ['drbd-kolab'],
       fixable: true,
     },
     'a reconnect sooner than the timeout': {
       design: timed({ connectInt: 6 }),
-      blames: ['drbd-kolab'],
-      says: /not below connect-int \(6 s\)\./,
+      reports: ['drbd-kolab'],
+      message: /not below connect-int \(6 s\)\./,
       fixable: true,
     },
   },
@@ -57,6 +57,6 @@ test.each([
   ],
 ])('the fix of %j lowers the timeout, and keeps the intervals', (told, mended) => {
   const design = timed(told)();
-  const finding = workbench.analyse(design).findings.find(({ ruleId }) => ruleId === rule.id);
+  const finding = engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id);
   expect(finding?.fix?.edit(design, (type) => type).elements['drbd-kolab']).toMatchObject(mended);
 });

@@ -1,6 +1,6 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -19,8 +19,8 @@ ruleCases(rule, {
         }),
         { 'drbd-kolab': { generation: '8.4' } },
       ),
-      blames: ['drbd-kolab'],
-      says: /3 servers/,
+      reports: ['drbd-kolab'],
+      message: /3 servers/,
       fixable: true,
     },
   },

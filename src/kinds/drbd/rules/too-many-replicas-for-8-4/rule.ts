@@ -1,6 +1,6 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Replica, Resource } from '../../elements.ts';
+import { Replica, Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/too-many-replicas-for-8-4',

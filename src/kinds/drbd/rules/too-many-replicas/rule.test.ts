@@ -1,6 +1,6 @@
 import { change, extend, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 /** The resource of alice and bob with replicas on so many servers altogether. */
@@ -18,7 +18,7 @@ function withServers(count: number): MakeDesign {
 
 ruleCases(rule, {
   bad: {
-    'one too many': { design: withServers(33), blames: ['drbd-kolab'], says: /33 servers/, fixable: false },
+    'one too many': { design: withServers(33), reports: ['drbd-kolab'], message: /33 servers/, fixable: false },
   },
   good: {
     'as many as DRBD 9 can count': withServers(32),

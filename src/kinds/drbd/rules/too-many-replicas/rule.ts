@@ -1,8 +1,8 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Replica, Resource } from '../../elements.ts';
+import { Replica, Resource } from '../../model/elements.ts';
 
 /** A server has bitmaps for 31 peers at most (drbdmeta(8), create-md). */
-const MOST = 32;
+const MAX = 32;
 
 export const rule = defineRule({
   id: 'drbd/too-many-replicas',
@@ -19,7 +19,7 @@ export const rule = defineRule({
   appliesTo: [Resource],
   check(resource, { index }) {
     const replicas = index.by(Replica, 'resourceId', resource.id);
-    if (resource.generation !== '9' || replicas.length <= MOST) return [];
-    return [{ message: `${resource.name} has ${replicas.length} servers; DRBD 9 connects ${MOST} at most.` }];
+    if (resource.generation !== '9' || replicas.length <= MAX) return [];
+    return [{ message: `${resource.name} has ${replicas.length} servers; DRBD 9 connects ${MAX} at most.` }];
   },
 });

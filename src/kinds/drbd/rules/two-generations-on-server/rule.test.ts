@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'one of two resources of a cross-link is older': {
       design: change('drbd-cross-link', { 'drbd-ldap': { generation: '8.4' } }),
-      blames: ['drbd-ldap'],
-      says: /ldap is for DRBD 8\.4 and .* for DRBD 9, and the kernel of alice loads one of them/,
+      reports: ['drbd-ldap'],
+      message: /ldap is for DRBD 8\.4 and .* for DRBD 9, and the kernel of alice loads one of them/,
       fixable: false,
     },
   },

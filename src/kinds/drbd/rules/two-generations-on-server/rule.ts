@@ -1,6 +1,6 @@
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { Replica, Resource } from '../../elements.ts';
+import { Replica, Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/two-generations-on-server',
@@ -26,7 +26,7 @@ export const rule = defineRule({
     if (!clash) return [];
     return [
       {
-        message: `${resource.name} is for DRBD 8.4 and ${clash.newer.name} for DRBD 9, and the kernel of ${sayName(index, clash.serverId)} loads one of them: the files of the other are refused.`,
+        message: `${resource.name} is for DRBD 8.4 and ${clash.newer.name} for DRBD 9, and the kernel of ${formatName(index, clash.serverId)} loads one of them: the files of the other are refused.`,
         related: [...new Set(clashes.flatMap(({ newer, serverId }) => [newer.id, serverId]))],
       },
     ];

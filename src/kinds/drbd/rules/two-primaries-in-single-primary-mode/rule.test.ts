@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'alice and bob are primary': {
       design: change('drbd-single-primary', { 'drbd-kolab-bob': { role: 'primary' } }),
-      blames: ['drbd-kolab'],
-      says: /alice and bob/,
+      reports: ['drbd-kolab'],
+      message: /alice and bob/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Resource } from '../../elements.ts';
-import { diskfulReplicas } from '../../diskfulReplicas.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/two-primaries-in-single-primary-mode',
@@ -18,7 +18,7 @@ export const rule = defineRule({
   check(resource, { index }) {
     const primaries = diskfulReplicas(resource.id, index).filter((replica) => replica.role === 'primary');
     if (resource.mode !== 'single-primary' || primaries.length < 2) return [];
-    const servers = sayNames(primaries.map(({ serverId }) => index.get(serverId)));
+    const servers = formatNames(primaries.map(({ serverId }) => index.get(serverId)));
     return [
       {
         message: `${resource.name} is single-primary, and ${servers} are all meant to be primary.`,

@@ -13,7 +13,7 @@ ruleCases(rule, {
           ],
         },
       }),
-      blames: ['drbd-kolab-bob'],
+      reports: ['drbd-kolab-bob'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
 import type { ElementId } from '../../../../core/model/element.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Replica } from '../../elements.ts';
+import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/volume-backed-twice',
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (twice.length === 0) return [];
     return [
       {
-        message: `${replica.name} names more than one backing disk for ${sayNames([...new Set(twice.map(({ volumeId }) => index.get(volumeId)))])}.`,
+        message: `${replica.name} names more than one backing disk for ${formatNames([...new Set(twice.map(({ volumeId }) => index.get(volumeId)))])}.`,
       },
     ];
   },

@@ -9,8 +9,8 @@ const named = (imap: string, ldap: string) =>
 
 ruleCases(rule, {
   bad: {
-    'on two volumes': { design: named('vg_mail', 'vg_mail'), blames: [IMAP, LDAP], says: /and so does/ },
-    'that of the disks below': { design: named('vg0', 'vg_ldap'), blames: [IMAP], says: /Data Disk/ },
+    'on two volumes': { design: named('vg_mail', 'vg_mail'), reports: [IMAP, LDAP], message: /and so does/ },
+    'that of the disks below': { design: named('vg0', 'vg_ldap'), reports: [IMAP], message: /Data Disk/ },
   },
   good: {
     'each has its own': named('vg_mail', 'vg_ldap'),

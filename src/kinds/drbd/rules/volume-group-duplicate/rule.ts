@@ -1,9 +1,9 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementBase } from '../../../../core/model/element.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Disk, sharersOfVolumeGroup, volumeGroupOn } from '../../../common/index.ts';
-import { Replica, Volume } from '../../elements.ts';
+import { Replica, Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/volume-group-duplicate',
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${volume.name} carries the volume group ${name}, and so ${others.length > 1 ? 'do' : 'does'} ${sayNames(others)}.`,
+        message: `${volume.name} carries the volume group ${name}, and so ${others.length > 1 ? 'do' : 'does'} ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];

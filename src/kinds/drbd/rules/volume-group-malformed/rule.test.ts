@@ -6,8 +6,8 @@ const named = (volumeGroup: string) => change('drbd-single-primary', { 'drbd-kol
 
 ruleCases(rule, {
   bad: {
-    'a blank': { design: named('vg mail'), blames: ['drbd-kolab-volume-0'] },
-    'a plus, which no Pacemaker id can hold': { design: named('vg+mail'), blames: ['drbd-kolab-volume-0'] },
+    'a blank': { design: named('vg mail'), reports: ['drbd-kolab-volume-0'] },
+    'a plus, which no Pacemaker id can hold': { design: named('vg+mail'), reports: ['drbd-kolab-volume-0'] },
   },
   good: {
     plain: named('vg_mail'),

@@ -1,7 +1,7 @@
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { isMapName, volumeGroupOn } from '../../../common/index.ts';
-import { Volume } from '../../elements.ts';
+import { Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/volume-group-malformed',
@@ -13,7 +13,7 @@ export const rule = defineRule({
   check(volume, { index }) {
     const text = volumeGroupOn(volume);
     if (text === '') return [];
-    return refuseMalformed({
+    return reportMalformed({
       owner: volume,
       index,
       field: 'volumeGroup',

@@ -1,6 +1,6 @@
 import { extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Volume } from '../../elements.ts';
+import { Volume } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -9,7 +9,7 @@ ruleCases(rule, {
       design: extend('drbd-single-primary', (build) => {
         build.add(Volume, 'second', 'kolab/second', { resourceId: 'drbd-kolab', number: 0, minor: 5 });
       }),
-      blames: ['drbd-kolab-volume-0', 'second'],
+      reports: ['drbd-kolab-volume-0', 'second'],
       fixable: true,
     },
   },

@@ -1,8 +1,8 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { Volume } from '../../elements.ts';
+import { Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/volume-number-duplicate',
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${volume.name} and ${sayNames(others)} are both volume ${volume.number} of ${sayName(index, volume.resourceId)}.`,
+        message: `${volume.name} and ${formatNames(others)} are both volume ${volume.number} of ${formatName(index, volume.resourceId)}.`,
         related: others.map(({ id }) => id),
         fix: {
           label: `Give ${volume.name} a free number`,
@@ -34,4 +34,4 @@ export const rule = defineRule({
   },
 });
 
-const findSameNumber = sharing(Volume, ({ resourceId, number }) => [`${resourceId} ${number}`]);
+const findSameNumber = findDuplicates(Volume, ({ resourceId, number }) => [`${resourceId} ${number}`]);

@@ -3,14 +3,14 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 const allow = (...list: string[]) => change('glusterfs', { 'gluster-volume-gv0': { allow: list } });
-const bad = { blames: ['gluster-volume-gv0'], fixable: false };
+const bad = { reports: ['gluster-volume-gv0'], fixable: false };
 
 ruleCases(rule, {
   bad: {
     'an impossible address': {
       design: allow('10.10.1.31', '10.1.1.311'),
       ...bad,
-      says: /has allowed holds "10\.1\.1\.311"/,
+      message: /has allowed holds "10\.1\.1\.311"/,
     },
     'an empty entry': { design: allow(''), ...bad },
     'two in one': { design: allow('10.10.1.31,10.10.1.32'), ...bad },
@@ -20,11 +20,11 @@ ruleCases(rule, {
     'among those refused': {
       design: change('glusterfs', { 'gluster-volume-gv0': { reject: ['10.1.1'] } }),
       ...bad,
-      says: /has refused holds/,
+      message: /has refused holds/,
     },
     'in both lists': {
       design: change('glusterfs', { 'gluster-volume-gv0': { allow: ['?'], reject: ['-'] } }),
-      blames: ['gluster-volume-gv0', 'gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0', 'gluster-volume-gv0'],
     },
     'half a group': { design: allow('10.10.1.3*'), ...bad },
     'another wildcard': { design: allow('10.10.1.3?'), ...bad },

@@ -1,7 +1,7 @@
 import { explainNotation } from '../../../../core/rules/explainNotation.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { isAllowEntry } from '../../allowEntry.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { isAllowEntry } from '../../model/allowEntry.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/allow-entry-malformed',

@@ -1,8 +1,9 @@
-import type { Design } from '../../../../core/model/design.ts';
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
+import type { Design } from '../../../../core/model/design.ts';
 import { rule } from './rule.ts';
+
 const arbiter = (): Design => glusterDesign({ form: 'arbiter', bricks: 3 });
 
 const named = (...names: readonly string[]) =>
@@ -12,12 +13,16 @@ ruleCases(rule, {
   bad: {
     'the first': {
       design: named('Arbiter', 'a', 'b'),
-      blames: ['brick-1'],
-      says: /arbiter, which is b\./,
+      reports: ['brick-1'],
+      message: /arbiter, which is b\./,
       fixable: false,
     },
-    'the second, in other words': { design: named('a', 'gv0 arbiter brick', 'b'), blames: ['brick-2'], fixable: false },
-    'two that are called so': { design: named('arbiter 1', 'a', 'arbiter 2'), blames: ['brick-1'], fixable: false },
+    'the second, in other words': {
+      design: named('a', 'gv0 arbiter brick', 'b'),
+      reports: ['brick-2'],
+      fixable: false,
+    },
+    'two that are called so': { design: named('arbiter 1', 'a', 'arbiter 2'), reports: ['brick-1'], fixable: false },
   },
   good: {
     'the last': named('a', 'b', 'Arbiter'),

@@ -1,8 +1,8 @@
-import { defineRule } from '../../../../core/rules/rule.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { brickSetsOf } from '../../brickSets.ts';
-import { Brick, GlusterVolume } from '../../elements.ts';
+import { defineRule } from '../../../../core/rules/rule.ts';
+import { brickSetsOf } from '../../model/brickSets.ts';
+import { Brick, GlusterVolume } from '../../model/elements.ts';
 import { hasClearOrder } from '../hasClearOrder.ts';
 
 export const rule = defineRule({
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (!arbiter || !ARBITER.test(brick.name)) return [];
     return [
       {
-        message: `${sayPlaced(brick, index)} is named as the arbiter of its set, and GlusterFS makes the last brick the arbiter, which is ${arbiter.name}.`,
+        message: `${formatQualifiedName(brick, index)} is named as the arbiter of its set, and GlusterFS makes the last brick the arbiter, which is ${arbiter.name}.`,
         related: [arbiter.id],
       },
     ];

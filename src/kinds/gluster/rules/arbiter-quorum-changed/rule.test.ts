@@ -1,6 +1,6 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Peer, Brick } from '../../elements.ts';
+import { Brick, Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -20,8 +20,8 @@ ruleCases(rule, {
         }),
         { 'gluster-volume-gv0': { form: 'arbiter', setSize: 3, quorumType: 'none' } },
       ),
-      blames: ['gluster-volume-gv0'],
-      says: /none/,
+      reports: ['gluster-volume-gv0'],
+      message: /none/,
       fixable: true,
     },
   },

@@ -1,6 +1,6 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { Service } from '../../../common/index.ts';
 import { rule } from './rule.ts';
 
@@ -24,8 +24,8 @@ ruleCases(rule, {
   bad: {
     'a byte too few': {
       design: sized(1_000_000, 4_096_000_000 - 1),
-      blames: ['brick-3'],
-      says: /1000000 files.*needs 3907 MiB/,
+      reports: ['brick-3'],
+      message: /1000000 files.*needs 3907 MiB/,
       fixable: false,
     },
     'two services together': {
@@ -38,13 +38,13 @@ ruleCases(rule, {
           files: 400_000,
         });
       }),
-      blames: ['brick-3'],
-      says: /1000000 files/,
+      reports: ['brick-3'],
+      message: /1000000 files/,
     },
     'each of two sets has half of the files': {
       design: change(mail(2_000_001, 2), { 'disk-n6-vdb': { size: 4_096_000_000 } }),
-      blames: ['brick-6'],
-      says: /1000001 files/,
+      reports: ['brick-6'],
+      message: /1000001 files/,
     },
   },
   good: {

@@ -1,10 +1,10 @@
 import { printSize } from '../../../../core/model/size.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Disk } from '../../../common/index.ts';
-import { isArbiter } from '../../brickSets.ts';
-import { Brick, GlusterVolume } from '../../elements.ts';
-import { ARBITER_BYTES_PER_FILE, filesPerSet } from '../../filesPerSet.ts';
+import { isArbiter } from '../../model/brickSets.ts';
+import { Brick, GlusterVolume } from '../../model/elements.ts';
+import { ARBITER_BYTES_PER_FILE, filesPerSet } from '../../model/filesPerSet.ts';
 
 export const rule = defineRule({
   id: 'gluster/arbiter-too-small',
@@ -27,7 +27,7 @@ export const rule = defineRule({
     if (needed <= disk.size) return [];
     return [
       {
-        message: `${sayPlaced(brick, index)} is the arbiter for ${files} files on ${printSize(disk.size)}; at 4 KiB for each it needs ${printSize(roundUp(needed))}.`,
+        message: `${formatQualifiedName(brick, index)} is the arbiter for ${files} files on ${printSize(disk.size)}; at 4 KiB for each it needs ${printSize(roundUp(needed))}.`,
         related: [disk.id],
       },
     ];

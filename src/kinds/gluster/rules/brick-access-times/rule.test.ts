@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     relatime: {
       design: change('glusterfs', { 'brick-1': { accessTimes: 'relatime' } }),
-      blames: ['brick-1'],
-      says: /with relatime,/,
+      reports: ['brick-1'],
+      message: /with relatime,/,
       fixable: true,
     },
     strictatime: {
       design: change('glusterfs', { 'brick-2': { accessTimes: 'strictatime' } }),
-      blames: ['brick-2'],
+      reports: ['brick-2'],
       fixable: true,
     },
   },

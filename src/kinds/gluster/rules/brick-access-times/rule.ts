@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-access-times',
@@ -18,7 +18,7 @@ export const rule = defineRule({
   appliesTo: [Brick],
   check(brick, { index }) {
     if (brick.accessTimes === undefined || brick.accessTimes === 'noatime') return [];
-    const name = sayPlaced(brick, index);
+    const name = formatQualifiedName(brick, index);
     return [
       {
         message: `The disk of ${name} is mounted with ${brick.accessTimes}, so that reads of mail cost writes.`,

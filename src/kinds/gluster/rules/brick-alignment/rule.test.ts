@@ -10,27 +10,27 @@ ruleCases(rule, {
   bad: {
     'RAID 6 behind a controller': {
       design: disk(CONTROLLER),
-      blames: ['brick-1'],
-      says: /behind a controller/,
+      reports: ['brick-1'],
+      message: /behind a controller/,
       fixable: false,
     },
     'a stripe unit without RAID': {
       design: disk({}, { stripeUnit: '64' }),
-      blames: ['brick-1'],
-      says: /unit of 64 KiB/,
+      reports: ['brick-1'],
+      message: /unit of 64 KiB/,
       fixable: false,
     },
     'a stripe unit over one disk': {
       design: disk({ raid: 'none', raidDisks: 4 }, { stripeUnit: '64' }),
-      blames: ['brick-1'],
+      reports: ['brick-1'],
     },
     'a stripe unit over nobody knows how many disks': {
       design: disk({ raid: 'raid-10' }, { stripeUnit: '64' }),
-      blames: ['brick-1'],
+      reports: ['brick-1'],
     },
     'a stripe unit over too few disks': {
       design: disk({ raid: 'raid-6', raidDisks: 2 }, { stripeUnit: '64' }),
-      blames: ['brick-1'],
+      reports: ['brick-1'],
     },
   },
   good: {

@@ -1,8 +1,8 @@
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Disk } from '../../../common/index.ts';
-import { brickStripe, isStriped } from '../../brickStripe.ts';
-import { Brick } from '../../elements.ts';
+import { brickStripe, isStriped } from '../../model/brickStripe.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-alignment',
@@ -18,7 +18,7 @@ export const rule = defineRule({
     const disk = index.find(Disk, brick.backingId);
     const isXfs = brick.format === undefined || brick.format === 'xfs';
     if (!disk || !isXfs || brickStripe(brick, index)) return [];
-    const name = sayPlaced(brick, index);
+    const name = formatQualifiedName(brick, index);
     if (brick.stripeUnit !== undefined) {
       return [
         {

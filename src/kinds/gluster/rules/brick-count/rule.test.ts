@@ -6,12 +6,12 @@ ruleCases(rule, {
   bad: {
     'one brick of two': {
       design: change('glusterfs', { 'brick-2': null }),
-      blames: ['gluster-volume-gv0'],
-      says: /one brick/,
+      reports: ['gluster-volume-gv0'],
+      message: /one brick/,
     },
     'two bricks for three copies': {
       design: change('glusterfs', { 'gluster-volume-gv0': { setSize: 3 } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
   },
   good: {

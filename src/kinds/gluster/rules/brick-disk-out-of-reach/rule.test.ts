@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'it belongs to the other node': {
       design: change('glusterfs', { 'brick-2': { backingId: 'disk-gluster1-os' } }),
-      blames: ['brick-2'],
+      reports: ['brick-2'],
     },
   },
   good: {

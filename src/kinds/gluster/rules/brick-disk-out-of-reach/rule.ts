@@ -1,6 +1,6 @@
+import { formatName, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-disk-out-of-reach',
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (!disk || onCycle.has(disk.id) || paths.reaches(disk.id).includes(brick.serverId)) return [];
     return [
       {
-        message: `${sayPlaced(brick, index)} lies on ${sayPlaced(disk, index)}, which ${sayName(index, brick.serverId)} does not reach.`,
+        message: `${formatQualifiedName(brick, index)} lies on ${formatQualifiedName(disk, index)}, which ${formatName(index, brick.serverId)} does not reach.`,
         related: [disk.id],
       },
     ];

@@ -3,8 +3,8 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 const bad = {
-  blames: ['brick-1'],
-  says: /256 bytes/,
+  reports: ['brick-1'],
+  message: /256 bytes/,
   fixable: true,
 };
 

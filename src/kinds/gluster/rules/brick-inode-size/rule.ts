@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 import { isInUse } from '../isInUse.ts';
 
 export const rule = defineRule({
@@ -19,7 +19,7 @@ export const rule = defineRule({
   appliesTo: [Brick],
   check(brick, { index }) {
     if (brick.inodeSize !== '256' || (brick.format !== undefined && brick.format !== 'xfs')) return [];
-    const name = sayPlaced(brick, index);
+    const name = formatQualifiedName(brick, index);
     return [
       {
         message: `${name} asks for inodes of 256 bytes, which mkfs.xfs refuses with checksums and which cannot hold the attributes of GlusterFS.`,

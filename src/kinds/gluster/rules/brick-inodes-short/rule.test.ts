@@ -1,6 +1,6 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { Service } from '../../../common/index.ts';
 import { rule } from './rule.ts';
 
@@ -34,48 +34,48 @@ ruleCases(rule, {
   bad: {
     'below a tebibyte': {
       design: first(room(4 * GIB, 25) + 1, 4 * GIB),
-      blames: ['brick-1'],
-      says: /2097152 inodes \(25 percent of 4 GiB\) and gets 2097153 files/,
+      reports: ['brick-1'],
+      message: /2097152 inodes \(25 percent of 4 GiB\) and gets 2097153 files/,
       fixable: true,
     },
     'from a tebibyte on': {
       design: first(room(TIB, 5) + 1, TIB),
-      blames: ['brick-1'],
-      says: /5 percent/,
+      reports: ['brick-1'],
+      message: /5 percent/,
       fixable: true,
     },
     'below fifty': {
       design: first(room(50 * TIB - 512, 5) + 1, 50 * TIB - 512),
-      blames: ['brick-1'],
-      says: /5 percent/,
+      reports: ['brick-1'],
+      message: /5 percent/,
     },
     'from fifty on': {
       design: first(room(50 * TIB, 1) + 1, 50 * TIB),
-      blames: ['brick-1'],
-      says: /\(1 percent/,
+      reports: ['brick-1'],
+      message: /\(1 percent/,
       fixable: true,
     },
     'a share that was chosen': {
       design: first(room(4 * GIB, 10) + 1, 4 * GIB, { inodeShare: 10 }),
-      blames: ['brick-1'],
-      says: /10 percent/,
+      reports: ['brick-1'],
+      message: /10 percent/,
       fixable: true,
     },
     'larger inodes': {
       design: first(room(4 * GIB, 25) / 2 + 1, 4 * GIB, { inodeSize: '1024', format: 'xfs' }),
-      blames: ['brick-1'],
+      reports: ['brick-1'],
       fixable: true,
     },
     'more files than fit at all': {
       design: first(room(4 * GIB, 100) + 1, 4 * GIB),
-      blames: ['brick-1'],
+      reports: ['brick-1'],
       fixable: false,
     },
-    'just as many as fit at all': { design: first(room(4 * GIB, 100), 4 * GIB), blames: ['brick-1'], fixable: true },
+    'just as many as fit at all': { design: first(room(4 * GIB, 100), 4 * GIB), reports: ['brick-1'], fixable: true },
     'an arbiter with a small share': {
       design: change(first(GIB / 4096, 4 * GIB), { 'disk-n3-vdb': { size: GIB }, 'brick-3': { inodeShare: 12 } }),
-      blames: ['brick-3'],
-      says: /12 percent of 1 GiB/,
+      reports: ['brick-3'],
+      message: /12 percent of 1 GiB/,
       fixable: true,
     },
   },

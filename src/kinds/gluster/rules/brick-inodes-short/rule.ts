@@ -1,12 +1,12 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { printSize } from '../../../../core/model/size.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Disk } from '../../../common/index.ts';
-import { isArbiter } from '../../brickSets.ts';
-import { inodeShareOf } from '../../configs/brickPlaces.ts';
-import { Brick, GlusterVolume } from '../../elements.ts';
-import { ARBITER_BYTES_PER_FILE, filesPerSet } from '../../filesPerSet.ts';
+import { inodeShareOf } from '../../generate/config/brickPlaces.ts';
+import { isArbiter } from '../../model/brickSets.ts';
+import { Brick, GlusterVolume } from '../../model/elements.ts';
+import { ARBITER_BYTES_PER_FILE, filesPerSet } from '../../model/filesPerSet.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-inodes-short',
@@ -35,7 +35,7 @@ export const rule = defineRule({
     const needed = Math.ceil((files * Number(brick.inodeSize ?? '512') * 100) / disk.size);
     return [
       {
-        message: `${sayPlaced(brick, index)} has room for ${inodes} inodes (${share} percent of ${printSize(disk.size)}) and gets ${files} files.`,
+        message: `${formatQualifiedName(brick, index)} has room for ${inodes} inodes (${share} percent of ${printSize(disk.size)}) and gets ${files} files.`,
         related: [disk.id],
         fix:
           needed <= 100

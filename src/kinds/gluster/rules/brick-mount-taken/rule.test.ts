@@ -1,7 +1,7 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import type { Builder } from '../../../../templates/builder.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const mountLocally = (path: string, host = 'gluster1') =>
@@ -24,20 +24,20 @@ ruleCases(rule, {
   bad: {
     'a filesystem at the mount point of the brick': {
       design: mountLocally('/data/glusterfs/gv0'),
-      blames: ['brick-1'],
-      says: /^\/data\/glusterfs\/gv0 is the place of the disk of Brick 1 of gv0 on /,
+      reports: ['brick-1'],
+      message: /^\/data\/glusterfs\/gv0 is the place of the disk of Brick 1 of gv0 on /,
       fixable: false,
     },
     'a filesystem on the brick itself': {
       design: mountLocally('/data/glusterfs/gv0/brick'),
-      blames: ['brick-1'],
-      says: /^Inside Brick 1/,
+      reports: ['brick-1'],
+      message: /^Inside Brick 1/,
     },
-    'a filesystem inside the brick': { design: mountLocally('/data/glusterfs/gv0/brick/mail'), blames: ['brick-1'] },
+    'a filesystem inside the brick': { design: mountLocally('/data/glusterfs/gv0/brick/mail'), reports: ['brick-1'] },
     'two disks at one mount point': {
       design: extend('glusterfs', (build) => addBrick(build, '/data/glusterfs/gv0/second')),
-      blames: ['brick-1', 'brick-3'],
-      says: /Brick/,
+      reports: ['brick-1', 'brick-3'],
+      message: /Brick/,
     },
   },
   good: {

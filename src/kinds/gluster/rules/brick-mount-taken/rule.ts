@@ -1,10 +1,10 @@
 import type { ElementBase } from '../../../../core/model/element.ts';
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
-import { type Blame, defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { homesOf, Mount } from '../../../common/index.ts';
-import { Brick } from '../../elements.ts';
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatName, formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
+import { defineRule, type Violation } from '../../../../core/rules/rule.ts';
+import { candidateServersOf, Mount } from '../../../common/index.ts';
+import { Brick } from '../../model/elements.ts';
 import { pathsAbove } from '../pathsAbove.ts';
 
 export const rule = defineRule({
@@ -23,10 +23,10 @@ export const rule = defineRule({
   check(brick, { index }) {
     const mountPoint = pathsAbove(brick.path).at(-1);
     if (mountPoint === undefined) return [];
-    const at = (mountsAt(index).get(`${brick.serverId} ${mountPoint}`) ?? []).slice(0, MOST_NAMED);
-    const inside = (mountsInside(index).get(`${brick.serverId} ${brick.path}`) ?? []).slice(0, MOST_NAMED);
+    const at = (mountsAt(index).get(`${brick.serverId} ${mountPoint}`) ?? []).slice(0, MAX_NAMED);
+    const inside = (mountsInside(index).get(`${brick.serverId} ${brick.path}`) ?? []).slice(0, MAX_NAMED);
     const bricks = findSharers(brick, index).filter(({ backingId }) => backingId !== brick.backingId);
-    const place = `${sayPlaced(brick, index)} on ${sayName(index, brick.serverId)}`;
+    const place = `${formatQualifiedName(brick, index)} on ${formatName(index, brick.serverId)}`;
     return [
       ...complain(
         [...at, ...bricks],
@@ -37,21 +37,25 @@ export const rule = defineRule({
   },
 });
 
-function complain(rivals: readonly ElementBase[], say: (names: string) => string): readonly Blame[] {
-  return rivals.length === 0 ? [] : [{ message: say(sayNames(rivals)), related: rivals.map(({ id }) => id) }];
+function complain(rivals: readonly ElementBase[], say: (names: string) => string): readonly Violation[] {
+  return rivals.length === 0 ? [] : [{ message: say(formatNames(rivals)), related: rivals.map(({ id }) => id) }];
 }
 
 /** More mounts than these are not named, which keeps the check linear when all share one path. */
-const MOST_NAMED = 8;
+const MAX_NAMED = 8;
 
-const mountsAt = elementsByKey(Mount, (mount) => homesOf(mount).map((serverId) => `${serverId} ${mount.path}`));
+const mountsAt = elementsByKey(Mount, (mount) =>
+  candidateServersOf(mount).map((serverId) => `${serverId} ${mount.path}`),
+);
 
 /** Mounts by server and each path at or above theirs. */
 const mountsInside = elementsByKey(Mount, (mount) =>
-  homesOf(mount).flatMap((serverId) => [...pathsAbove(mount.path), mount.path].map((path) => `${serverId} ${path}`)),
+  candidateServersOf(mount).flatMap((serverId) =>
+    [...pathsAbove(mount.path), mount.path].map((path) => `${serverId} ${path}`),
+  ),
 );
 
-const findSharers = sharing(Brick, ({ serverId, path }) => {
+const findSharers = findDuplicates(Brick, ({ serverId, path }) => {
   const mountPoint = pathsAbove(path).at(-1);
   return mountPoint === undefined ? [] : [`${serverId} ${mountPoint}`];
 });

@@ -1,6 +1,6 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const withBrick = (path: string, host = 'gluster1') =>
@@ -18,12 +18,12 @@ ruleCases(rule, {
   bad: {
     'directly inside': {
       design: withBrick('/data/glusterfs/gv0/brick/inner'),
-      blames: ['brick-3'],
-      says: /inside Brick 1,/,
+      reports: ['brick-3'],
+      message: /inside Brick 1,/,
       fixable: false,
     },
-    'deep inside': { design: withBrick('/data/glusterfs/gv0/brick/a/b'), blames: ['brick-3'] },
-    'around the other': { design: withBrick('/data/glusterfs/gv0'), blames: ['brick-1'] },
+    'deep inside': { design: withBrick('/data/glusterfs/gv0/brick/a/b'), reports: ['brick-3'] },
+    'around the other': { design: withBrick('/data/glusterfs/gv0'), reports: ['brick-1'] },
   },
   good: {
     apart: template('glusterfs'),

@@ -1,7 +1,7 @@
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
+import { formatName, formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 import { pathsAbove } from '../pathsAbove.ts';
 
 export const rule = defineRule({
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (around.length === 0) return [];
     return [
       {
-        message: `${sayPlaced(brick, index)} at ${brick.path} of ${sayName(index, brick.serverId)} lies inside ${sayNames(around)}, which glusterd refuses.`,
+        message: `${formatQualifiedName(brick, index)} at ${brick.path} of ${formatName(index, brick.serverId)} lies inside ${formatNames(around)}, which glusterd refuses.`,
         related: around.map(({ id }) => id),
       },
     ];

@@ -1,8 +1,8 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Disk } from '../../../common/index.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-not-xfs',
@@ -20,7 +20,7 @@ export const rule = defineRule({
   check(brick, { index }) {
     if (brick.format === undefined || brick.format === 'xfs') return [];
     const disk = index.find(Disk, brick.backingId);
-    const name = sayPlaced(brick, index);
+    const name = formatQualifiedName(brick, index);
     return [
       {
         message: `${name} lies on ${brick.format}; most of the tests and advice for GlusterFS are about XFS.`,

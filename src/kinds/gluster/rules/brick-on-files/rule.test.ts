@@ -1,6 +1,6 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const onVolume = extend('glusterfs', (build) => {
@@ -24,12 +24,12 @@ ruleCases(rule, {
   bad: {
     'on another volume': {
       design: change(onVolume, { 'brick-1': { backingId: 'gluster-volume-gv1' } }),
-      blames: ['brick-1'],
+      reports: ['brick-1'],
     },
     'on a filesystem': {
       design: change(onFilesystem, { 'brick-1': { backingId: 'filesystem-disk-gluster1-vdb' } }),
-      blames: ['brick-1'],
-      says: /on XFS, which offers files/,
+      reports: ['brick-1'],
+      message: /on XFS, which offers files/,
       fixable: false,
     },
   },

@@ -1,6 +1,6 @@
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-on-files',
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (!backing || onCycle.has(backing.id) || offerOf(backing.id, brick.serverId).medium !== 'file') return [];
     return [
       {
-        message: `${sayPlaced(brick, index)} lies on ${backing.name}, which offers files; a brick is made on a block device.`,
+        message: `${formatQualifiedName(brick, index)} lies on ${backing.name}, which offers files; a brick is made on a block device.`,
         related: [backing.id],
       },
     ];

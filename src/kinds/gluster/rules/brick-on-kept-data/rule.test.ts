@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'data to keep': {
       design: change('glusterfs', { 'disk-gluster1-vdb': { content: 'keep' } }),
-      blames: ['brick-1'],
-      says: /Data Disk of GlusterFS Node 1/,
+      reports: ['brick-1'],
+      message: /Data Disk of GlusterFS Node 1/,
       fixable: false,
     },
   },

@@ -1,7 +1,7 @@
+import { formatName, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Disk } from '../../../common/index.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-on-kept-data',
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (disk?.content !== 'keep') return [];
     return [
       {
-        message: `${sayPlaced(brick, index)} is made on ${disk.name} of ${sayName(index, disk.serverId)}, whose data is to be kept: a new brick wants a fresh filesystem and an empty directory.`,
+        message: `${formatQualifiedName(brick, index)} is made on ${disk.name} of ${formatName(index, disk.serverId)}, whose data is to be kept: a new brick wants a fresh filesystem and an empty directory.`,
         related: [disk.id],
       },
     ];

@@ -1,6 +1,6 @@
-import { addOneBrick } from '../../../../../tests/addOneBrick.ts';
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { addOneBrick } from '../../../../../tests/support/addOneBrick.ts';
 import { rule } from './rule.ts';
 
 const withDrbd = extend('glusterfs', (build) => {
@@ -16,14 +16,14 @@ ruleCases(rule, {
   bad: {
     'on DRBD': {
       design: change(withDrbd, { 'brick-1': { backingId: 'drbd-r0-volume-0' } }),
-      blames: ['brick-1'],
-      says: /lies on r0\/0, which the cluster manager has to activate on/,
+      reports: ['brick-1'],
+      message: /lies on r0\/0, which the cluster manager has to activate on/,
       fixable: false,
     },
     'on a logical volume that moves': {
       design: onMovingVolume,
-      blames: ['brick-gv0'],
-      says: /on Kolab Server 1 before the brick can start\.$/,
+      reports: ['brick-gv0'],
+      message: /on Kolab Server 1 before the brick can start\.$/,
     },
   },
   good: {

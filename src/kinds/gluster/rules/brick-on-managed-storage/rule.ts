@@ -1,6 +1,6 @@
+import { formatName, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-on-managed-storage',
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (paths.needs(backing.id).length === 0) return [];
     return [
       {
-        message: `${sayPlaced(brick, index)} lies on ${backing.name}, which the cluster manager has to activate on ${sayName(index, brick.serverId)} before the brick can start.`,
+        message: `${formatQualifiedName(brick, index)} lies on ${backing.name}, which the cluster manager has to activate on ${formatName(index, brick.serverId)} before the brick can start.`,
         related: [backing.id],
       },
     ];

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'on the OS disk': {
       design: change('glusterfs', { 'brick-1': { backingId: 'disk-gluster1-os' } }),
-      blames: ['brick-1'],
+      reports: ['brick-1'],
     },
   },
   good: {

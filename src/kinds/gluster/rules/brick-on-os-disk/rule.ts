@@ -1,7 +1,7 @@
+import { formatName, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Disk } from '../../../common/index.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-on-os-disk',
@@ -21,7 +21,7 @@ export const rule = defineRule({
     if (disk?.purpose !== 'os') return [];
     return [
       {
-        message: `${sayPlaced(brick, index)} lies on ${disk.name} of ${sayName(index, disk.serverId)}, on which the server runs.`,
+        message: `${formatQualifiedName(brick, index)} lies on ${disk.name} of ${formatName(index, disk.serverId)}, on which the server runs.`,
         related: [disk.id],
       },
     ];

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'both at one place': {
       design: change('glusterfs', { 'brick-2': { serverId: 'server-gluster1' } }),
-      blames: ['brick-1', 'brick-2'],
+      reports: ['brick-1', 'brick-2'],
     },
   },
   good: {

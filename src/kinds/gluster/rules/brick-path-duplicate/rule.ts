@@ -1,7 +1,7 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-path-duplicate',
@@ -21,11 +21,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${sayPlaced(brick, index)} is at ${brick.path}, and so is ${sayNames(others)} on the same server.`,
+        message: `${formatQualifiedName(brick, index)} is at ${brick.path}, and so is ${formatNames(others)} on the same server.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Brick, ({ serverId, path }) => (path === '' ? [] : [`${serverId} ${path}`]));
+const findSharers = findDuplicates(Brick, ({ serverId, path }) => (path === '' ? [] : [`${serverId} ${path}`]));

@@ -1,7 +1,7 @@
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { isBrickPath } from '../../configs/brickPlaces.ts';
-import { Brick } from '../../elements.ts';
+import { isBrickPath } from '../../generate/config/brickPlaces.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-path-malformed',
@@ -17,7 +17,7 @@ export const rule = defineRule({
   ],
   appliesTo: [Brick],
   check(brick, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: brick,
       index,
       field: 'path',

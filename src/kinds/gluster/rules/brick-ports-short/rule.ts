@@ -1,9 +1,30 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { byName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { brickPorts } from '../../configs/glusterdVol.ts';
-import { busiestPeers } from '../busiestPeers.ts';
-import { Pool } from '../../elements.ts';
+import { Server } from '../../../common/index.ts';
+import { brickPorts } from '../../generate/config/glusterdVol.ts';
+import { Brick, GlusterVolume, Pool } from '../../model/elements.ts';
+
+/** More are not named; it keeps what is said short. */
+const MAX_NAMED = 4;
+
+/** How many bricks of the pool's volumes the busiest server has, and which servers have as many; sorted by name. */
+function busiestPeers(
+  pool: Pool,
+  index: DesignIndex,
+): { readonly servers: readonly Server[]; readonly bricks: number } {
+  const counts = new Map<string, number>();
+  for (const volume of index.by(GlusterVolume, 'poolId', pool.id)) {
+    for (const { serverId } of index.by(Brick, 'volumeId', volume.id)) {
+      counts.set(serverId, (counts.get(serverId) ?? 0) + 1);
+    }
+  }
+  const bricks = [...counts.values()].reduce((most, count) => Math.max(most, count), 0);
+  const busiest = [...counts].filter(([, count]) => count === bricks);
+  const servers = byName(busiest.flatMap(([id]) => index.find(Server, id) ?? [])).slice(0, MAX_NAMED);
+  return { servers, bricks };
+}
 
 export const rule = defineRule({
   id: 'gluster/brick-ports-short',
@@ -23,7 +44,8 @@ export const rule = defineRule({
     const ports = Math.max(0, Math.min(last, LAST_PORT) - first + 1);
     const { servers, bricks } = busiestPeers(pool, index);
     if (ports >= Math.max(1, bricks)) return [];
-    const need = bricks === 0 ? '' : `, and ${sayNames(servers)} serves ${bricks} ${bricks === 1 ? 'brick' : 'bricks'}`;
+    const need =
+      bricks === 0 ? '' : `, and ${formatNames(servers)} serves ${bricks} ${bricks === 1 ? 'brick' : 'bricks'}`;
     return [
       {
         message: `${pool.name} has ${ports} brick ${ports === 1 ? 'port' : 'ports'}, from ${first} to ${last}${need}.`,

@@ -6,12 +6,12 @@ ruleCases(rule, {
   bad: {
     'both are first': {
       design: change('glusterfs', { 'brick-2': { position: 0 } }),
-      blames: ['brick-1', 'brick-2'],
+      reports: ['brick-1', 'brick-2'],
       fixable: true,
     },
     'on one server, where the order matters': {
       design: change('glusterfs', { 'brick-2': { position: 0, serverId: 'server-gluster1' } }),
-      blames: ['brick-1', 'brick-2'],
+      reports: ['brick-1', 'brick-2'],
       fixable: false,
     },
   },

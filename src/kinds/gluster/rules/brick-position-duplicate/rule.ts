@@ -1,10 +1,10 @@
 import type { ElementId } from '../../../../core/model/element.ts';
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-position-duplicate',
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${sayPlaced(brick, index)} has the position ${brick.position}, which ${sayNames(others)} has too.`,
+        message: `${formatQualifiedName(brick, index)} has the position ${brick.position}, which ${formatNames(others)} has too.`,
         related: others.map(({ id }) => id),
         // Where a server has several bricks, the order decides whether copies share it: that is the author's to say.
         fix: crowdedVolumes(index).has(brick.volumeId)
@@ -51,4 +51,4 @@ const crowdedVolumes = perIndex((index) => {
   return crowded;
 });
 
-const findSharers = sharing(Brick, ({ volumeId, position }) => [`${volumeId} ${position}`]);
+const findSharers = findDuplicates(Brick, ({ volumeId, position }) => [`${volumeId} ${position}`]);

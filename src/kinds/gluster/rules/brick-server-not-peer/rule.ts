@@ -1,10 +1,10 @@
-import { type Edit, nextOrder, putElement } from '../../../../core/edits/edit.ts';
+import { nextOrder, putElement, type Edit } from '../../../../core/edits/edit.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
-import { type ElementId, isA } from '../../../../core/model/element.ts';
+import { isA, type ElementId } from '../../../../core/model/element.ts';
+import { formatName, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Address } from '../../../common/index.ts';
-import { Brick, GlusterVolume, Peer, Pool } from '../../elements.ts';
+import { Brick, GlusterVolume, Peer, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-server-not-peer',
@@ -22,15 +22,15 @@ export const rule = defineRule({
     const volume = index.find(GlusterVolume, brick.volumeId);
     const peers = index.by(Peer, 'serverId', brick.serverId);
     if (!volume || peers.some(({ poolId }) => poolId === volume.poolId)) return [];
-    const server = sayName(index, brick.serverId);
+    const server = formatName(index, brick.serverId);
     return [
       {
-        message: `${sayPlaced(brick, index)} lies on ${server}, which is no peer of ${sayName(index, volume.poolId)}.`,
+        message: `${formatQualifiedName(brick, index)} lies on ${server}, which is no peer of ${formatName(index, volume.poolId)}.`,
         related: [brick.serverId, volume.poolId],
         fix:
           peers.length === 0 && isInReach(brick.serverId, volume.poolId, index) && !makesRiskyPair(volume.poolId, index)
             ? {
-                label: `Add ${server} to ${sayName(index, volume.poolId)}`,
+                label: `Add ${server} to ${formatName(index, volume.poolId)}`,
                 edit: addPeer(volume.poolId, brick.serverId),
               }
             : undefined,

@@ -1,15 +1,15 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Peer, Brick } from '../../elements.ts';
-import { GIB } from '../../../../../src/templates/builder.ts';
+import { GIB } from '../../../../templates/builder.ts';
+import { Brick, Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'one is smaller': {
       design: change('glusterfs', { 'disk-gluster2-vdb': { size: 400 * GIB } }),
-      blames: ['gluster-volume-gv0'],
-      says: /400 GiB to 500 GiB/,
+      reports: ['gluster-volume-gv0'],
+      message: /400 GiB to 500 GiB/,
     },
   },
   good: {

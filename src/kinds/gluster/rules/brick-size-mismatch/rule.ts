@@ -1,7 +1,7 @@
 import { printSize } from '../../../../core/model/size.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { brickSetsOf } from '../../brickSets.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { brickSetsOf } from '../../model/brickSets.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 import { hasClearOrder } from '../hasClearOrder.ts';
 
 export const rule = defineRule({

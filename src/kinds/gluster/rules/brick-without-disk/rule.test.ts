@@ -4,7 +4,7 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    'no disk': { design: change('glusterfs', { 'brick-1': { backingId: undefined } }), blames: ['brick-1'] },
+    'no disk': { design: change('glusterfs', { 'brick-1': { backingId: undefined } }), reports: ['brick-1'] },
   },
   good: {
     'a disk for each': template('glusterfs'),

@@ -1,6 +1,6 @@
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-without-disk',
@@ -15,6 +15,6 @@ export const rule = defineRule({
   ],
   appliesTo: [Brick],
   check(brick, { index }) {
-    return index.get(brick.backingId) ? [] : [{ message: `${sayPlaced(brick, index)} has no disk.` }];
+    return index.get(brick.backingId) ? [] : [{ message: `${formatQualifiedName(brick, index)} has no disk.` }];
   },
 });

@@ -1,6 +1,6 @@
-import { glusterDesign, type GlusterDesign } from '../../../../../tests/glusterDesign.ts';
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { glusterDesign, type GlusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const REPLICA: GlusterDesign = { form: 'replicate', bricks: 3 };
@@ -14,18 +14,18 @@ ruleCases(rule, {
   bad: {
     'one of three copies on a single disk': {
       design: disks(REPLICA, 'none'),
-      blames: ['gv0'],
-      says: /takes Brick 1 of gv0 away/,
+      reports: ['gv0'],
+      message: /takes Brick 1 of gv0 away/,
       fixable: false,
     },
     'RAID 0 is no better': {
       design: disks(REPLICA, 'raid-0', 'none'),
-      blames: ['gv0'],
-      says: /takes Brick 1 and Brick 2/,
+      reports: ['gv0'],
+      message: /takes Brick 1 and Brick 2/,
     },
     'two fragments to spare': {
       design: disks({ form: 'disperse', bricks: 6, redundancy: 2 }, 'none'),
-      blames: ['gv0'],
+      reports: ['gv0'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { GlusterVolume } from '../../elements.ts';
-import { spareCopies } from '../../spareCopies.ts';
+import { GlusterVolume } from '../../model/elements.ts';
+import { spareCopies } from '../../model/spareCopies.ts';
 import { fragileBricks } from '../fragileBricks.ts';
 
 export const rule = defineRule({
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (fragile.length === 0 || spareCopies(volume) < 2) return [];
     return [
       {
-        message: `A single lost disk takes ${sayNames(fragile)} of ${volume.name} away; the whole brick is then healed over the network.`,
+        message: `A single lost disk takes ${formatNames(fragile)} of ${volume.name} away; the whole brick is then healed over the network.`,
         related: fragile.map(({ id }) => id),
       },
     ];

@@ -1,8 +1,8 @@
-import { addOneBrick } from '../../../../../tests/addOneBrick.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Brick } from '../../elements.ts';
+import { addOneBrick } from '../../../../../tests/support/addOneBrick.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
+import { Brick } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const one = () => glusterDesign({ form: 'distribute', bricks: 2, setSize: 1 });
@@ -20,13 +20,13 @@ ruleCases(rule, {
   bad: {
     'two disks of a server, both with a directory "brick"': {
       design: two,
-      blames: ['gv0'],
-      says: /^Brick 1 and Brick 3 on n1 are told apart only by \/dev\/vdb and \/dev\/vdc/,
+      reports: ['gv0'],
+      message: /^Brick 1 and Brick 3 on n1 are told apart only by \/dev\/vdb and \/dev\/vdc/,
       fixable: true,
     },
     'they hold files already': {
       design: change(two, { 'disk-n1-vdc': { content: 'in-use' } }),
-      blames: ['gv0'],
+      reports: ['gv0'],
       fixable: false,
     },
   },

@@ -1,10 +1,10 @@
 import { patchElement, type Edit } from '../../../../core/edits/edit.ts';
 import { groupBy } from '../../../../core/model/groupBy.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
 import { Disk, isKernelName } from '../../../common/index.ts';
-import { bricksOf } from '../../brickSets.ts';
-import { type Brick, GlusterVolume } from '../../elements.ts';
+import { bricksOf } from '../../model/brickSets.ts';
+import { GlusterVolume, type Brick } from '../../model/elements.ts';
 import { isInUse } from '../isInUse.ts';
 
 export const rule = defineRule({
@@ -30,12 +30,12 @@ export const rule = defineRule({
       const disks = alike.map(({ backingId }) => index.find(Disk, backingId)?.device ?? '');
       return [
         {
-          message: `${sayNames(alike)} on ${sayName(index, first.serverId)} are told apart only by ${disks.join(' and ')}, which may change places at a boot: each then has the files of the other.`,
+          message: `${formatNames(alike)} on ${formatName(index, first.serverId)} are told apart only by ${disks.join(' and ')}, which may change places at a boot: each then has the files of the other.`,
           related: alike.map(({ id }) => id),
           fix: alike.some((brick) => isInUse(brick, index))
             ? undefined
             : {
-                label: `Number the directories of the bricks on ${sayName(index, first.serverId)}`,
+                label: `Number the directories of the bricks on ${formatName(index, first.serverId)}`,
                 edit: numberPaths(alike),
               },
         },

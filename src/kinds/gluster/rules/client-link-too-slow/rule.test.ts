@@ -11,24 +11,25 @@ ruleCases(rule, {
   bad: {
     'a little too much, here and after a move': {
       design: writes(501),
-      blames: both,
-      says: /^With all services .* Kolab Server [12] sends 1002 Mbit\/s to the bricks of gv0, .* storage carries 1000\.$/,
+      reports: both,
+      message:
+        /^With all services .* Kolab Server [12] sends 1002 Mbit\/s to the bricks of gv0, .* storage carries 1000\.$/,
       fixable: false,
     },
     'a service that stays': {
       design: writes(501, { 'service-imap': { writeRate: 501, standbyIds: [] } }),
-      blames: both.slice(0, 1),
+      reports: both.slice(0, 1),
     },
-    'two services together': { design: writes(300, { 'service-smtp': { writeRate: 201 } }), blames: both },
+    'two services together': { design: writes(300, { 'service-smtp': { writeRate: 201 } }), reports: both },
     'three copies': {
       design: writes(334, { 'gluster-volume-gv0': { setSize: 3 } }),
-      blames: both,
-      says: /1002 Mbit/,
+      reports: both,
+      message: /1002 Mbit/,
     },
     'fragments and their redundancy': {
       design: writes(667, { 'gluster-volume-gv0': { form: 'disperse', setSize: 3, redundancy: 1 } }),
-      blames: both,
-      says: /1001 Mbit/,
+      reports: both,
+      message: /1001 Mbit/,
     },
   },
   good: {

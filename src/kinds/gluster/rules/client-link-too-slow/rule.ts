@@ -1,10 +1,10 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { dataMountOf, homesOf, Mount, Network, Service } from '../../../common/index.ts';
-import { GlusterVolume, Pool } from '../../elements.ts';
-import { writeFactor } from '../../writeFactor.ts';
+import { candidateServersOf, dataMountOf, Mount, Network, Service } from '../../../common/index.ts';
+import { GlusterVolume, Pool } from '../../model/elements.ts';
+import { writeFactor } from '../../model/writeFactor.ts';
 
 export const rule = defineRule({
   id: 'gluster/client-link-too-slow',
@@ -27,12 +27,12 @@ export const rule = defineRule({
     const network = index.find(Network, index.find(Pool, volume?.poolId)?.networkId);
     if (!volume || network?.speed === undefined) return [];
     const { speed } = network;
-    return homesOf(mount).flatMap((serverId) => {
+    return candidateServersOf(mount).flatMap((serverId) => {
       const rate = (writeRates(index).get(`${mount.id} ${serverId}`) ?? 0) * writeFactor(volume);
       if (rate <= speed) return [];
       return [
         {
-          message: `With all services that may run there, ${sayName(index, serverId)} sends ${Math.round(rate)} Mbit/s to the bricks of ${volume.name}, counting each copy, and ${network.name} carries ${speed}.`,
+          message: `With all services that may run there, ${formatName(index, serverId)} sends ${Math.round(rate)} Mbit/s to the bricks of ${volume.name}, counting each copy, and ${network.name} carries ${speed}.`,
           related: [serverId, network.id],
         },
       ];
@@ -45,7 +45,7 @@ const writeRates = perIndex((index: DesignIndex): ReadonlyMap<string, number> =>
   const rates = new Map<string, number>();
   for (const service of index.all(Service)) {
     if (service.writeRate === undefined) continue;
-    for (const serverId of homesOf(service)) {
+    for (const serverId of candidateServersOf(service)) {
       const key = `${dataMountOf(service, serverId, index)?.id ?? ''} ${serverId}`;
       rates.set(key, (rates.get(key) ?? 0) + service.writeRate);
     }

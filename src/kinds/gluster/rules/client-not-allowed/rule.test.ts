@@ -12,28 +12,32 @@ ruleCases(rule, {
   bad: {
     'one of two is on the list': {
       design: lists(['10.10.1.31']),
-      blames: ['mount-kolab2-srv-kolab'],
-      says: /^gv0 misses on its list of allowed clients Kolab Server 2;/,
+      reports: ['mount-kolab2-srv-kolab'],
+      message: /^gv0 misses on its list of allowed clients Kolab Server 2;/,
       fixable: true,
     },
-    'addresses of another network': { design: lists(['192.0.2.31', '192.0.2.32']), blames: both, fixable: true },
-    'a subnet beside': { design: lists(['10.10.2.0/24']), blames: both, fixable: true },
-    'a pattern beside': { design: lists(['10.10.2.*']), blames: both, fixable: true },
-    'the name of another server': { design: lists(['gluster1', '10.10.1.31']), blames: ['mount-kolab2-srv-kolab'] },
+    'addresses of another network': { design: lists(['192.0.2.31', '192.0.2.32']), reports: both, fixable: true },
+    'a subnet beside': { design: lists(['10.10.2.0/24']), reports: both, fixable: true },
+    'a pattern beside': { design: lists(['10.10.2.*']), reports: both, fixable: true },
+    'the name of another server': { design: lists(['gluster1', '10.10.1.31']), reports: ['mount-kolab2-srv-kolab'] },
     'refused, though allowed': {
       design: lists(['*'], ['10.10.1.32']),
-      blames: ['mount-kolab2-srv-kolab'],
-      says: /^gv0 has on its list of refused clients Kolab Server 2;/,
+      reports: ['mount-kolab2-srv-kolab'],
+      message: /^gv0 has on its list of refused clients Kolab Server 2;/,
       fixable: false,
     },
-    'refused, and nobody is allowed by name': { design: lists(undefined, ['10.10.1.*']), blames: both, fixable: false },
+    'refused, and nobody is allowed by name': {
+      design: lists(undefined, ['10.10.1.*']),
+      reports: both,
+      fixable: false,
+    },
     'a standby server is a client too': {
       design: change(lists(['10.10.1.31']), {
         'mount-kolab2-srv-kolab': null,
         'mount-kolab1-srv-kolab': { standbyIds: ['server-kolab2'] },
       }),
-      blames: ['mount-kolab1-srv-kolab'],
-      says: /clients Kolab Server 2;/,
+      reports: ['mount-kolab1-srv-kolab'],
+      message: /clients Kolab Server 2;/,
     },
   },
   good: {

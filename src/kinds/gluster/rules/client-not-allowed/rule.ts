@@ -1,13 +1,13 @@
-import { type Edit, patchElement } from '../../../../core/edits/edit.ts';
+import { patchElement, type Edit } from '../../../../core/edits/edit.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
-import { type ElementId, isA } from '../../../../core/model/element.ts';
+import { isA, type ElementId } from '../../../../core/model/element.ts';
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { canonicalAddress, homesOf, Mount, Server } from '../../../common/index.ts';
-import { coversAddress, isNameEntry } from '../../allowEntry.ts';
-import { addressesTowards } from '../../clientAddresses.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { candidateServersOf, canonicalAddress, Mount, Server } from '../../../common/index.ts';
+import { coversAddress, isNameEntry } from '../../model/allowEntry.ts';
+import { addressesTowards } from '../../model/clientAddresses.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/client-not-allowed',
@@ -26,11 +26,11 @@ export const rule = defineRule({
   check(mount, { index }) {
     const volume = index.find(GlusterVolume, mount.sourceId);
     if (!volume) return [];
-    const judged = homesOf(mount).map((id) => ({ id, verdict: verdictOn(id, volume, index) }));
+    const judged = candidateServersOf(mount).map((id) => ({ id, verdict: verdictOn(id, volume, index) }));
     return (['refused', 'not allowed'] as const).flatMap((verdict) => {
       const ids = judged.filter((each) => each.verdict === verdict).map(({ id }) => id);
       if (ids.length === 0) return [];
-      const names = sayNames(ids.map((id) => index.get(id)));
+      const names = formatNames(ids.map((id) => index.get(id)));
       const how =
         verdict === 'refused' ? 'has on its list of refused clients' : 'misses on its list of allowed clients';
       const missing = ids.flatMap((id) => addressesTowards(volume, id, index));

@@ -1,7 +1,7 @@
-import { addOneBrick } from '../../../../../tests/addOneBrick.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { addOneBrick } from '../../../../../tests/support/addOneBrick.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const three = () => glusterDesign({ form: 'replicate', bricks: 3 });
@@ -10,14 +10,14 @@ ruleCases(rule, {
   bad: {
     'on its own server': {
       design: change(three, { 'mount-k1-srv-mail': { serverId: 'server-n2' } }),
-      blames: ['mount-k1-srv-mail'],
-      says: /^gv0 is mounted on n2, beside a brick/,
+      reports: ['mount-k1-srv-mail'],
+      message: /^gv0 is mounted on n2, beside a brick/,
       fixable: false,
     },
     'on a server that it may move to': {
       design: change(three, { 'mount-k2-srv-mail': { standbyIds: ['server-k1', 'server-n1'] } }),
-      blames: ['mount-k2-srv-mail'],
-      says: /mounted on n1,/,
+      reports: ['mount-k2-srv-mail'],
+      message: /mounted on n1,/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { homesOf, Mount } from '../../../common/index.ts';
-import { Brick, GlusterVolume } from '../../elements.ts';
+import { candidateServersOf, Mount } from '../../../common/index.ts';
+import { Brick, GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/client-on-brick-server',
@@ -18,13 +18,13 @@ export const rule = defineRule({
   check(mount, { index }) {
     const volume = index.find(GlusterVolume, mount.sourceId);
     if (!volume) return [];
-    const both = homesOf(mount).filter((serverId) =>
+    const both = candidateServersOf(mount).filter((serverId) =>
       index.by(Brick, 'serverId', serverId).some(({ volumeId }) => volumeId === volume.id),
     );
     if (both.length === 0) return [];
     return [
       {
-        message: `${volume.name} is mounted on ${sayNames(both.map((id) => index.get(id)))}, beside a brick of it: one loss takes the service and a copy.`,
+        message: `${volume.name} is mounted on ${formatNames(both.map((id) => index.get(id)))}, beside a brick of it: one loss takes the service and a copy.`,
         related: both,
       },
     ];

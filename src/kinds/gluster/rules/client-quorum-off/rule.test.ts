@@ -1,6 +1,6 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Peer, Brick } from '../../elements.ts';
+import { Brick, Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -20,7 +20,7 @@ ruleCases(rule, {
         }),
         { 'gluster-volume-gv0': { form: 'replicate', setSize: 3, quorumType: 'none' } },
       ),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
       fixable: true,
     },
     'fixed at one': {
@@ -38,14 +38,14 @@ ruleCases(rule, {
         }),
         { 'gluster-volume-gv0': { form: 'replicate', setSize: 3, quorumType: 'fixed', quorumCount: 1 } },
       ),
-      blames: ['gluster-volume-gv0'],
-      says: /minority/,
+      reports: ['gluster-volume-gv0'],
+      message: /minority/,
       fixable: true,
     },
     'fixed at half of four': {
       design: change('glusterfs', { 'gluster-volume-gv0': { setSize: 4, quorumType: 'fixed', quorumCount: 2 } }),
-      blames: ['gluster-volume-gv0'],
-      says: /minority/,
+      reports: ['gluster-volume-gv0'],
+      message: /minority/,
       fixable: true,
     },
   },

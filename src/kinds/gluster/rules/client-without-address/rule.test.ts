@@ -7,14 +7,14 @@ ruleCases(rule, {
   bad: {
     'it is not in the network': {
       design: change('glusterfs', { 'address-kolab2-storage': null }),
-      blames: ['mount-kolab2-srv-kolab'],
-      says: /Kolab Server 2/,
+      reports: ['mount-kolab2-srv-kolab'],
+      message: /Kolab Server 2/,
       fixable: false,
     },
     'over no network at all': {
       design: change('glusterfs', { 'gluster-pool': { networkId: undefined }, 'address-kolab2-storage': null }),
-      blames: ['mount-kolab2-srv-kolab'],
-      says: /has no address in a network of each of its bricks\.$/,
+      reports: ['mount-kolab2-srv-kolab'],
+      message: /has no address in a network of each of its bricks\.$/,
     },
     'one brick is out of reach': {
       design: change(
@@ -28,7 +28,7 @@ ruleCases(rule, {
         }),
         { 'gluster-pool': { networkId: undefined }, 'address-gluster2-storage': null },
       ),
-      blames: ['mount-kolab1-srv-kolab', 'mount-kolab2-srv-kolab'],
+      reports: ['mount-kolab1-srv-kolab', 'mount-kolab2-srv-kolab'],
     },
   },
   good: {

@@ -1,10 +1,10 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { Address, homesOf, isConnected, Mount } from '../../../common/index.ts';
-import { Brick, GlusterVolume, Pool } from '../../elements.ts';
+import { Address, candidateServersOf, isConnected, Mount } from '../../../common/index.ts';
+import { Brick, GlusterVolume, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/client-without-address',
@@ -22,13 +22,13 @@ export const rule = defineRule({
     const volume = index.find(GlusterVolume, mount.sourceId);
     if (!volume) return [];
     const networkId = index.find(Pool, volume.poolId)?.networkId;
-    const strangers = homesOf(mount).filter((serverId) =>
+    const strangers = candidateServersOf(mount).filter((serverId) =>
       networkId === undefined ? !reachesAll(serverId, volume, index) : !isAt(serverId, networkId, index),
     );
     if (strangers.length === 0) return [];
     return [
       {
-        message: `${sayNames(strangers.map((id) => index.get(id)))} mounts ${volume.name} and has no address in ${networkId === undefined ? 'a network of each of its bricks' : `${sayName(index, networkId)}, where its bricks are`}.`,
+        message: `${formatNames(strangers.map((id) => index.get(id)))} mounts ${volume.name} and has no address in ${networkId === undefined ? 'a network of each of its bricks' : `${formatName(index, networkId)}, where its bricks are`}.`,
         related: [volume.id, ...strangers],
       },
     ];

@@ -1,6 +1,6 @@
-import { glusterDesign, type GlusterDesign } from '../../../../../tests/glusterDesign.ts';
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { glusterDesign, type GlusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const REPLICA: GlusterDesign = { form: 'replicate', bricks: 3 };
@@ -14,20 +14,23 @@ ruleCases(rule, {
   bad: {
     'two copies': {
       design: disks({ ...REPLICA, bricks: 2 }, 'none'),
-      blames: ['gv0'],
-      says: /takes Brick 1 of gv0 away, and nothing is left to spare/,
+      reports: ['gv0'],
+      message: /takes Brick 1 of gv0 away, and nothing is left to spare/,
       fixable: false,
     },
     'two copies and an arbiter': {
       design: disks({ form: 'arbiter', bricks: 3 }, 'raid-6', 'raid-0'),
-      blames: ['gv0'],
-      says: /takes Brick 2 of gv0 away, and the other copy is the only one/,
+      reports: ['gv0'],
+      message: /takes Brick 2 of gv0 away, and the other copy is the only one/,
     },
-    'one fragment to spare': { design: disks({ form: 'disperse', bricks: 3, redundancy: 1 }, 'none'), blames: ['gv0'] },
+    'one fragment to spare': {
+      design: disks({ form: 'disperse', bricks: 3, redundancy: 1 }, 'none'),
+      reports: ['gv0'],
+    },
     'no copies': {
       design: disks({ form: 'distribute', bricks: 2 }, 'none'),
-      blames: ['gv0'],
-      says: /its files are gone/,
+      reports: ['gv0'],
+      message: /its files are gone/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { GlusterVolume } from '../../elements.ts';
-import { spareCopies } from '../../spareCopies.ts';
+import { GlusterVolume } from '../../model/elements.ts';
+import { spareCopies } from '../../model/spareCopies.ts';
 import { fragileBricks } from '../fragileBricks.ts';
 
 export const rule = defineRule({
@@ -18,7 +18,7 @@ export const rule = defineRule({
     const left = LEFT[volume.form === 'arbiter' ? 'arbiter' : spareCopies(volume) === 1 ? 'none' : 'lost'];
     return [
       {
-        message: `A single lost disk takes ${sayNames(fragile)} of ${volume.name} away, and ${left}.`,
+        message: `A single lost disk takes ${formatNames(fragile)} of ${volume.name} away, and ${left}.`,
         related: fragile.map(({ id }) => id),
       },
     ];

@@ -4,17 +4,17 @@ import { rule } from './rule.ts';
 
 const on = (network: Record<string, unknown>, volume: Record<string, unknown> = {}) =>
   change('glusterfs', { 'network-storage': network, 'gluster-volume-gv0': volume });
-const blames = ['gluster-volume-gv0'];
+const reports = ['gluster-volume-gv0'];
 
 ruleCases(rule, {
   bad: {
     'others are on it': {
       design: on({ trust: 'shared' }),
-      blames,
-      says: /^The files of gv0 cross storage in plain/,
+      reports,
+      message: /^The files of gv0 cross storage in plain/,
       fixable: false,
     },
-    'told to go in plain': { design: on({ trust: 'shared' }, { encryption: 'off' }), blames },
+    'told to go in plain': { design: on({ trust: 'shared' }, { encryption: 'off' }), reports },
   },
   good: {
     'not told': template('glusterfs'),

@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Network } from '../../../common/index.ts';
-import { GlusterVolume, Pool } from '../../elements.ts';
+import { GlusterVolume, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/data-in-plain',

@@ -1,18 +1,18 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Peer, Brick } from '../../elements.ts';
+import { Brick, Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     '3 + 2': {
       design: change('glusterfs', { 'gluster-volume-gv0': { form: 'disperse', setSize: 5, redundancy: 2 } }),
-      blames: ['gluster-volume-gv0'],
-      says: /3 bricks/,
+      reports: ['gluster-volume-gv0'],
+      message: /3 bricks/,
     },
     '3 + 1': {
       design: change('glusterfs', { 'gluster-volume-gv0': { form: 'disperse', setSize: 4, redundancy: 1 } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
   },
   good: {

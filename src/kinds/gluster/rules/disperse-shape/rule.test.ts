@@ -1,25 +1,25 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Peer, Brick } from '../../elements.ts';
+import { Brick, Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'half of them': {
       design: change('glusterfs', { 'gluster-volume-gv0': { form: 'disperse', setSize: 4, redundancy: 2 } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
     'no redundancy': {
       design: change('glusterfs', { 'gluster-volume-gv0': { form: 'disperse', setSize: 3, redundancy: 0 } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
     'two bricks': {
       design: change('glusterfs', { 'gluster-volume-gv0': { form: 'disperse', setSize: 2, redundancy: 1 } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
     '17 for data': {
       design: change('glusterfs', { 'gluster-volume-gv0': { form: 'disperse', setSize: 18, redundancy: 1 } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
   },
   good: {

@@ -1,6 +1,6 @@
 import { extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const holding = (form: 'disperse' | 'replicate', role: 'imap' | 'web' | 'database', path = '/srv/mail/data') =>
@@ -13,8 +13,8 @@ const holding = (form: 'disperse' | 'replicate', role: 'imap' | 'web' | 'databas
 
 ruleCases(rule, {
   bad: {
-    mail: { design: holding('disperse', 'imap'), blames: ['gv0'], says: /IMAP.*3 bricks/, fixable: false },
-    'a database': { design: holding('disperse', 'database'), blames: ['gv0'], says: /Database/ },
+    mail: { design: holding('disperse', 'imap'), reports: ['gv0'], message: /IMAP.*3 bricks/, fixable: false },
+    'a database': { design: holding('disperse', 'database'), reports: ['gv0'], message: /Database/ },
   },
   good: {
     'pages of a web server': holding('disperse', 'web'),

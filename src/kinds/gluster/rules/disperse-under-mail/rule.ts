@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { type Service, servicesOn } from '../../../common/index.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { servicesOn, type Service } from '../../../common/index.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/disperse-under-mail',
@@ -25,8 +25,8 @@ export const rule = defineRule({
     if (services.length === 0) return [];
     return [
       {
-        message: `${volume.name} is dispersed and holds the data of ${sayNames(services)}: every small write reads and writes a whole stripe on ${volume.setSize} bricks.`,
-        related: services.slice(0, MOST_RELATED).map(({ id }) => id),
+        message: `${volume.name} is dispersed and holds the data of ${formatNames(services)}: every small write reads and writes a whole stripe on ${volume.setSize} bricks.`,
+        related: services.slice(0, MAX_RELATED).map(({ id }) => id),
       },
     ];
   },
@@ -36,4 +36,4 @@ export const rule = defineRule({
 const SMALL_WRITES: readonly Service['role'][] = ['imap', 'smtp', 'ldap', 'database'];
 
 /** More are not named as related, so that the check stays linear. */
-const MOST_RELATED = 9;
+const MAX_RELATED = 9;

@@ -1,5 +1,5 @@
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const volume =
@@ -12,9 +12,9 @@ const volume =
 
 ruleCases(rule, {
   bad: {
-    'the newest': { design: volume('mtime'), blames: ['gv0'], says: /by mtime/, fixable: true },
-    'the majority': { design: volume('majority'), blames: ['gv0'], says: /by majority/, fixable: true },
-    'with an arbiter': { design: volume('size', 'arbiter'), blames: ['gv0'], fixable: true },
+    'the newest': { design: volume('mtime'), reports: ['gv0'], message: /by mtime/, fixable: true },
+    'the majority': { design: volume('majority'), reports: ['gv0'], message: /by majority/, fixable: true },
+    'with an arbiter': { design: volume('size', 'arbiter'), reports: ['gv0'], fixable: true },
   },
   good: {
     none: volume('none'),

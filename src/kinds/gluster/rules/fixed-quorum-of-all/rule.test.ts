@@ -1,6 +1,6 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const fixed = (bricks: number, quorumCount?: number) => () =>
@@ -13,8 +13,8 @@ const fixed = (bricks: number, quorumCount?: number) => () =>
 
 ruleCases(rule, {
   bad: {
-    'two of two': { design: fixed(2, 2), blames: ['gv0'], says: /all 2 bricks/, fixable: false },
-    'three of three': { design: fixed(3, 3), blames: ['gv0'], fixable: true },
+    'two of two': { design: fixed(2, 2), reports: ['gv0'], message: /all 2 bricks/, fixable: false },
+    'three of three': { design: fixed(3, 3), reports: ['gv0'], fixable: true },
   },
   good: {
     'two of three': fixed(3, 2),

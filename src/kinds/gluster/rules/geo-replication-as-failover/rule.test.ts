@@ -8,8 +8,8 @@ ruleCases(rule, {
   bad: {
     'to take over': {
       design: geo('failover'),
-      blames: ['gluster-volume-gv0'],
-      says: /take over when it fails/,
+      reports: ['gluster-volume-gv0'],
+      message: /take over when it fails/,
       fixable: false,
     },
   },

@@ -8,8 +8,8 @@ ruleCases(rule, {
   bad: {
     'written in both places': {
       design: geo('both-ways'),
-      blames: ['gluster-volume-gv0'],
-      says: /one way and overwrites/,
+      reports: ['gluster-volume-gv0'],
+      message: /one way and overwrites/,
       fixable: false,
     },
   },

@@ -13,8 +13,8 @@ ruleCases(rule, {
   bad: {
     'nobody is told': {
       design: told('none', 'none'),
-      blames: ['gluster-volume-gv0'],
-      says: /with bricks of gv0 alerts anybody/,
+      reports: ['gluster-volume-gv0'],
+      message: /with bricks of gv0 alerts anybody/,
       fixable: false,
     },
   },

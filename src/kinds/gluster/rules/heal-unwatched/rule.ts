@@ -1,8 +1,8 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Server } from '../../../common/index.ts';
-import { bricksOf } from '../../brickSets.ts';
-import { GlusterVolume } from '../../elements.ts';
-import { spareCopies } from '../../spareCopies.ts';
+import { bricksOf } from '../../model/brickSets.ts';
+import { GlusterVolume } from '../../model/elements.ts';
+import { spareCopies } from '../../model/spareCopies.ts';
 
 export const rule = defineRule({
   id: 'gluster/heal-unwatched',
@@ -23,11 +23,11 @@ export const rule = defineRule({
     return [
       {
         message: `No server with bricks of ${volume.name} alerts anybody: clients go on with one copy less, and nobody notices until the next one goes.`,
-        related: silent.slice(0, MOST_NAMED),
+        related: silent.slice(0, MAX_NAMED),
       },
     ];
   },
 });
 
 /** More servers than these are not named as related. */
-const MOST_NAMED = 8;
+const MAX_NAMED = 8;

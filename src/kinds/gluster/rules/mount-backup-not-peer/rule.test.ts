@@ -3,31 +3,31 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 const options = (...list: string[]) => change('glusterfs', { 'mount-kolab1-srv-kolab': { options: list } });
-const blames = ['mount-kolab1-srv-kolab'];
+const reports = ['mount-kolab1-srv-kolab'];
 
 ruleCases(rule, {
   bad: {
     'a server outside the pool': {
       design: options('backup-volfile-servers=gluster2:kolab2'),
-      blames,
-      says: /falls back to kolab2, outside GlusterFS/,
+      reports,
+      message: /falls back to kolab2, outside GlusterFS/,
       fixable: true,
     },
     'the only one that is named': {
       design: options('backupvolfile-server=kolab2'),
-      blames,
-      says: /back to kolab2, outside/,
+      reports,
+      message: /back to kolab2, outside/,
       fixable: true,
     },
     'by the address of a server outside': {
       design: options('backup-volfile-servers=10.10.1.32:alias.example.org'),
-      blames,
-      says: /back to 10\.10\.1\.32, outside/,
+      reports,
+      message: /back to 10\.10\.1\.32, outside/,
       fixable: true,
     },
     'no pool left': {
       design: change(options('backup-volfile-servers=gluster2'), { 'gluster-peer-1': null, 'gluster-peer-2': null }),
-      blames,
+      reports,
     },
   },
   good: {

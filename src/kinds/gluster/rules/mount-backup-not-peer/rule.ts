@@ -1,14 +1,13 @@
-import { isA } from '../../../../core/model/element.ts';
 import { patchElement } from '../../../../core/edits/edit.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
-import type { ElementId } from '../../../../core/model/element.ts';
+import { isA, type ElementId } from '../../../../core/model/element.ts';
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
+import { formatName, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Address, Mount, Server } from '../../../common/index.ts';
-import { GlusterVolume, Peer } from '../../elements.ts';
-import { backupServersIn } from '../../mountOptions.ts';
+import { GlusterVolume, Peer } from '../../model/elements.ts';
+import { backupServersIn } from '../../model/mountOptions.ts';
 
 export const rule = defineRule({
   id: 'gluster/mount-backup-not-peer',
@@ -31,10 +30,10 @@ export const rule = defineRule({
     if (strangers.length === 0) return [];
     return [
       {
-        message: `${sayPlaced(mount, index)} falls back to ${strangers.slice(0, 4).join(', ')}, outside ${sayName(index, volume.poolId)}, where nothing is known of ${volume.name}.`,
+        message: `${formatQualifiedName(mount, index)} falls back to ${strangers.slice(0, 4).join(', ')}, outside ${formatName(index, volume.poolId)}, where nothing is known of ${volume.name}.`,
         related: [volume.poolId],
         fix: {
-          label: `Take ${strangers.slice(0, 4).join(', ')} out of what ${sayPlaced(mount, index)} falls back to`,
+          label: `Take ${strangers.slice(0, 4).join(', ')} out of what ${formatQualifiedName(mount, index)} falls back to`,
           edit: (design) => {
             const now = design.elements[mount.id];
             if (!isA(Mount, now)) return design;

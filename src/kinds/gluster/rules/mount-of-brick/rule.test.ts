@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'a client mounts a brick': {
       design: change('glusterfs', { 'mount-kolab1-srv-kolab': { sourceId: 'brick-1' } }),
-      blames: ['mount-kolab1-srv-kolab'],
-      says: /never reaches the other bricks/,
+      reports: ['mount-kolab1-srv-kolab'],
+      message: /never reaches the other bricks/,
       fixable: true,
     },
     'on a server without an address in the network of the pool': {
@@ -15,7 +15,7 @@ ruleCases(rule, {
         'mount-kolab1-srv-kolab': { sourceId: 'brick-1' },
         'address-kolab1-storage': null,
       }),
-      blames: ['mount-kolab1-srv-kolab'],
+      reports: ['mount-kolab1-srv-kolab'],
       fixable: false,
     },
   },

@@ -1,9 +1,9 @@
-import { type Edit, patchElement } from '../../../../core/edits/edit.ts';
-import { type ElementId, isA } from '../../../../core/model/element.ts';
+import { patchElement, type Edit } from '../../../../core/edits/edit.ts';
+import { isA, type ElementId } from '../../../../core/model/element.ts';
+import { formatName, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { homesOf, Mount } from '../../../common/index.ts';
-import { Brick } from '../../elements.ts';
+import { candidateServersOf, Mount } from '../../../common/index.ts';
+import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/mount-of-brick',
@@ -20,12 +20,12 @@ export const rule = defineRule({
   check(mount, { index, offerOf }) {
     const brick = index.find(Brick, mount.sourceId);
     if (!brick) return [];
-    const volume = sayName(index, brick.volumeId);
+    const volume = formatName(index, brick.volumeId);
     return [
       {
-        message: `${sayPlaced(mount, index)} mounts ${brick.name} itself; what is written there never reaches the other bricks of ${volume}.`,
+        message: `${formatQualifiedName(mount, index)} mounts ${brick.name} itself; what is written there never reaches the other bricks of ${volume}.`,
         related: [brick.id, brick.volumeId],
-        fix: homesOf(mount).every((serverId) => offerOf(brick.volumeId, serverId).access === 'read-write')
+        fix: candidateServersOf(mount).every((serverId) => offerOf(brick.volumeId, serverId).access === 'read-write')
           ? { label: `Mount ${volume} instead`, edit: mountVolume(mount.id, brick) }
           : undefined,
       },

@@ -1,10 +1,10 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { isA } from '../../../../core/model/element.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Mount } from '../../../common/index.ts';
-import { GlusterVolume } from '../../elements.ts';
-import { isMountOption } from '../../mountOptions.ts';
+import { GlusterVolume } from '../../model/elements.ts';
+import { isMountOption } from '../../model/mountOptions.ts';
 
 export const rule = defineRule({
   id: 'gluster/mount-option-unknown',
@@ -26,7 +26,7 @@ export const rule = defineRule({
     const shown = unknown.slice(0, 3).map((option) => JSON.stringify(option));
     return [
       {
-        message: `${sayPlaced(mount, index)} has the option ${shown.join(' and ')}, with which mount.glusterfs does not mount.`,
+        message: `${formatQualifiedName(mount, index)} has the option ${shown.join(' and ')}, with which mount.glusterfs does not mount.`,
         fix: {
           label: `Take ${shown.join(' and ')} out`,
           edit: (design) => {

@@ -1,6 +1,6 @@
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const three = () => glusterDesign({ form: 'replicate', bricks: 3 });
@@ -11,13 +11,13 @@ ruleCases(rule, {
   bad: {
     'no other server is named': {
       design: change(three, alone),
-      blames: ['gv0'],
-      says: /asked for gv0 by \/srv\/mail and \/srv\/mail;/,
+      reports: ['gv0'],
+      message: /asked for gv0 by \/srv\/mail and \/srv\/mail;/,
       fixable: true,
     },
     'one mount names servers by itself, the other does not': {
       design: change(three, { ...alone, 'mount-k1-srv-mail': { options: ['backup-volfile-servers=n2:n3'] } }),
-      blames: ['gv0'],
+      reports: ['gv0'],
       fixable: true,
     },
   },

@@ -1,14 +1,14 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Mount } from '../../../common/index.ts';
-import { bricksOf } from '../../brickSets.ts';
-import { GlusterVolume, Peer } from '../../elements.ts';
-import { backupServersIn } from '../../mountOptions.ts';
+import { bricksOf } from '../../model/brickSets.ts';
+import { GlusterVolume, Peer } from '../../model/elements.ts';
+import { backupServersIn } from '../../model/mountOptions.ts';
 
 /** More mounts than these are not named, which keeps the check linear. */
-const MOST_NAMED = 8;
+const MAX_NAMED = 8;
 
 export const rule = defineRule({
   id: 'gluster/mount-without-backup-server',
@@ -32,8 +32,8 @@ export const rule = defineRule({
     if (mounts.length === 0) return [];
     return [
       {
-        message: `A single server is asked for ${volume.name} by ${sayNames(mounts)}; a client that boots while it is down mounts nothing.`,
-        related: mounts.slice(0, MOST_NAMED).map(({ id }) => id),
+        message: `A single server is asked for ${volume.name} by ${formatNames(mounts)}; a client that boots while it is down mounts nothing.`,
+        related: mounts.slice(0, MAX_NAMED).map(({ id }) => id),
         fix: {
           label: `Let the mounts of ${volume.name} name all servers`,
           edit: (design) => patchElement(design, volume.id, { backupServers: undefined }),

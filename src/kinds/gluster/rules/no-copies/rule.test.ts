@@ -1,17 +1,17 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Peer, Brick } from '../../elements.ts';
+import { Brick, Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     distributed: {
       design: change('glusterfs', { 'gluster-volume-gv0': { form: 'distribute' } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
     'replicated once': {
       design: change('glusterfs', { 'gluster-volume-gv0': { setSize: 1 } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
   },
   good: {

@@ -11,8 +11,8 @@ ruleCases(rule, {
   bad: {
     'RHEL 10': {
       design: on('el-10'),
-      blames: ['gluster-pool'],
-      says: /GlusterFS needs GlusterFS, which is neither part of the system.*on RHEL, Alma, Rocky 10/,
+      reports: ['gluster-pool'],
+      message: /GlusterFS needs GlusterFS, which is neither part of the system.*on RHEL, Alma, Rocky 10/,
       fixable: false,
     },
   },

@@ -1,7 +1,7 @@
 import { TARGET_OS } from '../../../../core/model/design.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { standingOf } from '../../../common/index.ts';
-import { Pool } from '../../elements.ts';
+import { supportStatusOf } from '../../../common/index.ts';
+import { Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/not-on-target',
@@ -13,7 +13,7 @@ export const rule = defineRule({
   ],
   appliesTo: [Pool],
   check(pool, { design }) {
-    const standing = standingOf('glusterfs', design.targetOs);
+    const standing = supportStatusOf('glusterfs', design.targetOs);
     if (standing?.have !== 'absent') return [];
     return [
       {

@@ -4,13 +4,13 @@ import { rule } from './rule.ts';
 
 const allow = (list: readonly string[], more: Record<string, unknown> = {}) =>
   change('glusterfs', { 'gluster-volume-gv0': { allow: list, ...more } });
-const blames = ['gluster-volume-gv0'];
+const reports = ['gluster-volume-gv0'];
 
 ruleCases(rule, {
   bad: {
-    'the star': { design: allow(['*']), blames, says: /^gv0 allows \*: .* reaches GlusterFS/, fixable: true },
-    'stars only': { design: allow(['10.10.1.31', '*.*.*.*']), blames, fixable: true },
-    'told to go in plain': { design: allow(['*'], { encryption: 'off' }), blames, fixable: true },
+    'the star': { design: allow(['*']), reports, message: /^gv0 allows \*: .* reaches GlusterFS/, fixable: true },
+    'stars only': { design: allow(['10.10.1.31', '*.*.*.*']), reports, fixable: true },
+    'told to go in plain': { design: allow(['*'], { encryption: 'off' }), reports, fixable: true },
   },
   good: {
     'not told, which is the clients': template('glusterfs'),

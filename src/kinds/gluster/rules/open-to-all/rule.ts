@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/open-to-all',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (open.length === 0 || volume.encryption === 'tls') return [];
     return [
       {
-        message: `${volume.name} allows ${open[0] ?? ''}: each machine that reaches ${sayName(index, volume.poolId)} may mount it and read and write all mail.`,
+        message: `${volume.name} allows ${open[0] ?? ''}: each machine that reaches ${formatName(index, volume.poolId)} may mount it and read and write all mail.`,
         fix: {
           label: `Allow only the servers that mount ${volume.name}`,
           edit: (design) => patchElement(design, volume.id, { allow: undefined }),

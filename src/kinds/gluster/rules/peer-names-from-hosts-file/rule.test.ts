@@ -1,6 +1,6 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const named = (nameSource?: 'hosts' | 'dns' | 'own-service') =>
@@ -9,7 +9,7 @@ const named = (nameSource?: 'hosts' | 'dns' | 'own-service') =>
   });
 
 ruleCases(rule, {
-  bad: { 'hosts file': { design: named('hosts'), blames: ['pool'], says: /on n1 these names/, fixable: false } },
+  bad: { 'hosts file': { design: named('hosts'), reports: ['pool'], message: /on n1 these names/, fixable: false } },
   good: {
     DNS: named('dns'),
     'a service of its own is a matter of the server': named('own-service'),

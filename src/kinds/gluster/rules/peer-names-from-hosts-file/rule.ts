@@ -1,7 +1,7 @@
+import { byName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { byName, sayNames } from '../../../../core/rules/sayNames.ts';
 import { Server } from '../../../common/index.ts';
-import { Peer, Pool } from '../../elements.ts';
+import { Peer, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/peer-names-from-hosts-file',
@@ -21,12 +21,12 @@ export const rule = defineRule({
     if (local.length === 0) return [];
     return [
       {
-        message: `${pool.name} writes its bricks by host name, and on ${sayNames(local)} these names come from the hosts file only.`,
-        related: local.slice(0, MOST_RELATED).map(({ id }) => id),
+        message: `${pool.name} writes its bricks by host name, and on ${formatNames(local)} these names come from the hosts file only.`,
+        related: local.slice(0, MAX_RELATED).map(({ id }) => id),
       },
     ];
   },
 });
 
 /** More are not named as related, so that the check stays linear. */
-const MOST_RELATED = 9;
+const MAX_RELATED = 9;

@@ -1,6 +1,6 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const probed = (probeName?: string, hostName = 'n2') =>
@@ -11,13 +11,17 @@ const probed = (probeName?: string, hostName = 'n2') =>
 
 ruleCases(rule, {
   bad: {
-    'an underscore': { design: probed('n2_storage'), blames: ['peer-2'], says: /"n2_storage"/, fixable: true },
-    'a dot at the end': { design: probed('n2.example.org.'), blames: ['peer-2'], fixable: true },
-    localhost: { design: probed('localhost'), blames: ['peer-2'], fixable: true },
-    'the loopback address': { design: probed('127.0.0.1'), blames: ['peer-2'], fixable: true },
-    'nothing at all': { design: probed(''), blames: ['peer-2'], says: /has no name/, fixable: true },
-    'a server that is called localhost': { design: probed(undefined, 'localhost'), blames: ['peer-2'], fixable: false },
-    'both are localhost': { design: probed('localhost', 'localhost'), blames: ['peer-2'], fixable: false },
+    'an underscore': { design: probed('n2_storage'), reports: ['peer-2'], message: /"n2_storage"/, fixable: true },
+    'a dot at the end': { design: probed('n2.example.org.'), reports: ['peer-2'], fixable: true },
+    localhost: { design: probed('localhost'), reports: ['peer-2'], fixable: true },
+    'the loopback address': { design: probed('127.0.0.1'), reports: ['peer-2'], fixable: true },
+    'nothing at all': { design: probed(''), reports: ['peer-2'], message: /has no name/, fixable: true },
+    'a server that is called localhost': {
+      design: probed(undefined, 'localhost'),
+      reports: ['peer-2'],
+      fixable: false,
+    },
+    'both are localhost': { design: probed('localhost', 'localhost'), reports: ['peer-2'], fixable: false },
   },
   good: {
     'not told': probed(),

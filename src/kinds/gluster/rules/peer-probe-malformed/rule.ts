@@ -1,11 +1,11 @@
-import { type Edit, patchElement } from '../../../../core/edits/edit.ts';
+import { patchElement, type Edit } from '../../../../core/edits/edit.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
 import { Server } from '../../../common/index.ts';
-import { isLoopback, isProbeName } from '../../configs/isProbeName.ts';
-import { Peer } from '../../elements.ts';
+import { Peer } from '../../model/elements.ts';
+import { isLoopback, isProbeName } from '../../model/isProbeName.ts';
 
 export const rule = defineRule({
   id: 'gluster/peer-probe-malformed',
@@ -28,11 +28,11 @@ export const rule = defineRule({
     const fix =
       peer.probeName !== undefined && isProbeName(host)
         ? {
-            label: `Probe ${sayName(index, peer.serverId)} by its host name`,
+            label: `Probe ${formatName(index, peer.serverId)} by its host name`,
             edit: clearProbeName(peer.id),
           }
         : undefined;
-    const [blame] = refuseMalformed({
+    const [blame] = reportMalformed({
       owner: peer,
       index,
       field: 'probeName',

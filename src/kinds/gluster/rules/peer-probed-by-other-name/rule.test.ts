@@ -1,6 +1,6 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const probed = (probeName?: string) =>
@@ -12,11 +12,11 @@ ruleCases(rule, {
   bad: {
     'by address': {
       design: probed('10.77.0.12'),
-      blames: ['peer-2'],
-      says: /as 10\.77\.0\.12.*named n2/,
+      reports: ['peer-2'],
+      message: /as 10\.77\.0\.12.*named n2/,
       fixable: true,
     },
-    'by a longer name': { design: probed('n2.example.org'), blames: ['peer-2'], fixable: true },
+    'by a longer name': { design: probed('n2.example.org'), reports: ['peer-2'], fixable: true },
   },
   good: {
     'by its host name': probed('n2'),

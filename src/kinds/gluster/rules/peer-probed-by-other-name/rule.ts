@@ -1,9 +1,9 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
 import { Server } from '../../../common/index.ts';
-import { isProbeName } from '../../configs/isProbeName.ts';
-import { Peer } from '../../elements.ts';
+import { Peer } from '../../model/elements.ts';
+import { isProbeName } from '../../model/isProbeName.ts';
 
 export const rule = defineRule({
   id: 'gluster/peer-probed-by-other-name',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (!server || probeName === undefined || !isProbeName(probeName) || isSame(probeName, server.hostName)) return [];
     return [
       {
-        message: `${server.name} joins ${sayName(index, peer.poolId)} as ${probeName}, and its bricks are named ${server.hostName}.`,
+        message: `${server.name} joins ${formatName(index, peer.poolId)} as ${probeName}, and its bricks are named ${server.hostName}.`,
         related: [server.id],
         fix: {
           label: `Probe ${server.name} by its host name`,

@@ -1,6 +1,6 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const releases = (...told: readonly (number | undefined)[]) =>
@@ -13,8 +13,8 @@ const releases = (...told: readonly (number | undefined)[]) =>
 
 ruleCases(rule, {
   bad: {
-    'one is behind': { design: releases(10, 9, 10), blames: ['pool'], says: /9, 10; n2 with 9/, fixable: false },
-    'three releases': { design: releases(11, 10, 9), blames: ['pool'], says: /9, 10, 11/ },
+    'one is behind': { design: releases(10, 9, 10), reports: ['pool'], message: /9, 10; n2 with 9/, fixable: false },
+    'three releases': { design: releases(11, 10, 9), reports: ['pool'], message: /9, 10, 11/ },
   },
   good: {
     alike: releases(10, 10, 10),

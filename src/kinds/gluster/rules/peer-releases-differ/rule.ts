@@ -1,7 +1,7 @@
+import { byName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { byName, sayNames } from '../../../../core/rules/sayNames.ts';
 import { Server } from '../../../common/index.ts';
-import { Peer, Pool } from '../../elements.ts';
+import { Peer, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/peer-releases-differ',
@@ -21,9 +21,9 @@ export const rule = defineRule({
     const [oldest = 0] = releases;
     return [
       {
-        message: `${pool.name} has peers of GlusterFS ${releases.join(', ')}; ${sayNames(serversOf(oldest))} with ${oldest} decides what all of them can do.`,
+        message: `${pool.name} has peers of GlusterFS ${releases.join(', ')}; ${formatNames(serversOf(oldest))} with ${oldest} decides what all of them can do.`,
         related: serversOf(oldest)
-          .slice(0, MOST_RELATED)
+          .slice(0, MAX_RELATED)
           .map(({ id }) => id),
       },
     ];
@@ -31,4 +31,4 @@ export const rule = defineRule({
 });
 
 /** More are not named as related, so that the check stays linear. */
-const MOST_RELATED = 9;
+const MAX_RELATED = 9;

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'it is not in the network': {
       design: change('glusterfs', { 'address-gluster2-storage': null }),
-      blames: ['gluster-peer-2'],
+      reports: ['gluster-peer-2'],
     },
   },
   good: {

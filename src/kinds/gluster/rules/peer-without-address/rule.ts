@@ -1,7 +1,7 @@
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
 import { Address } from '../../../common/index.ts';
-import { Peer, Pool } from '../../elements.ts';
+import { Peer, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/peer-without-address',
@@ -28,7 +28,7 @@ export const rule = defineRule({
       return [];
     return [
       {
-        message: `${sayName(index, peer.serverId)} has no address in ${sayName(index, networkId)}, over which ${sayName(index, peer.poolId)} talks.`,
+        message: `${formatName(index, peer.serverId)} has no address in ${formatName(index, networkId)}, over which ${formatName(index, peer.poolId)} talks.`,
         related: [peer.serverId, networkId],
       },
     ];

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'the default': {
       design: change('glusterfs', { 'gluster-volume-gv0': { pingTimeout: 42 } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
       fixable: true,
     },
   },

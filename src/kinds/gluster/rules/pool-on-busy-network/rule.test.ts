@@ -8,14 +8,14 @@ ruleCases(rule, {
   bad: {
     'the network of the users': {
       design: over('client'),
-      blames: ['gluster-pool'],
-      says: /^GlusterFS shares storage with the users:/,
+      reports: ['gluster-pool'],
+      message: /^GlusterFS shares storage with the users:/,
       fixable: false,
     },
     'the network of the cluster': {
       design: over('cluster'),
-      blames: ['gluster-pool'],
-      says: /with the cluster messages:/,
+      reports: ['gluster-pool'],
+      message: /with the cluster messages:/,
     },
   },
   good: {

@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Network } from '../../../common/index.ts';
-import { Pool } from '../../elements.ts';
+import { Pool } from '../../model/elements.ts';
 
 const USERS: Readonly<Partial<Record<Network['purpose'], string>>> = {
   client: 'the users',

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'a network for replication': {
       design: change('glusterfs', { 'network-storage': { purpose: 'replication' } }),
-      blames: ['gluster-pool'],
-      says: /^GlusterFS talks over storage, /,
+      reports: ['gluster-pool'],
+      message: /^GlusterFS talks over storage, /,
       fixable: false,
     },
   },

@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Network } from '../../../common/index.ts';
-import { Pool } from '../../elements.ts';
+import { Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/pool-on-replication-network',

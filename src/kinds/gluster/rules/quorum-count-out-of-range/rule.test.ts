@@ -1,13 +1,13 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Peer, Brick } from '../../elements.ts';
+import { Brick, Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'an arbiter volume without a number': {
       design: change('glusterfs', { 'gluster-volume-gv0': { form: 'arbiter', quorumType: 'fixed' } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
     'more than there are': {
       design: change(
@@ -24,8 +24,8 @@ ruleCases(rule, {
         }),
         { 'gluster-volume-gv0': { form: 'replicate', setSize: 3, quorumType: 'fixed', quorumCount: 4 } },
       ),
-      blames: ['gluster-volume-gv0'],
-      says: /of 4/,
+      reports: ['gluster-volume-gv0'],
+      message: /of 4/,
     },
     'no number': {
       design: change(
@@ -42,8 +42,8 @@ ruleCases(rule, {
         }),
         { 'gluster-volume-gv0': { form: 'replicate', setSize: 3, quorumType: 'fixed' } },
       ),
-      blames: ['gluster-volume-gv0'],
-      says: /no number/,
+      reports: ['gluster-volume-gv0'],
+      message: /no number/,
     },
   },
   good: {

@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { bricksPerSet } from '../../brickSets.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { bricksPerSet } from '../../model/brickSets.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/quorum-count-out-of-range',

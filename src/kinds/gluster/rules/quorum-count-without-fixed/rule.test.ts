@@ -1,5 +1,5 @@
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const counted = (quorumType: 'default' | 'auto' | 'none' | 'fixed', quorumCount?: number) => () =>
@@ -7,8 +7,8 @@ const counted = (quorumType: 'default' | 'auto' | 'none' | 'fixed', quorumCount?
 
 ruleCases(rule, {
   bad: {
-    auto: { design: counted('auto', 2), blames: ['gv0'], says: /it is auto/, fixable: true },
-    default: { design: counted('default', 2), blames: ['gv0'], fixable: true },
+    auto: { design: counted('auto', 2), reports: ['gv0'], message: /it is auto/, fixable: true },
+    default: { design: counted('default', 2), reports: ['gv0'], fixable: true },
   },
   good: {
     fixed: counted('fixed', 2),

@@ -1,6 +1,6 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/quorum-count-without-fixed',

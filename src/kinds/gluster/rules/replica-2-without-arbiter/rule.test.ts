@@ -1,7 +1,7 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
-import { Peer, Brick } from '../../elements.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
+import { Brick, Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const pair = (serverQuorum: 'on' | 'off') => () => glusterDesign({ form: 'replicate', bricks: 2, serverQuorum });
@@ -15,25 +15,25 @@ ruleCases(rule, {
   bad: {
     'a third peer that only votes': {
       design: withVoter('on'),
-      blames: ['gv0'],
-      says: /which k1 votes without a brick/,
+      reports: ['gv0'],
+      message: /which k1 votes without a brick/,
     },
-    'a third peer, and no server quorum': { design: withVoter('off'), blames: ['gv0'], says: SILENT_ON_VOTERS },
-    'server quorum of the two themselves': { design: pair('on'), blames: ['gv0'], says: SILENT_ON_VOTERS },
+    'a third peer, and no server quorum': { design: withVoter('off'), reports: ['gv0'], message: SILENT_ON_VOTERS },
+    'server quorum of the two themselves': { design: pair('on'), reports: ['gv0'], message: SILENT_ON_VOTERS },
     'a voter, and no bricks yet': {
       design: change(withVoter('on'), { 'brick-1': null, 'brick-2': null }),
-      blames: ['gv0'],
-      says: SILENT_ON_VOTERS,
+      reports: ['gv0'],
+      message: SILENT_ON_VOTERS,
     },
-    'the figure of the Kolab documentation': { design: template('glusterfs'), blames: ['gluster-volume-gv0'] },
+    'the figure of the Kolab documentation': { design: template('glusterfs'), reports: ['gluster-volume-gv0'] },
     'one of two may write': {
       design: change('glusterfs', { 'gluster-volume-gv0': { quorumType: 'fixed', quorumCount: 1 } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
       fixable: false,
     },
     'no quorum, in so many words': {
       design: change('glusterfs', { 'gluster-volume-gv0': { quorumType: 'none' } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
   },
   good: {

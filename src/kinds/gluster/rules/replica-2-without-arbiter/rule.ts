@@ -1,10 +1,10 @@
-import { defineRule } from '../../../../core/rules/rule.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
-import { byName, sayNames } from '../../../../core/rules/sayNames.ts';
+import { byName, formatNames } from '../../../../core/rules/formatNames.ts';
+import { defineRule } from '../../../../core/rules/rule.ts';
 import { Server } from '../../../common/index.ts';
-import { bricksOf } from '../../brickSets.ts';
-import { quorumTypeOf } from '../../clientQuorum.ts';
-import { GlusterVolume, Peer } from '../../elements.ts';
+import { bricksOf } from '../../model/brickSets.ts';
+import { GlusterVolume, Peer } from '../../model/elements.ts';
+import { quorumTypeOf } from '../../simulation/clientQuorum.ts';
 
 export const rule = defineRule({
   id: 'gluster/replica-2-without-arbiter',
@@ -29,11 +29,11 @@ export const rule = defineRule({
     const dummies =
       voters.length === 0
         ? ''
-        : ` The server quorum, for which ${sayNames(voters)} votes without a brick, counts servers and not copies.`;
+        : ` The server quorum, for which ${formatNames(voters)} votes without a brick, counts servers and not copies.`;
     return [
       {
         message: `${volume.name} keeps two copies and no arbiter: two outages, one after the other, leave two different versions of a file.${dummies}`,
-        related: voters.slice(0, MOST_RELATED).map(({ id }) => id),
+        related: voters.slice(0, MAX_RELATED).map(({ id }) => id),
       },
     ];
   },
@@ -46,7 +46,7 @@ function lettingOneWrite(volume: GlusterVolume): boolean {
 }
 
 /** More are not named as related, so that the check stays linear. */
-const MOST_RELATED = 9;
+const MAX_RELATED = 9;
 
 /** The servers of the pool that count for the server quorum of the volume and hold no brick of it, sorted by name. */
 function votersWithoutBrick(volume: GlusterVolume, index: DesignIndex): readonly Server[] {

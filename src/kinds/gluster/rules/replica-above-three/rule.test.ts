@@ -1,5 +1,5 @@
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const copies =
@@ -11,13 +11,13 @@ ruleCases(rule, {
   bad: {
     'four copies, half of which count only with the first': {
       design: copies(4),
-      blames: ['gv0'],
-      says: /4 copies, .* 4 times\. Half .* adds little availability to 3\.$/,
+      reports: ['gv0'],
+      message: /4 copies, .* 4 times\. Half .* adds little availability to 3\.$/,
       fixable: false,
     },
-    'six, quorum said': { design: copies(6, 'auto'), blames: ['gv0'], says: /availability to 5\.$/ },
-    'four without a tie': { design: copies(4, 'fixed'), blames: ['gv0'], says: /4 times\.$/ },
-    'five, which no half can share': { design: copies(5), blames: ['gv0'], says: /5 times\.$/ },
+    'six, quorum said': { design: copies(6, 'auto'), reports: ['gv0'], message: /availability to 5\.$/ },
+    'four without a tie': { design: copies(4, 'fixed'), reports: ['gv0'], message: /4 times\.$/ },
+    'five, which no half can share': { design: copies(5), reports: ['gv0'], message: /5 times\.$/ },
   },
   good: {
     'three copies': copies(3),

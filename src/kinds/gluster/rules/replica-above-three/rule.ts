@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { quorumTypeOf } from '../../clientQuorum.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { GlusterVolume } from '../../model/elements.ts';
+import { quorumTypeOf } from '../../simulation/clientQuorum.ts';
 
 export const rule = defineRule({
   id: 'gluster/replica-above-three',

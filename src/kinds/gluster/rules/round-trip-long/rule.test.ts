@@ -3,12 +3,12 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 const takes = (roundTrip: number) => change('glusterfs', { 'network-storage': { roundTrip } });
-const blames = ['gluster-volume-gv0'];
+const reports = ['gluster-volume-gv0'];
 
 ruleCases(rule, {
   bad: {
-    'six milliseconds': { design: takes(6), blames, says: /over storage takes 6 ms/, fixable: false },
-    'ten milliseconds': { design: takes(10), blames },
+    'six milliseconds': { design: takes(6), reports, message: /over storage takes 6 ms/, fixable: false },
+    'ten milliseconds': { design: takes(10), reports },
   },
   good: {
     'not told': template('glusterfs'),

@@ -1,7 +1,7 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Network } from '../../../common/index.ts';
-import { GlusterVolume, Pool } from '../../elements.ts';
-import { LONG, TOO_LONG } from '../roundTrips.ts';
+import { GlusterVolume, Pool } from '../../model/elements.ts';
+import { HIGH_LATENCY_MS, MAX_LATENCY_MS } from '../roundTrips.ts';
 
 export const rule = defineRule({
   id: 'gluster/round-trip-long',
@@ -19,7 +19,7 @@ export const rule = defineRule({
   check(volume, { index }) {
     const network = index.find(Network, index.find(Pool, volume.poolId)?.networkId);
     const roundTrip = network?.roundTrip;
-    if (!network || roundTrip === undefined || roundTrip <= LONG || roundTrip > TOO_LONG) return [];
+    if (!network || roundTrip === undefined || roundTrip <= HIGH_LATENCY_MS || roundTrip > MAX_LATENCY_MS) return [];
     return [
       {
         message: `A round trip over ${network.name} takes ${roundTrip} ms, and each mail costs several of them: clients and bricks of ${volume.name} wait for each other all the time.`,

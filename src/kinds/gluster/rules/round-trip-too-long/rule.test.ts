@@ -1,18 +1,18 @@
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const takes = (roundTrip: number) => change('glusterfs', { 'network-storage': { roundTrip } });
-const blames = ['gluster-volume-gv0'];
+const reports = ['gluster-volume-gv0'];
 
 ruleCases(rule, {
   bad: {
-    'eleven milliseconds': { design: takes(11), blames, says: /over storage takes 11 ms/, fixable: false },
-    'across the world': { design: takes(200), blames },
+    'eleven milliseconds': { design: takes(11), reports, message: /over storage takes 11 ms/, fixable: false },
+    'across the world': { design: takes(200), reports },
     'only the way to an arbiter is long, which takes part in each change': {
       design: change(() => glusterDesign({ form: 'arbiter', bricks: 3 }), { 'network-storage': { roundTrip: 11 } }),
-      blames: ['gv0'],
+      reports: ['gv0'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Network } from '../../../common/index.ts';
-import { GlusterVolume, Pool } from '../../elements.ts';
-import { TOO_LONG } from '../roundTrips.ts';
+import { GlusterVolume, Pool } from '../../model/elements.ts';
+import { MAX_LATENCY_MS } from '../roundTrips.ts';
 
 export const rule = defineRule({
   id: 'gluster/round-trip-too-long',
@@ -19,7 +19,7 @@ export const rule = defineRule({
   check(volume, { index }) {
     const network = index.find(Network, index.find(Pool, volume.poolId)?.networkId);
     const roundTrip = network?.roundTrip;
-    if (!network || roundTrip === undefined || roundTrip <= TOO_LONG) return [];
+    if (!network || roundTrip === undefined || roundTrip <= MAX_LATENCY_MS) return [];
     return [
       {
         message: `A round trip over ${network.name} takes ${roundTrip} ms, beyond what synchronous copies of small files bear: clients and bricks of ${volume.name} wait for each other all the time.`,

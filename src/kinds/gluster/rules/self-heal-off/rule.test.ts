@@ -1,5 +1,5 @@
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const volume = (form: 'distribute' | 'replicate' | 'arbiter' | 'disperse', selfHeal?: 'on' | 'off') => () =>
@@ -7,9 +7,9 @@ const volume = (form: 'distribute' | 'replicate' | 'arbiter' | 'disperse', selfH
 
 ruleCases(rule, {
   bad: {
-    replicated: { design: volume('replicate', 'off'), blames: ['gv0'], fixable: true },
-    'with an arbiter': { design: volume('arbiter', 'off'), blames: ['gv0'], fixable: true },
-    dispersed: { design: volume('disperse', 'off'), blames: ['gv0'], fixable: true },
+    replicated: { design: volume('replicate', 'off'), reports: ['gv0'], fixable: true },
+    'with an arbiter': { design: volume('arbiter', 'off'), reports: ['gv0'], fixable: true },
+    dispersed: { design: volume('disperse', 'off'), reports: ['gv0'], fixable: true },
   },
   good: {
     on: volume('replicate', 'on'),

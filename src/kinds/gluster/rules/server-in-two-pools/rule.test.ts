@@ -1,6 +1,6 @@
 import { extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Peer } from '../../elements.ts';
+import { Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -9,7 +9,7 @@ ruleCases(rule, {
       design: extend('glusterfs', (build) => {
         build.add(Peer, 'again', 'again', { poolId: 'gluster-pool', serverId: 'server-gluster2' });
       }),
-      blames: ['again', 'gluster-peer-2'],
+      reports: ['again', 'gluster-peer-2'],
     },
   },
   good: {

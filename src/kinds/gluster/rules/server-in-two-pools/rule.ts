@@ -1,7 +1,7 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Peer } from '../../elements.ts';
+import { Peer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/server-in-two-pools',
@@ -20,11 +20,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${sayName(index, peer.serverId)} is a peer of ${sayName(index, peer.poolId)} and again of ${sayNames(others.map(({ poolId }) => index.get(poolId)))}.`,
+        message: `${formatName(index, peer.serverId)} is a peer of ${formatName(index, peer.poolId)} and again of ${formatNames(others.map(({ poolId }) => index.get(poolId)))}.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Peer, ({ serverId }) => [serverId]);
+const findSharers = findDuplicates(Peer, ({ serverId }) => [serverId]);

@@ -1,5 +1,5 @@
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const peers = (bricks: number, serverQuorum: 'on' | 'off', serverQuorumRatio?: number) => () =>
@@ -12,8 +12,8 @@ const peers = (bricks: number, serverQuorum: 'on' | 'off', serverQuorumRatio?: n
 
 ruleCases(rule, {
   bad: {
-    four: { design: peers(4, 'on'), blames: ['pool'], says: /4 peers.*spares 1, no more than 3/, fixable: false },
-    six: { design: peers(6, 'on'), blames: ['pool'], says: /spares 2/ },
+    four: { design: peers(4, 'on'), reports: ['pool'], message: /4 peers.*spares 1, no more than 3/, fixable: false },
+    six: { design: peers(6, 'on'), reports: ['pool'], message: /spares 2/ },
   },
   good: {
     three: peers(3, 'on'),

@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { GlusterVolume, Peer, Pool } from '../../elements.ts';
-import { peersNeeded } from '../../serverQuorum.ts';
+import { GlusterVolume, Peer, Pool } from '../../model/elements.ts';
+import { peersNeeded } from '../../simulation/serverQuorum.ts';
 
 export const rule = defineRule({
   id: 'gluster/server-quorum-even',

@@ -1,5 +1,5 @@
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const peers =
@@ -16,11 +16,11 @@ ruleCases(rule, {
   bad: {
     'two thirds, rounded up': {
       design: peers(3, 67),
-      blames: ['pool'],
-      says: /67 percent of its 3 peers/,
+      reports: ['pool'],
+      message: /67 percent of its 3 peers/,
       fixable: true,
     },
-    'all of four': { design: peers(4, 76), blames: ['pool'], fixable: true },
+    'all of four': { design: peers(4, 76), reports: ['pool'], fixable: true },
   },
   good: {
     'just two of three': peers(3, 66),

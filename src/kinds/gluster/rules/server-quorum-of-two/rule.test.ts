@@ -1,13 +1,13 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Peer, Brick } from '../../elements.ts';
+import { Brick, Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'two peers': {
       design: change('glusterfs', { 'gluster-volume-gv0': { serverQuorum: 'on' } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
       fixable: true,
     },
   },

@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { GlusterVolume, Peer, Pool } from '../../elements.ts';
-import { peersNeeded } from '../../serverQuorum.ts';
+import { GlusterVolume, Peer, Pool } from '../../model/elements.ts';
+import { peersNeeded } from '../../simulation/serverQuorum.ts';
 
 export const rule = defineRule({
   id: 'gluster/server-quorum-of-two',

@@ -1,6 +1,6 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Peer, Brick } from '../../elements.ts';
+import { Brick, Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -20,7 +20,7 @@ ruleCases(rule, {
         }),
         { 'gluster-volume-gv0': { form: 'replicate', setSize: 3 } },
       ),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
       fixable: true,
     },
   },

@@ -1,6 +1,6 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const peers =
@@ -15,10 +15,10 @@ const peers =
 
 ruleCases(rule, {
   bad: {
-    'half of four': { design: peers(4, 50), blames: ['pool'], says: /50 percent/, fixable: true },
-    'nothing at all': { design: peers(3, 0), blames: ['pool'], fixable: true },
-    'half of two': { design: peers(2, 50), blames: ['pool'], fixable: false },
-    'before there are peers': { design: change(peers(1, 50), { 'peer-1': null }), blames: ['pool'], fixable: true },
+    'half of four': { design: peers(4, 50), reports: ['pool'], message: /50 percent/, fixable: true },
+    'nothing at all': { design: peers(3, 0), reports: ['pool'], fixable: true },
+    'half of two': { design: peers(2, 50), reports: ['pool'], fixable: false },
+    'before there are peers': { design: change(peers(1, 50), { 'peer-1': null }), reports: ['pool'], fixable: true },
   },
   good: {
     'more than half': peers(4, 51),

@@ -1,8 +1,8 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Lun, SanArray } from '../../../san/index.ts';
-import { Brick, Peer } from '../../elements.ts';
 import { GIB } from '../../../../templates/builder.ts';
+import { Lun, SanArray } from '../../../san/index.ts';
+import { Brick, Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const lun = { size: 500 * GIB, wwid: '', alias: '', volumeGroup: '', initiatorIds: [] };
@@ -24,8 +24,8 @@ ruleCases(rule, {
   bad: {
     'two LUNs of one array': {
       design: bricksOn('lun-1', 'lun-2'),
-      blames: ['gluster-volume-gv0'],
-      says: /^Brick 1 and Brick 2 of set 1 of gv0 lie on array-1,/,
+      reports: ['gluster-volume-gv0'],
+      message: /^Brick 1 and Brick 2 of set 1 of gv0 lie on array-1,/,
       fixable: false,
     },
     'two of three copies, the third on another array': {
@@ -46,8 +46,8 @@ ruleCases(rule, {
           'gluster-volume-gv0': { setSize: 3 },
         },
       ),
-      blames: ['gluster-volume-gv0'],
-      says: /^Brick 1 and Brick 2 of set 1 of gv0/,
+      reports: ['gluster-volume-gv0'],
+      message: /^Brick 1 and Brick 2 of set 1 of gv0/,
     },
   },
   good: {

@@ -1,10 +1,10 @@
 import { isA } from '../../../../core/model/element.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { commonGround } from '../../../../core/storage/commonGround.ts';
+import { sharedEquipment } from '../../../../core/storage/sharedEquipment.ts';
 import { Server } from '../../../common/index.ts';
-import { brickSetsOf, bricksPerSet } from '../../brickSets.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { brickSetsOf, bricksPerSet } from '../../model/brickSets.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 import { hasClearOrder } from '../hasClearOrder.ts';
 
 export const rule = defineRule({
@@ -23,13 +23,13 @@ export const rule = defineRule({
   check(volume, { index }) {
     if (bricksPerSet(volume) < 2 || !hasClearOrder(volume, index)) return [];
     return brickSetsOf(index, volume).flatMap(({ bricks }, at) =>
-      commonGround(
+      sharedEquipment(
         bricks.map((element) => ({ element, storageId: element.backingId })),
         index,
       )
         .filter(({ keeper }) => !isA(Server, keeper))
         .map(({ keeper, elements }) => ({
-          message: `${sayNames(elements)} of set ${at + 1} of ${volume.name} lie on ${keeper.name}, and fail with it.`,
+          message: `${formatNames(elements)} of set ${at + 1} of ${volume.name} lie on ${keeper.name}, and fail with it.`,
           related: [keeper.id, ...elements.map(({ id }) => id)],
         })),
     );

@@ -1,6 +1,6 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const serverByServer = change(
@@ -22,18 +22,18 @@ ruleCases(rule, {
   bad: {
     'both bricks on one server': {
       design: change('glusterfs', { 'brick-2': { serverId: 'server-gluster1', backingId: 'disk-gluster1-os' } }),
-      blames: ['gluster-volume-gv0'],
-      says: /Set 1/,
+      reports: ['gluster-volume-gv0'],
+      message: /Set 1/,
       fixable: false,
     },
     'listed server by server': {
       design: serverByServer,
-      blames: ['gluster-volume-gv0', 'gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0', 'gluster-volume-gv0'],
       fixable: true,
     },
     'listed server by server, in a volume that runs': {
       design: change(serverByServer, { 'disk-gluster1-vdb': { content: 'in-use' } }),
-      blames: ['gluster-volume-gv0', 'gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0', 'gluster-volume-gv0'],
       fixable: false,
     },
   },

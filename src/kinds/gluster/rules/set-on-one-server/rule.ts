@@ -1,11 +1,11 @@
-import { type Edit, patchElement } from '../../../../core/edits/edit.ts';
+import { patchElement, type Edit } from '../../../../core/edits/edit.ts';
+import type { ElementId } from '../../../../core/model/element.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { brickSetsOf, bricksOf, bricksPerSet } from '../../brickSets.ts';
-import { type Brick, GlusterVolume } from '../../elements.ts';
+import { brickSetsOf, bricksOf, bricksPerSet } from '../../model/brickSets.ts';
+import { GlusterVolume, type Brick } from '../../model/elements.ts';
 import { hasClearOrder } from '../hasClearOrder.ts';
 import { isInUse } from '../isInUse.ts';
-import { spreadBricks } from '../spreadBricks.ts';
 
 export const rule = defineRule({
   id: 'gluster/set-on-one-server',
@@ -32,7 +32,7 @@ export const rule = defineRule({
     const better = isSettled ? undefined : spreadBricks(bricks, size);
     return brickSetsOf(index, volume).flatMap((set, at) =>
       crowdedServers(set.bricks).map((crowd) => ({
-        message: `Set ${at + 1} of ${volume.name} has ${sayNames(crowd)} on ${sayName(index, crowd[0]?.serverId ?? '')}.`,
+        message: `Set ${at + 1} of ${volume.name} has ${formatNames(crowd)} on ${formatName(index, crowd[0]?.serverId ?? '')}.`,
         related: crowd.map(({ id }) => id),
         fix: better && { label: `Order the bricks of ${volume.name} by server`, edit: orderBricks(better) },
       })),
@@ -48,4 +48,20 @@ function crowdedServers(bricks: readonly Brick[]): readonly (readonly Brick[])[]
 
 function orderBricks(bricks: readonly Brick[]): Edit {
   return (design) => bricks.reduce((current, { id }, position) => patchElement(current, id, { position }), design);
+}
+
+/**
+ * Orders bricks so that no set of `size` consecutive ones has two on a server, by taking from the servers that have most
+ * left; undefined if there is no such order.
+ */
+function spreadBricks(bricks: readonly Brick[], size: number): readonly Brick[] | undefined {
+  const left = new Map<ElementId, Brick[]>();
+  for (const brick of bricks) left.set(brick.serverId, [...(left.get(brick.serverId) ?? []), brick]);
+  const order: Brick[] = [];
+  while (order.length < bricks.length) {
+    const fullest = [...left.values()].filter((list) => list.length > 0).sort((a, b) => b.length - a.length);
+    if (fullest.length < size) return undefined;
+    for (const list of fullest.slice(0, size)) order.push(...list.splice(0, 1));
+  }
+  return order;
 }

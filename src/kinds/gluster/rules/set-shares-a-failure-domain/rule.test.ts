@@ -1,7 +1,7 @@
-import type { Design, Separation } from '../../../../core/model/design.ts';
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
+import type { Design, Separation } from '../../../../core/model/design.ts';
 import { Disk, FailureDomain, Site } from '../../../common/index.ts';
 import { rule } from './rule.ts';
 
@@ -36,36 +36,36 @@ ruleCases(rule, {
   bad: {
     'two of three in one rack': {
       design: placed(copies(3), { 'server-n1': rack('a'), 'server-n2': rack('a'), 'server-n3': rack('b') }),
-      blames: ['gv0'],
-      says: /^Rack A takes Brick 1 and Brick 2 of gv0 along/,
+      reports: ['gv0'],
+      message: /^Rack A takes Brick 1 and Brick 2 of gv0 along/,
       fixable: false,
     },
     'both of two on one feed': {
       design: placed(copies(2), { 'server-n1': feeds('a'), 'server-n2': feeds('a') }),
-      blames: ['gv0'],
-      says: /Feed A/,
+      reports: ['gv0'],
+      message: /Feed A/,
     },
     'a data brick and the arbiter': {
       design: placed(arbiter, { 'server-n2': rack('b'), 'server-n3': rack('b') }),
-      blames: ['gv0'],
-      says: /Brick 2 and Brick 3/,
+      reports: ['gv0'],
+      message: /Brick 2 and Brick 3/,
     },
     'the disks of two servers in one shelf': {
       design: placed(copies(3), { 'disk-n1-vdb': shelf, 'disk-n3-vdb': shelf }),
-      blames: ['gv0'],
-      says: /Shelf takes Brick 1 and Brick 3/,
+      reports: ['gv0'],
+      message: /Shelf takes Brick 1 and Brick 3/,
     },
     'a server and the disk of another one': {
       design: placed(copies(3), { 'server-n1': shelf, 'disk-n3-vdb': shelf }),
-      blames: ['gv0'],
+      reports: ['gv0'],
     },
     'half of four': {
       design: placed(copies(4), { 'server-n1': rack('a'), 'server-n2': rack('a') }),
-      blames: ['gv0'],
+      reports: ['gv0'],
     },
     'three of six fragments, two to spare': {
       design: placed(disperse, { 'server-n1': rack('a'), 'server-n2': rack('a'), 'server-n3': rack('a') }),
-      blames: ['gv0'],
+      reports: ['gv0'],
     },
     'in two sets': {
       design: placed(copies(4, 2), {
@@ -74,20 +74,20 @@ ruleCases(rule, {
         'server-n3': rack('a'),
         'server-n4': rack('a'),
       }),
-      blames: ['gv0'],
-      says: /bricks of 2 sets of gv0/,
+      reports: ['gv0'],
+      message: /bricks of 2 sets of gv0/,
     },
     'two reasons': {
       design: placed(copies(2), {
         'server-n1': { ...rack('a'), ...feeds('c') },
         'server-n2': { ...rack('a'), ...feeds('c') },
       }),
-      blames: ['gv0', 'gv0'],
+      reports: ['gv0', 'gv0'],
     },
     'racks of one site, where sites have to differ': {
       design: placed(copies(2), { 'server-n1': rack('a'), 'server-n2': rack('b') }, 'site'),
-      blames: ['gv0'],
-      says: /^Site 1/,
+      reports: ['gv0'],
+      message: /^Site 1/,
     },
   },
   good: {

@@ -1,9 +1,9 @@
-import { defineRule } from '../../../../core/rules/rule.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
-import { byName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { Disk, Server, sharedFates, type SharedFate } from '../../../common/index.ts';
-import { type BrickSet, brickSetsOf } from '../../brickSets.ts';
-import { type Brick, GlusterVolume } from '../../elements.ts';
+import { byName, formatNames } from '../../../../core/rules/formatNames.ts';
+import { defineRule } from '../../../../core/rules/rule.ts';
+import { Disk, Server, sharedFailures, type SharedFailure } from '../../../common/index.ts';
+import { brickSetsOf, type BrickSet } from '../../model/brickSets.ts';
+import { GlusterVolume, type Brick } from '../../model/elements.ts';
 import { hasClearOrder } from '../hasClearOrder.ts';
 
 export const rule = defineRule({
@@ -25,9 +25,9 @@ export const rule = defineRule({
   appliesTo: [GlusterVolume],
   check(volume, { index }) {
     if (volume.form === 'distribute' || !hasClearOrder(volume, index)) return [];
-    const hits = new Map<SharedFate['domain'], Brick[][]>();
+    const hits = new Map<SharedFailure['domain'], Brick[][]>();
     for (const set of brickSetsOf(index, volume)) {
-      for (const { domain, elements } of sharedFates(standingOf(set, index), index)) {
+      for (const { domain, elements } of sharedFailures(standingOf(set, index), index)) {
         const lost = takenWith(new Set(elements.map(({ id }) => id)), set);
         if (!isTooMany(volume, set, lost)) continue;
         const sets = hits.get(domain);
@@ -38,7 +38,7 @@ export const rule = defineRule({
     return byName([...hits.keys()]).map((domain) => {
       const sets = hits.get(domain) ?? [];
       const [first = []] = sets;
-      const what = sets.length === 1 ? sayNames(first) : `bricks of ${sets.length} sets`;
+      const what = sets.length === 1 ? formatNames(first) : `bricks of ${sets.length} sets`;
       return {
         message: `${domain.name} takes ${what} of ${volume.name} along when it fails, more than a set can spare.`,
         related: [domain.id, ...first.map(({ id }) => id)],

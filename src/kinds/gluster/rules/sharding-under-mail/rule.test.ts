@@ -1,6 +1,6 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { glusterDesign } from '../../../../../tests/glusterDesign.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { rule } from './rule.ts';
 
 const empty = (sharding?: 'on' | 'off') => () =>
@@ -12,10 +12,10 @@ const withMail = (sharding?: 'on' | 'off') =>
 
 ruleCases(rule, {
   bad: {
-    'mail on shards': { design: withMail('on'), blames: ['gv0'], says: /holds the files of IMAP/, fixable: false },
+    'mail on shards': { design: withMail('on'), reports: ['gv0'], message: /holds the files of IMAP/, fixable: false },
     'mail on a volume that runs already, where switching it off cuts files': {
       design: change(withMail('on'), { 'disk-n1-vdb': { content: 'in-use' } }),
-      blames: ['gv0'],
+      reports: ['gv0'],
       fixable: false,
     },
   },

@@ -1,7 +1,7 @@
-import { sayNames } from '../../../../core/rules/sayNames.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { servicesOn } from '../../../common/index.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/sharding-under-mail',
@@ -21,12 +21,12 @@ export const rule = defineRule({
     if (services.length === 0) return [];
     return [
       {
-        message: `${volume.name} cuts its files into shards; it holds the files of ${sayNames(services)}, and sharding is made for images of virtual machines.`,
-        related: services.slice(0, MOST_RELATED).map(({ id }) => id),
+        message: `${volume.name} cuts its files into shards; it holds the files of ${formatNames(services)}, and sharding is made for images of virtual machines.`,
+        related: services.slice(0, MAX_RELATED).map(({ id }) => id),
       },
     ];
   },
 });
 
 /** More are not named as related, so that the check stays linear. */
-const MOST_RELATED = 9;
+const MAX_RELATED = 9;

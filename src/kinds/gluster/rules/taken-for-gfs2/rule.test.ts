@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'a mount': {
       design: change('glusterfs', { 'mount-kolab1-srv-kolab': { name: 'GFS2 Mount' } }),
-      blames: ['mount-kolab1-srv-kolab'],
-      says: /^GFS2 Mount is GlusterFS/,
+      reports: ['mount-kolab1-srv-kolab'],
+      message: /^GFS2 Mount is GlusterFS/,
       fixable: true,
     },
     'a volume': {
       design: change('glusterfs', { 'gluster-volume-gv0': { name: 'gfs-2' } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
       fixable: true,
     },
   },

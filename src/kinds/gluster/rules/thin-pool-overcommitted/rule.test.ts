@@ -16,17 +16,17 @@ ruleCases(rule, {
   bad: {
     'a little too much': {
       design: pool(999),
-      blames: ['brick-1'],
-      says: /promises 1000 GiB and has 999 GiB/,
+      reports: ['brick-1'],
+      message: /promises 1000 GiB and has 999 GiB/,
       fixable: false,
     },
     'a single volume larger than its pool': {
       design: change('glusterfs', { 'disk-gluster1-vdb': { thinPool: 'vg0/thin', thinPoolSize: 499 * GIB } }),
-      blames: ['brick-1'],
+      reports: ['brick-1'],
     },
     'the smallest told size counts': {
       design: change(pool(1000), { 'disk-gluster1-vdc': { thinPoolSize: 900 * GIB } }),
-      blames: ['brick-1'],
+      reports: ['brick-1'],
     },
   },
   good: {

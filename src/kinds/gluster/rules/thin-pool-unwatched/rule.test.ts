@@ -14,8 +14,8 @@ ruleCases(rule, {
   bad: {
     'nobody is told': {
       design: pool(499, 'none'),
-      blames: ['brick-1'],
-      says: /promises 500 GiB and has 499 GiB; nobody is told/,
+      reports: ['brick-1'],
+      message: /promises 500 GiB and has 499 GiB; nobody is told/,
       fixable: false,
     },
   },

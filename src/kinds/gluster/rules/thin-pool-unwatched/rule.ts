@@ -1,8 +1,8 @@
 import { printSize } from '../../../../core/model/size.ts';
+import { formatName, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Disk, Server } from '../../../common/index.ts';
-import { Brick } from '../../elements.ts';
+import { Brick } from '../../model/elements.ts';
 import { overcommittedPoolOf } from '../overcommittedPoolOf.ts';
 
 export const rule = defineRule({
@@ -25,7 +25,7 @@ export const rule = defineRule({
     if (!disk || !pool || index.find(Server, disk.serverId)?.monitoring !== 'none') return [];
     return [
       {
-        message: `${sayPlaced(brick, index)} lies in the thin pool ${disk.thinPool ?? ''} of ${sayName(index, disk.serverId)}, which promises ${printSize(pool.promised)} and has ${printSize(pool.size)}; nobody is told when it fills.`,
+        message: `${formatQualifiedName(brick, index)} lies in the thin pool ${disk.thinPool ?? ''} of ${formatName(index, disk.serverId)}, which promises ${printSize(pool.promised)} and has ${printSize(pool.size)}; nobody is told when it fills.`,
         related: [disk.id, disk.serverId],
       },
     ];

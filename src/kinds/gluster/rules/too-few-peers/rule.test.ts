@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'one server': {
       design: change('glusterfs', { 'gluster-peer-2': null }),
-      blames: ['gluster-pool'],
-      says: /one server, GlusterFS Node 1/,
+      reports: ['gluster-pool'],
+      message: /one server, GlusterFS Node 1/,
     },
   },
   good: {

@@ -1,6 +1,6 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Peer, Pool } from '../../elements.ts';
+import { Peer, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/too-few-peers',
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (peers.length >= 2) return [];
     return [
       {
-        message: `${pool.name} has ${peers.length === 0 ? 'no server' : `one server, ${sayNames(peers.map(({ serverId }) => index.get(serverId)))}`}: nothing is redundant.`,
+        message: `${pool.name} has ${peers.length === 0 ? 'no server' : `one server, ${formatNames(peers.map(({ serverId }) => index.get(serverId)))}`}: nothing is redundant.`,
         related: peers.map(({ id }) => id),
       },
     ];

@@ -1,6 +1,6 @@
-import { glusterDesign, type GlusterDesign } from '../../../../../tests/glusterDesign.ts';
 import { change, extend, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { glusterDesign, type GlusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { Site } from '../../../common/index.ts';
 import { rule } from './rule.ts';
 
@@ -24,14 +24,14 @@ ruleCases(rule, {
   bad: {
     'two copies at one site': {
       design: byOne,
-      blames: ['gv0'],
-      says: /stand at north and south only; without north the volume stops/,
+      reports: ['gv0'],
+      message: /stand at north and south only; without north the volume stops/,
       fixable: false,
     },
     'the arbiter beside a copy': {
       design: at({ form: 'arbiter', bricks: 3 }, ['north', 'south', 'south']),
-      blames: ['gv0'],
-      says: /without south the/,
+      reports: ['gv0'],
+      message: /without south the/,
     },
     'fragments at two sites': {
       design: at({ form: 'disperse', bricks: 6, redundancy: 2 }, [
@@ -42,15 +42,15 @@ ruleCases(rule, {
         'south',
         'south',
       ]),
-      blames: ['gv0'],
-      says: /without north and south the/,
+      reports: ['gv0'],
+      message: /without north and south the/,
     },
     'in racks within the sites': {
       design: change(
         extend(byOne, (build) => build.add(Site, 'rack-1', 'rack 1', { scale: 'rack', siteId: 'north' })),
         { 'server-n1': { siteId: 'rack-1' } },
       ),
-      blames: ['gv0'],
+      reports: ['gv0'],
     },
   },
   good: {

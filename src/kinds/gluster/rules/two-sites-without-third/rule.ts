@@ -1,10 +1,10 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { placesAround, Server, type Site } from '../../../common/index.ts';
-import { bricksOf, brickSetsOf, bricksPerSet } from '../../brickSets.ts';
-import { clientQuorum } from '../../clientQuorum.ts';
-import { type Brick, GlusterVolume } from '../../elements.ts';
+import { brickSetsOf, bricksOf, bricksPerSet } from '../../model/brickSets.ts';
+import { GlusterVolume, type Brick } from '../../model/elements.ts';
+import { clientQuorum } from '../../simulation/clientQuorum.ts';
 import { hasClearOrder } from '../hasClearOrder.ts';
 
 export const rule = defineRule({
@@ -34,7 +34,7 @@ export const rule = defineRule({
     if (deciding.length === 0) return [];
     return [
       {
-        message: `The bricks of ${volume.name} stand at ${sayNames([...sites])} only; without ${sayNames(deciding)} the volume stops at the other site as well.`,
+        message: `The bricks of ${volume.name} stand at ${formatNames([...sites])} only; without ${formatNames(deciding)} the volume stops at the other site as well.`,
         related: deciding.map(({ id }) => id),
       },
     ];

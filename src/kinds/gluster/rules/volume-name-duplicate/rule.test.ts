@@ -1,6 +1,6 @@
 import { extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -18,7 +18,7 @@ ruleCases(rule, {
           pingTimeout: 20,
         });
       }),
-      blames: ['gluster-volume-gv0', 'gv1'],
+      reports: ['gluster-volume-gv0', 'gv1'],
     },
   },
   good: {

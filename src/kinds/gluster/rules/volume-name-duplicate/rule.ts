@@ -1,7 +1,7 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/volume-name-duplicate',
@@ -15,13 +15,13 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${volume.name} has the volume name ${volume.volumeName}, as has ${sayNames(others)}.`,
+        message: `${volume.name} has the volume name ${volume.volumeName}, as has ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(GlusterVolume, ({ poolId, volumeName }) =>
+const findSharers = findDuplicates(GlusterVolume, ({ poolId, volumeName }) =>
   volumeName === '' ? [] : [`${poolId} ${volumeName}`],
 );

@@ -6,15 +6,15 @@ ruleCases(rule, {
   bad: {
     'a blank': {
       design: change('glusterfs', { 'gluster-volume-gv0': { volumeName: 'mail spool' } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
     'a reserved word': {
       design: change('glusterfs', { 'gluster-volume-gv0': { volumeName: 'all' } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
     'an option in place of a name': {
       design: change('glusterfs', { 'gluster-volume-gv0': { volumeName: '-x' } }),
-      blames: ['gluster-volume-gv0'],
+      reports: ['gluster-volume-gv0'],
     },
   },
   good: {

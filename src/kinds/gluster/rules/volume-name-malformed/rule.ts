@@ -1,7 +1,7 @@
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { isVolumeName } from '../../configs/isVolumeName.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { GlusterVolume } from '../../model/elements.ts';
+import { isVolumeName } from '../../model/isVolumeName.ts';
 
 export const rule = defineRule({
   id: 'gluster/volume-name-malformed',
@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'gluster(8), volume create' }],
   appliesTo: [GlusterVolume],
   check(volume, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: volume,
       index,
       field: 'volumeName',

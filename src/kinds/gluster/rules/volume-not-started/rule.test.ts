@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'only created': {
       design: change('glusterfs', { 'gluster-volume-gv0': { started: 'no' } }),
-      blames: ['gluster-volume-gv0'],
-      says: /^gv0 is created, never started, .*: GFS Mount and GFS Mount\.$/,
+      reports: ['gluster-volume-gv0'],
+      message: /^gv0 is created, never started, .*: GFS Mount and GFS Mount\.$/,
       fixable: true,
     },
   },

@@ -1,11 +1,11 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Mount } from '../../../common/index.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 /** More mounts than these are not named, which keeps the check linear. */
-const MOST_NAMED = 8;
+const MAX_NAMED = 8;
 
 export const rule = defineRule({
   id: 'gluster/volume-not-started',
@@ -25,8 +25,8 @@ export const rule = defineRule({
     if (volume.started !== 'no' || mounts.length === 0) return [];
     return [
       {
-        message: `${volume.name} is created, never started, and mounted all the same: ${sayNames(mounts)}.`,
-        related: mounts.slice(0, MOST_NAMED).map(({ id }) => id),
+        message: `${volume.name} is created, never started, and mounted all the same: ${formatNames(mounts)}.`,
+        related: mounts.slice(0, MAX_NAMED).map(({ id }) => id),
         fix: {
           label: `Start ${volume.name}`,
           edit: (design) => patchElement(design, volume.id, { started: undefined }),

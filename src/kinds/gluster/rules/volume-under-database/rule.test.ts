@@ -2,18 +2,26 @@ import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
-const blames = ['gluster-volume-gv0'];
+const reports = ['gluster-volume-gv0'];
 
 ruleCases(rule, {
   bad: {
     'a database and a directory': {
       design: template('glusterfs'),
-      blames,
-      says: /each commit of Database and LDAP waits/,
+      reports,
+      message: /each commit of Database and LDAP waits/,
       fixable: false,
     },
-    'a directory alone': { design: change('glusterfs', { 'service-database': null }), blames, says: /of LDAP waits/ },
-    'a database alone': { design: change('glusterfs', { 'service-ldap': null }), blames, says: /of Database waits/ },
+    'a directory alone': {
+      design: change('glusterfs', { 'service-database': null }),
+      reports,
+      message: /of LDAP waits/,
+    },
+    'a database alone': {
+      design: change('glusterfs', { 'service-ldap': null }),
+      reports,
+      message: /of Database waits/,
+    },
   },
   good: {
     'other services': change('glusterfs', { 'service-database': null, 'service-ldap': null }),

@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { servicesOn } from '../../../common/index.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/volume-under-database',
@@ -25,7 +25,7 @@ export const rule = defineRule({
     if (stores.length === 0) return [];
     return [
       {
-        message: `On ${volume.name} each commit of ${sayNames(stores)} waits for a write to all bricks, and files are mapped into memory that each client caches by itself.`,
+        message: `On ${volume.name} each commit of ${formatNames(stores)} waits for a write to all bricks, and files are mapped into memory that each client caches by itself.`,
         related: stores.map(({ id }) => id),
       },
     ];

@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { servicesOn } from '../../../common/index.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/volume-under-mail',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     const count = users.length === 0 ? '' : ` for ${users.reduce((sum, some) => sum + some, 0)} users`;
     return [
       {
-        message: `Each mail of ${sayNames(spools)}${count} is a small file on ${volume.name}, which costs several round trips to all bricks.`,
+        message: `Each mail of ${formatNames(spools)}${count} is a small file on ${volume.name}, which costs several round trips to all bricks.`,
         related: spools.map(({ id }) => id),
       },
     ];

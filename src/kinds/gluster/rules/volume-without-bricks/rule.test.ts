@@ -4,7 +4,7 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    'no bricks': { design: change('glusterfs', { 'brick-1': null, 'brick-2': null }), blames: ['gluster-volume-gv0'] },
+    'no bricks': { design: change('glusterfs', { 'brick-1': null, 'brick-2': null }), reports: ['gluster-volume-gv0'] },
   },
   good: {
     'two bricks': template('glusterfs'),

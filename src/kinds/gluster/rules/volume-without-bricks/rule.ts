@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { bricksOf } from '../../brickSets.ts';
-import { GlusterVolume } from '../../elements.ts';
+import { bricksOf } from '../../model/brickSets.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/volume-without-bricks',

@@ -4,12 +4,12 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    'a number above 255': { design: change('nas', { 'filer-nas1': { ip: '10.10.1.410' } }), blames: ['filer-nas1'] },
-    none: { design: change('nas', { 'filer-nas1': { ip: '' } }), blames: ['filer-nas1'] },
+    'a number above 255': { design: change('nas', { 'filer-nas1': { ip: '10.10.1.410' } }), reports: ['filer-nas1'] },
+    none: { design: change('nas', { 'filer-nas1': { ip: '' } }), reports: ['filer-nas1'] },
     'of a head': {
       design: change('nas', { 'filer-nas1': { headIps: ['10.10.1.42', '10.10.1.430', '10.10.1.430'] } }),
-      blames: ['filer-nas1'],
-      says: /^The IP address of a head of NAS is "10\.10\.1\.430";/,
+      reports: ['filer-nas1'],
+      message: /^The IP address of a head of NAS is "10\.10\.1\.430";/,
     },
   },
   good: {

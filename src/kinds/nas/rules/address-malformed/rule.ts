@@ -1,7 +1,7 @@
-import { isIpAddress } from '../../../../core/configs/isIpAddress.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Filer } from '../../elements.ts';
+import { Filer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/address-malformed',
@@ -14,7 +14,7 @@ export const rule = defineRule({
     const grammar = 'four numbers from 0 to 255 joined by dots, or an IPv6 address';
     const heads = filer.heads === 'pair' ? (filer.headIps ?? []) : [];
     return [
-      ...refuseMalformed({
+      ...reportMalformed({
         owner: filer,
         index,
         field: 'ip',
@@ -24,7 +24,7 @@ export const rule = defineRule({
         isGood: isIpAddress,
       }),
       ...[...new Set(heads)].flatMap((text) =>
-        refuseMalformed({
+        reportMalformed({
           owner: filer,
           index,
           field: 'headIps',

@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'another subnet': {
       design: change('nas', { 'filer-nas1': { ip: '10.10.2.41' } }),
-      blames: ['filer-nas1'],
-      says: /^NAS has 10\.10\.2\.41, not in storage \(10\.10\.1\.0\/24\)\.$/,
+      reports: ['filer-nas1'],
+      message: /^NAS has 10\.10\.2\.41, not in storage \(10\.10\.1\.0\/24\)\.$/,
     },
     'one head in another subnet': {
       design: change('nas', { 'filer-nas1': { headIps: ['10.10.1.42', '10.10.2.43'] } }),
-      blames: ['filer-nas1'],
-      says: /^NAS has 10\.10\.2\.43, not in/,
+      reports: ['filer-nas1'],
+      message: /^NAS has 10\.10\.2\.43, not in/,
     },
   },
   good: {

@@ -1,8 +1,8 @@
-import { isIpAddress } from '../../../../core/configs/isIpAddress.ts';
-import { isInSubnet, parseSubnet } from '../../../../core/configs/subnet.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import { isInSubnet, parseSubnet } from '../../../../core/network/subnet.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Network } from '../../../common/index.ts';
-import { Filer } from '../../elements.ts';
+import { Filer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/address-outside-subnet',
@@ -20,11 +20,11 @@ export const rule = defineRule({
     if (outside.length === 0) return [];
     return [
       {
-        message: `${filer.name} has ${outside.slice(0, MOST_SAID).join(', ')}, not in ${network.name} (${network.cidr}).`,
+        message: `${filer.name} has ${outside.slice(0, MAX_SAID).join(', ')}, not in ${network.name} (${network.cidr}).`,
         related: [network.id],
       },
     ];
   },
 });
 
-const MOST_SAID = 4;
+const MAX_SAID = 4;

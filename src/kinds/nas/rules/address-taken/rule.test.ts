@@ -1,14 +1,14 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Filer } from '../../elements.ts';
+import { Filer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'it is the address of a server': {
       design: change('nas', { 'filer-nas1': { ip: '10.10.1.31' } }),
-      blames: ['filer-nas1'],
-      says: /Kolab Server 1/,
+      reports: ['filer-nas1'],
+      message: /Kolab Server 1/,
     },
     'two filers': {
       design: change(
@@ -17,12 +17,12 @@ ruleCases(rule, {
         }),
         {},
       ),
-      blames: ['filer-2', 'filer-nas1'],
+      reports: ['filer-2', 'filer-nas1'],
     },
     'a head has that of a server': {
       design: change('nas', { 'filer-nas1': { headIps: ['10.10.1.42', '10.10.1.31'] } }),
-      blames: ['filer-nas1'],
-      says: /^NAS has the address 10\.10\.1\.31, which Kolab Server 1 has too\.$/,
+      reports: ['filer-nas1'],
+      message: /^NAS has the address 10\.10\.1\.31, which Kolab Server 1 has too\.$/,
     },
     'a head has that of another filer': {
       design: change(
@@ -31,7 +31,7 @@ ruleCases(rule, {
         }),
         { 'filer-nas1': { headIps: ['10.10.1.42', '10.10.1.43'] } },
       ),
-      blames: ['filer-2', 'filer-nas1'],
+      reports: ['filer-2', 'filer-nas1'],
     },
   },
   good: {

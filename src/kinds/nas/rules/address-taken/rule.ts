@@ -1,14 +1,14 @@
-import { canonicalIp } from '../../../../core/configs/subnet.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementBase } from '../../../../core/model/element.ts';
+import { canonicalIp } from '../../../../core/network/subnet.ts';
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Address } from '../../../common/index.ts';
-import { Filer } from '../../elements.ts';
+import { Filer } from '../../model/elements.ts';
 
 /** More of each sort are not named; it keeps the check linear when all machines have one address. */
-const MOST_NAMED = 8;
+const MAX_NAMED = 8;
 
 export const rule = defineRule({
   id: 'nas/address-taken',
@@ -23,7 +23,7 @@ export const rule = defineRule({
       if (others.length === 0) return [];
       return [
         {
-          message: `${filer.name} has the address ${text}, which ${sayNames(others)} has too.`,
+          message: `${filer.name} has the address ${text}, which ${formatNames(others)} has too.`,
           related: others.map(({ id }) => id),
         },
       ];
@@ -32,9 +32,9 @@ export const rule = defineRule({
 });
 
 function othersWith(key: string, filer: Filer, index: DesignIndex): readonly ElementBase[] {
-  const filers = (filersByIp(index).get(key) ?? []).slice(0, MOST_NAMED + 1).filter(({ id }) => id !== filer.id);
-  const addresses = (addressesByIp(index).get(key) ?? []).slice(0, MOST_NAMED);
-  return [...filers.slice(0, MOST_NAMED), ...addresses.flatMap(({ serverId }) => index.get(serverId) ?? [])];
+  const filers = (filersByIp(index).get(key) ?? []).slice(0, MAX_NAMED + 1).filter(({ id }) => id !== filer.id);
+  const addresses = (addressesByIp(index).get(key) ?? []).slice(0, MAX_NAMED);
+  return [...filers.slice(0, MAX_NAMED), ...addresses.flatMap(({ serverId }) => index.get(serverId) ?? [])];
 }
 
 /** Its own address, or the floating one and those of its heads, as written, by what is compared; each once. */

@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Export } from '../../elements.ts';
-import { isOfGanesha } from '../../nfsHosts.ts';
+import { Export } from '../../model/elements.ts';
+import { isOfGanesha } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/async-export',

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'the address is gone': {
       design: change('nas', { 'address-kolab2-storage': null }),
-      blames: ['export-kolab'],
-      says: /Kolab Server 2/,
+      reports: ['export-kolab'],
+      message: /Kolab Server 2/,
     },
   },
   good: {

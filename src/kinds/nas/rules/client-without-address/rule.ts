@@ -1,8 +1,8 @@
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
 import { Address } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
-import { networkIdOf, nfsHostOf } from '../../nfsHosts.ts';
+import { Export } from '../../model/elements.ts';
+import { networkIdOf, nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/client-without-address',
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (networkId === undefined || strangers.length === 0) return [];
     return [
       {
-        message: `${sayNames(strangers.map((id) => index.get(id)))} is a client of ${element.name} and has no address in ${sayName(index, networkId)}, where the NFS server is.`,
+        message: `${formatNames(strangers.map((id) => index.get(id)))} is a client of ${element.name} and has no address in ${formatName(index, networkId)}, where the NFS server is.`,
         related: [...strangers, networkId],
       },
     ];

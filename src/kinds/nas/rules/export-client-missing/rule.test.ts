@@ -6,18 +6,18 @@ ruleCases(rule, {
   bad: {
     'not admitted': {
       design: change('nas', { 'export-kolab': { clientIds: ['server-kolab1'] } }),
-      blames: ['export-kolab'],
-      says: /Kolab Server 2/,
+      reports: ['export-kolab'],
+      message: /Kolab Server 2/,
       fixable: true,
     },
     'nobody is admitted': {
       design: change('nas', { 'export-kolab': { clientIds: [] } }),
-      blames: ['export-kolab', 'export-kolab'],
+      reports: ['export-kolab', 'export-kolab'],
       fixable: true,
     },
     'not admitted, and not in the network': {
       design: change('nas', { 'export-kolab': { clientIds: ['server-kolab1'] }, 'address-kolab2-storage': null }),
-      blames: ['export-kolab'],
+      reports: ['export-kolab'],
       fixable: false,
     },
   },

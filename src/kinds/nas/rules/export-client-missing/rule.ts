@@ -1,11 +1,11 @@
-import { type Edit, patchElement } from '../../../../core/edits/edit.ts';
+import { patchElement, type Edit } from '../../../../core/edits/edit.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
-import { type ElementId, isA } from '../../../../core/model/element.ts';
+import { isA, type ElementId } from '../../../../core/model/element.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { Address, Mount, homesOf } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
-import { networkIdOf, nfsHostOf } from '../../nfsHosts.ts';
+import { Address, candidateServersOf, Mount } from '../../../common/index.ts';
+import { Export } from '../../model/elements.ts';
+import { networkIdOf, nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/export-client-missing',
@@ -15,12 +15,12 @@ export const rule = defineRule({
   sources: [{ title: 'exports(5)' }],
   appliesTo: [Export],
   check(element, { index }) {
-    const servers = new Set(index.by(Mount, 'sourceId', element.id).flatMap(homesOf));
+    const servers = new Set(index.by(Mount, 'sourceId', element.id).flatMap(candidateServersOf));
     const networkId = networkIdOf(nfsHostOf(element, index), index);
     return [...servers]
       .filter((serverId) => !element.clientIds.includes(serverId))
       .map((serverId) => {
-        const server = sayName(index, serverId);
+        const server = formatName(index, serverId);
         return {
           message: `${server} mounts ${element.name}, and is not among its clients.`,
           related: [serverId],

@@ -1,8 +1,8 @@
 import { isA } from '../../../../core/model/element.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { isBelow, Mount } from '../../../common/index.ts';
-import { Export, NfsServer } from '../../elements.ts';
-import { nfsHostOf } from '../../nfsHosts.ts';
+import { Export, NfsServer } from '../../model/elements.ts';
+import { nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/export-outside-mount',

@@ -1,6 +1,6 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Export } from '../../elements.ts';
+import { Export } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -22,7 +22,7 @@ ruleCases(rule, {
         }),
         { 'export-2': { path: '/export/kolab' } },
       ),
-      blames: ['export-2', 'export-kolab'],
+      reports: ['export-2', 'export-kolab'],
     },
   },
   good: {

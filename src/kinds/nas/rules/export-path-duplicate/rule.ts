@@ -1,7 +1,7 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Export } from '../../elements.ts';
+import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/export-path-duplicate',
@@ -15,11 +15,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${element.name} is ${element.path} of ${sayName(index, element.filerId)}, and so is ${sayNames(others)}.`,
+        message: `${element.name} is ${element.path} of ${formatName(index, element.filerId)}, and so is ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Export, ({ filerId, path }) => (path === '' ? [] : [`${filerId} ${path}`]));
+const findSharers = findDuplicates(Export, ({ filerId, path }) => (path === '' ? [] : [`${filerId} ${path}`]));

@@ -4,10 +4,10 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    'a blank': { design: change('nas', { 'export-kolab': { path: '/export/my mail' } }), blames: ['export-kolab'] },
+    'a blank': { design: change('nas', { 'export-kolab': { path: '/export/my mail' } }), reports: ['export-kolab'] },
     'a relative path': {
       design: change('nas', { 'export-kolab': { path: 'export/kolab' } }),
-      blames: ['export-kolab'],
+      reports: ['export-kolab'],
     },
   },
   good: {

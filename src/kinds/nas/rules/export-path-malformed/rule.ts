@@ -1,7 +1,7 @@
-import { isPlainPath } from '../../../../core/configs/isPlainPath.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Export } from '../../elements.ts';
+import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/export-path-malformed',
@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'exports(5)' }],
   appliesTo: [Export],
   check(element, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: element,
       index,
       field: 'path',

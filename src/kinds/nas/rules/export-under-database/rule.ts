@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { servicesOn } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
+import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/export-under-database',
@@ -26,7 +26,7 @@ export const rule = defineRule({
     if (stores.length === 0) return [];
     return [
       {
-        message: `Each commit of ${sayNames(stores)} waits for the NFS server of ${element.name}, and a lock that is lost there lets a second server start on the same files.`,
+        message: `Each commit of ${formatNames(stores)} waits for the NFS server of ${element.name}, and a lock that is lost there lets a second server start on the same files.`,
         related: stores.map(({ id }) => id),
       },
     ];

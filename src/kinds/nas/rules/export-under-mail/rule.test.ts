@@ -2,17 +2,17 @@ import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
-const blames = ['export-kolab'];
+const reports = ['export-kolab'];
 
 ruleCases(rule, {
   bad: {
     'Cyrus on the export': {
       design: template('nas'),
-      blames,
-      says: /^The mail of IMAP lies on \/export\/kolab:/,
+      reports,
+      message: /^The mail of IMAP lies on \/export\/kolab:/,
       fixable: false,
     },
-    'only after a move': { design: change('nas', { 'mount-kolab1-srv-kolab': null }), blames },
+    'only after a move': { design: change('nas', { 'mount-kolab1-srv-kolab': null }), reports },
   },
   good: {
     'mail lies elsewhere': change('nas', { 'service-imap': { dataPath: '/var/spool/imap' } }),

@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { servicesOn } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
+import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/export-under-mail',
@@ -23,7 +23,7 @@ export const rule = defineRule({
     const called = spools.filter(({ name }, at) => spools.findIndex((other) => other.name === name) === at);
     return [
       {
-        message: `The mail of ${sayNames(called)} lies on ${element.name}: Cyrus maps and locks files in ways that NFS does not keep in order.`,
+        message: `The mail of ${formatNames(called)} lies on ${element.name}: Cyrus maps and locks files in ways that NFS does not keep in order.`,
         related: spools.map(({ id }) => id),
       },
     ];

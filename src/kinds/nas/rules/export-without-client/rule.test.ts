@@ -4,7 +4,7 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    nobody: { design: change('nas', { 'export-kolab': { clientIds: [] } }), blames: ['export-kolab'] },
+    nobody: { design: change('nas', { 'export-kolab': { clientIds: [] } }), reports: ['export-kolab'] },
   },
   good: {
     'two servers': template('nas'),

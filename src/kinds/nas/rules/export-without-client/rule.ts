@@ -1,5 +1,5 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Export } from '../../elements.ts';
+import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/export-without-client',

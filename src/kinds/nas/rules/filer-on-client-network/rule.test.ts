@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'the client network': {
       design: change('nas', { 'filer-nas1': { networkId: 'network-client' } }),
-      blames: ['filer-nas1'],
+      reports: ['filer-nas1'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Network } from '../../../common/index.ts';
-import { Filer, NfsServer } from '../../elements.ts';
-import { networkIdOf, type NfsHost } from '../../nfsHosts.ts';
+import { Filer, NfsServer } from '../../model/elements.ts';
+import { networkIdOf, type NfsHost } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule<NfsHost>({
   id: 'nas/filer-on-client-network',

@@ -1,8 +1,8 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { Export } from '../../elements.ts';
+import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/fsid-duplicate',
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${element.name} has the fsid ${element.fsid}, as has ${sayNames(others)}.`,
+        message: `${element.name} has the fsid ${element.fsid}, as has ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
         fix: {
           label: `Give ${element.name} a free fsid`,
@@ -34,4 +34,4 @@ export const rule = defineRule({
   },
 });
 
-const findSharers = sharing(Export, ({ filerId, fsid }) => [`${filerId} ${fsid}`]);
+const findSharers = findDuplicates(Export, ({ filerId, fsid }) => [`${filerId} ${fsid}`]);

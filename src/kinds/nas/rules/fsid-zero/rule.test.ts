@@ -1,15 +1,20 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { ganeshaOnDrbd, kernelNfsOnDrbd } from '../../../../../tests/nfsDesigns.ts';
+import { ganeshaOnDrbd, kernelNfsOnDrbd } from '../../../../../tests/support/nfsDesigns.ts';
 import { rule } from './rule.ts';
 
 const zero = { 'export-www': { fsid: 0 } };
-const blames = ['export-www'];
+const reports = ['export-www'];
 
 ruleCases(rule, {
   bad: {
-    'by the kernel': { design: change(kernelNfsOnDrbd, zero), blames, says: /under \/srv\/nfs\/www/, fixable: true },
-    'by Ganesha': { design: change(ganeshaOnDrbd, zero), blames, fixable: true },
+    'by the kernel': {
+      design: change(kernelNfsOnDrbd, zero),
+      reports,
+      message: /under \/srv\/nfs\/www/,
+      fixable: true,
+    },
+    'by Ganesha': { design: change(ganeshaOnDrbd, zero), reports, fixable: true },
   },
   good: {
     'a number of its own': kernelNfsOnDrbd,

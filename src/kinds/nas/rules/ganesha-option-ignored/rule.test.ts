@@ -1,17 +1,21 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { ganeshaOnDrbd, kernelNfsOnDrbd } from '../../../../../tests/nfsDesigns.ts';
+import { ganeshaOnDrbd, kernelNfsOnDrbd } from '../../../../../tests/support/nfsDesigns.ts';
 import { rule } from './rule.ts';
 
-const blames = ['export-www'];
+const reports = ['export-www'];
 
 ruleCases(rule, {
   bad: {
-    async: { design: change(ganeshaOnDrbd, { 'export-www': { commit: 'async' } }), blames, says: /asks for async,/ },
+    async: {
+      design: change(ganeshaOnDrbd, { 'export-www': { commit: 'async' } }),
+      reports,
+      message: /asks for async,/,
+    },
     both: {
       design: change(ganeshaOnDrbd, { 'export-www': { commit: 'async', subtreeCheck: 'subtree_check' } }),
-      blames,
-      says: /async and subtree_check/,
+      reports,
+      message: /async and subtree_check/,
     },
   },
   good: {

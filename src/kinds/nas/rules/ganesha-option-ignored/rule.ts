@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Export } from '../../elements.ts';
-import { isOfGanesha } from '../../nfsHosts.ts';
+import { Export } from '../../model/elements.ts';
+import { isOfGanesha } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/ganesha-option-ignored',

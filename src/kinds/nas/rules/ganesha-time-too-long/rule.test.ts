@@ -1,17 +1,17 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { ganeshaOnDrbd, kernelNfsOnDrbd } from '../../../../../tests/nfsDesigns.ts';
+import { ganeshaOnDrbd, kernelNfsOnDrbd } from '../../../../../tests/support/nfsDesigns.ts';
 import { rule } from './rule.ts';
 
 const times = (leaseSeconds?: number, graceSeconds?: number) =>
   change(ganeshaOnDrbd, { 'nfs-server': { leaseSeconds, graceSeconds } });
-const blames = ['nfs-server'];
+const reports = ['nfs-server'];
 
 ruleCases(rule, {
   bad: {
-    'the lease': { design: times(121, 180), blames, says: /a lease of 121 s \(at most 120\), with/ },
-    'the grace period': { design: times(120, 181), blames, says: /has a grace period of 181 s/ },
-    both: { design: times(200, 200), blames, says: /200 s .* and a grace period of 200 s/ },
+    'the lease': { design: times(121, 180), reports, message: /a lease of 121 s \(at most 120\), with/ },
+    'the grace period': { design: times(120, 181), reports, message: /has a grace period of 181 s/ },
+    both: { design: times(200, 200), reports, message: /200 s .* and a grace period of 200 s/ },
   },
   good: {
     'the longest': times(120, 180),

@@ -1,5 +1,5 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { NfsServer } from '../../elements.ts';
+import { NfsServer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/ganesha-time-too-long',
@@ -12,8 +12,8 @@ export const rule = defineRule({
     if (server.implementation !== 'ganesha') return [];
     const { leaseSeconds: lease = 0, graceSeconds: grace = 0 } = server;
     const said = [
-      ...(lease > MOST_LEASE ? [`a lease of ${lease} s (at most ${MOST_LEASE})`] : []),
-      ...(grace > MOST_GRACE ? [`a grace period of ${grace} s (at most ${MOST_GRACE})`] : []),
+      ...(lease > MAX_LEASE ? [`a lease of ${lease} s (at most ${MAX_LEASE})`] : []),
+      ...(grace > MAX_GRACE ? [`a grace period of ${grace} s (at most ${MAX_GRACE})`] : []),
     ];
     if (said.length === 0) return [];
     return [{ message: `${server.name} has ${said.join(' and ')}, with which NFS-Ganesha does not start.` }];
@@ -21,5 +21,5 @@ export const rule = defineRule({
 });
 
 /** The ranges of NFS-Ganesha 3 and 4, in seconds; later ones allow more. */
-const MOST_LEASE = 120;
-const MOST_GRACE = 180;
+const MAX_LEASE = 120;
+const MAX_GRACE = 180;

@@ -4,11 +4,11 @@ import { rule } from './rule.ts';
 
 const times = (leaseSeconds?: number, graceSeconds?: number) =>
   change('nas', { 'filer-nas1': { leaseSeconds, graceSeconds } });
-const blames = ['filer-nas1'];
+const reports = ['filer-nas1'];
 
 ruleCases(rule, {
   bad: {
-    'both told': { design: times(30, 29), blames, says: /waits 29 s .* silent for 30 s/, fixable: true },
+    'both told': { design: times(30, 29), reports, message: /waits 29 s .* silent for 30 s/, fixable: true },
   },
   good: {
     'nothing told': template('nas'),

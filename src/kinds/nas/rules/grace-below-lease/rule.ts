@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Filer, NfsServer } from '../../elements.ts';
-import type { NfsHost } from '../../nfsHosts.ts';
+import { Filer, NfsServer } from '../../model/elements.ts';
+import type { NfsHost } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule<NfsHost>({
   id: 'nas/grace-below-lease',

@@ -8,8 +8,8 @@ ruleCases(rule, {
   bad: {
     'told and long': {
       design: filer({ leaseSeconds: 30, graceSeconds: 31 }),
-      blames: ['filer-nas1'],
-      says: /wait 31 s\.$/,
+      reports: ['filer-nas1'],
+      message: /wait 31 s\.$/,
       fixable: false,
     },
   },

@@ -1,7 +1,7 @@
-import { defineRule } from '../../../../core/rules/rule.ts';
 import { isA } from '../../../../core/model/element.ts';
-import { Filer, NfsServer } from '../../elements.ts';
-import type { NfsHost } from '../../nfsHosts.ts';
+import { defineRule } from '../../../../core/rules/rule.ts';
+import { Filer, NfsServer } from '../../model/elements.ts';
+import type { NfsHost } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule<NfsHost>({
   id: 'nas/grace-long',

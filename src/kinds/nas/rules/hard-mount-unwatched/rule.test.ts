@@ -8,8 +8,8 @@ ruleCases(rule, {
   bad: {
     'nobody is told': {
       design: unwatched(),
-      blames: ['mount-kolab1-srv-kolab'],
-      says: /^NFS Mount of Kolab Server 1 waits .* nobody watches Kolab Server 1\.$/,
+      reports: ['mount-kolab1-srv-kolab'],
+      message: /^NFS Mount of Kolab Server 1 waits .* nobody watches Kolab Server 1\.$/,
       fixable: false,
     },
     'where it may move to': {
@@ -18,8 +18,8 @@ ruleCases(rule, {
         'mount-kolab2-srv-kolab': null,
         'mount-kolab1-srv-kolab': { standbyIds: ['server-kolab2'] },
       }),
-      blames: ['mount-kolab1-srv-kolab'],
-      says: /watches Kolab Server 2/,
+      reports: ['mount-kolab1-srv-kolab'],
+      message: /watches Kolab Server 2/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { homesOf, Mount, Server } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
+import { candidateServersOf, Mount, Server } from '../../../common/index.ts';
+import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/hard-mount-unwatched',
@@ -12,13 +12,13 @@ export const rule = defineRule({
   appliesTo: [Mount],
   check(mount, { index }) {
     if (index.find(Export, mount.sourceId)?.recovery !== 'hard') return [];
-    const unwatched = homesOf(mount)
+    const unwatched = candidateServersOf(mount)
       .flatMap((id) => index.find(Server, id) ?? [])
       .filter(({ monitoring }) => monitoring === 'none');
     if (unwatched.length === 0) return [];
     return [
       {
-        message: `${sayPlaced(mount, index)} waits for a silent NFS server without end, and nobody watches ${sayNames(unwatched)}.`,
+        message: `${formatQualifiedName(mount, index)} waits for a silent NFS server without end, and nobody watches ${formatNames(unwatched)}.`,
         related: unwatched.map(({ id }) => id),
       },
     ];

@@ -3,18 +3,18 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 const filer = (fields: Record<string, unknown>) => change('nas', { 'filer-nas1': fields });
-const blames = ['filer-nas1'];
+const reports = ['filer-nas1'];
 
 ruleCases(rule, {
   bad: {
     'the address of the first head': {
       design: filer({ headIps: ['10.10.1.41', '10.10.1.42'] }),
-      blames,
-      says: /^NAS is mounted by 10\.10\.1\.41, the own address/,
+      reports,
+      message: /^NAS is mounted by 10\.10\.1\.41, the own address/,
       fixable: false,
     },
-    'the address of the second head': { design: filer({ headIps: ['10.10.1.42', '10.10.1.41'] }), blames },
-    'written otherwise': { design: filer({ ip: '2001:db8::29', headIps: ['2001:DB8:0::29'] }), blames },
+    'the address of the second head': { design: filer({ headIps: ['10.10.1.42', '10.10.1.41'] }), reports },
+    'written otherwise': { design: filer({ ip: '2001:db8::29', headIps: ['2001:DB8:0::29'] }), reports },
   },
   good: {
     'heads not told': template('nas'),

@@ -1,6 +1,6 @@
-import { canonicalIp } from '../../../../core/configs/subnet.ts';
+import { canonicalIp } from '../../../../core/network/subnet.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Filer } from '../../elements.ts';
+import { Filer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/head-address-in-use',

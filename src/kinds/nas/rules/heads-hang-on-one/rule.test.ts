@@ -17,17 +17,17 @@ const hanging =
     })();
     return patchElement(design, 'filer-nas1', { heads, domainIds: ids });
   };
-const blames = ['filer-nas1'];
+const reports = ['filer-nas1'];
 
 ruleCases(rule, {
   bad: {
-    'one power feed': { design: hanging(['power-feed']), blames, says: /hang on Part 0 and fail/, fixable: false },
-    'one switch': { design: hanging(['switch']), blames },
-    'one hypervisor': { design: hanging(['hypervisor']), blames },
+    'one power feed': { design: hanging(['power-feed']), reports, message: /hang on Part 0 and fail/, fixable: false },
+    'one switch': { design: hanging(['switch']), reports },
+    'one hypervisor': { design: hanging(['hypervisor']), reports },
     'two feeds and one switch': {
       design: hanging(['power-feed', 'power-feed', 'switch']),
-      blames,
-      says: /^Both heads of NAS hang on Part 2 and/,
+      reports,
+      message: /^Both heads of NAS hang on Part 2 and/,
     },
   },
   good: {

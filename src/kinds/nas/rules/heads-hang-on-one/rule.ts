@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { soleDomains } from '../../../common/index.ts';
-import { Filer } from '../../elements.ts';
+import { Filer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/heads-hang-on-one',
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (sole.length === 0) return [];
     return [
       {
-        message: `Both heads of ${filer.name} hang on ${sayNames(sole)} and fail together with it.`,
+        message: `Both heads of ${filer.name} hang on ${formatNames(sole)} and fail together with it.`,
         related: sole.map(({ id }) => id),
       },
     ];

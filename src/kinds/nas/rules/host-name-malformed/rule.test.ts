@@ -4,8 +4,8 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    'a blank': { design: change('nas', { 'filer-nas1': { hostName: 'our nas' } }), blames: ['filer-nas1'] },
-    none: { design: change('nas', { 'filer-nas1': { hostName: '' } }), blames: ['filer-nas1'] },
+    'a blank': { design: change('nas', { 'filer-nas1': { hostName: 'our nas' } }), reports: ['filer-nas1'] },
+    none: { design: change('nas', { 'filer-nas1': { hostName: '' } }), reports: ['filer-nas1'] },
   },
   good: {
     plain: template('nas'),

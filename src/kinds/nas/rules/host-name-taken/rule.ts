@@ -1,10 +1,10 @@
 import type { ElementBase } from '../../../../core/model/element.ts';
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Server } from '../../../common/index.ts';
-import { Filer, NfsServer } from '../../elements.ts';
-import type { NfsHost } from '../../nfsHosts.ts';
+import { Filer, NfsServer } from '../../model/elements.ts';
+import type { NfsHost } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule<NfsHost>({
   id: 'nas/host-name-taken',
@@ -16,12 +16,12 @@ export const rule = defineRule<NfsHost>({
   check(host, { index }) {
     const key = host.hostName.toLowerCase();
     const others = [filersByName, ownByName, serversByName]
-      .flatMap((byHostName): readonly ElementBase[] => (byHostName(index).get(key) ?? []).slice(0, MOST_NAMED + 1))
+      .flatMap((byHostName): readonly ElementBase[] => (byHostName(index).get(key) ?? []).slice(0, MAX_NAMED + 1))
       .filter(({ id }) => id !== host.id);
     if (key === '' || others.length === 0) return [];
     return [
       {
-        message: `${host.name} has the host name ${host.hostName}, as has ${sayNames(others)}.`,
+        message: `${host.name} has the host name ${host.hostName}, as has ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];
@@ -29,7 +29,7 @@ export const rule = defineRule<NfsHost>({
 });
 
 /** More of each sort are not named; it keeps the check linear when all machines have one name. */
-const MOST_NAMED = 8;
+const MAX_NAMED = 8;
 
 const nameOf = ({ hostName }: { readonly hostName: string }): string[] => [hostName.toLowerCase()];
 

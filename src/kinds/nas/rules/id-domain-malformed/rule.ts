@@ -1,8 +1,8 @@
-import { isHostName } from '../../../../core/configs/isHostName.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { isHostName } from '../../../../core/network/isHostName.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Filer, NfsServer } from '../../elements.ts';
-import type { NfsHost } from '../../nfsHosts.ts';
+import { Filer, NfsServer } from '../../model/elements.ts';
+import type { NfsHost } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule<NfsHost>({
   id: 'nas/id-domain-malformed',
@@ -13,7 +13,7 @@ export const rule = defineRule<NfsHost>({
   appliesTo: [Filer, NfsServer],
   check(host, { index }) {
     if (host.idDomain === undefined) return [];
-    return refuseMalformed({
+    return reportMalformed({
       owner: host,
       index,
       field: 'idDomain',

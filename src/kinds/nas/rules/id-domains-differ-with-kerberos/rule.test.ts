@@ -9,17 +9,17 @@ ruleCases(rule, {
   bad: {
     'one proves users': {
       design: twoFilers('example.org', 'example.net', krb5),
-      blames: ['server-kolab1'],
-      says: /client of NAS and NAS 2, whose domains differ \(example\.net, example\.org\); with Kerberos/,
+      reports: ['server-kolab1'],
+      message: /client of NAS and NAS 2, whose domains differ \(example\.net, example\.org\); with Kerberos/,
       fixable: false,
     },
     'the other one proves them': {
       design: change(twoFilers('example.org', 'example.net'), { 'export-kolab': { security: 'krb5p' } }),
-      blames: ['server-kolab1'],
+      reports: ['server-kolab1'],
     },
     'for each client of both': {
       design: twoFilers('example.org', 'example.net', { ...krb5, clientIds: ['server-kolab1', 'server-kolab2'] }),
-      blames: ['server-kolab1', 'server-kolab2'],
+      reports: ['server-kolab1', 'server-kolab2'],
     },
   },
   good: {

@@ -1,15 +1,15 @@
 import { extend, template } from '../../../../../tests/rules/designs.ts';
 import { twoFilers } from '../../../../../tests/rules/nasFilers.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Export, Filer } from '../../elements.ts';
+import { Export, Filer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'two domains': {
       design: twoFilers('example.org', 'example.net'),
-      blames: ['server-kolab1'],
-      says: /is a client of NAS and NAS 2, whose domains differ \(example\.net, example\.org\)/,
+      reports: ['server-kolab1'],
+      message: /is a client of NAS and NAS 2, whose domains differ \(example\.net, example\.org\)/,
       fixable: false,
     },
     'a third one has Kerberos and tells no domain': {
@@ -33,15 +33,15 @@ ruleCases(rule, {
           security: 'krb5',
         });
       }),
-      blames: ['server-kolab1'],
+      reports: ['server-kolab1'],
     },
     'security told': {
       design: twoFilers('example.org', 'example.net', { security: 'sys' }),
-      blames: ['server-kolab1'],
+      reports: ['server-kolab1'],
     },
     'for each client of both': {
       design: twoFilers('example.org', 'example.net', { clientIds: ['server-kolab1', 'server-kolab2'] }),
-      blames: ['server-kolab1', 'server-kolab2'],
+      reports: ['server-kolab1', 'server-kolab2'],
     },
   },
   good: {

@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Server } from '../../../common/index.ts';
-import { tornDomains } from '../tornDomains.ts';
+import { mismatchedDomains } from '../mismatchedDomains.ts';
 
 export const rule = defineRule({
   id: 'nas/id-domains-differ',
@@ -10,7 +10,7 @@ export const rule = defineRule({
   sources: [{ title: 'idmapd.conf(5), Domain' }, { title: 'nfsidmap(8)' }],
   appliesTo: [Server],
   check(server, { index }) {
-    const torn = tornDomains(server.id, index);
+    const torn = mismatchedDomains(server.id, index);
     if (!torn || torn.areNamesSent) return [];
     return [
       {

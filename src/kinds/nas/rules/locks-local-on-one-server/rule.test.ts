@@ -16,18 +16,18 @@ const alone = (role: string, options: readonly string[] = ['nolock'], version = 
     ...services,
   });
 };
-const blames = ['mount-kolab1-srv-kolab'];
+const reports = ['mount-kolab1-srv-kolab'];
 
 ruleCases(rule, {
   bad: {
     'a mail spool': {
       design: alone('imap'),
-      blames,
-      says: /^NFS Mount of Kolab Server 1 has the option "nolock"; .* sees no lock of IMAP\.$/,
+      reports,
+      message: /^NFS Mount of Kolab Server 1 has the option "nolock"; .* sees no lock of IMAP\.$/,
       fixable: true,
     },
-    'a directory': { design: alone('ldap', ['local_lock=posix']), blames, fixable: true },
-    'a database': { design: alone('database'), blames },
+    'a directory': { design: alone('ldap', ['local_lock=posix']), reports, fixable: true },
+    'a database': { design: alone('database'), reports },
   },
   good: {
     'the locks are shared': alone('imap', ['lock', 'local_lock=none']),

@@ -1,10 +1,10 @@
+import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Mount, servicesOn } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
-import { mountingServers } from '../../mountingServers.ts';
-import { sayOptions } from '../../sayOptions.ts';
-import { takeOutOptions } from '../../takeOutOptions.ts';
+import { removeOptions } from '../../edits/removeOptions.ts';
+import { Export } from '../../model/elements.ts';
+import { formatOptions } from '../../model/formatOptions.ts';
+import { mountingServers } from '../../model/mountingServers.ts';
 import { localLocks } from '../localLocks.ts';
 
 export const rule = defineRule({
@@ -21,12 +21,12 @@ export const rule = defineRule({
     if (!served || local.length === 0 || mountingServers(mount, index).all > 1) return [];
     const services = servicesOn(served, index).filter(({ role }) => LOCKING.has(role));
     if (services.length === 0) return [];
-    const said = sayOptions(local);
+    const said = formatOptions(local);
     return [
       {
-        message: `${sayPlaced(mount, index)} has the option ${said}; another server that mounts ${served.name} sees no lock of ${sayNames(services)}.`,
+        message: `${formatQualifiedName(mount, index)} has the option ${said}; another server that mounts ${served.name} sees no lock of ${formatNames(services)}.`,
         related: [served.id, ...services.map(({ id }) => id)],
-        fix: { label: `Take ${said} out`, edit: takeOutOptions(mount.id, local) },
+        fix: { label: `Take ${said} out`, edit: removeOptions(mount.id, local) },
       },
     ];
   },

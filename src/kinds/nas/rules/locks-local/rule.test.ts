@@ -4,7 +4,7 @@ import { rule } from './rule.ts';
 
 const mounted = (options: readonly string[], version = '3', more: Changes = {}) =>
   change('nas', { 'mount-kolab1-srv-kolab': { options }, 'export-kolab': { version }, ...more });
-const blames = ['mount-kolab1-srv-kolab'];
+const reports = ['mount-kolab1-srv-kolab'];
 const noServices: Changes = Object.fromEntries(
   ['imap', 'ldap', 'database', 'smtp', 'web'].map((role) => [`service-${role}`, null]),
 );
@@ -14,12 +14,16 @@ ruleCases(rule, {
   bad: {
     nolock: {
       design: mounted(['nolock']),
-      blames,
-      says: /^NFS Mount of Kolab Server 1 has the option "nolock", so that no other server/,
+      reports,
+      message: /^NFS Mount of Kolab Server 1 has the option "nolock", so that no other server/,
       fixable: true,
     },
-    'two servers, whatever lies there': { design: mounted(['local_lock=all'], '3', noServices), blames, fixable: true },
-    'locks of one sort': { design: mounted(['local_lock=flock'], '3', noServices), blames },
+    'two servers, whatever lies there': {
+      design: mounted(['local_lock=all'], '3', noServices),
+      reports,
+      fixable: true,
+    },
+    'locks of one sort': { design: mounted(['local_lock=flock'], '3', noServices), reports },
   },
   good: {
     none: mounted([]),

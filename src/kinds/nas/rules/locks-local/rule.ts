@@ -1,10 +1,10 @@
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Mount } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
-import { mountingServers } from '../../mountingServers.ts';
-import { sayOptions } from '../../sayOptions.ts';
-import { takeOutOptions } from '../../takeOutOptions.ts';
+import { removeOptions } from '../../edits/removeOptions.ts';
+import { Export } from '../../model/elements.ts';
+import { formatOptions } from '../../model/formatOptions.ts';
+import { mountingServers } from '../../model/mountingServers.ts';
 import { localLocks } from '../localLocks.ts';
 
 export const rule = defineRule({
@@ -18,12 +18,12 @@ export const rule = defineRule({
     const served = index.find(Export, mount.sourceId);
     const local = localLocks(mount, served);
     if (!served || local.length === 0 || mountingServers(mount, index).all < 2) return [];
-    const said = sayOptions(local);
+    const said = formatOptions(local);
     return [
       {
-        message: `${sayPlaced(mount, index)} has the option ${said}, so that no other server sees the locks on ${served.name}.`,
+        message: `${formatQualifiedName(mount, index)} has the option ${said}, so that no other server sees the locks on ${served.name}.`,
         related: [served.id],
-        fix: { label: `Take ${said} out`, edit: takeOutOptions(mount.id, local) },
+        fix: { label: `Take ${said} out`, edit: removeOptions(mount.id, local) },
       },
     ];
   },

@@ -6,7 +6,7 @@ const filer = (fields: Record<string, unknown>) => change('nas', { 'filer-nas1':
 
 ruleCases(rule, {
   bad: {
-    'each for itself': { design: filer({ lockState: 'separate' }), blames: ['filer-nas1'], fixable: false },
+    'each for itself': { design: filer({ lockState: 'separate' }), reports: ['filer-nas1'], fixable: false },
   },
   good: {
     'not told': template('nas'),

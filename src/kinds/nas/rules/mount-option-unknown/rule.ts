@@ -1,10 +1,10 @@
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Mount } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
-import { isMountOption } from '../../mountOptions.ts';
-import { sayOptions } from '../../sayOptions.ts';
-import { takeOutOptions } from '../../takeOutOptions.ts';
+import { removeOptions } from '../../edits/removeOptions.ts';
+import { Export } from '../../model/elements.ts';
+import { formatOptions } from '../../model/formatOptions.ts';
+import { isMountOption } from '../../model/mountOptions.ts';
 
 export const rule = defineRule({
   id: 'nas/mount-option-unknown',
@@ -17,11 +17,11 @@ export const rule = defineRule({
     if (!index.find(Export, mount.sourceId)) return [];
     const unknown = mount.options.filter((option) => !isMountOption(option));
     if (unknown.length === 0) return [];
-    const shown = sayOptions(unknown);
+    const shown = formatOptions(unknown);
     return [
       {
-        message: `${sayPlaced(mount, index)} has the option ${shown}, with which the kernel does not mount an export.`,
-        fix: { label: `Take ${shown} out`, edit: takeOutOptions(mount.id, unknown) },
+        message: `${formatQualifiedName(mount, index)} has the option ${shown}, with which the kernel does not mount an export.`,
+        fix: { label: `Take ${shown} out`, edit: removeOptions(mount.id, unknown) },
       },
     ];
   },

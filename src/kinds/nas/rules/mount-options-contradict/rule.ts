@@ -1,11 +1,10 @@
-import { defineRule } from '../../../../core/rules/rule.ts';
-import type { Blame } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
+import { defineRule, type Violation } from '../../../../core/rules/rule.ts';
 import { Mount } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
-import { exportSettings, mountSettings, type MountSetting } from '../../mountSettings.ts';
-import { sayOptions } from '../../sayOptions.ts';
-import { takeOutOptions } from '../../takeOutOptions.ts';
+import { removeOptions } from '../../edits/removeOptions.ts';
+import { Export } from '../../model/elements.ts';
+import { formatOptions } from '../../model/formatOptions.ts';
+import { exportSettings, mountSettings, type MountSetting } from '../../model/mountSettings.ts';
 
 export const rule = defineRule({
   id: 'nas/mount-options-contradict',
@@ -19,8 +18,8 @@ export const rule = defineRule({
     if (!served) return [];
     const wanted = new Map(exportSettings(served).map((setting) => [setting.what, setting]));
     const settings = mountSettings(mount.options);
-    const name = sayPlaced(mount, index);
-    return [...new Set(settings.map(({ what }) => what))].flatMap((what): Blame[] => {
+    const name = formatQualifiedName(mount, index);
+    return [...new Set(settings.map(({ what }) => what))].flatMap((what): Violation[] => {
       const alike = settings.filter((setting) => setting.what === what);
       const ofExport = wanted.get(what);
       return ofExport ? againstExport(alike, ofExport, { mount, name, served }) : amongThemselves(alike, name);
@@ -38,21 +37,21 @@ function againstExport(
   settings: readonly MountSetting[],
   ofExport: MountSetting,
   { mount, name, served }: MountOfExport,
-): Blame[] {
+): Violation[] {
   const wrong = settings.filter(({ value }) => value !== ofExport.value).map(({ option }) => option);
   if (wrong.length === 0) return [];
-  const said = sayOptions(wrong);
+  const said = formatOptions(wrong);
   return [
     {
       message: `${name} has the option ${said}, and ${served.name} is served with "${ofExport.option}".`,
       related: [served.id],
-      fix: { label: `Take ${said} out`, edit: takeOutOptions(mount.id, wrong) },
+      fix: { label: `Take ${said} out`, edit: removeOptions(mount.id, wrong) },
     },
   ];
 }
 
-function amongThemselves(settings: readonly MountSetting[], name: string): Blame[] {
+function amongThemselves(settings: readonly MountSetting[], name: string): Violation[] {
   if (new Set(settings.map(({ value }) => value)).size < 2) return [];
   const options = new Set(settings.map(({ option }) => option));
-  return [{ message: `${name} has the options ${sayOptions([...options])}, of which only the last is heard.` }];
+  return [{ message: `${name} has the options ${formatOptions([...options])}, of which only the last is heard.` }];
 }

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'version 3': {
       design: change('nas', { 'export-kolab': { version: '3' } }),
-      blames: ['export-kolab'],
+      reports: ['export-kolab'],
       fixable: true,
     },
   },

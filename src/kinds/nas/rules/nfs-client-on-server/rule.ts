@@ -1,9 +1,9 @@
-import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { isA } from '../../../../core/model/element.ts';
-import { homesOf, Mount } from '../../../common/index.ts';
-import { Export, NfsServer } from '../../elements.ts';
-import { nfsHostOf } from '../../nfsHosts.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { defineRule } from '../../../../core/rules/rule.ts';
+import { candidateServersOf, Mount } from '../../../common/index.ts';
+import { Export, NfsServer } from '../../model/elements.ts';
+import { nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-client-on-server',
@@ -19,11 +19,11 @@ export const rule = defineRule({
   check(element, { index }) {
     const server = nfsHostOf(element, index);
     const mount = isA(NfsServer, server) ? index.find(Mount, server.mountId) : undefined;
-    const both = mount ? homesOf(mount).filter((id) => element.clientIds.includes(id)) : [];
+    const both = mount ? candidateServersOf(mount).filter((id) => element.clientIds.includes(id)) : [];
     if (!server || both.length === 0) return [];
     return [
       {
-        message: `${sayNames(both.map((id) => index.get(id)))} may mount ${element.name}, and may have to serve it: short of memory, it waits for itself, and ${server.name} does not move away.`,
+        message: `${formatNames(both.map((id) => index.get(id)))} may mount ${element.name}, and may have to serve it: short of memory, it waits for itself, and ${server.name} does not move away.`,
         related: both,
       },
     ];

@@ -1,7 +1,7 @@
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { isFloating, Mount } from '../../../common/index.ts';
-import { NfsServer } from '../../elements.ts';
+import { NfsServer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-server-on-fixed-mount',
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (!mount || isFloating(mount)) return [];
     return [
       {
-        message: `${server.name} serves ${sayPlaced(mount, index)}, which stays there, so that no cluster manager starts ${server.name} or moves its address.`,
+        message: `${server.name} serves ${formatQualifiedName(mount, index)}, which stays there, so that no cluster manager starts ${server.name} or moves its address.`,
         related: [mount.id],
       },
     ];

@@ -1,17 +1,17 @@
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { ganeshaOnDrbd, kernelNfs3OnDrbd, kernelNfsOnDrbd } from '../../../../../tests/nfsDesigns.ts';
+import { ganeshaOnDrbd, kernelNfs3OnDrbd, kernelNfsOnDrbd } from '../../../../../tests/support/nfsDesigns.ts';
 import { rule } from './rule.ts';
 
-const blames = ['nfs-server'];
+const reports = ['nfs-server'];
 
 ruleCases(rule, {
   bad: {
     'Ubuntu 22.04': {
       design: () => ({ ...kernelNfsOnDrbd(), targetOs: 'ubuntu-22.04' }),
-      blames,
-      says: /On Ubuntu 22\.04/,
+      reports,
+      message: /On Ubuntu 22\.04/,
     },
-    'RHEL 8': { design: () => ({ ...kernelNfsOnDrbd(), targetOs: 'el-8' }), blames },
+    'RHEL 8': { design: () => ({ ...kernelNfsOnDrbd(), targetOs: 'el-8' }), reports },
   },
   good: {
     'Debian 12': kernelNfsOnDrbd,

@@ -1,7 +1,7 @@
-import { defineRule } from '../../../../core/rules/rule.ts';
 import { TARGET_OS } from '../../../../core/model/design.ts';
-import { Export, NfsServer } from '../../elements.ts';
-import { agentKnowsScope } from '../../serverScope.ts';
+import { defineRule } from '../../../../core/rules/rule.ts';
+import { Export, NfsServer } from '../../model/elements.ts';
+import { agentSupportsScope } from '../../model/serverScope.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-server-scopes-differ',
@@ -19,7 +19,7 @@ export const rule = defineRule({
   appliesTo: [NfsServer],
   check(server, { design, index }) {
     const speaks4 = index.by(Export, 'filerId', server.id).some(({ version }) => version !== '3');
-    if (server.implementation !== 'kernel' || !speaks4 || agentKnowsScope(design.targetOs)) return [];
+    if (server.implementation !== 'kernel' || !speaks4 || agentSupportsScope(design.targetOs)) return [];
     return [
       {
         message: `On ${TARGET_OS[design.targetOs]} each server of ${server.name} has a server scope of its own, so that clients of NFS 4 lose their locks at a failover.`,

@@ -1,11 +1,11 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { kernelNfsOnDrbd } from '../../../../../tests/nfsDesigns.ts';
+import { kernelNfsOnDrbd } from '../../../../../tests/support/nfsDesigns.ts';
 import { FloatingAddress } from '../../../common/index.ts';
 import { rule } from './rule.ts';
 
 const ADDRESS = 'floating-address-10-20-1-10';
-const blames = ['nfs-server'];
+const reports = ['nfs-server'];
 
 const second = extend(kernelNfsOnDrbd, (build) => {
   const fields = { clusterId: 'cluster-nfs', networkId: 'network-storage', ip: '10.20.1.11' };
@@ -19,25 +19,25 @@ ruleCases(rule, {
   bad: {
     'one of two, and nobody tells which': {
       design: both,
-      blames,
-      says: /10\.20\.1\.10 and 10\.20\.1\.11 move with NFS, and nothing tells/,
+      reports,
+      message: /10\.20\.1\.10 and 10\.20\.1\.11 move with NFS, and nothing tells/,
       fixable: false,
     },
     none: {
       design: change(kernelNfsOnDrbd, { [ADDRESS]: null }),
-      blames,
-      says: /No floating address moves with NFS/,
+      reports,
+      message: /No floating address moves with NFS/,
       fixable: false,
     },
     'one that follows nothing': {
       design: change(kernelNfsOnDrbd, { [ADDRESS]: { followsId: undefined } }),
-      blames,
+      reports,
       fixable: false,
     },
     'another one is told': {
       design: change(second, { 'nfs-server': { addressId: 'floating-address-2' } }),
-      blames,
-      says: /mount from 10\.20\.1\.11/,
+      reports,
+      message: /mount from 10\.20\.1\.11/,
       fixable: true,
     },
   },

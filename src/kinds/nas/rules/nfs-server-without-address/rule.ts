@@ -1,10 +1,10 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { isA } from '../../../../core/model/element.ts';
-import { defineRule, type Blame } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { defineRule, type Violation } from '../../../../core/rules/rule.ts';
 import { FloatingAddress, floatingAddressesOf, groupOf } from '../../../common/index.ts';
-import { NfsServer } from '../../elements.ts';
-import { floatingAddressOf } from '../../nfsHosts.ts';
+import { NfsServer } from '../../model/elements.ts';
+import { floatingAddressOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-server-without-address',
@@ -27,14 +27,14 @@ export const rule = defineRule({
     }
     return [
       {
-        message: `${sayNames(moving)} move with ${server.name}, and nothing tells from which of them clients mount.`,
+        message: `${formatNames(moving)} move with ${server.name}, and nothing tells from which of them clients mount.`,
         related: moving.map(({ id }) => id),
       },
     ];
   },
 });
 
-function blameTold(server: NfsServer, told: FloatingAddress, moving: readonly FloatingAddress[]): Blame {
+function blameTold(server: NfsServer, told: FloatingAddress, moving: readonly FloatingAddress[]): Violation {
   const [only, another] = moving;
   const fit = another ? undefined : only;
   return {

@@ -1,7 +1,7 @@
 import { extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { kernelNfsOnDrbd } from '../../../../../tests/nfsDesigns.ts';
-import { NfsServer } from '../../elements.ts';
+import { kernelNfsOnDrbd } from '../../../../../tests/support/nfsDesigns.ts';
+import { NfsServer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 /** A second mount and NFS server on the given servers. */
@@ -15,13 +15,13 @@ ruleCases(rule, {
   bad: {
     crosswise: {
       design: second(['server-bob', 'server-alice']),
-      blames: ['nfs-server', 'nfs-server-2'],
-      says: /may both run on alice and bob/,
+      reports: ['nfs-server', 'nfs-server-2'],
+      message: /may both run on alice and bob/,
     },
     'on one of the servers': {
       design: second(['server-web1', 'server-bob']),
-      blames: ['nfs-server', 'nfs-server-2'],
-      says: /may both run on bob,/,
+      reports: ['nfs-server', 'nfs-server-2'],
+      message: /may both run on bob,/,
     },
     'for one mount': {
       design: extend(kernelNfsOnDrbd, (build) => {
@@ -31,7 +31,7 @@ ruleCases(rule, {
           implementation: 'kernel',
         });
       }),
-      blames: ['nfs-server', 'nfs-server-2'],
+      reports: ['nfs-server', 'nfs-server-2'],
     },
   },
   good: {

@@ -1,8 +1,8 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { homesOf, Mount } from '../../../common/index.ts';
-import { NfsServer } from '../../elements.ts';
-import { ownServersOn } from '../../ownServersOn.ts';
+import { candidateServersOf, Mount } from '../../../common/index.ts';
+import { NfsServer } from '../../model/elements.ts';
+import { ownServersOn } from '../../model/ownServersOn.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-servers-together',
@@ -13,18 +13,18 @@ export const rule = defineRule({
   appliesTo: [NfsServer],
   check(server, { index }) {
     const mount = index.find(Mount, server.mountId);
-    const shared = (mount ? homesOf(mount) : []).flatMap((id) => {
+    const shared = (mount ? candidateServersOf(mount) : []).flatMap((id) => {
       const others = ownServersOn(id, index)
-        .slice(0, MOST_NAMED + 1)
+        .slice(0, MAX_NAMED + 1)
         .filter((other) => other.id !== server.id);
-      return others.length === 0 ? [] : [{ id, others: others.slice(0, MOST_NAMED) }];
+      return others.length === 0 ? [] : [{ id, others: others.slice(0, MAX_NAMED) }];
     });
     if (shared.length === 0) return [];
     const others = [...new Set(shared.flatMap((place) => place.others))];
     const places = shared.map(({ id }) => id);
     return [
       {
-        message: `${server.name} and ${sayNames(others)} may both run on ${sayNames(places.map((id) => index.get(id)))}, and a machine has one NFS server at a time.`,
+        message: `${server.name} and ${formatNames(others)} may both run on ${formatNames(places.map((id) => index.get(id)))}, and a machine has one NFS server at a time.`,
         related: [...others.map(({ id }) => id), ...places],
       },
     ];
@@ -32,4 +32,4 @@ export const rule = defineRule({
 });
 
 /** More are not named; it keeps the check linear when all are on one machine. */
-const MOST_NAMED = 8;
+const MAX_NAMED = 8;

@@ -1,20 +1,20 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { kernelNfsOnDrbd } from '../../../../../tests/nfsDesigns.ts';
+import { kernelNfsOnDrbd } from '../../../../../tests/support/nfsDesigns.ts';
 import { rule } from './rule.ts';
 
-const blames = ['export-www'];
+const reports = ['export-www'];
 
 ruleCases(rule, {
   bad: {
     'the whole mount': {
       design: change(kernelNfsOnDrbd, { 'export-www': { path: '/srv/nfs' } }),
-      blames,
-      says: /holds \/srv\/nfs\/\.nfs/,
+      reports,
+      message: /holds \/srv\/nfs\/\.nfs/,
     },
     'it is told so': {
       design: change(kernelNfsOnDrbd, { 'nfs-server': { stateDir: '/srv/nfs/www/state' } }),
-      blames,
+      reports,
     },
   },
   good: {

@@ -1,9 +1,9 @@
 import { isA } from '../../../../core/model/element.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { isBelow } from '../../../common/index.ts';
-import { Export, NfsServer } from '../../elements.ts';
-import { nfsHostOf } from '../../nfsHosts.ts';
-import { stateDirOf } from '../../stateDir.ts';
+import { Export, NfsServer } from '../../model/elements.ts';
+import { nfsHostOf } from '../../model/nfsHosts.ts';
+import { stateDirOf } from '../../model/stateDir.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-state-exported',

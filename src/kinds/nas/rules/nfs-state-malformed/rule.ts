@@ -1,7 +1,7 @@
-import { isPlainPath } from '../../../../core/configs/isPlainPath.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { NfsServer } from '../../elements.ts';
+import { NfsServer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-state-malformed',
@@ -15,7 +15,7 @@ export const rule = defineRule({
   appliesTo: [NfsServer],
   check(server, { index }) {
     if (server.stateDir === undefined) return [];
-    return refuseMalformed({
+    return reportMalformed({
       owner: server,
       index,
       field: 'stateDir',

@@ -2,8 +2,8 @@ import { patchElement } from '../../../../core/edits/edit.ts';
 import { isA } from '../../../../core/model/element.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { isBelow, Mount } from '../../../common/index.ts';
-import { NfsServer } from '../../elements.ts';
-import { stateDirOf } from '../../stateDir.ts';
+import { NfsServer } from '../../model/elements.ts';
+import { stateDirOf } from '../../model/stateDir.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-state-outside-mount',

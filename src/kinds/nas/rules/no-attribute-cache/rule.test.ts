@@ -3,20 +3,20 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 const options = (...list: string[]) => change('nas', { 'mount-kolab1-srv-kolab': { options: list } });
-const blames = ['mount-kolab1-srv-kolab'];
+const reports = ['mount-kolab1-srv-kolab'];
 
 ruleCases(rule, {
   bad: {
     noac: {
       design: options('noac'),
-      blames,
-      says: /^NFS Mount of Kolab Server 1 has the option "noac": each look of IMAP at/,
+      reports,
+      message: /^NFS Mount of Kolab Server 1 has the option "noac": each look of IMAP at/,
       fixable: true,
     },
-    'the same by a time of zero': { design: options('actimeo=0'), blames, fixable: true },
+    'the same by a time of zero': { design: options('actimeo=0'), reports, fixable: true },
     'where the spool may move to': {
       design: change('nas', { 'mount-kolab2-srv-kolab': { options: ['noac'] } }),
-      blames: ['mount-kolab2-srv-kolab'],
+      reports: ['mount-kolab2-srv-kolab'],
     },
   },
   good: {

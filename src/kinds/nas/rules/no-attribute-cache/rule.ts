@@ -1,10 +1,10 @@
+import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Mount, servicesIn } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
-import { forgetsAttributes } from '../../mountOptions.ts';
-import { sayOptions } from '../../sayOptions.ts';
-import { takeOutOptions } from '../../takeOutOptions.ts';
+import { removeOptions } from '../../edits/removeOptions.ts';
+import { Export } from '../../model/elements.ts';
+import { formatOptions } from '../../model/formatOptions.ts';
+import { disablesAttributeCache } from '../../model/mountOptions.ts';
 
 export const rule = defineRule({
   id: 'nas/no-attribute-cache',
@@ -15,15 +15,15 @@ export const rule = defineRule({
   sources: [{ title: 'nfs(5), ac and noac' }],
   appliesTo: [Mount],
   check(mount, { index }) {
-    const forgetting = mount.options.filter(forgetsAttributes);
+    const forgetting = mount.options.filter(disablesAttributeCache);
     const spools = servicesIn(mount, index).filter(({ role }) => role === 'imap');
     if (!index.find(Export, mount.sourceId) || forgetting.length === 0 || spools.length === 0) return [];
-    const said = sayOptions(forgetting);
+    const said = formatOptions(forgetting);
     return [
       {
-        message: `${sayPlaced(mount, index)} has the option ${said}: each look of ${sayNames(spools)} at a message is a round trip, and each write waits for the NFS server.`,
+        message: `${formatQualifiedName(mount, index)} has the option ${said}: each look of ${formatNames(spools)} at a message is a round trip, and each write waits for the NFS server.`,
         related: spools.map(({ id }) => id),
-        fix: { label: `Take ${said} out`, edit: takeOutOptions(mount.id, forgetting) },
+        fix: { label: `Take ${said} out`, edit: removeOptions(mount.id, forgetting) },
       },
     ];
   },

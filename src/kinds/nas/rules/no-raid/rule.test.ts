@@ -6,7 +6,7 @@ const raid = (value: string) => change('nas', { 'filer-nas1': { raid: value } })
 
 ruleCases(rule, {
   bad: {
-    none: { design: raid('none'), blames: ['filer-nas1'], fixable: false },
+    none: { design: raid('none'), reports: ['filer-nas1'], fixable: false },
   },
   good: {
     'not told': template('nas'),

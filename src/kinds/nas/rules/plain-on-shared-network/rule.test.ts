@@ -4,12 +4,12 @@ import { rule } from './rule.ts';
 
 const shared = (fields: Record<string, unknown>) =>
   change('nas', { 'network-storage': { trust: 'shared' }, 'export-kolab': fields });
-const blames = ['export-kolab'];
+const reports = ['export-kolab'];
 
 ruleCases(rule, {
   bad: {
-    'security not told': { design: shared({}), blames, says: /goes in plain text over/, fixable: false },
-    sys: { design: shared({ security: 'sys' }), blames },
+    'security not told': { design: shared({}), reports, message: /goes in plain text over/, fixable: false },
+    sys: { design: shared({ security: 'sys' }), reports },
   },
   good: {
     'network not told': template('nas'),

@@ -1,7 +1,7 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Network } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
-import { networkIdOf, nfsHostOf } from '../../nfsHosts.ts';
+import { Export } from '../../model/elements.ts';
+import { networkIdOf, nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/plain-on-shared-network',

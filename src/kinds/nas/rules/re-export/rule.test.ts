@@ -1,17 +1,17 @@
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { kernelNfsOnDrbd } from '../../../../../tests/nfsDesigns.ts';
+import { kernelNfsOnDrbd } from '../../../../../tests/support/nfsDesigns.ts';
 import { rule } from './rule.ts';
 
 const served = (fields: Record<string, unknown>) => change('nas', { 'export-kolab': fields });
-const blames = ['export-kolab'];
+const reports = ['export-kolab'];
 
 ruleCases(rule, {
   bad: {
-    'on GlusterFS': { design: served({ below: 'network' }), blames, fixable: false },
+    'on GlusterFS': { design: served({ below: 'network' }), reports, fixable: false },
     'an NFS server of our own on an export': {
       design: change(kernelNfsOnDrbd, { 'mount-alice-srv-nfs': { sourceId: 'export-www' } }),
-      blames: ['export-www'],
+      reports: ['export-www'],
     },
   },
   good: {

@@ -1,9 +1,9 @@
-import { defineRule } from '../../../../core/rules/rule.ts';
-import { isA } from '../../../../core/model/element.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { isA } from '../../../../core/model/element.ts';
+import { defineRule } from '../../../../core/rules/rule.ts';
 import { Filesystem, Mount } from '../../../common/index.ts';
-import { Export, NfsServer } from '../../elements.ts';
-import { nfsHostOf } from '../../nfsHosts.ts';
+import { Export, NfsServer } from '../../model/elements.ts';
+import { nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/re-export',

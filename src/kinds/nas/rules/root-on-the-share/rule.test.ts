@@ -10,7 +10,7 @@ ruleCases(rule, {
         'service-smtp': null,
         'service-ldap': null,
       }),
-      blames: ['export-kolab'],
+      reports: ['export-kolab'],
       fixable: true,
     },
   },

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'below Postfix and the directory server': {
       design: change('nas', { 'export-kolab': { rootSquash: 'root_squash' } }),
-      blames: ['export-kolab'],
+      reports: ['export-kolab'],
       fixable: true,
     },
   },

@@ -1,7 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Export } from '../../elements.ts';
-import { rootServicesOn } from '../../rootServices.ts';
+import { Export } from '../../model/elements.ts';
+import { rootServicesOn } from '../../model/rootServices.ts';
 
 export const rule = defineRule({
   id: 'nas/root-squashed',

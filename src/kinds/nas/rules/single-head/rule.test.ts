@@ -4,7 +4,7 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    'one head': { design: change('nas', { 'filer-nas1': { heads: 'single' } }), blames: ['filer-nas1'] },
+    'one head': { design: change('nas', { 'filer-nas1': { heads: 'single' } }), reports: ['filer-nas1'] },
   },
   good: {
     'two heads': template('nas'),

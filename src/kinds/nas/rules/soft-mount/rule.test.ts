@@ -4,7 +4,7 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    soft: { design: change('nas', { 'export-kolab': { recovery: 'soft' } }), blames: ['export-kolab'], fixable: true },
+    soft: { design: change('nas', { 'export-kolab': { recovery: 'soft' } }), reports: ['export-kolab'], fixable: true },
   },
   good: {
     hard: template('nas'),

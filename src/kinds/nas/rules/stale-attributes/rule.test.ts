@@ -3,23 +3,23 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 const options = (...list: string[]) => change('nas', { 'mount-kolab1-srv-kolab': { options: list } });
-const blames = ['mount-kolab1-srv-kolab'];
+const reports = ['mount-kolab1-srv-kolab'];
 
 ruleCases(rule, {
   bad: {
     nocto: {
       design: options('nocto'),
-      blames,
-      says: /^NFS Mount of Kolab Server 1 has the option "nocto", with/,
+      reports,
+      message: /^NFS Mount of Kolab Server 1 has the option "nocto", with/,
       fixable: true,
     },
-    'a minute and a second': { design: options('actimeo=61'), blames, fixable: true },
-    'of files': { design: options('acregmax=61'), blames, fixable: true },
-    'of directories': { design: options('acdirmax=120'), blames, fixable: true },
+    'a minute and a second': { design: options('actimeo=61'), reports, fixable: true },
+    'of files': { design: options('acregmax=61'), reports, fixable: true },
+    'of directories': { design: options('acdirmax=120'), reports, fixable: true },
     'at least so long': {
       design: options('acregmin=300', 'acdirmin=300'),
-      blames,
-      says: /"acregmin=300" and "acdirmin/,
+      reports,
+      message: /"acregmin=300" and "acdirmin/,
     },
   },
   good: {

@@ -1,11 +1,11 @@
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Mount } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
-import { mountingServers } from '../../mountingServers.ts';
-import { makesAttributesStale } from '../../mountOptions.ts';
-import { sayOptions } from '../../sayOptions.ts';
-import { takeOutOptions } from '../../takeOutOptions.ts';
+import { removeOptions } from '../../edits/removeOptions.ts';
+import { Export } from '../../model/elements.ts';
+import { formatOptions } from '../../model/formatOptions.ts';
+import { mountingServers } from '../../model/mountingServers.ts';
+import { makesAttributesStale } from '../../model/mountOptions.ts';
 
 export const rule = defineRule({
   id: 'nas/stale-attributes',
@@ -18,12 +18,12 @@ export const rule = defineRule({
     const served = index.find(Export, mount.sourceId);
     const stale = mount.options.filter(makesAttributesStale);
     if (!served || stale.length === 0 || mountingServers(mount, index).writing < 2) return [];
-    const said = sayOptions(stale);
+    const said = formatOptions(stale);
     return [
       {
-        message: `${sayPlaced(mount, index)} has the option ${said}, with which it sees late what another server wrote to ${served.name}.`,
+        message: `${formatQualifiedName(mount, index)} has the option ${said}, with which it sees late what another server wrote to ${served.name}.`,
         related: [served.id],
-        fix: { label: `Take ${said} out`, edit: takeOutOptions(mount.id, stale) },
+        fix: { label: `Take ${said} out`, edit: removeOptions(mount.id, stale) },
       },
     ];
   },

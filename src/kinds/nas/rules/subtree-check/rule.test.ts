@@ -3,11 +3,11 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 const served = (fields: Record<string, unknown>) => change('nas', { 'export-kolab': fields });
-const blames = ['export-kolab'];
+const reports = ['export-kolab'];
 
 ruleCases(rule, {
   bad: {
-    checked: { design: served({ subtreeCheck: 'subtree_check' }), blames, fixable: true },
+    checked: { design: served({ subtreeCheck: 'subtree_check' }), reports, fixable: true },
   },
   good: {
     'not told': template('nas'),

@@ -1,6 +1,6 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Export } from '../../elements.ts';
+import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/subtree-check',

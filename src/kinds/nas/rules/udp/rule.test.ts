@@ -9,23 +9,23 @@ ruleCases(rule, {
   bad: {
     'the export, by NFS 3': {
       design: design({ transport: 'udp', version: '3' }),
-      blames: ['export-kolab'],
-      says: /^\/export\/kolab uses UDP: .* joined into one\.$/,
+      reports: ['export-kolab'],
+      message: /^\/export\/kolab uses UDP: .* joined into one\.$/,
       fixable: true,
     },
     'the export, by NFS 4.2': {
       design: design({ transport: 'udp' }),
-      blames: ['export-kolab'],
-      says: /which NFS 4\.2 does not have/,
+      reports: ['export-kolab'],
+      message: /which NFS 4\.2 does not have/,
       fixable: true,
     },
     'a mount': {
       design: design({}, '_netdev', 'udp', 'proto=udp'),
-      blames: ['mount-kolab1-srv-kolab'],
-      says: /^NFS Mount of Kolab Server 1 uses UDP,/,
+      reports: ['mount-kolab1-srv-kolab'],
+      message: /^NFS Mount of Kolab Server 1 uses UDP,/,
       fixable: true,
     },
-    'a mount over IPv6': { design: design({}, 'proto=udp6'), blames: ['mount-kolab1-srv-kolab'], fixable: true },
+    'a mount over IPv6': { design: design({}, 'proto=udp6'), reports: ['mount-kolab1-srv-kolab'], fixable: true },
   },
   good: {
     'not told': template('nas'),

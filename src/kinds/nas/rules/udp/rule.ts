@@ -1,11 +1,11 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { isA } from '../../../../core/model/element.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
 import { Mount } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
-import { isUdp } from '../../mountOptions.ts';
-import { takeOutOptions } from '../../takeOutOptions.ts';
+import { removeOptions } from '../../edits/removeOptions.ts';
+import { Export } from '../../model/elements.ts';
+import { isUdp } from '../../model/mountOptions.ts';
 
 export const rule = defineRule<Export | Mount>({
   id: 'nas/udp',
@@ -19,7 +19,7 @@ export const rule = defineRule<Export | Mount>({
       if (element.transport !== 'udp') return [];
       return [
         {
-          message: sayUdp(element.name, element),
+          message: formatUdp(element.name, element),
           fix: {
             label: `Mount ${element.name} over TCP`,
             edit: (design) => patchElement(design, element.id, { transport: undefined }),
@@ -32,15 +32,15 @@ export const rule = defineRule<Export | Mount>({
     if (!served || asking.length === 0) return [];
     return [
       {
-        message: sayUdp(sayPlaced(element, index), served),
+        message: formatUdp(formatQualifiedName(element, index), served),
         related: [served.id],
-        fix: { label: `Mount ${element.name} over TCP`, edit: takeOutOptions(element.id, asking) },
+        fix: { label: `Mount ${element.name} over TCP`, edit: removeOptions(element.id, asking) },
       },
     ];
   },
 });
 
-function sayUdp(name: string, { version }: Export): string {
+function formatUdp(name: string, { version }: Export): string {
   return version === '3'
     ? `${name} uses UDP: at the speed of today's networks, fragments of different writes are joined into one.`
     : `${name} uses UDP, which NFS ${version} does not have: the mount fails.`;

@@ -17,24 +17,24 @@ const two = (role: 'web' | 'ldap', fields: Record<string, unknown>, served: Reco
     }),
     { 'service-web': { userId: 33, dataPath: '/srv/kolab/web' }, 'export-kolab': served },
   );
-const blames = ['export-kolab'];
+const reports = ['export-kolab'];
 
 ruleCases(rule, {
   bad: {
     'two numbers': {
       design: two('web', { userId: 48 }),
-      blames,
-      says: /^Services of one kind write to web on \/export\/kolab as different users: Other as 48, Web as 33\.$/,
+      reports,
+      message: /^Services of one kind write to web on \/export\/kolab as different users: Other as 48, Web as 33\.$/,
       fixable: false,
     },
     'the whole export': {
       design: change(two('web', { userId: 48, dataPath: '/srv/other/' }), {
         'service-web': { dataPath: '/srv/kolab' },
       }),
-      blames,
-      says: /write to \/export\/kolab as/,
+      reports,
+      message: /write to \/export\/kolab as/,
     },
-    'security told': { design: two('web', { userId: 48 }, { security: 'sys' }), blames },
+    'security told': { design: two('web', { userId: 48 }, { security: 'sys' }), reports },
   },
   good: {
     'nothing told': template('nas'),

@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { dataMountOf, homesOf, pathInside, type Service, servicesOn } from '../../../common/index.ts';
-import { Export } from '../../elements.ts';
+import { candidateServersOf, dataMountOf, pathInside, servicesOn, type Service } from '../../../common/index.ts';
+import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/user-ids-differ',
@@ -18,7 +18,7 @@ export const rule = defineRule({
       const place = path === '' ? element.name : `${path} on ${element.name}`;
       return [
         {
-          message: `Services of one kind write to ${place} as different users: ${said.slice(0, MOST_SAID).join(', ')}.`,
+          message: `Services of one kind write to ${place} as different users: ${said.slice(0, MAX_SAID).join(', ')}.`,
           related: services.map(({ id }) => id),
         },
       ];
@@ -35,7 +35,7 @@ interface Place {
 function placesOn(element: Export, index: DesignIndex): readonly Place[] {
   const places = new Map<string, Place>();
   for (const service of servicesOn(element, index).filter(({ userId }) => userId !== undefined)) {
-    const mounts = homesOf(service).flatMap((serverId) => dataMountOf(service, serverId, index) ?? []);
+    const mounts = candidateServersOf(service).flatMap((serverId) => dataMountOf(service, serverId, index) ?? []);
     const inside = mounts.filter(({ sourceId }) => sourceId === element.id);
     for (const path of new Set(inside.map((mount) => pathInside(service.dataPath, mount.path)))) {
       const key = `${service.role} ${path}`;
@@ -47,4 +47,4 @@ function placesOn(element: Export, index: DesignIndex): readonly Place[] {
   return [...places.values()];
 }
 
-const MOST_SAID = 4;
+const MAX_SAID = 4;

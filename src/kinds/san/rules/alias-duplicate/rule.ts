@@ -1,7 +1,7 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Lun } from '../../elements.ts';
+import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/alias-duplicate',
@@ -15,11 +15,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${lun.name} has the alias ${lun.alias}, as has ${sayNames(others)}.`,
+        message: `${lun.name} has the alias ${lun.alias}, as has ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Lun, ({ alias }) => (alias === '' ? [] : [alias]));
+const findSharers = findDuplicates(Lun, ({ alias }) => (alias === '' ? [] : [alias]));

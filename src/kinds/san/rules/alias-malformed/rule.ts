@@ -1,7 +1,7 @@
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { isMapName } from '../../../common/index.ts';
-import { Lun } from '../../elements.ts';
+import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/alias-malformed',
@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'multipath.conf(5), alias' }],
   appliesTo: [Lun],
   check(lun, { index }) {
-    return refuseMalformed({
+    return reportMalformed({
       owner: lun,
       index,
       field: 'alias',

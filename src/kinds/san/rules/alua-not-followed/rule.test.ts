@@ -6,19 +6,19 @@ ruleCases(rule, {
   bad: {
     'another prioritizer': {
       design: change('san', { 'san-array': { access: 'alua', prio: 'const' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /prio const/,
+      message: /prio const/,
     },
     'all paths together': {
       design: change('san', { 'san-array': { access: 'alua', pathGrouping: 'multibus' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /multibus/,
+      message: /multibus/,
     },
     'by node name': {
       design: change('san', { 'san-array': { access: 'alua', pathGrouping: 'group_by_node_name' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
     },
   },

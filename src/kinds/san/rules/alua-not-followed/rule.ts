@@ -1,7 +1,7 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray } from '../../elements.ts';
-import { hasMultipath } from '../../pathSettings.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { SanArray } from '../../model/elements.ts';
+import { hasMultipath } from '../../model/pathSettings.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/alua-not-followed',
@@ -17,7 +17,7 @@ export const rule = defineRule({
     return [
       {
         message: `${array.name} tells by ALUA which controller serves a LUN, and ${isBlind ? `prio ${array.prio}` : `path_grouping_policy ${array.pathGrouping}`} takes the other one as well.`,
-        fix: writeDefault(array, `Follow the ALUA of ${array.name}`, ['prio', 'pathGrouping']),
+        fix: resetToDefault(array, `Follow the ALUA of ${array.name}`, ['prio', 'pathGrouping']),
       },
     ];
   },

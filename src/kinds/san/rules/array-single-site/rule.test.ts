@@ -4,7 +4,7 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    none: { design: change('san', { 'san-array': { replication: 'none' } }), blames: ['san-array'], fixable: false },
+    none: { design: change('san', { 'san-array': { replication: 'none' } }), reports: ['san-array'], fixable: false },
   },
   good: {
     'nothing is told': template('san'),

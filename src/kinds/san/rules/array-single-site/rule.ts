@@ -1,5 +1,5 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Lun, SanArray } from '../../elements.ts';
+import { Lun, SanArray } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/array-single-site',

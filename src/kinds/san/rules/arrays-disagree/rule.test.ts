@@ -1,6 +1,6 @@
-import { type MakeDesign, change, extend } from '../../../../../tests/rules/designs.ts';
+import { change, extend, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Lun, SanArray } from '../../elements.ts';
+import { Lun, SanArray } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const two = (
@@ -32,14 +32,14 @@ ruleCases(rule, {
   bad: {
     'two intervals': {
       design: two({ pollingInterval: 5 }, { pollingInterval: 10 }),
-      blames: ['array-2', 'san-array'],
-      says: /differ in polling_interval;/,
+      reports: ['array-2', 'san-array'],
+      message: /differ in polling_interval;/,
       fixable: false,
     },
     'several options': {
       design: two({ devLoss: 5, failFast: 'on' }, { devLoss: 10, failFast: 'off' }, 'san-initiator-2'),
-      blames: ['array-2', 'san-array'],
-      says: /\(on or off\), dev_loss_tmo/,
+      reports: ['array-2', 'san-array'],
+      message: /\(on or off\), dev_loss_tmo/,
     },
   },
   good: {

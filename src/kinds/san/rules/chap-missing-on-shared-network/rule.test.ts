@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'others are on it': {
       design: change('san', { 'san-array': { authentication: 'none' }, 'network-san-b': { trust: 'shared' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /san-b/,
+      message: /san-b/,
     },
     'the clients are on it': {
       design: change('san', { 'san-array': { authentication: 'none' }, 'network-san-b': { purpose: 'client' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
     },
   },

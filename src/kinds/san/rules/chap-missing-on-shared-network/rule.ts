@@ -1,8 +1,8 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { SanArray } from '../../elements.ts';
+import { SanArray } from '../../model/elements.ts';
 import { isShared, loginNetworks } from '../loginNetworks.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/chap-missing-on-shared-network',
@@ -20,9 +20,9 @@ export const rule = defineRule({
     if (shared.length === 0) return [];
     return [
       {
-        message: `Servers log in to ${array.name} without a password over ${sayNames(shared)}, which others use as well.`,
+        message: `Servers log in to ${array.name} without a password over ${formatNames(shared)}, which others use as well.`,
         related: shared.map(({ id }) => id),
-        fix: writeDefault(array, `Log in to ${array.name} by CHAP`, ['authentication']),
+        fix: resetToDefault(array, `Log in to ${array.name} by CHAP`, ['authentication']),
       },
     ];
   },

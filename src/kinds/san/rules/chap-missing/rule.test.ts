@@ -4,13 +4,13 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    none: { design: change('san', { 'san-array': { authentication: 'none' } }), blames: ['san-array'], fixable: true },
+    none: { design: change('san', { 'san-array': { authentication: 'none' } }), reports: ['san-array'], fixable: true },
     'the clients have their own cables': {
       design: change('san', {
         'san-array': { authentication: 'none' },
         'network-san-b': { purpose: 'client', trust: 'private' },
       }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
     },
   },

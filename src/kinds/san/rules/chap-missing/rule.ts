@@ -1,7 +1,7 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray } from '../../elements.ts';
+import { SanArray } from '../../model/elements.ts';
 import { isShared, loginNetworks } from '../loginNetworks.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/chap-missing',
@@ -20,7 +20,7 @@ export const rule = defineRule({
     return [
       {
         message: `Servers log in to ${array.name} without a password; who gives the name of a server gets its disk.`,
-        fix: writeDefault(array, `Log in to ${array.name} by CHAP`, ['authentication']),
+        fix: resetToDefault(array, `Log in to ${array.name} by CHAP`, ['authentication']),
       },
     ];
   },

@@ -6,12 +6,12 @@ ruleCases(rule, {
   bad: {
     'never asked': {
       design: change('san', { 'san-array': { noopInterval: 0 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
     },
     'waited for ever': {
       design: change('san', { 'san-array': { noopTimeout: 0 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
     },
   },

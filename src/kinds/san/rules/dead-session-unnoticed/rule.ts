@@ -1,7 +1,7 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray } from '../../elements.ts';
-import { asksPortal, sessionTimes } from '../../pathSettings.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { SanArray } from '../../model/elements.ts';
+import { asksPortal, sessionTimes } from '../../model/pathSettings.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/dead-session-unnoticed',
@@ -20,7 +20,7 @@ export const rule = defineRule({
     return [
       {
         message: `Servers send no NOPs to ${array.name}, or wait for their answers for ever; a session that died without a word is noticed when TCP gives up.`,
-        fix: writeDefault(array, `Ask ${array.name} every 5 s`, ['noopInterval', 'noopTimeout']),
+        fix: resetToDefault(array, `Ask ${array.name} every 5 s`, ['noopInterval', 'noopTimeout']),
       },
     ];
   },

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'the client network': {
       design: change('san', { 'san-switch-a': { networkId: 'network-client' } }),
-      blames: ['san-switch-a'],
+      reports: ['san-switch-a'],
     },
   },
   good: {

@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Network } from '../../../common/index.ts';
-import { SanSwitch } from '../../elements.ts';
+import { SanSwitch } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/fabric-on-client-network',

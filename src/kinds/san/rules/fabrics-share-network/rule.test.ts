@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'both are in one network': {
       design: change('san', { 'san-switch-b': { networkId: 'network-san-a' } }),
-      blames: ['san-switch-a', 'san-switch-b'],
+      reports: ['san-switch-a', 'san-switch-b'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { SanSwitch } from '../../elements.ts';
+import { SanSwitch } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/fabrics-share-network',
@@ -15,11 +15,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${fabric.name} and ${sayNames(others)} are all in ${sayName(index, fabric.networkId ?? '')}, so that a server sends both paths through one interface.`,
+        message: `${fabric.name} and ${formatNames(others)} are all in ${formatName(index, fabric.networkId ?? '')}, so that a server sends both paths through one interface.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(SanSwitch, ({ networkId }) => (networkId === undefined ? [] : [networkId]));
+const findSharers = findDuplicates(SanSwitch, ({ networkId }) => (networkId === undefined ? [] : [networkId]));

@@ -6,9 +6,9 @@ ruleCases(rule, {
   bad: {
     'two servers': {
       design: change('san', { 'san-array': { access: 'active-passive', failback: 'immediate' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /LUN 0/,
+      message: /LUN 0/,
     },
   },
   good: {

@@ -1,9 +1,9 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Lun, SanArray } from '../../elements.ts';
-import { hasMultipath } from '../../pathSettings.ts';
-import { initiatorsOf } from '../../sanPaths.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { Lun, SanArray } from '../../model/elements.ts';
+import { hasMultipath } from '../../model/pathSettings.ts';
+import { initiatorsOf } from '../../model/sanPaths.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/failback-tug-of-war',
@@ -21,9 +21,9 @@ export const rule = defineRule({
     if (shared.length === 0) return [];
     return [
       {
-        message: `One controller of ${array.name} serves at a time, and each server of ${sayNames(shared)} fails back on its own account.`,
+        message: `One controller of ${array.name} serves at a time, and each server of ${formatNames(shared)} fails back on its own account.`,
         related: shared.map(({ id }) => id),
-        fix: writeDefault(array, `Let the servers of ${array.name} follow each other`, ['failback']),
+        fix: resetToDefault(array, `Let the servers of ${array.name} follow each other`, ['failback']),
       },
     ];
   },

@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     later: {
       design: change('san', { 'san-array': { transport: 'fc', fastIoFail: 130 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /after 130 s .* after 120 s/,
+      message: /after 130 s .* after 120 s/,
     },
     'at the same time': {
       design: change('san', { 'san-array': { transport: 'fc', fastIoFail: 10, devLoss: 10 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
     },
   },

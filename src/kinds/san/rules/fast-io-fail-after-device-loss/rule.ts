@@ -1,7 +1,7 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray } from '../../elements.ts';
-import { hasMultipath, serverSettings } from '../../pathSettings.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { SanArray } from '../../model/elements.ts';
+import { hasMultipath, serverSettings } from '../../model/pathSettings.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/fast-io-fail-after-device-loss',
@@ -16,7 +16,7 @@ export const rule = defineRule({
     return [
       {
         message: `A lost path to ${array.name} is to give its I/O back after ${fastIoFail} s and to be removed after ${devLoss} s; the kernel refuses that order.`,
-        fix: writeDefault(array, `Give I/O of lost paths to ${array.name} back after 5 s`, ['fastIoFail', 'devLoss']),
+        fix: resetToDefault(array, `Give I/O of lost paths to ${array.name} back after 5 s`, ['fastIoFail', 'devLoss']),
       },
     ];
   },

@@ -6,19 +6,19 @@ ruleCases(rule, {
   bad: {
     strict: {
       design: change('san', { 'san-array': { findMultipaths: 'strict' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /not seen before/,
+      message: /not seen before/,
     },
     'yes with one path': {
       design: change('san', { 'san-array': { findMultipaths: 'yes' }, 'san-path-1-1': null }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /as on Kolab Server 1\./,
+      message: /as on Kolab Server 1\./,
     },
     'smart with one path': {
       design: change('san', { 'san-array': { findMultipaths: 'smart' }, 'san-path-1-1': null }),
-      blames: ['san-array'],
+      reports: ['san-array'],
     },
   },
   good: {

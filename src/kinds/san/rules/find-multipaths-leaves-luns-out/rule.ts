@@ -1,9 +1,9 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { SanArray } from '../../elements.ts';
-import { hasMultipath } from '../../pathSettings.ts';
+import { SanArray } from '../../model/elements.ts';
+import { hasMultipath } from '../../model/pathSettings.ts';
 import { pathsByServer } from '../pathsByServer.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/find-multipaths-leaves-luns-out',
@@ -19,11 +19,11 @@ export const rule = defineRule({
       .filter(([, paths]) => paths.length === 1)
       .map(([id]) => index.get(id));
     if (array.findMultipaths !== 'strict' && (!wantsTwo || thin.length === 0)) return [];
-    const who = wantsTwo ? `a LUN with one path, as on ${sayNames(thin)}` : 'a LUN that it has not seen before';
+    const who = wantsTwo ? `a LUN with one path, as on ${formatNames(thin)}` : 'a LUN that it has not seen before';
     return [
       {
         message: `Servers of ${array.name} run multipath with find_multipaths ${array.findMultipaths}, which makes no device for ${who}.`,
-        fix: writeDefault(array, `Take all LUNs of ${array.name}`, ['findMultipaths']),
+        fix: resetToDefault(array, `Take all LUNs of ${array.name}`, ['findMultipaths']),
       },
     ];
   },

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'a cloned machine': {
       design: change('san', { 'san-initiator-2': { wwn: 'iqn.2024-05.org.example:kolab1' } }),
-      blames: ['san-initiator-1', 'san-initiator-2'],
+      reports: ['san-initiator-1', 'san-initiator-2'],
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Initiator } from '../../elements.ts';
+import { Initiator } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/initiator-name-duplicate',
@@ -15,11 +15,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${sayPlaced(initiator, index)} and ${sayNames(others.map(({ serverId }) => index.get(serverId)))} log in by the same name.`,
+        message: `${formatQualifiedName(initiator, index)} and ${formatNames(others.map(({ serverId }) => index.get(serverId)))} log in by the same name.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Initiator, ({ wwn }) => (wwn === '' ? [] : [wwn.toLowerCase()]));
+const findSharers = findDuplicates(Initiator, ({ wwn }) => (wwn === '' ? [] : [wwn.toLowerCase()]));

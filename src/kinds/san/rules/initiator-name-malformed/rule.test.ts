@@ -4,25 +4,25 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    'a host name': { design: change('san', { 'san-initiator-1': { wwn: 'kolab1' } }), blames: ['san-initiator-1'] },
+    'a host name': { design: change('san', { 'san-initiator-1': { wwn: 'kolab1' } }), reports: ['san-initiator-1'] },
     '15 digits': {
       design: change('san', { 'san-initiator-1': { wwn: '50014380123456a' } }),
-      blames: ['san-initiator-1'],
+      reports: ['san-initiator-1'],
     },
     'one dot, and LIO wants two': {
       design: change('san', {
         'san-initiator-1': { wwn: 'iqn.2024-05.local:x' },
         'san-array': { platform: 'linux-host' },
       }),
-      blames: ['san-initiator-1'],
-      says: /two dots/,
+      reports: ['san-initiator-1'],
+      message: /two dots/,
     },
     'one dot, at a pair with LIO': {
       design: change('san', {
         'san-initiator-1': { wwn: 'iqn.2024-05.local:x' },
         'san-array': { platform: 'linux-pair' },
       }),
-      blames: ['san-initiator-1'],
+      reports: ['san-initiator-1'],
     },
   },
   good: {

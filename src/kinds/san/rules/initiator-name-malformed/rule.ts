@@ -1,7 +1,7 @@
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { isIscsiName, isLioName } from '../../configs/isIscsiName.ts';
-import { Initiator } from '../../elements.ts';
+import { Initiator } from '../../model/elements.ts';
+import { isIscsiName, isLioName } from '../../model/isIscsiName.ts';
 import { arraysOf } from '../arraysOf.ts';
 import { isWwpn } from '../isWwpn.ts';
 
@@ -16,7 +16,7 @@ export const rule = defineRule({
     const isLio = arraysOf(initiator, index).some(
       ({ platform }) => platform === 'linux-host' || platform === 'linux-pair',
     );
-    return refuseMalformed({
+    return reportMalformed({
       owner: initiator,
       index,
       field: 'wwn',

@@ -6,14 +6,14 @@ ruleCases(rule, {
   bad: {
     'an IQN at a Fibre Channel array': {
       design: change('san', { 'san-array': { transport: 'fc' } }),
-      blames: ['san-initiator-1', 'san-initiator-2'],
+      reports: ['san-initiator-1', 'san-initiator-2'],
       fixable: false,
-      says: /reached by Fibre Channel/,
+      message: /reached by Fibre Channel/,
     },
     'a WWPN at an iSCSI array': {
       design: change('san', { 'san-initiator-1': { wwn: '50:01:43:80:12:34:56:78' } }),
-      blames: ['san-initiator-1'],
-      says: /reached by iSCSI/,
+      reports: ['san-initiator-1'],
+      message: /reached by iSCSI/,
     },
   },
   good: {

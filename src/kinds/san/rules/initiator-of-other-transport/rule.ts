@@ -1,7 +1,7 @@
+import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames, sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { isIscsiName } from '../../configs/isIscsiName.ts';
-import { Initiator } from '../../elements.ts';
+import { Initiator } from '../../model/elements.ts';
+import { isIscsiName } from '../../model/isIscsiName.ts';
 import { arraysOf } from '../arraysOf.ts';
 import { isWwpn } from '../isWwpn.ts';
 
@@ -19,7 +19,7 @@ export const rule = defineRule({
     const [own, other] = speaks === 'fc' ? ['a WWPN', 'iSCSI'] : ['an iSCSI name', 'Fibre Channel'];
     return [
       {
-        message: `${sayPlaced(initiator, index)} is ${own}, and ${sayNames(deaf)}, whose LUNs are mapped to it, is reached by ${other}.`,
+        message: `${formatQualifiedName(initiator, index)} is ${own}, and ${formatNames(deaf)}, whose LUNs are mapped to it, is reached by ${other}.`,
         related: deaf.map(({ id }) => id),
       },
     ];

@@ -6,9 +6,9 @@ ruleCases(rule, {
   bad: {
     manual: {
       design: change('san', { 'san-array': { startup: 'manual' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /LUN 0/,
+      message: /LUN 0/,
     },
   },
   good: {

@@ -1,8 +1,8 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { mountsOf } from '../../../common/index.ts';
-import { Lun, SanArray } from '../../elements.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { Lun, SanArray } from '../../model/elements.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/login-manual',
@@ -17,9 +17,9 @@ export const rule = defineRule({
     if (used.length === 0) return [];
     return [
       {
-        message: `Servers log in to ${array.name} by hand, and ${sayNames(used)} is mounted on them; after a restart it is not there.`,
+        message: `Servers log in to ${array.name} by hand, and ${formatNames(used)} is mounted on them; after a restart it is not there.`,
         related: used.map(({ id }) => id),
-        fix: writeDefault(array, `Log in to ${array.name} at boot`, ['startup']),
+        fix: resetToDefault(array, `Log in to ${array.name} at boot`, ['startup']),
       },
     ];
   },

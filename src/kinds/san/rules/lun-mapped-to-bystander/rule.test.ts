@@ -8,9 +8,9 @@ ruleCases(rule, {
   bad: {
     'the second server is no standby': {
       design: change('san', stays),
-      blames: ['lun-0'],
+      reports: ['lun-0'],
       fixable: false,
-      says: /Kolab Server 2/,
+      message: /Kolab Server 2/,
     },
     'with a number of its own': {
       design: change('san', {
@@ -22,7 +22,7 @@ ruleCases(rule, {
           ],
         },
       }),
-      blames: ['lun-0'],
+      reports: ['lun-0'],
       fixable: false,
     },
   },

@@ -1,9 +1,9 @@
 import { isA } from '../../../../core/model/element.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Filesystem, homesOf, Mount, mountsOf } from '../../../common/index.ts';
-import { Lun } from '../../elements.ts';
-import { initiatorsOf } from '../../sanPaths.ts';
+import { candidateServersOf, Filesystem, Mount, mountsOf } from '../../../common/index.ts';
+import { Lun } from '../../model/elements.ts';
+import { initiatorsOf } from '../../model/sanPaths.ts';
 
 export const rule = defineRule({
   id: 'san/lun-mapped-to-bystander',
@@ -16,13 +16,13 @@ export const rule = defineRule({
     const isMountsOnly = index
       .referrers(lun.id)
       .every(({ element }) => isA(Filesystem, element) || isA(Mount, element));
-    const users = new Set(mountsOf(index, lun.id).flatMap(homesOf));
+    const users = new Set(mountsOf(index, lun.id).flatMap(candidateServersOf));
     if (!isMountsOnly || users.size === 0) return [];
     const idle = initiatorsOf(index, lun).filter(({ serverId }) => !users.has(serverId));
     if (idle.length === 0) return [];
     return [
       {
-        message: `${lun.name} is mapped to ${sayNames(idle.map(({ serverId }) => index.get(serverId)))}, which never mounts it and could write to it.`,
+        message: `${lun.name} is mapped to ${formatNames(idle.map(({ serverId }) => index.get(serverId)))}, which never mounts it and could write to it.`,
         related: idle.map(({ serverId }) => serverId),
       },
     ];

@@ -1,20 +1,20 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Lun } from '../../elements.ts';
+import { Lun } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     'not mapped to the standby server': {
       design: change('san', { 'lun-0': { initiatorIds: ['san-initiator-1'] } }),
-      blames: ['lun-0'],
-      says: /Kolab Server 2/,
+      reports: ['lun-0'],
+      message: /Kolab Server 2/,
       fixable: true,
     },
-    'mapped to nobody': { design: change('san', { 'lun-0': { initiatorIds: [] } }), blames: ['lun-0', 'lun-0'] },
+    'mapped to nobody': { design: change('san', { 'lun-0': { initiatorIds: [] } }), reports: ['lun-0', 'lun-0'] },
     'the server has no initiator': {
       design: change('san', { 'san-initiator-2': null }),
-      blames: ['lun-0'],
+      reports: ['lun-0'],
       fixable: false,
     },
     'the server has no path': {
@@ -23,7 +23,7 @@ ruleCases(rule, {
         'san-path-2-1': null,
         'san-path-2-2': null,
       }),
-      blames: ['lun-0'],
+      reports: ['lun-0'],
       fixable: false,
     },
   },

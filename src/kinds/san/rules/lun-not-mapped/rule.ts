@@ -1,10 +1,10 @@
-import { type Edit, patchElement } from '../../../../core/edits/edit.ts';
-import { type ElementId, isA } from '../../../../core/model/element.ts';
+import { patchElement, type Edit } from '../../../../core/edits/edit.ts';
+import { isA, type ElementId } from '../../../../core/model/element.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { homesOf, mountsOf } from '../../../common/index.ts';
-import { Initiator, Lun } from '../../elements.ts';
-import { pathsTo } from '../../sanPaths.ts';
+import { candidateServersOf, mountsOf } from '../../../common/index.ts';
+import { Initiator, Lun } from '../../model/elements.ts';
+import { pathsTo } from '../../model/sanPaths.ts';
 
 export const rule = defineRule({
   id: 'san/lun-not-mapped',
@@ -15,13 +15,13 @@ export const rule = defineRule({
   appliesTo: [Lun],
   check(lun, { index }) {
     const mapped = new Set(lun.initiatorIds.map((id) => index.find(Initiator, id)?.serverId));
-    const servers = new Set(mountsOf(index, lun.id).flatMap(homesOf));
+    const servers = new Set(mountsOf(index, lun.id).flatMap(candidateServersOf));
     return [...servers]
       .filter((serverId) => !mapped.has(serverId))
       .map((serverId) => {
         const initiators = index.by(Initiator, 'serverId', serverId).map(({ id }) => id);
         const isReached = initiators.length > 0 && pathsTo(index, lun.arrayId, serverId).length > 0;
-        const server = sayName(index, serverId);
+        const server = formatName(index, serverId);
         return {
           message: `${server} is to mount ${lun.name}, which is not mapped to it.`,
           related: [serverId],

@@ -4,7 +4,7 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    open: { design: change('san', { 'san-array': { masking: 'open' } }), blames: ['san-array'], fixable: true },
+    open: { design: change('san', { 'san-array': { masking: 'open' } }), reports: ['san-array'], fixable: true },
   },
   good: {
     'nothing is told': template('san'),

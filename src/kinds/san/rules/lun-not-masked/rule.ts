@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray } from '../../elements.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { SanArray } from '../../model/elements.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/lun-not-masked',
@@ -14,7 +14,7 @@ export const rule = defineRule({
     return [
       {
         message: `Whoever logs in to ${array.name} sees all its LUNs and may write to them.`,
-        fix: writeDefault(array, `Mask the LUNs of ${array.name}`, ['masking']),
+        fix: resetToDefault(array, `Mask the LUNs of ${array.name}`, ['masking']),
       },
     ];
   },

@@ -1,6 +1,6 @@
-import { type MakeDesign, change, extend, template } from '../../../../../tests/rules/designs.ts';
+import { change, extend, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Lun, SanArray } from '../../elements.ts';
+import { Lun, SanArray } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const other = (number: number, initiatorId = 'san-initiator-2'): MakeDesign =>
@@ -22,12 +22,12 @@ ruleCases(rule, {
   bad: {
     'another for one server': {
       design: other(4),
-      blames: ['lun-0'],
+      reports: ['lun-0'],
       fixable: false,
-      says: /number 0, and 4 for iqn.*kolab2\./,
+      message: /number 0, and 4 for iqn.*kolab2\./,
     },
-    'its own is taken there': { design: second(0), blames: ['lun-0'], fixable: false },
-    'another LUN has another number': { design: second(1), blames: ['lun-0'], fixable: false },
+    'its own is taken there': { design: second(0), reports: ['lun-0'], fixable: false },
+    'another LUN has another number': { design: second(1), reports: ['lun-0'], fixable: false },
     'a LUN of another array has it': {
       design: change(
         extend(second(0), (build) => {
@@ -39,7 +39,7 @@ ruleCases(rule, {
         }),
         { 'lun-1': { arrayId: 'array-2' } },
       ),
-      blames: ['lun-0'],
+      reports: ['lun-0'],
       fixable: false,
     },
   },

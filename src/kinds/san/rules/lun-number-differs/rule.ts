@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { Lun } from '../../elements.ts';
-import { initiatorsOf, numberFor } from '../../sanPaths.ts';
+import { Lun } from '../../model/elements.ts';
+import { initiatorsOf, numberFor } from '../../model/sanPaths.ts';
 
 export const rule = defineRule({
   id: 'san/lun-number-differs',
@@ -16,7 +16,7 @@ export const rule = defineRule({
     const numbers = [...new Set(odd.map(({ id }) => numberFor(lun, id)))].sort((a, b) => a - b).slice(0, 4);
     return [
       {
-        message: `${lun.name} has the number ${lun.number}, and ${numbers.join(', ')} for ${sayNames(odd)}.`,
+        message: `${lun.name} has the number ${lun.number}, and ${numbers.join(', ')} for ${formatNames(odd)}.`,
         related: odd.map(({ id }) => id),
       },
     ];

@@ -1,8 +1,8 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { Lun } from '../../elements.ts';
+import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/lun-number-duplicate',
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${lun.name} is LUN ${lun.number} of ${sayName(index, lun.arrayId)}, and so is ${sayNames(others)}.`,
+        message: `${lun.name} is LUN ${lun.number} of ${formatName(index, lun.arrayId)}, and so is ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
         fix: {
           label: `Give ${lun.name} a free number`,
@@ -34,4 +34,4 @@ export const rule = defineRule({
   },
 });
 
-const findSharers = sharing(Lun, ({ arrayId, number }) => [`${arrayId} ${number}`]);
+const findSharers = findDuplicates(Lun, ({ arrayId, number }) => [`${arrayId} ${number}`]);

@@ -1,4 +1,4 @@
-import { type MakeDesign, change, template } from '../../../../../tests/rules/designs.ts';
+import { change, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
@@ -14,23 +14,23 @@ ruleCases(rule, {
   bad: {
     'the portal has less': {
       design: mtu(9000, 1500),
-      blames: paths,
+      reports: paths,
       fixable: false,
-      says: /9000 bytes \(san-a\), 1500 bytes \(Controller A\)/,
+      message: /9000 bytes \(san-a\), 1500 bytes \(Controller A\)/,
     },
-    'the portal has more': { design: mtu(1500, 9000), blames: paths },
+    'the portal has more': { design: mtu(1500, 9000), reports: paths },
     'the portal has as little as the switch': {
       design: mtu(9000, 1500, 1500),
-      blames: paths,
-      says: /1500 bytes \(Switch A\)/,
+      reports: paths,
+      message: /1500 bytes \(Switch A\)/,
     },
     'the switch passes less than the servers send, the portal is not told': {
       design: mtu(9000, undefined, 8999),
-      blames: paths,
+      reports: paths,
     },
     'the switch passes less than the portal sends, the servers are not told': {
       design: mtu(undefined, 9000, 8999),
-      blames: paths,
+      reports: paths,
     },
   },
   good: {

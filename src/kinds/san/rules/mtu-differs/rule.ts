@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanPath } from '../../elements.ts';
-import { pathFrames, sayFrames } from '../pathFrames.ts';
+import { SanPath } from '../../model/elements.ts';
+import { formatFrames, pathFrames } from '../pathFrames.ts';
 
 export const rule = defineRule({
   id: 'san/mtu-differs',
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (!frames?.isUneven || frames.isHeldBack) return [];
     return [
       {
-        message: `Frames on ${path.name} may be ${sayFrames(frames)}.`,
+        message: `Frames on ${path.name} may be ${formatFrames(frames)}.`,
         related: [...frames.ends, ...(frames.between ? [frames.between] : [])].map(({ part }) => part.id),
       },
     ];

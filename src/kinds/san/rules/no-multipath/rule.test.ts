@@ -6,14 +6,14 @@ ruleCases(rule, {
   bad: {
     'two paths, no multipathd': {
       design: change('san', { 'san-array': { multipath: 'off' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /Kolab Server 1 and Kolab Server 2/,
+      message: /Kolab Server 1 and Kolab Server 2/,
     },
     'two paths of one server': {
       design: change('san', { 'san-array': { multipath: 'off' }, 'san-path-1-1': null }),
-      blames: ['san-array'],
-      says: /^Kolab Server 2 would/,
+      reports: ['san-array'],
+      message: /^Kolab Server 2 would/,
     },
   },
   good: {

@@ -1,9 +1,9 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { SanArray } from '../../elements.ts';
-import { hasMultipath } from '../../pathSettings.ts';
+import { SanArray } from '../../model/elements.ts';
+import { hasMultipath } from '../../model/pathSettings.ts';
 import { pathsByServer } from '../pathsByServer.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/no-multipath',
@@ -18,9 +18,9 @@ export const rule = defineRule({
     if (twice.length === 0) return [];
     return [
       {
-        message: `${sayNames(twice)} would find each LUN of ${array.name} once for every path, as disks that look unrelated.`,
+        message: `${formatNames(twice)} would find each LUN of ${array.name} once for every path, as disks that look unrelated.`,
         related: twice.flatMap((server) => server?.id ?? []),
-        fix: writeDefault(array, `Run multipathd for ${array.name}`, ['multipath']),
+        fix: resetToDefault(array, `Run multipathd for ${array.name}`, ['multipath']),
       },
     ];
   },

@@ -6,9 +6,9 @@ ruleCases(rule, {
   bad: {
     fail: {
       design: change('san', { 'san-array': { whenNoPath: 'fail' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /LUN 0/,
+      message: /LUN 0/,
     },
   },
   good: {

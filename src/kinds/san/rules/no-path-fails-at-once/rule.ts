@@ -1,9 +1,9 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Filesystem } from '../../../common/index.ts';
-import { Lun, SanArray } from '../../elements.ts';
-import { hasMultipath } from '../../pathSettings.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { Lun, SanArray } from '../../model/elements.ts';
+import { hasMultipath } from '../../model/pathSettings.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/no-path-fails-at-once',
@@ -20,9 +20,9 @@ export const rule = defineRule({
     if (luns.length === 0) return [];
     return [
       {
-        message: `The filesystem on ${sayNames(luns)} gets errors as soon as no path to ${array.name} works, also while its controllers change places.`,
+        message: `The filesystem on ${formatNames(luns)} gets errors as soon as no path to ${array.name} works, also while its controllers change places.`,
         related: luns.map(({ id }) => id),
-        fix: writeDefault(array, `Wait for ${array.name}`, ['whenNoPath', 'noPathRetry']),
+        fix: resetToDefault(array, `Wait for ${array.name}`, ['whenNoPath', 'noPathRetry']),
       },
     ];
   },

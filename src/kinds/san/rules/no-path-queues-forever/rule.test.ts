@@ -4,7 +4,7 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    queue: { design: change('san', { 'san-array': { whenNoPath: 'queue' } }), blames: ['san-array'], fixable: true },
+    queue: { design: change('san', { 'san-array': { whenNoPath: 'queue' } }), reports: ['san-array'], fixable: true },
   },
   good: {
     'nothing is told': template('san'),

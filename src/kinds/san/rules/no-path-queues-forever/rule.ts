@@ -1,7 +1,7 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray } from '../../elements.ts';
-import { hasMultipath } from '../../pathSettings.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { SanArray } from '../../model/elements.ts';
+import { hasMultipath } from '../../model/pathSettings.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/no-path-queues-forever',
@@ -15,7 +15,7 @@ export const rule = defineRule({
     return [
       {
         message: `Servers of ${array.name} let reads and writes wait without end while no path works; what waits so cannot be killed, stopped or moved.`,
-        fix: writeDefault(array, `Wait a number of checks on the servers of ${array.name}`, [
+        fix: resetToDefault(array, `Wait a number of checks on the servers of ${array.name}`, [
           'whenNoPath',
           'noPathRetry',
         ]),

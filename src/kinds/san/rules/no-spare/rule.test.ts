@@ -4,10 +4,10 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    none: { design: change('san', { 'san-array': { spares: 0 } }), blames: ['san-array'], fixable: false },
+    none: { design: change('san', { 'san-array': { spares: 0 } }), reports: ['san-array'], fixable: false },
     'none for RAID 6': {
       design: change('san', { 'san-array': { spares: 0, raid: 'raid-6' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: false,
     },
   },

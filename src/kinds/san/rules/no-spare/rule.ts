@@ -1,5 +1,5 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray } from '../../elements.ts';
+import { SanArray } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/no-spare',

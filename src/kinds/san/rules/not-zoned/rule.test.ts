@@ -1,6 +1,6 @@
-import { type MakeDesign, change, extend, template } from '../../../../../tests/rules/designs.ts';
+import { change, extend, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Initiator } from '../../elements.ts';
+import { Initiator } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const fc = (switchId: string): MakeDesign =>
@@ -10,9 +10,9 @@ ruleCases(rule, {
   bad: {
     'the port is in the other fabric': {
       design: fc('san-switch-a'),
-      blames: ['san-path-1-2'],
+      reports: ['san-path-1-2'],
       fixable: false,
-      says: /Switch B/,
+      message: /Switch B/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
-import { SanArray, SanController, SanPath } from '../../elements.ts';
-import { arraysUsedBy, portsOf } from '../../sanPaths.ts';
+import { SanArray, SanController, SanPath } from '../../model/elements.ts';
+import { arraysUsedBy, portsOf } from '../../model/sanPaths.ts';
 
 export const rule = defineRule({
   id: 'san/not-zoned',
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (!arraysUsedBy(index, path.serverId).includes(array)) return [];
     return [
       {
-        message: `${path.name} leads through ${sayName(index, path.switchId)}, into which no port of ${sayName(index, path.serverId)} is plugged, so that no zone joins it with ${controller.name}.`,
+        message: `${path.name} leads through ${formatName(index, path.switchId)}, into which no port of ${formatName(index, path.serverId)} is plugged, so that no zone joins it with ${controller.name}.`,
         related: [path.serverId, path.switchId, controller.id],
       },
     ];

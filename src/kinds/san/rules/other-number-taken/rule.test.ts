@@ -1,6 +1,6 @@
-import { type MakeDesign, change, extend, template } from '../../../../../tests/rules/designs.ts';
+import { change, extend, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Lun } from '../../elements.ts';
+import { Lun } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const second = (number: number, initiatorId = 'san-initiator-2'): MakeDesign =>
@@ -18,10 +18,15 @@ const second = (number: number, initiatorId = 'san-initiator-2'): MakeDesign =>
 
 ruleCases(rule, {
   bad: {
-    'it is the number of another': { design: second(1), blames: ['lun-0'], fixable: false, says: /LUN 0 and LUN 1/ },
+    'it is the number of another': {
+      design: second(1),
+      reports: ['lun-0'],
+      fixable: false,
+      message: /LUN 0 and LUN 1/,
+    },
     'both have numbers of their own': {
       design: change(second(2), { 'lun-1': { otherNumbers: [{ initiatorId: 'san-initiator-2', number: 1 }] } }),
-      blames: ['lun-0', 'lun-1'],
+      reports: ['lun-0', 'lun-1'],
     },
   },
   good: {

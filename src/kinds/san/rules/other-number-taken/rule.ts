@@ -1,8 +1,8 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Lun } from '../../elements.ts';
-import { numberFor } from '../../sanPaths.ts';
+import { Lun } from '../../model/elements.ts';
+import { numberFor } from '../../model/sanPaths.ts';
 
 export const rule = defineRule({
   id: 'san/other-number-taken',
@@ -17,13 +17,13 @@ export const rule = defineRule({
     if (rivals.length === 0) return [];
     return [
       {
-        message: `${lun.name} and ${sayNames(rivals)} have one number for one initiator; the target takes only the first.`,
+        message: `${lun.name} and ${formatNames(rivals)} have one number for one initiator; the target takes only the first.`,
         related: rivals.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Lun, (lun) =>
+const findSharers = findDuplicates(Lun, (lun) =>
   lun.initiatorIds.map((initiatorId) => `${lun.arrayId} ${initiatorId} ${numberFor(lun, initiatorId)}`),
 );

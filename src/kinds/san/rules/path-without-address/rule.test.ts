@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'the address is gone': {
       design: change('san', { 'address-kolab1-san-b': null }),
-      blames: ['san-path-1-2'],
-      says: /san-b/,
+      reports: ['san-path-1-2'],
+      message: /san-b/,
     },
   },
   good: {

@@ -1,7 +1,7 @@
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName } from '../../../../core/rules/sayNames.ts';
 import { Address } from '../../../common/index.ts';
-import { SanPath, SanSwitch } from '../../elements.ts';
+import { SanPath, SanSwitch } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/path-without-address',
@@ -19,7 +19,7 @@ export const rule = defineRule({
       return [];
     return [
       {
-        message: `${path.name} leads from ${sayName(index, path.serverId)} through ${sayName(index, path.switchId)}, and the server has no address in ${sayName(index, networkId)}.`,
+        message: `${path.name} leads from ${formatName(index, path.serverId)} through ${formatName(index, path.switchId)}, and the server has no address in ${formatName(index, networkId)}.`,
         related: [path.serverId, networkId],
       },
     ];

@@ -1,7 +1,7 @@
-import { type MakeDesign, change, extend, template } from '../../../../../tests/rules/designs.ts';
+import { change, extend, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { FailureDomain, Site } from '../../../common/index.ts';
-import { Initiator } from '../../elements.ts';
+import { Initiator } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const feed = (switches: string[], more: Parameters<typeof change>[1] = {}): MakeDesign =>
@@ -27,26 +27,26 @@ ruleCases(rule, {
   bad: {
     'one power feed of both switches': {
       design: feed(SWITCHES),
-      blames: servers,
+      reports: servers,
       fixable: false,
-      says: /2 paths, and all of them hang on Feed A\.$/,
+      message: /2 paths, and all of them hang on Feed A\.$/,
     },
     'one power feed of both networks': {
       design: feed([], { 'network-san-a': { domainIds: ['feed-a'] }, 'network-san-b': { domainIds: ['feed-a'] } }),
-      blames: servers,
+      reports: servers,
     },
-    'one rack': { design: inRack(), blames: servers, says: /Rack 1/ },
+    'one rack': { design: inRack(), reports: servers, message: /Rack 1/ },
     'one controller of two': {
       design: change('san', { 'san-path-1-2': { controllerId: 'san-controller-a' } }),
-      blames: ['server-kolab1'],
-      says: /on Controller A\.$/,
+      reports: ['server-kolab1'],
+      message: /on Controller A\.$/,
     },
     'one switch, and others have two': {
       design: feed(SWITCHES, { 'san-path-1-2': { switchId: 'san-switch-a' }, 'san-switch-b': { domainIds: [] } }),
-      blames: ['server-kolab1'],
-      says: /on Switch A\.$/,
+      reports: ['server-kolab1'],
+      message: /on Switch A\.$/,
     },
-    'one host port': { design: change('san', fc), blames: servers, says: /on iqn/ },
+    'one host port': { design: change('san', fc), reports: servers, message: /on iqn/ },
   },
   good: {
     'nothing is told': template('san'),

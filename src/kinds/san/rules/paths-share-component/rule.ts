@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { Server } from '../../../common/index.ts';
-import { arraysUsedBy, pathsTo } from '../../sanPaths.ts';
+import { arraysUsedBy, pathsTo } from '../../model/sanPaths.ts';
 import { sharedParts } from '../sharedParts.ts';
 
 export const rule = defineRule({
@@ -23,7 +23,7 @@ export const rule = defineRule({
       if (shared.length === 0) return [];
       return [
         {
-          message: `${server.name} reaches ${array.name} by ${paths.length} paths, and all of them hang on ${sayNames(shared)}.`,
+          message: `${server.name} reaches ${array.name} by ${paths.length} paths, and all of them hang on ${formatNames(shared)}.`,
           related: [array.id, ...shared.map(({ id }) => id)],
         },
       ];

@@ -1,9 +1,9 @@
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayPlaced } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
 import { Address } from '../../../common/index.ts';
-import { SanController } from '../../elements.ts';
+import { SanController } from '../../model/elements.ts';
 import { isWildcardPortal } from '../isWildcardPortal.ts';
 import { isWwpn } from '../isWwpn.ts';
 
@@ -26,8 +26,8 @@ export const rule = defineRule({
     const named = rivals.slice(0, 5);
     return [
       {
-        message: `${sayPlaced(controller, index)} has the port ${controller.port}, and so has ${named
-          .map((rival) => sayPlaced(rival, index))
+        message: `${formatQualifiedName(controller, index)} has the port ${controller.port}, and so has ${named
+          .map((rival) => formatQualifiedName(rival, index))
           .sort()
           .join(', ')}.`,
         related: named.map(({ id }) => id),
@@ -42,6 +42,6 @@ const keysOf = ({ port }: SanController): string[] => {
   return [isWwpn(port) ? key.replace(/^0x|:/g, '') : key];
 };
 
-const findSharers = sharing(SanController, keysOf);
+const findSharers = findDuplicates(SanController, keysOf);
 
 const serversAt = elementsByKey(Address, ({ ip }) => (ip === '' ? [] : [ip.toLowerCase()]));

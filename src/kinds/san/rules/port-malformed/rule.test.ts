@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'a name': {
       design: change('san', { 'san-controller-a': { port: 'san1' } }),
-      blames: ['san-controller-a'],
-      says: /an IPv4 or IPv6 address/,
+      reports: ['san-controller-a'],
+      message: /an IPv4 or IPv6 address/,
     },
     'an address for Fibre Channel': {
       design: change('san', { 'san-array': { transport: 'fc' } }),
-      blames: ['san-controller-a', 'san-controller-b'],
-      says: /WWPN .* sixteen/,
+      reports: ['san-controller-a', 'san-controller-b'],
+      message: /WWPN .* sixteen/,
     },
   },
   good: {

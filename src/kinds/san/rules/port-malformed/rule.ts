@@ -1,7 +1,7 @@
-import { isIpAddress } from '../../../../core/configs/isIpAddress.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray, SanController } from '../../elements.ts';
+import { SanArray, SanController } from '../../model/elements.ts';
 import { isWwpn } from '../isWwpn.ts';
 
 export const rule = defineRule({
@@ -13,7 +13,7 @@ export const rule = defineRule({
   appliesTo: [SanController],
   check(controller, { index }) {
     const transport = index.find(SanArray, controller.arrayId)?.transport;
-    return refuseMalformed({
+    return reportMalformed({
       owner: controller,
       index,
       field: 'port',

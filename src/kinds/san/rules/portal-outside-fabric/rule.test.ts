@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'the portals are swapped': {
       design: change('san', { 'san-controller-a': { port: '10.10.2.42' } }),
-      blames: ['san-path-1-1', 'san-path-2-1'],
-      says: /10.10.2.42/,
+      reports: ['san-path-1-1', 'san-path-2-1'],
+      message: /10.10.2.42/,
     },
   },
   good: {

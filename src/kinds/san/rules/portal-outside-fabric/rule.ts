@@ -1,8 +1,8 @@
-import { isIpAddress } from '../../../../core/configs/isIpAddress.ts';
-import { isInSubnet, parseSubnet } from '../../../../core/configs/subnet.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import { isInSubnet, parseSubnet } from '../../../../core/network/subnet.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Network } from '../../../common/index.ts';
-import { SanArray, SanController, SanPath, SanSwitch } from '../../elements.ts';
+import { SanArray, SanController, SanPath, SanSwitch } from '../../model/elements.ts';
 import { isWildcardPortal } from '../isWildcardPortal.ts';
 
 export const rule = defineRule({

@@ -1,4 +1,4 @@
-import { type MakeDesign, change, template } from '../../../../../tests/rules/designs.ts';
+import { change, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
@@ -6,11 +6,11 @@ const portal = (port: string): MakeDesign => change('san', { 'san-controller-a':
 
 ruleCases(rule, {
   bad: {
-    IPv4: { design: portal('0.0.0.0'), blames: ['san-controller-a'], fixable: false, says: /0\.0\.0\.0/ },
-    'with its port': { design: portal('0.0.0.0:3260'), blames: ['san-controller-a'] },
-    IPv6: { design: portal('::'), blames: ['san-controller-a'] },
-    'IPv6 with its port': { design: portal('[::]:3260'), blames: ['san-controller-a'] },
-    'as LIO writes it': { design: portal('[::0]:3260'), blames: ['san-controller-a'] },
+    IPv4: { design: portal('0.0.0.0'), reports: ['san-controller-a'], fixable: false, message: /0\.0\.0\.0/ },
+    'with its port': { design: portal('0.0.0.0:3260'), reports: ['san-controller-a'] },
+    IPv6: { design: portal('::'), reports: ['san-controller-a'] },
+    'IPv6 with its port': { design: portal('[::]:3260'), reports: ['san-controller-a'] },
+    'as LIO writes it': { design: portal('[::0]:3260'), reports: ['san-controller-a'] },
   },
   good: {
     'nothing is told': template('san'),

@@ -1,5 +1,5 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray, SanController } from '../../elements.ts';
+import { SanArray, SanController } from '../../model/elements.ts';
 import { isWildcardPortal } from '../isWildcardPortal.ts';
 
 export const rule = defineRule({

@@ -1,19 +1,19 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Lun, SanArray } from '../../elements.ts';
+import { Lun, SanArray } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
     '25 of 30 s': {
       design: change('san', { 'san-array': { noPathRetry: 5 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /30 s .* after 25 s \(5 checks, one every 5 s\)/,
+      message: /30 s .* after 25 s \(5 checks, one every 5 s\)/,
     },
     'fast checks': {
       design: change('san', { 'san-array': { noPathRetry: 29, pollingInterval: 1 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
     },
     'another array makes the checks fast': {
@@ -34,7 +34,7 @@ ruleCases(rule, {
           initiatorIds: ['san-initiator-1'],
         });
       }),
-      blames: ['san-array'],
+      reports: ['san-array'],
     },
   },
   good: {

@@ -2,11 +2,11 @@ import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray } from '../../elements.ts';
-import { hasMultipath, noPathRetry, serverSettings } from '../../pathSettings.ts';
-import { arraysUsedBy } from '../../sanPaths.ts';
+import { SanArray } from '../../model/elements.ts';
+import { hasMultipath, noPathRetry, serverSettings } from '../../model/pathSettings.ts';
+import { arraysUsedBy } from '../../model/sanPaths.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 import { serversOf } from '../serversOf.ts';
-import { writeDefault } from '../writeDefault.ts';
 
 export const rule = defineRule({
   id: 'san/queue-shorter-than-failover',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     return [
       {
         message: `The controllers of ${array.name} may take ${array.failoverSeconds} s to change places, and servers give up after ${retries * polling} s (${retries} checks, one every ${polling} s).`,
-        fix: writeDefault(array, `Wait for the controllers of ${array.name}`, ['noPathRetry']),
+        fix: resetToDefault(array, `Wait for the controllers of ${array.name}`, ['noPathRetry']),
       },
     ];
   },

@@ -6,21 +6,21 @@ ruleCases(rule, {
   bad: {
     'nine disks': {
       design: change('san', { 'san-array': { raid: 'raid-5', raidDisks: 9 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: false,
-      says: /RAID 5 with 9 disks;/,
+      message: /RAID 5 with 9 disks;/,
     },
     'more than 2 TB': {
       design: change('san', { 'san-array': { raid: 'raid-5', diskSize: 2e12 + 1 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: false,
-      says: /with disks of/,
+      message: /with disks of/,
     },
     both: {
       design: change('san', { 'san-array': { raid: 'raid-5', raidDisks: 12, diskSize: 8e12 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: false,
-      says: /12 disks and disks of/,
+      message: /12 disks and disks of/,
     },
   },
   good: {

@@ -1,6 +1,6 @@
 import { printSize } from '../../../../core/model/size.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray } from '../../elements.ts';
+import { SanArray } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/raid-5-large',
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (array.raid !== 'raid-5') return [];
     const { raidDisks = 0, diskSize = 0 } = array;
     const facts = [
-      ...(raidDisks > MOST_DISKS ? [`${raidDisks} disks`] : []),
+      ...(raidDisks > MAX_DISKS ? [`${raidDisks} disks`] : []),
       ...(diskSize > LARGEST_DISK ? [`disks of ${printSize(diskSize)}`] : []),
     ];
     if (facts.length === 0) return [];
@@ -29,7 +29,7 @@ export const rule = defineRule({
 });
 
 /** Disks of one group; a rule of thumb. */
-const MOST_DISKS = 8;
+const MAX_DISKS = 8;
 
 /** Bytes (2 TB); a rule of thumb: reading the others takes most of a day. */
 const LARGEST_DISK = 2e12;

@@ -1,6 +1,6 @@
 import { change, extend, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Lun } from '../../elements.ts';
+import { Lun } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const bare = change('san', { 'san-array': { raid: 'none' } });
@@ -20,23 +20,23 @@ ruleCases(rule, {
   bad: {
     'single disks': {
       design: change('san', { 'san-array': { raid: 'none' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: false,
-      says: /no RAID/,
+      message: /no RAID/,
     },
     stripes: {
       design: change('san', { 'san-array': { raid: 'raid-0' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: false,
-      says: /RAID 0/,
+      message: /RAID 0/,
     },
     'a copy that is behind': {
       design: change('san', { 'san-array': { raid: 'none', replication: 'async' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: false,
     },
-    'DRBD and a filesystem lie on its LUN': { design: underDrbd(bare), blames: ['san-array'] },
-    'nothing lies on its LUN': { design: unmounted, blames: ['san-array'] },
+    'DRBD and a filesystem lie on its LUN': { design: underDrbd(bare), reports: ['san-array'] },
+    'nothing lies on its LUN': { design: unmounted, reports: ['san-array'] },
     'one LUN of two is under DRBD': {
       design: extend(underDrbd(unmounted), (build) => {
         build.add(Lun, 'lun-1', 'LUN 1', {
@@ -49,9 +49,9 @@ ruleCases(rule, {
           initiatorIds: [],
         });
       }),
-      blames: ['san-array'],
+      reports: ['san-array'],
     },
-    'it has no LUN yet': { design: change(bare, { 'lun-0': null }), blames: ['san-array'] },
+    'it has no LUN yet': { design: change(bare, { 'lun-0': null }), reports: ['san-array'] },
   },
   good: {
     'DRBD lies on its LUN, and keeps the copies': underDrbd(unmounted),

@@ -2,7 +2,7 @@ import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { isA } from '../../../../core/model/element.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Filesystem, Mount } from '../../../common/index.ts';
-import { Lun, SanArray } from '../../elements.ts';
+import { Lun, SanArray } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/raid-none',

@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'two minutes': {
       design: change('san', { 'san-array': { failFast: 'off', replacementTimeout: 120 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /120 s/,
+      message: /120 s/,
     },
     'just too long': {
       design: change('san', { 'san-array': { failFast: 'off', replacementTimeout: 31 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
     },
   },

@@ -1,7 +1,7 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray } from '../../elements.ts';
-import { hasMultipath, sessionTimes } from '../../pathSettings.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { SanArray } from '../../model/elements.ts';
+import { hasMultipath, sessionTimes } from '../../model/pathSettings.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/replacement-timeout-long',
@@ -28,7 +28,7 @@ export const rule = defineRule({
     return [
       {
         message: `A dead session to ${array.name} keeps its reads and writes for ${replacementTimeout} s before another path gets them.`,
-        fix: writeDefault(array, `Hand I/O for ${array.name} over early`, ['failFast']),
+        fix: resetToDefault(array, `Hand I/O for ${array.name} over early`, ['failFast']),
       },
     ];
   },

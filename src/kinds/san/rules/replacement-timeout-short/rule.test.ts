@@ -6,13 +6,13 @@ ruleCases(rule, {
   bad: {
     'a quarter of a minute': {
       design: change('san', { 'san-array': { multipath: 'off', replacementTimeout: 15 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
-      says: /15 s/,
+      message: /15 s/,
     },
     'just too short': {
       design: change('san', { 'san-array': { multipath: 'off', replacementTimeout: 59 } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: true,
     },
   },

@@ -1,7 +1,7 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanArray } from '../../elements.ts';
-import { hasMultipath, sessionTimes } from '../../pathSettings.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { SanArray } from '../../model/elements.ts';
+import { hasMultipath, sessionTimes } from '../../model/pathSettings.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/replacement-timeout-short',
@@ -21,7 +21,7 @@ export const rule = defineRule({
     return [
       {
         message: `No other path takes the I/O for ${array.name}, and a session that is silent for ${replacementTimeout} s gives it up as failed.`,
-        fix: writeDefault(array, `Keep the I/O for ${array.name} for two minutes`, ['replacementTimeout']),
+        fix: resetToDefault(array, `Keep the I/O for ${array.name} for two minutes`, ['replacementTimeout']),
       },
     ];
   },

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'both paths are gone': {
       design: change('san', { 'san-path-2-1': null, 'san-path-2-2': null }),
-      blames: ['san-initiator-2'],
-      says: /Kolab Server 2/,
+      reports: ['san-initiator-2'],
+      message: /Kolab Server 2/,
     },
   },
   good: {

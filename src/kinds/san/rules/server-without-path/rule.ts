@@ -1,7 +1,7 @@
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { Initiator } from '../../elements.ts';
-import { pathsTo } from '../../sanPaths.ts';
+import { Initiator } from '../../model/elements.ts';
+import { pathsTo } from '../../model/sanPaths.ts';
 import { arraysOf } from '../arraysOf.ts';
 
 export const rule = defineRule({
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (cutOff.length === 0) return [];
     return [
       {
-        message: `${sayName(index, initiator.serverId)} has LUNs of ${sayNames(cutOff)} and no path to it.`,
+        message: `${formatName(index, initiator.serverId)} has LUNs of ${formatNames(cutOff)} and no path to it.`,
         related: [initiator.serverId, ...cutOff.map(({ id }) => id)],
       },
     ];

@@ -6,8 +6,8 @@ ruleCases(rule, {
   bad: {
     'controller B is gone': {
       design: change('san', { 'san-controller-b': null }),
-      blames: ['san-array'],
-      says: /one controller/,
+      reports: ['san-array'],
+      message: /one controller/,
     },
   },
   good: {

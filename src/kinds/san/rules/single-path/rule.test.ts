@@ -4,7 +4,7 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    'one of two is gone': { design: change('san', { 'san-path-2-2': null }), blames: ['san-initiator-2'] },
+    'one of two is gone': { design: change('san', { 'san-path-2-2': null }), reports: ['san-initiator-2'] },
   },
   good: {
     'two paths': template('san'),

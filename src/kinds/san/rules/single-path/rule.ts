@@ -1,7 +1,7 @@
+import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayName, sayNames } from '../../../../core/rules/sayNames.ts';
-import { Initiator } from '../../elements.ts';
-import { pathsTo } from '../../sanPaths.ts';
+import { Initiator } from '../../model/elements.ts';
+import { pathsTo } from '../../model/sanPaths.ts';
 import { arraysOf } from '../arraysOf.ts';
 
 export const rule = defineRule({
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (thin.length === 0) return [];
     return [
       {
-        message: `${sayName(index, initiator.serverId)} reaches ${sayNames(thin)} by one path.`,
+        message: `${formatName(index, initiator.serverId)} reaches ${formatNames(thin)} by one path.`,
         related: [initiator.serverId, ...thin.map(({ id }) => id)],
       },
     ];

@@ -9,8 +9,8 @@ ruleCases(rule, {
         'san-path-1-2': { switchId: 'san-switch-a' },
         'san-path-2-2': { switchId: 'san-switch-a' },
       }),
-      blames: ['san-array'],
-      says: /Switch A/,
+      reports: ['san-array'],
+      message: /Switch A/,
     },
   },
   good: {

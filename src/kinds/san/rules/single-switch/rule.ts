@@ -1,6 +1,6 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { SanArray, SanController, SanPath } from '../../elements.ts';
+import { SanArray, SanController, SanPath } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/single-switch',
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (switches.length !== 1) return [];
     return [
       {
-        message: `All paths to ${array.name} lead through ${sayNames(switches.map((id) => index.get(id)))}.`,
+        message: `All paths to ${array.name} lead through ${formatNames(switches.map((id) => index.get(id)))}.`,
         related: switches,
       },
     ];

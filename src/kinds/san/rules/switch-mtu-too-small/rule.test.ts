@@ -1,4 +1,4 @@
-import { type MakeDesign, change, template } from '../../../../../tests/rules/designs.ts';
+import { change, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
@@ -14,11 +14,11 @@ ruleCases(rule, {
   bad: {
     'both ends send more': {
       design: mtu(9000, 9000, 1500),
-      blames: paths,
+      reports: paths,
       fixable: false,
-      says: /dropped on the way: 9000 bytes \(san-a\), 9000 bytes \(Controller A\), 1500 bytes \(Switch A\)/,
+      message: /dropped on the way: 9000 bytes \(san-a\), 9000 bytes \(Controller A\), 1500 bytes \(Switch A\)/,
     },
-    'just less than the smaller end': { design: mtu(9000, 4000, 3999), blames: paths },
+    'just less than the smaller end': { design: mtu(9000, 4000, 3999), reports: paths },
   },
   good: {
     'nothing is told': template('san'),

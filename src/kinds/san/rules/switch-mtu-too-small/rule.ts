@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { SanPath } from '../../elements.ts';
-import { pathFrames, sayFrames } from '../pathFrames.ts';
+import { SanPath } from '../../model/elements.ts';
+import { formatFrames, pathFrames } from '../pathFrames.ts';
 
 export const rule = defineRule({
   id: 'san/switch-mtu-too-small',
@@ -18,7 +18,7 @@ export const rule = defineRule({
     const parts = [...frames.ends, ...(frames.between ? [frames.between] : [])];
     return [
       {
-        message: `Large frames on ${path.name} are dropped on the way: ${sayFrames(frames)}.`,
+        message: `Large frames on ${path.name} are dropped on the way: ${formatFrames(frames)}.`,
         related: parts.map(({ part }) => part.id),
       },
     ];

@@ -1,4 +1,4 @@
-import { type MakeDesign, change, template } from '../../../../../tests/rules/designs.ts';
+import { change, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
@@ -6,8 +6,8 @@ const device = (targetDevice: string): MakeDesign => change('san', { 'lun-0': { 
 
 ruleCases(rule, {
   bad: {
-    'a command': { design: device('/dev/sda; reboot'), blames: ['lun-0'], fixable: false },
-    'a file': { design: device('/srv/disk.img'), blames: ['lun-0'] },
+    'a command': { design: device('/dev/sda; reboot'), reports: ['lun-0'], fixable: false },
+    'a file': { design: device('/srv/disk.img'), reports: ['lun-0'] },
   },
   good: {
     'nothing is told': template('san'),

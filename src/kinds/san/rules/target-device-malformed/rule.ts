@@ -1,7 +1,7 @@
-import { isPlainPath } from '../../../../core/configs/isPlainPath.ts';
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Lun } from '../../elements.ts';
+import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/target-device-malformed',
@@ -12,7 +12,7 @@ export const rule = defineRule({
   appliesTo: [Lun],
   check(lun, { index }) {
     if (!lun.targetDevice) return [];
-    return refuseMalformed({
+    return reportMalformed({
       owner: lun,
       index,
       field: 'targetDevice',

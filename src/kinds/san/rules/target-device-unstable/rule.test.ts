@@ -1,9 +1,9 @@
-import { type MakeDesign, change, template } from '../../../../../tests/rules/designs.ts';
+import { change, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 const device = (targetDevice: string): MakeDesign => change('san', { 'lun-0': { targetDevice } });
-const bad = (targetDevice: string) => ({ design: device(targetDevice), blames: ['lun-0'], fixable: false });
+const bad = (targetDevice: string) => ({ design: device(targetDevice), reports: ['lun-0'], fixable: false });
 
 ruleCases(rule, {
   bad: {

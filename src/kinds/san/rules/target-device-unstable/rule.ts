@@ -1,6 +1,6 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { isKernelName } from '../../../common/index.ts';
-import { Lun } from '../../elements.ts';
+import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/target-device-unstable',

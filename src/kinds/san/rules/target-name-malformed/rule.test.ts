@@ -4,35 +4,35 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    'no name': { design: change('san', { 'san-array': { targetName: '' } }), blames: ['san-array'] },
+    'no name': { design: change('san', { 'san-array': { targetName: '' } }), reports: ['san-array'] },
     'upper case': {
       design: change('san', { 'san-array': { targetName: 'iqn.2024-05.org.example:ARRAY' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
     },
     'month 13': {
       design: change('san', { 'san-array': { targetName: 'iqn.2024-13.org.example:a' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
     },
     'one dot, and LIO wants two': {
       design: change('san', { 'san-array': { targetName: 'iqn.2024-05.local:x', platform: 'linux-host' } }),
-      blames: ['san-array'],
-      says: /two dots/,
+      reports: ['san-array'],
+      message: /two dots/,
     },
     'one dot, on a pair with LIO': {
       design: change('san', { 'san-array': { targetName: 'iqn.2024-05.local:x', platform: 'linux-pair' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
     },
     'an underscore': {
       design: change('san', { 'san-array': { targetName: 'iqn.2024-05.org.example:a_b' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
     },
     'a domain that begins with a hyphen': {
       design: change('san', { 'san-array': { targetName: 'iqn.2024-05.-org.example:a' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
     },
     '224 bytes': {
       design: change('san', { 'san-array': { targetName: `iqn.2024-05.org.example:${'a'.repeat(200)}` } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
     },
   },
   good: {

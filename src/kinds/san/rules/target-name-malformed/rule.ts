@@ -1,7 +1,7 @@
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { isIscsiName, isLioName } from '../../configs/isIscsiName.ts';
-import { SanArray } from '../../elements.ts';
+import { SanArray } from '../../model/elements.ts';
+import { isIscsiName, isLioName } from '../../model/isIscsiName.ts';
 
 export const rule = defineRule({
   id: 'san/target-name-malformed',
@@ -13,7 +13,7 @@ export const rule = defineRule({
   check(array, { index }) {
     if (array.transport !== 'iscsi') return [];
     const isLio = array.platform === 'linux-host' || array.platform === 'linux-pair';
-    return refuseMalformed({
+    return reportMalformed({
       owner: array,
       index,
       field: 'targetName',

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     'one host': {
       design: change('san', { 'san-array': { platform: 'linux-host' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: false,
     },
   },

@@ -1,7 +1,7 @@
 import { printSize } from '../../../../core/model/size.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Lun, SanArray } from '../../elements.ts';
-import { promisedBytes } from '../promisedBytes.ts';
+import { Lun, SanArray } from '../../model/elements.ts';
+import { provisionedBytes } from '../provisionedBytes.ts';
 
 export const rule = defineRule({
   id: 'san/thin-pool-without-alert',
@@ -12,7 +12,7 @@ export const rule = defineRule({
   appliesTo: [SanArray],
   check(array, { index }) {
     if (array.provisioning !== 'thin' || array.poolAlert !== 'none') return [];
-    const promised = promisedBytes(array, index);
+    const promised = provisionedBytes(array, index);
     if (array.capacity === undefined || promised <= array.capacity) return [];
     return [
       {

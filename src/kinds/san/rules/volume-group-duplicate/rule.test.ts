@@ -1,6 +1,6 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { Lun } from '../../elements.ts';
+import { Lun } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -20,7 +20,7 @@ ruleCases(rule, {
         }),
         { 'lun-1': { volumeGroup: 'vg_kolab' } },
       ),
-      blames: ['lun-0', 'lun-1'],
+      reports: ['lun-0', 'lun-1'],
     },
   },
   good: {

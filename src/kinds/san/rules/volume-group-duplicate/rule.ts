@@ -1,7 +1,7 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
 import { sharersOfVolumeGroup } from '../../../common/index.ts';
-import { Lun } from '../../elements.ts';
+import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/volume-group-duplicate',
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (lun.volumeGroup === '' || others.length === 0) return [];
     return [
       {
-        message: `${lun.name} carries the volume group ${lun.volumeGroup}, and so ${others.length > 1 ? 'do' : 'does'} ${sayNames(others)}.`,
+        message: `${lun.name} carries the volume group ${lun.volumeGroup}, and so ${others.length > 1 ? 'do' : 'does'} ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];

@@ -1,7 +1,7 @@
-import { refuseMalformed } from '../../../../core/rules/refuseMalformed.ts';
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { isMapName } from '../../../common/index.ts';
-import { Lun } from '../../elements.ts';
+import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/volume-group-malformed',
@@ -12,7 +12,7 @@ export const rule = defineRule({
   appliesTo: [Lun],
   check(lun, { index }) {
     if (lun.volumeGroup === '') return [];
-    return refuseMalformed({
+    return reportMalformed({
       owner: lun,
       index,
       field: 'volumeGroup',

@@ -6,7 +6,7 @@ ruleCases(rule, {
   bad: {
     unprotected: {
       design: change('san', { 'san-array': { cache: 'unprotected' } }),
-      blames: ['san-array'],
+      reports: ['san-array'],
       fixable: false,
     },
   },

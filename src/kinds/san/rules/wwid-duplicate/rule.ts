@@ -1,8 +1,8 @@
+import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { sharing } from '../../../../core/rules/sharing.ts';
-import { Lun } from '../../elements.ts';
-import { wwidOf } from '../../wwidOf.ts';
+import { Lun } from '../../model/elements.ts';
+import { wwidOf } from '../../model/wwidOf.ts';
 
 export const rule = defineRule({
   id: 'san/wwid-duplicate',
@@ -16,11 +16,11 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${lun.name} has the WWID ${lun.wwid}, as has ${sayNames(others)}.`,
+        message: `${lun.name} has the WWID ${lun.wwid}, as has ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-const findSharers = sharing(Lun, (lun) => (lun.wwid === '' ? [] : [wwidOf(lun).toLowerCase()]));
+const findSharers = findDuplicates(Lun, (lun) => (lun.wwid === '' ? [] : [wwidOf(lun).toLowerCase()]));

@@ -4,8 +4,8 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
-    none: { design: change('san', { 'lun-0': { wwid: '' } }), blames: ['lun-0'] },
-    'a quote': { design: change('san', { 'lun-0': { wwid: '36"00' } }), blames: ['lun-0'] },
+    none: { design: change('san', { 'lun-0': { wwid: '' } }), reports: ['lun-0'] },
+    'a quote': { design: change('san', { 'lun-0': { wwid: '36"00' } }), reports: ['lun-0'] },
   },
   good: {
     'as multipath shows it': template('san'),

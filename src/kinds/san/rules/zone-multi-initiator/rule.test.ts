@@ -9,9 +9,9 @@ ruleCases(rule, {
   bad: {
     'one zone for all': {
       design: change('san', { ...fc, ...one }),
-      blames: ['san-switch-a'],
+      reports: ['san-switch-a'],
       fixable: true,
-      says: /holds 2 initiators: iqn/,
+      message: /holds 2 initiators: iqn/,
     },
   },
   good: {

@@ -1,8 +1,8 @@
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { sayNames } from '../../../../core/rules/sayNames.ts';
-import { SanArray, SanController, SanPath, SanSwitch } from '../../elements.ts';
-import { portsOf } from '../../sanPaths.ts';
-import { writeDefault } from '../writeDefault.ts';
+import { SanArray, SanController, SanPath, SanSwitch } from '../../model/elements.ts';
+import { portsOf } from '../../model/sanPaths.ts';
+import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/zone-multi-initiator',
@@ -20,9 +20,9 @@ export const rule = defineRule({
     if (ports.length < 2) return [];
     return [
       {
-        message: `One zone of ${fabric.name} holds ${ports.length} initiators: ${sayNames(ports)}.`,
+        message: `One zone of ${fabric.name} holds ${ports.length} initiators: ${formatNames(ports)}.`,
         related: ports.map(({ id }) => id),
-        fix: writeDefault(fabric, `Zone each initiator of ${fabric.name} alone`, ['zoning']),
+        fix: resetToDefault(fabric, `Zone each initiator of ${fabric.name} alone`, ['zoning']),
       },
     ];
   },

@@ -1,0 +1,128 @@
+import type { Page } from '@playwright/test';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { restOf } from './gestures.ts';
+import { expect, test } from './workbench.ts';
+
+/** The ground of the figure in light colours. */
+const PAPER = '#ffffff';
+
+/** Notes how long each movement of the figure takes, in milliseconds. */
+async function watchMovements(page: Page): Promise<() => Promise<number[]>> {
+  await page.evaluate(() => {
+    const page = window as unknown as { movements: number[] };
+    page.movements = [];
+    const { animate } = Element.prototype;
+    Element.prototype.animate = function (frames, options) {
+      if (typeof options === 'object') page.movements.push(Number(options.duration));
+      return animate.call(this, frames, options);
+    };
+  });
+  return () => page.evaluate(() => (window as unknown as { movements: number[] }).movements.splice(0));
+}
+
+test('lines and frames of the figure are chosen for the design, and go into what is exported', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startFrom('SAN');
+  await workbench.openTab('Inspector');
+  const frame = workbench
+    .drawn(/^Kolab Server 1, in Kolab/)
+    .locator('rect')
+    .last();
+  await expect(frame).not.toHaveAttribute('fill', PAPER);
+  expect(await workbench.bow()).toBeGreaterThan(2);
+  await workbench.part(testIds.inspector).getByLabel('Lines').selectOption('Straight');
+  await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
+  await workbench.part(testIds.inspector).getByLabel('Frames').selectOption('Outlined');
+  await expect(frame).toHaveAttribute('fill', PAPER);
+  const { bytes } = await workbench.exportAs('DOT');
+  expect(bytes.toString()).toContain('splines=line');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Control+z');
+  await page.keyboard.press('Control+z');
+  await expect(frame).not.toHaveAttribute('fill', PAPER);
+  await expect.poll(() => workbench.bow()).toBeGreaterThan(2);
+  await workbench.part(testIds.inspector).getByLabel('Lines').focus();
+  await page.keyboard.type('Straight');
+  await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
+});
+
+test('a new layout glides into place, briefly, and not for those who want no motion @full', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startFrom('SAN');
+  const movements = await watchMovements(page);
+  const turn = async (direction: string): Promise<void> => {
+    const before = await workbench.drawn(/^LUN 0,/).boundingBox();
+    await workbench.part(testIds.inspector).getByLabel('Direction').selectOption(direction);
+    await expect.poll(() => workbench.drawn(/^LUN 0,/).boundingBox()).not.toEqual(before);
+  };
+  await turn('Left to right');
+  expect(await movements()).toEqual([]);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await turn('Top to bottom');
+  const glides = await movements();
+  expect(glides.length).toBeGreaterThan(3);
+  expect(Math.max(...glides)).toBeLessThanOrEqual(300);
+});
+
+test('an element of the figure has the menu that it has on the canvas @full', async ({ workbench, page }) => {
+  await workbench.startFrom('NAS');
+  const menu = page.getByRole('menu', { name: 'Actions of NFS Mount' });
+  await workbench
+    .drawn(/^NFS Mount,/)
+    .first()
+    .click({ button: 'right' });
+  await expect(menu).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(menu).toHaveCount(0);
+  await workbench
+    .drawn(/^NFS Mount,/)
+    .first()
+    .press('Shift+F10');
+  await expect(menu).toBeVisible();
+});
+
+test('a layout that failed can be tried again @full', async ({ workbench, page }) => {
+  await page.route(/layoutWorker/, (route) => route.abort());
+  await page.reload();
+  await workbench.part(testIds.start).getByRole('button', { name: /^NAS/ }).click();
+  const again = workbench.part(testIds.diagram).getByRole('button', { name: 'Try again' });
+  await expect(again).toBeVisible();
+  await page.unroute(/layoutWorker/);
+  // The worker that stands by was started while none could be, so that one more try may fail.
+  await expect(async () => {
+    if (await again.isVisible()) await again.click();
+    await expect(workbench.drawn(/^NFS Mount,/).first()).toBeVisible({ timeout: 6_000 });
+  }).toPass();
+  await expect(again).toHaveCount(0);
+});
+
+test('the wheel moves the figure, and with Ctrl it zooms where the pointer is @full', async ({ workbench, page }) => {
+  await workbench.startFrom('NAS');
+  const server = workbench.drawn(/^Kolab Server 1/).first();
+  const before = await restOf(server);
+  const { width } = (await server.boundingBox())!;
+  await page.mouse.move(before.x, before.y);
+  await page.mouse.wheel(0, 40);
+  await expect.poll(async () => Math.round((await restOf(server)).y - before.y)).toBe(-40);
+  expect((await server.boundingBox())?.width).toBeCloseTo(width, 0);
+  const from = await restOf(server);
+  await page.mouse.move(from.x, from.y);
+  await page.keyboard.down('Control');
+  await page.mouse.wheel(0, -100);
+  await page.keyboard.up('Control');
+  await expect.poll(async () => (await server.boundingBox())?.width).toBeGreaterThan(width * 1.05);
+  const now = await restOf(server);
+  expect(Math.hypot(now.x - from.x, now.y - from.y), 'what is under the pointer stays there').toBeLessThan(2);
+
+  await page.mouse.wheel(0, 2_000);
+  await expect(server).not.toBeInViewport();
+  await workbench
+    .part(testIds.outline)
+    .getByRole('treeitem', { name: /^Kolab Server 1, Server/ })
+    .click();
+  await expect(server, 'what is selected elsewhere is brought back').toBeInViewport();
+});

@@ -1,0 +1,284 @@
+import { testIds } from '../src/app/ui/testIds.ts';
+import { restOf } from './gestures.ts';
+import { expect, test } from './workbench.ts';
+
+test('the focus stays near what has gone: a finding, a box, the whole workbench @full', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await workbench.openTab('Findings');
+  const finding = workbench.finding('cluster/two-members-without-quorum-device').getByRole('button').first();
+  await workbench.box(/^kolab, Cluster/).click({ position: { x: 40, y: 8 } });
+  await finding.focus();
+  await page.keyboard.press('Delete');
+  await expect(finding, 'keys of a list delete no element').toBeFocused();
+  await page.keyboard.press('Control+x');
+  await expect(finding).toHaveCount(0);
+  const focused = page.locator(':focus');
+  await expect(focused).toHaveCount(1);
+  expect(
+    await focused.evaluate((element, details) => element.closest(`[data-test="${details}"]`) !== null, testIds.details),
+  ).toBe(true);
+
+  await page.keyboard.press('Control+z');
+  await workbench.box(/^kolab, Cluster/).focus();
+  await page.keyboard.press('Delete');
+  await expect(page.locator('[data-test="canvas"] :focus')).toHaveCount(1);
+  await page.keyboard.press('Control+z');
+  await page.keyboard.press('Control+z');
+  await expect(workbench.part(testIds.start)).toBeVisible();
+  await expect(page.locator('main :focus')).toHaveCount(1);
+});
+
+test('what the arrow keys lead to is in sight, however large canvas and figure are shown @full', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startFrom('DRBD, cross-link');
+  const first = {
+    [testIds.diagram]: workbench.drawn(/./).first(),
+    [testIds.canvas]: workbench.box(/, Server/).first(),
+  };
+  for (const [mark, start] of Object.entries(first)) {
+    const closer = workbench.part(mark).getByRole('button', { name: 'Zoom in' });
+    for (let times = 0; times < 5; times += 1) await closer.click();
+    await start.focus();
+    for (let step = 0; step < 8; step += 1) {
+      await page.keyboard.press('ArrowDown');
+      await expect(start).not.toBeFocused();
+      await expect(workbench.part(mark).locator(':focus'), `${mark}, step ${step}`).toBeInViewport();
+    }
+  }
+});
+
+test('the focus comes back from the full screen @full', async ({ workbench, page }) => {
+  await workbench.startFrom('NAS');
+  const box = workbench.box(/^Kolab Server 2, Server/);
+  await box.focus();
+  await page.keyboard.press('f');
+  await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
+  await page.keyboard.press('f');
+  await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(false);
+  await expect(box).toBeFocused();
+});
+
+test('a dialog that a menu has opened gives the focus back to the button of the menu, each time @full', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startFrom('NAS');
+  const file = page.getByRole('button', { name: 'File', exact: true });
+  for (const entry of ['Paste DOT or a design…', 'Earlier versions…', 'Paste DOT or a design…']) {
+    await file.focus();
+    await page.keyboard.press('Enter');
+    await page.getByRole('menuitem', { name: entry }).focus();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await expect(file).toBeFocused();
+  }
+});
+
+test('what is chosen from the menu of an element leaves the focus where the element was @full', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startFrom('NAS');
+  const box = workbench.box(/^Kolab Server 2, Server/);
+  for (const entry of ['Link to… L', 'Move to… Shift+M']) {
+    await box.focus();
+    await page.keyboard.press('Shift+F10');
+    await page.getByRole('menuitem', { name: entry }).press('Enter');
+    await expect(page.getByRole('dialog')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(box).toBeFocused();
+  }
+  await page.keyboard.press('Shift+F10');
+  await page.getByRole('menuitem', { name: 'Delete Del' }).press('Enter');
+  await expect(box).toHaveCount(0);
+  await expect(workbench.part(testIds.canvas).locator(':focus')).toHaveCount(1);
+
+  const row = page.getByRole('treeitem', { name: /^Kolab Server 1, Server/ });
+  await row.focus();
+  await page.keyboard.press('Shift+F10');
+  await page.getByRole('menuitem', { name: 'Delete Del' }).press('Enter');
+  await expect(row).toHaveCount(0);
+  await expect(workbench.part(testIds.outline).locator(':focus')).toHaveCount(1);
+});
+
+test('the focus stays with the designs of the start page @full', async ({ workbench, page }) => {
+  await workbench.startFrom('NAS');
+  await page.getByRole('button', { name: 'Designs' }).click();
+  const designs = workbench.part(testIds.keptDesigns);
+  const choose = async (entry: string): Promise<void> => {
+    await designs
+      .getByRole('button', { name: /^More for NAS/ })
+      .first()
+      .focus();
+    await page.keyboard.press('Enter');
+    await page.getByRole('menuitem', { name: entry }).press('Enter');
+  };
+  await choose('Duplicate');
+  await expect(designs.getByRole('listitem')).toHaveCount(2);
+  await expect(designs.getByRole('button', { name: /^More for NAS/ }).nth(1)).toBeFocused();
+  await choose('Rename');
+  await page.keyboard.type('Storage');
+  await page.keyboard.press('Enter');
+  const renamed = designs.getByRole('listitem').filter({ hasText: 'Storage' });
+  await expect(renamed.getByRole('button', { name: /^More/ })).toBeFocused();
+  await choose('Delete');
+  await expect(designs.getByRole('listitem')).toHaveCount(1);
+  await expect(designs.getByRole('listitem').locator(':focus')).toHaveCount(1);
+});
+
+test('a notice stays while it has the focus or the pointer, and gives the focus back @full', async ({
+  workbench,
+  page,
+}) => {
+  await page.clock.install();
+  await workbench.startFrom('DRBD, cross-link');
+  const row = workbench.part(testIds.outline).getByRole('treeitem').first();
+  const dismiss = workbench.part(testIds.status).getByRole('button', { name: 'Dismiss' });
+  await row.focus();
+  await page.keyboard.press('Control+c');
+  await dismiss.focus();
+  await page.clock.runFor(30_000);
+  await expect(dismiss).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(dismiss).toHaveCount(0);
+  await expect(row).toBeFocused();
+
+  await page.keyboard.press('Control+c');
+  await dismiss.hover();
+  await page.clock.runFor(30_000);
+  await expect(dismiss).toBeVisible();
+  await page.mouse.move(2, 2);
+  await page.clock.runFor(6_000);
+  await expect(dismiss).toHaveCount(0);
+});
+
+test('a notice takes back the step it tells of, and is told once while a dialog is open @full', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startFrom('DRBD, cross-link');
+  const disk = workbench.part(testIds.outline).getByRole('treeitem', { name: /^OS Disk/ });
+  const before = await disk.count();
+  await disk.first().click();
+  await page.keyboard.press('Delete');
+  const undo = workbench.part(testIds.status).getByRole('button', { name: 'Undo', exact: true });
+  await undo.press('Enter');
+  await expect(disk).toHaveCount(before);
+  await expect(undo).toHaveCount(0);
+  await expect(page.locator(':focus')).toHaveCount(1);
+  await page.keyboard.press('Control+k');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await expect(page.getByText('Undone: Delete OS Disk.', { exact: true })).toHaveCount(1);
+});
+
+test('Alt+Enter leads into the inspector from any tab, whatever is selected @full', async ({ workbench, page }) => {
+  await workbench.startFrom('GlusterFS');
+  const inspector = workbench.part(testIds.inspector);
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
+  const selected = workbench.part(testIds.outline).getByRole('treeitem', { selected: true });
+  const selections = { 'elements of several types': 'Control+a', nothing: 'Control+Shift+a' };
+  for (const [what, key] of Object.entries(selections)) {
+    await rows.first().focus();
+    await page.keyboard.press(key);
+    await expect(selected).toHaveCount(what === 'nothing' ? 0 : await rows.count());
+    await workbench.openTab('Findings');
+    await page.getByRole('tabpanel', { name: /^Findings/ }).focus();
+    await page.keyboard.press('Alt+Enter');
+    await expect(inspector.locator(':focus'), what).toHaveCount(1);
+  }
+});
+
+test('who leaves the box of a new name for another field or menu stays there, and the name is taken @full', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startFrom('DRBD, single-primary');
+  const title = page.getByLabel('Name of the design');
+  const servers = workbench.part(testIds.outline).getByRole('treeitem', { name: /, Server/ });
+  for (const [place, name] of [
+    [workbench.box(/^bob, Server/), 'robert'],
+    [servers.filter({ hasText: 'robert' }), 'rita'],
+  ] as const) {
+    await place.focus();
+    await page.keyboard.press('F2');
+    await page.keyboard.type(name);
+    await title.click();
+    await page.keyboard.type('sd');
+    await expect(title).toBeFocused();
+    await expect(servers).toHaveCount(2);
+    await expect(servers.filter({ hasText: name })).toBeVisible();
+  }
+  await servers.filter({ hasText: 'rita' }).focus();
+  await page.keyboard.press('F2');
+  await page.getByRole('button', { name: 'Templates' }).click();
+  await expect(page.getByRole('menuitem', { name: /^GlusterFS/ }).first()).toBeVisible();
+  await page.keyboard.press('Escape');
+  // A menu gives the focus back a moment after it has closed.
+  await expect(page.getByRole('button', { name: 'Templates' })).toBeFocused();
+
+  const box = workbench.box(/^rita, Server/);
+  await box.focus();
+  await page.keyboard.press('F2');
+  await page.keyboard.type('ruth');
+  await page.keyboard.press('Tab');
+  await expect(workbench.box(/^ruth, Server/)).toBeVisible();
+  await expect(workbench.part(testIds.canvas).locator(':focus')).toHaveCount(1);
+
+  await workbench.box(/^ruth, Server/).click({ position: { x: 40, y: 8 } });
+  await workbench.openTab('Inspector');
+  const field = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });
+  await field.fill('  ');
+  await expect(workbench.part(testIds.inspector)).toContainText('Every element has a name.');
+  await field.press('Escape');
+  await expect(workbench.box(/^ruth, Server/)).toBeVisible();
+});
+
+test('a notice makes way for what has the focus @full', async ({ workbench, page }) => {
+  await workbench.startFrom('Three nodes');
+  const rack = workbench.box(/^Rack 1, /);
+  await restOf(rack);
+  await rack.focus();
+  await page.keyboard.press('Alt+Shift+ArrowLeft');
+  const notice = page.getByRole('status').filter({ hasText: 'Rack 1 stands on the canvas itself.' });
+  await expect(notice).toBeVisible();
+  await expect(rack).toBeFocused();
+  const { y } = await restOf(notice);
+  expect(y, 'it would lie over the rack at its usual place').toBeLessThan((await restOf(rack)).top - 100);
+});
+
+test('what is cut leaves the focus on its neighbour, and the figure has the keys of the table @full', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startFrom('SAN');
+  const controller = workbench.box(/^Controller B, /);
+  await controller.click();
+  await page.keyboard.press('Control+x');
+  await expect(controller).toHaveCount(0);
+  await expect(workbench.box(/^Controller A, /)).toBeFocused();
+  await page.keyboard.press('Control+z');
+  await expect(controller).toBeVisible();
+
+  const rows = workbench.part(testIds.outline).getByRole('treeitem');
+  await rows.filter({ hasText: 'Controller B' }).click();
+  await page.keyboard.press('Control+x');
+  await expect(rows.filter({ hasText: 'Controller B' })).toHaveCount(0);
+  await expect(rows.filter({ hasText: 'Controller A' }).last()).toBeFocused();
+  await page.keyboard.press('Control+z');
+
+  await workbench.openTab('Findings');
+  const lun = workbench.drawn(/^LUN 0/);
+  await lun.focus();
+  await page.keyboard.press('Enter');
+  await expect(lun).toHaveAttribute('aria-pressed', 'true');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('textbox', { name: 'New name of LUN 0' })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await lun.focus();
+  await page.keyboard.press('Alt+Enter');
+  await expect(workbench.part(testIds.inspector)).toBeVisible();
+});

@@ -1,0 +1,26 @@
+import { readFileSync } from 'node:fs';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
+import { hasShared, sharedPath } from '../tests/support/shared.ts';
+import { expect, test } from './workbench.ts';
+
+test.describe('DOT figures of the seed become designs', () => {
+  const seeds = [
+    ['drbd-master-slave.gv', /^Data Disk, .*no access, in Slave/, 1],
+    ['drbd-cross-link.gv', /^Data Disk, .*no access/, 2],
+    ['glusterfs.gv', /^GFS Mount,/, 2],
+  ] as const;
+  test.skip(() => !seeds.every(([file]) => hasShared('seed', file)), 'the seed graphs are missing');
+  for (const [file, label, count] of sample(seeds, everyNth(3))) {
+    test(file, async ({ workbench, page }) => {
+      const path = sharedPath('seed', file);
+      await workbench
+        .part(testIds.fileInput)
+        .setInputFiles({ name: file, mimeType: 'text/plain', buffer: readFileSync(path) });
+      const dialog = page.getByRole('dialog');
+      await expect(dialog).toContainText('Recognised');
+      await dialog.getByRole('button', { name: 'Replace the design' }).click();
+      await expect(workbench.drawn(label)).toHaveCount(count);
+    });
+  }
+});

@@ -1,0 +1,18 @@
+import { testIds } from '../src/app/ui/testIds.ts';
+import { expect, test, Workbench } from './workbench.ts';
+
+test('a dialog that cannot be fetched says so and is closed by Esc; the keys work on', async ({ context }) => {
+  // A tab of its own: the browser tells of what it could not fetch in the console, where the others have nothing.
+  const tab = new Workbench(await context.newPage());
+  await tab.open();
+  await tab.startFrom('NAS');
+  await tab.page.route('**/*.js', (route) => route.abort());
+  await tab.page.getByRole('banner').getByRole('button', { name: 'Export' }).click();
+  const dialog = tab.page.getByRole('dialog');
+  await expect(dialog).toContainText('could not be fetched');
+  await tab.expectAccessibleInAllLooks();
+  await tab.page.keyboard.press('Escape');
+  await expect(dialog).toHaveCount(0);
+  await tab.page.keyboard.press('Control+z');
+  await expect(tab.part(testIds.start)).toBeVisible();
+});

@@ -1,0 +1,82 @@
+import { testIds } from '../src/app/ui/testIds.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
+import { example } from './examples.ts';
+import { expect, test } from './workbench.ts';
+
+test('a design survives the reload', async ({ workbench, page }) => {
+  await workbench.startFrom('GlusterFS');
+  await page.getByLabel('Name of the design').fill('Mail for Example Ltd');
+  await page.getByLabel('Name of the design').press('Enter');
+  await workbench.waitUntilSaved();
+  await page.reload();
+  await expect(page.getByLabel('Name of the design')).toHaveValue('Mail for Example Ltd');
+  await expect(workbench.drawn(/^GFS Mount,/)).toHaveCount(2);
+});
+
+test('undo goes all the way back to the empty page @full', async ({ workbench, page }) => {
+  await workbench.startFrom('SAN');
+  await page.getByLabel('Name of the design').fill('Renamed');
+  await page.getByLabel('Name of the design').press('Enter');
+  const undo = workbench.part(testIds.undo);
+  while (await undo.isEnabled()) await undo.click();
+  await expect(workbench.part(testIds.start)).toBeVisible();
+  await workbench.part(testIds.redo).click();
+  await expect(workbench.drawn('Switch A', true)).toBeVisible();
+});
+
+test('pasted text that cannot be opened is there again, to be corrected @full', async ({ workbench, page }) => {
+  const paste = page.getByRole('button', { name: /^Paste DOT/ });
+  const text = page.getByRole('dialog').getByRole('textbox');
+  await paste.click();
+  await text.fill('digraph { a -> b; half written');
+  await page.getByRole('dialog').getByRole('button', { name: 'Open' }).click();
+  await expect(page.getByRole('dialog', { name: 'Cannot open the pasted text' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await paste.click();
+  await expect(text).toHaveValue('digraph { a -> b; half written');
+  await text.fill(JSON.stringify(example('nas')));
+  await page.getByRole('dialog').getByRole('button', { name: 'Open' }).click();
+  await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
+});
+
+test.describe('a bad file is refused with its place, and the open design stays', () => {
+  const cases = [
+    ['noise', 'hello', /Unknown file format/],
+    ['a truncated design', '{"format":"cluster-design","versions":{', /truncated/],
+    ['another JSON', '{"format":"drawio"}', /cluster-design/],
+    [
+      'a newer design',
+      '{"format":"cluster-design","versions":{"drbd":99},"title":"x","targetOs":"debian-12","profile":"lab","view":{"hiddenLayers":[],"direction":"LR","titles":"names"},"elements":{},"waivers":{}}',
+      /newer Quorate/,
+    ],
+    ['a graph of something else', 'digraph { a -> b }', /not recognised/],
+    ['markup', '<img src=x onerror="document.title=1">', /HTML or XML/],
+  ] as const;
+  for (const [what, text, message] of sample(cases, everyNth(6, 1))) {
+    test(what, async ({ workbench, page }) => {
+      await workbench.startFrom('NAS');
+      await workbench
+        .part(testIds.fileInput)
+        .setInputFiles({ name: 'file<b>.json', mimeType: 'text/plain', buffer: Buffer.from(text) });
+      const dialog = page.getByRole('dialog', { name: /Cannot open/ });
+      await expect(dialog).toContainText(message);
+      await page.keyboard.press('Escape');
+      await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
+    });
+  }
+});
+
+test('hostile names are shown as text everywhere @full', async ({ workbench, page }) => {
+  await workbench.startFrom('NAS');
+  const name = '</script><img src=x onerror="document.title=1">"\\n{__proto__}';
+  await workbench.drawn(/^Kolab Server 1/).click();
+  await workbench.openTab('Inspector');
+  const box = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });
+  await box.fill(name);
+  await box.press('Enter');
+  await expect(workbench.figure()).toContainText('</script>');
+  await workbench.openTab('DOT');
+  await expect(workbench.part(testIds.dotText)).toContainText('\\"document.title=1\\"');
+  expect(await page.title()).not.toBe('1');
+  await workbench.expectAccessibleInAllLooks();
+});

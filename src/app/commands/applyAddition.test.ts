@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { startHand, type Hand } from '../../../tests/support/editor.ts';
+import type { ElementId } from '../../core/model/element.ts';
+import { engine } from '../../engine/engine.ts';
+import { openDesign, select, useEditor } from '../state/store.ts';
+import { applyAddition } from './applyAddition.ts';
+
+/** Selects an element, and does something from its menu. Gives the names of what is selected then. */
+function choose(hand: Hand, elementId: ElementId, label: RegExp): string[] {
+  openDesign(hand.design, 'design-1');
+  select([elementId]);
+  const action = engine.actions(hand.design, elementId).find((one) => label.test(one.label));
+  if (action) applyAddition({ ok: true, label: action.label, edit: action.edit });
+  const { selection, history } = useEditor.getState();
+  return selection.map((id) => history.present.elements[id]?.name ?? '');
+}
+
+test('what is added is selected; a cluster that takes a server in stays selected', () => {
+  const hand = startHand();
+  const cluster = hand.drop('cluster');
+  hand.drop('server', cluster.name);
+  hand.drop('server', cluster.name);
+  const server = hand.drop('server');
+  expect(choose(hand, cluster.id, /^Add a server/)).toEqual(['server-4']);
+  expect(choose(hand, cluster.id, new RegExp(`^Take in ${server.name}`))).toEqual([cluster.name]);
+});
+
+test.each([
+  ['drbd-resource', 'Data Disk', 'r0'],
+  ['mount', 'Data Disk', '/srv/vdb'],
+  ['service-imap', 'alice', 'IMAP'],
+  ['filer', undefined, 'NAS'],
+  ['cluster', undefined, 'Cluster 1'],
+])('of all that comes with a new %s that one is selected', (item, target, name) => {
+  const hand = startHand();
+  for (const server of ['alice', 'bob']) {
+    hand.drop('server');
+    hand.drop('disk-data', server);
+  }
+  openDesign(hand.design, 'design-1');
+  const verdict = engine.dropVerdict(hand.design, { new: item }, target && hand.find(target).id);
+  expect(verdict).toMatchObject({ ok: true });
+  applyAddition(verdict);
+  const { selection, history } = useEditor.getState();
+  expect(selection.map((id) => history.present.elements[id]?.name)).toEqual([name]);
+});

@@ -1,0 +1,8 @@
+import { copyText } from '../../platform/clipboard.ts';
+import { notify } from '../state/store.ts';
+
+/** Copies text and says whether it worked; `what` begins the sentence. */
+export async function copyAndNotify(text: string, what: string): Promise<void> {
+  const copied = await copyText(text);
+  notify(copied ? `${what} is on the clipboard.` : 'The browser did not allow copying.', copied ? 'good' : 'bad');
+}

@@ -1,0 +1,80 @@
+import type { Verdict } from '../../core/edits/verdict.ts';
+import type { Design } from '../../core/model/design.ts';
+import type { ElementBase, ElementId } from '../../core/model/element.ts';
+import type { PastePlace } from '../../engine/clipboard/clipboard.ts';
+import { printPart } from '../../engine/clipboard/partText.ts';
+import { engine } from '../../engine/engine.ts';
+import { selectedElements } from '../state/selection.ts';
+import { openDialog } from '../state/shellState.ts';
+import { applyVerdict, currentDesign, notify, select, useEditor } from '../state/store.ts';
+import { focusNewElement, placeOf } from './focusNewElement.ts';
+import { cutOf } from './lastCut.ts';
+
+/** The selected elements as text for the clipboard; undefined if nothing is selected. */
+export function copySelected(): string | undefined {
+  const part = engine.copy(currentDesign(), selectedElements());
+  return part.roots.length > 0 ? printPart(part) : undefined;
+}
+
+/** Tells what the clipboard holds now. */
+export function notifyCopied(word: 'copied' | 'cut'): void {
+  const names = useEditor.getState().selection.map((id) => currentDesign().elements[id]?.name ?? id);
+  notify(names.length === 1 ? `${names[0]} is ${word}.` : `${names.length} elements are ${word}.`);
+}
+
+/**
+ * Adds elements from the clipboard to the design: into what is selected, if that takes them. False after the user was told
+ * why they cannot be added.
+ */
+export function pasteElements(text: string): boolean {
+  const part = engine.readPart(text);
+  if (!part.ok) {
+    openDialog({ name: 'problems', title: 'Cannot paste', problems: part.error });
+    return false;
+  }
+  const [selected] = useEditor.getState().selection;
+  const place: PastePlace = selected === undefined ? 'beside' : { into: selected };
+  return takeCopies(
+    engine.pasteVerdict(currentDesign(), part.value, place, cutOf(text)),
+    part.value.roots.flatMap((id) => part.value.elements[id] ?? []),
+  );
+}
+
+/** Makes a second one of what is selected, beside it. */
+export function duplicateSelected(): void {
+  const ids = selectedElements();
+  if (ids.length > 0) duplicate(ids, 'beside');
+  else notify('Select something first.', 'bad');
+}
+
+/** Makes a second one of these. */
+export function duplicate(ids: readonly ElementId[], place: PastePlace): void {
+  const design = currentDesign();
+  takeCopies(
+    engine.duplicateVerdict(design, ids, place),
+    ids.flatMap((id) => design.elements[id] ?? []),
+  );
+}
+
+/** Carries it out, if it is allowed, and selects the copies. */
+function takeCopies(verdict: Verdict, chosen: readonly ElementBase[]): boolean {
+  const before = currentDesign().elements;
+  const isDone = applyVerdict(verdict);
+  if (isDone) selectCopies(before, chosen);
+  return isDone;
+}
+
+/** Selects the copies of what was chosen rather than what came along. */
+function selectCopies(before: Design['elements'], chosen: readonly ElementBase[]): void {
+  const types = new Set(chosen.map(({ type }) => type));
+  const { elements } = currentDesign();
+  const tree = engine.canvas(currentDesign());
+  const isNew = (id: string | undefined): boolean => id !== undefined && !before[id];
+  const roots = Object.values(elements).filter(
+    ({ id, type }) => isNew(id) && types.has(type) && !isNew(tree.containerOf(id)),
+  );
+  if (roots.length === 0) return;
+  select(roots.slice(0, chosen.length).map(({ id }) => id));
+  const { activeElement } = document;
+  if (activeElement?.closest('[data-element]')) focusNewElement(undefined, placeOf(activeElement));
+}

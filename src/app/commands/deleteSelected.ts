@@ -1,0 +1,29 @@
+import type { ElementId } from '../../core/model/element.ts';
+import { engine } from '../../engine/engine.ts';
+import { selectedForRemoval } from '../state/selection.ts';
+import { applyVerdict, currentDesign, useEditor } from '../state/store.ts';
+import { rememberCut } from './lastCut.ts';
+
+/** Deletes the selected elements and what depends on them. */
+export function deleteSelected(): void {
+  remove('Delete', useEditor.getState().selection);
+}
+
+/** The same for a key, which acts on what was selected before. */
+export function deleteByKey(): void {
+  remove('Delete', selectedForRemoval());
+}
+
+/** The same for elements that are in the clipboard now, as this text. */
+export function cutSelected(text: string): void {
+  const before = currentDesign();
+  remove('Cut', useEditor.getState().selection);
+  rememberCut(text, { before, after: currentDesign() });
+}
+
+function remove(word: 'Delete' | 'Cut', ids: readonly ElementId[]): void {
+  const [first] = ids;
+  if (first === undefined) return;
+  const what = ids.length === 1 ? (currentDesign().elements[first]?.name ?? first) : `${ids.length} elements`;
+  applyVerdict({ ok: true, label: `${word} ${what}`, edit: (design) => engine.remove(design, ids) });
+}

@@ -1,0 +1,136 @@
+import type { Verdict } from '../../core/edits/verdict.ts';
+import type { ElementId } from '../../core/model/element.ts';
+import { engine } from '../../engine/engine.ts';
+import { openMenu, openTargets, startRenaming, type Place } from '../state/elementUi.ts';
+import { toggleFailure } from '../state/scenario.ts';
+import { selectedElement } from '../state/selection.ts';
+import { showTab } from '../state/shellState.ts';
+import { applyVerdict, currentDesign, notify, select, useEditor } from '../state/store.ts';
+import { isWide } from '../ui/useWide.ts';
+import type { Command } from './command.ts';
+import { deleteByKey } from './deleteSelected.ts';
+import { boxElement } from './focusBox.ts';
+import { placeOf } from './focusNewElement.ts';
+import { rowElement } from './focusRow.ts';
+import { followLink } from './pickTarget.ts';
+import { moveIntoSibling, moveOutOfParent, shiftElement } from './shiftElement.ts';
+import { showFindingsOf } from './showFindingsOf.ts';
+import { ungroup } from './ungroup.ts';
+
+/** Something that is done with one element, where its user works on it. */
+interface ElementCommand extends Pick<Command, 'id' | 'label' | 'words' | 'takesAway' | 'keys'> {
+  act(id: ElementId, place: Place): void;
+}
+
+const COMMANDS: readonly ElementCommand[] = [
+  { id: 'rename', label: 'Rename', keys: ['F2', 'Enter'], act: startRenaming },
+  {
+    id: 'add-to',
+    label: 'Add to it…',
+    words: 'create connected',
+    keys: ['Ctrl+arrow', 'Insert'],
+    act: (id, place) => openTargets(id, 'add', place),
+  },
+  {
+    id: 'link-to',
+    label: 'Link to…',
+    words: 'connect',
+    keys: ['L'],
+    act: (id, place) => openTargets(id, 'link', place),
+  },
+  {
+    id: 'follow-link',
+    label: 'Go to what it is linked to',
+    words: 'follow walk',
+    keys: ['Shift+L'],
+    act: followLink,
+  },
+  { id: 'move-to', label: 'Move to…', keys: ['Shift+M'], act: (id, place) => openTargets(id, 'move', place) },
+  {
+    id: 'surround',
+    label: 'Put into a new…',
+    words: 'group surround',
+    keys: ['Ctrl+G'],
+    act: (id, place) => openTargets(id, 'surround', place),
+  },
+  { id: 'take-apart', label: 'Take apart', words: 'ungroup', takesAway: true, keys: ['Ctrl+Shift+G'], act: ungroup },
+  {
+    id: 'move-forward',
+    label: 'Move forward',
+    keys: ['Alt+↑'],
+    act: (id) => move(id, shiftElement(currentDesign(), id, -1)),
+  },
+  { id: 'move-back', label: 'Move back', keys: ['Alt+↓'], act: (id) => move(id, shiftElement(currentDesign(), id, 1)) },
+  {
+    id: 'move-out',
+    label: 'Move out of what is around it',
+    keys: ['Alt+Shift+←'],
+    act: (id) => move(id, moveOutOfParent(currentDesign(), id)),
+  },
+  {
+    id: 'move-in',
+    label: 'Move into its neighbour',
+    keys: ['Alt+Shift+→'],
+    act: (id) => move(id, moveIntoSibling(currentDesign(), id)),
+  },
+  {
+    id: 'findings-of',
+    label: 'Show its findings',
+    words: 'problems',
+    keys: ['Ctrl+.'],
+    act: (id) => showFindingsOf(id),
+  },
+  { id: 'fail', label: 'Let it fail, or recover it', words: 'failure break', keys: [], act: failOrRecover },
+  { id: 'menu-of', label: 'Show its menu', keys: ['M', 'Shift+F10', 'Menu'], act: openMenuOf },
+];
+
+/** What is done with the selected element; canvas, outline and figure share the keys, which mean nothing elsewhere. */
+export const elementCommands: readonly Command[] = COMMANDS.map(({ act, ...about }) => ({
+  ...about,
+  group: 'Selected element',
+  run: () => {
+    const place = placeOf(document.activeElement);
+    const id = selectedElement();
+    if (id === undefined) notify('Select something first.', 'bad');
+    else act(id, place);
+  },
+}));
+
+/** The same for all that is selected. */
+export const deleteCommand: Command = {
+  id: 'delete',
+  group: 'Edit',
+  label: 'Delete selection',
+  words: 'elements remove',
+  takesAway: true,
+  keys: ['Delete', 'Backspace'],
+  keysWork: 'on elements',
+  run: deleteByKey,
+};
+
+function openMenuOf(id: ElementId, place: Place): void {
+  const focused = document.activeElement?.closest(`[data-element="${CSS.escape(id)}"]`);
+  const shown = focused ?? (place === 'outline' ? rowElement(id) : boxElement(id)) ?? document.activeElement;
+  const box = (shown ?? document.body).getBoundingClientRect();
+  openMenu(
+    { elementId: id, x: box.left + Math.min(24, box.width / 2), y: box.top + Math.min(box.height, 30) },
+    useEditor.getState().selection,
+  );
+}
+
+/** Lets the element fail, or recovers it, and shows what follows. */
+export function failOrRecover(id: ElementId): void {
+  const element = currentDesign().elements[id];
+  if (!element) return;
+  if (engine.catalog.get(element.type)?.canFail !== true) {
+    notify(`${element.name} does not fail by itself.`, 'bad');
+    return;
+  }
+  toggleFailure(id);
+  // On a narrow screen the list would take the place of the figure that shows the failure.
+  if (isWide()) showTab('failure');
+}
+
+function move(id: ElementId, verdict: Verdict): void {
+  if (applyVerdict(verdict)) select([id]);
+}

@@ -1,0 +1,85 @@
+import { afterEach, expect, test } from 'vitest';
+import type { KeyPress } from '../ui/keysOf.ts';
+import { chooseSingleKeys } from '../ui/singleKeys.ts';
+import type { Command } from './command.ts';
+import { findCommand } from './findCommand.ts';
+
+const KEYS = {
+  'fit-all': ['1', 'Shift+1', 'Ctrl+Shift+H'],
+  'fit-selection': ['2', 'Shift+2'],
+  'zoom-in': ['+'],
+  undo: ['Ctrl+Z'],
+  'theme-turn': ['Alt+Shift+D'],
+  rename: ['F2'],
+  'move-forward': ['Alt+↑'],
+  'move-out': ['Alt+Shift+←'],
+  'add-to': ['Ctrl+arrow'],
+  'link-to': ['L'],
+  'move-to': ['Shift+M'],
+  'findings-of': ['Ctrl+.'],
+  help: ['?'],
+};
+const commands = Object.entries(KEYS).map(([id, keys]): Command => ({
+  id,
+  group: 'Edit',
+  label: id,
+  keys,
+  run: () => undefined,
+}));
+const HELD = { Ctrl: 'ctrlKey', Alt: 'altKey', Shift: 'shiftKey', Cmd: 'metaKey' } as const;
+
+/** "Ctrl+Shift+h KeyH": what is held, what it writes, and which key it is. */
+function idOf(press: string): string | undefined {
+  const [keys = '', code = ''] = press.split(' ');
+  const held = [...keys.matchAll(/(Ctrl|Alt|Shift|Cmd)\+/g)].map(([, word]) => word);
+  const event: KeyPress = {
+    key: keys.replace(/^((Ctrl|Alt|Shift|Cmd)\+)*/, ''),
+    code,
+    ctrlKey: false,
+    altKey: false,
+    shiftKey: false,
+    metaKey: false,
+    ...Object.fromEntries(Object.entries(HELD).map(([word, field]) => [field, held.includes(word)])),
+  };
+  return findCommand(commands, event)?.id;
+}
+
+afterEach(() => chooseSingleKeys('on'));
+
+test.each([
+  ['a keyboard from America', 'Shift+! Digit1', 'fit-all'],
+  ['one from Germany', 'Shift+" Digit2', 'fit-selection'],
+  ['one from France, where digits need Shift', 'Shift+1 Digit1', 'fit-all'],
+  ['one from Switzerland, where Shift+1 is +', 'Shift++ Digit1', 'zoom-in'],
+  ['draw.io', 'Ctrl+Shift+H KeyH', 'fit-all'],
+  ['a Greek keyboard', 'Ctrl+ζ KeyZ', 'undo'],
+  ['a Mac', 'Alt+Shift+Î KeyD', 'theme-turn'],
+])('keys of %s', (_whose, press, id) => {
+  expect(idOf(press)).toBe(id);
+});
+
+test('arrows move with Alt, leave and enter with Shift besides, and add with Ctrl', () => {
+  expect(idOf('Alt+ArrowUp')).toBe('move-forward');
+  expect(idOf('Alt+Shift+ArrowLeft')).toBe('move-out');
+  expect(idOf('Ctrl+ArrowLeft')).toBe('add-to');
+});
+
+test.each([
+  'Alt+ArrowLeft',
+  'Alt+ArrowRight',
+  'Cmd+ArrowLeft',
+  'Cmd+ArrowRight',
+  'Ctrl+l',
+  'Ctrl+t',
+  'Ctrl+w',
+  'Ctrl+n',
+])('%s is the browser’s', (press) => {
+  expect(idOf(press)).toBeUndefined();
+});
+
+test('single keys can mean nothing, with Shift neither; others go on', () => {
+  chooseSingleKeys('off');
+  for (const press of ['l', 'Shift+M', '1', 'Shift+! Digit1', '?']) expect(idOf(press)).toBeUndefined();
+  expect(idOf('F2')).toBe('rename');
+  expect(idOf('Ctrl+.')).toBe('findings-of');
+});

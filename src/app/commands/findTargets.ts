@@ -1,0 +1,123 @@
+import { allow, type Verdict } from '../../core/edits/verdict.ts';
+import type { Design } from '../../core/model/design.ts';
+import type { ElementId } from '../../core/model/element.ts';
+import { referencesIn } from '../../core/model/reference.ts';
+import { DROP_NOT_SUPPORTED, LINK_NOT_SUPPORTED } from '../../engine/createEngine.ts';
+import { engine } from '../../engine/engine.ts';
+import type { TargetList } from '../state/elementUi.ts';
+import { qualifiedName, targetsOf } from '../state/referenceTargets.ts';
+import { wrapInContainer } from './wrapInContainer.ts';
+
+/** A line of the list of targets. */
+export interface Target {
+  readonly key: string;
+  readonly label: string;
+  readonly verdict: Verdict;
+  /** The element that it is, or will be; undefined for the empty canvas, and for what is to be added. */
+  readonly targetId?: ElementId;
+}
+
+/**
+ * All targets of an element, and of the `others` that are selected with it, with an opinion: where no kind has anything to
+ * say, the target is not worth a line.
+ */
+export function findTargets(
+  design: Design,
+  elementId: ElementId,
+  purpose: TargetList['purpose'],
+  others: readonly ElementId[] = [],
+): readonly Target[] {
+  const targets = find(design, elementId, purpose, others);
+  return targets.filter(
+    ({ verdict }) => verdict.ok || (verdict.why !== DROP_NOT_SUPPORTED && verdict.why !== LINK_NOT_SUPPORTED),
+  );
+}
+
+function find(
+  design: Design,
+  elementId: ElementId,
+  purpose: TargetList['purpose'],
+  others: readonly ElementId[],
+): readonly Target[] {
+  switch (purpose) {
+    case 'add':
+      return additions(design, elementId);
+    case 'follow':
+      return neighbours(design, elementId);
+    case 'surround':
+      return surroundings(design, [elementId, ...others]);
+    default:
+      return places(design, elementId, purpose);
+  }
+}
+
+function places(design: Design, elementId: ElementId, purpose: 'link' | 'move'): Target[] {
+  const { index } = engine.analyze(design);
+  const moveTo = (id: ElementId | undefined): Verdict => engine.dropVerdict(design, { move: elementId }, id);
+  const others = index.elements
+    .filter((element) => element.id !== elementId)
+    .map((element) => ({
+      key: element.id,
+      targetId: element.id,
+      label: qualifiedName(index, element),
+      verdict: purpose === 'link' ? engine.connectVerdict(design, elementId, element.id) : moveTo(element.id),
+    }));
+  if (purpose === 'link') return others;
+  return [...others, { key: 'the canvas', label: 'The empty canvas', verdict: moveTo(undefined) }];
+}
+
+/** What the palette has for it, and what its menu makes of it besides. */
+function additions(design: Design, elementId: ElementId): Target[] {
+  const items = engine.palette.map((item) => ({
+    key: `item ${item.id}`,
+    label: item.label,
+    verdict: engine.dropVerdict(design, { new: item.id }, elementId),
+  }));
+  const known = new Set(items.flatMap(({ key, verdict }) => (verdict.ok ? [key] : [])));
+  const actions = engine
+    .actions(design, elementId)
+    .filter(({ id }) => !known.has(`item ${id.replace(/^add-/, '')}`))
+    .map(({ id, label, edit }): Target => ({ key: `action ${id}`, label, verdict: { ok: true, label, edit } }));
+  return [...items, ...actions];
+}
+
+/** Going there changes nothing. */
+function neighbours(design: Design, elementId: ElementId): Target[] {
+  const { index } = engine.analyze(design);
+  const elements = linkTargets(design, elementId).flatMap((id) => index.get(id) ?? []);
+  return targetsOf(index, elements).map(({ id, label, group }) => ({
+    key: id,
+    targetId: id,
+    label,
+    verdict: allow(group, (same) => same),
+  }));
+}
+
+/** What the palette has that can be put around them. */
+function surroundings(design: Design, ids: readonly ElementId[]): Target[] {
+  return engine.palette.flatMap((item) => {
+    const around = wrapInContainer(design, ids, item);
+    if (!around) return [];
+    return [
+      { key: item.id, label: item.label, targetId: around.aroundId, verdict: allow(around.label, () => around.design) },
+    ];
+  });
+}
+
+/** Where the lines of an element lead on the canvas. What has no line leads to what it names, and to what names it. */
+export function linkTargets(design: Design, id: ElementId): readonly ElementId[] {
+  const ends = engine.canvas(design).links.flatMap(({ elementId, whole, fromId, toId }) => {
+    const isOwn = elementId === id || whole?.elementId === id;
+    return isOwn || fromId === id || toId === id ? [fromId, toId] : [];
+  });
+  const found = new Set(ends.length > 0 ? ends : relationsOf(design, id));
+  found.delete(id);
+  return [...found];
+}
+
+function relationsOf(design: Design, id: ElementId): readonly ElementId[] {
+  const { index } = engine.analyze(design);
+  const element = index.get(id);
+  const uses = element ? referencesIn(element, engine.catalog.get(element.type)?.references ?? []) : [];
+  return [...uses.map(({ targetId }) => targetId), ...index.referrers(id).map((referrer) => referrer.element.id)];
+}

@@ -1,0 +1,15 @@
+import type { ElementId } from '../../core/model/element.ts';
+import { moveFocus } from '../ui/moveFocus.ts';
+import { outlineTestId } from '../ui/testIds.ts';
+
+/** Moves the keyboard focus to the row of an element, once it is drawn and if that is still wanted then. */
+export function focusRow(id: ElementId, isWanted = (): boolean => true): void {
+  requestAnimationFrame(() => {
+    if (isWanted()) moveFocus(() => rowElement(id)?.focus());
+  });
+}
+
+/** The row of an element, if it is drawn. */
+export function rowElement(id: ElementId): HTMLElement | null {
+  return document.querySelector(`[data-test="${outlineTestId(id)}"]`);
+}

@@ -1,0 +1,58 @@
+import type { LoadProblem } from '../../core/model/integrity.ts';
+import { succeed, type Result } from '../../core/result.ts';
+import { looksLikePart } from '../../engine/clipboard/partText.ts';
+import { engine } from '../../engine/engine.ts';
+import type { ImportChoice, ImportProblem } from '../../import/draft.ts';
+import { importGraphs, parseGraphs, type ParsedGraph } from '../../import/importGraphs.ts';
+import { readInput, type Input } from '../../import/readInput.ts';
+import { layoutService } from '../../platform/layout/layoutService.ts';
+import { newId } from '../../platform/newId.ts';
+import { openDuplicate } from '../state/designList.ts';
+import { openDialog } from '../state/shellState.ts';
+import { notify, replaceDesign } from '../state/store.ts';
+import { pasteElements } from './copyElements.ts';
+import { withoutSchemaLink } from './schemaLink.ts';
+
+/**
+ * Opens text as a design, or as a DOT graph to be reviewed first; copied elements are added to the open design. `source` is
+ * what the user calls it. Tells what it was; undefined after the user was told why it cannot be opened.
+ */
+export async function openText(text: string, source: string): Promise<Input['format'] | 'part' | undefined> {
+  if (looksLikePart(text)) return pasteElements(text) ? 'part' : undefined;
+  const refuse = (problems: readonly LoadProblem[]): undefined => {
+    openDialog({ name: 'problems', title: `Cannot open ${source}`, problems });
+    return undefined;
+  };
+  const input = readInput(text, engine.load);
+  if (!input.ok) return refuse(input.error);
+  const { value } = input;
+  if (value.format === 'dot') {
+    const choices = importChoices(await parseGraphs(value.graphs, (dot) => layoutService.readDot(dot)));
+    if (!choices.ok) return refuse(choices.error);
+    openDialog({ name: 'import', source, choices: choices.value });
+    return 'dot';
+  }
+  const design = withoutSchemaLink(value.design);
+  if (await openDuplicate(design)) {
+    notify(`${source} is open, as it is kept in this browser.`);
+    return value.format;
+  }
+  replaceDesign(`Open ${source}`, design);
+  notify(`${source} is open. Undo brings the previous design back.`);
+  return value.format;
+}
+
+/** What the import dialog offers: all graphs of a file in one design and, if there are several, each of them alone. */
+export function importChoices(
+  graphs: readonly ParsedGraph[],
+): Result<readonly [ImportChoice, ...ImportChoice[]], readonly ImportProblem[]> {
+  const importer = { importDot: engine.importDot, newId };
+  const all = importGraphs(graphs, importer);
+  if (!all.ok) return all;
+  const singles = (graphs.length === 1 ? [] : graphs).flatMap((parsed): ImportChoice[] => {
+    const draft = importGraphs([{ ...parsed, label: '' }], importer);
+    const name = parsed.graph.ok ? parsed.graph.value.name.slice(0, 60) : '';
+    return draft.ok ? [{ label: `Only ${parsed.label}${name === '' ? '' : `: ${name}`}`, draft: draft.value }] : [];
+  });
+  return succeed([{ label: 'All graphs in one design', draft: all.value }, ...(singles.length > 1 ? singles : [])]);
+}

@@ -1,0 +1,34 @@
+import type { ElementId } from '../../core/model/element.ts';
+import { openTargets, type Place, type TargetList } from '../state/elementUi.ts';
+import { applyVerdict, currentDesign, select, useEditor } from '../state/store.ts';
+import { applyAddition } from './applyAddition.ts';
+import { findTargets, type Target } from './findTargets.ts';
+import { focusNewElement } from './focusNewElement.ts';
+import { moveTogether } from './moveTogether.ts';
+
+/** Does what the list is for with one of its targets. */
+export function pickTarget({ elementId, purpose, place }: TargetList, { verdict, targetId }: Target): void {
+  if (purpose === 'add') {
+    if (applyAddition(verdict)) focusNewElement(elementId, place);
+  } else if (purpose === 'follow' || purpose === 'surround') {
+    if (targetId === undefined || (purpose === 'surround' && !applyVerdict(verdict))) return;
+    select([targetId]);
+    focusNewElement(undefined, place);
+  } else {
+    const others = purpose === 'move' ? selectedWith(elementId) : [];
+    if (applyVerdict(moveTogether(currentDesign(), verdict, others, targetId))) select([elementId, ...others]);
+  }
+}
+
+/** Goes to the only thing that an element is linked to; several are listed. */
+export function followLink(elementId: ElementId, place: Place): void {
+  const [only, second] = findTargets(currentDesign(), elementId, 'follow');
+  if (only && !second) pickTarget({ elementId, purpose: 'follow', place }, only);
+  else openTargets(elementId, 'follow', place);
+}
+
+/** What is selected besides an element that is selected itself. */
+export function selectedWith(elementId: ElementId): readonly ElementId[] {
+  const { selection } = useEditor.getState();
+  return selection.includes(elementId) ? selection.filter((id) => id !== elementId) : [];
+}

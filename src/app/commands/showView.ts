@@ -1,0 +1,20 @@
+import type { Design } from '../../core/model/design.ts';
+import { hiddenIn, NAMED_VIEWS, viewThatHides, type NamedView } from '../../diagram/model/namedViews.ts';
+import { engine } from '../../engine/engine.ts';
+import { commit } from '../state/store.ts';
+
+/** The layers of the figure that its author may hide, of all kinds. */
+export const LAYERS = engine.kinds.flatMap((kind) => kind.layers);
+
+/** Has the figure of the design show what the view is about, as one undo step. */
+export function showView(view: NamedView): void {
+  commit(`Show ${NAMED_VIEWS[view].title.toLowerCase()} in the figure`, (design) => ({
+    ...design,
+    view: { ...design.view, hiddenLayers: hiddenIn(view, LAYERS) },
+  }));
+}
+
+/** The view that the figure of a design shows; undefined for a choice of one's own. */
+export function viewOf(design: Design): NamedView | undefined {
+  return viewThatHides(design.view.hiddenLayers, LAYERS);
+}

@@ -1,0 +1,43 @@
+import type { Design } from '../../core/model/design.ts';
+import { blankDesign } from '../../engine/blankDesign.ts';
+import type { Engine } from '../../engine/createEngine.ts';
+import { preloadEditor } from '../shell/LazyEditor.tsx';
+import { loadEngine } from '../state/loadEngine.ts';
+import { startEmpty } from '../state/shellState.ts';
+import { currentDesign, notify, replaceDesign } from '../state/store.ts';
+
+/** Replaces the design by a template, as one undo step. */
+export async function startFromTemplate(templateId: string): Promise<void> {
+  await startFrom((engine) => Promise.resolve(engine.fromTemplate(templateId)));
+}
+
+/** Replaces the design by one of the gallery, as one undo step. */
+export async function startFromExample(templateId: string): Promise<void> {
+  await startFrom(async (engine) => {
+    const { productionExamples } = await import('../../templates/production/index.ts');
+    const template = productionExamples.find(({ id }) => id === templateId);
+    return template && engine.startFrom(template);
+  });
+}
+
+/** Puts the present design aside and asks what to begin with. */
+export function startNew(): void {
+  startEmpty(false);
+  replaceDesign('New design', blankDesign());
+}
+
+/** An empty canvas; a design that is open stays kept. */
+export function startOver(): void {
+  if (Object.keys(currentDesign().elements).length > 0) replaceDesign('New design', blankDesign());
+  startEmpty(true);
+}
+
+async function startFrom(make: (engine: Engine) => Promise<Design | undefined>): Promise<void> {
+  try {
+    const [{ engine }] = await Promise.all([loadEngine(), preloadEditor()]);
+    const design = await make(engine);
+    if (design) replaceDesign(`Start from ${design.title}`, design);
+  } catch {
+    notify('The workbench could not be loaded. Look at your connection and try again.', 'bad');
+  }
+}

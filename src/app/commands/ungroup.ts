@@ -1,0 +1,68 @@
+import { allow, refuse, type Verdict } from '../../core/edits/verdict.ts';
+import { ancestorsOf } from '../../core/model/ancestorsOf.ts';
+import type { Design } from '../../core/model/design.ts';
+import type { ElementId } from '../../core/model/element.ts';
+import { DROP_NOT_SUPPORTED } from '../../engine/createEngine.ts';
+import { engine } from '../../engine/engine.ts';
+import { newId } from '../../platform/newId.ts';
+import type { Place } from '../state/elementUi.ts';
+import { applyVerdict, currentDesign, select } from '../state/store.ts';
+import { focusNewElement } from './focusNewElement.ts';
+import { moveOutOfParent } from './shiftElement.ts';
+
+/** Takes out what stands in an element, which goes; what was in it is selected then. */
+export function ungroup(id: ElementId, place: Place): void {
+  const inside = insideOf(currentDesign(), id);
+  if (!applyVerdict(ungroupVerdict(currentDesign(), id))) return;
+  select(inside);
+  focusNewElement(undefined, place);
+}
+
+/** Only what is no more than a frame can go like this: everything leaves it as by hand, and nothing is left that would go with it. */
+export function ungroupVerdict(design: Design, id: ElementId): Verdict {
+  const name = design.elements[id]?.name ?? '';
+  const inside = insideOf(design, id);
+  if (inside.length === 0) return refuse(`Nothing stands in ${name}.`);
+  const around = engine.canvas(design).containerOf(id);
+  let emptied = design;
+  for (const inner of inside) {
+    if (engine.canvas(emptied).containerOf(inner) !== id) {
+      emptied = settleIn(emptied, inner, around);
+      continue;
+    }
+    const lift = moveOutOfParent(emptied, inner);
+    if (!lift.ok) {
+      const stays = `${design.elements[inner]?.name ?? ''} belongs to ${name} and cannot leave it.`;
+      return lift.why === DROP_NOT_SUPPORTED ? refuse(stays) : lift;
+    }
+    emptied = lift.edit(emptied, newId);
+  }
+  const after = engine.remove(emptied, [id]);
+  const lost = Object.values(emptied.elements).filter((element) => element.id !== id && !after.elements[element.id]);
+  return lost.length > 0
+    ? refuse(`${name} is more than a frame: ${lost.map((element) => element.name).join(', ')} would go with it.`)
+    : allow(`Take ${name} apart`, () => after);
+}
+
+/** What belongs to the frame but is shown elsewhere stays there, and belongs to what is around the frame. */
+function settleIn(design: Design, id: ElementId, around: ElementId | undefined): Design {
+  // Moved to the empty canvas, a server would leave its cluster, too.
+  if (around === undefined) return design;
+  const move = engine.dropVerdict(design, { move: id }, around);
+  return move.ok ? move.edit(design, newId) : design;
+}
+
+/**
+ * What is shown in it, and what only belongs there: servers of a cluster are shown in that, whatever rack they are in. A
+ * cluster that is shown in a rack because its servers are there goes with them.
+ */
+function insideOf(design: Design, id: ElementId): readonly ElementId[] {
+  const tree = engine.canvas(design);
+  const { index } = engine.analyze(design);
+  const belonging = new Set(index.children(id).flatMap((element) => (tree.node(element.id) ? [element.id] : [])));
+  const belongs = (at: ElementId): boolean => ancestorsOf(index, at).some((element) => element.id === id);
+  const shown = (tree.node(id)?.children ?? []).filter(
+    (node) => belonging.has(node.id) || !node.children.some((inner) => belongs(inner.id)),
+  );
+  return [...new Set([...shown.map((node) => node.id), ...belonging])];
+}

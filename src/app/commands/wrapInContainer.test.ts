@@ -1,0 +1,123 @@
+import { expect, test } from 'vitest';
+import { startHand } from '../../../tests/support/editor.ts';
+import type { Verdict } from '../../core/edits/verdict.ts';
+import type { Design } from '../../core/model/design.ts';
+import { engine } from '../../engine/engine.ts';
+import { newId } from '../../platform/newId.ts';
+import { quorumThreeNodes } from '../../templates/production/quorumThreeNodes.ts';
+import { findTargets, type Target } from './findTargets.ts';
+import { moveOutOfParent } from './shiftElement.ts';
+import { ungroupVerdict } from './ungroup.ts';
+
+/** What can be put around these, by what the palette calls it. */
+function around(design: Design, [first = '', ...others]: readonly string[]): Map<string, Target> {
+  return new Map(findTargets(design, first, 'surround', others).map((target) => [target.label, target]));
+}
+
+function applyVerdict(design: Design, verdict: Verdict | undefined): Design {
+  if (!verdict?.ok) throw new Error(verdict?.why ?? 'There is no such target.');
+  return verdict.edit(design, newId);
+}
+
+function servers() {
+  const hand = startHand();
+  hand.drop('server');
+  hand.drop('server');
+  return { design: hand.design, ids: [hand.find('alice').id, hand.find('bob').id] };
+}
+
+test('members of a new cluster are numbered in the order of the design, whichever was selected first', () => {
+  const { design, ids } = servers();
+  const cluster = around(design, ids.toReversed()).get('Cluster');
+  const hand = startHand(applyVerdict(design, cluster?.verdict));
+  const members = hand.all<{ nodeId: number }>('member').map(({ name, nodeId }) => [name, nodeId]);
+  expect(members).toEqual([
+    ['alice', 1],
+    ['bob', 2],
+  ]);
+});
+
+test('servers can be put into whatever takes servers; the whole is one step', () => {
+  const { design, ids } = servers();
+  const found = around(design, ids);
+  expect([...found.keys()]).toEqual([
+    'Cluster',
+    'GlusterFS volume',
+    'Site or room',
+    'Rack',
+    'Power feed',
+    'Network switch',
+    'Hypervisor',
+    'Enclosure or shelf',
+  ]);
+  const rack = found.get('Rack');
+  const tree = engine.canvas(applyVerdict(design, rack?.verdict));
+  expect(ids.map((id) => tree.containerOf(id))).toEqual([rack?.targetId, rack?.targetId]);
+});
+
+test('what is inside of others goes with them', () => {
+  const { design, ids } = servers();
+  const disk = Object.values(design.elements).find((element) => element.type === 'disk');
+  expect([...around(design, [...ids, disk?.id ?? '']).keys()]).toEqual([...around(design, ids).keys()]);
+});
+
+test('a network is put on what may fail under it, and what nothing takes is offered nothing', () => {
+  const hand = startHand();
+  const network = hand.drop('network');
+  expect([...around(hand.design, [network.id]).keys()]).toEqual([
+    'Power feed',
+    'Network switch',
+    'Hypervisor',
+    'Enclosure or shelf',
+  ]);
+  const cluster = hand.drop('cluster');
+  expect(around(hand.design, [cluster.id]).size).toBe(0);
+});
+
+test('a new rack around the servers of a cluster is taken apart again, and all is as before', () => {
+  const { design, find } = startHand(engine.fromTemplate('drbd-single-primary'));
+  const target = around(design, [find('alice').id, find('bob').id]).get('Rack');
+  const held = applyVerdict(design, target?.verdict);
+  expect(engine.canvas(held).containerOf(find('kolab').id)).toBe(target?.targetId);
+  expect(applyVerdict(held, ungroupVerdict(held, target?.targetId ?? '')).elements).toEqual(design.elements);
+});
+
+test('servers of a cluster stay in the site when their rack is taken apart', () => {
+  const hand = startHand(engine.startFrom(quorumThreeNodes));
+  const site = hand.drop('site');
+  hand.move('Rack 1', site.name);
+  const parted = applyVerdict(hand.design, ungroupVerdict(hand.design, hand.find('Rack 1').id));
+  expect(parted.elements[hand.find('alice').id]).toMatchObject({ siteId: site.id });
+  expect(engine.canvas(parted).containerOf(hand.find('alice').id)).toBe(hand.find('Mail').id);
+});
+
+test('a site goes from around the racks of a cluster, and a member leaves the cluster, not its rack', () => {
+  const hand = startHand(engine.startFrom(quorumThreeNodes));
+  const site = hand.drop('site');
+  for (const rack of ['Rack 1', 'Rack 2', 'Rack 3']) hand.move(rack, site.name);
+  const [alice, mail] = [hand.find('alice').id, hand.find('Mail').id];
+  expect(engine.canvas(hand.design).containerOf(mail)).toBe(site.id);
+  const parted = applyVerdict(hand.design, ungroupVerdict(hand.design, site.id));
+  expect(engine.canvas(parted).containerOf(mail)).toBeUndefined();
+  expect(parted.elements[alice]).toMatchObject({ siteId: hand.find('Rack 1').id });
+  const lifted = applyVerdict(hand.design, moveOutOfParent(hand.design, alice));
+  expect(engine.canvas(lifted).containerOf(alice)).not.toBe(mail);
+});
+
+test.each(['Rack', 'Cluster'])('a new %s is taken apart again, and the servers stay', (label) => {
+  const { design, ids } = servers();
+  const target = around(design, ids).get(label);
+  const held = applyVerdict(design, target?.verdict);
+  const parted = applyVerdict(held, ungroupVerdict(held, target?.targetId ?? ''));
+  expect(parted.elements[target?.targetId ?? '']).toBeUndefined();
+  expect(ids.map((id) => engine.canvas(parted).containerOf(id))).toEqual([undefined, undefined]);
+});
+
+test.each([
+  ['alice', 'A disk lives in a server; drop it onto one.'],
+  ['kolab', '192.0.2.10 belongs to kolab and cannot leave it.'],
+  ['gv0', 'Nothing stands in gv0.'],
+])('%s cannot be taken apart', (name, why) => {
+  const { design, find } = startHand(engine.fromTemplate(name === 'gv0' ? 'glusterfs' : 'drbd-single-primary'));
+  expect(ungroupVerdict(design, find(name).id)).toEqual({ ok: false, why });
+});

@@ -1,0 +1,68 @@
+import type { PaletteItem } from '../../core/edits/verdict.ts';
+import type { Design } from '../../core/model/design.ts';
+import { bySiblingOrder } from '../../core/model/designIndex.ts';
+import type { ElementId } from '../../core/model/element.ts';
+import { referencesIn } from '../../core/model/reference.ts';
+import { engine } from '../../engine/engine.ts';
+import { newId } from '../../platform/newId.ts';
+import { moveTogether } from './moveTogether.ts';
+
+/** Elements in something new that holds them all. */
+interface Surrounded {
+  readonly label: string;
+  readonly design: Design;
+  readonly aroundId: ElementId;
+}
+
+/**
+ * Puts elements into something new of the palette, as by hand: it is dropped where they stand, or else around that, and they
+ * are moved into it. Undefined if it does not take all of them.
+ */
+export function wrapInContainer(design: Design, ids: readonly ElementId[], item: PaletteItem): Surrounded | undefined {
+  const [first, ...others] = outermost(design, ids);
+  if (first === undefined) return undefined;
+  const shared = containersOf(design, first).filter((at) =>
+    others.every((id) => containersOf(design, id).includes(at)),
+  );
+  const drop = [...shared, undefined]
+    .map((at) => engine.dropVerdict(design, { new: item.id }, at))
+    .find((verdict) => verdict.ok);
+  if (!drop?.ok) return undefined;
+  const added = drop.edit(design, newId);
+  for (const aroundId of Object.keys(added.elements)) {
+    if (design.elements[aroundId]) continue;
+    const move = moveTogether(added, engine.dropVerdict(added, { move: first }, aroundId), others, aroundId);
+    if (!move.ok) continue;
+    const moved = move.edit(added, newId);
+    if ([first, ...others].every((id) => isHeldBy(moved, id, aroundId)))
+      return { label: move.label, design: moved, aroundId };
+  }
+  return undefined;
+}
+
+/**
+ * What is in others of them goes with these; what has no box goes with what it belongs to. In the order of the design, so that
+ * addresses and node ids are handed out in it, whichever was selected first.
+ */
+function outermost(design: Design, ids: readonly ElementId[]): readonly ElementId[] {
+  const tree = engine.canvas(design);
+  return ids
+    .flatMap((id) => design.elements[id] ?? [])
+    .filter(({ id }) => tree.node(id) && !containersOf(design, id).some((outer) => ids.includes(outer)))
+    .toSorted(bySiblingOrder)
+    .map(({ id }) => id);
+}
+
+/** The containers around an element, the innermost first. */
+function containersOf(design: Design, id: ElementId): readonly ElementId[] {
+  const outer = engine.canvas(design).containerOf(id);
+  return outer === undefined ? [] : [outer, ...containersOf(design, outer)];
+}
+
+/** It names it, as a server in a cluster says in which rack it is, or stands in there. */
+function isHeldBy(design: Design, id: ElementId, aroundId: ElementId): boolean {
+  const element = design.elements[id];
+  const uses = element ? referencesIn(element, engine.catalog.get(element.type)?.references ?? []) : [];
+  // The canvas is asked last: arranging a large one takes longer than all the rest.
+  return uses.some(({ targetId }) => targetId === aroundId) || engine.canvas(design).containerOf(id) === aroundId;
+}

@@ -1,0 +1,195 @@
+import { DropdownMenu } from 'radix-ui';
+import { useRef } from 'react';
+import { engine } from '../../engine/engine.ts';
+import { applyAddition } from '../commands/applyAddition.ts';
+import { copyToClipboard, pasteFromClipboard } from '../commands/clipboardCommands.ts';
+import { duplicateSelected } from '../commands/copyElements.ts';
+import { deleteSelected } from '../commands/deleteSelected.ts';
+import { failOrRecover } from '../commands/elementCommands.ts';
+import { focusNewElement, placeOf } from '../commands/focusNewElement.ts';
+import { followLink } from '../commands/pickTarget.ts';
+import { shiftElement } from '../commands/shiftElement.ts';
+import { showFindingsOf } from '../commands/showFindingsOf.ts';
+import { closeMenu, openTargets, startRenaming, type MenuAt } from '../state/elementUi.ts';
+import { findingsWithin } from '../state/findings/findingCounts.ts';
+import { isFailed } from '../state/scenario.ts';
+import { applyVerdict, useEditor } from '../state/store.ts';
+import { ElementIcon } from '../ui/ElementIcon.tsx';
+import { MenuItem } from '../ui/Menu.tsx';
+import { testIds } from '../ui/testIds.ts';
+import { useRestoreFocus } from '../ui/useRestoreFocus.ts';
+
+/** The greatest width of the menu and what is to be left free beside it, in pixels. */
+const WIDEST = 330;
+
+/** The menu of an element or of the empty canvas, at a point. Non-modal: the modal one injects styles. */
+export function ElementMenu({ at }: { readonly at: MenuAt }) {
+  const content = useRef<HTMLDivElement>(null);
+  const next = useRef<() => void>(undefined);
+  const before = useRestoreFocus(content, ({ element: from }) => {
+    if (next.current) queueMicrotask(next.current);
+    else focusNewElement(at.elementId, placeOf(from));
+  });
+  const design = useEditor((state) => state.history.present);
+  const element = at.elementId === undefined ? undefined : design.elements[at.elementId];
+  // A narrow page has no room on either side of most points.
+  const left = innerWidth < 640 ? Math.min(at.x, Math.max(6, innerWidth - WIDEST)) : at.x;
+  return (
+    <DropdownMenu.Root modal={false} open onOpenChange={(open) => !open && closeMenu()}>
+      <DropdownMenu.Trigger asChild>
+        <span aria-hidden="true" className="pointer-events-none fixed size-0" style={{ left, top: at.y }} />
+      </DropdownMenu.Trigger>
+      {/* Inside a landmark, where readers of the page find it, or in the figure that hides all else. */}
+      <DropdownMenu.Portal container={document.fullscreenElement ?? document.querySelector('main')}>
+        <DropdownMenu.Content
+          ref={content}
+          data-test={testIds.menu}
+          aria-label={element ? `Actions of ${element.name}` : 'Add'}
+          // Beside the point, a long menu may use the whole height of the page.
+          side="right"
+          align="start"
+          // A long menu scrolls, and what scrolls has to be reached by the keyboard.
+          tabIndex={0}
+          sideOffset={2}
+          collisionPadding={8}
+          onCloseAutoFocus={(event) => event.preventDefault()}
+          className="z-50 max-h-(--radix-dropdown-menu-content-available-height) max-w-[min(94vw,20rem)] min-w-56 overflow-y-auto rounded-lg border border-line bg-raised p-1 text-ink shadow-raised"
+        >
+          {element ? (
+            <ElementItems
+              elementId={element.id}
+              name={element.name}
+              place={placeOf(before.element)}
+              onClosed={(run) => (next.current = run)}
+            />
+          ) : (
+            <CanvasItems />
+          )}
+        </DropdownMenu.Content>
+      </DropdownMenu.Portal>
+    </DropdownMenu.Root>
+  );
+}
+
+function ElementItems({
+  elementId,
+  name,
+  place,
+  onClosed,
+}: {
+  readonly elementId: string;
+  readonly name: string;
+  readonly place: 'canvas' | 'outline';
+  /** What to do once the menu has given the focus back; it may take the focus on. */
+  readonly onClosed: (run: () => void) => void;
+}) {
+  const design = useEditor((state) => state.history.present);
+  const broken = useEditor((state) => isFailed(state.events, elementId));
+  const count = useEditor((state) => state.selection.length);
+  const type = design.elements[elementId]?.type ?? '';
+  const actions = engine.actions(design, elementId);
+  const findings = findingsWithin(engine.analyze(design)).get(elementId)?.count ?? 0;
+  const closed = (run: () => void) => () => onClosed(run);
+  return (
+    <>
+      <MenuLabel>{name}</MenuLabel>
+      {actions.map((action) => (
+        <MenuItem
+          key={action.id}
+          label={action.label}
+          onSelect={() => applyAddition({ ok: true, label: action.label, edit: action.edit })}
+        />
+      ))}
+      {actions.length > 0 && <MenuLine />}
+      <MenuItem label="Rename" keys="F2" onSelect={closed(() => startRenaming(elementId, place))} />
+      <MenuItem label="Add to it…" keys="Ctrl+arrow" onSelect={closed(() => openTargets(elementId, 'add', place))} />
+      <MenuItem label="Link to…" keys="L" onSelect={closed(() => openTargets(elementId, 'link'))} />
+      <MenuItem
+        label="Go to what it is linked to"
+        keys="Shift+L"
+        onSelect={closed(() => followLink(elementId, place))}
+      />
+      <MenuItem label="Move to…" keys="Shift+M" onSelect={closed(() => openTargets(elementId, 'move'))} />
+      <MenuItem
+        label="Put into a new…"
+        keys="Ctrl+G"
+        onSelect={closed(() => openTargets(elementId, 'surround', place))}
+      />
+      <ShiftItem elementId={elementId} label="Move forward" keys="Alt+↑" by={-1} />
+      <ShiftItem elementId={elementId} label="Move back" keys="Alt+↓" by={1} />
+      {findings > 0 && (
+        <MenuItem
+          label={findings === 1 ? 'Show its finding' : `Show its ${findings} findings`}
+          keys="Ctrl+."
+          onSelect={closed(() => showFindingsOf(elementId))}
+        />
+      )}
+      {engine.catalog.get(type)?.canFail === true && (
+        <MenuItem label={broken ? 'Recover' : 'Let it fail'} onSelect={() => failOrRecover(elementId)} />
+      )}
+      <MenuLine />
+      <MenuItem label="Cut" keys="Ctrl+X" onSelect={() => void copyToClipboard('cut')} />
+      <MenuItem label="Copy" keys="Ctrl+C" onSelect={() => void copyToClipboard('copied')} />
+      <MenuItem label="Paste" keys="Ctrl+V" onSelect={() => void pasteFromClipboard()} />
+      <MenuItem label="Duplicate" keys="Ctrl+D" onSelect={duplicateSelected} />
+      <MenuItem label={count > 1 ? `Delete ${count} elements` : 'Delete'} keys="Del" onSelect={deleteSelected} />
+    </>
+  );
+}
+
+/** Changes the order among siblings, for those who cannot drag; greyed at either end. */
+function ShiftItem({
+  elementId,
+  label,
+  keys,
+  by,
+}: {
+  readonly elementId: string;
+  readonly label: string;
+  readonly keys: string;
+  readonly by: -1 | 1;
+}) {
+  const verdict = shiftElement(
+    useEditor((state) => state.history.present),
+    elementId,
+    by,
+  );
+  return <MenuItem label={label} keys={keys} disabled={!verdict.ok} onSelect={() => applyVerdict(verdict)} />;
+}
+
+function CanvasItems() {
+  const design = useEditor((state) => state.history.present);
+  const possible = engine.palette.flatMap((item) => {
+    const verdict = engine.dropVerdict(design, { new: item.id }, undefined);
+    return verdict.ok ? [{ item, verdict }] : [];
+  });
+  return (
+    <>
+      <MenuItem label="Paste" keys="Ctrl+V" onSelect={() => void pasteFromClipboard()} />
+      <MenuLine />
+      <MenuLabel>Add here</MenuLabel>
+      {possible.map(({ item, verdict }) => {
+        return (
+          <MenuItem
+            key={item.id}
+            icon={<ElementIcon name={item.icon} />}
+            label={item.label}
+            onSelect={() => applyVerdict(verdict)}
+          />
+        );
+      })}
+    </>
+  );
+}
+
+function MenuLabel({ children }: { readonly children: string }) {
+  return (
+    <DropdownMenu.Label className="max-w-72 truncate px-2.5 pt-2 pb-1 text-xs font-semibold text-muted">
+      {children}
+    </DropdownMenu.Label>
+  );
+}
+
+function MenuLine() {
+  return <DropdownMenu.Separator className="my-1 h-px bg-line" />;
+}

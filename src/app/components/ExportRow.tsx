@@ -1,0 +1,71 @@
+import { Copy, Download } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { copyAndNotify } from '../commands/copyAndNotify.ts';
+import { Button } from '../ui/Button.tsx';
+import { useInitialFocus } from '../ui/useInitialFocus.ts';
+
+/** One thing that leaves the workbench: what it is, what it is good for, and its controls. */
+export function Row({
+  label,
+  hint,
+  children,
+}: {
+  readonly label: string;
+  readonly hint: ReactNode;
+  readonly children: ReactNode;
+}) {
+  return (
+    <div className="flex flex-wrap items-center gap-1.5 border-t border-line py-1.5">
+      <span className="min-w-0 flex-1 basis-28 max-sm:basis-full">
+        <span className="block text-sm font-medium">{label}</span>
+        <span className="block text-xs text-muted">{hint}</span>
+      </span>
+      {children}
+    </div>
+  );
+}
+
+/** Copies a text; `name` says which to those who do not see the row. `isWanted`: the dialog was opened for it, so it gets the focus. */
+export function CopyButton({
+  name,
+  text,
+  disabled = false,
+  isWanted = false,
+}: {
+  readonly name: string;
+  readonly text: string;
+  readonly disabled?: boolean;
+  readonly isWanted?: boolean;
+}) {
+  const button = useInitialFocus(isWanted);
+  return (
+    <Button
+      ref={button}
+      aria-label={`Copy ${name}`}
+      disabled={disabled}
+      onClick={() => void copyAndNotify(text, `The ${name}`)}
+    >
+      <Copy aria-hidden="true" size={14} /> Copy
+    </Button>
+  );
+}
+
+/** Hands over a file; `name` says which to those who do not see the row. */
+export function DownloadButton({
+  name,
+  disabled = false,
+  isWanted = false,
+  onClick,
+}: {
+  readonly name: string;
+  readonly disabled?: boolean;
+  readonly isWanted?: boolean;
+  readonly onClick: () => void;
+}) {
+  const button = useInitialFocus(isWanted);
+  return (
+    <Button ref={button} aria-label={`Download ${name}`} disabled={disabled} onClick={onClick}>
+      <Download aria-hidden="true" size={14} /> Download
+    </Button>
+  );
+}

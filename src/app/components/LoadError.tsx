@@ -1,0 +1,58 @@
+import { CloudOff, RotateCw } from 'lucide-react';
+import { Button } from '../ui/Button.tsx';
+import { Dialog } from './Dialog.tsx';
+
+interface TroubleToldOf {
+  /** It has been tried again, in vain. */
+  readonly isRetried: boolean;
+  readonly onRetry: () => void;
+}
+
+/**
+ * Stands in for a part of the page that the browser could not fetch; all else goes on. In the place of a dialog, `onClose`
+ * closes it.
+ */
+export function LoadError({
+  isOver,
+  onClose,
+  ...trouble
+}: TroubleToldOf & {
+  readonly isOver: boolean;
+  readonly onClose: (() => void) | undefined;
+}) {
+  if (onClose) {
+    return (
+      <Dialog title="Cannot open this" onClose={onClose}>
+        <Trouble {...trouble} />
+      </Dialog>
+    );
+  }
+  const place = isOver
+    ? 'fixed inset-x-3 bottom-12 z-50 mx-auto max-w-md rounded-xl border border-line bg-raised p-4 shadow-raised'
+    : 'm-3 rounded-md bg-bad-soft p-3';
+  return (
+    <div className={place}>
+      <Trouble {...trouble} />
+    </div>
+  );
+}
+
+/** Some browsers answer each further try with the first failure, until the page is loaded anew. */
+function Trouble({ isRetried, onRetry }: TroubleToldOf) {
+  return (
+    <div role="alert" className="flex flex-col gap-2.5 text-sm">
+      <p className="flex items-start gap-2">
+        <CloudOff aria-hidden="true" size={16} className="mt-0.5 shrink-0 text-bad" />
+        {isRetried
+          ? 'It still cannot be fetched. Reloading the page helps once there is a connection; your design is kept.'
+          : 'This part of the page could not be fetched: there is no connection, or Quorate was updated meanwhile. Your design is not touched.'}
+      </p>
+      <div className="flex flex-wrap gap-2">
+        <Button onClick={onRetry}>
+          <RotateCw aria-hidden="true" size={14} /> Try again
+        </Button>
+        <Button onClick={() => location.reload()}>Reload the page</Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,134 @@
+import { CircleAlert, CircleCheck, Undo2, X } from 'lucide-react';
+import { useEffect, useRef, useState, type RefObject } from 'react';
+import { create } from 'zustand';
+import { undoStep, useEditor, type Notice } from '../state/store.ts';
+import { Button } from '../ui/Button.tsx';
+import { focusLocation, returnFocus, type FocusLocation } from '../ui/focusLocation.ts';
+import { IconButton } from '../ui/IconButton.tsx';
+import { useOpenDialogs } from '../ui/openDialogs.ts';
+import { testIds } from '../ui/testIds.ts';
+import { toPastTense } from '../ui/toPastTense.ts';
+import { useCoversFocus } from '../ui/useCoversFocus.ts';
+import { useFullScreen } from '../ui/useFullScreen.ts';
+
+/** Milliseconds: what went well is read at a glance, what did not is read twice. */
+const SHOWN = { good: 5_000, bad: 12_000 };
+
+/** The notice that has been shown long enough. */
+const useGone = create<{ readonly serial: number }>(() => ({ serial: 0 }));
+
+/**
+ * Where notices are shown: clear of what stands at the right of the canvas, at the foot of any page, in a dialog, or over the
+ * figure that has the full screen.
+ */
+type Place = 'canvas' | 'page' | 'dialog' | 'figure';
+
+/**
+ * Shows the last notice for a while, and has screen readers read it. An open dialog or a figure that has the full screen
+ * makes the page behind it inert, so that each has notices of its own, and the page is silent as long.
+ */
+export function Notices({ place = 'page' }: { readonly place?: Place }) {
+  const notice = useEditor((state) => state.notice);
+  const gone = useGone((state) => state.serial);
+  const isReady = useIsReady(place);
+  const shown = isReady && notice !== undefined && gone !== notice.serial ? notice : undefined;
+  const card = useRef<HTMLDivElement>(null);
+  const coversFocus = useCoversFocus(card, shown?.serial);
+  // At the foot of the full screen stands the finding that is looked at.
+  const height =
+    coversFocus || place === 'figure'
+      ? 'top-14'
+      : `bottom-10 max-lg:bottom-0 ${place === 'canvas' ? 'lg:bottom-24' : ''}`;
+  return (
+    <div
+      data-test={testIds.status}
+      className={`pointer-events-none fixed inset-x-0 z-40 flex justify-center px-3 max-sm:px-0 ${height} ${place === 'canvas' ? 'lg:right-[40%]' : ''}`}
+    >
+      <NoticeCard card={card} notice={shown} canUndo={place !== 'dialog'} />
+    </div>
+  );
+}
+
+/** Many screen readers skip words that come together with the place they are in: that one is there a moment before. */
+function useIsReady(place: Place): boolean {
+  const isBehindDialog = useOpenDialogs(({ count }) => count > 0);
+  const isFull = useFullScreen();
+  const isReached = isBehindDialog ? place === 'dialog' : isFull === (place === 'figure');
+  const [isReady, setReady] = useState(false);
+  useEffect(() => {
+    if (!isReached) return undefined;
+    const frame = requestAnimationFrame(() => setReady(true));
+    return () => {
+      cancelAnimationFrame(frame);
+      setReady(false);
+    };
+  }, [isReached]);
+  return isReady && isReached;
+}
+
+/** Stays while the pointer or the focus is on it; the focus goes back to where it came from. */
+function NoticeCard({
+  card,
+  notice,
+  canUndo,
+}: {
+  readonly card: RefObject<HTMLDivElement | null>;
+  readonly notice: Notice | undefined;
+  readonly canUndo: boolean;
+}) {
+  const [isPointedAt, setPointedAt] = useState(false);
+  const [hasFocus, setHasFocus] = useState(false);
+  const before = useRef<FocusLocation>(undefined);
+  const isLastStep = useEditor(({ history, readOnly }) => {
+    const last = history.past.at(-1);
+    return !readOnly && last !== undefined && notice?.text.startsWith(toPastTense(last.label)) === true;
+  });
+  const isHeld = isPointedAt || hasFocus;
+  const { serial, mood = 'good' } = notice ?? {};
+  useEffect(() => {
+    if (serial === undefined) return undefined;
+    // A button that goes away with the focus on it does not say that it has lost it.
+    if (isHeld && card.current?.matches(':hover, :focus-within')) return undefined;
+    const timer = setTimeout(() => useGone.setState({ serial }), SHOWN[mood]);
+    return () => clearTimeout(timer);
+  }, [card, serial, mood, isHeld]);
+  /** The button goes away with the click on it. */
+  const leave = (act: () => void) => () => {
+    if (hasFocus && before.current) returnFocus(before.current);
+    act();
+  };
+  const Icon = mood === 'bad' ? CircleAlert : CircleCheck;
+  return (
+    <div
+      ref={card}
+      onPointerEnter={() => setPointedAt(true)}
+      onPointerLeave={() => setPointedAt(false)}
+      onFocus={({ relatedTarget }) => {
+        if (relatedTarget instanceof Element && !relatedTarget.closest(`[data-test="${testIds.status}"]`))
+          before.current = focusLocation(relatedTarget);
+        setHasFocus(true);
+      }}
+      onBlur={() => setHasFocus(false)}
+      className={
+        notice
+          ? 'pointer-events-auto flex max-w-lg items-center gap-2 rounded-lg border border-line bg-raised py-1 pr-1 pl-3 text-sm shadow-raised max-sm:w-full max-sm:rounded-none max-sm:border-x-0 max-sm:border-b-0'
+          : ''
+      }
+    >
+      {notice && (
+        <Icon aria-hidden="true" size={16} className={`shrink-0 ${mood === 'bad' ? 'text-bad' : 'text-good'}`} />
+      )}
+      <div role="status" className="min-w-0 flex-1 break-words">
+        {notice && <span key={serial}>{notice.text}</span>}
+      </div>
+      {notice && canUndo && isLastStep && (
+        <Button look="word" onClick={leave(undoStep)}>
+          <Undo2 aria-hidden="true" size={14} /> Undo
+        </Button>
+      )}
+      {notice && (
+        <IconButton icon={X} label="Dismiss" onClick={leave(() => useGone.setState({ serial: notice.serial }))} />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,50 @@
+import { BUNDLE_DIAGRAM } from '../../../bundle/printBundle.ts';
+import type { Design } from '../../../core/model/design.ts';
+import { slugOf } from '../../../core/model/slug.ts';
+import { engine } from '../../../engine/engine.ts';
+import { downloadFile } from '../../../platform/files.ts';
+import { notify } from '../../state/store.ts';
+import { pngOf } from '../diagram/pngOf.ts';
+import { svgOf } from '../diagram/svgOf.ts';
+import { setPackingProgress } from './packing.ts';
+import { bundleService } from './service/bundleService.ts';
+
+/** Designs whose bundles are wanted, in the order of the clicks; the first is being packed. */
+const wanted: Design[] = [];
+
+/**
+ * Downloads the bundle of the design in good health as a zip with pictures of the figure; a worker packs it. That is no
+ * save: changes are counted on from where they were. A second click asks for nothing new, unless the design was changed
+ * meanwhile. The caller makes sure that no error blocks it.
+ */
+export async function downloadBundle(design: Design): Promise<void> {
+  if (wanted.includes(design)) return;
+  wanted.push(design);
+  if (wanted.length > 1) return;
+  try {
+    for (let next = wanted[0]; next; next = wanted[0]) {
+      setPackingProgress({ doing: 'Drawing the figure', done: 0 });
+      await packAndDownload(next);
+      wanted.shift();
+    }
+  } finally {
+    wanted.length = 0;
+    setPackingProgress(undefined);
+  }
+}
+
+async function packAndDownload(design: Design): Promise<void> {
+  const folder = slugOf(design.title);
+  const analysis = engine.analyze(design);
+  const svg = await svgOf(analysis, BUNDLE_DIAGRAM);
+  const png = svg.ok ? await pngOf(svg.value, design, 2) : svg;
+  const pictures = {
+    ...(svg.ok ? { svg: svg.value.text } : {}),
+    ...(png.ok ? { png: png.value } : {}),
+  };
+  const zip = await bundleService.zip(design, pictures, setPackingProgress);
+  if (!zip.ok) return notify(zip.error?.message ?? 'The bundle could not be packed.', 'bad');
+  downloadFile(`${folder}.zip`, zip.value.bytes, 'application/zip');
+  if (svg.ok) notify(`${folder}.zip holds ${zip.value.count} files.`);
+  else notify(`${folder}.zip has no picture: ${svg.error}`, 'bad');
+}

@@ -1,0 +1,71 @@
+import type { BundleImages } from '../../../../bundle/assembleBundle.ts';
+import type { BundleProgress, BundleRefusal } from '../../../../bundle/printBundle.ts';
+import type { Design } from '../../../../core/model/design.ts';
+import { fail, succeed, type Result } from '../../../../core/result.ts';
+import { createLatestQueue, type PendingRequest } from '../../../../platform/workers/latestQueue.ts';
+import { createWorkerPool } from '../../../../platform/workers/workerPool.ts';
+import type { BundlePort, BundleZip } from './bundleMessages.ts';
+import { readBundle, type ReadFile } from './readBundle.ts';
+
+/** Why there is no answer; undefined if a newer question of the same asker took its place. */
+type Failure = BundleRefusal | undefined;
+
+/** Asks for bundles: of each asker the newest question wins, and the last few that were read are kept. */
+export interface BundleClient {
+  /** The files, if they are known already; asks nothing. */
+  known(design: Design): readonly ReadFile[] | undefined;
+  read(design: Design, asking: PendingRequest<BundleProgress>): Promise<Result<readonly ReadFile[], Failure>>;
+  zip(
+    design: Design,
+    pictures: BundleImages,
+    onProgress?: (progress: BundleProgress) => void,
+  ): Promise<Result<BundleZip, Failure>>;
+}
+
+/** So many bundles are kept: this one, that of the last save, and what undo and redo go back and forth between. */
+const MAX_KEPT = 4;
+/** A bundle that takes longer, in milliseconds, is given up. A thousand servers take a fraction of it. */
+const LONGEST_BUNDLE = 120_000;
+
+/** Makes a client over workers that `spawn` starts when they are needed. */
+export function createBundleClient(spawn: () => BundlePort): BundleClient {
+  const queue = createLatestQueue(createWorkerPool(spawn), {
+    longest: LONGEST_BUNDLE,
+    tooLong: 'Building the bundle took too long and was stopped.',
+    crashed: 'Building the bundle failed.',
+  });
+  const keys = new WeakMap<Design, number>();
+  const kept: { readonly design: Design; readonly files: readonly ReadFile[] }[] = [];
+  let lastKey = 0;
+  const keyOf = (design: Design): number => {
+    const key = keys.get(design) ?? (lastKey += 1);
+    keys.set(design, key);
+    return key;
+  };
+  return {
+    known: (design) => {
+      const at = kept.findIndex((one) => one.design === design);
+      // What is looked at is what is kept.
+      if (at > 0) kept.unshift(...kept.splice(at, 1));
+      return at === -1 ? undefined : kept[0]?.files;
+    },
+    read: async (design, asking) => {
+      const question = { key: keyOf(design), design };
+      const { answer, problem } = await queue.submit(question, asking);
+      if (answer?.ask !== 'read') return fail(asRefusal(problem));
+      if (!answer.bundle.ok) return answer.bundle;
+      const files = readBundle(answer.bundle.value);
+      kept.unshift({ design, files });
+      kept.splice(MAX_KEPT);
+      return succeed(files);
+    },
+    zip: async (design, zip, onProgress) => {
+      const { answer, problem } = await queue.submit({ key: keyOf(design), design, zip }, { onProgress });
+      return answer?.ask === 'zip' ? answer.zip : fail(asRefusal(problem));
+    },
+  };
+}
+
+function asRefusal(problem: string | undefined): Failure {
+  return problem === undefined ? undefined : { message: problem, elementId: undefined };
+}

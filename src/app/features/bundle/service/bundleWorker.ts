@@ -1,0 +1,56 @@
+import type { Bundle, BundleProgress, BundleRefusal } from '../../../../bundle/printBundle.ts';
+import { zipBundle } from '../../../../bundle/zipBundle.ts';
+import type { Design } from '../../../../core/model/design.ts';
+import { slugOf } from '../../../../core/model/slug.ts';
+import { fail, succeed, type Result } from '../../../../core/result.ts';
+import { isBlocking } from '../../../../core/rules/runRules.ts';
+import { engine } from '../../../../engine/engine.ts';
+import { generator } from '../../../../engine/generator.ts';
+import type { WorkerMessage, WorkerRequest } from '../../../../platform/workers/workerMessages.ts';
+import type { BundleRequest, BundleResponse, BundleZip } from './bundleMessages.ts';
+import { packBundle } from './packBundle.ts';
+
+/** The part of a worker's global scope that is used here; the page's own types do not know it. */
+interface WorkerScope {
+  onmessage: ((event: MessageEvent<WorkerRequest<BundleRequest>>) => void) | null;
+  postMessage(told: WorkerMessage<BundleResponse, BundleProgress>, transfer?: readonly Transferable[]): void;
+}
+
+const scope = self as unknown as WorkerScope;
+
+/** The last design: what was found out about it serves the zip as well. */
+let known: { readonly key: number; readonly design: Design } | undefined;
+
+scope.onmessage = ({ data: { serial, question } }) => {
+  const { key, zip } = question;
+  if (known?.key !== key) known = { key, design: question.design };
+  const onProgress = (progress: BundleProgress): void => scope.postMessage({ serial, progress });
+  const bundle = print(known.design, question, onProgress);
+  if (zip) {
+    const zipped = bundle.ok ? succeed(zipOf(known.design, bundle.value)) : bundle;
+    scope.postMessage({ serial, answer: { ask: 'zip', zip: zipped } }, zipped.ok ? [zipped.value.bytes.buffer] : []);
+  } else {
+    const packed = bundle.ok ? succeed(packBundle(bundle.value.texts)) : bundle;
+    const arrays = packed.ok ? packed.value.files.map(({ owners }) => owners.buffer) : [];
+    scope.postMessage({ serial, answer: { ask: 'read', bundle: packed } }, arrays);
+  }
+};
+
+/** The page asks for no bundle of a design with errors, but a design that it compares with may have some. */
+function print(
+  design: Design,
+  { zip }: BundleRequest,
+  onProgress: (progress: BundleProgress) => void,
+): Result<Bundle, BundleRefusal> {
+  onProgress({ doing: 'Judging the design', done: 0 });
+  const analysis = engine.analyze(design);
+  const blocking = analysis.findings.filter(isBlocking);
+  const [first] = blocking;
+  if (!first) return generator.bundle(analysis, { pictures: zip ?? 'later', onProgress });
+  const message = blocking.length === 1 ? 'An error blocks it.' : `${blocking.length} errors block it.`;
+  return fail({ message, elementId: first.elementId });
+}
+
+function zipOf(design: Design, { entries }: Bundle): BundleZip {
+  return { bytes: zipBundle(slugOf(design.title), entries), count: entries.length };
+}

@@ -1,0 +1,32 @@
+import { printDescription } from '../../../engine/describeTopology.ts';
+import { engine } from '../../../engine/engine.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { CopyButton } from '../../components/ExportRow.tsx';
+import { useAnalysis } from '../../state/useAnalysis.ts';
+
+/** The topology as sentences, for those who cannot see the figure or want to quote it: as it stands, failures included. */
+export function DescriptionDialog({ onClose }: { readonly onClose: () => void }) {
+  const told = engine.tell(useAnalysis());
+  return (
+    <Dialog title="The topology in words" isText onClose={onClose}>
+      <div className="flex flex-col gap-3 text-sm">
+        {told.length === 0 && <p>The design is empty.</p>}
+        {told.map(({ title, sentences }) => (
+          <section key={title}>
+            <h3 className="pb-1 font-semibold">{title}</h3>
+            <ul className="flex list-disc flex-col gap-0.5 pl-4.5">
+              {sentences.map((sentence, at) => (
+                <li key={at}>{sentence}</li>
+              ))}
+            </ul>
+          </section>
+        ))}
+        {told.length > 0 && (
+          <div className="flex justify-end">
+            <CopyButton name="text" text={printDescription(told)} />
+          </div>
+        )}
+      </div>
+    </Dialog>
+  );
+}

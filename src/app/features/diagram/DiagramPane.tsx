@@ -1,0 +1,205 @@
+import { ScrollText, Shapes as ShapesIcon } from 'lucide-react';
+import { useCallback, useEffect, useRef, type MouseEvent, type RefObject } from 'react';
+import type { ElementId } from '../../../core/model/element.ts';
+import type { Drawing } from '../../../diagram/drawing/drawing.ts';
+import { drawSample, SAMPLE } from '../../../diagram/legend/drawSample.ts';
+import { legendOf } from '../../../diagram/legend/legendOf.ts';
+import { paletteOf, type DiagramAppearance, type DrawingTheme } from '../../../diagram/model/theme.ts';
+import type { Analysis } from '../../../engine/createEngine.ts';
+import { engine } from '../../../engine/engine.ts';
+import { showFindingsOf } from '../../commands/showFindingsOf.ts';
+import { useDiagramStyle } from '../../state/diagramStyle.ts';
+import { openMenu, useElementUi } from '../../state/elementUi.ts';
+import { isFocusedElement } from '../../state/selection.ts';
+import { openDialog } from '../../state/shellState.ts';
+import { select, useEditor } from '../../state/store.ts';
+import { activeTool } from '../../state/tool.ts';
+import { useAnalysis } from '../../state/useAnalysis.ts';
+import { Button } from '../../ui/Button.tsx';
+import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
+import { isFramed } from '../../ui/isFramed.ts';
+import { moveFocus } from '../../ui/moveFocus.ts';
+import { Skeleton } from '../../ui/Skeleton.tsx';
+import { useFullScreen } from '../../ui/useFullScreen.ts';
+import { useLongPress } from '../../ui/useLongPress.ts';
+import { badgesOf, DiagramBadges } from './DiagramBadges.tsx';
+import { DiagramTools } from './DiagramTools.tsx';
+import { DiagramView } from './DiagramView.tsx';
+import { frameOf } from './frameOf.ts';
+import { FullScreenNotices } from './FullScreenNotices.tsx';
+import { placeInDiagram } from './placeInDiagram.ts';
+import { Shapes } from './Shapes.tsx';
+import { useDrawing } from './useDrawing.ts';
+import { useGestures } from './useGestures.ts';
+import { useRegisteredView } from './useRegisteredView.ts';
+import { useViewport, type ViewportControls } from './useViewport.ts';
+
+/** Room for the frame of a sample, which is drawn on its border. */
+const EDGE = 2;
+
+/** What the colours, lines and marks mean that are in the figure now, and the way to the figure in words. */
+function DiagramLegend({ look }: { readonly look: DiagramAppearance }) {
+  const entries = legendOf(engine.draw(useAnalysis()), look.style);
+  const palette = paletteOf(look.style, look.theme, look.contrast);
+  const [width, height] = [SAMPLE.width + 2 * EDGE, SAMPLE.height + 2 * EDGE];
+  return (
+    <div className="flex shrink-0 items-end gap-2 border-t border-line bg-surface px-3 py-1.5 text-xs">
+      <ul aria-label="Legend" className="flex grow flex-wrap items-center gap-x-4 gap-y-1 self-center">
+        {entries.map((entry) => (
+          <li key={entry.sample} className="flex items-center gap-1.5">
+            <svg aria-hidden="true" width={width} height={height} className="shrink-0 forced-color-adjust-none">
+              <Shapes shapes={drawSample(entry, { x: EDGE, y: height / 2 }, { style: look.style, palette })} />
+            </svg>
+            {entry.words}
+          </li>
+        ))}
+      </ul>
+      <Button look="quiet" className="shrink-0 whitespace-nowrap" onClick={() => openDialog({ name: 'words' })}>
+        <ScrollText aria-hidden="true" size={14} /> In words…
+      </Button>
+    </div>
+  );
+}
+
+/** The live figure of the design, as it will be exported. What is selected here is selected everywhere. */
+export function DiagramPane({
+  theme,
+  contrast,
+  isFixed = false,
+}: {
+  readonly theme: DrawingTheme;
+  readonly contrast: 'normal' | 'more';
+  /** Nothing can be done to the elements, so that they have no menu. */
+  readonly isFixed?: boolean;
+}) {
+  const { style, hasLegend } = useDiagramStyle();
+  const { drawing, isStale, problem, retry } = useDrawing(style, theme, contrast === 'more');
+  const selection = useEditor((state) => state.selection);
+  const analysis = useAnalysis();
+  const pane = useRef<HTMLDivElement>(null);
+  const controls = useViewport(pane, drawing);
+  useSelectionInView(drawing, analysis, controls);
+  useRegisteredView(drawing, analysis, controls);
+  useFocusInDiagram(pane, drawing, analysis);
+  const onSelect = useCallback((id: ElementId, isAdding: boolean) => select(nextSelection(id, isAdding)), []);
+  useLongPress(pane, isFixed ? ignore : openLongPressMenu);
+  const gestures = useGestures({
+    ...controls,
+    onClick: (target, isAdding) => {
+      // The finger that has opened it is lifted.
+      if (useElementUi.getState().menu) return;
+      if (drawing && showClickedFindings(target, badgesOf(drawing, analysis))) return;
+      const id = elementAt(target)?.getAttribute('data-element');
+      if (id) onSelect(id, isAdding);
+      else if (!isAdding) select([]);
+    },
+  });
+  const isFull = useFullScreen();
+  const isEmpty = drawing !== undefined && drawing.items.length === 0 && !isStale;
+  return (
+    <div className="flex h-full min-h-0 flex-col" aria-busy={isStale && problem === undefined}>
+      <DiagramTools style={style} controls={controls} />
+      <div
+        ref={pane}
+        className={`relative min-h-0 grow overflow-hidden bg-surface forced-color-adjust-none ${isFramed && !isFull ? 'touch-pan-y' : 'touch-none'}`}
+        {...gestures}
+        onContextMenu={isFixed ? undefined : openDiagramMenu}
+      >
+        {drawing && !isEmpty ? (
+          <div className={`h-full transition-opacity delay-150 ${isStale ? 'opacity-50' : ''}`}>
+            <DiagramView drawing={drawing} controls={controls} selection={selection} onSelect={onSelect}>
+              {style === 'workbench' && (
+                <DiagramBadges drawing={drawing} analysis={analysis} scale={controls.viewport.scale} />
+              )}
+            </DiagramView>
+          </div>
+        ) : null}
+        {!drawing && problem === undefined ? <Skeleton label="The figure is being laid out" /> : null}
+        {isEmpty ? (
+          <div className="grid h-full place-items-center">
+            <EmptyPanel icon={ShapesIcon}>The figure appears here as soon as the design holds a server.</EmptyPanel>
+          </div>
+        ) : null}
+        {isFull && <FullScreenNotices />}
+        {problem === undefined ? null : (
+          <div className="absolute inset-x-3 bottom-3 flex items-center gap-3 rounded-md bg-bad-soft px-3 py-2 text-sm text-bad">
+            <p role="alert" className="grow">
+              {problem}
+            </p>
+            <Button onClick={retry}>Try again</Button>
+          </div>
+        )}
+      </div>
+      {hasLegend && !isEmpty && <DiagramLegend look={{ style, theme, contrast }} />}
+    </div>
+  );
+}
+
+const ignore = (): void => {};
+
+/** True if the click was on a badge, whose findings are then shown. */
+function showClickedFindings(target: EventTarget, badges: ReturnType<typeof badgesOf>): boolean {
+  const key = target instanceof Element ? target.closest('[data-badge]')?.getAttribute('data-badge') : undefined;
+  const badge = badges.find(({ item }) => item.key === key);
+  if (!badge) return false;
+  showFindingsOf(badge.item.elementId, badge.findings.elementIds);
+  return true;
+}
+
+function nextSelection(id: ElementId, isAdding: boolean): readonly ElementId[] {
+  if (!isAdding && activeTool() !== 'several') return [id];
+  const { selection } = useEditor.getState();
+  return selection.includes(id) ? selection.filter((other) => other !== id) : [...selection, id];
+}
+
+/** The part of the figure that something in it belongs to. */
+function elementAt(target: EventTarget): Element | undefined {
+  return (target instanceof Element && target.closest('[data-element]')) || undefined;
+}
+
+/** Opens the menu of the element under the pointer, as canvas and outline do. */
+function openDiagramMenu(event: MouseEvent): void {
+  if (openLongPressMenu(event.target, { x: event.clientX, y: event.clientY })) event.preventDefault();
+}
+
+/** The same for a finger that rests on an element. False if there is none. */
+function openLongPressMenu(target: EventTarget, at: { readonly x: number; readonly y: number }): boolean {
+  const elementId = elementAt(target)?.getAttribute('data-element');
+  if (!elementId) return false;
+  openMenu({ elementId, ...at }, useEditor.getState().selection);
+  return true;
+}
+
+/**
+ * Whoever works in the figure finds the focus on what is selected, also after undo has brought it back: the figure is drawn
+ * later than canvas and outline.
+ */
+function useFocusInDiagram(
+  pane: RefObject<HTMLElement | null>,
+  drawing: Drawing | undefined,
+  { index }: Analysis,
+): void {
+  const selection = useEditor((state) => state.selection);
+  useEffect(() => {
+    const focused = document.activeElement;
+    const id = pane.current?.contains(focused) === true ? focused?.getAttribute('data-element') : undefined;
+    const [first] = selection;
+    if (!drawing || !id || first === undefined || selection.includes(id) || isFocusedElement(id)) return;
+    const item = placeInDiagram(drawing, index, first);
+    if (!item || item.elementId === id) return;
+    moveFocus(() => pane.current?.querySelector<SVGElement>(`[data-element="${CSS.escape(item.elementId)}"]`)?.focus());
+  }, [pane, drawing, index, selection]);
+}
+
+/** What is selected elsewhere is brought into view in the figure, too; what stands for it, if it is not drawn itself. */
+function useSelectionInView(drawing: Drawing | undefined, { index }: Analysis, { show }: ViewportControls): void {
+  const selectedId = useEditor((state) => state.selection[0]);
+  useEffect(() => {
+    if (!drawing || selectedId === undefined) return;
+    const item = placeInDiagram(drawing, index, selectedId);
+    const frame = item && frameOf(item);
+    if (frame) show(frame);
+    // Only a new selection moves the figure, not every change of it.
+    // eslint-disable-next-line react/exhaustive-deps
+  }, [selectedId]);
+}

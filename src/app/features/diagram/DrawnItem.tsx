@@ -1,0 +1,94 @@
+import { memo, type KeyboardEvent } from 'react';
+import type { ElementId } from '../../../core/model/element.ts';
+import type { DrawingItem } from '../../../diagram/drawing/drawing.ts';
+import { sameItem } from './sameItem.ts';
+import { Shapes } from './Shapes.tsx';
+
+const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+
+/** Moves the focus to the next or previous element of the figure with an arrow key. True if it did. */
+function navigateDiagram(event: KeyboardEvent<SVGGElement>): boolean {
+  const step = STEPS[event.key];
+  if (step === undefined || event.altKey || event.ctrlKey || event.metaKey) return false;
+  const all = [...(event.currentTarget.ownerSVGElement?.querySelectorAll<SVGGElement>('[role=button]') ?? [])];
+  const next = all[(all.indexOf(event.currentTarget) + step + all.length) % all.length];
+  if (!next) return false;
+  event.preventDefault();
+  next.focus();
+  return true;
+}
+
+interface Props {
+  readonly item: DrawingItem;
+  readonly isSelected: boolean;
+  /** The one item that the tab key reaches; arrow keys walk on from it. */
+  readonly isTabStop: boolean;
+  readonly onSelect: (id: ElementId, isAdding: boolean) => void;
+}
+
+/** One element of the figure. Clicks are told apart from drags by the pane, which finds the element by `data-element`. */
+export const DrawnItem = memo(
+  function DrawnItem({ item, isSelected, isTabStop, onSelect }: Props) {
+    if (item.isCaption) {
+      return (
+        <g className="pointer-events-none" aria-hidden="true">
+          <Shapes shapes={item.shapes} />
+        </g>
+      );
+    }
+    const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
+      if (navigateDiagram(event) || event.altKey || event.ctrlKey || event.metaKey) return;
+      // Enter selects, and then means what it does elsewhere: a new name.
+      if (event.key !== ' ' && (event.key !== 'Enter' || (isSelected && !event.shiftKey))) return;
+      event.preventDefault();
+      onSelect(item.elementId, event.shiftKey);
+    };
+    return (
+      <g
+        role="button"
+        aria-label={item.label}
+        aria-pressed={isSelected}
+        tabIndex={isTabStop ? 0 : -1}
+        data-element={item.elementId}
+        data-kind={item.kind}
+        className="group cursor-pointer outline-none"
+        onKeyDown={onKeyDown}
+      >
+        <ItemFrame item={item} isSelected={isSelected} />
+        <Shapes shapes={item.shapes} />
+      </g>
+    );
+  },
+  (before, after) =>
+    before.isSelected === after.isSelected &&
+    before.isTabStop === after.isTabStop &&
+    before.onSelect === after.onSelect &&
+    sameItem(before.item, after.item),
+);
+
+/** What shows that an element is selected, pointed at or focused: a ring around it, or a band along an arrow. */
+function ItemFrame({ item, isSelected }: { readonly item: DrawingItem; readonly isSelected: boolean }) {
+  const line = item.shapes.find((shape) => shape.tag === 'path');
+  if (item.kind === 'arrow' && line?.tag === 'path') {
+    const look = isSelected
+      ? 'stroke-accent/50'
+      : 'stroke-transparent group-hover:stroke-accent/25 group-focus-visible:stroke-accent/60';
+    return <path d={line.d} className={`fill-none ${look}`} strokeWidth={10} pointerEvents="stroke" />;
+  }
+  if (!item.frame) return null;
+  const { x, y, width, height } = item.frame;
+  const look = isSelected
+    ? 'stroke-accent'
+    : 'stroke-transparent group-hover:stroke-accent/40 group-focus-visible:stroke-accent group-focus-visible:[stroke-dasharray:3_3]';
+  return (
+    <rect
+      x={x - 3}
+      y={y - 3}
+      width={width + 6}
+      height={height + 6}
+      rx={item.kind === 'group' ? 12 : 8}
+      strokeWidth={2.5}
+      className={`pointer-events-none fill-none ${look}`}
+    />
+  );
+}

@@ -1,0 +1,48 @@
+import { useState } from 'react';
+import { Notices } from '../../components/Notices.tsx';
+import { activeEntries } from '../../state/findings/findingRows.ts';
+import { arrangementOf, useFindingsView } from '../../state/findings/findingsView.ts';
+import { useEditor } from '../../state/store.ts';
+import { useAnalysis } from '../../state/useAnalysis.ts';
+import { SEVERITY } from '../../ui/severity.ts';
+import { testIds } from '../../ui/testIds.ts';
+import { Announcer } from '../findings/Announcer.tsx';
+
+/** What the page tells while the figure has the full screen: all that is outside of it can be neither seen nor read then. */
+export function FullScreenNotices() {
+  return (
+    <>
+      <FindingStrip />
+      <Announcer />
+      <Notices place="figure" />
+    </>
+  );
+}
+
+/**
+ * While the figure has the full screen, the list of findings is out of sight: the one that keys have gone to is shown over
+ * the figure, as long as its element is selected. Screen readers are told by the announcer.
+ */
+function FindingStrip() {
+  const view = useFindingsView();
+  const analysis = useAnalysis();
+  const selection = useEditor((state) => state.selection);
+  const [stepsBefore] = useState(view.steps);
+  const entry = activeEntries(arrangementOf(analysis, view)).find(({ key }) => key === view.current);
+  if (!entry || view.steps === stepsBefore || !selection.includes(entry.finding.elementId)) return null;
+  const { title, elementName, message, severity } = entry.finding;
+  const { icon: Icon, one, text } = SEVERITY[severity];
+  return (
+    <div
+      data-test={testIds.findingStrip}
+      className="pointer-events-none absolute inset-x-3 bottom-3 mx-auto flex max-w-3xl items-start gap-2 rounded-lg border border-line bg-raised px-3 py-2 text-sm text-ink shadow-raised"
+    >
+      <Icon role="img" aria-label={one} size={16} className={`mt-0.5 shrink-0 ${text}`} />
+      <p className="min-w-0">
+        <span className="font-semibold">{title}</span>
+        <span className="text-muted"> · {elementName || 'unnamed'}</span>
+        <span className="block">{message}</span>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,84 @@
+import type { Drawing, DrawingItem } from '../../../diagram/drawing/drawing.ts';
+import type { Point } from '../../../diagram/layout/layout.ts';
+import { measureText } from '../../../diagram/layout/measureText.ts';
+import { pointOnLine } from './frameOf.ts';
+
+/** Left upper corner and size, in points. */
+type Area = Drawing['view'];
+
+/** A badge that wants a place at an item. */
+interface Badge {
+  readonly item: DrawingItem;
+  readonly width: number;
+  readonly height: number;
+}
+
+/**
+ * The middle of each badge: at a corner of its box, or along its line, where it covers neither words nor another badge, and
+ * within the figure. Where all places are taken, the one that covers least.
+ */
+export function placeBadges(drawing: Drawing, badges: readonly Badge[]): readonly Point[] {
+  const words = drawing.items.flatMap(wordsOf);
+  const taken: Area[] = [];
+  return badges.map((badge) => {
+    const places = wishesOf(badge).map((centre) => within(drawing.view, areaAt(centre, badge)));
+    let best = places[0] ?? areaAt([0, 0], badge);
+    let least = Infinity;
+    for (const place of places) {
+      const covered = [...words, ...taken].reduce((sum, area) => sum + overlap(place, area), 0);
+      if (covered < least) [best, least] = [place, covered];
+      if (covered === 0) break;
+    }
+    taken.push(best);
+    return [best.x + best.width / 2, best.y + best.height / 2];
+  });
+}
+
+/** Where along a line, from the middle outwards. */
+const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
+
+function wishesOf({ item, width, height }: Badge): readonly Point[] {
+  const { frame } = item;
+  if (!frame) {
+    const points = SHARES.map((share) => pointOnLine(item, share)).filter((point) => point !== undefined);
+    const beside = (gap: number): readonly Point[] => points.map(([x, y]) => [x, y + gap]);
+    return [...beside(height / 2 + 3), ...beside(-height / 2 - 3), ...points];
+  }
+  const [right, bottom] = [frame.x + frame.width, frame.y + frame.height];
+  return [
+    [right - 4, frame.y - 3],
+    [right - width / 2, frame.y + 6 - height / 2],
+    [right + width / 2 - 4, frame.y + frame.height / 2],
+    [right - 4, bottom],
+    [right - width / 2, bottom - 6 + height / 2],
+    [frame.x + 4, bottom],
+    [frame.x + 4, frame.y],
+  ];
+}
+
+function areaAt([x, y]: Point, { width, height }: Badge): Area {
+  return { x: x - width / 2, y: y - height / 2, width, height };
+}
+
+function within(view: Area, area: Area): Area {
+  const x = Math.max(view.x, Math.min(area.x, view.x + view.width - area.width));
+  const y = Math.max(view.y, Math.min(area.y, view.y + view.height - area.height));
+  return { ...area, x, y };
+}
+
+function wordsOf({ shapes }: DrawingItem): Area[] {
+  return shapes.flatMap((shape): Area[] => {
+    if (shape.tag !== 'text') return [];
+    const { x, y, text, fontSize, fontWeight, textAnchor } = shape;
+    const width = measureText(text, fontSize, fontWeight);
+    const before = { start: 0, middle: width / 2, end: width }[textAnchor ?? 'start'];
+    // From the height of capitals to the depth of a "g".
+    return [{ x: x - before, y: y - fontSize * 0.75, width, height: fontSize }];
+  });
+}
+
+function overlap(a: Area, b: Area): number {
+  const width = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
+  const height = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y);
+  return width > 0 && height > 0 ? width * height : 0;
+}

@@ -1,0 +1,21 @@
+import type { Design } from '../../../core/model/design.ts';
+import { printDesign } from '../../../core/model/printDesign.ts';
+import { succeed, type Result } from '../../../core/result.ts';
+import { embedDesignInPng } from '../../../diagram/image/designInPng.ts';
+import type { SvgImage } from '../../../diagram/image/printImage.ts';
+import { paintPng } from '../../../platform/png.ts';
+
+/** Scales at which a PNG may be painted. */
+export const PNG_SCALES = [1, 2, 3, 4] as const;
+
+/** A figure as PNG, `scale` times its size. If it is to hold a design, it can be opened again. */
+export async function pngOf(
+  figure: SvgImage,
+  design: Design | undefined,
+  scale: number,
+): Promise<Result<Uint8Array, string>> {
+  const png = await paintPng(figure.text, figure, scale);
+  if (!png.ok) return png;
+  const bytes = new Uint8Array(await png.value.arrayBuffer());
+  return succeed(design ? embedDesignInPng(bytes, printDesign(design)) : bytes);
+}

@@ -1,0 +1,32 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import { printDesign } from '../../../core/model/printDesign.ts';
+import { fail, succeed, type Result } from '../../../core/result.ts';
+import { printImage, type ImageExtras, type SvgImage } from '../../../diagram/image/printImage.ts';
+import { layoutJobs } from '../../../diagram/layout/layoutJobs.ts';
+import type { DiagramAppearance } from '../../../diagram/model/theme.ts';
+import type { Analysis } from '../../../engine/createEngine.ts';
+import { engine } from '../../../engine/engine.ts';
+import { layoutService } from '../../../platform/layout/layoutService.ts';
+
+/** How a picture is to look, and what is to be in it. */
+export interface ImageOptions extends DiagramAppearance, Pick<ImageExtras, 'background' | 'hasTitle' | 'hasLegend'> {
+  /** The figure is about these elements alone. */
+  readonly only?: readonly ElementId[] | undefined;
+}
+
+/**
+ * Paints the figure as an SVG file. That of the whole design holds it, so that it can be opened again; who gives away a part
+ * gives away no more than is seen. A newer wish of the same `asker` takes the place of this one.
+ */
+export async function svgOf(
+  analysis: Analysis,
+  { style, theme, only, ...extras }: ImageOptions,
+  asker?: string,
+): Promise<Result<SvgImage, string>> {
+  const diagram = only === undefined ? engine.draw(analysis) : engine.drawPart(analysis, only);
+  if (!diagram) return fail('Nothing of the selection is in the figure.');
+  const layout = await layoutService.layout(layoutJobs(diagram, style), asker);
+  if (!layout.ok) return fail(layout.error ?? 'Another figure took the place of this one.');
+  const metadata = only === undefined ? { metadata: printDesign(analysis.design) } : {};
+  return succeed(printImage(layout.value, diagram, { style, theme }, { ...extras, ...metadata }));
+}

@@ -1,0 +1,31 @@
+import { useEffect } from 'react';
+import type { Drawing } from '../../../diagram/drawing/drawing.ts';
+import type { Analysis } from '../../../engine/createEngine.ts';
+import { registerView } from '../../ui/imageView.ts';
+import { frameOf } from './frameOf.ts';
+import { placeInDiagram } from './placeInDiagram.ts';
+import type { ViewportControls } from './useViewport.ts';
+
+/** What one press of a key or button zooms by. */
+export const ZOOM_STEP = 1.25;
+
+/** Lets keys and commands zoom and fit the figure. */
+export function useRegisteredView(
+  drawing: Drawing | undefined,
+  { index }: Analysis,
+  { fit, zoomBy, zoomTo }: ViewportControls,
+): void {
+  useEffect(() => {
+    registerView('figure', {
+      zoomIn: () => zoomBy(ZOOM_STEP),
+      zoomOut: () => zoomBy(1 / ZOOM_STEP),
+      zoomToActualSize: () => zoomTo(1),
+      fitAll: () => fit(),
+      fit: (ids) => {
+        const items = drawing ? ids.flatMap((id) => placeInDiagram(drawing, index, id) ?? []) : [];
+        fit(items.flatMap((item) => frameOf(item) ?? []));
+      },
+    });
+    return () => registerView('figure', undefined);
+  }, [drawing, index, fit, zoomBy, zoomTo]);
+}

@@ -1,0 +1,56 @@
+import type { Design } from '../../../core/model/design.ts';
+import { isBlocking } from '../../../core/rules/runRules.ts';
+import { engine } from '../../../engine/engine.ts';
+import { saveDesignFile } from '../../commands/saveDesignFile.ts';
+import { DownloadButton, Row } from '../../components/ExportRow.tsx';
+import { lazyWithPreload } from '../../components/lazyWithPreload.tsx';
+import { BlockingList } from '../bundle/BlockingList.tsx';
+import { BuildProgress } from '../bundle/BuildProgress.tsx';
+import { downloadBundle } from '../bundle/downloadBundle.ts';
+import { usePacking } from '../bundle/packing.ts';
+import { WaivedFindings } from '../inspector/WaivedFindings.tsx';
+
+const LinkRows = lazyWithPreload(() => import('./LinkRows.tsx').then((module) => module.LinkRows), <></>);
+
+/** The design as a file and as a link, and its bundle with what blocks it. `at`: what the dialog was opened for. */
+export function DesignRows({ design, at }: { readonly design: Design; readonly at: 'bundle' | 'link' | undefined }) {
+  const packing = usePacking((state) => state.progress);
+  // The bundle is that of the design in good health, whatever is being played.
+  const { findings } = engine.analyze(design);
+  const waived = findings.filter((finding) => finding.waived !== undefined);
+  const blocking = findings.filter(isBlocking);
+  return (
+    <>
+      <Row label="Design file" hint="Opens again here and on the command line">
+        <DownloadButton name="design file" onClick={saveDesignFile} />
+      </Row>
+      <LinkRows design={design} isWanted={at === 'link'} />
+      <Row
+        label="Bundle"
+        hint={
+          packing ? (
+            <BuildProgress progress={packing} isFirst={false} />
+          ) : (
+            'Configuration of all hosts, figure, findings (zip)'
+          )
+        }
+      >
+        <DownloadButton
+          name="bundle"
+          isWanted={at === 'bundle'}
+          disabled={blocking.length > 0}
+          onClick={() => void downloadBundle(design)}
+        />
+      </Row>
+      {waived.length > 0 && (
+        <div className="border-t border-line pt-2">
+          <p className="mb-1 text-sm">
+            Waived, so that they do not block the bundle; its report names them with their reasons.
+          </p>
+          <WaivedFindings findings={waived} />
+        </div>
+      )}
+      {blocking.length > 0 && <BlockingList blocking={blocking} isWanted={at === 'bundle'} />}
+    </>
+  );
+}

@@ -1,0 +1,43 @@
+import { Copy, Download, FileCode2 } from 'lucide-react';
+import { slugOf } from '../../../core/model/slug.ts';
+import { downloadFile } from '../../../platform/files.ts';
+import { copyAndNotify } from '../../commands/copyAndNotify.ts';
+import { useAnalysis } from '../../state/useAnalysis.ts';
+import { Button } from '../../ui/Button.tsx';
+import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
+import { testIds } from '../../ui/testIds.ts';
+import { useDiagramOptions } from './diagramOptions.ts';
+import { dotOf } from './dotOf.ts';
+import { StyleChoice } from './StyleChoice.tsx';
+
+/** The figure as DOT text, to read, copy and download. */
+export function DotPanel() {
+  const analysis = useAnalysis();
+  const choice = useDiagramOptions();
+  if (Object.keys(analysis.design.elements).length === 0) {
+    return <EmptyPanel icon={FileCode2}>The DOT text of the figure appears here.</EmptyPanel>;
+  }
+  const dot = dotOf(analysis, choice);
+  return (
+    <div className="flex h-full min-h-0 flex-col">
+      <div className="flex flex-wrap items-center gap-1.5 border-b border-line px-3 py-2">
+        <StyleChoice choice={choice} onChoose={useDiagramOptions.setState} />
+        <span className="flex-1" />
+        <Button onClick={() => void copyAndNotify(dot, 'The DOT text')}>
+          <Copy aria-hidden="true" size={14} /> Copy
+        </Button>
+        <Button onClick={() => downloadFile(`${slugOf(analysis.design.title)}.dot`, dot, 'text/vnd.graphviz')}>
+          <Download aria-hidden="true" size={14} /> Download
+        </Button>
+      </div>
+      <pre
+        tabIndex={0}
+        aria-label="DOT text"
+        data-test={testIds.dotText}
+        className="min-h-0 flex-1 overflow-auto p-3 font-mono text-xs leading-relaxed"
+      >
+        {dot}
+      </pre>
+    </div>
+  );
+}

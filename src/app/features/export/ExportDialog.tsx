@@ -1,0 +1,113 @@
+import type { ReactNode } from 'react';
+import type { ElementId } from '../../../core/model/element.ts';
+import { printAsciidoc, printMarkdownImage, printRest } from '../../../diagram/dot/printRest.ts';
+import type { DrawingStyle } from '../../../diagram/model/theme.ts';
+import type { Analysis } from '../../../engine/createEngine.ts';
+import { engine } from '../../../engine/engine.ts';
+import { downloadFile } from '../../../platform/files.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx';
+import { notify } from '../../state/store.ts';
+import { useAnalysis } from '../../state/useAnalysis.ts';
+import { svgOf } from '../diagram/svgOf.ts';
+import { DesignRows } from './DesignRows.tsx';
+import { useDiagramOptions } from './diagramOptions.ts';
+import { ScopeChoice, useDiagramScope } from './diagramScope.tsx';
+import { dotOf } from './dotOf.ts';
+import { fileStem } from './fileStem.ts';
+import { ImageRows } from './ImageRows.tsx';
+import { StyleChoice } from './StyleChoice.tsx';
+
+/** Everything that leaves the workbench: figures, text for documentation, the design, the bundle. `at`: what it was opened for. */
+export function ExportDialog({
+  at,
+  onClose,
+}: {
+  readonly at: 'bundle' | 'link' | undefined;
+  readonly onClose: () => void;
+}) {
+  const shown = useAnalysis();
+  const choice = useDiagramOptions();
+  const scope = useDiagramScope(shown);
+  const { analysis, only } = scope;
+  const name = fileStem(analysis.design, only);
+  const dot = dotOf(analysis, choice, only);
+  const rest = printRest(dot, analysis.design.title);
+  const markdown = printMarkdownImage(`${name}.svg`, analysis.design.title);
+  const figure = (
+    <Section key="figure" title="Figure">
+      <div className="flex flex-wrap gap-1.5 pb-2">
+        <StyleChoice choice={choice} onChoose={useDiagramOptions.setState} />
+        <ScopeChoice scope={scope} />
+      </div>
+      {analysis.events.length > 0 && (
+        <p className="pb-2 text-sm text-warn">The figure shows the failure scenario that is being played.</p>
+      )}
+      <ImageRows analysis={analysis} choice={choice} only={only} />
+      <PageRow analysis={analysis} style={choice.style} only={only} />
+      <Row label="DOT" hint="For Graphviz">
+        <CopyButton name="DOT" text={dot} />
+        <DownloadButton name="DOT" onClick={() => downloadFile(`${name}.dot`, dot, 'text/vnd.graphviz')} />
+      </Row>
+      <Row label="reST block" hint="“.. graphviz::” for Sphinx">
+        <CopyButton name="reST block" text={rest} />
+        <DownloadButton name="reST block" onClick={() => downloadFile(`${name}.rst`, rest, 'text/x-rst')} />
+      </Row>
+      <Row label="Markdown image" hint="Refers to the SVG file">
+        <CopyButton name="Markdown image" text={markdown} />
+      </Row>
+      <Row label="AsciiDoc block" hint="For Asciidoctor with its diagrams">
+        <CopyButton name="AsciiDoc block" text={printAsciidoc(dot, name, analysis.design.title)} />
+      </Row>
+    </Section>
+  );
+  const files = (
+    <Section key="files" title="Design and configuration">
+      <DesignRows design={analysis.design} at={at} />
+    </Section>
+  );
+  return (
+    <Dialog title="Export" wide onClose={onClose}>
+      {/* What the dialog was opened for stands first: pictures that come later push nothing out of sight. */}
+      {at === undefined ? [figure, files] : [files, figure]}
+    </Dialog>
+  );
+}
+
+function Section({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  return (
+    <section className="mb-4 last:mb-0">
+      <h3 className="mb-1.5 text-xs font-semibold text-muted">{title}</h3>
+      {children}
+    </section>
+  );
+}
+
+/** The figure, what fails and all findings as one page for a browser without a network. */
+function PageRow({
+  analysis,
+  style,
+  only,
+}: {
+  readonly analysis: Analysis;
+  readonly style: DrawingStyle;
+  readonly only: readonly ElementId[] | undefined;
+}) {
+  const save = async (): Promise<void> => {
+    const diagram = only === undefined ? engine.draw(analysis) : engine.drawPart(analysis, only);
+    // The page takes the layout that a picture has.
+    const drawn = await svgOf(analysis, { style, theme: 'light', only });
+    if (!diagram || !drawn.ok) return notify(drawn.ok ? 'There is no figure.' : drawn.error, 'bad');
+    const { pageOf } = await import('../print/pageOf.tsx');
+    const page = pageOf({ analysis, diagram, isPart: only !== undefined, style });
+    downloadFile(`${fileStem(analysis.design, only)}.html`, page, 'text/html');
+  };
+  return (
+    <Row
+      label="HTML page"
+      hint={only === undefined ? 'Figure, failures and findings; stands alone, without a network' : 'The figure alone'}
+    >
+      <DownloadButton name="HTML page" onClick={() => void save()} />
+    </Row>
+  );
+}

@@ -1,0 +1,174 @@
+import { Copy } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import type { ElementId } from '../../../core/model/element.ts';
+import type { Result } from '../../../core/result.ts';
+import type { SvgImage } from '../../../diagram/image/printImage.ts';
+import type { DiagramAppearance } from '../../../diagram/model/theme.ts';
+import type { Analysis } from '../../../engine/createEngine.ts';
+import { downloadFile } from '../../../platform/files.ts';
+import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx';
+import { notify } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+import { PNG_SCALES, pngOf } from '../diagram/pngOf.ts';
+import { svgOf, type ImageOptions } from '../diagram/svgOf.ts';
+import { BOX } from '../inspector/TextBox.tsx';
+import { copyAsPng } from './copyDiagram.ts';
+import { fileStem } from './fileStem.ts';
+
+const PAPER = { light: 'bg-white', dark: 'bg-[#14181d]' };
+/** Squares, as image editors show that there is nothing. */
+const SQUARES = {
+  light: 'bg-[repeating-conic-gradient(#e6e9ee_0_25%,#ffffff_0_50%)] bg-size-[16px_16px]',
+  dark: 'bg-[repeating-conic-gradient(#232932_0_25%,#14181d_0_50%)] bg-size-[16px_16px]',
+};
+
+/** How long an image may take to read a picture that it no longer shows. */
+const READING_MS = 30_000;
+
+/** Shows the very file that would be saved, as an image: whatever is in it cannot run, load or be clicked. */
+function ImagePreview({
+  picture,
+  look,
+  isTransparent,
+}: {
+  readonly picture: SvgImage;
+  readonly look: DiagramAppearance;
+  readonly isTransparent: boolean;
+}) {
+  const image = useRef<HTMLImageElement>(null);
+  useEffect(() => {
+    const url = URL.createObjectURL(new Blob([picture.text], { type: 'image/svg+xml' }));
+    if (image.current) image.current.src = url;
+    return () => {
+      // The image may still be reading it when the dialog is closed or another picture comes.
+      setTimeout(() => URL.revokeObjectURL(url), READING_MS);
+    };
+  }, [picture]);
+  const surface = (isTransparent ? SQUARES : PAPER)[look.theme];
+  return (
+    <div className={`mb-2 flex h-52 items-center justify-center rounded-md border border-line p-2 ${surface}`}>
+      <img ref={image} alt="Figure as it will be saved" className="max-h-full max-w-full" />
+    </div>
+  );
+}
+
+/** The figure as picture files: a preview of what will be saved, and its ways out. */
+export function ImageRows({
+  analysis,
+  choice,
+  only,
+}: {
+  readonly analysis: Analysis;
+  readonly choice: DiagramAppearance;
+  readonly only: readonly ElementId[] | undefined;
+}) {
+  const [scale, setScale] = useState(2);
+  const [isTransparent, setTransparent] = useState(false);
+  const [hasTitle, setTitle] = useState(false);
+  const [hasLegend, setLegend] = useState(false);
+  const background = isTransparent ? 'transparent' : 'theme';
+  const latest = useSvgImage(analysis, { ...choice, background, only, hasTitle, hasLegend });
+  if (!latest) return <p className="pb-2 text-sm text-muted">The picture is being drawn.</p>;
+  const { drawn, isOld } = latest;
+  if (!drawn.ok) return <p className="pb-2 text-sm text-bad">{drawn.error}</p>;
+  const picture = drawn.value;
+  const name = fileStem(analysis.design, only);
+  // Who gives away a part gives away no more than is seen.
+  const held = only === undefined ? analysis.design : undefined;
+  const savePng = async (): Promise<void> => {
+    const png = await pngOf(picture, held, scale);
+    if (!png.ok) return notify(png.error, 'bad');
+    downloadFile(`${name}.png`, png.value, 'image/png');
+  };
+  return (
+    <>
+      <ImagePreview picture={picture} look={choice} isTransparent={isTransparent} />
+      <div className="flex flex-wrap gap-x-5 pb-2">
+        <Tick label="Title" checked={hasTitle} onChange={setTitle} />
+        <Tick label="Legend" checked={hasLegend} onChange={setLegend} />
+        <Tick label="Transparent background" checked={isTransparent} onChange={setTransparent} />
+      </div>
+      <Row label="SVG" hint={`Vector picture, ${formatKilobytes(picture.text)}${held ? '; opens again here' : ''}`}>
+        <CopyButton name="SVG" disabled={isOld} text={picture.text} />
+        <DownloadButton
+          name="SVG"
+          disabled={isOld}
+          onClick={() => downloadFile(`${name}.svg`, picture.text, 'image/svg+xml')}
+        />
+      </Row>
+      <Row
+        label="PNG"
+        hint={`${Math.ceil(picture.width * scale)} × ${Math.ceil(picture.height * scale)} pixels${held ? '; the file opens again here' : ''}`}
+      >
+        <select
+          aria-label="Size of the PNG"
+          className={`${BOX} max-w-20`}
+          value={scale}
+          onChange={(event) => setScale(Number(event.target.value))}
+        >
+          {PNG_SCALES.map((factor) => (
+            <option key={factor} value={factor}>
+              {factor}×
+            </option>
+          ))}
+        </select>
+        <Button aria-label="Copy PNG" disabled={isOld} onClick={() => void copyAsPng(pngOf(picture, undefined, scale))}>
+          <Copy aria-hidden="true" size={14} /> Copy
+        </Button>
+        <DownloadButton name="PNG" disabled={isOld} onClick={() => void savePng()} />
+      </Row>
+    </>
+  );
+}
+
+function Tick({
+  label,
+  checked,
+  onChange,
+}: {
+  readonly label: string;
+  readonly checked: boolean;
+  readonly onChange: (checked: boolean) => void;
+}) {
+  return (
+    <label className="flex items-center gap-2 text-sm max-lg:min-h-11">
+      <input type="checkbox" checked={checked} onChange={(event) => onChange(event.target.checked)} />
+      {label}
+    </label>
+  );
+}
+
+/** The size of a text as a UTF-8 file, in kilobytes of 1000 bytes. */
+function formatKilobytes(text: string): string {
+  const kilobytes = new Blob([text]).size / 1000;
+  return `${kilobytes.toLocaleString(undefined, { maximumFractionDigits: 1 })} kB`;
+}
+
+/**
+ * The figure as it was drawn last, or why there is none; undefined until the first one is drawn. `isOld` if another one was
+ * asked for since, which is being drawn.
+ */
+function useSvgImage(
+  analysis: Analysis,
+  wish: ImageOptions,
+): { readonly drawn: Result<SvgImage, string>; readonly isOld: boolean } | undefined {
+  const { style, theme, background, only, hasTitle, hasLegend } = wish;
+  const asked = [analysis, style, theme, background, only, hasTitle, hasLegend];
+  const [picture, setPicture] = useState<{
+    readonly drawn: Result<SvgImage, string>;
+    readonly asked: readonly unknown[];
+  }>();
+  useEffect(() => {
+    let isWanted = true;
+    void svgOf(analysis, wish, 'preview').then((drawn) => {
+      if (isWanted) setPicture({ drawn, asked });
+    });
+    return () => {
+      isWanted = false;
+    };
+    // The list holds all that the wish does, which is another object each time.
+    // eslint-disable-next-line react/exhaustive-deps
+  }, asked);
+  if (!picture) return undefined;
+  return { drawn: picture.drawn, isOld: asked.some((part, place) => part !== picture.asked[place]) };
+}

@@ -1,0 +1,25 @@
+import type { Result } from '../../../core/result.ts';
+import type { DiagramAppearance } from '../../../diagram/model/theme.ts';
+import type { Analysis } from '../../../engine/createEngine.ts';
+import { copyPng } from '../../../platform/clipboard.ts';
+import { notify } from '../../state/store.ts';
+import { pngOf } from '../diagram/pngOf.ts';
+import { svgOf } from '../diagram/svgOf.ts';
+
+/** Twice the size on the screen, as in the export dialog. */
+const SCALE = 2;
+
+/** Copies the whole figure as a plain picture: browsers paint a PNG anew for the clipboard, and a design in it would be lost. */
+export async function copyDiagram(analysis: Analysis, look: DiagramAppearance): Promise<void> {
+  await copyAsPng(svgOf(analysis, look).then((svg) => (svg.ok ? pngOf(svg.value, undefined, SCALE) : svg)));
+}
+
+/** Copies a picture that is still being painted, and tells whether it could be done. */
+export async function copyAsPng(painting: Promise<Result<Uint8Array, string>>): Promise<void> {
+  const png = painting.then((painted) => {
+    if (!painted.ok) throw new Error(painted.error);
+    return new Blob([new Uint8Array(painted.value)], { type: 'image/png' });
+  });
+  const isCopied = await copyPng(png);
+  notify(isCopied ? 'The PNG is on the clipboard.' : 'The PNG could not be copied.', isCopied ? 'good' : 'bad');
+}

@@ -1,0 +1,107 @@
+import { useEffect, useRef, useState } from 'react';
+import type { Finding, Source } from '../../../core/rules/rule.ts';
+import type { PageSection, RulePage } from '../../../formats/rulePage.ts';
+import { testIds } from '../../ui/testIds.ts';
+import { PageBlocks } from './PageBlocks.tsx';
+
+/** The page of the rule inside its finding: what it means, why it hurts, bad and good, sources. */
+export function Explanation({
+  id,
+  finding,
+  isBelowGroup,
+}: {
+  readonly id: string;
+  readonly finding: Finding;
+  /** The heads of groups are headings too; what stands below them is one level deeper. */
+  readonly isBelowGroup: boolean;
+}) {
+  const page = useRulePage(finding.ruleId);
+  const Heading = isBelowGroup ? 'h4' : 'h3';
+  const box = useRef<HTMLDivElement>(null);
+  const isLoaded = page !== undefined;
+  useEffect(() => {
+    if (isLoaded) box.current?.closest('[role="listitem"]')?.scrollIntoView({ block: 'nearest' });
+  }, [isLoaded]);
+  const sections = page === undefined || page === 'none' ? [] : page.sections.filter(isShown);
+  return (
+    <div
+      ref={box}
+      id={id}
+      data-test={testIds.explanation}
+      aria-busy={page === undefined}
+      className="@container mr-3 mb-2 ml-9 rounded-lg border border-line bg-sunken px-3.5 py-3 text-sm"
+    >
+      {page === undefined && <p className="text-muted">The page of the rule is being loaded.</p>}
+      {page === 'none' && (
+        <>
+          <p>{finding.remedy}</p>
+          <SourceList sources={finding.sources} />
+        </>
+      )}
+      <div className="grid gap-x-6 gap-y-3 @xl:grid-cols-2">
+        {sections.map((section) => (
+          <section key={section.heading} className={isHalf(section) ? '' : 'col-span-full'}>
+            <Heading className={`mb-0.5 text-xs font-semibold ${TONES[section.heading] ?? 'text-muted'}`}>
+              {section.heading}
+            </Heading>
+            <PageBlocks blocks={section.blocks} />
+          </section>
+        ))}
+      </div>
+      <p className="mt-3 font-mono text-[0.6875rem] text-faint">{finding.ruleId}</p>
+    </div>
+  );
+}
+
+const TONES: Readonly<Record<string, string>> = { Bad: 'text-bad', Good: 'text-good' };
+
+/** Bad and good stand side by side. */
+function isHalf({ heading }: PageSection): boolean {
+  return Object.hasOwn(TONES, heading);
+}
+
+/** The remedy stands above already. */
+function isShown({ heading, blocks }: PageSection): boolean {
+  return blocks.length > 0 && heading !== 'Remedy';
+}
+
+/** Where a fact comes from, as links where there is one. */
+function SourceList({ sources }: { readonly sources: readonly Source[] }) {
+  return (
+    <ul className="mt-1 list-disc pl-4 text-muted">
+      {sources.map(({ title, url }) => (
+        <li key={title}>
+          {url === undefined ? (
+            title
+          ) : (
+            <a href={url} target="_blank" rel="noopener noreferrer" className="underline">
+              {title}
+            </a>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The page of a rule: undefined while it is loaded, `none` if there is none or it cannot be had. */
+function useRulePage(ruleId: string): RulePage | 'none' | undefined {
+  const [loaded, setLoaded] = useState<{ readonly ruleId: string; readonly page: RulePage | 'none' }>();
+  useEffect(() => {
+    let isWanted = true;
+    pageOf(ruleId).then(
+      (page) => isWanted && setLoaded({ ruleId, page: page ?? 'none' }),
+      () => isWanted && setLoaded({ ruleId, page: 'none' }),
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [ruleId]);
+  return loaded?.ruleId === ruleId ? loaded.page : undefined;
+}
+
+/** The list of all pages is long, and wanted only by those who read one. */
+async function pageOf(ruleId: string): Promise<RulePage | undefined> {
+  const { loadRulePage } = await import('../../../engine/rulePages.ts');
+  return loadRulePage(ruleId);
+}

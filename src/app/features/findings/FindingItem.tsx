@@ -1,0 +1,85 @@
+import { memo, useId } from 'react';
+import { jumpToElement } from '../../commands/jumpToElement.ts';
+import { selectFinding } from '../../commands/stepFinding.ts';
+import type { FindingEntry } from '../../state/findings/arrangeFindings.ts';
+import { useFindingsView } from '../../state/findings/findingsView.ts';
+import { SEVERITY } from '../../ui/severity.ts';
+import { testIds } from '../../ui/testIds.ts';
+import { Explanation } from './Explanation.tsx';
+import { FindingActions, FixButton } from './FindingActions.tsx';
+import { useRowFocus } from './useRowFocus.ts';
+
+/** One finding with its remedy, its explanation, and the buttons that settle it. */
+export const FindingItem = memo(function FindingItem({
+  entry,
+  place,
+  total,
+  isBelowGroup,
+  isTabStop,
+}: {
+  readonly entry: FindingEntry;
+  /** 1-based row of the list, and their number. */
+  readonly place: number;
+  readonly total: number;
+  readonly isBelowGroup: boolean;
+  readonly isTabStop: boolean;
+}) {
+  const { finding, key } = entry;
+  const { icon: Icon, one, text } = SEVERITY[finding.severity];
+  const waived = finding.waived !== undefined;
+  const { button, isCurrent } = useRowFocus(key);
+  const isExplained = useFindingsView((state) => state.explained.has(key));
+  const [explanationId, messageId] = [useId(), useId()];
+  const struck = waived ? 'text-muted line-through' : '';
+  return (
+    <div
+      role="listitem"
+      aria-posinset={place}
+      aria-setsize={total}
+      data-row={key}
+      data-test={testIds.finding}
+      data-rule={finding.ruleId}
+      aria-current={isCurrent || undefined}
+      className="border-b border-line border-l-3 border-l-transparent aria-current:border-l-accent aria-current:bg-accent-soft"
+    >
+      <div className="relative grid py-1.5 pr-2 pl-3 text-sm @lg:grid-cols-[minmax(0,1fr)_auto]">
+        <button
+          ref={button}
+          type="button"
+          tabIndex={isTabStop ? 0 : -1}
+          title="Enter goes to the element"
+          aria-describedby={messageId}
+          onClick={(event) => {
+            selectFinding(entry);
+            // A click of the keyboard has no pointer, and goes all the way.
+            if (event.detail === 0) jumpToElement(finding.elementId);
+          }}
+          // The pointer may meet any place of the row; the other buttons lie above this one.
+          className="flex min-h-0! items-start gap-2 text-left after:absolute after:inset-0 focus-visible:outline-none focus-visible:after:outline-2 focus-visible:after:-outline-offset-2 focus-visible:after:outline-accent"
+        >
+          <Icon
+            role="img"
+            aria-label={waived ? `waived ${one}` : one}
+            size={16}
+            className={`mt-0.5 shrink-0 ${text}`}
+          />
+          <span className="min-w-0">
+            <span className={`font-semibold ${struck}`}>{finding.title}</span>
+            <span className="text-muted"> · {finding.elementName || 'unnamed'}</span>
+          </span>
+        </button>
+        <div className="pr-1 pl-[calc(1rem+var(--spacing)*2)] @lg:col-span-2">
+          <span id={messageId}>
+            <span className={struck}>{finding.message}</span>{' '}
+            <span className="text-muted">{waived ? `Waived: ${finding.waived}` : finding.remedy}</span>
+          </span>{' '}
+          <FixButton entry={entry} isTabStop={isTabStop} />
+        </div>
+        <div className="relative flex flex-wrap items-start pl-[calc(1rem+var(--spacing)*0.5)] @lg:col-start-2 @lg:row-start-1 @lg:-my-0.5">
+          <FindingActions entry={entry} isTabStop={isTabStop} isExplained={isExplained} explanationId={explanationId} />
+        </div>
+      </div>
+      {isExplained && <Explanation id={explanationId} finding={finding} isBelowGroup={isBelowGroup} />}
+    </div>
+  );
+});

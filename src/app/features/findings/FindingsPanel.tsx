@@ -1,0 +1,69 @@
+import { BadgeCheck, ListFilter } from 'lucide-react';
+import { useEffect, useMemo } from 'react';
+import type { Arrangement } from '../../state/findings/arrangeFindings.ts';
+import { findingRows } from '../../state/findings/findingRows.ts';
+import { arrangementOf, clearFilter, loadPages, useFindingsView } from '../../state/findings/findingsView.ts';
+import { useAnalysis } from '../../state/useAnalysis.ts';
+import { Button } from '../../ui/Button.tsx';
+import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
+import { testIds } from '../../ui/testIds.ts';
+import { FindingList } from './FindingList.tsx';
+import { FindingsFilterBar } from './FindingsFilterBar.tsx';
+
+/** The verdict on the design: what is wrong, why it hurts, and what to do. */
+export function FindingsPanel() {
+  const analysis = useAnalysis();
+  const filter = useFindingsView((state) => state.filter);
+  const grouping = useFindingsView((state) => state.grouping);
+  const touched = useFindingsView((state) => state.touched);
+  const pages = useFindingsView((state) => state.pages);
+  const isSearch = filter.query.trim() !== '';
+  useEffect(() => {
+    if (isSearch) void loadPages(analysis.findings.map(({ ruleId }) => ruleId));
+  }, [isSearch, analysis.findings]);
+  const arrangement = arrangementOf(analysis, { filter, grouping, pages });
+  const rows = useMemo(() => findingRows(arrangement, touched), [arrangement, touched]);
+  const isClean = analysis.findings.length === 0;
+  return (
+    // Scripts move the focus here when the last finding has gone.
+    <section
+      aria-label="Findings"
+      tabIndex={-1}
+      data-test={testIds.findings}
+      className="flex h-full min-h-0 flex-col outline-none"
+    >
+      <h2 className="sr-only">Findings</h2>
+      {!isClean && <FindingsFilterBar analysis={analysis} arrangement={arrangement} />}
+      <EmptyState arrangement={arrangement} isEmptyDesign={analysis.index.elements.length === 0} />
+      {rows.length > 0 && <FindingList rows={rows} />}
+    </section>
+  );
+}
+
+function EmptyState({
+  arrangement: { standing, shown, waived },
+  isEmptyDesign,
+}: {
+  readonly arrangement: Arrangement;
+  readonly isEmptyDesign: boolean;
+}) {
+  if (isEmptyDesign) return <EmptyPanel icon={BadgeCheck}>An empty design has nothing to complain about.</EmptyPanel>;
+  if (standing === 0) {
+    return (
+      <EmptyPanel icon={BadgeCheck}>
+        {waived === 0
+          ? 'No findings. Nothing is known that would lose data or service.'
+          : 'No findings stand. What is known to hurt has been waived.'}
+      </EmptyPanel>
+    );
+  }
+  if (shown > 0) return null;
+  return (
+    <div className="pb-3 text-center">
+      <EmptyPanel icon={ListFilter}>
+        {standing === 1 ? 'The filter hides the one finding.' : `The filter hides all ${standing} findings.`}
+      </EmptyPanel>
+      <Button onClick={clearFilter}>Clear filter</Button>
+    </div>
+  );
+}

@@ -1,0 +1,79 @@
+import type { Finding } from '../../../core/rules/rule.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import type { FixPlan } from '../../state/findings/planFix.ts';
+import { Button } from '../../ui/Button.tsx';
+import { ChangeItem } from '../../ui/ChangeItem.tsx';
+import { DialogActions } from '../../ui/DialogActions.tsx';
+import { SEVERITY } from '../../ui/severity.ts';
+import { testIds } from '../../ui/testIds.ts';
+import { applyFix } from './resolveFinding.ts';
+
+/** What a fix would change, before it is made: fields, elements, and the findings that go and come. */
+export function FixDialog({ plan, onClose }: { readonly plan: FixPlan; readonly onClose: () => void }) {
+  const { changes, gone, come } = plan;
+  return (
+    <Dialog title="What would change" onClose={onClose}>
+      <div data-test={testIds.fixPreview} className="flex flex-col gap-4">
+        <p className="text-sm">{plan.label}.</p>
+        <section>
+          <Heading>In the design</Heading>
+          {changes.length === 0 && <p className="text-sm text-muted">Nothing.</p>}
+          <ul className="flex flex-col gap-2">
+            {changes.map((change) => (
+              <ChangeItem key={change.elementId ?? ''} change={change} />
+            ))}
+          </ul>
+        </section>
+        <FindingNames title={gone.length === 1 ? '1 finding goes' : `${gone.length} findings go`} findings={gone} />
+        {come.length > 0 && (
+          <FindingNames
+            title={come.length === 1 ? '1 finding comes' : `${come.length} findings come`}
+            findings={come}
+          />
+        )}
+        {come.length === 0 && <p className="text-sm text-muted">No new finding comes of it.</p>}
+        <DialogActions>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button
+            look="accent"
+            data-autofocus
+            onClick={() => {
+              applyFix(plan);
+              onClose();
+            }}
+          >
+            Apply
+          </Button>
+        </DialogActions>
+      </div>
+    </Dialog>
+  );
+}
+
+const MAX_NAMES = 12;
+
+function FindingNames({ title, findings }: { readonly title: string; readonly findings: readonly Finding[] }) {
+  return (
+    <section>
+      <Heading>{title}</Heading>
+      <ul className="flex flex-col gap-1 text-sm">
+        {findings.slice(0, MAX_NAMES).map((finding, at) => {
+          const { icon: Icon, one, text } = SEVERITY[finding.severity];
+          return (
+            <li key={`${finding.ruleId} ${finding.elementId} ${at}`} className="flex items-start gap-2">
+              <Icon role="img" aria-label={one} size={14} className={`mt-0.5 shrink-0 ${text}`} />
+              <span className="min-w-0">
+                {finding.title} <span className="text-muted">· {finding.elementName || 'unnamed'}</span>
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+      {findings.length > MAX_NAMES && <p className="mt-1 text-sm text-muted">and {findings.length - MAX_NAMES} more</p>}
+    </section>
+  );
+}
+
+function Heading({ children }: { readonly children: string }) {
+  return <h3 className="mb-1 text-xs font-semibold text-muted">{children}</h3>;
+}

@@ -1,0 +1,64 @@
+import { unwaiveFinding, waiveFinding } from '../../../core/edits/waive.ts';
+import type { Finding } from '../../../core/rules/rule.ts';
+import { engine } from '../../../engine/engine.ts';
+import type { Arrangement, FindingGroup } from '../../state/findings/arrangeFindings.ts';
+import { activeEntries } from '../../state/findings/findingRows.ts';
+import { arrangementOf, goToRow, rowsOf, useFindingsView } from '../../state/findings/findingsView.ts';
+import { planFix, planFixes, type FixPlan } from '../../state/findings/planFix.ts';
+import { openDialog } from '../../state/shellState.ts';
+import { commit, currentDesign, notify } from '../../state/store.ts';
+import { testIds } from '../../ui/testIds.ts';
+import { toPastTense } from '../../ui/toPastTense.ts';
+
+/** Shows what the fix of a finding would change, or says why there is none. */
+export function previewFix(finding: Finding): void {
+  if (finding.waived !== undefined) notify('It is waived; take the waiver back to fix it.', 'bad');
+  else if (!finding.fix) notify(`Nothing mends this by itself. ${finding.remedy}`, 'bad');
+  else offer(planFix(currentDesign(), finding));
+}
+
+/** Shows what the fixes of a whole group would change. */
+export function previewFixes(group: FindingGroup): void {
+  offer(planFixes(currentDesign(), group));
+}
+
+/** Shows what the fixes of all findings in the list would change. */
+export function previewAllFixes({ groups }: Arrangement): void {
+  const entries = activeEntries({ groups });
+  offer(planFixes(currentDesign(), { title: 'all that can be fixed safely', entries }));
+}
+
+function offer(plan: FixPlan | undefined): void {
+  if (plan) openDialog({ name: 'fix', plan });
+  else notify('Nothing here can be fixed at once.', 'bad');
+}
+
+/** Makes a planned fix, as one undo step, and goes on to the next finding. */
+export function applyFix({ label, before, after }: FixPlan): void {
+  if (currentDesign() !== before) return;
+  goOn(() => commit(label, () => after));
+  // A design that is only shown here has refused it, and said why.
+  if (currentDesign() !== before) notify(toPastTense(label));
+}
+
+/** Accepts a finding for a reason, and goes on to the next. */
+export function waive(finding: Finding, reason: string): void {
+  goOn(() => commit(`Waive “${finding.title}” on ${finding.elementName}`, waiveFinding(finding, reason)));
+}
+
+/** Takes a waiver back. */
+export function removeWaiver(finding: Finding): void {
+  goOn(() => commit(`Take back the waiver on ${finding.elementName}`, unwaiveFinding(finding)));
+}
+
+/** Carries out what takes the current row away, and gives the focus to the finding that follows it, else to one before. */
+function goOn(act: () => void): void {
+  const view = useFindingsView.getState();
+  const keys = activeEntries(arrangementOf(engine.analyze(currentDesign()), view)).map(({ key }) => key);
+  const at = keys.indexOf(view.current ?? '');
+  act();
+  const left = new Set(rowsOf(engine.analyze(currentDesign()), view).map(({ key }) => key));
+  const next = [...keys.slice(at + 1), ...keys.slice(0, Math.max(at, 0)).reverse()].find((key) => left.has(key));
+  if (next !== undefined) goToRow(next, true);
+  else requestAnimationFrame(() => document.querySelector<HTMLElement>(`[data-test="${testIds.findings}"]`)?.focus());
+}

@@ -1,0 +1,16 @@
+import { HiddenFileInput } from '../../ui/HiddenFileInput.tsx';
+import { testIds } from '../../ui/testIds.ts';
+import { registerFileInput } from './filePicker.ts';
+import { openFileLazily } from './openFileLazily.ts';
+
+/** The box behind "Open a file". */
+export function FileInput() {
+  return (
+    <HiddenFileInput
+      box={registerFileInput}
+      label="Design or DOT file"
+      mark={testIds.fileInput}
+      onFile={openFileLazily}
+    />
+  );
+}

@@ -1,0 +1,69 @@
+import { useState } from 'react';
+import { engine } from '../../../engine/engine.ts';
+import type { ImportChoice } from '../../../import/draft.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { notify, replaceDesign } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+import { DialogActions } from '../../ui/DialogActions.tsx';
+import { formatTypes } from '../../ui/formatTypes.ts';
+import { ProblemList } from './ProblemList.tsx';
+
+/** Shows what an import understood and what it did not, before it replaces the design. */
+export function ImportDialog({
+  source,
+  choices,
+  onClose,
+}: {
+  readonly source: string;
+  readonly choices: readonly [ImportChoice, ...ImportChoice[]];
+  readonly onClose: () => void;
+}) {
+  const [chosen, setChosen] = useState(0);
+  const { draft } = choices[chosen] ?? choices[0];
+  return (
+    <Dialog title={`Import ${source}`} onClose={onClose}>
+      <div className="flex flex-col gap-3">
+        {choices.length > 1 && (
+          <fieldset className="flex flex-col text-sm">
+            <legend className="mb-1 font-semibold">Graphs to import</legend>
+            {choices.map(({ label }, at) => (
+              <label key={label} className="flex min-h-7 items-center gap-2 max-lg:min-h-9">
+                <input
+                  type="radio"
+                  name="graphs"
+                  className="size-4 shrink-0 accent-accent"
+                  checked={at === chosen}
+                  onChange={() => setChosen(at)}
+                />
+                <span className="min-w-0 break-words">{label}</span>
+              </label>
+            ))}
+          </fieldset>
+        )}
+        <p className="text-sm">
+          Recognised as “{draft.title}”: {formatTypes(draft.elements)}.
+        </p>
+        {draft.problems.length > 0 && (
+          <>
+            <h3 className="text-sm font-semibold">To be reviewed</h3>
+            <ProblemList problems={draft.problems} mild />
+          </>
+        )}
+        <p className="text-sm text-muted">The import replaces the open design. Undo brings it back.</p>
+        <DialogActions>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button
+            look="accent"
+            onClick={() => {
+              onClose();
+              replaceDesign(`Import ${source}`, engine.openDraft(draft));
+              notify(`${source} is imported.`);
+            }}
+          >
+            Replace the design
+          </Button>
+        </DialogActions>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,53 @@
+import { useId, useState } from 'react';
+import { create } from 'zustand';
+import { openText } from '../../commands/openText.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { Button } from '../../ui/Button.tsx';
+import { DialogActions } from '../../ui/DialogActions.tsx';
+import { BOX } from '../inspector/TextBox.tsx';
+
+/** What was pasted and could not be opened: it is there again, to be corrected. */
+const useRefused = create<{ readonly text: string }>(() => ({ text: '' }));
+
+async function openPasted(text: string): Promise<void> {
+  useRefused.setState({ text });
+  if ((await openText(text, 'the pasted text')) !== undefined) useRefused.setState({ text: '' });
+}
+
+/** Takes a DOT graph or a design as text. */
+export function PasteDialog({ onClose }: { readonly onClose: () => void }) {
+  const id = useId();
+  const [text, setText] = useState(() => useRefused.getState().text);
+  return (
+    <Dialog title="Paste DOT or a design" wide onClose={onClose}>
+      <form
+        className="flex flex-col gap-3"
+        onSubmit={(event) => {
+          event.preventDefault();
+          onClose();
+          void openPasted(text);
+        }}
+      >
+        <label htmlFor={id} className="text-sm text-muted">
+          A DOT graph is turned into servers, disks and replication as far as they are recognised; what is not is listed
+          before anything is replaced.
+        </label>
+        <textarea
+          id={id}
+          data-autofocus
+          spellCheck={false}
+          className={`${BOX} min-h-72 font-mono text-xs`}
+          placeholder="digraph { … }"
+          value={text}
+          onChange={(event) => setText(event.target.value)}
+        />
+        <DialogActions>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button type="submit" look="accent" disabled={text.trim() === ''}>
+            Open
+          </Button>
+        </DialogActions>
+      </form>
+    </Dialog>
+  );
+}

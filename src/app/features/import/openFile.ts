@@ -1,0 +1,28 @@
+import { decodeBlob } from '../../../platform/decodeFile.ts';
+import { saveRecent } from '../../../platform/persistence/recentFiles.ts';
+import { openText } from '../../commands/openText.ts';
+import { rememberFile } from '../../state/fileOnDisk.ts';
+import { openDialog } from '../../state/shellState.ts';
+import { currentDesign, useEditor } from '../../state/store.ts';
+
+/**
+ * Opens a file that the user chose or dropped; whatever is wrong with it is told, and the open design stays. A design
+ * file with a handle is saved into from then on, and is among the recent ones.
+ */
+export async function openFile(file: File, handle?: FileSystemFileHandle): Promise<void> {
+  const decoded = await decodeBlob(file);
+  if (!decoded.ok) {
+    openDialog({
+      name: 'problems',
+      title: `Cannot open ${file.name}`,
+      problems: [{ place: '', message: decoded.error }],
+    });
+    return;
+  }
+  const opened = await openText(decoded.value.text, file.name);
+  if (!handle || opened === undefined) return;
+  // Pictures carry designs too; saving into them would take the picture away.
+  const isDesignFile = opened === 'json' && decoded.value.encoding !== 'png';
+  if (isDesignFile) rememberFile(useEditor.getState().designId, { handle, design: currentDesign() });
+  await saveRecent(handle);
+}

@@ -1,0 +1,77 @@
+import { HeartPulse, Trash2, Zap } from 'lucide-react';
+import type { ElementBase } from '../../../core/model/element.ts';
+import type { Analysis } from '../../../engine/createEngine.ts';
+import { engine } from '../../../engine/engine.ts';
+import { applyAddition } from '../../commands/applyAddition.ts';
+import { deleteSelected } from '../../commands/deleteSelected.ts';
+import { isFailed, toggleFailure } from '../../state/scenario.ts';
+import { showTab } from '../../state/shellState.ts';
+import { currentDesign, useEditor } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+import { SEVERITY } from '../../ui/severity.ts';
+import { ElementForm } from './ElementForm.tsx';
+import { Relations } from './Relations.tsx';
+import { WaivedFindings } from './WaivedFindings.tsx';
+
+/** Everything about one element: its fields, findings, relations, and what can be done with it. */
+export function ElementPage({ element, analysis }: { readonly element: ElementBase; readonly analysis: Analysis }) {
+  const type = engine.catalog.get(element.type);
+  if (!type) return null;
+  const own = analysis.findings.filter((finding) => finding.elementId === element.id);
+  const findings = own.filter((finding) => finding.waived === undefined);
+  return (
+    <div className="flex flex-col gap-4">
+      <header>
+        <h2 className="text-sm font-semibold">{type.label}</h2>
+        <p className="text-xs text-muted">{type.summary}</p>
+      </header>
+      {findings.length > 0 && (
+        <ul className="flex flex-col gap-1" aria-label="Findings of this element">
+          {findings.map((finding) => {
+            const { icon: Icon, one, text, soft } = SEVERITY[finding.severity];
+            return (
+              <li key={`${finding.ruleId} ${finding.message}`}>
+                <button
+                  type="button"
+                  onClick={() => showTab('findings')}
+                  className={`flex w-full items-start gap-2 rounded-md px-2 py-1.5 text-left text-sm ${soft}`}
+                >
+                  <Icon role="img" aria-label={one} size={15} className={`mt-0.5 shrink-0 ${text}`} />
+                  <span>{finding.message}</span>
+                </button>
+              </li>
+            );
+          })}
+        </ul>
+      )}
+      <WaivedFindings findings={own.filter((finding) => finding.waived !== undefined)} />
+      <ElementForm element={element} type={type} index={analysis.index} />
+      <ElementActions element={element} canFail={type.canFail} />
+      <Relations element={element} index={analysis.index} />
+    </div>
+  );
+}
+
+/** What can be done with an element: what its kind offers, let it fail, delete it. */
+function ElementActions({ element, canFail }: { readonly element: ElementBase; readonly canFail: boolean }) {
+  const broken = useEditor((state) => isFailed(state.events, element.id));
+  const actions = engine.actions(currentDesign(), element.id);
+  return (
+    <section aria-label="Actions" className="flex flex-wrap gap-1.5 border-t border-line pt-3">
+      {actions.map((action) => (
+        <Button key={action.id} onClick={() => applyAddition({ ok: true, label: action.label, edit: action.edit })}>
+          {action.label}
+        </Button>
+      ))}
+      {canFail && (
+        <Button onClick={() => toggleFailure(element.id)}>
+          {broken ? <HeartPulse aria-hidden="true" size={14} /> : <Zap aria-hidden="true" size={14} />}
+          {broken ? 'Recover' : 'Fail'}
+        </Button>
+      )}
+      <Button look="danger" onClick={deleteSelected}>
+        <Trash2 aria-hidden="true" size={14} /> Delete
+      </Button>
+    </section>
+  );
+}

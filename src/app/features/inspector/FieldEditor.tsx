@@ -1,0 +1,203 @@
+import type { FieldMetadata } from '../../../core/model/field.ts';
+import { fieldShape, isOptional } from '../../../core/model/fieldShape.ts';
+import { fieldValue } from '../../../core/model/fieldValue.ts';
+import { readNumber, type DecimalSeparator } from '../../../core/model/readNumber.ts';
+import type { ReferenceSpec } from '../../../core/model/reference.ts';
+import { parseSize, printSize } from '../../../core/model/size.ts';
+import { normalizeValue } from '../../../core/model/valueFormat.ts';
+import { fail, succeed, type Result } from '../../../core/result.ts';
+import { referenceTargets } from '../../state/referenceTargets.ts';
+import type { EditedField } from './editedField.ts';
+import { RowsField } from './RowsField.tsx';
+import { TargetOptions } from './TargetOptions.tsx';
+import { BOX, TextBox } from './TextBox.tsx';
+import { validate } from './validate.ts';
+
+const BINARY = { base: 1024, units: ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'] } as const;
+const DECIMAL = { base: 1000, units: ['B', 'kB', 'MB', 'GB', 'TB', 'PB'] } as const;
+
+/**
+ * What stands beside a size as `printSize` writes it: "≈ 1.65 TB" beside "1.5 TiB", "≈ 1.82 TiB" beside "2 TB". Disks are sold by
+ * the one and formatted by the other. Undefined where both say the same.
+ */
+export function formatInOtherUnits(bytes: number, mark: DecimalSeparator): string | undefined {
+  const { base, units } = printSize(bytes).endsWith('iB') ? DECIMAL : BINARY;
+  if (bytes < base) return undefined;
+  const power = units.findLastIndex((_, at) => bytes >= base ** at);
+  const amount = bytes / base ** power;
+  const said = amount < 100 ? Number(amount.toPrecision(3)) : Math.round(amount);
+  return `${said === amount ? '=' : '≈'} ${String(said).replace('.', mark)} ${units[power]}`;
+}
+
+/** The value of a select in which several elements with different values are edited; no field ever has it. */
+const MIXED = '\u0000';
+
+/** Says so in the select; it cannot be chosen. */
+function MixedOption({ placeholder }: { readonly placeholder: string | undefined }) {
+  if (placeholder === undefined) return null;
+  return (
+    <option value={MIXED} disabled hidden>
+      {placeholder}
+    </option>
+  );
+}
+
+const MARK = decimalSeparator();
+
+/** The editor that fits the field's schema. */
+export function FieldEditor(field: EditedField) {
+  const shape = fieldShape(field.schema);
+  switch (shape?.kind) {
+    case 'choice':
+      return <SelectField {...field} options={shape.options} />;
+    case 'reference':
+      return <ReferenceField {...field} spec={shape.spec} />;
+    case 'reference list':
+      return <ReferenceListField {...field} spec={shape.spec} />;
+    case 'rows':
+      return <RowsField {...field} columns={shape.columns} editor={FieldEditor} />;
+    case 'switch':
+      return (
+        // Without words, which stand beside the field: a finger needs more than the box.
+        <label className="inline-flex min-h-7 items-center">
+          <input
+            id={field.id}
+            type="checkbox"
+            aria-label={field.note?.label}
+            checked={field.value === true}
+            onChange={(event) => field.store(event.target.checked, false)}
+          />
+        </label>
+      );
+    case 'number':
+    case 'text':
+    case 'text list':
+      return <TypedBox {...field} kind={shape.kind} />;
+    case undefined:
+      return <span className="text-muted">{JSON.stringify(field.value)}</span>;
+  }
+}
+
+function TypedBox({ kind, ...field }: EditedField & { readonly kind: 'number' | 'text' | 'text list' }) {
+  const unit = field.note?.unit;
+  const element = field.index.get(field.selfId);
+  const normalize = (text: string): string =>
+    element ? normalizeValue(text, field.note?.format, { element, index: field.index }).text : text;
+  const read = (text: string): Result<unknown, string> => {
+    if (text.trim() === '' && isOptional(field.schema)) return succeed(undefined);
+    if (kind === 'text') return succeed(normalize(text));
+    if (kind === 'text list') return succeed((text.match(/[^\s,]+/g) ?? []).map(normalize));
+    if (unit === 'bytes') return parseSize(text, MARK);
+    const number = readNumber(text, MARK);
+    return !number.ok || Number.isInteger(number.value) ? number : fail('A whole number is wanted.');
+  };
+  const accept = (text: string): Result<string, string> => {
+    const raw = read(text);
+    if (!raw.ok) return raw;
+    const valid = validate(field.schema, raw.value, (limit) => written(limit, unit));
+    if (!valid.ok) return valid;
+    field.store(valid.value, true);
+    return succeed(written(valid.value, unit));
+  };
+  return (
+    <TextBox
+      id={field.id}
+      stored={written(field.value, unit)}
+      placeholder={field.placeholder}
+      accept={accept}
+      describedBy={field.describedBy}
+      suffix={unit === 'bytes' ? undefined : unit}
+      understood={
+        unit === 'bytes' && typeof field.value === 'number' ? formatInOtherUnits(field.value, MARK) : undefined
+      }
+      problem={field.problem}
+      numeric={kind === 'number' && unit !== 'bytes'}
+    />
+  );
+}
+
+function written(value: unknown, unit: FieldMetadata['unit']): string {
+  if (typeof value === 'number') return unit === 'bytes' ? printSize(value, MARK) : String(value);
+  if (Array.isArray(value)) return value.join(', ');
+  return typeof value === 'string' ? value : '';
+}
+
+/** A choice of few words. */
+function SelectField({ options, ...field }: EditedField & { readonly options: readonly string[] }) {
+  return (
+    <select
+      id={field.id}
+      className={BOX}
+      value={field.placeholder !== undefined ? MIXED : typeof field.value === 'string' ? field.value : ''}
+      aria-describedby={field.describedBy}
+      onChange={(event) => field.store(event.target.value || undefined, false)}
+    >
+      <MixedOption placeholder={field.placeholder} />
+      {isOptional(field.schema) && <option value="">{field.note?.unset ?? 'not set'}</option>}
+      {options.map((option) => (
+        <option key={option} value={option}>
+          {field.note?.options?.[option] ?? option}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** A choice among the elements that the reference may point at. */
+function ReferenceField({ spec, ...field }: EditedField & { readonly spec: ReferenceSpec }) {
+  return (
+    <select
+      id={field.id}
+      className={BOX}
+      value={field.placeholder !== undefined ? MIXED : typeof field.value === 'string' ? field.value : ''}
+      aria-describedby={field.describedBy}
+      onChange={(event) => field.store(event.target.value || undefined, false)}
+    >
+      <MixedOption placeholder={field.placeholder} />
+      {isOptional(field.schema) && <option value="">none</option>}
+      <TargetOptions targets={referenceTargets(field.index, spec, field.selfId)} />
+    </select>
+  );
+}
+
+/** A list of check boxes; the order of the chosen is kept, new ones go to the end. */
+function ReferenceListField({ spec, ...field }: EditedField & { readonly spec: ReferenceSpec }) {
+  const chosen = Array.isArray(field.value) ? (field.value as readonly string[]) : [];
+  const self = field.index.get(field.selfId);
+  const other = self && field.note?.exceptIn !== undefined ? fieldValue(self, field.note.exceptIn) : undefined;
+  const targets = referenceTargets(field.index, spec, field.selfId).filter(
+    ({ id }) => id !== other || chosen.includes(id),
+  );
+  if (targets.length === 0) return <p className="py-1 text-sm text-muted">There is nothing to choose yet.</p>;
+  return (
+    <div
+      id={field.id}
+      role="group"
+      aria-label={field.note?.label}
+      aria-describedby={field.describedBy}
+      className="max-h-44 overflow-y-auto rounded-md border border-line px-2 py-1"
+    >
+      {targets.map((target) => (
+        <label key={target.id} className="flex min-h-6.5 items-center gap-2 py-0.5 text-sm max-lg:min-h-9">
+          <input
+            type="checkbox"
+            checked={chosen.includes(target.id)}
+            onChange={(event) =>
+              field.store(
+                event.target.checked ? [...chosen, target.id] : chosen.filter((id) => id !== target.id),
+                false,
+              )
+            }
+          />
+          <span className="min-w-0 truncate">{target.label}</span>
+        </label>
+      ))}
+    </div>
+  );
+}
+
+/** What parts the fraction of a number in a locale; default that of the browser. */
+export function decimalSeparator(locale?: string): DecimalSeparator {
+  // Digits are those of the page's own texts, whatever the locale.
+  return new Intl.NumberFormat(locale, { numberingSystem: 'latn' }).format(0.5).includes(',') ? ',' : '.';
+}

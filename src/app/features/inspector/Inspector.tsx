@@ -1,0 +1,27 @@
+import { useLayoutEffect, useRef } from 'react';
+import { useEditor } from '../../state/store.ts';
+import { useAnalysis } from '../../state/useAnalysis.ts';
+import { testIds } from '../../ui/testIds.ts';
+import { DesignSettings } from './DesignSettings.tsx';
+import { ElementPage } from './ElementPage.tsx';
+import { MultiSelection } from './MultiSelection.tsx';
+
+/** Shows what is selected: the design itself, one element, or several. */
+export function Inspector() {
+  const analysis = useAnalysis();
+  const selection = useEditor((state) => state.selection);
+  const elements = selection.flatMap((id) => analysis.index.get(id) ?? []);
+  const [only] = elements;
+  const page = useRef<HTMLDivElement>(null);
+  // Another element begins with its name, however far down the one before was read.
+  useLayoutEffect(() => {
+    page.current?.closest('[role="tabpanel"]')?.scrollTo(0, 0);
+  }, [only?.id]);
+  return (
+    <div ref={page} data-test={testIds.inspector} className="@container max-w-4xl p-3">
+      {only === undefined && <DesignSettings design={analysis.design} />}
+      {only !== undefined && elements.length === 1 && <ElementPage key={only.id} element={only} analysis={analysis} />}
+      {elements.length > 1 && <MultiSelection elements={elements} index={analysis.index} />}
+    </div>
+  );
+}

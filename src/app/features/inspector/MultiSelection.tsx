@@ -1,0 +1,58 @@
+import { Copy, Trash2 } from 'lucide-react';
+import { useDeferredValue } from 'react';
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { ElementBase } from '../../../core/model/element.ts';
+import { engine } from '../../../engine/engine.ts';
+import { duplicateSelected } from '../../commands/copyElements.ts';
+import { deleteSelected } from '../../commands/deleteSelected.ts';
+import { qualifiedName } from '../../state/referenceTargets.ts';
+import { select } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+import { SharedForm } from './SharedForm.tsx';
+
+/** What several selected elements have in common: fields, and that they can be deleted, or narrowed down to one. */
+export function MultiSelection({
+  elements,
+  index,
+}: {
+  readonly elements: readonly ElementBase[];
+  readonly index: DesignIndex;
+}) {
+  // A marquee adds many in a row, and goes first.
+  const type = engine.catalog.get(elements[0]?.type ?? '');
+  const isOneType = elements.every((element) => element.type === type?.type);
+  const listed = useDeferredValue(elements);
+  return (
+    <div className="flex flex-col gap-3">
+      <h2 className="text-sm font-semibold">{elements.length} elements selected</h2>
+      <ul className="flex max-h-56 flex-col overflow-y-auto">
+        {listed.map((element) => (
+          <li key={element.id}>
+            <button
+              type="button"
+              onClick={() => select([element.id])}
+              className="flex min-h-7 w-full items-center gap-2 rounded px-1 py-0.5 text-left text-sm hover:bg-hover max-lg:min-h-9"
+            >
+              <span className="min-w-0 truncate">{qualifiedName(index, element)}</span>
+              <span className="ml-auto shrink-0 text-xs text-faint">{engine.catalog.get(element.type)?.label}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      <div className="flex gap-1.5">
+        <Button look="danger" onClick={deleteSelected}>
+          <Trash2 aria-hidden="true" size={14} /> Delete {elements.length}
+        </Button>
+        <Button onClick={duplicateSelected}>
+          <Copy aria-hidden="true" size={14} /> Duplicate
+        </Button>
+        <Button onClick={() => select([])}>Select none</Button>
+      </div>
+      {type && isOneType ? (
+        <SharedForm key={type.type} elements={elements} type={type} index={index} />
+      ) : (
+        <p className="text-xs text-muted">Elements of one type can be edited together.</p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,59 @@
+import type { Edit } from '../../../core/edits/edit.ts';
+import { baseOfStep } from '../../../core/edits/history.ts';
+import type { ElementBase, ElementId } from '../../../core/model/element.ts';
+import { fieldValue } from '../../../core/model/fieldValue.ts';
+import { formatNames } from '../../../core/rules/formatNames.ts';
+import { engine } from '../../../engine/engine.ts';
+import { commit, currentDesign, notify, useEditor } from '../../state/store.ts';
+import { toPastTense } from '../../ui/toPastTense.ts';
+
+/** Milliseconds after a letter in which more of them may come. */
+const TYPING = 800;
+
+let telling: ReturnType<typeof setTimeout> | undefined;
+
+/** Puts a value into a field as one undo step; says what was changed besides, once nothing more is typed, or why it is refused. */
+export function storeField(elementId: ElementId, field: string, value: unknown, coalesceKey: string | undefined): void {
+  const before = baseOfStep(useEditor.getState().history, coalesceKey);
+  const verdict = engine.fieldVerdict(currentDesign(), elementId, field, value);
+  clearTimeout(telling);
+  if (!verdict.ok) return notify(verdict.why, 'bad');
+  commit(verdict.label, verdict.edit, coalesceKey);
+  const after = currentDesign();
+  const tell = (): void => {
+    const others = Object.values(after.elements).filter(
+      (element) => element.id !== elementId && isChanged(before.elements[element.id], element),
+    );
+    if (others.length > 0 && currentDesign() === after)
+      notify(`${toPastTense(verdict.label)} Changed besides: ${formatNames(others)}.`);
+  };
+  if (coalesceKey === undefined) tell();
+  else telling = setTimeout(tell, TYPING);
+}
+
+/** True for what is another than before, save for its name: names that follow are seen where they stand. */
+function isChanged(before: ElementBase | undefined, after: ElementBase): boolean {
+  if (before === after) return false;
+  const fields = new Set([...Object.keys(before ?? {}), ...Object.keys(after)]);
+  fields.delete('name');
+  return before === undefined || [...fields].some((field) => fieldValue(before, field) !== fieldValue(after, field));
+}
+
+/** Puts a value into the same field of several elements as one undo step; one that refuses it keeps all as they are. */
+export function storeFieldOfAll(
+  ids: readonly ElementId[],
+  { field, label, value }: { readonly field: string; readonly label: string; readonly value: unknown },
+  coalesceKey: string | undefined,
+): void {
+  const before = currentDesign();
+  for (const id of ids) {
+    const verdict = engine.fieldVerdict(before, id, field, value);
+    if (!verdict.ok) return notify(`${before.elements[id]?.name ?? id}: ${verdict.why}`, 'bad');
+  }
+  const edit: Edit = (design, newId) =>
+    ids.reduce((current, id) => {
+      const verdict = engine.fieldVerdict(current, id, field, value);
+      return verdict.ok ? verdict.edit(current, newId) : current;
+    }, design);
+  commit(`Set ${label} of ${ids.length} elements`, edit, coalesceKey);
+}

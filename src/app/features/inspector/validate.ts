@@ -1,0 +1,19 @@
+import { fail, succeed, type Result } from '../../../core/result.ts';
+import type { z } from '../../../core/schema.ts';
+
+/** Checks a value against its field schema; the error is a sentence for the person who typed it. `say` writes its limits. */
+export function validate(
+  schema: z.ZodType,
+  value: unknown,
+  say: (limit: number) => string = String,
+): Result<unknown, string> {
+  const read = schema.safeParse(value);
+  const issue = read.error?.issues[0];
+  return issue ? fail(sentenceOf(issue, say)) : succeed(read.data);
+}
+
+function sentenceOf(issue: z.core.$ZodIssue, say: (limit: number) => string): string {
+  if (issue.code === 'too_small' && issue.origin !== 'string') return `At least ${say(Number(issue.minimum))}.`;
+  if (issue.code === 'too_big' && issue.origin !== 'string') return `At most ${say(Number(issue.maximum))}.`;
+  return `${issue.message}.`;
+}

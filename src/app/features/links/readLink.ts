@@ -1,0 +1,18 @@
+import type { Design } from '../../../core/model/design.ts';
+import type { LoadProblem } from '../../../core/model/integrity.ts';
+import { fail, succeed, type Result } from '../../../core/result.ts';
+import { engine } from '../../../engine/engine.ts';
+import { MAX_LINKED_ELEMENTS, readDesignLink } from '../../../formats/link/designLink.ts';
+import { readDesignInput } from '../../../import/readInput.ts';
+
+/** The design of a link, whole and checked as one from a file would be, or what is wrong with it. */
+export function readLink(fragment: string): Result<Design, readonly LoadProblem[]> {
+  const text = readDesignLink(fragment);
+  if (!text.ok) return fail([{ place: '', message: text.error.message }]);
+  const read = readDesignInput(text.value, engine.load, 'A link can hold only a design.');
+  if (!read.ok) return read;
+  const count = Object.keys(read.value.design.elements).length;
+  if (count <= MAX_LINKED_ELEMENTS) return succeed(read.value.design);
+  const message = `The link holds ${count} elements; ${MAX_LINKED_ELEMENTS} is the most that is opened from a link. Ask for the design as a file instead.`;
+  return fail([{ place: '', message }]);
+}

@@ -1,0 +1,164 @@
+import { ListTree } from 'lucide-react';
+import { useCallback, useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
+import type { ElementId } from '../../../core/model/element.ts';
+import { engine } from '../../../engine/engine.ts';
+import { rowElement } from '../../commands/focusRow.ts';
+import { ancestorRowsOf, outlineRows, type OutlineRow } from '../../commands/outlineRows.ts';
+import { openMenu } from '../../state/elementUi.ts';
+import { select, useEditor } from '../../state/store.ts';
+import { activeTool } from '../../state/tool.ts';
+import { useAnalysis } from '../../state/useAnalysis.ts';
+import { chunksOf } from '../../ui/chunksOf.ts';
+import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
+import { RowChunk } from '../../ui/RowChunk.tsx';
+import { outlineTestId } from '../../ui/testIds.ts';
+import { useLongPress } from '../../ui/useLongPress.ts';
+import { handleOutlineKey } from './handleOutlineKey.ts';
+import { OutlineRowView } from './OutlineRowView.tsx';
+
+/** Designs up to this many elements are shown unfolded. */
+const UNFOLDED_UP_TO = 200;
+
+/** Which rows are open: those that were never touched follow the size of the design. */
+function useOpenRows(elementCount: number): {
+  isOpen(id: ElementId): boolean;
+  setOpen(ids: readonly ElementId[], open: boolean): void;
+} {
+  const [touched, setTouched] = useState<ReadonlyMap<ElementId, boolean>>(new Map());
+  const byDefault = elementCount <= UNFOLDED_UP_TO;
+  return {
+    isOpen: (id) => touched.get(id) ?? byDefault,
+    setOpen: (ids, open) => setTouched((known) => new Map([...known, ...ids.map((id) => [id, open] as const)])),
+  };
+}
+
+/** Rows that are drawn together, where there are more: those far outside the view are not on the page. */
+const CHUNK = 100;
+
+/** Pixels. */
+const ROW_HEIGHT = 28;
+
+/** The design as a tree: a complete editor for the keyboard and for screen readers, and a table of contents for all. */
+export function Outline() {
+  const analysis = useAnalysis();
+  const selection = useEditor((state) => state.selection);
+  const { isOpen, setOpen } = useOpenRows(analysis.index.elements.length);
+  const [selectedId] = selection;
+  const toReveal = selectedId === undefined ? [] : ancestorRowsOf(analysis.index, selectedId);
+  const rows = outlineRows(analysis.index, engine.canvas(analysis.design), isOpen);
+  const stopId = rows.find((row) => row.element.id === selectedId)?.element.id ?? rows[0]?.element.id;
+  useRevealed(selectedId, toReveal, setOpen);
+  // Keys that add to what is selected go on from the one that came last.
+  const lastId = selection.at(-1);
+  const area = useRef<HTMLDivElement>(null);
+  const scroller = useRef<HTMLElement>(null);
+  useLongPress(area, openHeld);
+  const latest = useRef({ rows, setOpen });
+  useEffect(() => {
+    latest.current = { rows, setOpen };
+  });
+  // The same functions for ever: a selection draws two rows anew, not thousands.
+  const onToggle = useCallback((row: OutlineRow) => latest.current.setOpen([row.element.id], row.isOpen !== true), []);
+  const onKey = useCallback((event: KeyboardEvent<HTMLElement>) => handleOutlineKey(event, latest.current), []);
+  const onPick = useCallback((event: MouseEvent, row: OutlineRow) => pick(event, row, latest.current.rows), []);
+  return (
+    <div
+      ref={(element) => {
+        area.current = element;
+        scroller.current = element?.parentElement ?? null;
+      }}
+      className="flex flex-col p-2.5"
+    >
+      <h2 className="px-1.5 pb-1 text-xs font-semibold text-muted">Outline</h2>
+      {rows.length === 0 && <EmptyPanel icon={ListTree}>What you add is listed here.</EmptyPanel>}
+      {rows.length > 0 && (
+        <div
+          role="tree"
+          aria-label="Elements of the design"
+          aria-multiselectable="true"
+          tabIndex={-1}
+          className="select-none"
+        >
+          {chunksOf(rows, CHUNK).map((chunk, at) => (
+            <RowChunk
+              key={at}
+              scroller={scroller}
+              heights={chunk.map(() => ROW_HEIGHT)}
+              isAlways={rows.length <= CHUNK || chunk.some(({ element: { id } }) => id === stopId || id === lastId)}
+            >
+              {() =>
+                chunk.map((row) => (
+                  <OutlineRowView
+                    key={row.element.id}
+                    row={row}
+                    analysis={analysis}
+                    isSelected={selection.includes(row.element.id)}
+                    isTabStop={row.element.id === stopId}
+                    onToggle={onToggle}
+                    onKey={onKey}
+                    onPick={onPick}
+                    onMenu={openMenuOf}
+                  />
+                ))
+              }
+            </RowChunk>
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function openMenuOf(event: MouseEvent, { element: { id } }: OutlineRow): void {
+  event.preventDefault();
+  // At once: a menu that loses the focus closes.
+  rowElement(id)?.focus();
+  openMenu({ elementId: id, x: event.clientX, y: event.clientY }, useEditor.getState().selection);
+}
+
+/** What is selected elsewhere is unfolded and scrolled into view here. */
+function useRevealed(
+  id: string | undefined,
+  ancestors: readonly string[],
+  setOpen: (ids: readonly string[], open: boolean) => void,
+): void {
+  const key = ancestors.join(' ');
+  useEffect(() => {
+    if (key !== '') setOpen(key.split(' '), true);
+    const frame = requestAnimationFrame(() => {
+      if (id !== undefined)
+        document.querySelector(`[data-test="${outlineTestId(id)}"]`)?.scrollIntoView({ block: 'nearest' });
+    });
+    return () => cancelAnimationFrame(frame);
+    // Only a new selection unfolds; the rows that the user folds afterwards stay folded.
+    // eslint-disable-next-line react/exhaustive-deps
+  }, [id]);
+}
+
+/** Click selects; Ctrl, or the tool for several, adds or removes; Shift selects everything from the first selected row to here. */
+function pick(event: MouseEvent, row: OutlineRow, rows: readonly OutlineRow[]): void {
+  const { selection } = useEditor.getState();
+  const { id } = row.element;
+  if (event.ctrlKey || event.metaKey || activeTool() === 'several') {
+    select(selection.includes(id) ? selection.filter((other) => other !== id) : [...selection, id]);
+    return;
+  }
+  const order = rows.map((other) => other.element.id);
+  const from = order.indexOf(selection[0] ?? '');
+  if (!event.shiftKey || from === -1) {
+    select([id]);
+    return;
+  }
+  const to = order.indexOf(id);
+  const range = order.slice(Math.min(from, to), Math.max(from, to) + 1);
+  select(from <= to ? range : range.reverse());
+}
+
+/** The menu of the row under a resting finger. */
+function openHeld(target: Element, at: { readonly x: number; readonly y: number }): void {
+  const row = target.closest<HTMLElement>('[role="treeitem"]');
+  const elementId = row?.dataset['element'];
+  // What is chosen from the menu happens in the row.
+  row?.focus();
+  if (elementId) openMenu({ elementId, ...at }, useEditor.getState().selection);
+}

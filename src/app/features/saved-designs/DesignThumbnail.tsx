@@ -1,0 +1,55 @@
+import { useMemo } from 'react';
+import type { Design } from '../../../core/model/design.ts';
+import { engine } from '../../../engine/engine.ts';
+import { Arrow, Disk, Server } from '../../ui/schematic.tsx';
+import { MACHINE_WIDTH, sketchDesign, type SketchedMachine } from './sketchDesign.ts';
+
+const HALF = MACHINE_WIDTH / 2;
+const MARGIN = 10;
+/** The picture of a template is as large: two servers are no larger here than there. */
+const LEAST = { width: 140, height: 70 };
+
+/** A small picture of a design in the manner of the templates: its machines, their data, and who may write to it. */
+export function DesignThumbnail({ design }: { readonly design: Design }) {
+  const sketch = useMemo(() => sketchDesign(engine.drawSmall(design)), [design]);
+  const { machines, copies, uses } = sketch;
+  const byId = new Map(machines.map((machine) => [machine.id, machine]));
+  const diskPlaces = new Map(machines.flatMap(({ x, disks }) => disks.map(({ id, y }) => [id, { x: x + HALF, y }])));
+  const [width, height] = [Math.max(sketch.width, LEAST.width), Math.max(sketch.height, LEAST.height)];
+  const [left, top] = [(sketch.width - width) / 2 - MARGIN, (sketch.height - height) / 2 - MARGIN];
+  return (
+    <svg
+      viewBox={`${left} ${top} ${width + 2 * MARGIN} ${height + 2 * MARGIN}`}
+      aria-hidden="true"
+      className="block aspect-video w-full"
+    >
+      {uses.map(({ fromId, toId }) => {
+        const [from, to] = [byId.get(fromId), byId.get(toId)];
+        return (
+          from && to && <path key={`${fromId} ${toId}`} d={lineBetween(from, to)} className="stroke-line-strong" />
+        );
+      })}
+      {machines.map(({ id, x, y, height: high, disks }) => (
+        <g key={id}>
+          <Server x={x} y={y} height={high} active={disks.some(({ state }) => state === 'writable')} />
+          {disks.map((disk) => (
+            <Disk key={disk.id} x={x + HALF} y={disk.y} state={disk.state} />
+          ))}
+        </g>
+      ))}
+      {copies.map(({ fromId, toId, both }) => {
+        const [from, to] = [diskPlaces.get(fromId), diskPlaces.get(toId)];
+        if (!from || !to || from.x === to.x) return null;
+        const side = Math.sign(to.x - from.x) * (HALF - 2);
+        return <Arrow key={`${fromId} ${toId}`} from={[from.x + side, from.y]} to={[to.x - side, to.y]} both={both} />;
+      })}
+    </svg>
+  );
+}
+
+/** From the foot of the one to the head of the other; side by side from middle to middle. */
+function lineBetween(from: SketchedMachine, to: SketchedMachine): string {
+  const isBelow = to.y >= from.y + from.height;
+  const start = isBelow ? from.y + from.height : from.y + from.height / 2;
+  return `M${from.x + HALF} ${start}L${to.x + HALF} ${isBelow ? to.y : to.y + to.height / 2}`;
+}

@@ -1,0 +1,12 @@
+import { useEffect } from 'react';
+import { lazyWithPreload } from '../../components/lazyWithPreload.tsx';
+import { checkSavedDesigns, useHasSavedDesigns } from '../../state/hasSavedDesigns.ts';
+
+const SavedDesigns = lazyWithPreload(() => import('./SavedDesigns.tsx').then((module) => module.SavedDesigns));
+
+/** The designs in this browser, if there are any. */
+export function LazySavedDesigns() {
+  const isAny = useHasSavedDesigns((state) => state.isAny);
+  useEffect(() => void checkSavedDesigns(), []);
+  return isAny ? <SavedDesigns /> : null;
+}

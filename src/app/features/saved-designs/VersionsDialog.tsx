@@ -1,0 +1,82 @@
+import { HardDrive, History, RotateCcw } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { Design } from '../../../core/model/design.ts';
+import { printDesign } from '../../../core/model/printDesign.ts';
+import { listVersions, MAX_VERSIONS, type SavedVersion } from '../../../platform/persistence/versions.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { saveNow } from '../../state/saving.ts';
+import { commit, currentDesign, notify, useEditor } from '../../state/store.ts';
+import { saveVersion } from '../../state/versions.ts';
+import { Button } from '../../ui/Button.tsx';
+import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
+import { formatDateTime } from './formatDateTime.ts';
+import { formatRelativeTime } from './formatRelativeTime.ts';
+import { VersionPreview } from './VersionPreview.tsx';
+
+/** Earlier versions of the design on the screen: choose one, look at it, and bring it back. */
+export function VersionsDialog({ onClose }: { readonly onClose: () => void }) {
+  const designId = useEditor((state) => state.designId);
+  const readOnly = useEditor((state) => state.readOnly);
+  const [versions, setVersions] = useState<readonly SavedVersion[] | 'loading' | 'failed'>('loading');
+  const [chosenAt, choose] = useState<number>();
+  useEffect(() => {
+    saveNow()
+      .then(() => listVersions(designId))
+      .then(setVersions)
+      .catch(() => setVersions('failed'));
+  }, [designId]);
+  const chosen = Array.isArray(versions) ? (versions.find(({ at }) => at === chosenAt) ?? versions[0]) : undefined;
+  return (
+    <Dialog title="Earlier versions" wide isSteady onClose={onClose}>
+      {versions === 'loading' && <EmptyPanel icon={History}>The versions are being read.</EmptyPanel>}
+      {versions === 'failed' && <EmptyPanel icon={HardDrive}>The storage of this browser cannot be read.</EmptyPanel>}
+      {Array.isArray(versions) && !chosen && (
+        <EmptyPanel icon={History}>
+          There is none yet. While you work, a version is kept each minute; the last {MAX_VERSIONS} stay.
+        </EmptyPanel>
+      )}
+      {Array.isArray(versions) && chosen && (
+        <div className="grid gap-4 sm:grid-cols-[15rem_minmax(0,1fr)]">
+          <ul aria-label="Versions" className="flex max-h-[60vh] flex-col gap-0.5 overflow-y-auto max-sm:max-h-48">
+            {versions.map((version: SavedVersion) => (
+              <li key={version.at}>
+                <button
+                  type="button"
+                  aria-pressed={version === chosen}
+                  onClick={() => choose(version.at)}
+                  className="w-full rounded-md px-2.5 py-1.5 text-left text-sm hover:bg-hover focus-visible:-outline-offset-2 aria-pressed:bg-accent-soft"
+                >
+                  <span className="block font-medium">{formatRelativeTime(version.at)}</span>
+                  <span className="block truncate text-xs text-muted">{version.label}</span>
+                </button>
+              </li>
+            ))}
+          </ul>
+          <VersionPreview version={chosen}>
+            {(design, differs) => (
+              <Button
+                look="accent"
+                disabled={readOnly !== false || !differs}
+                onClick={() => {
+                  onClose();
+                  void restoreVersion(design, formatDateTime(chosen.at));
+                }}
+              >
+                <RotateCcw aria-hidden="true" size={14} /> Restore this version
+              </Button>
+            )}
+          </VersionPreview>
+        </div>
+      )}
+    </Dialog>
+  );
+}
+
+/** Brings a version back as one undo step; the design as it stands becomes a version itself. */
+async function restoreVersion(design: Design, when: string): Promise<void> {
+  const { designId, history } = useEditor.getState();
+  const label = history.past.at(-1)?.label ?? 'Before a version was restored';
+  await saveVersion(designId, { text: printDesign(currentDesign()), at: Date.now(), label }, 'at once');
+  commit(`Restore the version of ${when}`, () => design);
+  if (currentDesign() === design) notify(`The version of ${when} is back. Undo returns to where you were.`);
+}

@@ -1,0 +1,84 @@
+import { shownTitle } from '../../../core/model/design.ts';
+import type { LoadProblem } from '../../../core/model/integrity.ts';
+import { printDesign } from '../../../core/model/printDesign.ts';
+import { engine } from '../../../engine/engine.ts';
+import { MAX_FILE_BYTES } from '../../../import/limits.ts';
+import { decodeBlob } from '../../../platform/decodeFile.ts';
+import { downloadFile } from '../../../platform/files.ts';
+import { newId } from '../../../platform/newId.ts';
+import { listSaved, writeSaved } from '../../../platform/persistence/savedStore.ts';
+import { addVersion, listVersions } from '../../../platform/persistence/versions.ts';
+import { refreshDesignList } from '../../state/designList.ts';
+import { pendingWrites } from '../../state/pendingWrites.ts';
+import { saveNow } from '../../state/saving.ts';
+import { openDialog } from '../../state/shellState.ts';
+import { notify } from '../../state/store.ts';
+import { printBackup, readBackup, type BackupEntry } from './backupFile.ts';
+
+/** Downloads all designs of this browser, with their earlier versions, as one file. */
+export async function backUpEverything(): Promise<void> {
+  try {
+    await saveNow();
+    const kept = (await listSaved()).flatMap(({ found }) => (found.state === 'kept' ? found.design : []));
+    const newer = [...pendingWrites].map(([id, design]) => ({
+      id,
+      title: shownTitle(design),
+      text: printDesign(design),
+      at: Date.now(),
+    }));
+    const all = [...newer, ...kept.filter(({ id }) => !pendingWrites.has(id))];
+    const designs = await Promise.all(
+      all.map(async ({ id, title, text, at }) => ({ title, text, at, versions: await listVersions(id) })),
+    );
+    const file = printBackup(designs, MAX_FILE_BYTES);
+    if (file === undefined) {
+      notify('The designs are too large for one file. Save them one by one.', 'bad');
+      return;
+    }
+    const name = `quorate-backup-${new Date().toISOString().slice(0, 10)}.json`;
+    downloadFile(name, file, 'application/json');
+    notify(`${name} is saved: ${countOf(designs.length)}.`);
+  } catch {
+    notify('The storage of this browser cannot be read.', 'bad');
+  }
+}
+
+/** Adds the designs of a backup to those that are kept; nothing that is kept is overwritten. */
+export async function restoreBackup(file: File): Promise<void> {
+  const refuse = (problems: readonly LoadProblem[]): void =>
+    openDialog({ name: 'problems', title: `Cannot restore ${file.name}`, problems });
+  const decoded = await decodeBlob(file);
+  const read = decoded.ok ? readBackup(decoded.value.text) : decoded;
+  if (!read.ok) {
+    refuse([{ place: '', message: read.error }]);
+    return;
+  }
+  try {
+    await saveNow();
+    const here = new Set((await listSaved()).flatMap(({ found }) => (found.state === 'kept' ? found.design.text : [])));
+    const wanted = read.value.filter((design) => !here.has(design.text));
+    const broken = wanted.filter((design) => !engine.load(design.text).ok);
+    const good = wanted.filter((design) => !broken.includes(design));
+    for (const design of good) await addDesign(design);
+    await refreshDesignList();
+    notify(`Restored: ${countOf(good.length)}. Already here: ${read.value.length - wanted.length}.`);
+    if (broken.length > 0) {
+      refuse(broken.map(({ title }) => ({ place: title, message: 'This design is damaged and was left out.' })));
+    }
+  } catch {
+    notify('The storage of this browser refused some of it. Make room and restore the file again.', 'bad');
+  }
+}
+
+async function addDesign({ title, text, at, versions }: BackupEntry): Promise<void> {
+  const id = newId('design');
+  // A file may come from a clock that is ahead.
+  const now = Date.now();
+  await writeSaved({ id, title, text, at: Math.min(at, now) }, 0);
+  // The oldest first, as they came about.
+  for (const version of versions.toReversed()) await addVersion(id, { ...version, at: Math.min(version.at, now) }, 0);
+}
+
+function countOf(designs: number): string {
+  return designs === 1 ? '1 design' : `${designs} designs`;
+}

@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest';
+import { engine } from '../../../engine/engine.ts';
+import { sketchDesign, type DesignSketch } from './sketchDesign.ts';
+
+function sketchOf(templateId: string): DesignSketch {
+  const design = engine.fromTemplate(templateId);
+  if (!design) throw new Error(`There is no template ${templateId}.`);
+  return sketchDesign(engine.draw(engine.analyze(design)));
+}
+
+describe('the small picture of a design', () => {
+  it('sets two servers side by side, with the data that each may write', () => {
+    const { machines, copies } = sketchOf('drbd-cross-link');
+    expect(machines.map(({ disks }) => disks.map(({ state }) => state))).toEqual([
+      ['writable', 'standby'],
+      ['standby', 'writable'],
+    ]);
+    expect(new Set(machines.map(({ y }) => y)).size).toBe(1);
+    expect(copies).toHaveLength(2);
+  });
+
+  it.each(['san', 'nas', 'glusterfs'])('sets what serves the others below them: %s', (templateId) => {
+    const { machines, uses } = sketchOf(templateId);
+    const yOf = new Map(machines.map(({ id, y }) => [id, y]));
+    expect(uses.length).toBeGreaterThanOrEqual(2);
+    for (const { fromId, toId } of uses) expect(yOf.get(toId)).toBeGreaterThan(yOf.get(fromId) ?? Infinity);
+  });
+});

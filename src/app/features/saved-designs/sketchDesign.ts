@@ -1,0 +1,106 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import type { Diagram, DrawnArrow } from '../../../diagram/model/diagram.ts';
+import type { DiskState } from '../../ui/schematic.tsx';
+
+/** A machine of a small picture, with the data that it holds; both in the units of the picture. */
+export interface SketchedMachine {
+  readonly id: ElementId;
+  readonly x: number;
+  readonly y: number;
+  readonly height: number;
+  readonly disks: readonly { readonly id: ElementId; readonly y: number; readonly state: DiskState }[];
+}
+
+/** What a small picture of a design shows: machines side by side, and below them those that serve the others. */
+export interface DesignSketch {
+  readonly width: number;
+  readonly height: number;
+  readonly machines: readonly SketchedMachine[];
+  /** Replication from disk to disk. */
+  readonly copies: readonly { readonly fromId: ElementId; readonly toId: ElementId; readonly both: boolean }[];
+  /** Which machine uses the storage of which. */
+  readonly uses: readonly { readonly fromId: ElementId; readonly toId: ElementId }[];
+}
+
+export const MACHINE_WIDTH = 40;
+const DISK_PITCH = 28;
+const MAX_DISKS = 4;
+const MAX_IN_ROW = 8;
+const ROW_GAP = 26;
+
+/** Reduces the figure of a design to what tells it from others at the size of a stamp. */
+export function sketchDesign({ groups, boxes, arrows, status }: Diagram): DesignSketch {
+  const machineIds = groups
+    .filter(({ shape }) => ['server', 'array', 'filer'].includes(shape))
+    .map((one) => one.elementId);
+  const ownerOf = new Map(boxes.map(({ elementId, parentId }) => [elementId, parentId]));
+  const machineOf = (id: ElementId): ElementId | undefined =>
+    [id, ownerOf.get(id)].find((one) => one !== undefined && machineIds.includes(one));
+  const uses = usesBetween(arrows, machineOf);
+  const serving = new Set(uses.map(({ toId }) => toId));
+  const rows = [machineIds.filter((id) => !serving.has(id)), machineIds.filter((id) => serving.has(id))].flatMap(
+    inRows,
+  );
+  const width = Math.max(...rows.map(rowWidth), MACHINE_WIDTH);
+  let y = 0;
+  const machines = rows.flatMap((row) => {
+    const top = y;
+    const placed = row.map((id, at) => {
+      const disks = boxes
+        // What belongs to a layer may be hidden, and is not what the design is about.
+        .filter(({ parentId, shape, layer }) => parentId === id && layer === undefined && isStorage(shape))
+        .slice(0, MAX_DISKS)
+        .map(({ elementId }, place) => ({
+          id: elementId,
+          y: top + 27 + place * DISK_PITCH,
+          state: status.get(elementId)?.access === 'none' ? ('standby' as const) : ('writable' as const),
+        }));
+      const x = (width - rowWidth(row)) / 2 + at * (MACHINE_WIDTH + gapOf(row));
+      return { id, x, y: top, height: disks.length === 0 ? 24 : 16 + disks.length * DISK_PITCH, disks };
+    });
+    y += Math.max(...placed.map(({ height }) => height)) + ROW_GAP;
+    return placed;
+  });
+  const drawn = new Set(machines.flatMap(({ disks }) => disks.map(({ id }) => id)));
+  const copies = arrows
+    .filter(({ meaning, from, to }) => meaning === 'replication' && drawn.has(from) && drawn.has(to))
+    .map(({ from, to, heads }) => ({ fromId: from, toId: to, both: heads === 'both' }));
+  return { width, height: Math.max(y - ROW_GAP, 24), machines, copies, uses };
+}
+
+function isStorage(shape: string): boolean {
+  return ['disk', 'lun', 'export'].includes(shape);
+}
+
+/** Machines that use others, directly or through a switch, each pair once. */
+function usesBetween(
+  arrows: readonly DrawnArrow[],
+  machineOf: (id: ElementId) => ElementId | undefined,
+): DesignSketch['uses'] {
+  const lines = arrows.filter(({ meaning }) => meaning !== 'replication');
+  const pairs = lines.flatMap(({ from, to }) => {
+    const fromId = machineOf(from);
+    if (fromId === undefined) return [];
+    const ends = machineOf(to) === undefined ? lines.filter((next) => next.from === to).map((next) => next.to) : [to];
+    return ends.flatMap((end) => {
+      const toId = machineOf(end);
+      return toId === undefined || toId === fromId ? [] : [{ fromId, toId }];
+    });
+  });
+  return [...new Map(pairs.map((pair) => [`${pair.fromId} ${pair.toId}`, pair])).values()];
+}
+
+function inRows(ids: readonly ElementId[]): ElementId[][] {
+  const count = Math.ceil(ids.length / MAX_IN_ROW);
+  const length = Math.ceil(ids.length / Math.max(count, 1));
+  return Array.from({ length: count }, (_, row) => ids.slice(row * length, (row + 1) * length));
+}
+
+/** Two have room for a long arrow between them, as in the pictures of the templates. */
+function gapOf(row: readonly ElementId[]): number {
+  return row.length === 2 ? 44 : 26;
+}
+
+function rowWidth(row: readonly ElementId[]): number {
+  return row.length * MACHINE_WIDTH + Math.max(row.length - 1, 0) * gapOf(row);
+}

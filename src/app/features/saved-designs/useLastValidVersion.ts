@@ -1,0 +1,27 @@
+import { useEffect, useState } from 'react';
+import type { Design } from '../../../core/model/design.ts';
+import { engine } from '../../../engine/engine.ts';
+import { listVersions } from '../../../platform/persistence/versions.ts';
+
+interface WholeVersion {
+  readonly design: Design;
+  /** When it was kept, in milliseconds since 1970. */
+  readonly at: number;
+}
+
+/** The newest version of a kept design that can be opened; undefined until it is found, and where there is none. */
+export function useLastValidVersion(id: string): WholeVersion | undefined {
+  const [version, setVersion] = useState<WholeVersion>();
+  useEffect(() => {
+    findLastWhole(id).then(setVersion, () => undefined);
+  }, [id]);
+  return version;
+}
+
+async function findLastWhole(id: string): Promise<WholeVersion | undefined> {
+  for (const { text, at } of await listVersions(id)) {
+    const loaded = engine.load(text);
+    if (loaded.ok) return { design: loaded.value, at };
+  }
+  return undefined;
+}

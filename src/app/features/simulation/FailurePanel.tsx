@@ -1,0 +1,63 @@
+import { RotateCcw, ShieldCheck, Zap } from 'lucide-react';
+import { useState } from 'react';
+import type { ElementBase } from '../../../core/model/element.ts';
+import { engine } from '../../../engine/engine.ts';
+import { targetsOf } from '../../state/referenceTargets.ts';
+import { isFailed, toggleFailure } from '../../state/scenario.ts';
+import { setScenario, useEditor } from '../../state/store.ts';
+import { useAnalysis } from '../../state/useAnalysis.ts';
+import { Button } from '../../ui/Button.tsx';
+import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
+import { testIds } from '../../ui/testIds.ts';
+import { TargetOptions } from '../inspector/TargetOptions.tsx';
+import { BOX } from '../inspector/TextBox.tsx';
+import { ScenarioList } from './ScenarioList.tsx';
+
+/** Lets elements fail one after the other, and tells what happens then and why. */
+export function FailurePanel() {
+  const { index, simulation, events } = useAnalysis();
+  const selection = useEditor((state) => state.selection);
+  const [picked, setPicked] = useState<string>();
+  const failable = index.elements.filter((element) => engine.catalog.get(element.type)?.canFail);
+  const has = (id: string | undefined): boolean => failable.some((element) => element.id === id);
+  const chosen = [
+    picked,
+    selection[0],
+    failable.find((element) => element.type === 'server')?.id,
+    failable[0]?.id,
+  ].find(has);
+  if (chosen === undefined) {
+    return <EmptyPanel icon={Zap}>Nothing here can fail yet. Add a server first.</EmptyPanel>;
+  }
+  const isServer = ({ type }: ElementBase): boolean => type === 'server';
+  // What is let fail most often comes first.
+  const targets = targetsOf(index, [...failable.filter(isServer), ...failable.filter((element) => !isServer(element))]);
+  const broken = isFailed(events, chosen);
+  return (
+    <div data-test={testIds.failure} className="flex flex-col gap-3 p-3">
+      <div className="flex items-center gap-1.5">
+        <select
+          aria-label="Element that fails"
+          className={`${BOX} flex-1`}
+          value={chosen}
+          onChange={(event) => setPicked(event.target.value)}
+        >
+          <TargetOptions targets={targets} />
+        </select>
+        <Button look={broken ? 'plain' : 'accent'} onClick={() => toggleFailure(chosen)}>
+          <Zap aria-hidden="true" size={14} />
+          {broken ? 'Recover' : 'Fail'}
+        </Button>
+        <Button look="quiet" disabled={events.length === 0} onClick={() => setScenario([])}>
+          <RotateCcw aria-hidden="true" size={14} /> Reset
+        </Button>
+      </div>
+      {events.length === 0 && (
+        <EmptyPanel icon={ShieldCheck}>
+          All is well. Let something fail, and see which server takes over, what stops, and why.
+        </EmptyPanel>
+      )}
+      <ScenarioList index={index} simulation={simulation} events={events} />
+    </div>
+  );
+}

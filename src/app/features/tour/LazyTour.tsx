@@ -1,0 +1,12 @@
+import { lazyWithPreload } from '../../components/lazyWithPreload.tsx';
+import { useEditor } from '../../state/store.ts';
+import { useTour } from './tour.ts';
+
+const Tour = lazyWithPreload(() => import('./Tour.tsx').then((module) => module.Tour));
+
+/** The tour, fetched when somebody takes it. */
+export function LazyTour() {
+  const step = useTour((state) => state.step);
+  const isEmpty = useEditor((state) => Object.keys(state.history.present.elements).length === 0);
+  return step === undefined || isEmpty ? null : <Tour at={step} />;
+}

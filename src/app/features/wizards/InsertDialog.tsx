@@ -1,0 +1,101 @@
+import { useId, useRef, useState, type FormEvent } from 'react';
+import { wizards } from '../../../templates/wizards/index.ts';
+import type { WizardRequest } from '../../../templates/wizards/wizard.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { Button } from '../../ui/Button.tsx';
+import { DialogActions } from '../../ui/DialogActions.tsx';
+import { testIds } from '../../ui/testIds.ts';
+import { insertWizard } from './insertWizard.ts';
+import { usePreview } from './usePreview.ts';
+import { parameterId, WizardFields } from './WizardFields.tsx';
+import { WizardPreview } from './WizardPreview.tsx';
+
+/** Puts a deployment made to measure into the open design, after a look at what it adds. */
+export function InsertDialog({ onClose }: { readonly onClose: () => void }) {
+  const [wanted, want] = useState<WizardRequest>({ wizard: wizards[0], values: {} });
+  const preview = usePreview(wanted);
+  const form = useRef<HTMLFormElement>(null);
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    const wrong = [...(form.current?.querySelectorAll<HTMLElement>('[aria-invalid="true"]') ?? [])];
+    // What the preview blames may have been mended a moment ago: that is judged anew.
+    const blamed = preview.ok ? undefined : parameterId(wanted.wizard, preview.parameter ?? '');
+    const unread = wrong.find(({ id }) => id !== blamed);
+    if (unread) unread.focus();
+    else if (insertWizard(wanted)) onClose();
+    else wrong[0]?.focus();
+  };
+  return (
+    <Dialog title="Insert into this design" wide isSteady onClose={onClose}>
+      <form ref={form} onSubmit={submit} data-test={testIds.insert} className="@container flex flex-col gap-4">
+        <div className="grid gap-4 @xl:grid-cols-[15rem_minmax(0,1fr)]">
+          <fieldset className="flex flex-col gap-1">
+            <legend className="sr-only">What to insert</legend>
+            {wizards.map((each) => (
+              <WizardChoice
+                key={each.id}
+                title={each.title}
+                summary={each.summary}
+                isChosen={each === wanted.wizard}
+                onChoose={() => want({ wizard: each, values: {} })}
+              />
+            ))}
+          </fieldset>
+          <WizardFields
+            key={wanted.wizard.id}
+            wanted={wanted}
+            preview={preview}
+            onChoose={(name, value) => want(({ wizard, values }) => ({ wizard, values: { ...values, [name]: value } }))}
+          />
+        </div>
+        <WizardPreview preview={preview} />
+        <DialogActions>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button type="submit" look="accent">
+            Insert
+          </Button>
+        </DialogActions>
+      </form>
+    </Dialog>
+  );
+}
+
+function WizardChoice({
+  title,
+  summary,
+  isChosen,
+  onChoose,
+}: {
+  readonly title: string;
+  readonly summary: string;
+  readonly isChosen: boolean;
+  readonly onChoose: () => void;
+}) {
+  const id = useId();
+  return (
+    <label
+      htmlFor={id}
+      className="relative cursor-pointer rounded-lg border border-line px-3 py-2 hover:bg-hover has-checked:border-accent has-checked:bg-accent-soft has-focus-visible:outline-2 has-focus-visible:outline-accent"
+    >
+      <input
+        id={id}
+        type="radio"
+        name="stamp"
+        checked={isChosen}
+        onChange={onChoose}
+        aria-labelledby={`${id}-title`}
+        aria-describedby={`${id}-summary`}
+        {...(isChosen ? { 'data-autofocus': true } : {})}
+        className="sr-only"
+      />
+      <span className="block">
+        <span id={`${id}-title`} className="block text-sm font-semibold">
+          {title}
+        </span>
+        <span id={`${id}-summary`} className="block text-xs text-muted">
+          {summary}
+        </span>
+      </span>
+    </label>
+  );
+}

@@ -1,0 +1,41 @@
+import { useDeferredValue, useMemo } from 'react';
+import type { Design } from '../../../core/model/design.ts';
+import { diffFindings } from '../../../core/rules/diffFindings.ts';
+import { engine } from '../../../engine/engine.ts';
+import { newId } from '../../../platform/newId.ts';
+import { wizardVerdict, type WizardRequest } from '../../../templates/wizards/wizard.ts';
+import { countFindings } from '../../state/findings/countFindings.ts';
+import { useEditor } from '../../state/store.ts';
+import { formatTypes } from '../../ui/formatTypes.ts';
+import { SEVERITIES, SEVERITY } from '../../ui/severity.ts';
+
+/** What a stamp would make of the open design, in words; or why it cannot be put in, and which parameter is to blame. */
+export type Preview =
+  | { readonly ok: true; readonly text: string; readonly findings: string }
+  | { readonly ok: false; readonly text: string; readonly parameter: string | undefined };
+
+/** Tries the stamp on the open design; while somebody types, the answer may be about what stood there before. */
+export function usePreview(wanted: WizardRequest): Preview {
+  const design = useEditor((state) => state.history.present);
+  const latest = useDeferredValue(wanted);
+  return useMemo(() => previewOf(design, latest), [design, latest]);
+}
+
+function previewOf(design: Design, wanted: WizardRequest): Preview {
+  const verdict = wizardVerdict(engine, design, wanted);
+  if (!verdict.ok) return { ok: false, text: verdict.why, parameter: verdict.parameter };
+  const after = verdict.edit(design, newId);
+  const added = engine.analyze(after).index.elements.filter(({ id }) => !Object.hasOwn(design.elements, id));
+  const { come } = diffFindings(engine.analyze(design).findings, engine.analyze(after).findings);
+  const counts = countFindings(come);
+  const words = SEVERITIES.flatMap((severity) => {
+    const { one, many } = SEVERITY[severity];
+    const count = counts[severity];
+    return count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
+  });
+  return {
+    ok: true,
+    text: `Adds ${formatTypes(added)}.`,
+    findings: words.length === 0 ? 'No new finding comes of it.' : `What comes of it: ${words.join(', ')}.`,
+  };
+}

@@ -1,9 +1,0 @@
-import type { ElementId } from '../../core/model/element.ts';
-import { currentDesign } from '../store/store.ts';
-
-/** The row above one that has gone whose element is left, or else the first such row; '' if there is none. */
-export function survivorBefore(id: ElementId, ids: readonly ElementId[]): ElementId {
-  const { elements } = currentDesign();
-  const isLeft = (other: ElementId): boolean => elements[other] !== undefined;
-  return ids.slice(0, ids.indexOf(id)).findLast(isLeft) ?? ids.find(isLeft) ?? '';
-}

@@ -1,0 +1,23 @@
+import { lazyWithPreload } from '../components/lazyWithPreload.tsx';
+import { Canvas } from '../features/canvas/LazyCanvas.tsx';
+import { Skeleton } from '../ui/Skeleton.tsx';
+import { preloadShortcutDialogs } from './Dialogs.tsx';
+
+/** Where a design is worked on: everything but the start page and the frame around it. */
+export const Editor = lazyWithPreload(
+  async () => {
+    const [{ Editor: editor }] = await Promise.all([import('./Editor.tsx'), preloadShortcutDialogs()]);
+    return editor;
+  },
+  <Skeleton label="The workbench is being loaded" />,
+);
+
+/** Fetches what comes after the start page, so that it is there when it is wanted. */
+export async function preloadEditor(): Promise<void> {
+  await Promise.all([Editor.fetch(), Canvas.fetch(), prepareLayout()]);
+}
+
+async function prepareLayout(): Promise<void> {
+  const { layoutService } = await import('../../platform/layout/layoutService.ts');
+  layoutService.prepare();
+}

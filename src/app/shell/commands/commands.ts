@@ -1,0 +1,29 @@
+import type { Command } from '../../commands/command.ts';
+import { elementCommands } from '../../commands/elementCommands.ts';
+import { setScenario } from '../../state/store.ts';
+import { addCommands, editCommands } from './editCommands.ts';
+import { pageCommands } from './pageCommands.ts';
+import { viewCommands } from './viewCommands.ts';
+
+const FAILURE: readonly Command[] = [
+  { id: 'heal', group: 'Failure', label: 'End the failure scenario', keys: [], run: () => setScenario([]) },
+];
+
+/** What can be done with the design on the screen, with keys that are listened for everywhere. */
+export const designCommands: readonly Command[] = [...editCommands, ...addCommands, ...viewCommands, ...FAILURE];
+
+const GROUPS: readonly Command['group'][] = [
+  'Edit',
+  'Selected element',
+  'File',
+  'Add',
+  'Start from',
+  'View',
+  'Failure',
+  'Help',
+];
+
+/** All commands, in the order in which they are listed. */
+export const commands: readonly Command[] = GROUPS.flatMap((group) =>
+  [...pageCommands, ...designCommands, ...elementCommands].filter((command) => command.group === group),
+);

@@ -1,0 +1,100 @@
+import { engine } from '../../../engine/engine.ts';
+import { applyAddition } from '../../commands/applyAddition.ts';
+import { copyToClipboard, pasteFromClipboard } from '../../commands/clipboardCommands.ts';
+import type { Command } from '../../commands/command.ts';
+import { duplicateSelected } from '../../commands/copyElements.ts';
+import { deleteCommand } from '../../commands/elementCommands.ts';
+import { focusNewElement, placeOf } from '../../commands/focusNewElement.ts';
+import { useDiagramOptions } from '../../features/export/diagramOptions.ts';
+import { defaultDropTarget } from '../../features/palette/defaultDropTarget.ts';
+import { currentDesign, select, useEditor } from '../../state/store.ts';
+
+/** What is done with the selected elements, and with all. */
+export const editCommands: readonly Command[] = [
+  {
+    id: 'cut',
+    group: 'Edit',
+    label: 'Cut',
+    takesAway: true,
+    keys: ['Ctrl+X'],
+    byBrowser: true,
+    run: () => void copyToClipboard('cut'),
+  },
+  {
+    id: 'copy',
+    group: 'Edit',
+    label: 'Copy',
+    keys: ['Ctrl+C'],
+    byBrowser: true,
+    run: () => void copyToClipboard('copied'),
+  },
+  {
+    id: 'copy-png',
+    group: 'Edit',
+    label: 'Copy the figure as PNG',
+    words: 'picture clipboard image',
+    keys: ['Alt+Shift+C'],
+    run: () => void copyPng(),
+  },
+  {
+    id: 'paste-elements',
+    group: 'Edit',
+    label: 'Paste',
+    words: 'clipboard elements DOT design',
+    keys: ['Ctrl+V'],
+    byBrowser: true,
+    run: () => void pasteFromClipboard(),
+  },
+  {
+    id: 'duplicate',
+    group: 'Edit',
+    label: 'Duplicate',
+    words: 'replicate server again copy',
+    keys: ['Ctrl+D'],
+    run: duplicateSelected,
+  },
+  deleteCommand,
+  {
+    id: 'select-all',
+    group: 'Edit',
+    label: 'Select all',
+    keys: ['Ctrl+A'],
+    run: () => select(Object.keys(currentDesign().elements)),
+  },
+  {
+    id: 'select-links',
+    group: 'Edit',
+    label: 'Select all links',
+    words: 'lines replication mounts',
+    keys: ['Ctrl+Shift+E'],
+    run: () => select([...new Set(engine.canvas(currentDesign()).links.map((link) => link.elementId))]),
+  },
+  { id: 'select-none', group: 'Edit', label: 'Select none', keys: ['Escape', 'Ctrl+Shift+A'], run: () => select([]) },
+];
+
+/** What is added most often has a letter on the canvas. */
+const ADD_KEYS: Readonly<Record<string, readonly string[]>> = { server: ['S'], 'disk-data': ['D'] };
+
+/** The items of the palette; each goes to the best place, as with a click there. */
+export const addCommands: readonly Command[] = engine.palette.map((item) => ({
+  id: `add-${item.id}`,
+  group: 'Add',
+  label: `Add ${item.label}`,
+  words: `${item.section} ${item.hint}`,
+  keys: ADD_KEYS[item.id] ?? [],
+  keysWork: 'outside lists',
+  run: () => add(item.id),
+}));
+
+function add(itemId: string): void {
+  const place = placeOf(document.activeElement);
+  const isAdded = applyAddition(defaultDropTarget(currentDesign(), itemId, useEditor.getState().selection));
+  if (isAdded) focusNewElement(undefined, place);
+}
+
+/** Fetches what paints pictures, and copies the figure as it would be exported. */
+async function copyPng(): Promise<void> {
+  const { history, events } = useEditor.getState();
+  const { copyDiagram } = await import('../../features/export/copyDiagram.ts');
+  await copyDiagram(engine.analyze(history.present, events), useDiagramOptions.getState());
+}

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { matchWords, rankEntry } from './findEntries.ts';
+
+test('the beginning of a text fits better than its middle, and scattered words fit least', () => {
+  const fits = ['data', 'disk', 'alice data'].map((search) => matchWords('Data Disk (alice)', search));
+  expect(fits).toEqual([1, 0.8, 0.5]);
+});
+
+test('letters that are merely scattered do not fit', () => {
+  expect(matchWords('DRBD, single-primary', 'big')).toBe(0);
+});
+
+test('what takes elements away is found by how its words begin, not by what is in them', () => {
+  const fits = (search: string): boolean => rankEntry(['Delete selection', 'Del'], search, true) > 0;
+  expect(['del', 'selection', 'delete sel', 'sel del'].filter(fits)).toHaveLength(4);
+  expect(['let', 'election', 'delete let'].filter(fits)).toEqual([]);
+});
+
+test('what is called so comes before what is merely found by the word', () => {
+  const found = rankEntry(['Insert a deployment…', '', 'template stamp add DRBD cluster'], 'drbd');
+  expect(rankEntry(['Add DRBD resource', ''], 'drbd')).toBeGreaterThan(found);
+  expect(found).toBeGreaterThan(0);
+});
+
+test('an element with exactly the searched name comes before an action that begins with it', () => {
+  const action = rankEntry(['Kolab on its own address', ''], 'kolab');
+  expect(rankEntry(['Kolab (cluster)', 'Service', 'Kolab'], ' kolab')).toBeGreaterThan(action);
+  expect(action).toBeGreaterThan(0);
+});

@@ -1,0 +1,36 @@
+import { createRef } from 'react';
+import type { PanelImperativeHandle } from 'react-resizable-panels';
+import type { Command } from '../../commands/command.ts';
+import { notify } from '../../state/store.ts';
+
+/** Each pane that has a divider beside it; only the pane itself can change its size. */
+export const panes = {
+  paletteWidth: createRef<PanelImperativeHandle>(),
+  figureWidth: createRef<PanelImperativeHandle>(),
+  figureHeight: createRef<PanelImperativeHandle>(),
+};
+
+/** Pixels by which a command moves a divider. */
+const STEP = 80;
+
+const WORDS: readonly (readonly [keyof typeof panes, larger: string, smaller: string])[] = [
+  ['paletteWidth', 'Wider palette', 'Narrower palette'],
+  ['figureWidth', 'Wider figure', 'Narrower figure'],
+  ['figureHeight', 'Taller figure', 'Lower figure'],
+];
+
+/** The way to move the dividers for those who cannot drag them. */
+export const paneCommands: readonly Command[] = WORDS.flatMap(([pane, larger, smaller]) => [
+  resizeCommand(larger, pane, STEP),
+  resizeCommand(smaller, pane, -STEP),
+]);
+
+function resizeCommand(label: string, pane: keyof typeof panes, by: number): Command {
+  const run = (): void => {
+    const panel = panes[pane].current;
+    if (panel) panel.resize(panel.getSize().inPixels + by);
+    else notify('On a screen as narrow as this one the parts have no dividers.', 'bad');
+  };
+  const id = label.toLowerCase().replace(' ', '-');
+  return { id, group: 'View', label, words: 'column pane divider size resize', keys: [], run };
+}

@@ -1,0 +1,63 @@
+import { useEffect } from 'react';
+import type { Command } from '../../commands/command.ts';
+import { findCommand } from '../../commands/findCommand.ts';
+import { openDialog, useShell } from '../../state/shellState.ts';
+import { notify } from '../../state/store.ts';
+import { isOnElements } from '../../ui/isOnElements.ts';
+import { isDialogOpen, isTyping } from '../../ui/isTyping.ts';
+
+/** Listens for the keys of these commands; silent in text boxes, menus and dialogs, and where a part took the key itself. */
+export function useShortcuts(commands: readonly Command[]): void {
+  useEffect(() => {
+    const listen = (event: KeyboardEvent): void => runCommand(commands, event);
+    addEventListener('keydown', listen);
+    return () => removeEventListener('keydown', listen);
+  }, [commands]);
+}
+
+/** Letters there are keys of their own, or lead to what begins with them. */
+const LISTS = '[role="list"], [role="tablist"], [role="toolbar"], [role="tree"]';
+
+function runCommand(commands: readonly Command[], event: KeyboardEvent): void {
+  if (event.defaultPrevented || event.isComposing || isDialogOpen()) return;
+  if (useShell.getState().dialog) {
+    typeAhead(event);
+    return;
+  }
+  const command = findCommand(commands, event);
+  if (!command || !isFree(command, event)) return;
+  const isOver = event.repeat && command.isHeld !== true;
+  if (command.byBrowser === true && !isOver) return;
+  event.preventDefault();
+  if (isOver) return;
+  if (isPlaceOf(command, event.target)) command.run();
+  else notify(`“${command.label}” has no key here: press ${command.keys[0]} on the canvas or the figure.`, 'bad');
+}
+
+/** A dialog that is still being fetched has the keys already: what is typed is kept for the list of commands, up to Enter. */
+function typeAhead(event: KeyboardEvent): void {
+  const { dialog } = useShell.getState();
+  if (dialog?.name !== 'commands' || dialog.isEntered || event.ctrlKey || event.metaKey || event.altKey) return;
+  const isEntered = event.key === 'Enter';
+  if (!isEntered && event.key.length !== 1) return;
+  event.preventDefault();
+  openDialog({ ...dialog, ...(isEntered ? { isEntered } : { typed: `${dialog.typed ?? ''}${event.key}` }) });
+}
+
+function isFree(command: Command, { target, key, ctrlKey, metaKey }: KeyboardEvent): boolean {
+  if (!(target instanceof Element)) return true;
+  if (target.closest('[role="menu"], [role="listbox"]')) return false;
+  const isLetter = key.length === 1 && !ctrlKey && !metaKey;
+  if (!isTyping(target)) return true;
+  return !isLetter && (command.whileTyping === 'live' ? isLive(target) : command.whileTyping === true);
+}
+
+/** True in fields whose value is stored with each letter or choice. */
+function isLive(target: Element): boolean {
+  return target.closest('[data-live], select') !== null;
+}
+
+function isPlaceOf({ keysWork }: Command, target: EventTarget | null): boolean {
+  if (keysWork === undefined || isOnElements(target)) return true;
+  return keysWork === 'outside lists' && target instanceof Element && target.closest(LISTS) === null;
+}

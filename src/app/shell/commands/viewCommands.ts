@@ -1,0 +1,178 @@
+import { describeView, NAMED_VIEWS, VIEW_NAMES } from '../../../diagram/model/namedViews.ts';
+import type { Command } from '../../commands/command.ts';
+import { showView } from '../../commands/showView.ts';
+import { stepFinding } from '../../commands/stepFinding.ts';
+import { toggleFullScreen } from '../../features/diagram/fullScreen.ts';
+import { openDialog, showTab, type DetailTab } from '../../state/shellState.ts';
+import { useEditor } from '../../state/store.ts';
+import { setTool } from '../../state/tool.ts';
+import { activeView, diagramView } from '../../ui/imageView.ts';
+import { testIds } from '../../ui/testIds.ts';
+import { showDiagram, toggleDiagram } from './diagramPanel.ts';
+import { paneCommands } from './paneCommands.ts';
+
+const TABS: readonly (readonly [DetailTab, string])[] = [
+  ['inspector', 'Inspector'],
+  ['findings', 'Findings'],
+  ['failure', 'Failure'],
+  ['dot', 'DOT'],
+  ['files', 'Files'],
+];
+
+/** What is shown, and how. */
+export const viewCommands: readonly Command[] = [
+  {
+    id: 'next-finding',
+    group: 'View',
+    label: 'Next finding',
+    keys: ['F8'],
+    whileTyping: true,
+    isHeld: true,
+    run: () => stepFinding(1),
+  },
+  {
+    id: 'previous-finding',
+    group: 'View',
+    label: 'Previous finding',
+    keys: ['Shift+F8'],
+    whileTyping: true,
+    isHeld: true,
+    run: () => stepFinding(-1),
+  },
+  ...TABS.map(([tab, word]): Command => ({
+    id: `tab-${tab}`,
+    group: 'View',
+    label: `Show ${word}`,
+    ...(tab === 'files' ? { words: 'bundle configuration zip' } : {}),
+    keys: [],
+    run: () => goToTab(tab),
+  })),
+  {
+    id: 'words',
+    group: 'View',
+    label: 'The topology in words…',
+    words: 'describe text narrative sentences screen reader',
+    keys: [],
+    run: () => openDialog({ name: 'words' }),
+  },
+  {
+    id: 'inspect',
+    group: 'View',
+    label: 'Fields of the selected element',
+    words: 'properties inspector edit',
+    keys: ['Alt+Enter'],
+    run: inspectSelected,
+  },
+  { id: 'zoom-in', group: 'View', label: 'Zoom in', keys: ['+'], isHeld: true, run: () => activeView()?.zoomIn() },
+  { id: 'zoom-out', group: 'View', label: 'Zoom out', keys: ['-'], isHeld: true, run: () => activeView()?.zoomOut() },
+  {
+    id: 'zoom-actual',
+    group: 'View',
+    label: 'Zoom to 100 %',
+    keys: ['0'],
+    run: () => activeView()?.zoomToActualSize(),
+  },
+  {
+    id: 'fit-all',
+    group: 'View',
+    label: 'Fit all into the view',
+    words: 'canvas figure whole',
+    keys: ['1', 'Shift+1', 'Ctrl+Shift+H'],
+    run: () => activeView()?.fitAll(),
+  },
+  {
+    id: 'fit-selection',
+    group: 'View',
+    label: 'Fit the selection into the view',
+    words: 'canvas figure',
+    keys: ['2', 'Shift+2'],
+    run: () => activeView()?.fit(useEditor.getState().selection),
+  },
+  {
+    id: 'fit-figure',
+    group: 'View',
+    label: 'Fit the figure',
+    words: 'whole diagram zoom',
+    keys: [],
+    run: () => diagramView()?.fitAll(),
+  },
+  {
+    id: 'tool-hand',
+    group: 'View',
+    label: 'Hand: dragging moves the view',
+    words: 'pan tool',
+    keys: ['H'],
+    run: () => setTool('hand'),
+  },
+  {
+    id: 'tool-several',
+    group: 'View',
+    label: 'Select several: each click or tap adds',
+    words: 'multiple marquee tool',
+    keys: [],
+    run: () => setTool('several'),
+  },
+  {
+    id: 'tool-select',
+    group: 'View',
+    label: 'Select: dragging selects and moves elements',
+    words: 'pointer tool',
+    keys: ['V'],
+    run: () => setTool('select'),
+  },
+  ...VIEW_NAMES.map((view): Command => ({
+    id: `view-${view}`,
+    group: 'View',
+    label: `Figure: ${NAMED_VIEWS[view].title}`,
+    words: `show layers ${describeView(view)}`,
+    keys: [],
+    run: () => showView(view),
+  })),
+  {
+    id: 'figure',
+    group: 'View',
+    label: 'Show or hide the figure',
+    words: 'enlarge maximise details files height',
+    keys: [],
+    run: toggleDiagram,
+  },
+  ...paneCommands,
+  {
+    id: 'figure-full-screen',
+    group: 'View',
+    label: 'Figure on the full screen, and back',
+    words: 'present fullscreen',
+    keys: ['F'],
+    keysWork: 'on elements',
+    run: presentDiagram,
+  },
+];
+
+/** The figure has to be on the screen before it can have all of it. */
+function presentDiagram(): void {
+  showDiagram();
+  requestAnimationFrame(() => void toggleFullScreen());
+}
+
+/** Shows a tab and moves the focus to it, as soon as it is drawn. */
+function goToTab(tab: DetailTab): void {
+  showTab(tab);
+  requestAnimationFrame(focusTab);
+}
+
+/** Shows the inspector, and puts the focus into its first field; several elements of different types have only buttons. */
+function inspectSelected(): void {
+  showTab('inspector');
+  requestAnimationFrame(() => {
+    const inspector = document.querySelector(`[data-test="${testIds.inspector}"]`);
+    const [first] = [':is(input, select, textarea):enabled', 'button:enabled'].flatMap(
+      (selector) => inspector?.querySelector<HTMLElement>(selector) ?? [],
+    );
+    if (first) first.focus();
+    else focusTab();
+  });
+}
+
+function focusTab(): void {
+  document.querySelector<HTMLElement>('[role="tablist"][aria-label="Details"] [aria-selected="true"]')?.focus();
+}

@@ -1,0 +1,122 @@
+import { ArrowLeft, ClipboardPaste, FolderOpen, Server as ServerIcon, SquareDashed } from 'lucide-react';
+import { useEffect } from 'react';
+import { shownTitle } from '../../../core/model/design.ts';
+import { onFirstInteraction } from '../../../platform/onFirstInteraction.ts';
+import { templateList } from '../../../templates/basic/info.ts';
+import { productionExampleList } from '../../../templates/production/info.ts';
+import { startFromExample, startFromTemplate, startOver } from '../../commands/startFrom.ts';
+import { openFilePicker } from '../../features/import/filePicker.ts';
+import { LazySavedDesigns } from '../../features/saved-designs/LazySavedDesigns.tsx';
+import { RestoreButton } from '../../features/saved-designs/RestoreButton.tsx';
+import { TourOffer } from '../../features/tour/TourOffer.tsx';
+import { openDialog, showStart, useShell } from '../../state/shellState.ts';
+import { useEditor } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+import { testIds } from '../../ui/testIds.ts';
+import { preloadEditor } from '../LazyEditor.tsx';
+import { TopologyThumbnail } from './TopologyThumbnail.tsx';
+
+/** The first page: designs that are kept in this browser, deployments to start from, and the other ways in. */
+export function StartPanel() {
+  useEffect(() => onFirstInteraction(preloadEditor), []);
+  return (
+    <main data-test={testIds.start} className="h-full overflow-y-auto bg-sunken">
+      <div className="mx-auto flex min-h-full max-w-5xl flex-col gap-5 px-5 py-7">
+        <BackButton />
+        <header className="text-center">
+          <h2 className="text-2xl font-semibold tracking-tight text-balance">Which storage shall survive a failure?</h2>
+          <p className="mt-1.5 text-sm text-balance text-muted">
+            Start from a deployment, change what differs, and watch the figure, the verdict and the configuration
+            follow.
+          </p>
+        </header>
+        <OtherWays />
+        <TourOffer />
+        <LazySavedDesigns />
+        <h3 className="-mb-2 text-sm font-semibold">Deployments to start from</h3>
+        <ul aria-label="Deployments to start from" className="grid gap-3.5 sm:grid-cols-2 lg:grid-cols-3">
+          {templateList.map((template) => (
+            <li key={template.id}>
+              <button
+                type="button"
+                onClick={() => void startFromTemplate(template.id)}
+                className="group flex h-full w-full flex-col overflow-hidden rounded-xl border border-line bg-surface text-left transition-[border-color,box-shadow] hover:border-accent hover:shadow-raised"
+              >
+                <span className="block border-b border-line px-15 py-2 group-hover:bg-accent-soft/40 max-sm:px-20">
+                  <TopologyThumbnail templateId={template.id} />
+                </span>
+                <span className="block p-3.5">
+                  <span className="block text-sm font-semibold">{template.title}</span>
+                  <span className="mt-0.5 block text-sm text-muted">{template.summary}</span>
+                </span>
+              </button>
+            </li>
+          ))}
+        </ul>
+        <ProductionExamples />
+      </div>
+    </main>
+  );
+}
+
+function BackButton() {
+  const isOver = useShell((state) => state.startOver !== undefined);
+  const design = useEditor((state) => state.history.present);
+  if (!isOver || Object.keys(design.elements).length === 0) return null;
+  return (
+    <div className="-mb-2">
+      <Button onClick={() => showStart(undefined)}>
+        <ArrowLeft aria-hidden="true" size={15} /> Back to {shownTitle(design)}
+      </Button>
+    </div>
+  );
+}
+
+/** The ways in that are no deployment. */
+function OtherWays() {
+  return (
+    <div className="flex flex-col gap-2">
+      <div className="flex flex-wrap justify-center gap-2">
+        <Button onClick={startOver}>
+          <SquareDashed aria-hidden="true" size={15} /> Start empty
+        </Button>
+        <Button onClick={openFilePicker}>
+          <FolderOpen aria-hidden="true" size={15} /> Open a file
+        </Button>
+        <Button onClick={() => openDialog({ name: 'paste' })}>
+          <ClipboardPaste aria-hidden="true" size={15} /> Paste DOT
+        </Button>
+        <RestoreButton />
+      </div>
+      <p className="text-center text-xs text-faint">
+        Or drop a design or a DOT graph anywhere on this page. Nothing leaves your browser.
+      </p>
+    </div>
+  );
+}
+
+/** Larger deployments to start from, without pictures of their own. */
+function ProductionExamples() {
+  return (
+    <section aria-label="Larger deployments" className="flex flex-col gap-3">
+      <h3 className="text-sm font-semibold">Larger ones, as they stand in production</h3>
+      <ul className="grid gap-3.5 sm:grid-cols-2 lg:grid-cols-3">
+        {productionExampleList.map((template) => (
+          <li key={template.id}>
+            <button
+              type="button"
+              onClick={() => void startFromExample(template.id)}
+              className="flex h-full w-full flex-col rounded-xl border border-line bg-surface p-3.5 text-left transition-[border-color,box-shadow] hover:border-accent hover:shadow-raised"
+            >
+              <span className="text-sm font-semibold">{template.title}</span>
+              <span className="mt-0.5 flex-1 text-sm text-muted">{template.summary}</span>
+              <span className="mt-2 flex items-center gap-1.5 text-xs text-muted">
+                <ServerIcon aria-hidden="true" size={13} /> {template.servers} servers
+              </span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,171 @@
+import { create } from 'zustand';
+import { titleWith, type Design } from '../../core/model/design.ts';
+import { MAX_NAME_LENGTH } from '../../core/model/nameLength.ts';
+import { printDesign } from '../../core/model/printDesign.ts';
+import { blankDesign } from '../../engine/blankDesign.ts';
+import { engine } from '../../engine/engine.ts';
+import { newId } from '../../platform/newId.ts';
+import type { SavedDesign } from '../../platform/persistence/savedDesign.ts';
+import { listSaved, removeSaved, writeSaved } from '../../platform/persistence/savedStore.ts';
+import { useHasSavedDesigns } from './hasSavedDesigns.ts';
+import { expectCopy, forgetCopy, reopen, saveNow } from './saving.ts';
+import { isEditedElsewhere } from './sharing.ts';
+import { openDialog, showStart, startEmpty } from './shellState.ts';
+import { commit, currentDesign, notify, openDesign, useEditor } from './store.ts';
+
+/** A design in this browser as the start page lists it; without a design if what is kept cannot be opened. */
+export interface ListedDesign extends SavedDesign {
+  readonly design: Design | undefined;
+}
+
+interface DesignList {
+  readonly state: 'loading' | 'failed' | 'ready';
+  readonly listed: readonly ListedDesign[];
+  /** The one deleted last, which can be brought back. */
+  readonly deleted: ListedDesign | undefined;
+}
+
+/** The designs that are kept in this browser, the newest first. */
+export const useDesignList = create<DesignList>(() => ({ state: 'loading', listed: [], deleted: undefined }));
+
+/** Reads the list again, after what is on the screen has been written. */
+export async function refreshDesignList(): Promise<void> {
+  try {
+    await saveNow();
+    const listed = (await listSaved()).map(({ id, found }): ListedDesign => {
+      if (found.state !== 'kept')
+        return {
+          id,
+          title: '',
+          text: found.state === 'broken' ? found.text : '',
+          revision: 0,
+          at: 0,
+          design: undefined,
+        };
+      const loaded = engine.load(found.design.text);
+      return { ...found.design, design: loaded.ok ? loaded.value : undefined };
+    });
+    useDesignList.setState({ state: 'ready', listed });
+    if (listed.length > 0) useHasSavedDesigns.setState({ isAny: true });
+  } catch {
+    useDesignList.setState({ state: 'failed' });
+  }
+}
+
+/**
+ * Puts a kept design on the screen; what cannot be opened is offered as a file, and the list forgets what is gone. The one
+ * that is there stays as it is.
+ */
+export async function openSaved(id: string): Promise<void> {
+  if (useEditor.getState().designId === id) {
+    leaveStart();
+    return;
+  }
+  await trying(async () => {
+    await saveNow();
+    if (await reopen(id, (text) => openDialog({ name: 'lost', text, id }))) {
+      leaveStart();
+      return;
+    }
+    await refreshDesignList();
+    const isThere = useDesignList.getState().listed.some((item) => item.id === id);
+    if (!isThere) notify('This design is no longer kept in this browser.', 'bad');
+  });
+}
+
+/**
+ * Goes on with the kept design that is the same to the letter, and so with its earlier versions; false if there is none, or
+ * if another tab edits it.
+ */
+export async function openDuplicate(design: Design): Promise<boolean> {
+  try {
+    await saveNow();
+    const text = printDesign(design);
+    const alike = (await listSaved()).find(({ found }) => found.state === 'kept' && found.design.text === text);
+    if (!alike || (await isEditedElsewhere(alike.id))) return false;
+    await openSaved(alike.id);
+    return useEditor.getState().designId === alike.id;
+  } catch {
+    return false;
+  }
+}
+
+/** Shows the design that is open; an empty one has the start page only until it was chosen. */
+function leaveStart(): void {
+  showStart(undefined);
+  startEmpty(Object.keys(currentDesign().elements).length === 0);
+}
+
+/** Gives a kept design another title. */
+export async function renameSaved(item: ListedDesign, title: string): Promise<void> {
+  const { design } = item;
+  const named = title.trim().slice(0, MAX_NAME_LENGTH);
+  if (!design || named === '' || named === design.title || (await isBusy(item.id))) return;
+  await trying(async () => {
+    if (useEditor.getState().designId === item.id) {
+      commit('Rename the design', (current) => ({ ...current, title: named }));
+    } else {
+      const text = printDesign({ ...design, title: named });
+      const written = await writeSaved({ id: item.id, title: named, text, at: Date.now() }, item.revision);
+      if (!written) notify('The design has changed meanwhile; it is listed anew.', 'bad');
+    }
+    await refreshDesignList();
+  });
+}
+
+/** Keeps a copy of a design under a title of its own. */
+export async function copySaved({ design }: ListedDesign): Promise<void> {
+  if (!design) return;
+  const title = titleWith(design, ' (copy)');
+  await trying(async () => {
+    await writeSaved({ id: newId('design'), title, text: printDesign({ ...design, title }), at: Date.now() }, 0);
+    await refreshDesignList();
+    notify(`“${title}” is kept in this browser.`);
+  });
+}
+
+/** Takes a design out of this browser; `restoreDeleted` brings the last one back. */
+export async function deleteSaved(item: ListedDesign): Promise<void> {
+  if (await isBusy(item.id)) return;
+  await trying(async () => {
+    await saveNow();
+    // Only what has left the storage leaves the screen.
+    await removeSaved(item.id);
+    if (useEditor.getState().designId === item.id) {
+      openDesign(blankDesign(), newId('design'));
+      // A design that leaves the screen is written once more, unless the copy is known to be the same.
+      await saveNow();
+    }
+    forgetCopy(item.id);
+    useDesignList.setState({ deleted: item });
+    await refreshDesignList();
+  });
+}
+
+/** Brings the design that was deleted last back. */
+export async function restoreDeleted(): Promise<void> {
+  const { deleted } = useDesignList.getState();
+  if (!deleted) return;
+  await trying(async () => {
+    const { id, title, text, at, revision } = deleted;
+    const written = await writeSaved({ id, title, text, at }, revision);
+    if (written) expectCopy(written);
+    useDesignList.setState({ deleted: undefined });
+    await refreshDesignList();
+    notify(`“${title}” is back.`);
+  });
+}
+
+async function isBusy(id: string): Promise<boolean> {
+  const busy = await isEditedElsewhere(id);
+  if (busy) notify('This design is being edited in another tab. Close it there first.', 'bad');
+  return busy;
+}
+
+async function trying(act: () => Promise<void>): Promise<void> {
+  try {
+    await act();
+  } catch {
+    notify('The storage of this browser refused it.', 'bad');
+  }
+}

@@ -1,0 +1,136 @@
+import { create } from 'zustand';
+import type { Analysis } from '../../../engine/createEngine.ts';
+import {
+  arrangeFindings,
+  type Arrangement,
+  type FindingsFilter,
+  type Grouping,
+  type RuleTexts,
+} from './arrangeFindings.ts';
+import { findingRows, type FindingRow, type TouchedGroups } from './findingRows.ts';
+
+/** How the panel is set; part of the session, not of the design. */
+interface FindingsView {
+  readonly filter: FindingsFilter;
+  readonly grouping: Grouping;
+  readonly touched: TouchedGroups;
+  readonly pages: RuleTexts;
+  /** The row that is looked at; the one that the tab key reaches. */
+  readonly current: string | undefined;
+  /** The row that takes the focus as soon as it is drawn. */
+  readonly focusOn: string | undefined;
+  /** Findings whose explanation is unfolded. */
+  readonly explained: ReadonlySet<string>;
+  /** What screen readers read out. */
+  readonly said: string;
+  /** How often keys have gone to a finding. */
+  readonly steps: number;
+}
+
+/** The filter that shows everything. */
+export const OPEN_FILTER: FindingsFilter = {
+  query: '',
+  hiddenSeverities: new Set(),
+  kind: undefined,
+  only: undefined,
+  showsWaived: true,
+};
+
+export const useFindingsView = create<FindingsView>(() => ({
+  filter: OPEN_FILTER,
+  grouping: 'none',
+  touched: new Map(),
+  pages: new Map(),
+  current: undefined,
+  focusOn: undefined,
+  explained: new Set(),
+  said: '',
+  steps: 0,
+}));
+
+const set = useFindingsView.setState;
+
+/** Changes a part of the filter. */
+export function filterFindings(part: Partial<FindingsFilter>): void {
+  set(({ filter }) => ({ filter: { ...filter, ...part }, focusOn: undefined }));
+}
+
+/** Shows everything again. */
+export function clearFilter(): void {
+  set({ filter: OPEN_FILTER });
+}
+
+/** Groups the list anew. */
+export function groupFindings(grouping: Grouping): void {
+  set({ grouping });
+}
+
+/** Lets the search look into the pages of these rules, too; each is loaded once, and one that cannot be had is left out. */
+export async function loadPages(ruleIds: readonly string[]): Promise<void> {
+  const missing = [...new Set(ruleIds)].filter((id) => !useFindingsView.getState().pages.has(id));
+  if (missing.length === 0) return;
+  const { loadRuleText } = await import('../../../engine/rulePages.ts');
+  const loaded = await Promise.all(
+    missing.map(async (id) => [id, (await loadRuleText(id).catch(() => undefined))?.toLowerCase() ?? ''] as const),
+  );
+  set(({ pages }) => ({ pages: new Map([...pages, ...loaded]) }));
+}
+
+/** Opens or closes a group. */
+export function openGroup(key: string, open: boolean): void {
+  set(({ touched }) => ({ touched: new Map(touched).set(key, open) }));
+}
+
+/** Counts that keys have gone to a finding, and has screen readers say something of it, politely. */
+export function announceStep(text: string): void {
+  // The same words again are no change of the page, and would not be read out.
+  set(({ said, steps }) => ({ said: said === text ? `${text}\u00a0` : text, steps: steps + 1 }));
+}
+
+/** Makes a row the current one; `takesFocus` moves the keyboard there, too. */
+export function goToRow(key: string, takesFocus: boolean): void {
+  set({ current: key, ...(takesFocus ? { focusOn: key } : {}) });
+}
+
+/** Called by the row that has taken the focus. */
+export function clearFocusRequest(): void {
+  set({ focusOn: undefined });
+}
+
+/** Unfolds the explanation of a finding, or folds it. */
+export function toggleExplanation(key: string): void {
+  set(({ explained }) => {
+    const next = new Set(explained);
+    if (!next.delete(key)) next.add(key);
+    return { explained: next };
+  });
+}
+
+let last: { readonly from: readonly unknown[]; readonly arrangement: Arrangement } | undefined;
+
+/** The findings of an analysis as they are to be shown; the same settings give the same object. */
+export function arrangementOf(
+  analysis: Analysis,
+  { filter, grouping, pages }: Pick<FindingsView, 'filter' | 'grouping' | 'pages'>,
+): Arrangement {
+  const from = [analysis.findings, analysis.index, filter, grouping, pages];
+  if (last && from.every((part, at) => last?.from[at] === part)) return last.arrangement;
+  const arrangement = arrangeFindings(analysis.findings, analysis.index, {
+    filter: liveFilter(filter, analysis),
+    grouping,
+    pages,
+  });
+  last = { from, arrangement };
+  return arrangement;
+}
+
+/** The rows on the screen. */
+export function rowsOf(analysis: Analysis, view: FindingsView): FindingRow[] {
+  return findingRows(arrangementOf(analysis, view), view.touched);
+}
+
+/** A filter for elements that have all gone (another design was opened, or they were deleted) hides nothing. */
+export function liveFilter(filter: FindingsFilter, { index }: Analysis): FindingsFilter {
+  if (!filter.only || [...filter.only.elementIds].some((id) => index.get(id))) return filter;
+  return { ...filter, only: undefined };
+}

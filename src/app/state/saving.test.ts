@@ -1,0 +1,166 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Design } from '../../core/model/design.ts';
+import { blankDesign } from '../../engine/blankDesign.ts';
+import { engine } from '../../engine/engine.ts';
+
+/** As much of the database as a design takes on its way there and back. Nothing is read before `opened` resolves. */
+function fakeDatabase(opened: Promise<void> = Promise.resolve()) {
+  const rows = new Map<string, unknown>();
+  const disk = { isFull: false };
+  const get = async (_: string, id: string): Promise<unknown> => (await opened, rows.get(id));
+  const put = async (value: unknown, id: string): Promise<void> => {
+    if (disk.isFull) throw new DOMException('There is no room.', 'QuotaExceededError');
+    rows.set(id, value);
+  };
+  const store = { get: async (id: string) => rows.get(id), put };
+  return {
+    rows,
+    disk,
+    database: {
+      get,
+      put: async () => undefined,
+      delete: async (_: string, id: string) => rows.delete(id),
+      transaction: () => ({ store, done: Promise.resolve() }),
+    },
+  };
+}
+
+/** Local and session storage. */
+function fakeStorage(): Storage {
+  const texts = new Map<string, string>();
+  return {
+    getItem: (key: string) => texts.get(key) ?? null,
+    setItem: (key: string, text: string) => void texts.set(key, text),
+    removeItem: (key: string) => void texts.delete(key),
+  } as unknown as Storage;
+}
+
+/** Opens the page anew in a browser that keeps what it has. */
+async function visit(database: unknown) {
+  vi.resetModules();
+  vi.doMock('../../platform/persistence/database.ts', () => ({
+    TABLES: { kept: 'kept', bases: 'bases', versions: 'versions' },
+    keptDatabase: async () => database,
+  }));
+  vi.doMock('../../platform/persistence/versions.ts', () => ({
+    dropOrphans: async () => undefined,
+    addVersion: async () => undefined,
+  }));
+  vi.doMock('./loadEngine.ts', () => ({ loadEngine: async () => ({ engine }) }));
+  // One after the other: both have to be about the same store.
+  const saving = await import('./saving.ts');
+  return { ...saving, ...(await import('./store.ts')) };
+}
+
+/** A first visit, on which a design has been begun and written. */
+async function begin(database: unknown) {
+  const page = await visit(database);
+  await page.startSaving(() => undefined);
+  page.replaceDesign('Start', nas);
+  await vi.advanceTimersByTimeAsync(SAVED);
+  return page;
+}
+
+const nas = engine.fromTemplate('nas') as Design;
+const titled = (title: string) => (design: Design) => ({ ...design, title });
+const SAVED = 400;
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  vi.stubGlobal('localStorage', fakeStorage());
+  vi.stubGlobal('sessionStorage', fakeStorage());
+  vi.stubGlobal('navigator', {});
+  vi.stubGlobal('document', new EventTarget());
+  vi.stubGlobal('addEventListener', () => undefined);
+});
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+  vi.doUnmock('../../platform/persistence/database.ts');
+  vi.doUnmock('../../platform/persistence/versions.ts');
+  vi.doUnmock('./loadEngine.ts');
+  vi.resetModules();
+});
+
+test('what was undone and done again is what the next visit opens', async () => {
+  const { database } = fakeDatabase();
+  const first = await visit(database);
+  await first.startSaving(() => undefined);
+  first.replaceDesign('Start', nas);
+  first.commit('Rename', titled('Edited'));
+  await vi.advanceTimersByTimeAsync(SAVED);
+  first.undoStep();
+  first.redoStep();
+  await vi.advanceTimersByTimeAsync(SAVED);
+  const next = await visit(database);
+  await next.startSaving(() => undefined);
+  expect(next.currentDesign().title).toBe('Edited');
+});
+
+test('what is begun while the last design is being opened stays, and the last one is kept', async () => {
+  const before = fakeDatabase();
+  await begin(before.database);
+  let open = (): void => undefined;
+  const slow = fakeDatabase(new Promise((resolve) => (open = resolve)));
+  for (const [id, row] of before.rows) slow.rows.set(id, row);
+  const next = await visit(slow.database);
+  const restored = next.startSaving(() => undefined);
+  next.replaceDesign('Start', titled('Begun meanwhile')(nas));
+  open();
+  await restored;
+  await vi.advanceTimersByTimeAsync(SAVED);
+  expect(next.currentDesign().title).toBe('Begun meanwhile');
+  expect([...slow.rows.values()]).toMatchObject([{ title: nas.title }, { title: 'Begun meanwhile' }]);
+});
+
+test('a design that comes back by undo after it was deleted is written again', async () => {
+  const { rows, database } = fakeDatabase();
+  const page = await begin(database);
+  const { designId } = page.useEditor.getState();
+  expect(rows.has(designId), 'it was written before').toBe(true);
+  page.replaceDesign('Start', titled('Another')(nas));
+  await vi.advanceTimersByTimeAsync(SAVED);
+  rows.delete(designId);
+  page.forgetCopy(designId);
+  page.undoStep();
+  await vi.advanceTimersByTimeAsync(SAVED);
+  expect(rows.get(designId)).toMatchObject({ title: nas.title });
+});
+
+test('what could not be written and was undone does not come back when there is room again', async () => {
+  const { rows, disk, database } = fakeDatabase();
+  const page = await begin(database);
+  const { designId } = page.useEditor.getState();
+  disk.isFull = true;
+  page.commit('Rename', titled('Edited'));
+  await vi.advanceTimersByTimeAsync(SAVED);
+  expect(page.useSaving.getState()).toMatchObject({ phase: 'failed', trouble: 'full' });
+  page.undoStep();
+  expect(page.useSaving.getState()).toMatchObject({ phase: 'saved', trouble: undefined });
+  disk.isFull = false;
+  page.replaceDesign('Start', titled('Another')(nas));
+  await vi.advanceTimersByTimeAsync(SAVED);
+  expect(rows.get(designId)).toMatchObject({ title: nas.title });
+});
+
+test('with no room left, the way back from another design keeps the steps before it', async () => {
+  const { disk, database } = fakeDatabase();
+  const page = await begin(database);
+  disk.isFull = true;
+  page.commit('Rename', titled('Edited'));
+  await vi.advanceTimersByTimeAsync(SAVED);
+  page.replaceDesign('Start', titled('Another')(nas));
+  await vi.advanceTimersByTimeAsync(SAVED);
+  page.undoStep();
+  await vi.advanceTimersByTimeAsync(SAVED);
+  expect(page.currentDesign().title).toBe('Edited');
+  page.undoStep();
+  expect(page.currentDesign().title).toBe(nas.title);
+});
+
+test('an empty design is not being saved for ever', async () => {
+  const page = await begin(fakeDatabase().database);
+  page.replaceDesign('New design', blankDesign());
+  await vi.advanceTimersByTimeAsync(SAVED);
+  expect(page.useSaving.getState().phase).toBe('saved');
+});

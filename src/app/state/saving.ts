@@ -1,0 +1,282 @@
+import { create } from 'zustand';
+import { shownTitle, titleWith, type Design } from '../../core/model/design.ts';
+import { printDesign } from '../../core/model/printDesign.ts';
+import { newId } from '../../platform/newId.ts';
+import { lastOpenId, rememberOpen } from '../../platform/persistence/lastOpen.ts';
+import { dropParked, park } from '../../platform/persistence/parked.ts';
+import type { SavedDesign } from '../../platform/persistence/savedDesign.ts';
+import { readBase, readSaved, saveBase, writeSaved, type SavedRecord } from '../../platform/persistence/savedStore.ts';
+import { dropOrphans } from '../../platform/persistence/versions.ts';
+import { rememberSave, useLastSave } from './lastSave.ts';
+import { loadEngine } from './loadEngine.ts';
+import { isAnyAtRisk, pendingWrites } from './pendingWrites.ts';
+import { broadcastSaved, lockDesign, startSharing } from './sharing.ts';
+import { continueAs, followDesign, notify, openDesign, useEditor, type EditorState } from './store.ts';
+import { saveVersion } from './versions.ts';
+
+/** How the working copy in the browser stands. `restoring` until the last visit's design has been looked for. */
+export type SavePhase = 'restoring' | 'saved' | 'pending' | 'failed';
+
+interface SavingState {
+  readonly phase: SavePhase;
+  /** When the copy was written, in milliseconds since 1970. */
+  readonly at?: number | undefined;
+  /** Why it was not: no room left, or no storage at all. */
+  readonly trouble?: 'full' | 'refused' | undefined;
+}
+
+const PAUSE_MS = 300;
+/** What led to a version if no step did. */
+const OPENED = 'As it was opened';
+/** Larger designs are put aside only when the page closes: writing them on the spot would be felt. */
+const MAX_PARKED = 4_000;
+
+/** What is known of the copies of the designs that this page has had on the screen. */
+const copies = new Map<string, { readonly revision: number; readonly design: Design | undefined }>();
+let timer: ReturnType<typeof setTimeout> | undefined;
+let writing: Promise<void> = Promise.resolve();
+
+export const useSaving = create<SavingState>(() => ({ phase: 'restoring' }));
+
+/**
+ * Brings back the design of the last visit and keeps every later one. `onBroken` gets the stored text if it cannot be
+ * opened; the stored copy stays where it is.
+ */
+export async function startSaving(onBroken: (text: string, id: string) => void): Promise<void> {
+  const id = lastOpenId();
+  const atFirst = useEditor.getState().history.present;
+  const begin = (): void => {
+    useSaving.setState({ phase: 'saved' });
+    watch();
+  };
+  // With nothing to bring back, the start page need not wait for the storage.
+  if (id === undefined) begin();
+  try {
+    await dropOrphans();
+    if (id !== undefined) {
+      // Somebody may have begun something else meanwhile: that stays, and the last visit's design is kept where it is.
+      const isOpen = await reopen(id, onBroken, () => useEditor.getState().history.present === atFirst);
+      if (isOpen) await recallBase(id, useEditor.getState().history.present);
+      begin();
+    }
+  } catch {
+    if (id !== undefined) watch();
+    useSaving.setState({ phase: 'failed', trouble: 'refused' });
+  }
+}
+
+/** Keeps what is on the screen from now on. */
+function watch(): void {
+  useEditor.subscribe(follow);
+  useLastSave.subscribe(({ save }) => {
+    // A browser that refuses it forgets the base with the page; the working copy tells of such a browser.
+    if (save)
+      saveBase(useEditor.getState().designId, { text: printDesign(save.design), since: save.since }).catch(
+        () => undefined,
+      );
+  });
+  document.addEventListener('visibilitychange', () => {
+    if (document.visibilityState === 'hidden') void saveNow();
+  });
+  addEventListener('pagehide', parkShown);
+  addEventListener('beforeunload', (event) => {
+    if (isAnyAtRisk()) event.preventDefault();
+  });
+  startSharing({ flush: saveNow, catchUp });
+}
+
+/** Writes the design on the screen at once. */
+export function saveNow(): Promise<void> {
+  clearTimeout(timer);
+  timer = undefined;
+  const { designId, readOnly, history } = useEditor.getState();
+  for (const [id, design] of pendingWrites) if (id !== designId) void keep(id, design);
+  return readOnly ? writing : keep(designId, history.present);
+}
+
+/**
+ * Opens a kept design, if it is still wanted by then; false after `onBroken` has got what cannot be opened. Throws if the
+ * browser refuses storage.
+ */
+export async function reopen(
+  id: string,
+  onBroken: (text: string, id: string) => void,
+  isWanted: () => boolean = () => true,
+): Promise<boolean> {
+  const newer = pendingWrites.get(id);
+  if (newer) {
+    openDesign(newer, id);
+    return true;
+  }
+  const found = await readSaved(id);
+  if (found.state === 'none') return false;
+  const { engine } = await loadEngine();
+  const loaded = found.state === 'kept' ? engine.load(found.design.text) : undefined;
+  if (found.state === 'broken' || !loaded?.ok) {
+    onBroken(found.state === 'kept' ? found.design.text : found.text, id);
+    return false;
+  }
+  if (!isWanted()) return false;
+  const { at } = found.design;
+  noteCopy(id, found, loaded.value);
+  openDesign(loaded.value, id);
+  void saveVersion(id, { text: found.design.text, at, label: OPENED }, 'at once');
+  useSaving.setState({ at });
+  return true;
+}
+
+/** Changes are counted from where the last visit to the design counted them. */
+async function recallBase(id: string, design: Design): Promise<void> {
+  const base = await readBase(id);
+  const loaded = base && (await loadEngine()).engine.load(base.text);
+  if (useEditor.getState().designId !== id) return;
+  if (base && loaded?.ok) rememberSave(loaded.value, base.since);
+  else if (!pendingWrites.has(id)) rememberSave(design, 'the page was opened');
+}
+
+function follow(now: EditorState, before: EditorState): void {
+  const { designId, readOnly, history } = now;
+  if (designId !== before.designId) {
+    if (!before.readOnly) void keep(before.designId, before.history.present);
+    lockDesign(designId);
+    if (copies.has(designId)) {
+      void recallBase(designId, history.present).catch(() => undefined);
+      // Another tab may have had it since.
+      void catchUp().catch(() => undefined);
+    }
+  }
+  if (history.present === before.history.present || readOnly) return;
+  if (isKept(designId, history.present)) {
+    // What was put aside on the way here would pass for newer than the copy, and so would what could not be written.
+    dropParked(designId, Date.now());
+    pendingWrites.delete(designId);
+    if (copies.has(designId)) rememberOpen(designId);
+    describePhase('saved');
+    return;
+  }
+  if (Object.keys(history.present.elements).length <= MAX_PARKED) parkShown();
+  saveSoon();
+  if (useSaving.getState().phase !== 'pending') describePhase('pending');
+}
+
+/** Not put off by further edits: in a long run of them, each is written within the pause. */
+function saveSoon(): void {
+  timer ??= setTimeout(() => void saveNow(), PAUSE_MS);
+}
+
+/** What lies in the browser under an id now. A copy that was only put aside has not been written yet. */
+function noteCopy(id: string, { design: { revision }, isParked }: SavedRecord, design: Design): void {
+  copies.set(id, isParked ? { revision: revision - 1, design: undefined } : { revision, design });
+}
+
+/** Knows of a copy that was written elsewhere in this page: what follows on it overtakes nobody. */
+export function expectCopy({ id, revision }: SavedDesign): void {
+  copies.set(id, { revision, design: undefined });
+}
+
+/** Forgets what is known of a design that has left the browser, so that it is written anew if it comes back. */
+export function forgetCopy(id: string): void {
+  copies.delete(id);
+  pendingWrites.delete(id);
+}
+
+/** As long as something could not be written, that is what is told. */
+function describePhase(phase: 'saved' | 'pending'): void {
+  if (pendingWrites.size === 0) useSaving.setState({ phase, trouble: undefined });
+}
+
+/** One write after the other, so that each knows the revision of the one before. */
+function keep(id: string, design: Design): Promise<void> {
+  const at = Date.now();
+  writing = writing.then(() => write(id, design, at));
+  return writing;
+}
+
+async function write(id: string, design: Design, at: number): Promise<void> {
+  if (isKept(id, design)) {
+    if (pendingWrites.delete(id)) describePhase('saved');
+    return;
+  }
+  try {
+    const copy = { id, title: shownTitle(design), text: printDesign(design), at };
+    const written = await writeSaved(copy, copies.get(id)?.revision ?? 0);
+    pendingWrites.delete(id);
+    if (!written) return standAside(id, design);
+    copies.set(id, { revision: written.revision, design });
+    const { designId, history, readOnly } = useEditor.getState();
+    const isSaved = isKept(designId, history.present);
+    // Undo may have led back, while this was being written, to what was written before.
+    if (!isSaved && !readOnly) saveSoon();
+    describePhase(isSaved ? 'saved' : 'pending');
+    if (designId !== id) return;
+    rememberOpen(id);
+    useSaving.setState({ at: written.at });
+    broadcastSaved(id);
+    const label = history.present === design ? history.past.at(-1)?.label : undefined;
+    void saveVersion(id, { text: copy.text, at, label: label ?? OPENED }, 'each minute');
+  } catch (error) {
+    pendingWrites.set(id, design);
+    const isFull = error instanceof DOMException && /quota/i.test(error.name);
+    useSaving.setState({ phase: 'failed', trouble: isFull ? 'full' : 'refused' });
+  }
+}
+
+/** Another tab has written meanwhile: both versions are kept, this one as a design of its own, on the screen or not. */
+function standAside(id: string, design: Design): void {
+  const { designId, history } = useEditor.getState();
+  const newest = designId === id ? history.present : design;
+  const title = titleWith(newest, ' (this tab)');
+  const aside = { ...newest, title };
+  // Going on under another id must not write this one again.
+  copies.set(id, { revision: copies.get(id)?.revision ?? 0, design: newest });
+  if (designId === id) {
+    continueAs('Keep as a design of its own', aside);
+    notify(`Another tab has changed the design meanwhile. What you did here goes on as “${title}”.`, 'bad');
+  } else {
+    void keep(newId('design'), aside);
+    notify(`Another tab has changed “${shownTitle(design)}”. What you did here is kept as “${title}”.`, 'bad');
+  }
+  dropParked(id, Date.now());
+}
+
+async function catchUp(): Promise<void> {
+  const { designId } = useEditor.getState();
+  await writing;
+  const found = await readSaved(designId);
+  if (found.state !== 'kept' || found.design.revision <= (copies.get(designId)?.revision ?? 0)) return;
+  // What this tab has put aside for want of room is no news to it.
+  if (found.isParked && pendingWrites.has(designId)) return;
+  const loaded = (await loadEngine()).engine.load(found.design.text);
+  if (!loaded.ok || useEditor.getState().designId !== designId) return;
+  const own = pendingWrites.get(designId);
+  pendingWrites.delete(designId);
+  if (own && printDesign(own) !== found.design.text) return standAside(designId, own);
+  noteCopy(designId, found, loaded.value);
+  followDesign(loaded.value);
+  useSaving.setState({ at: found.design.at });
+  describePhase('saved');
+}
+
+/** Whether the copy in the browser is this very design. One into which nothing has been put yet needs none. */
+function isKept(id: string, design: Design): boolean {
+  const known = copies.get(id);
+  return known ? known.design === design : isBlank(design);
+}
+
+function isBlank(design: Design): boolean {
+  return Object.keys(design.elements).length === 0 && shownTitle(design) === 'Untitled design';
+}
+
+function parkShown(): void {
+  const { designId, readOnly, history } = useEditor.getState();
+  const design = history.present;
+  if (readOnly || isKept(designId, design)) return;
+  rememberOpen(designId);
+  park({
+    id: designId,
+    title: shownTitle(design),
+    text: printDesign(design),
+    revision: (copies.get(designId)?.revision ?? 0) + 1,
+    at: Date.now(),
+  });
+}

@@ -1,0 +1,18 @@
+import { simulateDesign } from '../../api/simulateDesign.ts';
+import { listOption, readArguments, singleArgument } from '../arguments.ts';
+import { EXIT, type Command } from '../command.ts';
+import { readDesignFile } from '../io/input.ts';
+import { writeOutput } from '../io/output.ts';
+
+export const tell: Command = {
+  name: 'tell',
+  usage: 'tell FILE [--fail NAME[,NAME]]',
+  summary:
+    'Describe a design in words: where the data is and where each service runs. With --fail, simulate the failure of these elements, one after the other.',
+  run: async (args) => {
+    const read = readArguments(args, { fail: { type: 'string' } });
+    const { design } = await readDesignFile(singleArgument(read, 'FILE'));
+    await writeOutput(undefined, simulateDesign(design, { fail: listOption(read, 'fail') }).report);
+    return EXIT.fine;
+  },
+};

@@ -1,0 +1,50 @@
+import { defaultSubnet, narrowestSubnet, nextAddressAfter, nextSubnet } from '../network/addressAllocation.ts';
+import { isHostName } from '../network/isHostName.ts';
+import { isIpAddress } from '../network/isIpAddress.ts';
+import { parseSubnet } from '../network/subnet.ts';
+
+/** Names of ports and devices that their makers give (WWPN, WWID). */
+const GIVEN = /^([0-9a-f]{2}:){7}[0-9a-f]{2}$|^(0x|naa\.|eui\.)?[0-9a-f]{16,}$/i;
+
+/**
+ * The next value of the same sort that `isFree`: alice, alice2; r0, r1; /dev/vdb, /dev/vdc; 10.1.1.31, 10.1.1.32;
+ * /srv/mail, /srv/mail-2; alice.example.org, alice2.example.org.
+ * Undefined for what cannot be made up (a WWN) or has run out. `subnets` are those of the design:
+ * an address stays in the narrowest that holds it, and a new subnet beside them.
+ */
+export function nextText(
+  text: string,
+  isFree: (candidate: string) => boolean,
+  subnets: readonly string[] = [],
+): string | undefined {
+  if (GIVEN.test(text) || text === '') return undefined;
+  if (isIpAddress(text)) {
+    return nextAddressAfter(text, narrowestSubnet(text, subnets) ?? defaultSubnet(text) ?? '', isFree);
+  }
+  if (parseSubnet(text)) return nextSubnet(text, subnets);
+  const disks = disksBeside(text);
+  if (disks) return disks.find(isFree);
+  const domain = isHostName(text) && !/^(iqn|eui|naa)\./.test(text) ? /\..*/.exec(text)?.[0] : undefined;
+  if (domain === undefined) return nextNumbered(text, isFree);
+  const label = nextNumbered(text.slice(0, -domain.length), (candidate) => isFree(`${candidate}${domain}`));
+  return label === undefined ? undefined : `${label}${domain}`;
+}
+
+function nextNumbered(text: string, isFree: (candidate: string) => boolean): string | undefined {
+  const [, stem = text, digits = ''] = /^(.*?)(\d*)$/s.exec(text) ?? [];
+  const gap = digits === '' && !/^[A-Za-z]+$/.test(text) ? '-' : '';
+  const first = digits === '' ? 2 : Number(digits) + 1;
+  return numbers(first, first + 9_999)
+    .map((number) => `${stem}${gap}${String(number).padStart(digits.length, '0')}`)
+    .find(isFree);
+}
+
+/** The data disks beside one such as /dev/vdb, by their letters; undefined for other names. */
+export function disksBeside(device: string): readonly string[] | undefined {
+  const stem = /^(\/dev\/[vsx]+d)[a-z]$/.exec(device)?.[1];
+  return stem === undefined ? undefined : [...'bcdefghijklmnopqrstuvwxyz'].map((letter) => `${stem}${letter}`);
+}
+
+function numbers(first: number, last: number): number[] {
+  return Array.from({ length: Math.max(0, Math.min(last - first + 1, 10_000)) }, (_, at) => first + at);
+}

@@ -1,0 +1,37 @@
+import type { DesignIndex } from '../model/designIndex.ts';
+import type { ElementBase, ElementId } from '../model/element.ts';
+
+const MAX_NAMES = 4;
+
+/** The elements sorted by name, so that a message is the same whatever the order and the ids. */
+export function byName<T extends ElementBase>(elements: readonly T[]): T[] {
+  return [...elements].sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
+}
+
+/** Names for a message: "alice", "alice and bob", "alice, bob and charlie", "a, b, c, d and 3 more". */
+export function formatNames(elements: readonly (ElementBase | undefined)[]): string {
+  const names = byName(elements.filter((element) => element !== undefined)).map((element) => element.name);
+  const more = names.length - MAX_NAMES;
+  return joinNames(more > 0 ? [...names.slice(0, MAX_NAMES), `${more} more`] : names);
+}
+
+/** All of the names in their order: "alice", "alice and bob", "alice, bob and charlie". */
+export function joinNames(names: readonly string[]): string {
+  return names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}
+
+/** The name of an element for a message; the bare id only where the element is missing. */
+export function formatName(index: DesignIndex, id: ElementId): string {
+  return index.get(id)?.name ?? id;
+}
+
+/** The names of elements for a message, all of them in the order of the ids. */
+export function formatEach(index: DesignIndex, ids: readonly ElementId[]): string {
+  return joinNames(ids.map((id) => formatName(index, id)));
+}
+
+/** The name of an element with that of its place, where many bear the same name: "Data Disk of alice". */
+export function formatQualifiedName(element: ElementBase, index: DesignIndex): string {
+  const place = index.parentOf(element);
+  return place ? `${element.name} of ${place.name}` : element.name;
+}

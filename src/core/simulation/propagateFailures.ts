@@ -1,0 +1,20 @@
+import type { DesignIndex } from '../model/designIndex.ts';
+import type { ElementId } from '../model/element.ts';
+import type { SimulationBehavior } from './behavior.ts';
+
+/** What does not work once these elements are broken: they, and all that falls with them. */
+export function propagateFailures(
+  broken: readonly ElementId[],
+  index: DesignIndex,
+  behaviours: readonly SimulationBehavior[],
+): ReadonlySet<ElementId> {
+  const failed = new Set<ElementId>();
+  const queue = [...broken];
+  for (let id = queue.pop(); id !== undefined; id = queue.pop()) {
+    if (failed.has(id)) continue;
+    failed.add(id);
+    const element = index.get(id);
+    if (element) queue.push(...behaviours.flatMap((behaviour) => behaviour.spread?.(element, index, failed) ?? []));
+  }
+  return failed;
+}

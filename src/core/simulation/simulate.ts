@@ -1,0 +1,155 @@
+import type { DesignIndex } from '../model/designIndex.ts';
+import type { ElementId } from '../model/element.ts';
+import {
+  INITIAL_STATE,
+  type ScenarioEvent,
+  type SimulationState,
+  type SimulationStep,
+} from '../model/simulationState.ts';
+import { stripBidiControls } from '../model/stripBidiControls.ts';
+import type { ManagedResource } from '../resources/managedResource.ts';
+import type { StorageLayers } from '../storage/offer.ts';
+import { resolveOffers, type Offers } from '../storage/resolveOffers.ts';
+import type { Reaction, SimulationBehavior, SimulationContext } from './behavior.ts';
+import { propagateFailures } from './propagateFailures.ts';
+
+/** What replay needs to know of the kinds. */
+export interface Simulator {
+  readonly index: DesignIndex;
+  readonly layers: StorageLayers;
+  readonly managed: readonly ManagedResource[];
+  readonly behaviours: readonly { readonly kindId: string; readonly simulation: SimulationBehavior }[];
+}
+
+/** Folds the events into the world that they lead to, starting from a deployment that was started in good health. */
+export function simulate(engine: Simulator, events: readonly ScenarioEvent[]): SimulationState {
+  const started = advance(engine, INITIAL_STATE, undefined, -1);
+  return events.reduce((simulation, event, at) => simulateNext(engine, simulation, event, at), started);
+}
+
+/** The world after one more event, at position `at` of the scenario that has led to `simulation`. */
+export function simulateNext(
+  engine: Simulator,
+  simulation: SimulationState,
+  event: ScenarioEvent,
+  at: number,
+): SimulationState {
+  return advance(engine, applyEvent(simulation, event), event, at);
+}
+
+function applyEvent(simulation: SimulationState, event: ScenarioEvent): SimulationState {
+  if (event.type === 'promote') return simulation;
+  const broken = new Set(simulation.broken);
+  const fenced = new Set(simulation.fenced);
+  if (event.type === 'fail') broken.add(event.elementId);
+  else {
+    broken.delete(event.elementId);
+    fenced.delete(event.elementId);
+  }
+  return { ...simulation, broken, fenced };
+}
+
+function advance(
+  engine: Simulator,
+  before: SimulationState,
+  event: ScenarioEvent | undefined,
+  at: number,
+): SimulationState {
+  const now = { event, at };
+  let simulation = ask(engine, 'react', spread(engine, before), now);
+  // Each round fences a server or moves something. A manager that never comes to rest would be a bug of its kind; the
+  // bound keeps it from hanging the page.
+  for (let round = 0; round < engine.index.elements.length + MAX_MOVES; round += 1) {
+    const { next, fence } = decide(engine, simulation, event, at);
+    const fresh = fence.filter((id) => !simulation.failed.has(id));
+    if (fresh.length > 0) {
+      const fenced = new Set([...next.fenced, ...fresh]);
+      simulation = ask(engine, 'react', spread(engine, { ...next, fenced }), now);
+      continue;
+    }
+    // What the data layers found out while settling (an outdated rival) may change the manager's mind once more.
+    const rests = round > 0 && samePlacements(simulation.placements, next.placements);
+    simulation = ask(engine, 'settle', next, now);
+    if (rests) break;
+  }
+  return ask(engine, 'conclude', simulation, now);
+}
+
+const MAX_MOVES = 8;
+
+function samePlacements(a: SimulationState['placements'], b: SimulationState['placements']): boolean {
+  if (a.size !== b.size) return false;
+  return [...a].every(([id, placement]) => JSON.stringify(placement) === JSON.stringify(b.get(id)));
+}
+
+function spread({ index, behaviours }: Simulator, simulation: SimulationState): SimulationState {
+  const kinds = behaviours.map(({ simulation: behaviour }) => behaviour);
+  return { ...simulation, failed: propagateFailures([...simulation.broken, ...simulation.fenced], index, kinds) };
+}
+
+function decide(
+  engine: Simulator,
+  simulation: SimulationState,
+  event: ScenarioEvent | undefined,
+  at: number,
+): { next: SimulationState; fence: readonly ElementId[] } {
+  let next = simulation;
+  const fence: ElementId[] = [];
+  for (const { kindId, simulation: behaviour } of engine.behaviours) {
+    if (!behaviour.decide) continue;
+    const decision = behaviour.decide(next.facts[kindId], contextOf(engine, next, event, at));
+    const { facts, steps } = decision;
+    next = remember({ ...next, placements: decision.placements }, { kindId, facts, steps, at });
+    fence.push(...decision.fence);
+  }
+  return { next, fence };
+}
+
+/** Asks every kind in turn for one sort of reaction. */
+function ask(
+  engine: Simulator,
+  sort: 'react' | 'settle' | 'conclude',
+  simulation: SimulationState,
+  { event, at }: { readonly event: ScenarioEvent | undefined; readonly at: number },
+): SimulationState {
+  return engine.behaviours.reduce((current, { kindId, simulation: behaviour }) => {
+    const answer = behaviour[sort];
+    if (!answer) return current;
+    const { facts, steps } = answer(current.facts[kindId], contextOf(engine, current, event, at));
+    return remember(current, { kindId, facts, steps, at });
+  }, simulation);
+}
+
+interface Memory extends Reaction {
+  readonly kindId: string;
+  /** Position of the event. */
+  readonly at: number;
+}
+
+function remember(simulation: SimulationState, { kindId, facts, steps: told, at }: Memory): SimulationState {
+  const steps: SimulationStep[] = told.map((step) => ({
+    ...step,
+    text: stripBidiControls(step.text),
+    why: stripBidiControls(step.why),
+    event: at,
+  }));
+  return { ...simulation, facts: { ...simulation.facts, [kindId]: facts }, steps: [...simulation.steps, ...steps] };
+}
+
+function contextOf(
+  { index, layers, managed }: Simulator,
+  simulation: SimulationState,
+  event: ScenarioEvent | undefined,
+  at: number,
+): SimulationContext {
+  let offers: Offers | undefined;
+  return {
+    index,
+    simulation,
+    managed,
+    event,
+    at,
+    offerOf: (elementId, serverId) =>
+      (offers ??= resolveOffers(index, layers, simulation)).offerOf(elementId, serverId),
+  };
+}

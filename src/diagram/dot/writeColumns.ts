@@ -1,0 +1,63 @@
+import type { ElementId } from '../../core/model/element.ts';
+import type { DotAttributes, DotStatement } from '../../formats/dot/dotAst.ts';
+import type { Diagram } from '../model/diagram.ts';
+import { fillerId } from './diagramTree.ts';
+import type { DotNames } from './dotNames.ts';
+
+const INVISIBLE = [['style', 'invis']] as const;
+/** More than what pulls copies to one height. */
+const LEVEL = [['weight', '30']] as const;
+
+/** Invisible lines that keep boxes in columns: from top to bottom along the ranks, from left to right within one. */
+export function writeColumns(
+  { direction, stacks, fillers, levels = [] }: Diagram,
+  names: DotNames,
+  columns: boolean,
+): DotStatement[] {
+  const line = (tail: string, head: string, more: DotAttributes = []): DotStatement => ({
+    statement: 'edge',
+    tail,
+    head,
+    attributes: [...INVISIBLE, ...more],
+  });
+  if (direction === 'TB') {
+    return [
+      ...stacks.map(({ elementIds: [upper, lower] }) => line(names.nodeOf(upper), names.nodeOf(lower))),
+      ...fillers.map(({ groupId, below }) => line(names.nodeOf(below), names.nodeOf(fillerId(groupId)))),
+    ];
+  }
+  // From left to right, Graphviz draws the later of two nodes of one rank above the earlier one.
+  if (!columns) return [];
+  return [
+    ...stacks.map(({ elementIds: [upper, lower] }) => line(names.nodeOf(lower), names.nodeOf(upper))),
+    ...levels.map(([left, right]) => line(names.nodeOf(left), names.nodeOf(right), LEVEL)),
+  ];
+}
+
+/** The rank sets of one group in figures from left to right. Sets within one group are safe in every Graphviz. */
+export function writeRankSets(groupId: ElementId, diagram: Diagram, names: DotNames): DotStatement[] {
+  if (diagram.direction === 'TB') return [];
+  return columnsIn(groupId, diagram).map((members) => ({
+    statement: 'subgraph',
+    statements: [
+      { statement: 'assignment', name: 'rank', value: 'same' },
+      ...members.map((id): DotStatement => ({ statement: 'node', name: names.nodeOf(id), attributes: [] })),
+    ],
+  }));
+}
+
+function columnsIn(groupId: ElementId, { boxes, stacks, columns }: Diagram): (readonly ElementId[])[] {
+  if (columns) {
+    const own = columns.filter((column) => column.groupId === groupId && column.elementIds.length > 1);
+    return own.map(({ elementIds }) => elementIds);
+  }
+  const inside = new Set(boxes.filter((box) => box.parentId === groupId).map((box) => box.elementId));
+  const members = new Set(stacks.flatMap(({ elementIds }) => elementIds.filter((id) => inside.has(id))));
+  return members.size === 0 ? [] : [[...members]];
+}
+
+/** The invisible node that keeps a place free in a group. */
+export function writeFiller(groupId: ElementId, { fillers }: Diagram): DotStatement[] {
+  if (!fillers.some((filler) => filler.groupId === groupId)) return [];
+  return [{ statement: 'node', name: fillerId(groupId), attributes: [['label', ''], ...INVISIBLE] }];
+}

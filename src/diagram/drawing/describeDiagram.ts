@@ -1,0 +1,43 @@
+import { joinNames } from '../../core/rules/formatNames.ts';
+import type { Diagram } from '../model/diagram.ts';
+import { findInterrupted } from '../model/findInterrupted.ts';
+import { accessLabel, roleLabel } from '../model/statusLabels.ts';
+import { titleOf } from '../model/titleOf.ts';
+
+/** The picture in sentences, for those who cannot see it: groups with what is in them, what is in none, then replication. */
+export function describeDiagram(diagram: Diagram): readonly string[] {
+  const { groups, boxes, arrows, status } = diagram;
+  const names = new Map([...groups, ...boxes].map((part) => [part.elementId, part.label]));
+  const sentences = groups.map((group) => {
+    const held = boxes
+      .filter((box) => box.parentId === group.elementId)
+      .map((box) => withWord(box.label, accessLabel(box, status.get(box.elementId) ?? {})));
+    const inner = groups.filter((other) => other.parentId === group.elementId).map((other) => titleOf(other, diagram));
+    const title = titleOf(group, diagram);
+    // Replication is told by names, also where the figure titles servers by their roles.
+    const name = title === group.label ? '' : group.label;
+    const who = withWord(title, [name, roleLabel(status.get(group.elementId) ?? {})].filter(Boolean).join(', '));
+    const content = [...inner, ...held];
+    return content.length === 0 ? `${who} is empty.` : `${who} holds ${content.join(', ')}.`;
+  });
+  const apart = boxes
+    .filter((box) => box.parentId === undefined && box.home === undefined)
+    .map((box) => withWord(box.label, accessLabel(box, status.get(box.elementId) ?? {})));
+  if (apart.length > 0) sentences.push(`${joinNames(apart)} ${apart.length === 1 ? 'stands' : 'stand'} apart.`);
+  const homes = new Map(boxes.map((box) => [box.elementId, names.get(box.parentId ?? '')]));
+  const place = (id: string): string => [names.get(id), homes.get(id)].filter(Boolean).join(' of ');
+  const interrupted = findInterrupted(diagram);
+  const lines = arrows
+    .filter((arrow) => arrow.meaning === 'replication')
+    .map((arrow) => {
+      const { label = 'Replication', heads, from, to } = arrow;
+      const [start, end] = [place(from), place(to)];
+      const ways = heads === 'both' ? `between ${start} and ${end}` : `from ${start} to ${end}`;
+      return `${label} ${ways}${interrupted.has(arrow) ? ' is interrupted' : ''}.`;
+    });
+  return [...sentences, ...lines];
+}
+
+function withWord(text: string, word: string): string {
+  return word === '' ? text : `${text} (${word})`;
+}

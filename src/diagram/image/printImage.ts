@@ -1,0 +1,35 @@
+import { makeDrawing } from '../drawing/makeDrawing.ts';
+import type { Layout } from '../layout/layout.ts';
+import { addTitleAndLegend } from '../legend/addTitleAndLegend.ts';
+import { legendOf } from '../legend/legendOf.ts';
+import type { Diagram } from '../model/diagram.ts';
+import type { DiagramAppearance } from '../model/theme.ts';
+import { writeSvg, type SvgExtras } from './writeSvg.ts';
+
+/** What is to be in the file of a picture besides its figure. */
+export interface ImageExtras extends SvgExtras {
+  /** The title of the design above it. */
+  readonly hasTitle?: boolean;
+  /** What its colours and lines mean, below it. */
+  readonly hasLegend?: boolean;
+}
+
+/** An SVG document and its size in CSS pixels, at scale 1. */
+export interface SvgImage {
+  readonly text: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The picture of a diagram that was laid out, as an SVG file. */
+export function printImage(
+  layout: Layout,
+  diagram: Diagram,
+  look: DiagramAppearance,
+  { hasTitle = false, hasLegend = false, ...extras }: ImageExtras = {},
+): SvgImage {
+  const around = { title: hasTitle ? diagram.title : '', legend: hasLegend ? legendOf(diagram, look.style) : [] };
+  const drawing = addTitleAndLegend(makeDrawing(layout, diagram, look), around, look);
+  const { width, height } = drawing.view;
+  return { text: writeSvg(drawing, extras), width, height };
+}

@@ -1,0 +1,31 @@
+import type { ElementId } from '../../core/model/element.ts';
+import type { Diagram, DrawnArrow } from './diagram.ts';
+
+/**
+ * The part of a picture that is about some elements: themselves, all that is drawn in them or runs on them, the ends of arrows that stand for
+ * them, the groups around all that, and the arrows between what is left. Undefined if nothing of them is drawn.
+ */
+export function filterDiagram(diagram: Diagram, wanted: ReadonlySet<ElementId>): Diagram | undefined {
+  const parents = new Map<ElementId, ElementId | undefined>([
+    ...diagram.groups.map((group) => [group.elementId, group.parentId] as const),
+    ...diagram.boxes.map((box) => [box.elementId, box.parentId ?? box.home] as const),
+  ]);
+  const around = (id: ElementId): ElementId[] => {
+    const parent = parents.get(id);
+    return parent === undefined ? [] : [parent, ...around(parent)];
+  };
+  const ends = diagram.arrows.flatMap(({ elementId, from, to }) => (wanted.has(elementId) ? [from, to] : []));
+  const chosen = [...parents.keys()].filter((id) => [id, ...around(id)].some((part) => wanted.has(part)));
+  const kept = new Set([...chosen, ...ends].flatMap((id) => [id, ...around(id)]));
+  if (kept.size === 0) return undefined;
+  const isKept = ({ elementId }: { readonly elementId: ElementId }): boolean => kept.has(elementId);
+  const hasEnds = ({ from, to }: DrawnArrow): boolean => kept.has(from) && kept.has(to);
+  return {
+    ...diagram,
+    groups: diagram.groups.filter(isKept),
+    boxes: diagram.boxes.filter(isKept),
+    arrows: diagram.arrows.filter(hasEnds),
+    stacks: diagram.stacks.filter(({ elementIds }) => elementIds.every((id) => kept.has(id))),
+    fillers: diagram.fillers.filter(({ groupId, below }) => kept.has(groupId) && kept.has(below)),
+  };
+}

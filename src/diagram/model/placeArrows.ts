@@ -1,0 +1,84 @@
+import type { ElementId } from '../../core/model/element.ts';
+import type { DiagramArrow, DiagramProxy, DrawnArrow } from './diagram.ts';
+import type { Nesting } from './nestParts.ts';
+
+interface End {
+  readonly id: ElementId;
+  readonly borderOf?: ElementId;
+}
+
+/**
+ * Leads every arrow to things that are drawn: an end that is hidden or has no picture is followed along its stand-ins.
+ * Arrows without an end, from a thing to itself or to a group around it are left out; those that look the same are one.
+ */
+export function placeArrows(
+  arrows: readonly DiagramArrow[],
+  standIns: readonly DiagramProxy[],
+  nesting: Nesting,
+): DrawnArrow[] {
+  const follow = createFollower(standIns, nesting);
+  const parents = new Map([...nesting.groups, ...nesting.boxes].map((part) => [part.elementId, part.parentId]));
+  const positions = new Map(nesting.boxes.map((box, at) => [box.elementId, at]));
+  const drawn = new Map<string, DrawnArrow>();
+  for (const arrow of replicationFirst(arrows)) {
+    const from = follow(arrow.from, arrow.serverId);
+    const to = follow(arrow.to, arrow.serverId);
+    if (!from || !to || surrounds(parents, from.id, to.id) || surrounds(parents, to.id, from.id)) continue;
+    const sight = [from.id, to.id, arrow.heads, arrow.meaning, arrow.label ?? ''].join('\n');
+    const alike = drawn.get(sight);
+    if (alike) {
+      drawn.set(sight, {
+        ...alike,
+        alsoIds: [...(alike.alsoIds ?? []), arrow.elementId],
+        isCut: alike.isCut === true && arrow.isCut === true,
+      });
+      continue;
+    }
+    const border = to.borderOf ?? arrow.toBorderOf;
+    const drawnBorder = border !== undefined && parents.has(border) ? border : undefined;
+    const { toBorderOf: _wanted, ...rest } = arrow;
+    const id = `${arrow.elementId}~${arrow.key ?? 'line'}`;
+    const backward = (positions.get(from.id) ?? -1) > (positions.get(to.id) ?? -1);
+    const placed = { ...rest, id, backward, from: from.id, to: to.id, ...(border !== undefined && { toWhole: true }) };
+    drawn.set(sight, drawnBorder === undefined ? placed : { ...placed, toBorderOf: drawnBorder });
+  }
+  return [...drawn.values()];
+}
+
+/** Replication decides who stands left and right, so that it is laid out first. */
+function replicationFirst(arrows: readonly DiagramArrow[]): DiagramArrow[] {
+  const isReplication = (arrow: DiagramArrow): boolean => arrow.meaning === 'replication';
+  return [...arrows.filter(isReplication), ...arrows.filter((arrow) => !isReplication(arrow))];
+}
+
+function createFollower(
+  standIns: readonly DiagramProxy[],
+  nesting: Nesting,
+): (id: ElementId, serverId: ElementId | undefined) => End | undefined {
+  const drawn = new Set([...nesting.groups, ...nesting.boxes].map((part) => part.elementId));
+  const known = new Map(standIns.map((standIn) => [`${standIn.elementId} ${standIn.serverId ?? ''}`, standIn]));
+  return (start, serverId) => {
+    const met = new Set<ElementId>();
+    let borderOf: ElementId | undefined;
+    for (let id = start; !met.has(id);) {
+      if (drawn.has(id)) return borderOf === undefined ? { id } : { id, borderOf };
+      met.add(id);
+      const standIn = known.get(`${id} ${serverId ?? ''}`) ?? known.get(`${id} `);
+      if (!standIn) return undefined;
+      borderOf ??= standIn.borderOf;
+      id = standIn.drawnAs;
+    }
+    return undefined;
+  };
+}
+
+function surrounds(
+  parents: ReadonlyMap<ElementId, ElementId | undefined>,
+  outer: ElementId,
+  inner: ElementId,
+): boolean {
+  for (let at: ElementId | undefined = inner; at !== undefined; at = parents.get(at)) {
+    if (at === outer) return true;
+  }
+  return false;
+}

@@ -1,0 +1,98 @@
+import { derivedName } from '../../core/edits/derivedName.ts';
+import { nextName } from '../../core/edits/unused.ts';
+import type { Design } from '../../core/model/design.ts';
+import type { ElementBase, ElementCatalog, ElementType } from '../../core/model/element.ts';
+import { metadataOf } from '../../core/model/field.ts';
+import { fieldValue } from '../../core/model/fieldValue.ts';
+import { subnetsOf, uniqueValue, type Taken } from './uniqueValue.ts';
+
+/**
+ * The copies with values of their own in the fields that say so (`FieldNote.own`): host names, addresses, minors. What
+ * nothing in the design has stays, also where copies share it, and what cannot be made up becomes empty. Names follow:
+ * "r0 on alice" becomes "r1 on alice2". `renamed` says what has another text in this design.
+ */
+export function assignUniqueValues(
+  catalog: ElementCatalog,
+  design: Design,
+  copies: readonly ElementBase[],
+  renamed = new Map<string, string>(),
+): readonly ElementBase[] {
+  const there = Object.values(design.elements);
+  const taken: Taken = { there, copies, done: [], made: [], renamed, textsOf: ownTexts(catalog) };
+  // Subnets come first, because addresses follow them.
+  const inOrder = copies.toSorted((a, b) => subnetsOf([b]).length - subnetsOf([a]).length);
+  const own = new Map(
+    inOrder.map((copy) => {
+      const type = catalog.get(copy.type);
+      return [copy.id, type ? withOwnFields(copy, type, taken) : copy] as const;
+    }),
+  );
+  return withOwnNames(
+    copies.map((copy) => {
+      const done = own.get(copy.id) ?? copy;
+      return { ...done, name: nameFor(copy, done, catalog) ?? derivedName(copy.name, taken.renamed) };
+    }),
+    { catalog, there },
+  );
+}
+
+/** What is called like a value that the copy has to do without, such as a WWPN, is called what it is. */
+function nameFor(copy: ElementBase, done: ElementBase, catalog: ElementCatalog): string | undefined {
+  const type = catalog.get(copy.type);
+  const isNameless = Object.keys(type?.fields ?? {}).some(
+    (field) => copy.name !== '' && fieldValue(copy, field) === copy.name && fieldValue(done, field) === '',
+  );
+  return isNameless ? type?.label : undefined;
+}
+
+/** A name that a sibling in the design has, or that another copy has got because of that, is counted on. */
+function withOwnNames(
+  copies: readonly ElementBase[],
+  { catalog, there }: { readonly catalog: ElementCatalog; readonly there: readonly ElementBase[] },
+): readonly ElementBase[] {
+  const placeOf = (element: ElementBase): unknown => parentKey(element, catalog.get(element.type));
+  const counted: ElementBase[] = [];
+  return copies.map((copy) => {
+    const isSibling = (other: ElementBase): boolean => other.type === copy.type && placeOf(other) === placeOf(copy);
+    const rivals = [...there, ...counted].filter(isSibling);
+    if (!rivals.some(({ name }) => name === copy.name)) return copy;
+    const named = { ...copy, name: nextName([...rivals, ...copies.filter(isSibling)], copy.name) };
+    counted.push(named);
+    return named;
+  });
+}
+
+function withOwnFields(copy: ElementBase, type: ElementType, taken: Taken): ElementBase {
+  const own = Object.entries(type.fields).flatMap(([field, schema]) => {
+    const scope = metadataOf(schema)?.own;
+    const value = fieldValue(copy, field);
+    if (scope === undefined || value === undefined) return [];
+    const around = (element: ElementBase): unknown =>
+      typeof scope === 'object' ? fieldValue(element, scope.where) : parentKey(element, type);
+    const isRival = (other: ElementBase): boolean =>
+      scope === 'design' || (other.type === copy.type && around(other) === around(copy));
+    return [[field, uniqueValue(value, { field, copy, scope, isRival }, taken)] as const];
+  });
+  const done = { ...copy, ...Object.fromEntries(own) };
+  taken.done.push(done);
+  taken.made.push({
+    element: done,
+    values: own.flatMap(([field, value]) => (value === fieldValue(copy, field) ? [] : [value])),
+  });
+  return done;
+}
+
+/** What stands in fields that no two elements may share; the words of an enum, such as a role, belong to nobody. */
+function ownTexts(catalog: ElementCatalog): Taken['textsOf'] {
+  const ownFields = new Map(
+    [...catalog.values()].map(({ type, fields }) => [
+      type,
+      Object.keys(fields).filter((field) => fields[field] && metadataOf(fields[field])?.own !== undefined),
+    ]),
+  );
+  return (element) => (ownFields.get(element.type) ?? []).map((field) => fieldValue(element, field));
+}
+
+function parentKey(element: ElementBase, type: ElementType | undefined): unknown {
+  return type?.parents.map((field) => fieldValue(element, field)).find((value) => value !== undefined);
+}

@@ -1,0 +1,85 @@
+import type { DesignIndex } from '../../core/model/designIndex.ts';
+import type { ElementBase, ElementId } from '../../core/model/element.ts';
+import { referencesIn } from '../../core/model/reference.ts';
+import type { CanvasTree } from '../../diagram/canvas/arrangeCanvas.ts';
+import { containersOf } from '../../diagram/canvas/containersOf.ts';
+import type { Part } from './part.ts';
+
+/**
+ * The chosen elements with all that is in them, and the relations that join nothing but these: of two servers also the
+ * resource that is replicated between their disks, of one of them not. A resource by itself brings disks of its own.
+ */
+export function copyPart(index: DesignIndex, tree: CanvasTree, ids: readonly ElementId[]): Part {
+  const chosen = ids.filter((id) => index.get(id));
+  const taken = new Set<ElementId>();
+  takeInside(index, tree, chosen, taken);
+  takeInside(index, tree, storageOfParts(index, tree, chosen), taken);
+  for (let size = -1; size !== taken.size;) {
+    size = taken.size;
+    for (const element of index.elements) {
+      if (taken.has(element.id) || tree.node(element.id) || index.parentOf(element)) continue;
+      if (joinsOnly(index, element, taken)) takeInside(index, tree, [element.id], taken);
+    }
+  }
+  const isInside = (id: ElementId): boolean => {
+    const [, around] = containersOf(index, tree, id);
+    return around !== undefined && taken.has(around);
+  };
+  const elements = index.elements.filter(({ id }) => taken.has(id));
+  const leadingOut = elements.flatMap((element) => {
+    const type = index.catalog.get(element.type);
+    return referencesIn(element, type?.references ?? []).flatMap(({ path, spec, targetId }) => {
+      const target = taken.has(targetId) ? undefined : index.get(targetId);
+      const isHome = type?.parents.includes(String(path[0])) === true;
+      return target
+        ? [{ target, isNeeded: spec.onDelete === 'cascade' && !isHome && isWhole(index, tree, targetId) }]
+        : [];
+    });
+  });
+  const needed = leadingOut.flatMap(({ target, isNeeded }) => (isNeeded ? [target] : []));
+  return {
+    versions: index.design.versions,
+    roots: chosen.filter((id) => !isInside(id)),
+    outside: Object.fromEntries(leadingOut.map(({ target: { id, type, name } }) => [id, { type, name }])),
+    elements: Object.fromEntries(elements.map((element) => [element.id, element])),
+    needed: Object.fromEntries(needed.map((element) => [element.id, element])),
+  };
+}
+
+/** True for what has nothing in it, so that it is whole by itself: a network, not a server. */
+function isWhole(index: DesignIndex, tree: CanvasTree, id: ElementId): boolean {
+  return index.children(id).length === 0 && (tree.node(id)?.children ?? []).length === 0;
+}
+
+function takeInside(index: DesignIndex, tree: CanvasTree, ids: readonly ElementId[], taken: Set<ElementId>): void {
+  const queue = [...ids];
+  for (let id = queue.pop(); id !== undefined; id = queue.pop()) {
+    if (taken.has(id)) continue;
+    taken.add(id);
+    queue.push(...index.children(id).map((child) => child.id));
+    queue.push(...(tree.node(id)?.children ?? []).map((child) => child.id));
+  }
+}
+
+/**
+ * What parts without a box of their own lie on and share with nobody: the disks under a resource or a volume. Two of them
+ * could not have the same.
+ */
+function storageOfParts(index: DesignIndex, tree: CanvasTree, chosen: readonly ElementId[]): readonly ElementId[] {
+  return chosen
+    .flatMap((id) => index.children(id))
+    .filter((part) => !tree.node(part.id))
+    .flatMap((part) => referencesIn(part, index.catalog.get(part.type)?.references ?? []))
+    .flatMap(({ spec, targetId }) => (spec.to === 'storage' && spec.takesSlot !== true ? [targetId] : []));
+}
+
+/** True if the relation and its parts refer to something that is taken, and, where they depend on it, to nothing else. */
+function joinsOnly(index: DesignIndex, relation: ElementBase, taken: ReadonlySet<ElementId>): boolean {
+  const own = [relation, ...index.children(relation.id)];
+  const inside = new Set(own.map(({ id }) => id));
+  const uses = own
+    .flatMap((element) => referencesIn(element, index.catalog.get(element.type)?.references ?? []))
+    .filter(({ targetId }) => !inside.has(targetId));
+  const binding = uses.filter(({ spec }) => spec.onDelete === 'cascade' || spec.to === 'storage');
+  return binding.length > 0 && binding.every(({ targetId }) => taken.has(targetId));
+}

@@ -1,0 +1,145 @@
+import { nextOrder, putElement, putElements, removeElements, type NewId } from '../../core/edits/edit.ts';
+import type { Design } from '../../core/model/design.ts';
+import type { ElementBase, ElementCatalog, ElementId } from '../../core/model/element.ts';
+import { metadataOf } from '../../core/model/field.ts';
+import { fieldValue } from '../../core/model/fieldValue.ts';
+import { referencesIn, type ReferenceSpec, type ReferenceUse } from '../../core/model/reference.ts';
+import { assignUniqueValues } from './assignUniqueValues.ts';
+import type { Part } from './part.ts';
+import { movedSubnets } from './uniqueValue.ts';
+
+/** What pasting needs to know of the element types. */
+export interface PasteContext {
+  readonly catalog: ElementCatalog;
+  isStorage(type: string): boolean;
+}
+
+/** A design with a part added to it. */
+export interface Pasted {
+  readonly design: Design;
+  /** The copies of what was chosen, as far as they found a place. */
+  readonly roots: readonly ElementId[];
+}
+
+/** Stands for what is not in the design; it never stays in one. */
+const NOWHERE = 'nowhere';
+
+/**
+ * Adds a copy of the part. References inside the part lead to the copies; those out of it to what they
+ * led to, or to its like by type and name; where there is none, what the part needs comes along, and other references are
+ * treated as if their target had been deleted. `chain` is where the copy is wanted, innermost
+ * first: what was chosen goes into the first that can be its parent. Values that no two may share become new ones.
+ */
+export function pastePart(
+  { catalog, isStorage }: PasteContext,
+  design: Design,
+  { part, chain, newId }: { readonly part: Part; readonly chain: readonly ElementId[]; readonly newId: NewId },
+): Pasted {
+  const likes = Object.values(part.needed).map((needed) => ({ needed, like: likeIn(design, needed, needed.id) }));
+  const elements = [...Object.values(part.elements), ...likes.flatMap(({ needed, like }) => (like ? [] : [needed]))];
+  const ids = idsFor(design, elements, newId);
+  const fits = (id: ElementId, spec: ReferenceSpec): boolean => {
+    const type = Object.hasOwn(design.elements, id) ? design.elements[id]?.type : undefined;
+    return type !== undefined && (spec.to === 'storage' ? isStorage(type) : spec.to.includes(type));
+  };
+  const likeOf = (id: ElementId, spec: ReferenceSpec): ElementId | undefined => {
+    const known = Object.hasOwn(part.outside, id) ? part.outside[id] : undefined;
+    const like = known && likeIn(design, known);
+    return like && fits(like.id, spec) ? like.id : undefined;
+  };
+  const targetIn = (id: ElementId, spec: ReferenceSpec): ElementId =>
+    fits(id, spec) ? id : (likeOf(id, spec) ?? NOWHERE);
+  // What has storage for a parent covers it whole: one filesystem lies on a volume, and none on another one.
+  const isCovered = (id: ElementId, type: string): boolean =>
+    design.elements[id]?.type === type ||
+    Object.values(design.elements).some((other) => other.type === type && parentIdOf(catalog, other) === id);
+  const firstOrder = nextOrder(design);
+  const raw = elements.map((element, at): ElementBase => {
+    const type = catalog.get(element.type);
+    const isHome = ({ path }: ReferenceUse): boolean =>
+      part.roots.includes(element.id) && path.length === 1 && type?.parents[0] === path[0];
+    const copy = withReferences(element, referencesIn(element, type?.references ?? []), (use) => {
+      const home = isHome(use) ? chain.find((id) => fits(id, use.spec)) : undefined;
+      const target = ids.get(use.targetId) ?? home ?? targetIn(use.targetId, use.spec);
+      return isHome(use) && use.spec.to === 'storage' && isCovered(target, element.type) ? NOWHERE : target;
+    });
+    return {
+      ...withHomesSwapped(catalog, copy, element, design),
+      id: ids.get(element.id) ?? NOWHERE,
+      order: firstOrder + at,
+    };
+  });
+  const stub = putElement(design, { id: NOWHERE, type: NOWHERE, name: '', order: 0 });
+  const whole = removeElements(catalog, putElements(stub, raw), [NOWHERE]);
+  const copies = raw.flatMap(({ id }) => whole.elements[id] ?? []);
+  const next = putElements(design, assignUniqueValues(catalog, design, copies, movedSubnets(likes)));
+  return { design: next, roots: part.roots.flatMap((id) => next.elements[ids.get(id) ?? '']?.id ?? []) };
+}
+
+/** A copy on a server that the original may move to may move to the server of the original instead. */
+function withHomesSwapped(
+  catalog: ElementCatalog,
+  copy: ElementBase,
+  original: ElementBase,
+  design: Design,
+): ElementBase {
+  const lists = Object.entries(catalog.get(copy.type)?.fields ?? {}).flatMap(([field, schema]) => {
+    const [homeField, list] = [metadataOf(schema)?.exceptIn, fieldValue(copy, field)];
+    if (homeField === undefined || !Array.isArray(list)) return [];
+    const [home, old] = [String(fieldValue(copy, homeField)), String(fieldValue(original, homeField))];
+    const instead =
+      design.elements[old]?.type === design.elements[home]?.type && Object.hasOwn(design.elements, old) ? [old] : [];
+    return [[field, list.flatMap((id: unknown) => (id === home ? instead : [id]))] as const];
+  });
+  return { ...copy, ...Object.fromEntries(lists) };
+}
+
+function parentIdOf(catalog: ElementCatalog, element: ElementBase): unknown {
+  const [field] = catalog.get(element.type)?.parents ?? [];
+  return field === undefined ? undefined : fieldValue(element, field);
+}
+
+/** The element of the design with this id, or one of the same type and name. */
+function likeIn(
+  { elements }: Design,
+  { type, name }: Pick<ElementBase, 'type' | 'name'>,
+  id?: ElementId,
+): ElementBase | undefined {
+  const same = id !== undefined && Object.hasOwn(elements, id) ? elements[id] : undefined;
+  if (same?.type === type) return same;
+  return Object.values(elements).find((element) => element.type === type && element.name === name);
+}
+
+/**
+ * Ids for the copies. What the design does not have keeps its own: so elements that were cut are themselves again, and all
+ * that is pasted after them is known for a copy.
+ */
+function idsFor(design: Design, elements: readonly ElementBase[], newId: NewId): Map<ElementId, ElementId> {
+  const ids = new Map<ElementId, ElementId>();
+  const used = new Set<ElementId>([NOWHERE]);
+  for (const { id, type } of elements) {
+    let free = id;
+    while (used.has(free) || Object.hasOwn(design.elements, free)) free = newId(type);
+    used.add(free);
+    ids.set(id, free);
+  }
+  return ids;
+}
+
+/** The element with other targets; lists and entries stay as they are around them. */
+function withReferences(
+  element: ElementBase,
+  uses: readonly ReferenceUse[],
+  targetOf: (use: ReferenceUse) => ElementId,
+): ElementBase {
+  const copy = JSON.parse(JSON.stringify(element)) as Record<string | number, unknown>;
+  for (const use of uses) {
+    const [last, ...before] = use.path.toReversed();
+    const holder = before.reduceRight<Record<string | number, unknown>>(
+      (at, key) => at[key] as Record<string | number, unknown>,
+      copy,
+    );
+    if (last !== undefined) holder[last] = targetOf(use);
+  }
+  return copy as unknown as ElementBase;
+}

@@ -1,0 +1,112 @@
+import type { Renamed } from '../../core/edits/derivedName.ts';
+import { nextText } from '../../core/edits/nextValue.ts';
+import { unusedNumber } from '../../core/edits/unused.ts';
+import type { ElementBase } from '../../core/model/element.ts';
+import type { FieldMetadata } from '../../core/model/field.ts';
+import { fieldValue } from '../../core/model/fieldValue.ts';
+import { addressIn, narrowestSubnet, nextAddress } from '../../core/network/addressAllocation.ts';
+import { isIpAddress } from '../../core/network/isIpAddress.ts';
+import { parseSubnet } from '../../core/network/subnet.ts';
+
+/** Who has which values while copies get theirs. */
+export interface Taken {
+  /** What is in the design. */
+  readonly there: readonly ElementBase[];
+  /** All copies as they were. */
+  readonly copies: readonly ElementBase[];
+  /** Copies that have got their values, and which of these are new. */
+  readonly done: ElementBase[];
+  readonly made: { readonly element: ElementBase; readonly values: readonly unknown[] }[];
+  /** Old texts and the new ones in their place. */
+  readonly renamed: Map<string, string>;
+  /** The values of an element that no other may have, by its own fields. */
+  textsOf(this: void, element: ElementBase): readonly unknown[];
+}
+
+interface Place {
+  readonly field: string;
+  readonly copy: ElementBase;
+  readonly scope: NonNullable<FieldMetadata['own']>;
+  isRival(other: ElementBase): boolean;
+}
+
+/** The value of a field that no two may share, for a copy: the same if it is free, else the next one. */
+export function uniqueValue(value: unknown, place: Place, taken: Taken): unknown {
+  if (typeof value === 'number') return ownNumber(value, place, taken);
+  return typeof value === 'string' ? ownText(value, place, taken) : value;
+}
+
+function ownNumber(value: number, { field, copy, isRival }: Place, { there, copies, done, made }: Taken): number {
+  const numbersOf = (elements: readonly ElementBase[]): unknown[] =>
+    elements.filter((other) => other.type === copy.type && isRival(other)).map((other) => fieldValue(other, field));
+  const isMade = made.some(
+    ({ element, values }) => element.type === copy.type && isRival(element) && values.includes(value),
+  );
+  if (!isMade && !numbersOf(there).includes(value)) return value;
+  const known = numbersOf([...there, ...copies, ...done]).filter((other): other is number => typeof other === 'number');
+  return unusedNumber(known, value);
+}
+
+function ownText(value: string, place: Place, taken: Taken): string {
+  const { there, copies, done, made, renamed, textsOf } = taken;
+  const { copy, scope, isRival } = place;
+  const rivalTexts = (elements: readonly ElementBase[]): unknown[] => elements.filter(isRival).flatMap(textsOf);
+  const foreign = new Set([
+    ...rivalTexts(there),
+    ...made.flatMap(({ element, values }) => (isRival(element) ? values : [])),
+  ]);
+  const meant = movedAddress(value, renamed) ?? reword(value, renamed);
+  // What shared a text with an element of another type, such as a resource with its cluster, shares the new one too.
+  const isShared =
+    meant !== value &&
+    renamed.get(value) === meant &&
+    ![...there, ...done].some((rival) => rival.type === copy.type && isRival(rival) && textsOf(rival).includes(meant));
+  // What has no rival in its new place, such as a path on another server, stays as others refer to it.
+  const wanted = scope !== 'design' && !foreign.has(value) ? value : meant;
+  const nextFree = (): string => {
+    const known = new Set(rivalTexts([...there, ...copies, ...done]));
+    return nextText(wanted, (text) => !known.has(text), subnetsOf([...there, ...done])) ?? '';
+  };
+  const next = isShared || !foreign.has(wanted) ? wanted : nextFree();
+  // What stays is noted too, so that no word inside a name made of it is taken for something else.
+  if (next !== '' && (next !== value || !renamed.has(value))) renamed.set(value, next);
+  return next;
+}
+
+/** The subnets that stand in fields of some elements. */
+export function subnetsOf(elements: readonly ElementBase[]): readonly string[] {
+  return elements.flatMap((element) =>
+    Object.values(element).filter((value: unknown) => typeof value === 'string' && parseSubnet(value) !== undefined),
+  );
+}
+
+/** Subnets of the design that stand for those of another one. */
+export function movedSubnets(
+  likes: readonly { readonly needed: ElementBase; readonly like: ElementBase | undefined }[],
+): Map<string, string> {
+  const pairs = likes.flatMap(({ needed, like }) => {
+    const [[old], [next]] = [subnetsOf([needed]), subnetsOf(like ? [like] : [])];
+    return old === undefined || next === undefined ? [] : [[old, next] as const];
+  });
+  return new Map(pairs);
+}
+
+/** Where an address goes whose subnet is another one now: the same host of that, if it has so many. */
+function movedAddress(value: string, renamed: Renamed): string | undefined {
+  if (!isIpAddress(value)) return undefined;
+  const old = narrowestSubnet(value, renamed.keys());
+  const next = old === undefined ? undefined : renamed.get(old);
+  if (old === undefined || next === undefined) return undefined;
+  return addressIn(next, value, old) ?? nextAddress(next, () => true);
+}
+
+/** A value with whole words of it replaced by what they have become; what was replaced is not looked at again. */
+function reword(text: string, renamed: Renamed): string {
+  const whole = renamed.get(text);
+  if (whole !== undefined) return whole;
+  const olds = [...renamed.keys()].filter((old) => text.includes(old)).sort((a, b) => b.length - a.length);
+  if (olds.length === 0) return text;
+  const pattern = olds.map((old) => old.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&')).join('|');
+  const words = new RegExp(`(?<![A-Za-z0-9])(?:${pattern})(?![A-Za-z0-9])`, 'g');
+  return text.replace(words, (old) => renamed.get(old) ?? old);
+}

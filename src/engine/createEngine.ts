@@ -1,0 +1,252 @@
+import { putElements, removeElements, type Edit, type NewId } from '../core/edits/edit.ts';
+import { renameElement } from '../core/edits/rename.ts';
+import {
+  PALETTE_SECTIONS,
+  refuse,
+  type Action,
+  type PaletteItem,
+  type Payload,
+  type Verdict,
+} from '../core/edits/verdict.ts';
+import { emptyDesign, waiverKey, type Design } from '../core/model/design.ts';
+import { indexDesign } from '../core/model/designIndex.ts';
+import type { ElementBase, ElementCatalog, ElementId } from '../core/model/element.ts';
+import type { LoadProblem } from '../core/model/integrity.ts';
+import { loadDesign } from '../core/model/loadDesign.ts';
+import { NO_EVENTS, type ScenarioEvent } from '../core/model/simulationState.ts';
+import { fail, succeed, type Result } from '../core/result.ts';
+import type { Rule } from '../core/rules/rule.ts';
+import type { StorageLayers } from '../core/storage/offer.ts';
+import { arrangeCanvas, type CanvasTree } from '../diagram/canvas/arrangeCanvas.ts';
+import type { Diagram } from '../diagram/model/diagram.ts';
+import { drawnFor } from '../diagram/model/drawnFor.ts';
+import { filterDiagram } from '../diagram/model/filterDiagram.ts';
+import type { DotGraph } from '../formats/dot/dotGraph.ts';
+import type { Draft } from '../import/draft.ts';
+import { createDraftBuilder } from '../import/draftBuilder.ts';
+import type { EditContext, Kind, Template } from '../kinds/contract/kind.ts';
+import { createAnalysis, type Analysis } from './analysis.ts';
+import { createClipboard, type Clipboard } from './clipboard/clipboard.ts';
+import type { Part } from './clipboard/part.ts';
+import { readPart } from './clipboard/partText.ts';
+import { describeTopology, type DescriptionSection } from './describeTopology.ts';
+import { drawDiagram } from './drawDiagram.ts';
+import { fieldVerdict } from './fieldVerdict.ts';
+import { withFollowUpEdits } from './withFollowUpEdits.ts';
+
+export type { Analysis };
+
+/** The engine, assembled from its kinds. Browser, command line and tests all use this. */
+export interface Engine extends Clipboard {
+  readonly kinds: readonly Kind[];
+  readonly catalog: ElementCatalog;
+  readonly layers: StorageLayers;
+  readonly rules: readonly Rule[];
+  readonly templates: readonly Template[];
+  readonly palette: readonly PaletteItem[];
+  newDesign(title: string): Design;
+  /** A new design that begins as the template does. */
+  startFrom(template: Template): Design;
+  fromTemplate(templateId: string): Design | undefined;
+  load(text: string): Result<Design, LoadProblem[]>;
+  /** Reads a copied part that came as text. */
+  readPart(text: string): Result<Part, readonly LoadProblem[]>;
+  /** The same design and events give the same analysis object. */
+  analyze(design: Design, events?: readonly ScenarioEvent[]): Analysis;
+  /** The picture of a design in its world; the same analysis gives the same object. */
+  draw(analysis: Analysis): Diagram;
+  /** The same for a small picture, which shows no findings: nothing is judged for it. */
+  drawSmall(design: Design): Diagram;
+  /** The part of the picture that is about some elements; undefined if nothing of them is drawn. */
+  drawPart(analysis: Analysis, ids: readonly ElementId[]): Diagram | undefined;
+  /** The design in its world as sentences. */
+  tell(analysis: Analysis): readonly DescriptionSection[];
+  /** Recognises a foreign DOT graph; the error is a sentence that says what would have been understood. */
+  importDot(graph: DotGraph, newId: NewId, earlier?: readonly ElementBase[]): Result<Draft, string>;
+  /** A new design from what an import understood. */
+  openDraft(draft: Draft): Design;
+  remove(design: Design, ids: readonly ElementId[]): Design;
+  dropVerdict(design: Design, payload: Payload, targetId: ElementId | undefined): Verdict;
+  connectVerdict(design: Design, fromId: ElementId, toId: ElementId): Verdict;
+  /** Renaming by hand: names made of the old one go along, and what a path or an address takes with it. */
+  rename(elementId: ElementId, name: string): Edit;
+  /** Setting a field by hand: with what linking brings along where the field names the thing linked to. */
+  fieldVerdict(design: Design, elementId: ElementId, field: string, value: unknown): Verdict;
+  actions(design: Design, elementId: ElementId): readonly Action[];
+  /** What stands in what on the canvas. The same design gives the same tree object. */
+  canvas(design: Design): CanvasTree;
+}
+
+/** The refusal when no kind had anything to say about a drop; other refusals have a reason of their own. */
+export const DROP_NOT_SUPPORTED = 'It does not go there.';
+
+/** The same for a link. */
+export const LINK_NOT_SUPPORTED = 'These two have nothing to say to each other.';
+
+/** Assembles the engine. Kinds earlier in the list are asked first. */
+export function createEngine(kinds: readonly Kind[], templates: readonly Template[]): Engine {
+  const catalog: ElementCatalog = new Map(kinds.flatMap((kind) => kind.elements).map((type) => [type.type, type]));
+  const layers: StorageLayers = Object.assign({}, ...kinds.map((kind) => kind.storage)) as StorageLayers;
+  const isStorage = (type: string): boolean => Object.hasOwn(layers, type);
+  const rules = kinds.flatMap((kind) => kind.rules);
+  const versions = Object.fromEntries(kinds.map((kind) => [kind.id, kind.version]));
+  const analyses = new WeakMap<Design, WeakMap<readonly ScenarioEvent[], Analysis>>();
+
+  const analyze = (design: Design, events: readonly ScenarioEvent[] = NO_EVENTS): Analysis => {
+    let perEvents = analyses.get(design);
+    if (!perEvents) analyses.set(design, (perEvents = new WeakMap()));
+    let analysis = perEvents.get(events);
+    if (!analysis) {
+      const healthy = events === NO_EVENTS ? undefined : (): Analysis => analyze(design);
+      perEvents.set(events, (analysis = createAnalysis({ kinds, catalog, layers, rules }, design, events, healthy)));
+    }
+    return analysis;
+  };
+  const canvases = new WeakMap<Design, CanvasTree>();
+  const canvas = (design: Design): CanvasTree => {
+    const { index } = analyze(design);
+    const tree =
+      canvases.get(design) ??
+      arrangeCanvas(
+        index,
+        kinds.flatMap((kind) => kind.edits.canvas?.(index) ?? []),
+      );
+    canvases.set(design, tree);
+    return tree;
+  };
+  const diagrams = new WeakMap<Analysis, Diagram>();
+  const draw = (analysis: Analysis): Diagram => {
+    let diagram = diagrams.get(analysis);
+    if (!diagram) {
+      diagram = drawDiagram(kinds, analysis.view, analysis.design, analysis.findings);
+      diagrams.set(analysis, diagram);
+    }
+    return diagram;
+  };
+  const editContext = (design: Design): EditContext => ({
+    index: analyze(design).index,
+    get paths() {
+      return analyze(design).paths;
+    },
+    get managers() {
+      return analyze(design).managers;
+    },
+    containerOf: (id) => canvas(design).containerOf(id),
+  });
+
+  const settling = withFollowUpEdits(kinds, analyze);
+  const dropVerdict: Engine['dropVerdict'] = (design, payload, targetId) =>
+    settling.verdict(
+      firstAnswer(
+        kinds.map((kind) => kind.edits.drop?.(payload, targetId, editContext(design))),
+        DROP_NOT_SUPPORTED,
+      ),
+    );
+  const connectVerdict: Engine['connectVerdict'] = (design, fromId, toId) =>
+    settling.verdict(
+      firstAnswer(
+        kinds.map((kind) => kind.edits.connect?.(fromId, toId, editContext(design))),
+        LINK_NOT_SUPPORTED,
+      ),
+    );
+
+  const startFrom = (template: Template): Design => fillTemplate(emptyDesign(template.title, versions), template);
+
+  return {
+    kinds,
+    catalog,
+    layers,
+    rules,
+    templates,
+    palette: PALETTE_SECTIONS.flatMap((section) =>
+      kinds.flatMap((kind) => kind.edits.palette.filter((item) => item.section === section)),
+    ),
+    newDesign: (title) => emptyDesign(title, versions),
+    startFrom,
+    fromTemplate: (templateId) => {
+      const template = templates.find((candidate) => candidate.id === templateId);
+      return template && startFrom(template);
+    },
+    load: (text) => loadDesign(text, { catalog, kinds, isStorage }),
+    readPart: (text) => readPart(text, { catalog, kinds, isStorage }),
+    ...createClipboard({
+      catalog,
+      isStorage,
+      canvas,
+      surplus: (design, copyIds) =>
+        kinds.flatMap((kind) => kind.edits.surplus?.(indexDesign(design, catalog), copyIds) ?? []),
+      dropVerdict,
+    }),
+    analyze,
+    draw,
+    drawSmall: (design) => drawDiagram(kinds, analyze(design).view, design, []),
+    drawPart: (analysis, ids) => filterDiagram(draw(analysis), drawnFor(draw(analysis), analysis.index, ids)),
+    tell: (analysis) => describeTopology(kinds, analysis, draw(analysis)),
+    importDot: (graph, newId, earlier) => importDot(kinds, graph, newId, earlier),
+    openDraft: (draft) => {
+      const empty = emptyDesign(draft.title, versions);
+      return putElements({ ...empty, view: { ...empty.view, ...draft.view } }, draft.elements);
+    },
+    remove: (design, ids) => removeElements(catalog, design, ids),
+    dropVerdict,
+    connectVerdict,
+    rename: (elementId, name) => settling.edit(renameElement(catalog, elementId, name)),
+    fieldVerdict: (design, elementId, field, value) =>
+      settling.verdict(
+        fieldVerdict(
+          { index: analyze(design).index, connect: (to) => connectVerdict(design, elementId, to) },
+          elementId,
+          {
+            field,
+            value,
+          },
+        ),
+      ),
+    actions: (design, elementId) => {
+      const element = design.elements[elementId];
+      const actions = element ? kinds.flatMap((kind) => kind.edits.actions?.(element, editContext(design)) ?? []) : [];
+      return actions.map((action) => ({ ...action, edit: settling.edit(action.edit) }));
+    },
+    canvas,
+  };
+}
+
+/** The first kind that agrees wins; else the first refusal is told. */
+function firstAnswer(verdicts: readonly (Verdict | undefined)[], otherwise: string): Verdict {
+  return (
+    verdicts.find((verdict) => verdict?.ok) ?? verdicts.find((verdict) => verdict !== undefined) ?? refuse(otherwise)
+  );
+}
+
+function fillTemplate(empty: Design, template: Template): Design {
+  const waivers = (template.waivers ?? []).map(
+    (waiver) => [waiverKey(waiver.ruleId, waiver.elementId), waiver] as const,
+  );
+  const filled = putElements(empty, template.elements());
+  return { ...filled, view: { ...empty.view, ...template.view }, waivers: Object.fromEntries(waivers) };
+}
+
+/**
+ * Asks the kinds, the most specific one first, whether the graph is one of theirs; the others may add to what is found.
+ * Attributes of the graph are evidence, and none is taken over. The error is a sentence. `earlier` are the elements of
+ * other graphs in the same design: the draft joins their networks and avoids their names and addresses.
+ */
+function importDot(
+  kinds: readonly Kind[],
+  graph: DotGraph,
+  newId: NewId,
+  earlier: readonly ElementBase[] = [],
+): Result<Draft, string> {
+  const complete = (draft: Draft, kind: Kind): Draft =>
+    kind.completeDraft?.(draft, createDraftBuilder(newId, [...earlier, ...draft.elements])) ?? draft;
+  for (const kind of kinds.toReversed()) {
+    const draft = kind.importDot?.(graph, createDraftBuilder(newId, earlier));
+    if (draft) return succeed(kinds.reduce(complete, draft));
+  }
+  const readers = kinds.filter((kind) => kind.importDot).map((kind) => kind.title);
+  const size = `${graph.nodes.length} nodes, ${graph.edges.length} edges`;
+  return fail(
+    `The graph (${size}) is not recognised as a storage deployment. Figures of ${readers.join(' and ')} are: ` +
+      'one cluster for each server with its disks as nodes, and replication as edges between disks of different servers.',
+  );
+}

@@ -1,0 +1,23 @@
+import type { Edit } from '../core/edits/edit.ts';
+import type { Verdict } from '../core/edits/verdict.ts';
+import type { Design } from '../core/model/design.ts';
+import type { Kind } from '../kinds/contract/kind.ts';
+import type { Analysis } from './analysis.ts';
+
+/** Adds to edits by hand what the kinds have to set because of them, so that both are one step. */
+export function withFollowUpEdits(
+  kinds: readonly Kind[],
+  analyze: (design: Design) => Analysis,
+): { edit(edit: Edit): Edit; verdict(verdict: Verdict): Verdict } {
+  const settled =
+    (edit: Edit): Edit =>
+    (design, newId) => {
+      const after = edit(design, newId);
+      if (after === design) return after;
+      return kinds.reduce(
+        (current, kind) => kind.edits.settle?.(analyze(design), analyze(current))(current, newId) ?? current,
+        after,
+      );
+    };
+  return { edit: settled, verdict: (verdict) => (verdict.ok ? { ...verdict, edit: settled(verdict.edit) } : verdict) };
+}

@@ -1,0 +1,75 @@
+import type { Design } from '../core/model/design.ts';
+import type { LoadProblem } from '../core/model/integrity.ts';
+import { positionOf } from '../core/model/jsonError.ts';
+import { MAX_DESIGN_LENGTH } from '../core/model/loadDesign.ts';
+import { failAt } from '../core/model/readElements.ts';
+import { succeed, type Result } from '../core/result.ts';
+import { designInSvg, isSvg } from '../diagram/image/designInSvg.ts';
+import { findGraphs, type GraphSource } from './findGraphs.ts';
+import { formatCount } from './limits.ts';
+
+/** What a text contains: a design, on its own or inside an SVG image, or DOT graphs that are still to be imported. */
+export type Input =
+  | { readonly format: 'json' | 'svg'; readonly design: Design }
+  | { readonly format: 'dot'; readonly graphs: readonly GraphSource[] };
+
+/** Loads design JSON: `Workbench.load`. */
+export type DesignLoader = (json: string) => Result<Design, readonly LoadProblem[]>;
+
+const FORMATS = 'Quorate reads design files, its own SVG and PNG exports, and DOT graphs, also inside a document.';
+
+/**
+ * Detects the format of a text by its content and reads it. Every file, paste and link goes through here, in the web
+ * app, the CLI and the API; `decodeFile` turns the bytes of a file into this text.
+ */
+export function readInput(text: string, load: DesignLoader): Result<Input, readonly LoadProblem[]> {
+  const readDesign = (format: 'json' | 'svg', json: string): Result<Input, readonly LoadProblem[]> => {
+    const design = load(json);
+    return design.ok ? succeed({ format, design: design.value }) : design;
+  };
+  if (text.trim() === '') return failAt('', 'The file is empty.');
+  const marker = /^<{7}(?: |$)/m.exec(text);
+  if (marker) {
+    const { line } = positionOf(text, marker.index);
+    return failAt(`line ${line}, column 1`, 'The file has a merge conflict marker. Resolve the conflict first.');
+  }
+  if (isSvg(text)) {
+    const json = designInSvg(text);
+    if (json?.startsWith('{')) return readDesign('svg', json);
+    return failAt('', 'The SVG image carries no design. Only an image of a whole design, exported by Quorate, does.');
+  }
+  if (text.length > MAX_DESIGN_LENGTH) {
+    const [length, limit] = [formatCount(text.length), formatCount(MAX_DESIGN_LENGTH)];
+    return failAt('', `The text has ${length} characters; at most ${limit} are read.`);
+  }
+  if (/^\s*\{\s*(?:["}]|$)/.test(text)) return readDesign('json', text);
+  const graphs = findGraphs(text);
+  if (!graphs.ok) return failAt('', graphs.error);
+  if (graphs.value.length > 0) return succeed({ format: 'dot', graphs: graphs.value });
+  if (isDamagedJson(text)) return readDesign('json', text);
+  const embedded = /"format"\s*:\s*"cluster-design"/.exec(text);
+  if (embedded) {
+    const { line } = positionOf(text, embedded.index);
+    return failAt(`line ${line}`, 'The file contains a design, but other text comes first. Remove the text around it.');
+  }
+  const what = /^\s*<[?!a-z]/i.test(text) ? 'The file is HTML or XML without a DOT graph.' : 'Unknown file format.';
+  return failAt('', `${what} ${FORMATS}`);
+}
+
+/** Reads a text that must hold a design. `hint` says what to do with a DOT graph instead. */
+export function readDesignInput(
+  text: string,
+  load: DesignLoader,
+  hint: string,
+): Result<Extract<Input, { readonly design: Design }>, readonly LoadProblem[]> {
+  const input = readInput(text, load);
+  if (!input.ok) return input;
+  return input.value.format === 'dot' ? failAt('', `This is a DOT graph, not a design. ${hint}`) : succeed(input.value);
+}
+
+/** True for text that was meant as JSON although it does not start as a JSON object does: after a comment, for example. */
+function isDamagedJson(text: string): boolean {
+  const start = text.trimStart();
+  if (/^(?:\{\s*(?:\/[/*]|#|['\u2018-\u201e]|\w+\s*:)|\[\s*[[{"\]])/.test(start)) return true;
+  return /^(?:\{|\/[/*]|#[^\n]*\n\s*\{)/.test(start) && text.includes('"cluster-design"');
+}

@@ -1,0 +1,137 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { DiagramLayer, DiagramPart } from '../../../diagram/model/diagram.ts';
+import { drawAddress, FloatingAddress } from '../../common/index.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Cluster, FenceDevice, QuorumDevice } from '../model/elements.ts';
+import { fenceAddress } from '../model/fenceAddress.ts';
+import { isReactor } from '../model/managers.ts';
+import { memberServers } from '../model/memberServers.ts';
+import { frameCluster } from './frameCluster.ts';
+
+/** Layers of the figure that the author may hide. */
+export const layers: readonly DiagramLayer[] = [
+  { id: 'clusters', label: 'Clusters', views: ['replication', 'services', 'power'] },
+  { id: 'floating-addresses', label: 'Floating addresses', views: ['network', 'services'] },
+  { id: 'fence-devices', label: 'Fence devices', views: ['power'] },
+  { id: 'quorum-devices', label: 'Quorum devices', views: ['replication', 'network'] },
+];
+
+/** Draws the elements of this kind. */
+export function diagram({ index }: ViewContext): readonly DiagramPart[] {
+  return [
+    ...index.all(Cluster).flatMap((cluster) => drawCluster(cluster, index)),
+    ...index.all(FenceDevice).filter(isUsed(index)).flatMap(drawFenceDevice),
+    ...index.all(QuorumDevice).filter(isUsed(index)).flatMap(drawQuorumDevice),
+    ...index.all(FloatingAddress).flatMap((address) => drawFloatingAddress(address, index)),
+  ];
+}
+
+/** drbd-reactor neither fences nor asks a quorum device, so a figure that showed them would promise too much. */
+function isUsed(index: DesignIndex): (device: FenceDevice | QuorumDevice) => boolean {
+  return ({ clusterId }) => {
+    const cluster = index.find(Cluster, clusterId);
+    return !cluster || !isReactor(cluster);
+  };
+}
+
+/** A cluster stands around its members and the places that are theirs alone; where places are hidden, around all members. */
+function drawCluster(cluster: Cluster, index: DesignIndex): DiagramPart[] {
+  const members = memberServers(index, cluster.id);
+  const { around, holds } = frameCluster(members, index);
+  const { hiddenLayers } = index.design.view;
+  if (hiddenLayers.includes('clusters')) return [];
+  const held = hiddenLayers.includes('sites') ? members.map(({ id }) => id) : holds;
+  return [
+    {
+      part: 'group',
+      elementId: cluster.id,
+      label: cluster.name,
+      shape: 'cluster',
+      inside: around ? [around.id] : [],
+      order: cluster.order,
+      layer: 'clusters',
+      keepEmpty: members.length === 0,
+      ...(/^[a-z][a-z0-9]*$/i.test(cluster.clusterName) ? { stem: cluster.clusterName.toLowerCase() } : {}),
+    },
+    ...held.map((elementId): DiagramPart => ({ part: 'mark', elementId, inside: cluster.id })),
+  ];
+}
+
+function drawFenceDevice(device: FenceDevice): DiagramPart[] {
+  return [
+    {
+      part: 'box',
+      elementId: device.id,
+      label: device.name,
+      detail: fenceAddress(device),
+      shape: 'fence',
+      inside: [device.clusterId],
+      order: device.order,
+      layer: 'fence-devices',
+    },
+    ...device.targetIds.map((serverId): DiagramPart => ({
+      part: 'arrow',
+      elementId: device.id,
+      key: serverId,
+      from: device.id,
+      to: serverId,
+      label: 'switches off',
+      heads: 'forward',
+      meaning: 'access',
+      layer: 'fence-devices',
+    })),
+  ];
+}
+
+function drawQuorumDevice(device: QuorumDevice): DiagramPart[] {
+  return [
+    {
+      part: 'box',
+      elementId: device.id,
+      label: device.name,
+      detail: device.algorithm,
+      shape: 'quorum',
+      inside: [device.serverId],
+      order: device.order,
+      layer: 'quorum-devices',
+    },
+    {
+      part: 'arrow',
+      elementId: device.id,
+      from: device.id,
+      to: device.clusterId,
+      label: 'votes',
+      heads: 'forward',
+      meaning: 'access',
+      layer: 'quorum-devices',
+    },
+  ];
+}
+
+function drawFloatingAddress(address: FloatingAddress, index: DesignIndex): DiagramPart[] {
+  return [
+    {
+      part: 'box',
+      elementId: address.id,
+      label: address.ip === '' ? address.name : address.ip,
+      shape: 'address',
+      inside: [address.clusterId],
+      order: address.order,
+      layer: 'floating-addresses',
+    },
+    ...drawAddress({ elementId: address.id, networkId: address.networkId, ownerId: address.id }, index),
+    ...(address.followsId === undefined
+      ? []
+      : [
+          {
+            part: 'arrow',
+            elementId: address.id,
+            from: address.id,
+            to: address.followsId,
+            heads: 'forward',
+            meaning: 'access',
+            layer: 'floating-addresses',
+          } satisfies DiagramPart,
+        ]),
+  ];
+}

@@ -1,0 +1,90 @@
+import { linesOf, type ConfigFragment, type ConfigLine } from '../../../../bundle/files/configFragment.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { isReactor } from '../../model/managers.ts';
+import { startLists, type StartList } from '../../model/startLists.ts';
+import { cibXml } from './cibXml.ts';
+import { clusterPlans } from './clusterPlans.ts';
+import { constraintsOf } from './constraints.ts';
+import { corosyncConf } from './corosyncConf.ts';
+import { crmCommands } from './crmCommands.ts';
+import { dlmFiles } from './dlmFiles.ts';
+import { mkfsScript } from './mkfsScript.ts';
+import { o2cbFiles } from './o2cbFiles.ts';
+import { pcsScript } from './pcsScript.ts';
+import type { ClusterPlan } from './planCluster.ts';
+import { plannedFilesystems } from './plannedFilesystems.ts';
+import { drbdNameOf, promoterToml, unitOf } from './promoterToml.ts';
+import { sbdFiles } from './sbdFiles.ts';
+
+/**
+ * What lies on the members of a cluster that drbd-reactor manages: a promoter for each resource on the servers that may
+ * promote it, and drop-ins for the units in its start list. Servers that only vote get none.
+ */
+function reactorFiles(plan: ClusterPlan): readonly ConfigFragment[] {
+  const lists = startLists(plan.units);
+  return [
+    ...lists.flatMap((list) => {
+      const lines = promoterToml(list, plan.cluster, plan.hostOf);
+      const path = `etc/drbd-reactor.d/${drbdNameOf(list.data)}.toml`;
+      return list.serverIds.map((hostId) => ({ hostId, path, place: 0, lines, exclusive: true }));
+    }),
+    ...plan.members.flatMap(({ member }) => dropIns(member.serverId, lists)),
+  ];
+}
+
+/**
+ * systemd tells a start list that one of its units has failed only when it restarts that unit (promoter.md, Service
+ * Failure). `on-failure` goes with units of every type, `always` not with those that end by themselves (systemd.service(5)).
+ */
+const RESTART = `# Lets drbd-reactor learn that the unit has failed.
+[Service]
+Restart=on-failure`;
+
+function dropIns(hostId: string, lists: readonly StartList[]): readonly ConfigFragment[] {
+  const here = lists.filter(({ serverIds }) => serverIds.includes(hostId));
+  const owners = new Map<string, string[]>();
+  for (const resource of here.flatMap(({ units }) => units).flatMap(({ resources }) => resources)) {
+    const unit = unitOf(resource);
+    if (unit !== undefined) owners.set(unit, [...(owners.get(unit) ?? []), ...resource.elementIds]);
+  }
+  return [...owners].map(([unit, elementIds]) => ({
+    hostId,
+    path: `etc/systemd/system/${unit}.d/drbd-reactor.conf`,
+    place: 0,
+    lines: linesOf(RESTART, ...elementIds),
+    exclusive: true,
+  }));
+}
+
+/** The files of the cluster's manager, and how its filesystems are made. */
+export function configs(context: ViewContext): readonly ConfigFragment[] {
+  return clusterPlans(context).flatMap(({ plan, folder }) => {
+    const mkfs = mkfsScript(plannedFilesystems(plan, context));
+    return [
+      ...(isReactor(plan.cluster) ? reactorFiles(plan) : pacemakerFiles(plan, folder, context)),
+      ...o2cbFiles(plan, context.index),
+      ...(mkfs.length > 0 ? [{ ...file(`${folder}/mkfs.sh`, mkfs), executable: true }] : []),
+    ];
+  });
+}
+
+/** Corosync's file on each member, and the cluster as CIB and as commands of pcs and of crmsh. */
+function pacemakerFiles(plan: ClusterPlan, folder: string, context: ViewContext): readonly ConfigFragment[] {
+  const constraints = constraintsOf(plan, context.index, context.simulation);
+  const corosync = corosyncConf(plan, context.index);
+  return [
+    ...plan.members.map(({ member }) => ({
+      hostId: member.serverId,
+      ...file('etc/corosync/corosync.conf', corosync),
+    })),
+    ...dlmFiles(plan),
+    ...sbdFiles(plan, folder, context.index.design.targetOs),
+    file(`${folder}/cib.xml`, cibXml(plan, constraints)),
+    { ...file(`${folder}/pcs-setup.sh`, pcsScript(plan, constraints)), executable: true },
+    file(`${folder}/crm-commands.txt`, crmCommands(plan, constraints)),
+  ];
+}
+
+function file(path: string, lines: readonly ConfigLine[]): ConfigFragment {
+  return { path, place: 0, lines, exclusive: true };
+}

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import type { FenceDevice } from '../../model/elements.ts';
+import { fenceIds } from './planCluster.ts';
+
+const device = (name: string): FenceDevice => ({
+  id: 'x',
+  type: 'fence-device',
+  order: 0,
+  name,
+  clusterId: 'c',
+  targetIds: [],
+  agent: 'fence_ipmilan',
+  ip: '',
+  delay: 0,
+});
+
+test.each([
+  ['fence_mail-b', 'fence_mail-b'],
+  ['PDU-A', 'PDU-A'],
+  ['PDU A', 'PDU_A'],
+  ['1st "PDU" <b>', 'fence_1st_PDU_b'],
+  ['Стойка', 'fence_device'],
+  ['', 'fence_device'],
+  ['g_kolab', 'g_kolab_2'],
+  ['cib-bootstrap-options', 'cib_bootstrap_options'],
+  ['fence_alice-meta_attributes', 'fence_alice_meta_attributes'],
+  ['nodes-1', 'nodes_1'],
+  ['cli-prefer-g_kolab', 'cli_prefer_g_kolab'],
+  ['rsc_defaults', 'rsc_defaults_2'],
+  ['watchdog', 'fence_watchdog'],
+  ['“watchdog”', 'fence_watchdog'],
+])('the device %j has the id %s', (name, id) => {
+  expect(fenceIds(['g_kolab'])(device(name))).toBe(id);
+});
+
+test('two devices of one name have two ids', () => {
+  const idOf = fenceIds([]);
+  expect([idOf(device('PDU')), idOf(device('PDU'))]).toEqual(['PDU', 'PDU_2']);
+});
+
+test('only SBD without disks has the id by which Pacemaker knows it, whatever the others are called', () => {
+  const idOf = fenceIds([]);
+  const sbd: FenceDevice = { ...device('SBD'), agent: 'fence_sbd' };
+  expect([idOf(device('watchdog')), idOf(sbd)]).toEqual(['fence_watchdog', 'watchdog']);
+});

@@ -1,0 +1,106 @@
+import { ConfigProblem, requireGrammar } from '../../../../bundle/files/configProblem.ts';
+import type { ElementId } from '../../../../core/model/element.ts';
+import { isHostName } from '../../../../core/network/isHostName.ts';
+import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
+import { Server, uniqueNames } from '../../../common/index.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { FenceDevice, Member, QuorumDevice, type Cluster } from '../../model/elements.ts';
+import { isClusterName } from '../../model/isClusterName.ts';
+import { isReactor } from '../../model/managers.ts';
+import { isDiskless } from '../../model/sbdTimings.ts';
+import { arrangeUnits, type Unit } from '../../model/units.ts';
+import { planFence, type FencePlan } from './planFence.ts';
+import { planSbd, type SbdPlan } from './planSbd.ts';
+
+/** Names that are ids as they stand, save those that the CIB has for parts and constraints of something. */
+const ID = /^[A-Za-z][A-Za-z0-9_-]*$/;
+const MADE_OF_OTHERS =
+  /^(cib|cli|colocation|fl|location|nodes|order)-|-(clone|instance_attributes|meta_attributes|monitor)(-|$)/;
+/** The id by which Pacemaker knows SBD without disks; it ignores any other device that has it (pacemaker-fenced). */
+const DISKLESS = 'watchdog';
+
+/**
+ * Gives fence devices their Pacemaker ids: the names that they have on the screen, with `_` for signs that ids cannot hold.
+ * `taken` are the ids of resources.
+ */
+export function fenceIds(taken: Iterable<string>): (device: FenceDevice) => string {
+  const unique = uniqueNames(['rsc_defaults', ...taken]);
+  return (device) => unique(isDiskless(device) ? DISKLESS : idFrom(device.name));
+}
+
+function idFrom(name: string): string {
+  if (ID.test(name) && !MADE_OF_OTHERS.test(name) && name !== DISKLESS) return name;
+  const word = name.replaceAll(/[^A-Za-z0-9]+/g, '_').replaceAll(/^_|_$/g, '');
+  return /^[A-Za-z]/.test(word) && word !== DISKLESS ? word : `fence_${word || 'device'}`;
+}
+
+const REQUIRED = ['device', 'directory', 'fstype'] as const;
+
+/**
+ * Refuses a Filesystem resource without one of its required parameters: Pacemaker would take it and then fail to start it
+ * (ocf_heartbeat_Filesystem(7)).
+ *
+ * @throws ConfigProblem that names the element and what is missing.
+ */
+function requireFilesystem(resource: ManagedResource): void {
+  const { agent, parameters, elementIds, title } = resource;
+  if (agent.type !== 'Filesystem') return;
+  const missing = REQUIRED.find((name) => !parameters[name]);
+  if (missing === undefined) return;
+  const field = missing === 'directory' ? 'path' : 'sourceId';
+  throw new ConfigProblem(`The filesystem "${title.slice(0, 80)}" has no ${missing}.`, elementIds[0], field);
+}
+
+/** A cluster with everything that its files name. All texts have passed their grammars. */
+export interface ClusterPlan {
+  readonly cluster: Cluster;
+  readonly name: string;
+  /** By rising node id. */
+  readonly members: readonly { readonly member: Member; readonly host: string }[];
+  readonly device: QuorumDevice | undefined;
+  readonly units: readonly Unit[];
+  readonly fences: readonly FencePlan[];
+  /** What members have to run for the SBD device of the cluster, if it has one. */
+  readonly sbd: SbdPlan | undefined;
+  /** Host name of a member. */
+  hostOf(serverId: ElementId): string;
+}
+
+/**
+ * Gathers what the files of a cluster name.
+ *
+ * @throws ConfigProblem where a text is against its grammar, a filesystem has no device, type or path, or a disk of SBD is
+ * not everywhere.
+ */
+export function planCluster(cluster: Cluster, context: ViewContext): ClusterPlan {
+  const { index, managed } = context;
+  const hostOf = (serverId: ElementId): string => {
+    const hostName = index.find(Server, serverId)?.hostName ?? '';
+    return requireGrammar(hostName, isHostName, { elementId: serverId, field: 'hostName' });
+  };
+  const members = [...index.by(Member, 'clusterId', cluster.id)]
+    .sort((a, b) => a.nodeId - b.nodeId)
+    .map((member) => ({ member, host: hostOf(member.serverId) }));
+  const memberIds = members.map(({ member }) => member.serverId);
+  const units = arrangeUnits(managed, memberIds).filter((unit) => unit.serverIds.length > 0);
+  const devices = isReactor(cluster) ? [] : index.by(FenceDevice, 'clusterId', cluster.id);
+  const sbd = planSbd(devices, memberIds, context);
+  const resources = units.flatMap((unit) => unit.resources);
+  resources.forEach(requireFilesystem);
+  const idOf = fenceIds([...units, ...resources].map(({ id }) => id));
+  return {
+    cluster,
+    name: requireGrammar(cluster.clusterName, isClusterName, { elementId: cluster.id, field: 'clusterName' }),
+    members,
+    device: index.by(QuorumDevice, 'clusterId', cluster.id)[0],
+    units,
+    fences: devices.flatMap((device) => {
+      const targets = members
+        .filter(({ member }) => device.targetIds.includes(member.serverId))
+        .map(({ member, host }) => ({ serverId: member.serverId, host }));
+      return targets.length === 0 ? [] : [planFence(device, idOf(device), targets, sbd)];
+    }),
+    sbd,
+    hostOf,
+  };
+}

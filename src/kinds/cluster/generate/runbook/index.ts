@@ -1,0 +1,209 @@
+import { linesOf } from '../../../../bundle/files/configFragment.ts';
+import { recordSteps } from '../../../../bundle/runbook/deployedState.ts';
+import type {
+  DeploymentPart,
+  Drill,
+  RunbookSection,
+  RunbookStep,
+  Secret,
+  Watch,
+} from '../../../../bundle/runbook/deployment.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { quoteShell } from '../../../../formats/shell.ts';
+import { filesystemStateKey, FORMAT_PLACE, formatStep } from '../../../common/index.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { QuorumDevice } from '../../model/elements.ts';
+import { fenceAddress } from '../../model/fenceAddress.ts';
+import { isReactor } from '../../model/managers.ts';
+import { tokenTimeout } from '../../model/tokenTimeout.ts';
+import { clusterPlans, type PlacedPlan } from '../config/clusterPlans.ts';
+import { fenceSecrets } from '../config/fenceSecrets.ts';
+import type { ClusterPlan } from '../config/planCluster.ts';
+import { isOnSharedGroup, plannedFilesystems } from '../config/plannedFilesystems.ts';
+import { clusterHosts, ownName } from './clusterHosts.ts';
+import { conflictSteps } from './conflictSteps.ts';
+import { fenceSteps } from './fenceSteps.ts';
+import { loadSteps } from './loadSteps.ts';
+import { lockUnitSteps } from './lockUnitSteps.ts';
+import { packages, repositorySteps } from './packages.ts';
+import { ports } from './ports.ts';
+import { qdeviceSecrets, qdeviceSteps } from './quorumDevice.ts';
+import { reactorSteps } from './reactorSteps.ts';
+import { resourceSteps } from './resourceSteps.ts';
+import { sbdSteps } from './sbdSteps.ts';
+import { serviceSteps } from './serviceSteps.ts';
+import { startSteps } from './startSteps.ts';
+import { verifySteps } from './verifySteps.ts';
+
+/** What turns members into a cluster: its keys, its configuration, the proof of its fencing, and what it runs. */
+export function deploy(context: ViewContext): DeploymentPart {
+  const { index } = context;
+  const plans = clusterPlans(context);
+  const ofPacemaker = plans.filter(({ plan }) => !isReactor(plan.cluster));
+  return {
+    packages: plans.flatMap(({ plan }) => packages(plan, index)),
+    ports: plans.flatMap(({ plan }) => ports(plan, index)),
+    secrets: ofPacemaker.flatMap((placed) => secrets(placed, index)),
+    steps: [
+      ...plans.flatMap((placed) => filesystemSteps(placed, context)),
+      ...plans.flatMap((placed) =>
+        isReactor(placed.plan.cluster) ? reactorSteps(placed.plan, index) : pacemakerSteps(placed, context),
+      ),
+    ],
+    sections: plans.map(({ plan }) => teardown(plan, index)),
+    drills: drills(index),
+    watches: plans.flatMap(({ plan }) => watches(plan, index)),
+  };
+}
+
+function pacemakerSteps(placed: PlacedPlan, context: ViewContext): readonly RunbookStep[] {
+  const { index } = context;
+  return [
+    ...repositorySteps(placed.plan, index),
+    ...conflictSteps(placed.plan, index),
+    ...lockUnitSteps(placed.plan, index),
+    ...reachabilitySteps(placed.plan, index),
+    ...startSteps(placed, index),
+    ...qdeviceSteps(placed, index),
+    ...sbdSteps(placed, index),
+    ...loadSteps(placed, context),
+    ...fenceSteps(placed.plan, index),
+    ...resourceSteps(placed.plan, context),
+    ...serviceSteps(placed.plan, context),
+    ...verifySteps(placed.plan, context),
+  ];
+}
+
+/** Quorum devices: their vote is missed only when something else fails as well. */
+function drills(index: DesignIndex): readonly Drill[] {
+  return index.all(QuorumDevice).map(({ id }) => ({
+    elementId: id,
+    how: 'Stop it where it runs: `systemctl stop corosync-qnetd`.',
+    back: 'Start it again: `systemctl start corosync-qnetd`.',
+  }));
+}
+
+/**
+ * Makes the filesystems, each once, on the home of its mount. Those on a shared volume group are made when the cluster runs
+ * its lock manager.
+ */
+function filesystemSteps({ plan, folder }: PlacedPlan, context: ViewContext): readonly RunbookStep[] {
+  return plannedFilesystems(plan, context).flatMap(({ name, filesystem, device, homes: [home, ...others] }) => {
+    const { fsType, id } = filesystem;
+    const isShared = isOnSharedGroup(filesystem, context.index);
+    const thing = filesystemStateKey(device);
+    return [
+      formatStep({
+        phase: isShared ? 'resources' : 'shared-storage',
+        place: FORMAT_PLACE,
+        hostIds: [home],
+        type: fsType,
+        device,
+        name,
+        thing,
+        // Some of them ask once more.
+        run: `CONFIRM=${quoteShell(name)} "$BUNDLE/${folder}/mkfs.sh" <<<y`,
+        elementIds: [id],
+      }),
+      ...recordSteps({
+        phase: isShared ? 'clients' : 'cluster',
+        title: `Remember that ${fsType} on ${device} was made`,
+        hostIds: others,
+        things: [thing],
+        elementIds: [id],
+      }),
+    ];
+  });
+}
+
+/** Fence devices have to be in reach of the members that use them, long before 50-fencing-test.sh asks them. */
+function reachabilitySteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookStep[] {
+  const hosts = clusterHosts(plan, index);
+  const asked = plan.cluster.fencing === 'off' ? [] : plan.fences;
+  return asked.flatMap(({ device, avoids, id }): RunbookStep[] => {
+    const address = fenceAddress(device);
+    if (address === '') return [];
+    return [
+      {
+        phase: 'preflight',
+        place: 6,
+        title: `See that ${id} at ${address} is in reach`,
+        hostIds: hosts.flatMap(({ id: hostId, host }) => (host === avoids ? [] : [hostId])),
+        run: `need_reach ${quoteShell(address)}`,
+        elementIds: [device.id],
+      },
+    ];
+  });
+}
+
+/** Keys of the members, what the fence devices want to hear, and what the quorum server knows them by. */
+function secrets({ plan, folder }: PlacedPlan, index: DesignIndex): readonly Secret[] {
+  const { cluster } = plan;
+  const hostIds = clusterHosts(plan, index).map(({ id }) => id);
+  const key = (name: string, title: string, bytes: number): Secret => ({
+    name: ownName(name, plan, folder),
+    title,
+    hostIds,
+    origin: { type: 'command', command: `head -c ${bytes} /dev/urandom >"$1"` },
+    elementIds: [cluster.id],
+  });
+  return [
+    // As long as corosync-keygen(8) and pcs(8) make them.
+    ...(cluster.encryption === 'off' ? [] : [key('corosync_authkey', `Key of the messages in ${plan.name}`, 256)]),
+    key('pacemaker_authkey', `Key of Pacemaker in ${plan.name}`, 256),
+    ...fenceSecrets(plan),
+    ...qdeviceSecrets({ plan, folder }, index),
+  ];
+}
+
+/** How a cluster is taken down: its services first, its members last. */
+function teardown(plan: ClusterPlan, index: DesignIndex): RunbookSection {
+  const hosts = clusterHosts(plan, index).map(({ host }) => `\`${host}\``);
+  const list = hosts.join(', ');
+  const text = isReactor(plan.cluster)
+    ? `## The cluster ${plan.name}
+
+On ${list}; on the one that runs the services (\`drbd-reactorctl status\`) last, so that no other takes them over:
+
+1. \`drbd-reactorctl disable --now\`, which stops what runs here, then \`systemctl disable --now drbd-reactor\`.
+
+Kept: the files below \`/etc/drbd-reactor.d\`, and all data.`
+    : `## The cluster ${plan.name}
+
+1. Stop everything, on ${hosts[0] ?? ''}: \`crm_attribute --type crm_config --name stop-all-resources --update true\`, then
+   \`crm_resource --wait\`. \`crm_mon -1\` has to list no running resource except fence devices. Do not go on before:
+   a member that is stopped while it runs services is fenced.
+1. On ${list}: \`systemctl disable --now pacemaker${plan.device ? ' corosync-qdevice' : ''} corosync\`.
+1. For good: remove \`/var/lib/pacemaker/cib\`, \`/etc/corosync\`, \`/etc/pacemaker/authkey\` and the secrets below
+   \`/etc/quorate/secrets\`.
+
+Kept: all data. To start it again instead of the last step: enable and start the same services, then
+\`crm_attribute --type crm_config --name stop-all-resources --delete\`.`;
+  return { page: 'teardown', place: 10, lines: linesOf(text, plan.cluster.id) };
+}
+
+/** What the manager runs where, and whether the members hear each other. */
+function watches(plan: ClusterPlan, index: DesignIndex): readonly Watch[] {
+  const hostIds = clusterHosts(plan, index).map(({ id }) => id);
+  if (isReactor(plan.cluster)) {
+    return [{ command: 'drbd-reactorctl status', shows: 'what drbd-reactor runs on this host', hostIds }];
+  }
+  return [
+    {
+      command: 'crm_mon -1 -r',
+      shows: `members, what runs where, failures; a lost member is noticed after about ${secondsToNotice(plan)} s`,
+      hostIds,
+    },
+    { command: 'corosync-quorumtool -s', shows: 'votes and quorum', hostIds },
+    { command: 'stonith_admin --history "*"', shows: 'who was fenced when', hostIds },
+  ];
+}
+
+/**
+ * The token's timeout, then the time to agree on the remaining members: 1.2 times as long unless told otherwise
+ * (corosync.conf(5), consensus).
+ */
+function secondsToNotice({ cluster, members }: ClusterPlan): number {
+  const token = tokenTimeout(cluster, members.length);
+  return Math.ceil((token + (cluster.consensus ?? 1.2 * token)) / 1000);
+}

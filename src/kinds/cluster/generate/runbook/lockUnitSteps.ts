@@ -1,0 +1,47 @@
+import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { disableStep, LVMLOCKD_ID, verifyDisabledStep } from '../../../common/index.ts';
+import type { ClusterPlan } from '../config/planCluster.ts';
+import { clusterHosts } from './clusterHosts.ts';
+
+/**
+ * Shell that succeeds while stopping a lock daemon could cost data or get the node fenced. Pacemaker adopts a daemon that
+ * systemd has started, so an active unit may be what the cluster's filesystems depend on.
+ */
+const IN_USE = `pgrep -x pacemakerd || dlm_tool ls | grep '^name ' || lvmlockctl --info | grep '^LS '`;
+
+/**
+ * Keeps systemd from starting the lock daemons. Debian's dlm-controld and lvm2-lockd enable their units on installation, and a
+ * dlm_controld that starts at boot fences every member that does not run one yet (dlm.conf(5), enable_startup_fencing). That
+ * also happens where the package is left over from another design, so dlm is disabled in every Pacemaker cluster.
+ */
+export function lockUnitSteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookStep[] {
+  const scope = { hostIds: clusterHosts(plan, index).map(({ id }) => id), elementIds: [plan.cluster.id] };
+  const hasLvmLocks = plan.units.some(({ resources }) => resources.some(({ id }) => id === LVMLOCKD_ID));
+  // In the order in which they have to stop.
+  const units = [...(hasLvmLocks ? ['lvmlocks', 'lvmlockd'] : []), 'dlm'];
+  return [
+    ...units.flatMap((unit) => [
+      // Straight after the installation, so that no reboot between two scripts starts it.
+      disableStep({ ...scope, unit }, { phase: 'packages', place: 0 }),
+      verifyDisabledStep({ ...scope, unit }),
+    ]),
+    {
+      ...scope,
+      phase: 'files',
+      place: 51,
+      title: 'Stop unused lock daemons that systemd has started',
+      run: units.map(stopUnused).join('\n'),
+    },
+  ];
+}
+
+function stopUnused(unit: string): string {
+  return `if ! systemctl is-active --quiet ${unit}; then
+  say '  ${unit} is not running as a systemd unit'
+elif { ${IN_USE}; } >/dev/null 2>&1; then
+  caution '${unit} was started by systemd and may be in use, so it keeps running; after the next reboot only the cluster starts it'
+else
+  systemctl stop ${unit}
+fi`;
+}

@@ -1,9 +1,0 @@
-import type { DesignIndex } from '../../core/model/designIndex.ts';
-import type { ElementId } from '../../core/model/element.ts';
-import { Server } from '../common/index.ts';
-import { Member } from './elements.ts';
-
-/** The servers of a cluster in sibling order. */
-export function memberServers(index: DesignIndex, clusterId: ElementId): readonly Server[] {
-  return index.by(Member, 'clusterId', clusterId).flatMap((member) => index.find(Server, member.serverId) ?? []);
-}

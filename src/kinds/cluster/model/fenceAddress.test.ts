@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { change, type MakeDesign } from '../../../../tests/rules/designs.ts';
+import { ipmiDesign, kdumpThenIpmiDesign, sbdDisklessDesign } from '../../../../tests/support/fencingDesigns.ts';
+import { DEFAULT_VIEW } from '../../../core/model/design.ts';
+import { engine } from '../../../engine/engine.ts';
+import { generator } from '../../../engine/generator.ts';
+
+const OLD = '10.3.1.231';
+
+/** All that others than the author get to read, with every layer of the figure. */
+function printedOf(make: MakeDesign): string {
+  const design = { ...make(), view: DEFAULT_VIEW };
+  const analysis = engine.analyze(design);
+  const tree = engine.canvas(design);
+  const cards = Object.keys(design.elements).map((id) => tree.node(id)?.box);
+  const { findings } = analysis;
+  return JSON.stringify([engine.draw(analysis), cards, engine.tell(analysis), generator.configs(analysis), findings]);
+}
+
+test.each<[string, MakeDesign]>([
+  ['SBD', change(sbdDisklessDesign, { sbd: { ip: OLD } })],
+  ['a crash dump', change(kdumpThenIpmiDesign, { 'kdump-server-bob': { ip: OLD } })],
+])('%s that was IPMI before shows its old address nowhere', (_, make) => {
+  expect(printedOf(make)).not.toContain(OLD);
+});
+
+test('IPMI shows its address', () => {
+  expect(printedOf(change(ipmiDesign, { 'fence-bob': { ip: OLD } }))).toContain(OLD);
+});
+
+test('SBD works on where its old address is out of reach', () => {
+  const old = change(sbdDisklessDesign, { sbd: { ip: '10.2.1.231' } })();
+  const { simulation } = engine.analyze(old, [
+    { type: 'fail', elementId: 'network-ring' },
+    { type: 'fail', elementId: 'server-alice' },
+  ]);
+  expect(simulation.steps.map(({ text }) => text).join('\n')).toContain('fences alice by sbd.');
+});

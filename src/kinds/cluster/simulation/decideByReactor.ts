@@ -1,0 +1,140 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import { placementOf, type Placement } from '../../../core/model/simulationState.ts';
+import type { SimulationContext } from '../../../core/simulation/behavior.ts';
+import { Member, type Cluster } from '../model/elements.ts';
+import { startLists, type StartList } from '../model/startLists.ts';
+import { arrangeUnits, type Unit } from '../model/units.ts';
+import type { ClusterDecision } from './decideCluster.ts';
+import { describeMembership } from './describeMembership.ts';
+import { describePlacement, type PlacementReasons } from './describePlacement.ts';
+import { clusterState, type ClusterState } from './facts.ts';
+
+/**
+ * Decides as the promoters of drbd-reactor do, each for itself (drbd-reactor.promoter(5)): where DRBD may be promoted the
+ * start list is started, and where it has lost its quorum it is stopped. Nobody counts votes, and nobody is fenced.
+ */
+export function decideByReactor(cluster: Cluster, context: SimulationContext): ClusterDecision {
+  const { index, simulation, managed } = context;
+  const members = [...index.by(Member, 'clusterId', cluster.id)].sort((a, b) => a.nodeId - b.nodeId);
+  const memberIds = members.map(({ serverId }) => serverId);
+  const running = memberIds.filter((id) => !simulation.failed.has(id));
+  const before = clusterState(simulation, cluster.id);
+  const state = stateOf(running);
+  const units = arrangeUnits(managed, memberIds);
+  const lists = startLists(units);
+  const placements = placeLists(lists, { cluster, units, running }, context);
+  const membership = { cluster, before, state, counts: [], partitions: [], whyLost: formatPeerTimeout(lists) };
+  const placement = { cluster, units, placements, state, reasons: reactorReasons(lists) };
+  return {
+    state,
+    placements,
+    fence: [],
+    steps: [...describeMembership(membership, context), ...describePlacement(placement, context)],
+  };
+}
+
+/** No votes are counted: who runs is who takes part, and DRBD decides for each of its resources. */
+function stateOf(running: readonly ElementId[]): ClusterState {
+  return {
+    running,
+    partitions: running.length > 0 ? [running] : [],
+    quorate: running,
+    waiting: [],
+    cameFrom: [],
+    expected: {},
+    off: [],
+    unclean: [],
+    blocked: [],
+    ranBefore: [],
+    lacksVote: false,
+  };
+}
+
+interface Round {
+  readonly cluster: Cluster;
+  readonly units: readonly Unit[];
+  readonly running: readonly ElementId[];
+}
+
+/** DRBD itself is up on every server that runs; the rest follows the one that is promoted, if any. */
+function placeLists(
+  lists: readonly StartList[],
+  { cluster, units, running }: Round,
+  context: SimulationContext,
+): ReadonlyMap<string, Placement> {
+  const placements = new Map<string, Placement>();
+  for (const { resources, serverIds } of units) {
+    const up = serverIds.filter((id) => running.includes(id));
+    for (const { id, ownQuorum } of resources) placements.set(id, { startedOn: ownQuorum ? up : [], promotedOn: [] });
+  }
+  for (const list of lists) {
+    const winner = whoPromotes(list, { cluster, running }, context);
+    if (winner === undefined) continue;
+    const { startedOn } = placements.get(list.data.id) ?? { startedOn: [] };
+    placements.set(list.data.id, { startedOn, promotedOn: [winner] });
+    for (const { id } of list.units.flatMap(({ resources }) => resources)) {
+      placements.set(id, { startedOn: [winner], promotedOn: [] });
+    }
+  }
+  return placements;
+}
+
+/**
+ * Whoever is primary stays, unless a server that is preferred to it has good data and the policy sends the services back.
+ * Else the first to promote wins: those without good data of their own wait three or six seconds, and of the others the
+ * preferred one is a second ahead (promoter.md, Promotion and Service Start; preferred-nodes). DRBD lets only one promote.
+ */
+function whoPromotes(
+  { data, serverIds }: StartList,
+  { cluster, running }: Pick<Round, 'cluster' | 'running'>,
+  { simulation, index }: SimulationContext,
+): ElementId | undefined {
+  if (data.ownQuorum?.isOn !== true) return undefined;
+  const able = serverIds.flatMap((serverId) => {
+    const verdict = running.includes(serverId) ? data.eligible?.(serverId, simulation, index) : undefined;
+    if (!verdict || verdict.score === null) return [];
+    const wait = verdict.data ? HANDICAP[verdict.data] : 0;
+    return [{ serverId, wait, hasGoodData: verdict.data !== 'remote' }];
+  });
+  const [primary] = placementOf(simulation, data.id).promotedOn;
+  const at = able.findIndex(({ serverId }) => serverId === primary);
+  if (at < 0) return able.toSorted((a, b) => a.wait - b.wait)[0]?.serverId;
+  const preferred = able.slice(0, at).find(({ hasGoodData }) => hasGoodData);
+  return (cluster.preferredNodesPolicy === 'always' && preferred?.serverId) || primary;
+}
+
+/** Seconds that a server waits for want of good data of its own: inconsistent, or diskless (promoter.md). */
+const HANDICAP = { syncing: 3, remote: 6 } as const;
+
+/** Why drbd-reactor places things as it does. */
+function reactorReasons(lists: readonly StartList[]): PlacementReasons {
+  return {
+    staying: 'Moving back would be a second outage (preferred-nodes-policy).',
+    whyPromoted(resource, serverId) {
+      const list = lists.find(({ data }) => data.id === resource.id);
+      return list?.prefersFirst ? formatWait(list.serverIds.indexOf(serverId)) : '';
+    },
+    whyDown(unit) {
+      const list = lists.find(({ units }) => units.includes(unit));
+      if (!list) return 'drbd-reactor starts nothing that does not lie on one DRBD resource.';
+      return list.data.ownQuorum?.isOn === true
+        ? ''
+        : `${list.data.title} has no DRBD quorum, and without it drbd-reactor leaves it alone.`;
+    },
+  };
+}
+
+/** Each server waits a second for every one that is preferred to it (drbd-reactor.promoter(5), preferred-nodes). */
+function formatWait(seconds: number): string {
+  if (seconds <= 0) return '';
+  return `It waits ${seconds} ${seconds > 1 ? 'seconds' : 'second'}, so that servers that are preferred to it come first.`;
+}
+
+/** When DRBD misses a silent peer, by the resource that waits longest (drbd.conf(5), timeout, ping-int, ping-timeout). */
+function formatPeerTimeout(lists: readonly StartList[]): string {
+  const patiences = lists.flatMap(({ data }) => data.ownQuorum?.patience ?? []);
+  if (patiences.length === 0) return '';
+  const busy = Math.max(...patiences.map((patience) => patience.busy));
+  const idle = Math.max(...patiences.map((patience) => patience.idle));
+  return `DRBD misses it after ${busy} seconds while it writes, after ${idle} at rest.`;
+}

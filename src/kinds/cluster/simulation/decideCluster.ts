@@ -1,0 +1,203 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import { placementOf, type Placement } from '../../../core/model/simulationState.ts';
+import { joinNames } from '../../../core/rules/formatNames.ts';
+import type { EventDescription, SimulationContext } from '../../../core/simulation/behavior.ts';
+import { DLM_ID } from '../../common/index.ts';
+import { Member, QuorumDevice, type Cluster } from '../model/elements.ts';
+import { quorumOptions } from '../model/quorumOptions.ts';
+import { arrangeUnits, type Unit } from '../model/units.ts';
+import { describeMembership } from './describeMembership.ts';
+import { describePlacement, wasUp } from './describePlacement.ts';
+import { clusterState, type ClusterState } from './facts.ts';
+import { resolveFenceRace, type FenceRace, type Outcome } from './fenceRace.ts';
+import { blockStuck, fenceStuck } from './fenceStuck.ts';
+import { findResets } from './findResets.ts';
+import { findPartitions, serversOf, type Partition } from './partitions.ts';
+import { placeUnits } from './placeUnits.ts';
+import { countPartitions } from './quorum.ts';
+
+/** What one cluster decides. */
+export interface ClusterDecision {
+  readonly state: ClusterState;
+  readonly placements: ReadonlyMap<string, Placement>;
+  readonly fence: readonly ElementId[];
+  readonly steps: readonly EventDescription[];
+}
+
+/** Membership, quorum, fencing, placement: what Corosync and Pacemaker make of the present failures. */
+export function decideCluster(cluster: Cluster, context: SimulationContext): ClusterDecision {
+  const { index, simulation, managed, offerOf } = context;
+  const members = [...index.by(Member, 'clusterId', cluster.id)].sort((a, b) => a.nodeId - b.nodeId);
+  const memberIds = serversOf(members);
+  const before = clusterState(simulation, cluster.id);
+  const partitions = findPartitions(cluster, members, index, simulation);
+  const running = partitions.flatMap(serversOf);
+  const { counts, ...poll } = countPartitions({ cluster, members, partitions, before, index, simulation });
+  const quorate = partitions.filter((_, at) => counts[at]?.quorate === true || cluster.noQuorumPolicy === 'ignore');
+  const off = (before?.off ?? []).filter((serverId) => !running.includes(serverId));
+  const unsure = before?.unclean ?? [];
+  const contest = { cluster, quorate, memberIds, off, unclean: unsure, index, simulation, managed, offerOf };
+  const { fenced, unclean, steps } = fenceAll(contest);
+  const block = blockStuck(contest, before?.blocked);
+  const fewest = quorumOptions(cluster, index).twoNode ? 2 : 1;
+  const backed = partitions.filter(({ length }, at) => counts[at]?.quorate && length >= fewest).flatMap(serversOf);
+  const spared = running.filter((serverId) => !fenced.includes(serverId));
+  const resets = findResets({ clusterId: cluster.id, running: spared, backed, unclean }, context);
+  const suicides = cluster.noQuorumPolicy === 'suicide' ? outside(partitions, quorate).flatMap(serversOf) : [];
+  const fence = [...fenced.filter((id) => running.includes(id)), ...suicides, ...resets.map((one) => one.serverId)];
+  const vote = describeVote(cluster, before, context);
+  const units = arrangeUnits(managed, memberIds);
+  const state: ClusterState = {
+    running,
+    partitions: partitions.map(serversOf),
+    quorate: quorate.flatMap(serversOf),
+    ...poll,
+    off: [...off, ...fenced],
+    unclean,
+    blocked: block.blocked,
+    ranBefore: fence.length > 0 ? units.filter((unit) => wasUp(unit, cluster, simulation)).map(({ id }) => id) : [],
+    lacksVote: vote.lacksVote,
+  };
+  const stalled = unclean.length > 0 ? running : partitions.filter((_, at) => !counts[at]?.quorate).flatMap(serversOf);
+  const placements =
+    fence.length > 0
+      ? keepPlacements(units, running, context)
+      : placeAll({ cluster, units, partitions, quorate, frozen: unclean.length > 0, stalled }, context);
+  const membership = describeMembership({ cluster, before, state, counts, partitions }, context);
+  const told =
+    fence.length > 0
+      ? resets.map((one) => one.told)
+      : [...describePlacement({ cluster, units, placements, state }, context), ...describeStall(placements, context)];
+  return { state, placements, fence, steps: [...vote.steps, ...membership, ...steps, ...block.steps, ...told] };
+}
+
+/** Lost members come first; those that are stuck have their turn when none of them is left to be switched off. */
+function fenceAll(contest: FenceRace): Outcome {
+  const lost = resolveFenceRace(contest);
+  if (lost.fenced.length > 0) return lost;
+  const { fenced, unclean, steps } = fenceStuck(contest);
+  return { fenced, unclean: [...lost.unclean, ...unclean], steps: [...lost.steps, ...steps] };
+}
+
+function outside(all: readonly Partition[], some: readonly Partition[]): readonly Partition[] {
+  return all.filter((partition) => !some.includes(partition));
+}
+
+/** While a shot is under way nothing moves; what ran on servers that fell is gone. */
+function keepPlacements(
+  units: readonly Unit[],
+  running: readonly ElementId[],
+  { simulation }: SimulationContext,
+): ReadonlyMap<string, Placement> {
+  return new Map(
+    units
+      .flatMap((unit) => unit.resources)
+      .map((resource) => [resource.id, within(placementOf(simulation, resource.id), running)]),
+  );
+}
+
+interface Round {
+  readonly cluster: Cluster;
+  readonly units: readonly Unit[];
+  readonly partitions: readonly Partition[];
+  readonly quorate: readonly Partition[];
+  readonly frozen: boolean;
+  /** Servers whose lock manager waits for quorum, or for a lost server to be fenced (dlm_controld(8)). */
+  readonly stalled: readonly ElementId[];
+}
+
+function placeAll(round: Round, context: SimulationContext): ReadonlyMap<string, Placement> {
+  const parts = round.partitions.map((partition) => placePartition(partition, round, context));
+  const merged = new Map<string, Placement>();
+  for (const resource of round.units.flatMap((unit) => unit.resources)) {
+    const placements = parts.map((part) => part.get(resource.id)).filter((placement) => placement !== undefined);
+    const apart = placements.filter(({ startedOn }) => startedOn.length > 0).length > 1;
+    const startedOn = placements.flatMap((placement) => placement.startedOn);
+    const stalledOn = resource.id === DLM_ID ? startedOn.filter((id) => round.stalled.includes(id)) : [];
+    merged.set(resource.id, {
+      startedOn,
+      promotedOn: placements.flatMap(({ promotedOn }) => promotedOn),
+      ...(apart ? { apart } : {}),
+      ...(stalledOn.length > 0 ? { stalledOn } : {}),
+    });
+  }
+  return merged;
+}
+
+/** With quorum the partition places everything; without, the policy decides (Pacemaker Explained, no-quorum-policy). */
+function placePartition(
+  partition: Partition,
+  round: Round,
+  context: SimulationContext,
+): ReadonlyMap<string, Placement> {
+  const { cluster, units, quorate, frozen } = round;
+  const serverIds = serversOf(partition);
+  const { index, simulation } = context;
+  if (quorate.includes(partition)) {
+    return placeUnits({ index, simulation, units, serverIds, stickiness: cluster.stickiness, frozen });
+  }
+  if (cluster.noQuorumPolicy === 'freeze') return keepPlacements(units, serverIds, context);
+  if (cluster.noQuorumPolicy !== 'demote') return new Map();
+  const promotedUnits = new Set(units.filter((unit) => unit.type === 'promotable').map((unit) => unit.id));
+  const kept = units.filter((unit) => !unit.needs.some((need) => promotedUnits.has(need.unitId)));
+  const placements = keepPlacements(kept, serverIds, context);
+  return new Map([...placements].map(([id, { startedOn }]) => [id, { startedOn, promotedOn: [] }]));
+}
+
+function within({ startedOn, promotedOn }: Placement, serverIds: readonly ElementId[]): Placement {
+  return {
+    startedOn: startedOn.filter((id) => serverIds.includes(id)),
+    promotedOn: promotedOn.filter((id) => serverIds.includes(id)),
+  };
+}
+
+/**
+ * Tells where the lock manager begins to wait and where it goes on. While it waits, nobody gets a new lock, and whoever uses
+ * a cluster filesystem stands still with it (dlm_controld(8), fencing and quorum).
+ */
+function describeStall(
+  placements: ReadonlyMap<string, Placement>,
+  { index, simulation }: SimulationContext,
+): readonly EventDescription[] {
+  const before = placementOf(simulation, DLM_ID).stalledOn ?? [];
+  const { stalledOn = [], startedOn = [] } = placements.get(DLM_ID) ?? {};
+  const say = (
+    serverIds: readonly ElementId[],
+    what: string,
+    told: Pick<EventDescription, 'why' | 'mood'>,
+  ): readonly EventDescription[] => {
+    if (serverIds.length === 0) return [];
+    const names = joinNames(serverIds.map((id) => index.get(id)?.name ?? id));
+    return [{ elementIds: serverIds, text: `Cluster filesystems on ${names} ${what}.`, ...told }];
+  };
+  const waits = stalledOn.filter((id) => !before.includes(id));
+  const goesOn = before.filter((id) => startedOn.includes(id) && !stalledOn.includes(id));
+  return [
+    ...say(waits, 'stand still', {
+      why: 'The lock manager waits until lost servers are fenced and there is quorum.',
+      mood: 'bad',
+    }),
+    ...say(goesOn, 'go on', { why: 'The lock manager waits for nobody any more.', mood: 'good' }),
+  ];
+}
+
+/** Tells when the quorum device falls, which nobody feels before the next loss, and when it is back. */
+function describeVote(
+  cluster: Cluster,
+  before: ClusterState | undefined,
+  { index, simulation }: SimulationContext,
+): { readonly lacksVote: boolean; readonly steps: readonly EventDescription[] } {
+  const [device] = index.by(QuorumDevice, 'clusterId', cluster.id);
+  const lacksVote = device !== undefined && [device.id, device.serverId].some((id) => simulation.failed.has(id));
+  if (!device || !before || before.lacksVote === lacksVote) return { lacksVote, steps: [] };
+  const elementIds = [device.id, cluster.id];
+  const step: EventDescription = lacksVote
+    ? {
+        elementIds,
+        text: `${cluster.name} has lost the vote of ${device.name}.`,
+        why: 'Until it is back, the members need a majority without it.',
+        mood: 'bad',
+      }
+    : { elementIds, text: `${device.name} votes in ${cluster.name} again.`, why: '', mood: 'good' };
+  return { lacksVote, steps: [step] };
+}

@@ -1,0 +1,18 @@
+import { formatEach } from '../../../core/rules/formatNames.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Cluster } from '../model/elements.ts';
+import { isReactor } from '../model/managers.ts';
+import { clusterState } from './facts.ts';
+
+/** Which servers of each cluster hear each other, and whether they have quorum. */
+export function describeState({ index, simulation }: ViewContext): readonly string[] {
+  return index.all(Cluster).flatMap((cluster) => {
+    // Without cluster messages there is no quorum but that of the data.
+    const state = isReactor(cluster) ? undefined : clusterState(simulation, cluster.id);
+    return (state?.partitions ?? []).map((members) => {
+      const names = formatEach(index, members);
+      const quorum = members.some((id) => state?.quorate.includes(id)) ? 'quorum' : 'no quorum';
+      return `${names} ${members.length === 1 ? 'has' : 'have'} ${quorum} in ${cluster.name}.`;
+    });
+  });
+}

@@ -1,0 +1,124 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import type { SimulationState } from '../../../core/model/simulationState.ts';
+import type { ManagedResource } from '../../../core/resources/managedResource.ts';
+import { joinNames } from '../../../core/rules/formatNames.ts';
+import type { EventDescription, SimulationContext } from '../../../core/simulation/behavior.ts';
+import type { Cluster } from '../model/elements.ts';
+import { findFence, type FencePath } from './findFence.ts';
+import { nodePriority } from './nodePriority.ts';
+import { serversOf, type Partition } from './partitions.ts';
+
+/** The partitions that have quorum, and the members that each of them misses. */
+export interface FenceRace {
+  readonly cluster: Cluster;
+  readonly quorate: readonly Partition[];
+  readonly memberIds: readonly ElementId[];
+  /** Members that are known to be off. */
+  readonly off: readonly ElementId[];
+  /** Members of which was told before that they cannot be fenced. */
+  readonly unclean: readonly ElementId[];
+  readonly index: DesignIndex;
+  readonly simulation: SimulationState;
+  readonly managed: readonly ManagedResource[];
+  readonly offerOf: SimulationContext['offerOf'];
+}
+
+/** Who was switched off, and who ought to be but cannot. */
+export interface Outcome {
+  readonly fenced: readonly ElementId[];
+  readonly unclean: readonly ElementId[];
+  readonly steps: readonly EventDescription[];
+}
+
+/**
+ * Lets the partition that fires first switch off all members that it misses. The device of a server may wait
+ * (pcmk_delay_base), and that of the busier one (priority-fencing-delay), which gives that server a head start; with equal
+ * delays either may win.
+ */
+export function resolveFenceRace(contest: FenceRace): Outcome {
+  const { cluster, quorate, index } = contest;
+  if (cluster.fencing === 'off' || quorate.length === 0) return { fenced: [], unclean: [], steps: [] };
+  const ranked = quorate
+    .map((partition) => ({ partition, shots: aimAt(partition, contest) }))
+    .map(({ partition, shots }) => ({ shots, delay: delayOf(partition, shots, contest) }))
+    .sort((a, b) => countMisses(a.shots) - countMisses(b.shots) || a.delay - b.delay);
+  const [winner, second] = ranked;
+  if (!winner) return { fenced: [], unclean: [], steps: [] };
+  const race: readonly EventDescription[] =
+    second && second.delay === winner.delay && winner.shots.some(({ way }) => way.ok)
+      ? [
+          {
+            elementIds: [cluster.id],
+            text: 'Both sides fire at the same moment.',
+            why: 'No fence device waits, so either side may win, or both lose.',
+            mood: 'bad',
+          },
+        ]
+      : [];
+  const shots = winner.shots.flatMap((shot) => describeFencing(shot, contest));
+  return {
+    fenced: winner.shots.filter(({ way }) => way.ok).map(({ target }) => target),
+    unclean: winner.shots.filter(({ way }) => !way.ok).map(({ target }) => target),
+    steps: [...race, ...shots.map((told) => ({ ...told, elementIds: told.elementIds.filter((id) => index.get(id)) }))],
+  };
+}
+
+interface Shot {
+  readonly target: ElementId;
+  readonly way: FencePath;
+}
+
+function aimAt(partition: Partition, contest: FenceRace): readonly Shot[] {
+  const here = serversOf(partition);
+  return contest.memberIds
+    .filter((serverId) => !here.includes(serverId) && !contest.off.includes(serverId))
+    .map((target) => ({ target, way: findFence(contest.cluster, target, here, contest) }));
+}
+
+function countMisses(shots: readonly Shot[]): number {
+  return shots.filter(({ way }) => !way.ok).length;
+}
+
+/** Seconds until the partition has fired at its first rival. */
+function delayOf(partition: Partition, shots: readonly Shot[], contest: FenceRace): number {
+  const rivals = contest.quorate.filter((other) => other !== partition).flatMap((other) => serversOf(other));
+  const delays = shots.flatMap(({ target, way }) => {
+    if (!rivals.includes(target) || !way.ok) return [];
+    const waits = way.devices.map((device) => device.delay);
+    return [waits.reduce((sum, delay) => sum + delay, priorityDelay(target, partition, contest))];
+  });
+  return delays.length === 0 ? Number.MAX_SAFE_INTEGER : Math.min(...delays);
+}
+
+/** Only those who are no majority wait, and only for the server that counts most, if not all count the same. */
+function priorityDelay(target: ElementId, partition: Partition, contest: FenceRace): number {
+  const { cluster, memberIds, managed, simulation } = contest;
+  if (cluster.priorityDelay === undefined || partition.length * 2 > memberIds.length) return 0;
+  const priorities = memberIds.map((serverId) => nodePriority(serverId, managed, simulation));
+  const top = Math.max(...priorities);
+  if (Math.min(...priorities) === top || nodePriority(target, managed, simulation) < top) return 0;
+  return cluster.priorityDelay;
+}
+
+/** Tells who switches a server off, or why nobody can; nothing if that was told before. */
+export function describeFencing(
+  { target, way }: Shot,
+  { index, unclean, cluster }: FenceRace,
+): readonly EventDescription[] {
+  const name = index.get(target)?.name ?? target;
+  if (!way.ok) {
+    if (unclean.includes(target)) return [];
+    const text = `${name} cannot be fenced, so nothing is taken over from it.`;
+    return [{ elementIds: [target, cluster.id], text, why: way.why, mood: 'bad' }];
+  }
+  const runner = index.get(way.runner)?.name ?? way.runner;
+  return [
+    {
+      elementIds: [target, ...way.devices.map(({ id }) => id), way.runner],
+      text: `${runner} fences ${name} by ${joinNames(way.devices.map((device) => device.name))}.`,
+      why: `Nothing that ran on ${name} may start elsewhere before it is off.`,
+      mood: 'neutral',
+    },
+  ];
+}

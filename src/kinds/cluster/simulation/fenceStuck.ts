@@ -1,0 +1,71 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import type { ManagedResource } from '../../../core/resources/managedResource.ts';
+import type { EventDescription } from '../../../core/simulation/behavior.ts';
+import { isFilesystem } from './describePlacement.ts';
+import { describeFencing, type FenceRace, type Outcome } from './fenceRace.ts';
+import { findFence } from './findFence.ts';
+import { serversOf, type Partition } from './partitions.ts';
+import { whyStuck } from './placeUnits.ts';
+
+/**
+ * Has a server switched off on which something runs that cannot be stopped there, so that it can start elsewhere (Pacemaker
+ * Explained, on-fail of a stop operation). One after the other: who is left may not be able to fence the last one.
+ */
+export function fenceStuck(contest: FenceRace): Outcome {
+  const { cluster, quorate, unclean } = contest;
+  const stuck = cluster.fencing === 'off' ? [] : quorate.flatMap((partition) => stuckIn(partition, contest));
+  const shots = stuck.map(({ serverId: target, here, told }) => ({
+    target,
+    told,
+    way: findFence(cluster, target, here, contest),
+  }));
+  const hit = shots.find(({ way }) => way.ok);
+  const misses = shots.filter(({ way }) => !way.ok);
+  return {
+    fenced: hit ? [hit.target] : [],
+    unclean: misses.map(({ target }) => target),
+    steps: [...misses, ...(hit ? [hit] : [])].flatMap((shot) => [
+      ...(unclean.includes(shot.target) ? [] : [shot.told]),
+      ...describeFencing(shot, contest),
+    ]),
+  };
+}
+
+/** Without fencing it stays where it is (on-fail=block). Gives those servers, and tells of those that are not `known`. */
+export function blockStuck(
+  contest: FenceRace,
+  known: readonly ElementId[] = [],
+): { readonly blocked: readonly ElementId[]; readonly steps: readonly EventDescription[] } {
+  const { cluster, quorate } = contest;
+  const stuck = cluster.fencing === 'off' ? quorate.flatMap((partition) => stuckIn(partition, contest)) : [];
+  return {
+    blocked: stuck.map(({ serverId }) => serverId),
+    steps: stuck
+      .filter(({ serverId }) => !known.includes(serverId))
+      .map(({ told }) => ({ ...told, why: `${told.why} Fencing is off, so it starts nowhere else.` })),
+  };
+}
+
+interface Stuck {
+  readonly serverId: ElementId;
+  readonly here: readonly ElementId[];
+  readonly told: EventDescription;
+}
+
+/** Each server once, with one of the things that are stuck there. */
+function stuckIn(partition: Partition, { managed, simulation, index }: FenceRace): readonly Stuck[] {
+  const here = serversOf(partition);
+  return here.flatMap((serverId) => {
+    const resource = managed.find((one) => whyStuck(one, serverId, simulation) !== undefined);
+    const why = resource && whyStuck(resource, serverId, simulation);
+    if (!resource || why === undefined) return [];
+    const text = formatStuck(resource, index.get(serverId)?.name ?? serverId);
+    return [{ serverId, here, told: { elementIds: [serverId, ...resource.elementIds], text, why, mood: 'bad' } }];
+  });
+}
+
+function formatStuck(resource: ManagedResource, server: string): string {
+  return isFilesystem(resource)
+    ? `${resource.title} cannot be unmounted from ${server}.`
+    : `${resource.title} cannot be stopped on ${server}.`;
+}

@@ -1,0 +1,110 @@
+import { ancestorsOf } from '../../../core/model/ancestorsOf.ts';
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import type { SimulationState } from '../../../core/model/simulationState.ts';
+import { isInSubnet } from '../../../core/network/subnet.ts';
+import { formatEach } from '../../../core/rules/formatNames.ts';
+import type { SimulationContext } from '../../../core/simulation/behavior.ts';
+import { FailureDomain, Network, placesAround, Server } from '../../common/index.ts';
+import type { Cluster, FenceDevice } from '../model/elements.ts';
+import { fenceAddress } from '../model/fenceAddress.ts';
+import { fenceAlternatives } from '../model/fenceAlternatives.ts';
+import { NEEDS_TARGET } from '../model/needsTarget.ts';
+
+/** How a lost server is switched off, or why it cannot be. */
+export type FencePath =
+  | { readonly ok: true; readonly devices: readonly FenceDevice[]; readonly runner: ElementId }
+  | { readonly ok: false; readonly why: string };
+
+/** What has failed, and what storage is left to servers; without `offerOf` only the disks' own failures count. */
+interface FenceState {
+  readonly index: DesignIndex;
+  readonly simulation: SimulationState;
+  readonly offerOf?: SimulationContext['offerOf'];
+}
+
+/**
+ * The first way to fence the target whose devices all work and that one of the survivors can run. A device of one server is
+ * never run by that server (the location constraint), and IPMI dies with the power of its server (Clusters from Scratch,
+ * fencing).
+ */
+export function findFence(
+  cluster: Cluster,
+  target: ElementId,
+  survivors: readonly ElementId[],
+  state: FenceState,
+): FencePath {
+  const { index } = state;
+  const name = index.get(target)?.name ?? target;
+  const alternatives = fenceAlternatives(cluster.id, target, index);
+  if (alternatives.length === 0) return { ok: false, why: `No fence device switches ${name} off.` };
+  const runners = survivors.filter((serverId) => serverId !== target);
+  const reasons: string[] = [];
+  for (const devices of alternatives) {
+    const tries = runners.map((runner) => ({
+      runner,
+      troubles: devices.flatMap((device) => troubleOf(device, target, runner, state) ?? []),
+    }));
+    const able = tries.find(({ troubles }) => troubles.length === 0);
+    if (able) return { ok: true, devices, runner: able.runner };
+    const troubles = tries[0]?.troubles ?? [];
+    reasons.push(
+      ...(troubles.length > 0 ? troubles : devices.map((device) => `Nobody is left to run ${device.name}.`)),
+    );
+  }
+  return { ok: false, why: reasons.join(' ') };
+}
+
+function troubleOf(device: FenceDevice, target: ElementId, runner: ElementId, state: FenceState): string | undefined {
+  const { index, simulation } = state;
+  if (simulation.failed.has(device.id)) return `${device.name} does not work.`;
+  const address = fenceAddress(device);
+  const leadsThere = (network: Network): boolean => isInSubnet(address, network.cidr);
+  // Few have failed, and a design may have hundreds of networks.
+  const isAnyLost = [...simulation.failed].flatMap((id) => index.find(Network, id) ?? []).some(leadsThere);
+  if (isAnyLost && index.all(Network).every((network) => simulation.failed.has(network.id) || !leadsThere(network))) {
+    return `${device.name} cannot be reached.`;
+  }
+  const { disks, lost } = sbdDisks(device, runner, state);
+  // With one of two disks SBD goes on, and switches nobody off: it takes more than half (sbd(8), number of devices).
+  if (lost.length > 0 && lost.length * 2 >= disks.length) return `${device.name} has lost ${formatEach(index, lost)}.`;
+  if (NEEDS_TARGET.has(device.agent)) return `${device.name} needs the system of the server that it is to switch off.`;
+  if (device.agent === 'fence_ipmilan' && hasLostPower(device, target, index, simulation)) {
+    return `${device.name} has lost its power together with its server.`;
+  }
+  return undefined;
+}
+
+/** The disks of an SBD device, and those of them that a server cannot use; other devices have none. */
+export function sbdDisks(
+  device: FenceDevice,
+  serverId: ElementId,
+  { index, simulation, offerOf }: FenceState,
+): { readonly disks: readonly ElementId[]; readonly lost: readonly ElementId[] } {
+  const disks = device.agent === 'fence_sbd' ? (device.diskIds ?? []) : [];
+  const lost = disks.filter(
+    (id) =>
+      ancestorsOf(index, id).some((part) => simulation.failed.has(part.id)) ||
+      (offerOf !== undefined && offerOf(id, serverId).access === 'none'),
+  );
+  return { disks, lost };
+}
+
+/**
+ * An IPMI board sits in its server: it is lost with the place, and with the feeds or the enclosure of the server, unless it
+ * is told to have its own.
+ */
+function hasLostPower(
+  { domainIds }: FenceDevice,
+  serverId: ElementId,
+  index: DesignIndex,
+  simulation: SimulationState,
+): boolean {
+  const server = index.find(Server, serverId);
+  if (!server) return false;
+  if (placesAround(server, index).some(({ id }) => simulation.failed.has(id))) return true;
+  const parts = domainIds ? [] : (server.domainIds ?? []).flatMap((id) => index.find(FailureDomain, id) ?? []);
+  return parts.some(
+    ({ sort }) => sort !== 'switch' && parts.every((part) => part.sort !== sort || simulation.failed.has(part.id)),
+  );
+}

@@ -1,0 +1,56 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import { placementOf } from '../../../core/model/simulationState.ts';
+import { formatEach } from '../../../core/rules/formatNames.ts';
+import type { EventDescription, SimulationContext } from '../../../core/simulation/behavior.ts';
+import { fenceDevicesFor } from '../model/fenceAlternatives.ts';
+import { sbdDisks } from './findFence.ts';
+
+/** A server that goes down by its own hand. */
+export interface Reset {
+  readonly serverId: ElementId;
+  readonly told: EventDescription;
+}
+
+/** How the members of a cluster stand. */
+interface Status {
+  readonly clusterId: ElementId;
+  /** Those that run and are not being fenced. */
+  readonly running: readonly ElementId[];
+  /** Those with a quorum that SBD trusts: one vote of two (two_node) is none for it. */
+  readonly backed: readonly ElementId[];
+  readonly unclean: readonly ElementId[];
+}
+
+/** The running servers that something on them resets. The others do not know it, and have to fence them all the same. */
+export function findResets(standing: Status, context: SimulationContext): readonly Reset[] {
+  return standing.running.flatMap((serverId) => {
+    const why = whyByResource(serverId, context) ?? whyBySbd(serverId, standing, context);
+    if (why === undefined) return [];
+    const text = `${context.index.get(serverId)?.name ?? serverId} resets itself.`;
+    return [{ serverId, told: { elementIds: [serverId], text, why, mood: 'bad' } }];
+  });
+}
+
+function whyByResource(serverId: ElementId, { managed, simulation }: SimulationContext): string | undefined {
+  return managed
+    .filter(
+      (resource) =>
+        resource.whyReset !== undefined && placementOf(simulation, resource.id).startedOn.includes(serverId),
+    )
+    .flatMap((resource) => resource.whyReset?.(serverId, simulation) ?? [])[0];
+}
+
+/** SBD does without most of its disks only while its server has quorum and is healthy (sbd(8), Pacemaker integration). */
+function whyBySbd(
+  serverId: ElementId,
+  { clusterId, backed, unclean }: Status,
+  context: SimulationContext,
+): string | undefined {
+  const isBacked = backed.includes(serverId);
+  if (isBacked && !unclean.includes(serverId)) return undefined;
+  const loss = fenceDevicesFor(clusterId, serverId, context.index)
+    .map((device) => sbdDisks(device, serverId, context))
+    .find(({ disks, lost }) => lost.length * 2 > disks.length);
+  const trouble = isBacked ? 'the server is to be fenced' : 'without that it asks for more than half of the votes';
+  return loss && `SBD has lost ${formatEach(context.index, loss.lost)}, and ${trouble}.`;
+}

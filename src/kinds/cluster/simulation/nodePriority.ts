@@ -1,0 +1,19 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import { placementOf, type SimulationState } from '../../../core/model/simulationState.ts';
+import type { ManagedResource } from '../../../core/resources/managedResource.ts';
+import { managedOnAny } from '../model/units.ts';
+
+/**
+ * How much a server counts for priority-fencing-delay: one for each resource that runs there, one more for each that is
+ * promoted there (Pacemaker Explained, priority-fencing-delay; every resource is written with priority 1).
+ */
+export function nodePriority(
+  serverId: ElementId,
+  managed: readonly ManagedResource[],
+  simulation: SimulationState,
+): number {
+  return managedOnAny([serverId], managed).reduce((sum, { id }) => {
+    const { startedOn, promotedOn } = placementOf(simulation, id);
+    return sum + Number(startedOn.includes(serverId)) + Number(promotedOn.includes(serverId));
+  }, 0);
+}

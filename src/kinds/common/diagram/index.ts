@@ -1,0 +1,75 @@
+import type { DiagramLayer, DiagramPart } from '../../../diagram/model/diagram.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { dataMountOf } from '../model/dataMount.ts';
+import { Service } from '../model/elements/index.ts';
+import { currentHost } from '../simulation/currentHost.ts';
+import { hasStorage } from '../simulation/standby.ts';
+import { drawFailureDomains } from './drawFailureDomains.ts';
+import { drawMounts } from './drawMounts.ts';
+import { drawNetworks } from './drawNetworks.ts';
+import { drawPlaces } from './drawPlaces.ts';
+
+/** Layers of the figure that the author may hide. */
+export const layers: readonly DiagramLayer[] = [
+  { id: 'sites', label: 'Sites and racks', views: ['power'] },
+  { id: 'failure-domains', label: 'Power feeds, switches, enclosures', views: ['power'] },
+  { id: 'os-disks', label: 'OS disks', views: ['storage'] },
+  { id: 'sizes', label: 'Sizes', views: ['storage', 'replication', 'services', 'network', 'power'] },
+  { id: 'mounts', label: 'Mounts', views: ['storage', 'services'] },
+  { id: 'service-ldap', label: 'LDAP', views: ['services'] },
+  { id: 'service-imap', label: 'IMAP', views: ['services'] },
+  { id: 'service-smtp', label: 'SMTP', views: ['services'] },
+  { id: 'service-web', label: 'Web', views: ['services'] },
+  { id: 'service-database', label: 'Database', views: ['services'] },
+  { id: 'networks', label: 'Networks', views: ['network'] },
+  { id: 'addresses', label: 'Addresses', views: ['network'] },
+];
+
+/** Draws the elements of this kind. */
+export function diagram(context: ViewContext): readonly DiagramPart[] {
+  return [
+    ...drawPlaces(context),
+    ...drawMounts(context),
+    ...drawServices(context),
+    ...drawNetworks(context),
+    ...drawFailureDomains(context),
+  ];
+}
+
+/** Services beside the servers, as in the seed, with an arrow to where their data lies now. */
+function drawServices(context: ViewContext): DiagramPart[] {
+  return context.index.all(Service).flatMap((service) => drawService(service, context));
+}
+
+function drawService(service: Service, context: ViewContext): DiagramPart[] {
+  const { serverId, runs } = currentHost(service, context);
+  const layer = `service-${service.role}`;
+  const mount = dataMountOf(service, serverId, context.index);
+  return [
+    {
+      part: 'box',
+      elementId: service.id,
+      label: service.name,
+      shape: 'service',
+      inside: [],
+      home: serverId,
+      order: service.order,
+      layer,
+    },
+    {
+      part: 'mark',
+      elementId: service.id,
+      access: runs && hasStorage(service, serverId, context) ? 'read-write' : 'none',
+    },
+    {
+      part: 'arrow',
+      elementId: service.id,
+      from: service.id,
+      to: mount?.id ?? serverId,
+      serverId,
+      heads: 'forward',
+      meaning: 'use',
+      layer,
+    },
+  ];
+}

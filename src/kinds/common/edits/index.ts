@@ -1,0 +1,64 @@
+import { patchElement, type Edit } from '../../../core/edits/edit.ts';
+import type { Design } from '../../../core/model/design.ts';
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import { editsOf } from '../../contract/editsOf.ts';
+import type { ManagerInfo } from '../../contract/kind.ts';
+import { Mount, type Service } from '../model/elements/index.ts';
+import { FloatingAddress } from '../model/floatingAddresses.ts';
+import { actions } from './actions.ts';
+import { canvas } from './canvas.ts';
+import { connectPair } from './connect.ts';
+import { dropMoved } from './dropMoved.ts';
+import { dropNew } from './dropNew.ts';
+import { followMounts } from './followMounts.ts';
+import { followSubnets } from './followSubnets.ts';
+import { servicesOf } from './mounts.ts';
+import { palette } from './palette.ts';
+
+/** What may be dropped, connected and done with the elements of this kind. */
+export const edits = editsOf({ palette, dropNew, dropMoved, connectPair, actions, settle, surplus, canvas });
+
+/** What goes along when a mount gets another home or path, or a network another subnet. */
+function settle({ index: before }: ManagerInfo, { index: after }: ManagerInfo): Edit {
+  const edits = [followPreferredServers, followMounts, followSubnets].map((follow) => follow(before, after));
+  return (design, newId) => edits.reduce((current, edit) => edit(current, newId), design);
+}
+
+/**
+ * A copied server has disks, addresses and memberships like the original, but not its data: mounts whose storage was not
+ * copied stay away, with the services in them and the addresses that follow these. A mount that was copied by itself is
+ * wanted.
+ */
+function surplus(index: DesignIndex, copyIds: ReadonlySet<ElementId>): readonly ElementId[] {
+  const mounts = index
+    .all(Mount)
+    .filter(({ id, serverId, sourceId }) => copyIds.has(id) && copyIds.has(serverId) && !copyIds.has(sourceId ?? id));
+  const gone = mounts.flatMap((mount) => [mount.id, ...servicesOf(index, mount).map(({ id }) => id)]);
+  const addresses = index
+    .all(FloatingAddress)
+    .filter(({ id, followsId }) => copyIds.has(id) && gone.includes(followsId ?? ''));
+  return [...gone, ...addresses.map(({ id }) => id)];
+}
+
+/** A mount that gets another home by its field takes the services in it along; the old home takes the place of the new one. */
+function followPreferredServers(before: DesignIndex, after: DesignIndex): Edit {
+  const moves = after.all(Mount).flatMap((mount) => {
+    const old = before.find(Mount, mount.id);
+    return old === undefined || old.serverId === mount.serverId ? [] : [{ old, mount }];
+  });
+  return (design) =>
+    moves.reduce((current, { old, mount }) => {
+      const { serverId } = mount;
+      const stayed = servicesOf(before, old).filter((service) => after.get(service.id) === service);
+      return [mount, ...stayed].reduce(
+        (now: Design, one: Mount | Service) =>
+          patchElement(now, one.id, { serverId, standbyIds: swapped(one.standbyIds, serverId, old.serverId) }),
+        current,
+      );
+    }, design);
+}
+
+function swapped(standbyIds: readonly ElementId[], home: ElementId, old: ElementId): readonly ElementId[] {
+  return standbyIds.map((id) => (id === home ? old : id));
+}

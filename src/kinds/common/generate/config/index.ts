@@ -1,0 +1,65 @@
+import type { ConfigFragment, ConfigLine } from '../../../../bundle/files/configFragment.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import type { ElementId } from '../../../../core/model/element.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import { quoteSystemd } from '../../../../formats/systemd.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
+import { Address, Server, Service } from '../../model/elements/index.ts';
+import { daemonUnit } from '../../model/serviceUnits.ts';
+import { FSTAB_PLACE, fstabLines, isFixed } from './fstabLines.ts';
+import { HOSTS_PLACE, hostsLines, LOOPBACK_LINES } from './hostsLines.ts';
+import { lvmGlobals } from './lvmLocalConf.ts';
+
+/** Files that every server has: its names and addresses, its fixed mounts, and what keeps services waiting for them. */
+export function configs({ index, paths }: ViewContext): readonly ConfigFragment[] {
+  const servers = index.all(Server);
+  const known = hostsLines(index);
+  return [
+    ...servers.flatMap(({ id: hostId }): ConfigFragment[] => [
+      { hostId, path: 'etc/hosts', place: HOSTS_PLACE.loopback, lines: LOOPBACK_LINES },
+      { hostId, path: 'etc/hosts', place: HOSTS_PLACE.servers, lines: known },
+      ...whenFilled({ hostId, path: 'addresses', place: 0, lines: addressLines(hostId, index) }),
+      ...whenFilled({ hostId, path: 'etc/fstab', place: FSTAB_PLACE.mounts, lines: fstabLines(hostId, index, paths) }),
+    ]),
+    ...lvmGlobals(paths),
+    ...serviceDropIns(index),
+  ];
+}
+
+function addressLines(serverId: string, index: ViewContext['index']): ConfigFragment['lines'] {
+  return index
+    .by(Address, 'serverId', serverId)
+    .filter((address) => isIpAddress(address.ip))
+    .map((address) => ({ text: address.ip, elementIds: [address.id] }));
+}
+
+function whenFilled(fragment: ConfigFragment): ConfigFragment[] {
+  return fragment.lines.length > 0 ? [fragment] : [];
+}
+
+/**
+ * Drop-ins that keep a service from writing into the empty directory below a mount that is not there
+ * (systemd.unit(5), RequiresMountsFor). Services whose mount moves are kept in order by the cluster manager.
+ */
+function serviceDropIns(index: DesignIndex): readonly ConfigFragment[] {
+  const files = new Map<string, ConfigFragment>();
+  for (const service of index.all(Service)) {
+    const unit = daemonUnit(service.role, index.design.targetOs);
+    const path = `etc/systemd/system/${unit}.service.d/quorate-storage.conf`;
+    for (const hostId of candidateServersOf(service)) {
+      const line = requirement(service, hostId, index);
+      if (!line) continue;
+      const key = `${hostId} ${path}`;
+      const before = files.get(key)?.lines ?? [{ text: '[Unit]', elementIds: [service.id] }];
+      files.set(key, { hostId, path, place: 0, exclusive: true, lines: [...before, line] });
+    }
+  }
+  return [...files.values()];
+}
+
+function requirement(service: Service, serverId: ElementId, index: DesignIndex): ConfigLine | undefined {
+  const mount = dataMountOf(service, serverId, index);
+  if (!mount || !isFixed(mount, index) || !mount.path.startsWith('/')) return undefined;
+  return { text: `RequiresMountsFor=${quoteSystemd(mount.path)}`, elementIds: [service.id, mount.id] };
+}

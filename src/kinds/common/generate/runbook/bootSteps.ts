@@ -1,0 +1,35 @@
+import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+
+/** A systemd unit that only the cluster manager may start, and the hosts on which that applies. */
+export interface ClusterUnit extends Pick<RunbookStep, 'hostIds' | 'elementIds'> {
+  readonly unit: string;
+}
+
+/** Shell that succeeds unless systemd starts the unit at boot. A unit that is not installed counts as disabled. */
+export function isDisabled(unit: string): string {
+  return `[ "$(systemctl is-enabled ${unit} 2>/dev/null)" != enabled ]`;
+}
+
+/** Disables the unit at boot. It does not stop the unit, so it is safe on a cluster in production. */
+export function disableStep({ unit, ...scope }: ClusterUnit, at: Pick<RunbookStep, 'phase' | 'place'>): RunbookStep {
+  return {
+    ...scope,
+    ...at,
+    title: `Leave ${unit} to the cluster`,
+    done: isDisabled(unit),
+    run: `systemctl disable ${unit}`,
+    check: isDisabled(unit),
+  };
+}
+
+/** Fails the verification if systemd would start the unit at boot. */
+export function verifyDisabledStep({ unit, ...scope }: ClusterUnit): RunbookStep {
+  return {
+    ...scope,
+    phase: 'verify',
+    place: 30,
+    title: `See that only the cluster starts ${unit}`,
+    run: `${isDisabled(unit)} ||
+  fail '${unit} is enabled, so systemd starts it at boot outside the cluster: run systemctl disable ${unit} (without --now)'`,
+  };
+}

@@ -1,0 +1,92 @@
+import { linesOf } from '../../../../bundle/files/configFragment.ts';
+import type { DeploymentPart, Drill, RunbookSection } from '../../../../bundle/runbook/deployment.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { candidateServersOf } from '../../model/dataMount.ts';
+import { FailureDomain, Network, Server, Service, Site } from '../../model/elements/index.ts';
+import { FloatingAddress } from '../../model/floatingAddresses.ts';
+import { serviceUnit } from '../../model/serviceUnits.ts';
+import { cyrusSteps } from './cyrusSteps.ts';
+import { dataSteps } from './dataSteps.ts';
+import { diskSteps } from './diskSteps.ts';
+import { mountSteps } from './mountSteps.ts';
+import { nameSteps } from './nameSteps.ts';
+import { packages } from './packages.ts';
+import { ports } from './ports.ts';
+import { serviceSteps } from './serviceSteps.ts';
+import { systemSteps } from './systemSteps.ts';
+
+/** Our CIB does not ask for it; the agent does it by default since June 2025 (resource-agents, pull request 2056). */
+const LINK_WATCHED =
+  'Recent releases of IPaddr2 watch the link by themselves (`check_link_status`): where they see it down, the services stop ' +
+  'as well, and Pacemaker starts them again after `crm_resource --cleanup`.';
+
+/** Failures of what this kind owns: servers first, then what several of them hang on. */
+function drills(index: DesignIndex): readonly Drill[] {
+  return [
+    ...index.all(Server).map(({ id, hostName }) => ({
+      elementId: id,
+      how: `Crash \`${hostName}\` without a warning to anybody: \`echo c > /proc/sysrq-trigger\` on it, or cut its power.`,
+      back: `Wait until \`${hostName}\` has booted; switch it on if it stays off.`,
+    })),
+    ...index.all(Network).map(({ id }) => ({
+      elementId: id,
+      how: [
+        'Take down its switch, or its ports on all hosts. Keep a console that does not need this network.',
+        ...(index.by(FloatingAddress, 'networkId', id).length > 0 ? [LINK_WATCHED] : []),
+      ].join(' '),
+      back: 'Bring the switch or its ports back.',
+    })),
+    ...[...index.all(Site), ...index.all(FailureDomain)].map(({ id }) => ({
+      elementId: id,
+      how: 'Switch off everything that stands in it or hangs on it, all at once.',
+      back: 'Switch everything on again.',
+    })),
+  ];
+}
+
+/** All servers are ours to set up; each has to be the host that the design means before anything is changed. */
+export function deploy(context: ViewContext): DeploymentPart {
+  const { index } = context;
+  return {
+    hostIds: index.all(Server).map(({ id }) => id),
+    packages: packages(index),
+    ports: ports(index),
+    steps: [
+      ...systemSteps(index),
+      ...nameSteps(index),
+      ...diskSteps(context),
+      ...mountSteps(context),
+      ...dataSteps(context),
+      ...cyrusSteps(index),
+      ...serviceSteps(context),
+    ],
+    sections: teardownSection(context),
+    drills: drills(index),
+  };
+}
+
+/** How services end that no cluster manager stops: first of all, since they write to what is taken away after them. */
+function teardownSection({ index, managed }: ViewContext): readonly RunbookSection[] {
+  const services = index
+    .all(Service)
+    .filter(({ id }) => !managed.some(({ elementIds }) => elementIds.includes(id)))
+    .flatMap((service) => candidateServersOf(service).map((serverId) => ({ service, serverId })));
+  if (services.length === 0) return [];
+  return [
+    {
+      page: 'teardown',
+      place: 0,
+      lines: [
+        ...linesOf('## Services that no cluster manages\n\nFirst of all, since they write to what goes below:\n'),
+        ...services.flatMap(({ service, serverId }) =>
+          linesOf(
+            `    ${index.find(Server, serverId)?.hostName}# systemctl disable --now ${serviceUnit(service.role, index.design.targetOs)}`,
+            service.id,
+            serverId,
+          ),
+        ),
+      ],
+    },
+  ];
+}

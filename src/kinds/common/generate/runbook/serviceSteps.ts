@@ -1,0 +1,131 @@
+import { recordSteps, wasDeployed } from '../../../../bundle/runbook/deployedState.ts';
+import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+import type { ElementId } from '../../../../core/model/element.ts';
+import { managerOn } from '../../../../core/resources/managerOn.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { candidateServersOf } from '../../model/dataMount.ts';
+import { Service } from '../../model/elements/index.ts';
+import { daemonUnit, serviceUnit, socketUnit } from '../../model/serviceUnits.ts';
+import { disableStep, isDisabled, verifyDisabledStep, type ClusterUnit } from './bootSteps.ts';
+import { isEnabledCheck } from './isEnabledCheck.ts';
+
+/** A systemd unit and where the design has it. */
+interface UnitUse {
+  readonly unit: string;
+  /** The unit of its process, where that is another one. */
+  readonly daemon?: string;
+  /** The socket unit that starts it when a client connects. */
+  readonly socket?: string | undefined;
+  readonly hostIds: readonly ElementId[];
+  readonly elementIds: readonly ElementId[];
+}
+
+/**
+ * What the cluster manager starts must not be started by systemd at boot as well, on two servers at once; what it does not
+ * start has to be (Pacemaker Explained, systemd resources).
+ */
+export function serviceSteps({ index, managed, managers }: ViewContext): readonly RunbookStep[] {
+  const { targetOs } = index.design;
+  const services = index.all(Service);
+  const isManaged = (service: Service): boolean => managed.some(({ elementIds }) => elementIds.includes(service.id));
+  const uses = (chosen: readonly Service[]): readonly UnitUse[] =>
+    [...new Set(chosen.map(({ role }) => role))].map((role) => {
+      const same = chosen.filter((service) => service.role === role);
+      const hostIds = [...new Set(same.flatMap(candidateServersOf))];
+      const [unit, daemon] = [serviceUnit(role, targetOs), daemonUnit(role, targetOs)];
+      const elementIds = same.map(({ id }) => id);
+      return { unit, ...(daemon === unit ? {} : { daemon }), socket: socketUnit(role), hostIds, elementIds };
+    });
+  const leftTo = (use: UnitUse): UnitUse => ({ ...use, hostIds: use.hostIds.filter((id) => managerOn(id, managers)) });
+  return [
+    ...uses(services.filter(isManaged)).map(leftTo).flatMap(disableManagedUnitSteps),
+    ...uses(services.filter((service) => !isManaged(service))).flatMap(startSteps),
+  ];
+}
+
+/** Keeps systemd from starting at boot what the cluster manager starts. */
+export function disableManagedUnitSteps({
+  unit,
+  daemon = unit,
+  socket,
+  hostIds,
+  elementIds,
+}: UnitUse): readonly RunbookStep[] {
+  return [
+    disableStep({ unit, hostIds, elementIds }, { phase: 'files', place: 50 }),
+    {
+      phase: 'files',
+      place: 51,
+      title: `Stop ${unit} until the cluster starts it`,
+      hostIds,
+      done: `${wasDeployed(`unit ${unit}`)} || ! systemctl is-active --quiet ${daemon}`,
+      destroys: {
+        name: unit,
+        what: `nothing on disks, but ${unit} serves here now and stops until the cluster starts it`,
+      },
+      // Asked for by name, so that it has ended when the command returns.
+      run: `systemctl stop ${[...new Set([unit, daemon])].join(' ')}`,
+      elementIds,
+    },
+    ...recordSteps({
+      phase: 'cluster',
+      title: `Leave ${unit} to the cluster from now on`,
+      hostIds,
+      things: [`unit ${unit}`],
+      elementIds,
+    }),
+    {
+      phase: 'verify',
+      place: 30,
+      title: `See that only the cluster starts ${unit}`,
+      hostIds,
+      run: `systemctl cat ${daemon} >/dev/null || fail '${daemon} is not installed'`,
+      check: isDisabled(unit),
+      elementIds,
+    },
+    ...(socket === undefined ? [] : socketSteps({ unit: socket, hostIds, elementIds })),
+  ];
+}
+
+/** A listening socket would start the service on a standby node. Stopping the socket leaves a running service alone. */
+function socketSteps(socket: ClusterUnit): readonly RunbookStep[] {
+  const { unit, ...scope } = socket;
+  return [
+    disableStep(socket, { phase: 'files', place: 48 }),
+    {
+      ...scope,
+      phase: 'files',
+      place: 49,
+      title: `Stop ${unit}`,
+      done: `! systemctl is-active --quiet ${unit}`,
+      run: `systemctl stop ${unit}`,
+    },
+    verifyDisabledStep(socket),
+  ];
+}
+
+function startSteps({ unit, daemon, hostIds, elementIds }: UnitUse): readonly RunbookStep[] {
+  return [
+    {
+      phase: 'clients',
+      place: 80,
+      title: `Start ${unit}, now and at boot`,
+      hostIds,
+      done: isEnabledCheck(unit),
+      run: `systemctl enable --now ${unit}`,
+      elementIds,
+    },
+    {
+      phase: 'verify',
+      place: 30,
+      title: `See that ${unit} runs`,
+      hostIds,
+      run: `systemctl --no-pager --lines=0 status ${daemon ?? unit} || true`,
+      check:
+        daemon === undefined
+          ? isEnabledCheck(unit)
+          : `${isEnabledCheck(unit)} && systemctl is-active --quiet ${daemon}`,
+      elementIds,
+    },
+  ];
+}

@@ -1,0 +1,82 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import { parseSize } from '../../../core/model/size.ts';
+import type { DotBox, DotFrame } from '../../../import/dotFacts.ts';
+import type { DraftBuilder } from '../../../import/draftBuilder.ts';
+import { Address, Disk, Network, Server, type Network as Net } from '../model/elements/index.ts';
+
+const GIB = 1024 ** 3;
+
+/** Layers of which a foreign figure says nothing. */
+export const IMPORT_HIDDEN_LAYERS: readonly string[] = [
+  'sites',
+  'networks',
+  'addresses',
+  'floating-addresses',
+  'fence-devices',
+  'quorum-devices',
+  'failure-domains',
+];
+
+/** A server that was a frame in a figure, with the elements that its boxes became. */
+export interface ImportedServer {
+  readonly serverId: ElementId;
+  readonly frame: DotFrame;
+  /** Ids of disks by the name of their node. */
+  readonly disks: ReadonlyMap<string, ElementId>;
+}
+
+/** True for what is called an operating system's disk. */
+export function isOsDisk(box: DotBox): boolean {
+  return /\b(os|system|root|boot)\b/i.test(box.label);
+}
+
+/** Makes a server of a frame and disks of the boxes that `isDisk` names. Devices are assumed, and sizes that no label tells. */
+export function importServer(
+  draft: DraftBuilder,
+  frame: DotFrame,
+  { name, hostName, isDisk }: { readonly name: string; readonly hostName: string; isDisk(box: DotBox): boolean },
+): ImportedServer {
+  const serverId = draft.add(Server, name, { hostName });
+  const boxes = frame.boxes.filter((box) => isOsDisk(box) || isDisk(box));
+  let count = 0;
+  const disks = boxes.map((box): [string, ElementId] => {
+    const purpose = isOsDisk(box) ? 'os' : 'data';
+    const device = purpose === 'os' ? '/dev/sda' : `/dev/vg0/data${count++}`;
+    const { name: label, size = (purpose === 'os' ? 20 : 500) * GIB } = readSized(box.label);
+    return [box.name, draft.add(Disk, label, { serverId, purpose, size, device })];
+  });
+  return { serverId, frame, disks: new Map(disks) };
+}
+
+/** A label with a size at its end, in two: "Data, 400 GB". */
+function readSized(label: string): { readonly name: string; readonly size?: number } {
+  const [, name = '', text = ''] = /^(.*?)[\s,;:(]+([\d.]+ ?[KMGTP]i?B)\)?$/i.exec(label) ?? [];
+  const size = parseSize(text);
+  return size.ok && name !== '' ? { name, size: size.value } : { name: label };
+}
+
+/** A network in which each of the servers has an address, counted from .31. Graphs imported together share it. */
+export function importNetwork(
+  draft: DraftBuilder,
+  { name, prefix, purpose }: { readonly name: string; readonly prefix: string; readonly purpose: Net['purpose'] },
+  serverIds: readonly ElementId[],
+): ElementId {
+  const cidr = `${prefix}.0/24`;
+  const networkId =
+    draft.all(Network).find((network) => network.cidr === cidr)?.id ?? draft.add(Network, name, { cidr, purpose });
+  const first = 31 + draft.all(Address).filter((address) => address.networkId === networkId).length;
+  serverIds.forEach((serverId, at) => {
+    const ip = `${prefix}.${first + at}`;
+    draft.add(Address, ip, { serverId, networkId, ip });
+  });
+  return networkId;
+}
+
+/** Tells what was put in because figures do not say it. */
+export function reportAssumptions(draft: DraftBuilder): void {
+  draft.report(
+    'the whole graph',
+    'Where it names no sizes, 20 GiB and 500 GiB were put in; devices are /dev/sda and /dev/vg0/….',
+  );
+  draft.report('the whole graph', 'It names no networks and addresses: private and documentation ranges were put in.');
+}

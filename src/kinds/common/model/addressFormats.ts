@@ -1,0 +1,67 @@
+import { fieldValue } from '../../../core/model/fieldValue.ts';
+import { rewrite, type Normalized, type ValueContext } from '../../../core/model/valueFormat.ts';
+import { isHostName } from '../../../core/network/isHostName.ts';
+import { isIpv4 } from '../../../core/network/isIpAddress.ts';
+import { isInSubnet, parseIp, parseSubnet } from '../../../core/network/subnet.ts';
+
+/** A host or domain name without the final dot of DNS. */
+export function hostNameFormat(text: string): Normalized {
+  return rewrite(text, [
+    'a trailing dot',
+    (name) => (name.endsWith('.') && isHostName(name.slice(0, -1)) ? name.slice(0, -1) : name),
+  ]);
+}
+
+/** A subnet with a prefix length in place of a netmask. */
+export function subnetFormat(text: string): Normalized {
+  const [, address = '', mask = ''] = /^([^/]+)\/([^/]+)$/.exec(text) ?? [];
+  const prefix = isIpv4(address) && isIpv4(mask) ? readPrefix(mask) : undefined;
+  if (prefix === undefined) return { text, causes: [] };
+  return { text: `${address}/${prefix}`, causes: ['a netmask in place of a prefix length'] };
+}
+
+/**
+ * An IP address without brackets and without a prefix length or netmask. The prefix belongs to the network, so it is removed
+ * only if it agrees with that: the element's own network, or else one that contains the address.
+ */
+export function addressFormat(text: string, context: ValueContext): Normalized {
+  const [, written = '', suffix] = /^([^/]+)(?:\/([^/]+))?$/.exec(text) ?? [];
+  const bare = rewrite(written, ['brackets', (address) => address.replace(/^\[(.*:.*)\]$/, '$1')]);
+  const bits = parseIp(bare.text)?.bits;
+  if (bits === undefined) return { text, causes: [] };
+  if (suffix === undefined) return bare;
+  const prefix = bits === 32 || !isIpv4(suffix) ? readPrefix(suffix) : undefined;
+  if (prefix === undefined || prefix > bits) return { text, causes: [] };
+  const cause = `the ${isIpv4(suffix) ? 'netmask' : 'prefix length'} /${suffix}`;
+  const subnets = subnetsOf(bare.text, context);
+  if (subnets.length === 0 || subnets.some((cidr) => parseSubnet(cidr)?.prefix === prefix)) {
+    return { text: bare.text, causes: [...bare.causes, cause] };
+  }
+  const conflict = `${cause}, but its network is ${subnets.join(' or ')}. Correct the network, or remove the prefix`;
+  return { text, causes: [], conflict };
+}
+
+/** For fields that take an IP address or a host name. */
+export function hostOrAddressFormat(text: string, context: ValueContext): Normalized {
+  return text.endsWith('.') ? hostNameFormat(text) : addressFormat(text, context);
+}
+
+/** Reads "24" or "255.255.255.0". */
+function readPrefix(text: string): number | undefined {
+  if (/^\d{1,3}$/.test(text)) return Number(text);
+  const bits = isIpv4(text) ? parseIp(text)?.value.toString(2).padStart(32, '0') : undefined;
+  return bits !== undefined && /^1*0*$/.test(bits) ? bits.lastIndexOf('1') + 1 : undefined;
+}
+
+/** Networks are looked up by field name, because their element type uses these formats. */
+function subnetsOf(address: string, { element, index }: ValueContext): readonly string[] {
+  const cidrs = (networks: typeof index.elements): string[] =>
+    networks.flatMap((network) => {
+      const cidr = fieldValue(network, 'cidr');
+      return typeof cidr === 'string' ? [subnetFormat(cidr.trim()).text] : [];
+    });
+  const networkId = fieldValue(element, 'networkId');
+  const own = typeof networkId === 'string' ? index.get(networkId) : undefined;
+  if (own) return cidrs([own]).map((cidr) => (parseSubnet(cidr) ? cidr : 'not valid'));
+  return [...new Set(cidrs(index.elements))].filter((cidr) => isInSubnet(address, cidr)).sort();
+}

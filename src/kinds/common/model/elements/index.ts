@@ -1,0 +1,7 @@
+export { Disk } from './disk.ts';
+export { Filesystem } from './filesystem.ts';
+export { Mount } from './mount.ts';
+export { Address, Network } from './network.ts';
+export { FailureDomain, Site } from './places.ts';
+export { Server } from './server.ts';
+export { Service } from './service.ts';

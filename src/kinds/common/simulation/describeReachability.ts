@@ -1,0 +1,56 @@
+import { groupBy } from '../../../core/model/groupBy.ts';
+import { joinNames } from '../../../core/rules/formatNames.ts';
+import type { EventDescription, Reaction, SimulationContext } from '../../../core/simulation/behavior.ts';
+import { Address, Network } from '../model/elements/index.ts';
+import { serviceEndpoints, type ServiceEndpoint } from './serviceEndpoints.ts';
+
+/** Tells which services nobody reaches any more, and which are reached again. The facts are the keys of the closed ways. */
+export function describeReachability(before: readonly string[], context: SimulationContext): Reaction {
+  // Most replays lose no network, and run for every edit.
+  if (before.length === 0 && !hasLostAddresses(context)) return { facts: before, steps: [] };
+  const ways = serviceEndpoints(context);
+  const closed = ways.filter(({ closedWhile }) => closedWhile !== undefined);
+  const reopened = ways.filter(({ key, closedWhile }) => closedWhile === undefined && before.includes(key));
+  return {
+    facts: closed.map(({ key }) => key),
+    steps: [
+      ...describeUnreachable(closed.filter(({ key }) => !before.includes(key))),
+      ...describeByAddress(reopened, (services, ip, { length }) => ({
+        text: `${services} ${length === 1 ? 'is' : 'are'} reached by ${ip} again.`,
+        why: '',
+        mood: 'good',
+      })),
+    ],
+  };
+}
+
+function hasLostAddresses({ index, simulation }: SimulationContext): boolean {
+  return [...simulation.failed].some((id) => index.find(Network, id) ?? index.find(Address, id));
+}
+
+/** Tells of the closed ones among the ways, one sentence for each address; what holds for all is said once. */
+export function describeUnreachable(ways: readonly ServiceEndpoint[]): readonly EventDescription[] {
+  const closed = ways.filter(({ closedWhile }) => closedWhile !== undefined);
+  return describeByAddress(closed, (services, ip, [first]) => ({
+    text: `Nobody reaches ${services} by ${ip} while ${first.closedWhile}.`,
+    why: first === closed[0] ? 'By itself that stops and moves no service, unless something watches the link.' : '',
+    mood: 'bad',
+  }));
+}
+
+function describeByAddress(
+  ways: readonly ServiceEndpoint[],
+  say: (
+    services: string,
+    ip: string,
+    alike: readonly [ServiceEndpoint, ...ServiceEndpoint[]],
+  ) => Omit<EventDescription, 'elementIds'>,
+): readonly EventDescription[] {
+  return [...groupBy(ways, ({ address }) => address.id).values()].map((alike) => {
+    const [{ address }] = alike;
+    return {
+      elementIds: [address.id, ...alike.map(({ service }) => service.id)],
+      ...say(joinNames(alike.map(({ service }) => service.name)), address.ip || address.name, alike),
+    };
+  });
+}

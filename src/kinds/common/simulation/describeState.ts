@@ -1,0 +1,71 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import { groupBy } from '../../../core/model/groupBy.ts';
+import { formatEach, formatName, formatQualifiedName, joinNames } from '../../../core/rules/formatNames.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Mount, Server, Service } from '../model/elements/index.ts';
+import { currentHost } from './currentHost.ts';
+import { describeUnreachable } from './describeReachability.ts';
+import { serviceEndpoints } from './serviceEndpoints.ts';
+import { hasStorage, standbyOf } from './standby.ts';
+
+/** Which servers run, what is mounted where, where the services are, and which of them nobody reaches. */
+export function describeState(context: ViewContext): readonly string[] {
+  const unreached = describeUnreachable(serviceEndpoints(context)).map(({ text }) => text);
+  return [...describeServers(context), ...describeMounts(context), ...describeServices(context), ...unreached];
+}
+
+function describeServers({ index, simulation }: ViewContext): readonly string[] {
+  const stateOf = ({ id }: Server): string =>
+    simulation.fenced.has(id) ? 'switched off by the cluster' : simulation.failed.has(id) ? 'down' : 'up';
+  return describeTogether(index.all(Server), stateOf, ({ name }) => name);
+}
+
+/** Mounts of one thing at one path are told together. */
+function describeMounts(context: ViewContext): readonly string[] {
+  const { index } = context;
+  const mounts = index.all(Mount).filter(({ sourceId }) => index.get(sourceId));
+  return [...groupBy(mounts, ({ sourceId, path }) => `${sourceId} ${path}`).values()].map((alike) => {
+    const source = index.get(alike[0].sourceId);
+    const what = source ? formatQualifiedName(source, index) : alike[0].name;
+    const places = alike.map((mount) => ({ mount, ...currentHost(mount, context) })).filter(({ runs }) => runs);
+    if (places.length === 0) return `${what} is mounted nowhere.`;
+    const hosts = [...new Set(places.map(({ serverId }) => serverId))];
+    const cutOff = hosts.filter((id) => context.offerOf(alike[0].sourceId, id).access === 'none');
+    const clauses = [
+      `${what} is mounted at ${alike[0].path} on ${formatEach(index, hosts)}`,
+      ...(cutOff.length > 0 ? [`${formatEach(index, cutOff)} cannot use it`] : []),
+      ...new Set(places.flatMap(({ mount }) => formatStandIn(mount, hosts, context))),
+    ];
+    return `${clauses.join('; ')}.`;
+  });
+}
+
+function describeServices(context: ViewContext): readonly string[] {
+  const placeOfService = (service: Service): string => {
+    const { serverId, runs } = currentHost(service, context);
+    if (!runs) return 'stopped';
+    const does = hasStorage(service, serverId, context) ? 'running' : 'waiting for storage';
+    const place = `${does} on ${formatName(context.index, serverId)}`;
+    return [place, ...formatStandIn(service, [serverId], context)].join('; ');
+  };
+  return describeTogether(context.index.all(Service), placeOfService, ({ name }) => name);
+}
+
+/** "alice and bob are up.": what is said of several is said once. */
+function describeTogether<T>(
+  items: readonly T[],
+  stateOf: (item: T) => string,
+  nameOf: (item: T) => string,
+): readonly string[] {
+  return [...groupBy(items, stateOf)].map(
+    ([state, alike]) => `${joinNames([...new Set(alike.map(nameOf))])} ${alike.length === 1 ? 'is' : 'are'} ${state}.`,
+  );
+}
+
+/** Who goes on with it after the next failure, unless that is one of the `hosts` that have it already. */
+function formatStandIn(element: Mount | Service, hosts: readonly ElementId[], context: ViewContext): readonly string[] {
+  const next = standbyOf(element, context);
+  if (next === undefined || hosts.includes(next)) return [];
+  const host = formatName(context.index, currentHost(element, context).serverId);
+  return [`${formatName(context.index, next)} takes over if ${host} fails`];
+}

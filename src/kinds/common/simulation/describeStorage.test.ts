@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import type { ScenarioEvent } from '../../../core/model/simulationState.ts';
+import { engine } from '../../../engine/engine.ts';
+
+/** What is told of services and their storage while these fail, or recover, one after the other. */
+function toldOf(templateId: string, ...events: readonly ScenarioEvent[]): string[] {
+  const design = engine.fromTemplate(templateId);
+  if (!design) throw new Error('There is no such template.');
+  const { steps } = engine.analyze(design, events).simulation;
+  return steps.map(({ text }) => text).filter((text) => / storage /.test(text));
+}
+
+const ids = (templateId: string, type: string): string[] =>
+  Object.values(engine.fromTemplate(templateId)?.elements ?? {}).flatMap((one) => (one.type === type ? [one.id] : []));
+const fail = (elementId = ''): ScenarioEvent => ({ type: 'fail', elementId });
+
+test('a filer that fails leaves all services waiting, until it is back', () => {
+  const [filer] = ids('nas', 'filer');
+  const waiting = 'LDAP, Database, IMAP, SMTP and Web have lost their storage on Kolab Server 1.';
+  expect(toldOf('nas', fail(filer))).toEqual([waiting]);
+  expect(toldOf('nas', fail(filer), { type: 'recover', elementId: filer ?? '' })).toEqual([
+    waiting,
+    'LDAP, Database, IMAP, SMTP and Web can use their storage on Kolab Server 1 again.',
+  ]);
+});
+
+test('a failover is no loss of storage', () => {
+  for (const server of ids('drbd-single-primary', 'server'))
+    expect(toldOf('drbd-single-primary', fail(server))).toEqual([]);
+});

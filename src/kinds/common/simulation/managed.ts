@@ -1,0 +1,132 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { ManagedOperation, ManagedResource } from '../../../core/resources/managedResource.ts';
+import type { Need, PathContext } from '../../../core/storage/offer.ts';
+import { dataMountOf, isClusterMount, isDlmMount } from '../model/dataMount.ts';
+import type { Mount, Service } from '../model/elements/index.ts';
+import { DLM_ID, GROUP_RANK } from '../model/managedIds.ts';
+import { groupServices, idPart, type ClusterMounts, type ServiceGroup } from '../model/serviceGroups.ts';
+import { daemonUnit } from '../model/serviceUnits.ts';
+import { uniqueNames } from '../model/uniqueNames.ts';
+import { lossOf, needStorage, resetOnLoss, stuckOnLoss } from './lostStorage.ts';
+import { manageLvmLocks } from './manageLvmLocks.ts';
+
+/** What the cluster manager has to start for the elements of this kind. */
+export function managed(index: DesignIndex, paths: PathContext): readonly ManagedResource[] {
+  const { groups, clones } = groupServices(index);
+  const fixedIds = [...clones.map((clone) => clone.id), ...groups.map((group) => `p_fs_${group.name}`)];
+  const unique = uniqueNames(fixedIds);
+  return [
+    ...manageLvmLocks(index),
+    ...clones.map((clone) => manageClone(clone, index, paths)),
+    ...groups.flatMap((group) => [
+      ...group.mounts.map((mount, at) => ({
+        ...manageMount(mount, at, group, { index, paths }),
+        id: at === 0 ? `p_fs_${group.name}` : unique(`p_fs_${group.name}_${idPart(mount.path)}`),
+      })),
+      ...group.services.map((service, at) => ({
+        ...manageService(service, at, group, index),
+        id: unique(`p_${service.role}`),
+      })),
+    ]),
+  ];
+}
+
+function manageClone({ id, mounts }: ClusterMounts, index: DesignIndex, paths: PathContext): ManagedResource {
+  const serverIds = [...new Set(mounts.map((mount) => mount.serverId))];
+  const lossOn = lossOf(mounts[0].sourceId, paths);
+  return {
+    id,
+    ...filesystemOf(mounts[0], index, paths),
+    operations: [...START_STOP, { name: 'monitor', interval: '20s', onFail: 'fence' }],
+    form: { type: 'clone', interleave: true },
+    serverIds,
+    prefersFirst: false,
+    elementIds: mounts.map((mount) => mount.id),
+    ...needStorage(lossOn, serverIds, id),
+    ...(isDlmMount(mounts[0], index) ? {} : resetOnLoss(lossOn)),
+  };
+}
+
+function manageMount(
+  mount: Mount,
+  at: number,
+  group: ServiceGroup,
+  { index, paths }: { readonly index: DesignIndex; readonly paths: PathContext },
+): Omit<ManagedResource, 'id'> {
+  const lossOn = lossOf(mount.sourceId, paths);
+  const waits = group.serverIds.flatMap((serverId) => lossOn(serverId)?.longestWait ?? []);
+  return {
+    ...filesystemOf(mount, index, paths),
+    operations: [...START_STOP, watchMount(waits)],
+    form: { type: 'member', group: group.id, rank: GROUP_RANK.mount + at },
+    serverIds: group.serverIds,
+    prefersFirst: true,
+    elementIds: [mount.id],
+    ...needStorage(lossOn, group.serverIds),
+    ...(lossOn(mount.serverId)?.isEndless === true ? stuckOnLoss(lossOn) : {}),
+  };
+}
+
+/** Seconds that a look at a device may take, beside what its storage makes it wait. */
+const LOOK = 30;
+
+/**
+ * By itself the agent looks whether the filesystem is mounted, which it still is when the server has lost its storage: there it
+ * reads the device as well (ocf_heartbeat_Filesystem(7), OCF_CHECK_LEVEL). To write a file would find a filesystem that has shut
+ * itself down, too, but stop the services on a full one. `waits`: how long the storage may make each server wait.
+ */
+function watchMount(waits: readonly number[]): ManagedOperation {
+  const common = { name: 'monitor', interval: '20s', onFail: 'restart' } as const;
+  return waits.length === 0 ? common : { ...common, timeout: `${Math.max(...waits) + LOOK}s`, checkLevel: 10 };
+}
+
+const START_STOP: readonly ManagedOperation[] = [
+  { name: 'start', interval: '0s', timeout: '60s' },
+  { name: 'stop', interval: '0s', timeout: '60s' },
+];
+
+type FilesystemPart = Omit<ManagedResource, 'id' | 'operations' | 'form' | 'serverIds' | 'prefersFirst' | 'elementIds'>;
+
+function filesystemOf(mount: Mount, index: DesignIndex, paths: PathContext): FilesystemPart {
+  const source = paths.systemPath(mount.sourceId, mount.serverId);
+  const onCluster = isClusterMount(mount, index);
+  const options = [...new Set([...(source?.options ?? []), ...mount.options, ...(onCluster ? ['noatime'] : [])])];
+  const locks: readonly Need[] = isDlmMount(mount, index) ? [{ managedId: DLM_ID, action: 'start' }] : [];
+  return {
+    agent: { standard: 'ocf', provider: 'heartbeat', type: 'Filesystem' },
+    parameters: {
+      device: source?.device ?? '',
+      directory: mount.path,
+      fstype: source?.fstype ?? '',
+      ...(options.length > 0 ? { options: options.join(',') } : {}),
+    },
+    needs: [...paths.needs(mount.sourceId), ...locks],
+    title: mount.path,
+  };
+}
+
+function manageService(
+  service: Service,
+  at: number,
+  group: ServiceGroup,
+  index: DesignIndex,
+): Omit<ManagedResource, 'id'> {
+  const mount = dataMountOf(service, service.serverId, index);
+  const clone = groupServices(index).clones.find(({ mounts }) => mount !== undefined && mounts.includes(mount));
+  return {
+    agent: { standard: 'systemd', type: daemonUnit(service.role, index.design.targetOs) },
+    parameters: {},
+    // Databases and mail servers repair their files when they start after a crash; the 20 s of Pacemaker would end that.
+    operations: [
+      { name: 'start', interval: '0s', timeout: '300s' },
+      { name: 'stop', interval: '0s', timeout: '180s' },
+      { name: 'monitor', interval: '30s', timeout: '60s' },
+    ],
+    form: { type: 'member', group: group.id, rank: GROUP_RANK.service + at },
+    serverIds: group.serverIds,
+    prefersFirst: true,
+    needs: clone ? [{ managedId: clone.id, action: 'start' }] : [],
+    elementIds: [service.id],
+    title: service.name,
+  };
+}

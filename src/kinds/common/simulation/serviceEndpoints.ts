@@ -1,0 +1,53 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { SimulationState } from '../../../core/model/simulationState.ts';
+import { formatName } from '../../../core/rules/formatNames.ts';
+import { Address, Network, Service } from '../model/elements/index.ts';
+import { floatingAddressesOf, type FloatingAddress } from '../model/floatingAddresses.ts';
+import { groupOf } from '../model/serviceGroups.ts';
+import { currentHost, type Running } from './currentHost.ts';
+
+/** An address by which people reach a service that runs. */
+export interface ServiceEndpoint {
+  /** The same as long as it is the same service and the same address. */
+  readonly key: string;
+  readonly service: Service;
+  readonly address: Address | FloatingAddress;
+  /** What keeps everybody out: "client is down". Undefined while people come in. */
+  readonly closedWhile: string | undefined;
+}
+
+/** How people reach the services that run: by the addresses that move with them, else by those of their servers. */
+export function serviceEndpoints(context: Running & { readonly index: DesignIndex }): readonly ServiceEndpoint[] {
+  const { index, simulation } = context;
+  return index.all(Service).flatMap((service) => {
+    const { serverId, runs } = currentHost(service, context);
+    if (!runs) return [];
+    const group = groupOf(service.id, index);
+    const floating = group ? floatingAddressesOf(group, index) : [];
+    const addresses = floating.length > 0 ? floating : index.by(Address, 'serverId', serverId);
+    return forPeople(addresses, index).map((address): ServiceEndpoint => ({
+      key: `${service.id} ${address.id}`,
+      service,
+      address,
+      closedWhile: whyClosed(address.networkId, serverId, { index, simulation }),
+    }));
+  });
+}
+
+/** Those in networks for clients. Where there is none, a single address is meant for everybody; of several nobody knows. */
+function forPeople(addresses: readonly (Address | FloatingAddress)[], index: DesignIndex): typeof addresses {
+  const told = addresses.filter(({ networkId }) => index.find(Network, networkId)?.purpose === 'client');
+  return told.length > 0 || addresses.length > 1 ? told : addresses;
+}
+
+/** Only failures close: a server that is drawn without an address in the network is taken to be in it. */
+function whyClosed(
+  networkId: string,
+  serverId: string,
+  { index, simulation }: { readonly index: DesignIndex; readonly simulation: SimulationState },
+): string | undefined {
+  if (simulation.failed.has(networkId)) return `${formatName(index, networkId)} is down`;
+  const own = index.by(Address, 'serverId', serverId).filter((address) => address.networkId === networkId);
+  const isCutOff = own.length > 0 && own.every(({ id }) => simulation.failed.has(id));
+  return isCutOff ? `${formatName(index, serverId)} is cut off from ${formatName(index, networkId)}` : undefined;
+}

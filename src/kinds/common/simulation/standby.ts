@@ -1,0 +1,29 @@
+import { isA, type ElementId } from '../../../core/model/element.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { dataMountOf } from '../model/dataMount.ts';
+import { Service, type Mount } from '../model/elements/index.ts';
+import { currentHost, type Running } from './currentHost.ts';
+
+/** True if a mount or service that is on the server finds its data there: a service also needs the mount to be there. */
+export function hasStorage(
+  element: Mount | Service,
+  serverId: ElementId,
+  context: Running & Pick<ViewContext, 'index' | 'offerOf'>,
+): boolean {
+  const mount = isA(Service, element) ? dataMountOf(element, serverId, context.index) : element;
+  if (!mount) return true;
+  const { serverId: mountedOn, runs } = currentHost(mount, context);
+  return runs && mountedOn === serverId && context.offerOf(mount.sourceId, serverId).access !== 'none';
+}
+
+/**
+ * The server that goes on with a mount or service if the one that has it fails next. That failure is played, so that nobody
+ * is promised a move that fencing, quorum or old data prevent.
+ */
+export function standbyOf(element: Mount | Service, context: ViewContext): ElementId | undefined {
+  const { serverId, runs } = currentHost(element, context);
+  if (!runs || element.standbyIds.length === 0) return undefined;
+  const later = context.afterLossOf(serverId);
+  const next = currentHost(element, later);
+  return next.runs && hasStorage(element, next.serverId, later) ? next.serverId : undefined;
+}

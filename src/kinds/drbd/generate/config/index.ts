@@ -1,0 +1,85 @@
+import { linesOf, type ConfigFragment, type ConfigLine } from '../../../../bundle/files/configFragment.ts';
+import type { ElementId } from '../../../../core/model/element.ts';
+import { LVM_FILE, LVM_PLACE } from '../../../common/index.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { Resource } from '../../model/elements.ts';
+import { block, line } from './drbdLines.ts';
+import { groupScripts } from './groupScript.ts';
+import { lvmFilter } from './lvmFilter.ts';
+import { sharedPeerStatements } from './netLines.ts';
+import { planResource, type ResourcePlan } from './planResource.ts';
+import { resourceFile } from './resourceFile.ts';
+import { verifyCron } from './verifyCron.ts';
+
+/** The main file of drbdadm: it only includes the others. */
+const MAIN_FILE: readonly ConfigLine[] = linesOf(
+  'include "/etc/drbd.d/global_common.conf";\ninclude "/etc/drbd.d/*.res";',
+);
+
+/** What all resources share (drbd.conf(5), common). */
+function globalCommon(resources: readonly Resource[]): readonly ConfigLine[] {
+  const is9 = resources.some((resource) => resource.generation === '9');
+  const ids = resources.map((resource) => resource.id);
+  const splitBrain = 'split-brain "/usr/lib/drbd/notify-split-brain.sh root";';
+  return [
+    ...block('global', [line('usage-count no;'), ...(is9 ? [line('udev-always-use-vnr;')] : [])], ...ids),
+    ...block(
+      'common',
+      [
+        ...block('handlers', [line(splitBrain)], ...ids),
+        ...block('disk', [line('on-io-error detach;')], ...ids),
+        ...block('net', sharedPeerStatements(resources).map(line), ...ids),
+      ],
+      ...ids,
+    ),
+  ];
+}
+
+/** DRBD's files, the same on all hosts that share resources, also by way of others (drbd.conf(5)). */
+export function configs(context: ViewContext): readonly ConfigFragment[] {
+  const plans = context.index.all(Resource).map((resource) => planResource(resource, context));
+  const hostIds = new Set(plans.flatMap((plan) => plan.replicas.map(({ replica }) => replica.serverId)));
+  const old = plans.some(({ resource }) => resource.generation === '8.4');
+  return [
+    ...[...hostIds].flatMap((hostId) => hostFiles(hostId, plans, context)),
+    ...plans
+      .flatMap((plan) => groupScripts(plan, context.index))
+      .map((script) => ({ ...script, place: 0, exclusive: true, executable: true })),
+    ...(old ? [{ path: 'drbd-version', place: 0, lines: linesOf('8.4.11'), exclusive: true }] : []),
+  ];
+}
+
+function hostFiles(
+  hostId: ElementId,
+  plans: readonly ResourcePlan[],
+  { index }: ViewContext,
+): readonly ConfigFragment[] {
+  const here = plansAround(hostId, plans);
+  const own = here.flatMap((plan) => plan.replicas).filter(({ replica }) => replica.serverId === hostId);
+  const lvm = lvmFilter(own, index.design.targetOs);
+  const common = sharedPeerStatements(here.map(({ resource }) => resource));
+  const cron = verifyCron(hostId, here);
+  const file = (path: string, lines: ConfigFragment['lines']): ConfigFragment => {
+    return { hostId, path, place: 0, lines, exclusive: true };
+  };
+  return [
+    file('etc/drbd.conf', MAIN_FILE),
+    file('etc/drbd.d/global_common.conf', globalCommon(here.map(({ resource }) => resource))),
+    ...here.map((plan) => file(`etc/drbd.d/${plan.name}.res`, resourceFile(plan, common))),
+    ...(cron.length === 0 ? [] : [file('etc/cron.d/drbd-verify', cron)]),
+    ...(lvm.length === 0 ? [] : [{ hostId, path: LVM_FILE, place: LVM_PLACE.devices, lines: lvm }]),
+  ];
+}
+
+/** The resources of the host, and those that its partners have with others. */
+function plansAround(hostId: ElementId, plans: readonly ResourcePlan[]): readonly ResourcePlan[] {
+  const hosts = new Set([hostId]);
+  for (let before = 0; before < hosts.size;) {
+    before = hosts.size;
+    for (const { replicas } of plans) {
+      const serverIds = replicas.map(({ replica }) => replica.serverId);
+      if (serverIds.some((id) => hosts.has(id))) serverIds.forEach((id) => hosts.add(id));
+    }
+  }
+  return plans.filter(({ replicas }) => replicas.some(({ replica }) => hosts.has(replica.serverId)));
+}

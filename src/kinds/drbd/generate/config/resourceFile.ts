@@ -1,0 +1,172 @@
+import type { ConfigLine } from '../../../../bundle/files/configFragment.ts';
+import type { ElementId } from '../../../../core/model/element.ts';
+import type { Resource, Volume } from '../../model/elements.ts';
+import { pairsOf } from '../../model/pairs.ts';
+import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
+import { block, line } from './drbdLines.ts';
+import { netLines, optionalStatement, peerStatements } from './netLines.ts';
+import type { ReplicaPlan, ResourcePlan } from './planResource.ts';
+
+const SCRIPTS = '/usr/lib/drbd';
+const REBOOT = `${SCRIPTS}/notify-emergency-reboot.sh root; echo b > /proc/sysrq-trigger; reboot -f`;
+
+/** Off at once, without a word to the disk that fails (proc(5), sysrq-trigger). */
+const HALT = 'echo o > /proc/sysrq-trigger; halt -f';
+
+/**
+ * The programs that DRBD calls: to fence a peer and to take that back, to halt a server whose disk fails, and to restart a
+ * primary where the policies after split brain want one to give way (drbd.conf(5), handlers; the scripts are those that
+ * drbd-utils has for the generation).
+ */
+function handlerLines(resource: Resource): readonly ConfigLine[] {
+  const { onIoError, afterSb1pri, afterSb2pri, rrConflict } = resource;
+  const losesPrimary = [afterSb1pri, afterSb2pri].includes('call-pri-lost-after-sb');
+  return [
+    ...fenceHandlers(resource),
+    ...(onIoError === 'call-local-io-error' ? [`local-io-error "${HALT}";`] : []),
+    ...(losesPrimary ? [`pri-lost-after-sb "${SCRIPTS}/notify-pri-lost-after-sb.sh root; ${REBOOT}";`] : []),
+    ...(rrConflict === 'call-pri-lost' ? [`pri-lost "${SCRIPTS}/notify-pri-lost.sh root; ${REBOOT}";`] : []),
+  ].map(line);
+}
+
+function fenceHandlers({ fencing, generation }: Resource): readonly string[] {
+  if (fencing === 'dont-care') return [];
+  return generation === '9'
+    ? [`fence-peer "${SCRIPTS}/crm-fence-peer.9.sh";`, `unfence-peer "${SCRIPTS}/crm-unfence-peer.9.sh";`]
+    : [`fence-peer "${SCRIPTS}/crm-fence-peer.sh";`, `after-resync-target "${SCRIPTS}/crm-unfence-peer.sh";`];
+}
+
+/**
+ * The `.res` file of a resource, in the grammar of its DRBD version (drbd.conf-9.0(5), drbd.conf-8.4(5)). `common` are the
+ * statements of net that the common section makes for all resources.
+ */
+export function resourceFile(plan: ResourcePlan, common: readonly string[]): readonly ConfigLine[] {
+  const { resource } = plan;
+  const body = resource.generation === '9' ? bodyOf9(plan) : bodyOf84(plan);
+  return block(`resource ${plan.name}`, [...settings(plan, common), ...body], resource.id);
+}
+
+function settings(
+  { resource, replicas, decidesItself }: ResourcePlan,
+  common: readonly string[],
+): readonly ConfigLine[] {
+  const disks = replicas.filter(({ replica }) => replica.role !== 'tie-breaker').length;
+  const own = peerStatements(resource).filter((statement) => !common.includes(statement));
+  return [
+    ...block('disk', diskLines(resource), resource.id),
+    ...block('net', [...netLines(resource), ...own.map(line)], resource.id),
+    ...block('options', optionLines(resource, disks, decidesItself), resource.id),
+    ...block('handlers', handlerLines(resource), resource.id),
+  ];
+}
+
+function bodyOf9(plan: ResourcePlan): readonly ConfigLine[] {
+  return [
+    ...plan.volumes.flatMap((volume) => {
+      const device = `device /dev/drbd${volume.minor} minor ${volume.minor};`;
+      const lines = isInternal(volume, plan) ? [device, 'meta-disk internal;'] : [device];
+      return block(
+        `volume ${volume.number}`,
+        lines.map((text) => line(text)),
+        volume.id,
+      );
+    }),
+    ...plan.replicas.flatMap((replica) => onSection(replica, plan)),
+    ...connections(plan),
+  ];
+}
+
+/** True if all replicas keep their metadata of the volume beside their data. */
+function isInternal(volume: Volume, plan: ResourcePlan): boolean {
+  return plan.replicas.every(({ disks }) =>
+    disks.every((disk) => disk.volume.id !== volume.id || disk.meta === 'internal'),
+  );
+}
+
+function onSection(replica: ReplicaPlan, plan: ResourcePlan): readonly ConfigLine[] {
+  const [first] = replica.endpoints;
+  const own = [
+    line(`node-id ${replica.replica.nodeId};`),
+    ...(first === undefined ? [] : [line(`address ${first};`)]),
+    ...replica.disks.flatMap(({ volume, path, meta }) => {
+      const isPlain = path === 'none' || isInternal(volume, plan);
+      const lines = [line(`disk ${path};`), ...(isPlain ? [] : [line(`meta-disk ${meta};`)])];
+      return block(`volume ${volume.number}`, lines, volume.id);
+    }),
+  ];
+  return block(`on ${replica.host}`, own, replica.replica.id, replica.replica.serverId);
+}
+
+/** One network: every pair is connected by its addresses. Several: each pair has a path on each (drbd.conf(5), path). */
+function connections(plan: ResourcePlan): readonly ConfigLine[] {
+  const { replicas, resource } = plan;
+  const paths = Math.min(...replicas.map((replica) => replica.endpoints.length));
+  if (paths <= 1) {
+    const hosts = replicas.map((replica) => replica.host).join(' ');
+    return block('connection-mesh', [line(`hosts ${hosts};`)], resource.id);
+  }
+  return pairsOf(replicas).flatMap((pair) => {
+    const ids: ElementId[] = pair.map(({ replica }) => replica.id);
+    const sections = Array.from({ length: paths }, (_, at) =>
+      block(
+        'path',
+        pair.map(({ host, endpoints }) => line(`host ${host} address ${endpoints[at] ?? ''};`)),
+        ...ids,
+      ),
+    );
+    return block('connection', sections.flat(), ...ids);
+  });
+}
+
+function bodyOf84(plan: ResourcePlan): readonly ConfigLine[] {
+  return plan.replicas.flatMap(({ host, replica, endpoints, disks }) => {
+    const volumes = disks.flatMap(({ volume, path, meta }) => {
+      const device = line(`device /dev/drbd${volume.minor} minor ${volume.minor};`);
+      return block(`volume ${volume.number}`, [device, line(`disk ${path};`), line(`meta-disk ${meta};`)], volume.id);
+    });
+    return block(`on ${host}`, [line(`address ${endpoints[0] ?? ''};`), ...volumes], replica.id, replica.serverId);
+  });
+}
+
+/**
+ * The one disk section of a resource; DRBD 9 refuses a second one. It also holds the settings of the resync (drbd.conf(5),
+ * peer-device-options), and for DRBD 8.4 the fencing policy.
+ */
+function diskLines(resource: Resource): readonly ConfigLine[] {
+  const { generation, fencing } = resource;
+  return [
+    ...(generation === '8.4' ? [`fencing ${fencing};`] : []),
+    ...optionalStatement('on-io-error', resource.onIoError),
+    ...optionalStatement('disk-flushes', resource.diskFlushes),
+    ...optionalStatement('md-flushes', resource.mdFlushes),
+    ...optionalStatement('disk-timeout', resource.diskTimeout),
+    ...optionalStatement('c-plan-ahead', resource.cPlanAhead),
+    ...optionalStatement('c-max-rate', resource.cMaxRate),
+    ...optionalStatement('resync-rate', resource.resyncRate),
+  ].map(line);
+}
+
+/**
+ * The options section of a resource with so many servers that have a disk. on-no-data-accessible takes precedence over
+ * on-no-quorum, so both say the same unless the design wants it otherwise; DRBD 8.4 has only the former (drbd.conf(5)).
+ * A manager that goes by the quorum of DRBD wants a primary that comes back outdated to give way. Only writes that were
+ * frozen can keep it from that: with io-error they have ended by then, and the option says nothing (drbd.conf(5),
+ * on-suspended-primary-outdated). It came with DRBD 9.1.7.
+ */
+function optionLines(resource: Resource, disks: number, decidesItself: boolean): readonly ConfigLine[] {
+  const { generation, onNoQuorum, onNoData, minimumRedundancy, autoPromote = 'no' } = resource;
+  const policy = quorumPolicyOf(resource, disks);
+  const quorum = [
+    `quorum ${policy};`,
+    ...optionalStatement('quorum-minimum-redundancy', minimumRedundancy),
+    `on-no-quorum ${onNoQuorum};`,
+    `on-no-data-accessible ${onNoData ?? onNoQuorum};`,
+    ...(decidesItself && onNoQuorum === 'suspend-io' && resource.release !== '9.0'
+      ? ['on-suspended-primary-outdated force-secondary;']
+      : []),
+  ];
+  return [
+    ...(generation === '9' ? [`auto-promote ${autoPromote};`] : []),
+    ...(policy === 'off' ? optionalStatement('on-no-data-accessible', onNoData) : quorum),
+  ].map(line);
+}

@@ -1,0 +1,44 @@
+import { recordDeployed, recordSteps, REMEMBER_PLACE } from '../../../../bundle/runbook/deployedState.ts';
+import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+import { managerOn } from '../../../../core/resources/managerOn.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import type { ResourcePlan } from '../config/planResource.ts';
+import { isManaged, serversOf, withDisk } from './resourceHosts.ts';
+
+/** What hosts remember a resource by when it is in service: a manager has it, or people do, on whichever host. */
+export function resourceStateKey(name: string): string {
+  return `DRBD ${name}`;
+}
+
+/** Lets the servers of a resource remember that it is in service, also those to which a later design may move its home. */
+export function recordResource(plan: ResourcePlan, context: ViewContext): readonly RunbookStep[] {
+  const { name, resource, replicas } = plan;
+  const withData = serversOf(withDisk(plan));
+  const elementIds = [resource.id];
+  if (!isManaged(plan, context)) {
+    const title = `Remember that ${name} was filled`;
+    return [recordWhenHealthy(plan, { title, hostIds: withData, thing: resourceStateKey(name), elementIds })];
+  }
+  const left = serversOf(replicas).filter((id) => withData.includes(id) || managerOn(id, context.managers));
+  return recordSteps({
+    phase: 'cluster',
+    title: `Leave the resource ${name} to the cluster from now on`,
+    hostIds: left,
+    things: [resourceStateKey(name)],
+    elementIds,
+  });
+}
+
+interface Remembered extends Pick<RunbookStep, 'title' | 'hostIds' | 'elementIds'> {
+  readonly thing: string;
+}
+
+/** Without a manager no later script runs everywhere: a host that was before the home in this one remembers nothing yet. */
+export function recordWhenHealthy({ name }: ResourcePlan, { thing, ...step }: Remembered): RunbookStep {
+  return {
+    ...step,
+    phase: 'shared-storage',
+    place: REMEMBER_PLACE,
+    run: `! drbdadm dstate ${name} | grep UpToDate >/dev/null || ${recordDeployed(thing)}`,
+  };
+}

@@ -1,0 +1,88 @@
+import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+import {
+  candidateServersOf,
+  Filesystem,
+  filesystemStateKey,
+  FORMAT_PLACE,
+  formatStep,
+  groupSteps,
+  inServerOrder,
+  mkfsLine,
+  mountsOf,
+  volumeGroupOn,
+  volumeGroupUse,
+} from '../../../common/index.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { drbdDevice } from '../../model/drbdDevice.ts';
+import type { Volume } from '../../model/elements.ts';
+import { groupScriptPath, volumeWord } from '../config/groupScript.ts';
+import type { ResourcePlan } from '../config/planResource.ts';
+import { recordWhenHealthy } from './recordResource.ts';
+import { isManaged, preferredServerOf, serversOf, withDisk } from './resourceHosts.ts';
+
+/** What is made on the volumes of a resource: volume groups, and filesystems that no cluster manager mounts. */
+export function volumeSteps(plan: ResourcePlan, context: ViewContext): readonly RunbookStep[] {
+  const home = preferredServerOf(plan, context)?.replica.serverId;
+  if (home === undefined) return [];
+  return plan.volumes.flatMap((volume) => [
+    ...groupStepsOf(volume, plan, home, context),
+    ...(isManaged(plan, context) ? [] : filesystemSteps(volume, plan, home, context)),
+  ]);
+}
+
+function groupStepsOf(
+  volume: Volume,
+  plan: ResourcePlan,
+  home: string,
+  { index }: ViewContext,
+): readonly RunbookStep[] {
+  const volumeGroup = volumeGroupOn(volume);
+  if (volumeGroup === '') return [];
+  const use = volumeGroupUse(volume.id, index);
+  const users = new Set(mountsOf(index, volume.id).flatMap(candidateServersOf));
+  const mounting = serversOf(withDisk(plan)).filter((id) => users.has(id));
+  const name = volumeWord(plan.name, volume);
+  return groupSteps({
+    volumeGroup,
+    use,
+    name,
+    what: `what is on volume ${volume.number} of ${plan.name}`,
+    thing: `DRBD ${plan.name} volume ${volume.number}`,
+    prepare: groupScriptPath('prepare', plan.name, volume),
+    join: use === 'shared' ? groupScriptPath('join', plan.name, volume) : undefined,
+    hostIds: use === 'shared' ? inServerOrder(mounting, index) : [...new Set([home, ...mounting])],
+    elementIds: [volume.id],
+  });
+}
+
+function filesystemSteps(
+  volume: Volume,
+  plan: ResourcePlan,
+  home: string,
+  { index, paths }: ViewContext,
+): readonly RunbookStep[] {
+  return index.by(Filesystem, 'backingId', volume.id).flatMap((filesystem): RunbookStep[] => {
+    const device = paths.systemPath(filesystem.id, home)?.device ?? drbdDevice(volume);
+    const run = mkfsLine(filesystem, device);
+    if (run === undefined) return [];
+    return [
+      formatStep({
+        phase: 'shared-storage',
+        place: FORMAT_PLACE,
+        hostIds: [home],
+        type: filesystem.fsType,
+        device,
+        name: volumeWord(plan.name, volume),
+        thing: filesystemStateKey(device),
+        run,
+        elementIds: [filesystem.id],
+      }),
+      recordWhenHealthy(plan, {
+        title: `Remember that ${filesystem.fsType} on ${device} was made`,
+        hostIds: serversOf(withDisk(plan)).filter((id) => id !== home),
+        thing: filesystemStateKey(device),
+        elementIds: [filesystem.id],
+      }),
+    ];
+  });
+}

@@ -1,0 +1,113 @@
+import type { DotGraph } from '../../../formats/dot/dotGraph.ts';
+import { accessByColor, dotFacts, type DotFacts, type DotFrame } from '../../../import/dotFacts.ts';
+import type { Draft } from '../../../import/draft.ts';
+import type { DraftBuilder } from '../../../import/draftBuilder.ts';
+import {
+  IMPORT_HIDDEN_LAYERS,
+  importNetwork,
+  importServer,
+  reportAssumptions,
+  Server,
+  type ImportedServer,
+} from '../../common/index.ts';
+import { findMasters } from '../diagram/findMasters.ts';
+import { findReplication, type ReplicationSet } from './findReplication.ts';
+import { importResource, type ImportedResource } from './importResource.ts';
+import { importServices } from './importServices.ts';
+
+/**
+ * Recognises figures of DRBD: frames with disks, and replication between disks of different frames. The tail of an arrow
+ * is the primary, two heads mean two primaries. Undefined for other graphs.
+ */
+export function importDot(graph: DotGraph, builder: DraftBuilder): Draft | undefined {
+  const facts = dotFacts(graph);
+  const sets = findReplication(facts);
+  if (sets.length === 0) return undefined;
+  const frames = facts.frames.filter((frame) => frame.boxes.length > 0);
+  const isByRole = titlesAreRoles(frames, sets);
+  const servers = frames.map((frame) => {
+    const name =
+      isByRole || frame.label === '' ? builder.hostName(`server-${builder.all(Server).length + 1}`) : frame.label;
+    const hostName = name === frame.label ? builder.hostName(frame.label) : name;
+    return importServer(builder, frame, { name, hostName, isDisk: () => true });
+  });
+  const ids = servers.map((server) => server.serverId);
+  const replication = layNetworks(builder, ids);
+  const resources = sets.map((set) => importResource(builder, { set, servers, networkId: replication }));
+  const services = importServices(builder, { facts, servers, resources });
+  reportAssumptions(builder);
+  reportLeftovers(builder, facts, { sets, services });
+  return {
+    title: facts.name === '' ? 'DRBD' : `${facts.name} (imported)`,
+    elements: builder.elements,
+    problems: builder.problems,
+    view: {
+      direction: facts.direction,
+      titles: isByRole ? 'roles' : 'names',
+      hiddenLayers: [...IMPORT_HIDDEN_LAYERS, 'clusters', 'mounts'],
+    },
+    serverGroups: groupServers(servers, resources),
+  };
+}
+
+function layNetworks(builder: DraftBuilder, ids: readonly string[]): string {
+  importNetwork(builder, { name: 'client', prefix: '192.0.2', purpose: 'client' }, ids);
+  const replication = importNetwork(builder, { name: 'replication', prefix: '10.1.1', purpose: 'replication' }, ids);
+  importNetwork(builder, { name: 'ring', prefix: '10.2.1', purpose: 'cluster' }, ids);
+  return replication;
+}
+
+/** "Master" and "Slave" above the frames are roles and no names, if they are the roles that the arrows tell. */
+function titlesAreRoles(frames: DotFacts['frames'], sets: readonly ReplicationSet[]): boolean {
+  const frameOf = (disk: string): DotFrame | undefined =>
+    frames.find((frame) => frame.boxes.some((box) => box.name === disk));
+  const roles = sets.map((set) => ({
+    serverIds: set.disks.map((disk) => frameOf(disk)?.name ?? ''),
+    primaries: set.primaries.map((disk) => frameOf(disk)?.name ?? ''),
+  }));
+  const masters = findMasters(
+    roles,
+    frames.map((frame) => frame.name),
+  );
+  return frames.every((frame) => frame.label === (masters.has(frame.name) ? 'Master' : 'Slave'));
+}
+
+function groupServers(
+  servers: readonly ImportedServer[],
+  resources: readonly ImportedResource[],
+): NonNullable<Draft['serverGroups']> {
+  const held = new Set(resources.flatMap((resource) => resource.serverIds));
+  const serverIds = servers.map((server) => server.serverId).filter((id) => held.has(id));
+  return serverIds.length < 2 ? [] : [{ name: 'cluster', serverIds }];
+}
+
+/** Lists what the import did not take over: loose boxes, lines, frames without boxes, and colours that contradict arrows. */
+function reportLeftovers(
+  draft: DraftBuilder,
+  facts: DotFacts,
+  taken: { readonly sets: readonly ReplicationSet[]; readonly services: ReadonlySet<string> },
+): void {
+  const used = new Set(taken.sets.flatMap((set) => set.lines));
+  for (const box of facts.loose) {
+    if (!taken.services.has(box.name)) draft.report(`node "${box.name}"`, 'It is neither a disk nor a known service.');
+  }
+  for (const line of facts.lines) {
+    const isService = taken.services.has(line.from) || taken.services.has(line.to);
+    if (!used.has(line) && !isService) {
+      draft.report(`edge "${line.from}" -> "${line.to}"`, 'It is neither replication nor the use of a disk.');
+    }
+  }
+  for (const frame of facts.frames) {
+    if (frame.boxes.length === 0) draft.report(`subgraph "${frame.name}"`, 'It holds no disk.');
+  }
+  const colours = new Map(facts.frames.flatMap((frame) => frame.boxes.map((box) => [box.name, box.colour] as const)));
+  for (const set of taken.sets) {
+    for (const disk of set.disks) {
+      const shown = accessByColor(colours.get(disk) ?? '');
+      const told = set.primaries.includes(disk) ? 'read-write' : 'none';
+      if (shown !== undefined && shown !== told) {
+        draft.report(`node "${disk}"`, 'Its colour contradicts the direction of its replication, which was believed.');
+      }
+    }
+  }
+}

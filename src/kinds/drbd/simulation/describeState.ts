@@ -1,0 +1,58 @@
+import { groupBy } from '../../../core/model/groupBy.ts';
+import { formatEach, formatName, joinNames } from '../../../core/rules/formatNames.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Resource } from '../model/elements.ts';
+import { resourceFacts } from './facts.ts';
+import { primariesOf } from './primaries.ts';
+import { activityOf, replicaProblemsOf, type ResourceStatus } from './replicaStatus.ts';
+import { replicasOf } from './resourceContext.ts';
+
+/** Who is primary for each resource, on which data, and what the others have of it. */
+export function describeState({ index, simulation }: ViewContext): readonly string[] {
+  return index.all(Resource).flatMap((resource) => {
+    const facts = resourceFacts(simulation, resource.id);
+    if (!facts) return [];
+    const now = { facts, index, simulation };
+    return [
+      `${[...describePrimaries(resource, now), ...describeOthers(resource, now)].join('; ')}.`,
+      ...describeSplits(resource, now),
+    ];
+  });
+}
+
+function describePrimaries(resource: Resource, now: ResourceStatus): readonly string[] {
+  const { resourceName } = resource;
+  const primaries = primariesOf(resource, now.simulation).map((id) => ({
+    name: formatName(now.index, id),
+    flaws: replicaProblemsOf(id, now),
+  }));
+  const [first, ...rest] = primaries;
+  if (!first) return [`No server is primary for ${resourceName}`];
+  if (rest.length === 0) {
+    const but = first.flaws.length > 0 ? ` but ${joinNames(first.flaws)}` : '';
+    return [`${first.name} is primary for ${resourceName}${but}`];
+  }
+  const flawed = primaries.filter(({ flaws }) => flaws.length > 0);
+  return [
+    `${joinNames(primaries.map(({ name }) => name))} are primary for ${resourceName} at once`,
+    ...flawed.map(({ name, flaws }) => `${name} ${joinNames(flaws)}`),
+  ];
+}
+
+function describeOthers(resource: Resource, now: ResourceStatus): readonly string[] {
+  const primaries = primariesOf(resource, now.simulation);
+  const others = replicasOf(resource, now)
+    .filter(({ serverId }) => !primaries.includes(serverId))
+    .map((replica) => ({ name: formatName(now.index, replica.serverId), doing: activityOf(replica, now) }));
+  return [...groupBy(others, ({ doing: [one] }) => one).values()].map((alike) => {
+    const [one, several] = alike[0].doing;
+    return `${joinNames(alike.map(({ name }) => name))} ${alike.length === 1 ? one : several}`;
+  });
+}
+
+function describeSplits({ resourceName }: Resource, { facts, index }: ResourceStatus): readonly string[] {
+  return facts.splitBrain.map((pair) => {
+    const names = formatEach(index, pair.split(' '));
+    return `${names} have each written to ${resourceName} alone and refuse each other's data.`;
+  });
+}

@@ -1,0 +1,78 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { Reaction, SimulationBehavior, SimulationContext } from '../../../core/simulation/behavior.ts';
+import { Replica, Resource } from '../model/elements.ts';
+import { connectReplicas } from './connect.ts';
+import { drbdFacts, pairOf, type DrbdFacts, type ReplicaFacts, type ResourceFacts } from './facts.ts';
+import { promoteManually } from './promoteManually.ts';
+import { countQuorum } from './quorum.ts';
+import { recordWrites } from './recordWrites.ts';
+import { replicasOf, type ResourceContext } from './resourceContext.ts';
+import { discardVictims, resyncReplicas } from './resync.ts';
+
+/** How this kind behaves when things fail: replicas notice losses and returns, then the primaries write on. */
+export const simulation: SimulationBehavior = {
+  react: (_facts, context) => play(context, react, false),
+  settle: (_facts, context) => play(context, settle, true),
+};
+
+function react(scene: ResourceContext): void {
+  const { event } = scene.context;
+  if (event?.type === 'recover' && event.elementId === scene.resource.id) discardVictims(scene);
+  connectReplicas(scene);
+  resyncReplicas(scene);
+  countQuorum(scene);
+  promoteManually(scene);
+}
+
+function settle(scene: ResourceContext): void {
+  recordWrites(scene);
+}
+
+function play(context: SimulationContext, act: (scene: ResourceContext) => void, started: boolean): Reaction {
+  const before = drbdFacts(context.simulation) ?? initialFacts(context.index);
+  let lastGeneration = before.lastGeneration;
+  const played = context.index.all(Resource).map((resource) => {
+    const scene: ResourceContext = {
+      resource,
+      replicas: replicasOf(resource, context),
+      context,
+      facts: before.resources[resource.id] ?? { replicas: {}, connected: [], splitBrain: [], primaries: [] },
+      steps: [],
+      nextGeneration: () => (lastGeneration += 1),
+    };
+    act(scene);
+    return scene;
+  });
+  const resources = Object.fromEntries(
+    played.map(({ resource, facts }): [string, ResourceFacts] => [resource.id, facts]),
+  );
+  const facts: DrbdFacts = { resources, lastGeneration, at: context.at, started: before.started || started };
+  return { facts, steps: played.flatMap((scene) => scene.steps) };
+}
+
+/** The facts after a first full sync: all disks up to date, all connected, the primaries of the design by hand. */
+function initialFacts(index: DesignIndex): DrbdFacts {
+  const resources = index.all(Resource).map((resource) => [resource.id, startResource(resource, index)] as const);
+  return { resources: Object.fromEntries(resources), lastGeneration: 0, at: -1, started: false };
+}
+
+function startResource(resource: Resource, index: DesignIndex): ResourceFacts {
+  const replicas = index.by(Replica, 'resourceId', resource.id);
+  const servers = replicas.map((replica) => replica.serverId);
+  const facts = replicas.map((replica): [string, ReplicaFacts] => [
+    replica.serverId,
+    {
+      disk: replica.role === 'tie-breaker' ? 'Diskless' : 'UpToDate',
+      generations: [0],
+      quorate: true,
+      quorumWith: servers,
+    },
+  ]);
+  const pairs = servers.flatMap((a, at) => servers.slice(at + 1).map((b) => pairOf(a, b)));
+  return {
+    replicas: Object.fromEntries(facts),
+    connected: pairs,
+    splitBrain: [],
+    primaries: replicas.filter((replica) => replica.role === 'primary').map((replica) => replica.serverId),
+  };
+}

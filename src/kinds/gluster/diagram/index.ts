@@ -1,0 +1,34 @@
+import type { DiagramLayer, DiagramPart } from '../../../diagram/model/diagram.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Peer, Pool } from '../model/elements.ts';
+import { drawVolumes } from './drawVolumes.ts';
+
+/** Layers of the figure that the author may hide. */
+export const layers: readonly DiagramLayer[] = [
+  { id: 'gluster-pools', label: 'GlusterFS pools', views: ['storage', 'replication', 'services'] },
+];
+
+/** Draws the elements of this kind. */
+export function diagram(context: ViewContext): readonly DiagramPart[] {
+  return [...drawPools(context), ...drawVolumes(context)];
+}
+
+/** The box "GlusterFS" around the peers of each pool. */
+function drawPools({ index }: ViewContext): DiagramPart[] {
+  if (index.design.view.hiddenLayers.includes('gluster-pools')) return [];
+  return index.all(Pool).flatMap((pool): DiagramPart[] => [
+    {
+      part: 'group',
+      elementId: pool.id,
+      label: pool.name,
+      shape: 'pool',
+      inside: [],
+      order: pool.order,
+      layer: 'gluster-pools',
+      stem: 'gfs',
+    },
+    ...index
+      .by(Peer, 'poolId', pool.id)
+      .map((peer): DiagramPart => ({ part: 'mark', elementId: peer.serverId, inside: pool.id })),
+  ]);
+}

@@ -1,0 +1,5 @@
+import type { KindGenerator } from '../../contract/kindGenerator.ts';
+import { configs } from './config/index.ts';
+import { deploy } from './runbook/index.ts';
+
+export const generator: KindGenerator = { configs, deploy };

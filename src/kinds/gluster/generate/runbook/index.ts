@@ -1,0 +1,172 @@
+import type { DeploymentPart, OpenPort, RunbookStep, Watch } from '../../../../bundle/runbook/deployment.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import type { ElementId } from '../../../../core/model/element.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import { parseSubnet } from '../../../../core/network/subnet.ts';
+import { quoteShell } from '../../../../formats/shell.ts';
+import { Address, candidateServersOf, Mount, Server } from '../../../common/index.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { addressesIn, clientAddresses } from '../../model/clientAddresses.ts';
+import { Brick, GlusterVolume, Peer, Pool } from '../../model/elements.ts';
+import { volumeMounts } from '../../model/volumeMounts.ts';
+import { CERTIFICATE_FILES } from '../config/certificates.ts';
+import { brickPorts } from '../config/glusterdVol.ts';
+import { brickSteps } from './brickSteps.ts';
+import { packages, poolHosts, repositorySteps } from './packages.ts';
+import { splitBrainSection } from './splitBrainSection.ts';
+import { teardownSection } from './teardownSection.ts';
+import { volumeSteps } from './volumeSteps.ts';
+
+/** The port of glusterd (glusterd.vol, transport.socket.listen-port). */
+const GLUSTERD = '24007';
+
+/** glusterd and the whole brick range, for the other hosts of the pool and for the clients of its volumes. */
+function ports(index: DesignIndex): readonly OpenPort[] {
+  return index.all(Pool).flatMap((pool) => {
+    const volumes = index.by(GlusterVolume, 'poolId', pool.id);
+    const bricks = volumes.flatMap((volume) => index.by(Brick, 'volumeId', volume.id));
+    const hostIds = [...new Set([...index.by(Peer, 'poolId', pool.id), ...bricks].map(({ serverId }) => serverId))];
+    const clients = volumes.flatMap((volume) => [...clientAddresses(volume, index), ...toldClients(volume)]);
+    const { first, last } = brickPorts(pool);
+    const range = first === last ? `${first}` : `${first}-${last}`;
+    return hostIds.flatMap((hostId): OpenPort[] => {
+      const others = hostIds.filter((id) => id !== hostId).flatMap((id) => addressesIn(pool.networkId, id, index));
+      const from = [...new Set([...others, ...clients])];
+      // An open port without a source would be open to everybody.
+      if (from.length === 0) return [];
+      const common = { hostId, protocol: 'tcp' as const, from, elementIds: [pool.id] };
+      return [
+        { ...common, ports: GLUSTERD, why: 'glusterd' },
+        ...(bricks.some(({ serverId }) => serverId === hostId) ? [{ ...common, ports: range, why: 'bricks' }] : []),
+      ];
+    });
+  });
+}
+
+/** Entries of auth.allow that a firewall can take as they are. */
+function toldClients({ allow = [] }: GlusterVolume): readonly string[] {
+  return allow.filter((entry) => isIpAddress(entry) || parseSubnet(entry) !== undefined);
+}
+
+/** What turns disks into bricks, bricks into volumes, and lets clients mount them. */
+export function deploy(context: ViewContext): DeploymentPart {
+  return {
+    packages: packages(context.index),
+    ports: ports(context.index),
+    steps: [
+      ...repositorySteps(context.index),
+      ...conflictSteps(context.index),
+      ...certificateSteps(context.index),
+      ...brickSteps(context),
+      ...volumeSteps(context),
+      ...clientSteps(context),
+    ],
+    sections: [...splitBrainSection(context.index), ...teardownSection(context)],
+    watches: watches(context.index),
+  };
+}
+
+/**
+ * The keys and certificates of hosts that take part in a volume with TLS. Somebody else makes them: each key stays on its
+ * host, and all hosts have to trust each other's certificates (Gluster docs, Setting up GlusterFS with SSL/TLS).
+ */
+function certificateSteps(index: DesignIndex): readonly RunbookStep[] {
+  const volumes = index.all(GlusterVolume).filter(({ encryption }) => encryption === 'tls');
+  const hostIds = volumes.flatMap((volume) => [
+    ...index.by(Peer, 'poolId', volume.poolId).map(({ serverId }) => serverId),
+    ...index.by(Brick, 'volumeId', volume.id).map(({ serverId }) => serverId),
+    ...index.by(Mount, 'sourceId', volume.id).flatMap(candidateServersOf),
+  ]);
+  if (volumes.length === 0) return [];
+  const { certificate, key, authorities } = CERTIFICATE_FILES;
+  return [
+    {
+      phase: 'secrets',
+      place: 0,
+      title: 'See that the TLS key and certificates of GlusterFS are there',
+      hostIds: [...new Set(hostIds)],
+      run: `for file in ${Object.values(CERTIFICATE_FILES).join(' ')}; do
+  [ -s "$file" ] || fail "put $file in place: GlusterFS wants it for TLS"
+done
+chmod 600 ${key}`,
+      // The certificate has to be trusted by the hosts' own list, and to be that of the key.
+      check: `openssl verify -CAfile ${authorities} ${certificate} >/dev/null &&
+  [ "$(openssl x509 -in ${certificate} -noout -pubkey)" = "$(openssl pkey -in ${key} -pubout)" ]`,
+      elementIds: volumes.map(({ id }) => id),
+    },
+  ];
+}
+
+/** What mounts the volumes on the clients, and sees that they read and write. */
+function clientSteps(context: ViewContext): readonly RunbookStep[] {
+  const clients = volumeMounts(context);
+  if (clients.length === 0) return [];
+  const mounts = clients.flatMap((client) => client.mounts);
+  return [
+    {
+      phase: 'clients',
+      place: 0,
+      title: 'Mount the GlusterFS volumes',
+      hostIds: clients.map(({ server }) => server.id),
+      run: '"$BUNDLE/gluster/clients.sh"',
+      elementIds: mounts.map(({ id }) => id),
+    },
+    ...clients.flatMap(({ server, mounts: own }) => own.flatMap((mount) => mountChecks(mount, server.id))),
+  ];
+}
+
+/** The mount is looked at before services use it, and in the end. */
+function mountChecks(mount: Mount, hostId: ElementId): RunbookStep[] {
+  const path = quoteShell(mount.path);
+  const takesFiles = mount.options.includes('ro') ? '' : ` &&\nwrites_on ${path}`;
+  const check = {
+    title: `See that ${mount.path} is the volume`,
+    hostIds: [hostId],
+    run: `findmnt -M ${path}`,
+    check: `is_mounted ${path} fuse.glusterfs${takesFiles}`,
+    elementIds: [mount.id],
+  };
+  return [
+    { phase: 'clients', place: 50, ...check },
+    { phase: 'verify', place: 10, ...check },
+  ];
+}
+
+/**
+ * A host that is in another trusted pool cannot come into ours, and its bricks belong to that pool. glusterd keeps a file
+ * for each peer that it knows.
+ */
+function conflictSteps(index: DesignIndex): readonly RunbookStep[] {
+  const hostIds = [...poolHosts(index).keys()];
+  if (hostIds.length === 0) return [];
+  const names = hostIds.flatMap((id) => [
+    index.find(Server, id)?.hostName ?? '',
+    ...index.by(Address, 'serverId', id).map(({ ip }) => ip),
+  ]);
+  const ours = [...new Set(names)].filter((name) => name !== '').map((name) => `-e ${quoteShell(name)}`);
+  return [
+    {
+      phase: 'preflight',
+      place: 8,
+      title: 'See that this host is in no other trusted pool',
+      hostIds,
+      run: `others=$(cat /var/lib/glusterd/peers/* 2>/dev/null | sed -n 's/^hostname[0-9]*=//p' | grep -vxF ${ours.join(' ')}) || true
+[ -z "$others" ] ||
+  fail "this host is in a trusted pool with \${others//$'\\n'/, }: detach it there (gluster peer detach) if that pool is of no worth to it, else this is the wrong host"`,
+      elementIds: index.all(Pool).map(({ id }) => id),
+    },
+  ];
+}
+
+/** Bricks and what they owe each other (gluster(8)). */
+function watches(index: DesignIndex): readonly Watch[] {
+  const hostIds = [...poolHosts(index).keys()];
+  return index.all(GlusterVolume).flatMap(({ volumeName, pingTimeout }) => [
+    {
+      command: `gluster volume status ${volumeName}`,
+      shows: `bricks that run; clients wait up to ${pingTimeout} s for one that has gone without a word`,
+      hostIds,
+    },
+    { command: `gluster volume heal ${volumeName} info summary`, shows: 'files that a brick has missed', hostIds },
+  ]);
+}

@@ -1,0 +1,69 @@
+import { groupBy } from '../../../core/model/groupBy.ts';
+import { formatEach } from '../../../core/rules/formatNames.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { brickSetsOf, type BrickSet } from '../model/brickSets.ts';
+import { GlusterVolume, type Brick } from '../model/elements.ts';
+import { blameIn } from './blame.ts';
+import { clientStatuses, serverStatuses } from './volumeStatuses.ts';
+
+/** Where each volume keeps its files, which bricks of it are not good, and which servers can use it. */
+export function describeState(context: ViewContext): readonly string[] {
+  return context.index
+    .all(GlusterVolume)
+    .flatMap((volume) => [
+      ...describeSets(volume, context),
+      ...serverStatuses(volume, context).flatMap(({ isUsual, text }) => (isUsual ? [] : [text])),
+      ...clientStatuses(volume, context).map(({ text }) => text),
+    ]);
+}
+
+function describeSets(volume: GlusterVolume, context: ViewContext): readonly string[] {
+  const sets = brickSetsOf(context.index, volume);
+  if (sets.length === 0) return [`${volume.name} has no bricks.`];
+  const files = sets.length > 1 ? 'a share of its files' : 'its files';
+  if (volume.form === 'distribute') {
+    const bricks = sets.flatMap((set) => set.bricks);
+    const keeps = `${volume.name} keeps one copy of each file, spread over ${namesOf(bricks, context)}`;
+    return [sentence(keeps, ...sets.flatMap((set) => describeFlaws(set, context)))];
+  }
+  return sets.map((set) => {
+    const keeps =
+      volume.form === 'disperse'
+        ? `${volume.name} spreads ${files} over ${namesOf(set.bricks, context)}, of which ${volume.redundancy} may be missing`
+        : `${volume.name} ${describeCopies(files, set, context)}`;
+    return sentence(keeps, ...describeFlaws(set, context));
+  });
+}
+
+/** Only copies that are up and complete count as copies. */
+function describeCopies(files: string, set: BrickSet, context: ViewContext): string {
+  const good = set.bricks.filter((brick) => replicaProblemsOf(brick, set, context).length === 0);
+  const full = good.filter((brick) => brick !== set.arbiter);
+  if (full.length === 0) return `has no copy of ${files} that is up and complete`;
+  const on = full.length === 1 ? `${namesOf(full, context)} alone` : `each of ${namesOf(full, context)}`;
+  const names = good.length > full.length ? `, and only names on ${namesOf(good.slice(full.length), context)}` : '';
+  return `keeps a copy of ${files} on ${on}${names}`;
+}
+
+function describeFlaws(set: BrickSet, context: ViewContext): readonly string[] {
+  const alike = groupBy(set.bricks, (brick) => replicaProblemsOf(brick, set, context).join(' and '));
+  return [...alike].flatMap(([flaws, bricks]) =>
+    flaws === '' ? [] : `${bricks.length === 1 ? 'the brick' : 'each brick'} on ${namesOf(bricks, context)} ${flaws}`,
+  );
+}
+
+function replicaProblemsOf(brick: Brick, set: BrickSet, { simulation, offerOf }: ViewContext): readonly string[] {
+  const blame = blameIn(simulation);
+  const isDown = offerOf(brick.id, brick.serverId).access !== 'read-write';
+  const isBlamed = set.bricks.some(({ id }) => blame[id]?.includes(brick.id));
+  return [...(isDown ? ['is down'] : []), ...(isBlamed ? ['misses writes'] : [])];
+}
+
+function namesOf(bricks: readonly Brick[], { index }: ViewContext): string {
+  const serverIds = bricks.map(({ serverId }) => serverId);
+  return formatEach(index, serverIds);
+}
+
+function sentence(...clauses: readonly string[]): string {
+  return `${clauses.join('; ')}.`;
+}

@@ -1,0 +1,61 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import { isA, type ElementBase, type ElementId } from '../../../core/model/element.ts';
+import type { Reaction, SimulationBehavior, SimulationContext } from '../../../core/simulation/behavior.ts';
+import { describeChanges } from '../../../core/simulation/describeChanges.ts';
+import type { StorageContext } from '../../../core/storage/offer.ts';
+import { Server } from '../../common/index.ts';
+import { brickSetsOf } from '../model/brickSets.ts';
+import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
+import { readFacts, type Blame, type GlusterFacts } from './blame.ts';
+import { clientsOf } from './clientsOf.ts';
+import { healBricks } from './healBricks.ts';
+import { setAccess } from './setAccess.ts';
+import { volumeStatuses } from './volumeStatuses.ts';
+
+/** How this kind behaves when things fail: quorum follows from what works, blame and heal from what happened before. */
+export const simulation: SimulationBehavior = { spread, react, settle };
+
+function spread(element: ElementBase, index: DesignIndex): readonly ElementId[] {
+  if (isA(Server, element)) {
+    return [...index.by(Brick, 'serverId', element.id), ...index.by(Peer, 'serverId', element.id)].map(({ id }) => id);
+  }
+  return isA(Pool, element) ? index.by(GlusterVolume, 'poolId', element.id).map((volume) => volume.id) : [];
+}
+
+/** Tells losses before the cluster manager acts on them. At the start nothing is placed yet, and nothing is lost. */
+function react(before: unknown, context: SimulationContext): Reaction {
+  const known = readFacts(before);
+  if (context.event === undefined) return { facts: known, steps: [] };
+  const { told, steps } = describeChanges(known.told, volumeStatuses(context));
+  return { facts: { ...known, told }, steps };
+}
+
+function settle(before: unknown, context: SimulationContext): Reaction {
+  const known = readFacts(before);
+  const stale = known.stale.event === context.at ? known.stale : { event: context.at, bricks: known.healing };
+  const written = recordWrites(known.blame, context);
+  const { blame, healing, steps: healed } = healBricks(written, { stale: stale.bricks, told: known.healing }, context);
+  const after = { ...context.simulation, facts: { ...context.simulation.facts, gluster: { ...known, blame } } };
+  const { told, steps } = describeChanges(known.told, volumeStatuses({ ...context, simulation: after }));
+  const facts: GlusterFacts = { blame, healing, stale, told };
+  return { facts, steps: [...steps, ...healed] };
+}
+
+/** Every client that may write does: the bricks that take the write blame those of their set that it does not reach. */
+function recordWrites(before: Blame, context: StorageContext): Blame {
+  const blame = new Map<ElementId, ReadonlySet<ElementId>>(
+    Object.entries(before).map(([id, missed]) => [id, new Set(missed)]),
+  );
+  for (const volume of context.index.all(GlusterVolume)) {
+    for (const set of brickSetsOf(context.index, volume)) {
+      for (const clientId of clientsOf(volume, context)) {
+        const { usable, up } = setAccess(volume, set, clientId, context);
+        if (!usable) continue;
+        const missing = set.bricks.filter((brick) => !up.includes(brick)).map((brick) => brick.id);
+        if (missing.length === 0) continue;
+        for (const brick of up) blame.set(brick.id, new Set([...(blame.get(brick.id) ?? []), ...missing]));
+      }
+    }
+  }
+  return Object.fromEntries([...blame].map(([id, missed]) => [id, [...missed].toSorted()]));
+}

@@ -1,0 +1,97 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import type { Status } from '../../../core/simulation/describeChanges.ts';
+import type { StorageContext } from '../../../core/storage/offer.ts';
+import { isConnected } from '../../common/index.ts';
+import { brickSetsOf, bricksOf, type BrickSet } from '../model/brickSets.ts';
+import { GlusterVolume, Pool, type Brick } from '../model/elements.ts';
+import { blameIn } from './blame.ts';
+import { clientsOf } from './clientsOf.ts';
+import { countPeers, peersNeeded, stopsBricks } from './serverQuorum.ts';
+import { setAccess, whyNotServed, type SetAccess } from './setAccess.ts';
+
+/** How every volume stands for each of its clients, and whether the servers keep its bricks running. */
+export function volumeStatuses(context: StorageContext): readonly Status[] {
+  return context.index
+    .all(GlusterVolume)
+    .flatMap((volume) => [...serverStatuses(volume, context), ...clientStatuses(volume, context)]);
+}
+
+/** What each running client can do with the volume. */
+export function clientStatuses(volume: GlusterVolume, context: StorageContext): readonly Status[] {
+  return clientsOf(volume, context).map((clientId) => clientStatus(volume, clientId, context));
+}
+
+/** Whether each server with bricks of the volume reaches enough peers to keep them running. */
+export function serverStatuses(volume: GlusterVolume, { index, simulation }: StorageContext): readonly Status[] {
+  const wiring = { index, failed: simulation.failed };
+  const serverIds = new Set(bricksOf(index, volume).map((brick) => brick.serverId));
+  return [...serverIds].map((serverId) => {
+    const stops = stopsBricks(volume, serverId, wiring);
+    const { reached, total } = countPeers(volume, serverId, wiring);
+    const name = nameOf(index, serverId);
+    return {
+      key: `server-quorum ${volume.id} ${serverId}`,
+      isUsual: !stops,
+      elementIds: [serverId, volume.id],
+      text: stops ? `${name} stops its bricks of ${volume.name}.` : `${name} lets its bricks of ${volume.name} run.`,
+      why: `It reaches ${reached} of ${total} peers, server quorum wants ${peersNeeded(index.find(Pool, volume.poolId), total)}.`,
+      mood: stops ? 'bad' : 'good',
+    };
+  });
+}
+
+function clientStatus(volume: GlusterVolume, clientId: ElementId, context: StorageContext): Status {
+  const sets = brickSetsOf(context.index, volume);
+  const access = sets.map((set) => setAccess(volume, set, clientId, context));
+  const client = nameOf(context.index, clientId);
+  const standing = { key: `access ${volume.id} ${clientId}`, isUsual: false, elementIds: [clientId, volume.id] };
+  const refusal = whyNotServed(volume, context) ?? access.find((set) => !set.usable)?.why;
+  if (refusal !== undefined) {
+    return { ...standing, text: `${client} cannot use ${volume.name}.`, why: refusal, mood: 'bad' };
+  }
+  const stale = sets.find((set, at) => servesOldData(set, access[at]?.up ?? [], context));
+  if (stale) {
+    const why = 'The bricks that answer missed writes which only others have; what is written now splits the copies.';
+    return { ...standing, text: `${client} reads old data from ${volume.name}.`, why, mood: 'bad' };
+  }
+  const missing = sets.flatMap((set, at) => set.bricks.filter((brick) => !access[at]?.up.includes(brick)));
+  if (missing.length === 0) {
+    return { ...standing, isUsual: true, text: `${client} uses all of ${volume.name}.`, why: '', mood: 'good' };
+  }
+  const names = missing.map((brick) => brick.name).join(', ');
+  const why = `${whyNoStop(access)} ${stallOf(volume, missing, clientId, context)}`;
+  return { ...standing, text: `${client} uses ${volume.name} without ${names}.`, why, mood: 'neutral' };
+}
+
+/** True if each data brick that answers is blamed by one that does not. */
+function servesOldData(set: BrickSet, up: readonly Brick[], { simulation }: StorageContext): boolean {
+  const blame = blameIn(simulation);
+  const absent = set.bricks.filter((brick) => !up.includes(brick));
+  const withData = up.filter((brick) => brick !== set.arbiter);
+  return withData.length > 0 && withData.every((brick) => absent.some((other) => blame[other.id]?.includes(brick.id)));
+}
+
+function whyNoStop(access: readonly SetAccess[]): string {
+  // What holds of every set alike is said once.
+  return [...new Set(access.map((set) => set.why))].join(' ');
+}
+
+/** A dead process closes its connection at once; a dead machine or cable is noticed only by the ping timeout. */
+function stallOf(
+  volume: GlusterVolume,
+  missing: readonly Brick[],
+  clientId: ElementId,
+  { index, simulation }: StorageContext,
+): string {
+  const wiring = { index, failed: simulation.failed };
+  const networkId = index.find(Pool, volume.poolId)?.networkId;
+  const isSilent = missing.some((brick) => !isConnected(wiring, clientId, brick.serverId, networkId));
+  if (!isSilent) return 'The connection was closed at once, nothing stalled.';
+  if (volume.pingTimeout === 0) return 'All reads and writes stall, because network.ping-timeout is off.';
+  return `All reads and writes stalled ${volume.pingTimeout} s (network.ping-timeout).`;
+}
+
+function nameOf(index: DesignIndex, id: ElementId): string {
+  return index.get(id)?.name ?? id;
+}

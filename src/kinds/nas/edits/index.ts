@@ -1,0 +1,32 @@
+import type { Edit } from '../../../core/edits/edit.ts';
+import { followName, patchNamed } from '../../../core/edits/rename.ts';
+import { mountAround, movedMounts, movedPath } from '../../common/index.ts';
+import { editsOf } from '../../contract/editsOf.ts';
+import type { ManagerInfo } from '../../contract/kind.ts';
+import { Export, NfsServer } from '../model/elements.ts';
+import { actions } from './actions.ts';
+import { canvas } from './canvas.ts';
+import { connectPair, dropMoved, dropNew } from './drop.ts';
+import { palette } from './palette.ts';
+
+/** What may be dropped, connected and done with the elements of this kind. */
+export const edits = editsOf({ palette, dropNew, dropMoved, connectPair, actions, settle, canvas });
+
+/** An NFS server of our own serves what lies in its mount: the exports go along when that gets another path. */
+function settle({ index: before }: ManagerInfo, { index: after }: ManagerInfo): Edit {
+  const moves = movedMounts(before, after).flatMap(({ old, path }) =>
+    after
+      .by(NfsServer, 'mountId', old.id)
+      .flatMap((server) => after.by(Export, 'filerId', server.id))
+      .filter((share) => before.find(Export, share.id)?.path === share.path)
+      // What lies in another mount further down stays there.
+      .filter((share) => mountAround(share.path, old.serverId, before) === old)
+      .map((share) => ({ share, path: movedPath(share.path, old.path, path) })),
+  );
+  return (design) =>
+    moves.reduce(
+      (current, { share, path }) =>
+        patchNamed(after.catalog, current, share.id, { path, ...followName(share, 'path', path) }),
+      design,
+    );
+}

@@ -1,0 +1,143 @@
+import { linesOf, type ConfigFragment, type ConfigLine } from '../../../../bundle/files/configFragment.ts';
+import { requireGrammar } from '../../../../bundle/files/configProblem.ts';
+import type { TargetOs } from '../../../../core/model/design.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { isA, type ElementId } from '../../../../core/model/element.ts';
+import { isHostName } from '../../../../core/network/isHostName.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import { HOSTS_PLACE, hostsLines, LOOPBACK_LINES, Server, systemFamily } from '../../../common/index.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { Export, Filer, NfsServer } from '../../model/elements.ts';
+import { KERNEL_PORTS } from '../../model/helperPorts.ts';
+import { floatingAddressOf, ipOf, nfsHosts, nfsHostsOf, type NfsHost } from '../../model/nfsHosts.ts';
+import { ownServersOn } from '../../model/ownServersOn.ts';
+import { exportsLines } from './exportsLines.ts';
+import { ganeshaConf } from './ganeshaConf.ts';
+
+/** Without them rpc.idmapd looks for a group "nobody", which Debian does not have, and does not start. */
+const NOBODY = ['[Mapping]', 'Nobody-User = nobody', 'Nobody-Group = nogroup'];
+
+/**
+ * The idmapd.conf(5) of a machine that has to do with NFS servers, itself one of them or their client: all of them have to
+ * name the same domain, or files belong to nobody. Empty where none tells a domain; of several, the first is written.
+ *
+ * @throws ConfigProblem for a domain that is no DNS name.
+ */
+function idmapdConf(hosts: readonly NfsHost[], targetOs: TargetOs): readonly ConfigLine[] {
+  const telling = hosts.filter(({ idDomain }) => idDomain !== undefined);
+  const [first] = telling;
+  if (first?.idDomain === undefined) return [];
+  const domain = requireGrammar(first.idDomain, isHostName, { elementId: first.id, field: 'idDomain' });
+  const elementIds = telling.map(({ id }) => id);
+  return ['[General]', `Domain = ${domain}`, ...(systemFamily(targetOs) === 'debian' ? NOBODY : [])].map((text) => ({
+    text,
+    elementIds,
+  }));
+}
+
+/**
+ * The nfs.conf(5) for the server of the kernel: lease and grace as told, and UDP where an export wants it; for a server of our
+ * own also where the helpers of NFS 3 listen. Empty where nothing is told.
+ */
+function nfsConf(host: NfsHost, index: DesignIndex): readonly ConfigLine[] {
+  const exports = index.by(Export, 'filerId', host.id);
+  const isUdp = exports.some(({ transport }) => transport === 'udp');
+  const serves3 = exports.some(({ version }) => version === '3');
+  const settings = [
+    ...(isUdp ? ['udp=y'] : []),
+    ...(host.leaseSeconds === undefined ? [] : [`lease-time=${host.leaseSeconds}`]),
+    ...(host.graceSeconds === undefined ? [] : [`grace-time=${host.graceSeconds}`]),
+  ];
+  const nfsd = settings.length === 0 ? [] : ['[nfsd]', ...settings];
+  const lines = [...nfsd, ...(isA(NfsServer, host) && serves3 ? HELPERS : [])];
+  return lines.length === 0 ? [] : linesOf(lines.join('\n'), host.id);
+}
+
+/** Each helper at its port, over TCP and UDP alike. */
+const HELPERS: readonly string[] = [
+  '[mountd]',
+  `port=${KERNEL_PORTS.mountd}`,
+  '[lockd]',
+  `port=${KERNEL_PORTS.lockd}`,
+  `udp-port=${KERNEL_PORTS.lockd}`,
+  '[statd]',
+  `port=${KERNEL_PORTS.statd}`,
+];
+
+/**
+ * What the filers serve and who may mount it, how users are told apart, and the names of all NFS servers on every host. The
+ * mounts are in each client's fstab. What the NFS servers of our own serve is in the CIB, or in ganesha.conf; their
+ * exports(5) stays empty, because the cluster manager exports.
+ *
+ * @throws ConfigProblem for names, addresses and paths against their grammar.
+ */
+export function configs({ index }: ViewContext): readonly ConfigFragment[] {
+  const filers = index.all(Filer);
+  const servers = index.all(Server);
+  const names = nfsHosts(index).flatMap((host) => hostsLine(host, index));
+  return [
+    ...(names.length === 0 ? [] : [...servers, ...filers]).map(({ id }): ConfigFragment => ({
+      hostId: id,
+      path: 'etc/hosts',
+      place: HOSTS_PLACE.others,
+      lines: names,
+    })),
+    ...filers.flatMap((filer): ConfigFragment[] => [
+      { hostId: filer.id, path: 'etc/hosts', place: HOSTS_PLACE.loopback, lines: LOOPBACK_LINES },
+      { hostId: filer.id, path: 'etc/hosts', place: HOSTS_PLACE.servers, lines: hostsLines(index) },
+      { hostId: filer.id, path: 'addresses', place: 0, lines: [{ text: filer.ip, elementIds: [filer.id] }] },
+      { hostId: filer.id, path: 'etc/exports', place: 0, exclusive: true, lines: exportsLines(filer, index) },
+      ...ownFile(filer.id, 'etc/nfs.conf', nfsConf(filer, index)),
+      ...ownFile(filer.id, 'etc/idmapd.conf', idmapdConf([filer], index.design.targetOs)),
+    ]),
+    ...servers.flatMap((server) => serverFiles(server, index)),
+  ];
+}
+
+/** The files of a server that is a client, or keeps an NFS server of our own. */
+function serverFiles({ id }: Server, index: DesignIndex): readonly ConfigFragment[] {
+  const own = ownServersOn(id, index);
+  const users = idmapdConf([...new Set([...own, ...nfsHostsOf(id, index)])], index.design.targetOs);
+  // There is one NFS server on a machine; a rule blames a second.
+  const [server] = own;
+  return [
+    ...ownFile(id, 'etc/idmapd.conf', users),
+    ...(server?.implementation === 'kernel'
+      ? [
+          ...ownFile(id, nfsConfPath(index), nfsConf(server, index)),
+          ...ownFile(id, 'etc/systemd/system/nfsdcld.service.d/quorate.conf', trackerLines(server, index)),
+        ]
+      : []),
+    ...(server?.implementation === 'ganesha'
+      ? ownFile(id, 'etc/ganesha/ganesha.conf', ganeshaConf(server, index))
+      : []),
+  ];
+}
+
+/**
+ * On Debian the agent stops the server by its init script (resource-agents 4.12, nfsserver, set_exec_mode), which leaves the
+ * client tracker with a file open below the mount: nothing could be unmounted, and the host would be fenced.
+ */
+function trackerLines({ id }: NfsHost, { design }: DesignIndex): readonly ConfigLine[] {
+  return systemFamily(design.targetOs) === 'debian' ? linesOf('[Unit]\nPartOf=nfs-server.service', id) : [];
+}
+
+/** Beside the file of the distribution, which says where its pipes lie; only nfs-utils of RHEL 8 read no folder. */
+function nfsConfPath({ design }: DesignIndex): string {
+  return design.targetOs === 'el-8' ? 'etc/nfs.conf' : 'etc/nfs.conf.d/quorate.conf';
+}
+
+/** A file that only this kind writes; none where there is nothing to say. */
+function ownFile(hostId: ElementId, path: string, lines: readonly ConfigLine[]): ConfigFragment[] {
+  return lines.length === 0 ? [] : [{ hostId, path, place: 0, exclusive: true, lines }];
+}
+
+/** The name of an NFS server of our own stands for its floating address; without one it has no line. */
+function hostsLine(nfsHost: NfsHost, index: DesignIndex): ConfigLine[] {
+  const floating = nfsHost.type === 'nfs-server' ? floatingAddressOf(nfsHost, index) : undefined;
+  if (nfsHost.type === 'nfs-server' && !floating) return [];
+  const owner = floating ?? nfsHost;
+  const host = requireGrammar(nfsHost.hostName, isHostName, { elementId: nfsHost.id, field: 'hostName' });
+  const address = requireGrammar(ipOf(nfsHost, index), isIpAddress, { elementId: owner.id, field: 'ip' });
+  return [{ text: `${address} ${host}`, elementIds: [...new Set([nfsHost.id, owner.id])] }];
+}

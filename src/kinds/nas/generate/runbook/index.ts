@@ -1,0 +1,139 @@
+import type {
+  DeploymentPart,
+  Drill,
+  OpenPort,
+  PackageNeed,
+  RunbookStep,
+} from '../../../../bundle/runbook/deployment.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import {
+  candidateServersOf,
+  disableManagedUnitSteps,
+  Mount,
+  systemFamily,
+  type SystemFamily,
+} from '../../../common/index.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { clientAddress } from '../../model/clientAddress.ts';
+import { clientsOf } from '../../model/clientsOf.ts';
+import { Export, Filer, NfsServer } from '../../model/elements.ts';
+import { helperPorts } from '../../model/helperPorts.ts';
+import { clientSteps } from './clientSteps.ts';
+import { directorySteps } from './directorySteps.ts';
+import { manualSections } from './manualSections.ts';
+import { teardownSection } from './teardownSection.ts';
+
+/** What packages start at boot by themselves, by the program that serves. */
+const UNITS: Readonly<Record<NfsServer['implementation'], string>> = { kernel: 'nfs-server', ganesha: 'nfs-ganesha' };
+
+/** The cluster starts NFS servers and exports; systemd must not do it as well, on two servers at once. */
+function unitSteps({ index }: ViewContext): readonly RunbookStep[] {
+  return index.all(NfsServer).flatMap((server) => {
+    const hostIds = serverHosts(server, index);
+    const elementIds = [server.id];
+    const steps = disableManagedUnitSteps({ unit: UNITS[server.implementation], hostIds, elementIds });
+    return server.implementation === 'kernel' ? [...steps, emptyExportsStep(hostIds, elementIds)] : steps;
+  });
+}
+
+/** What stands in exports(5) is exported by whoever says `exportfs -r`, wherever the data is. */
+function emptyExportsStep(hostIds: readonly string[], elementIds: readonly string[]): RunbookStep {
+  return {
+    phase: 'verify',
+    place: 30,
+    title: 'See that only the cluster exports',
+    hostIds,
+    run: "grep -Ev '^[[:space:]]*(#|$)' /etc/exports || true",
+    check: "! grep -Eqs '^[[:space:]]*[^#[:space:]]' /etc/exports /etc/exports.d/*.exports",
+    elementIds,
+  };
+}
+
+/** What brings mount.nfs(8), nfsd(7) and exportfs(8), by the name of each system. */
+const CLIENT: Readonly<Record<SystemFamily, string>> = {
+  debian: 'nfs-common',
+  'red-hat': 'nfs-utils',
+  suse: 'nfs-client',
+};
+const KERNEL: Readonly<Record<SystemFamily, string>> = {
+  debian: 'nfs-kernel-server',
+  'red-hat': 'nfs-utils',
+  suse: 'nfs-kernel-server',
+};
+
+/** NFS-Ganesha with its module for local filesystems; on RHEL of the CentOS storage group. */
+const GANESHA: readonly string[] = ['nfs-ganesha', 'nfs-ganesha-vfs'];
+
+/** What clients of NFS need, and what the servers of our own exports. */
+function packages(index: DesignIndex): readonly PackageNeed[] {
+  const family = systemFamily(index.design.targetOs);
+  const clients = index.all(Mount).filter(({ sourceId }) => index.find(Export, sourceId) !== undefined);
+  return [
+    ...clients.map((mount) => ({
+      hostIds: candidateServersOf(mount),
+      packages: [CLIENT[family]],
+      elementIds: [mount.id],
+    })),
+    ...index.all(NfsServer).map((server) => ({
+      hostIds: serverHosts(server, index),
+      // The agents call killall(1) of psmisc.
+      ...(server.implementation === 'kernel' ? { packages: [KERNEL[family], 'psmisc'] } : ganesha(family)),
+      elementIds: [server.id],
+    })),
+  ];
+}
+
+function ganesha(family: SystemFamily): Pick<PackageNeed, 'packages' | 'source'> {
+  const hint = "Add the repository of the CentOS storage group's NFS-Ganesha, or another one that has it";
+  return { packages: GANESHA, ...(family === 'red-hat' ? { source: { hint } } : {}) };
+}
+
+/** The servers on which an NFS server of our own runs now or after a move. */
+function serverHosts({ mountId }: NfsServer, index: DesignIndex): readonly string[] {
+  const mount = index.find(Mount, mountId);
+  return mount ? candidateServersOf(mount) : [];
+}
+
+/** What servers need to serve NFS, and to mount it. A given filer is set up by its own means. */
+export function deploy(context: ViewContext): DeploymentPart {
+  const { index } = context;
+  return {
+    packages: packages(index),
+    ports: ports(index),
+    steps: [...unitSteps(context), ...directorySteps(context), ...clientSteps(index)],
+    sections: [...manualSections(index), ...teardownSection(index)],
+    drills: drills(index),
+  };
+}
+
+/** Given filers. Servers of one's own fail with the hosts that they run on. */
+function drills(index: DesignIndex): readonly Drill[] {
+  return index.all(Filer).map(({ id, heads }) => ({
+    elementId: id,
+    how:
+      heads === 'pair'
+        ? 'Switch off both heads. Before that, let one head take over from the other, which no client may notice but by a pause.'
+        : 'Switch it off, or pull its network cable.',
+    back: 'Switch it on again.',
+  }));
+}
+
+/** The port of NFS, and of the helpers of NFS 3, for the clients of the exports and for nobody else. */
+function ports(index: DesignIndex): readonly OpenPort[] {
+  return index.all(NfsServer).flatMap((server) => {
+    const exports = index.by(Export, 'filerId', server.id);
+    const clients = exports.flatMap((served) => clientsOf(served, index));
+    const from = [...new Set(clients.map((client) => clientAddress(client, server, index)))].filter(isIpAddress);
+    // An open port without a source would be open to everybody.
+    if (from.length === 0) return [];
+    const elementIds = [server.id, ...exports.map(({ id }) => id)];
+    const helpers = exports.some(({ version }) => version === '3') ? Object.entries(helperPorts(server)) : [];
+    return serverHosts(server, index).flatMap((hostId): OpenPort[] => [
+      { hostId, protocol: 'tcp', ports: '2049', from, why: 'NFS', elementIds },
+      ...helpers.flatMap(([why, port]) =>
+        (['tcp', 'udp'] as const).map((protocol) => ({ hostId, protocol, ports: String(port), from, why, elementIds })),
+      ),
+    ]);
+  });
+}

@@ -1,0 +1,45 @@
+import { isA, type ElementId } from '../../../core/model/element.ts';
+import type { Status } from '../../../core/simulation/describeChanges.ts';
+import type { StorageContext } from '../../../core/storage/offer.ts';
+import { Export, NfsServer } from '../model/elements.ts';
+import { nfsHostOf, type NfsHost } from '../model/nfsHosts.ts';
+
+const WAITS = 'The mount is hard: processes hang until the server answers, and nothing is lost.';
+const GIVES_UP = 'The mount is soft: after 180 s (timeo 600, retrans 2) reads and writes fail, and writes are dropped.';
+
+/** Whether each running client is served: of all exports, or only of those that nobody has to start first. */
+export function exportStatuses(context: StorageContext, which: 'all' | 'given'): readonly Status[] {
+  const { index, simulation } = context;
+  return index
+    .all(Export)
+    .filter((served) => which === 'all' || !isA(NfsServer, nfsHostOf(served, index)))
+    .flatMap((served) =>
+      served.clientIds
+        .filter((serverId) => !simulation.failed.has(serverId))
+        .map((serverId) => clientStatus(served, serverId, context)),
+    );
+}
+
+function clientStatus(served: Export, serverId: ElementId, { index, offerOf }: StorageContext): Status {
+  const client = index.get(serverId)?.name ?? serverId;
+  const offer = offerOf(served.id, serverId);
+  const isServed = offer.access === 'read-write';
+  const standing = { key: `${served.id} ${serverId}`, isUsual: isServed, elementIds: [serverId, served.id] };
+  if (isServed)
+    return {
+      ...standing,
+      text: `${client} is served ${served.name}.`,
+      why: formatGrace(nfsHostOf(served, index)),
+      mood: 'good',
+    };
+  if (offer.access === 'read-only')
+    return { ...standing, text: `${client} may only read ${served.name}.`, why: offer.why ?? '', mood: 'bad' };
+  const text = `${client} waits for ${served.name}.`;
+  const why = `${offer.why ?? ''} ${served.recovery === 'hard' ? WAITS : GIVES_UP}`.trim();
+  return { ...standing, text, why, mood: 'bad' };
+}
+
+function formatGrace(host: NfsHost | undefined): string {
+  const period = host?.graceSeconds === undefined ? '90 s by default' : `${host.graceSeconds} s`;
+  return `After its return new opens and locks wait for the grace period, ${period}.`;
+}

@@ -1,0 +1,30 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import { isA, type ElementBase, type ElementId } from '../../../core/model/element.ts';
+import type { Reaction, SimulationBehavior, SimulationContext } from '../../../core/simulation/behavior.ts';
+import { describeChanges, type ReportedStatuses, type Status } from '../../../core/simulation/describeChanges.ts';
+import { Export, Filer } from '../model/elements.ts';
+import { exportStatuses } from './exportStatuses.ts';
+
+/**
+ * How this kind behaves when things fail: exports go with their filer, hard mounts wait and soft ones give up. What an NFS
+ * server of our own serves is lost at once with its server, and served again where the cluster manager starts it.
+ */
+export const simulation: SimulationBehavior = { spread, react, settle };
+
+function spread(element: ElementBase, index: DesignIndex): readonly ElementId[] {
+  return isA(Filer, element) ? index.by(Export, 'filerId', element.id).map((served) => served.id) : [];
+}
+
+function react(before: unknown, context: SimulationContext): Reaction {
+  // At the start nothing of our own runs yet, which is no loss to tell of.
+  return tell(before, exportStatuses(context, context.event === undefined ? 'given' : 'all'));
+}
+
+function settle(before: unknown, context: SimulationContext): Reaction {
+  return tell(before, exportStatuses(context, 'all'));
+}
+
+function tell(before: unknown, standings: readonly Status[]): Reaction {
+  const { told, steps } = describeChanges((before as ReportedStatuses | undefined) ?? {}, standings);
+  return { facts: told, steps };
+}

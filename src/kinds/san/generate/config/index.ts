@@ -1,0 +1,89 @@
+import type { ConfigFragment, ConfigLine } from '../../../../bundle/files/configFragment.ts';
+import { requireGrammar } from '../../../../bundle/files/configProblem.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { Lun, SanArray } from '../../model/elements.ts';
+import { isIscsiName } from '../../model/isIscsiName.ts';
+import { sanClients, type SanClient } from '../../model/sanClients.ts';
+import { initiatorsOf, numberFor } from '../../model/sanPaths.ts';
+import { wwidOf } from '../../model/wwidOf.ts';
+import { BOOT_ORDER_PATH, bootOrder } from './bootOrder.ts';
+import { initiatorScript } from './initiatorScript.ts';
+import { iscsidConf } from './iscsidConf.ts';
+import { lioScript, lioScriptPath } from './lioScript.ts';
+import { joinLunScript, lunScript } from './lunScript.ts';
+import { multipathConf } from './multipathConf.ts';
+import { sheetRow } from './sheetRow.ts';
+import { zoningSheet } from './zoningSheet.ts';
+
+/**
+ * What lets each server log in, see one device for all paths, and make what lies on the LUNs.
+ *
+ * @throws ConfigProblem for names and portals against their grammar.
+ */
+export function configs({ index }: ViewContext): readonly ConfigFragment[] {
+  // LUNs of one alias are refused by a rule; one file cannot hold both.
+  const luns = [...new Map(index.all(Lun).map((lun) => [lun.alias, lun])).values()];
+  return [
+    ...sanClients(index).flatMap((client) => clientFiles(client, index)),
+    ...luns.map((lun) => file(`san/prepare-${lun.alias}.sh`, lunScript(lun, index), { executable: true })),
+    ...luns.map((lun) => file(`san/join-${lun.alias}.sh`, joinLunScript(lun, index), { executable: true })),
+    ...index
+      .all(SanArray)
+      .map((array) => file(lioScriptPath(array, index), lioScript(array, index), { executable: true })),
+    file('san/mapping.tsv', mappingSheet(index)),
+    file('san/zoning.tsv', zoningSheet(index)),
+  ].filter(({ lines }) => lines.length > 0);
+}
+
+function clientFiles(client: SanClient, index: ViewContext['index']): readonly ConfigFragment[] {
+  const { server, arrays } = client;
+  const hostId = server.id;
+  const hasIscsi = arrays.some((array) => array.transport === 'iscsi');
+  return [
+    ...(hasIscsi ? [file('etc/iscsi/initiatorname.iscsi', initiatorName(client), { hostId })] : []),
+    ...(hasIscsi ? [file('etc/iscsi/iscsid.conf', iscsidConf(client), { hostId })] : []),
+    file('iscsi-initiator.sh', initiatorScript(client, index), { hostId, executable: true }),
+    file('etc/multipath.conf', multipathConf(client, index), { hostId }),
+    file(BOOT_ORDER_PATH, bootOrder(client, index), { hostId }),
+  ];
+}
+
+/** The one name under which the server logs in; a server may have ports of Fibre Channel besides. */
+function initiatorName({ initiators }: SanClient): ConfigFragment['lines'] {
+  const initiator = initiators.find(({ wwn }) => isIscsiName(wwn)) ?? initiators[0];
+  if (!initiator) return [];
+  const name = requireGrammar(initiator.wwn, isIscsiName, { elementId: initiator.id, field: 'wwn' });
+  return [{ text: `InitiatorName=${name}`, elementIds: [initiator.id] }];
+}
+
+function file(
+  path: string,
+  lines: ConfigFragment['lines'],
+  more: Pick<ConfigFragment, 'hostId' | 'executable'> = {},
+): ConfigFragment {
+  return { ...more, path, place: 0, exclusive: true, lines };
+}
+
+/**
+ * Which initiator may see which LUN under which number, as tab-separated text: what to enter on the arrays. An array that
+ * shows its LUNs to everybody has `*` for the initiator. Arrays that are one Linux host have a script instead.
+ */
+function mappingSheet(index: DesignIndex): readonly ConfigLine[] {
+  const rows = index.all(Lun).flatMap((lun) => {
+    const array = index.find(SanArray, lun.arrayId);
+    return array && array.platform !== 'linux-host' ? mappingRows(lun, array, index) : [];
+  });
+  const heading = { text: ['array', 'number', 'wwid', 'bytes', 'initiator'].join('\t'), elementIds: [] };
+  return rows.length > 0 ? [heading, ...rows] : [];
+}
+
+function mappingRows(lun: Lun, array: SanArray, index: DesignIndex): readonly ConfigLine[] {
+  const row = (number: number, initiator: string): string =>
+    sheetRow(array.name, number, wwidOf(lun), lun.size, initiator);
+  if (array.masking === 'open') return [{ text: row(lun.number, '*'), elementIds: [lun.id, array.id] }];
+  return initiatorsOf(index, lun).map((initiator) => ({
+    text: row(numberFor(lun, initiator.id), initiator.wwn),
+    elementIds: [lun.id, initiator.id, array.id],
+  }));
+}

@@ -1,0 +1,92 @@
+import { linesOf, type ConfigLine } from '../../../../bundle/files/configFragment.ts';
+import { requireGrammar } from '../../../../bundle/files/configProblem.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import { quoteShell } from '../../../../formats/shell.ts';
+import type { SanArray, SanController } from '../../model/elements.ts';
+import { isIscsiName } from '../../model/isIscsiName.ts';
+import { controllersOf, type SanClient } from '../../model/sanClients.ts';
+import { sessionSettings } from './iscsidConf.ts';
+
+/**
+ * Bash that reads the CHAP secrets out of iscsid.conf and ends the script if one is a placeholder or shorter than the 96
+ * bits of RFC 7143, 12.1.4, or if both directions have the same one, which the RFC forbids. iscsid takes no harm from it:
+ * nothing is shown.
+ */
+export const CHECK_SECRETS = `conf=/etc/iscsi/iscsid.conf
+if grep -qs CHANGE_ME "$conf"; then
+  echo "$conf still holds a CHANGE_ME placeholder" >&2
+  exit 1
+fi
+secret_of() { sed -n "s/^node\\.session\\.auth\\.$1 *= *//p" "$conf"; }
+secret=$(secret_of password)
+secret_in=$(secret_of password_in)
+for word in "$secret" "$secret_in"; do
+  if [ -n "$word" ] && [ "$(printf %s "$word" | wc -c)" -lt 12 ]; then
+    echo "a CHAP secret in $conf is shorter than 12 bytes" >&2
+    exit 1
+  fi
+done
+if [ -n "$secret_in" ] && [ "$secret" = "$secret_in" ]; then
+  echo "both CHAP secrets in $conf are the same" >&2
+  exit 1
+fi
+`;
+
+/**
+ * The script that records every portal of the arrays and logs in to them, now and at boot (iscsiadm(8)). It may run again:
+ * records are made anew, because user and secret of iscsid.conf go into a record only then, and a running session (exit code 15)
+ * is left as it is.
+ *
+ * @throws ConfigProblem for a target name or portal against its grammar.
+ */
+export function initiatorScript({ server, arrays }: SanClient, index: DesignIndex): readonly ConfigLine[] {
+  const logins = arrays
+    .filter((array) => array.transport === 'iscsi')
+    .flatMap((array) => controllersOf(index, array, server).map((controller) => loginLine(array, controller)));
+  return logins.length === 0 ? [] : [...linesOf(HEAD, server.id), ...logins];
+}
+
+function loginLine(array: SanArray, controller: SanController): ConfigLine {
+  const target = requireGrammar(array.targetName, isIscsiName, { elementId: array.id, field: 'targetName' });
+  requireGrammar(controller.port, isPortal, { elementId: controller.id, field: 'port' });
+  const settings = Object.entries(sessionSettings(array)).map(([name, value]) => `${name}=${value}`);
+  return {
+    text: ['log_in', target, portalOf(controller.port) ?? '', ...settings].map(quoteShell).join(' '),
+    elementIds: [array.id, controller.id],
+  };
+}
+
+function isPortal(text: string): boolean {
+  return portalOf(text) !== undefined;
+}
+
+/** Address and port as iscsiadm wants them; 3260 where the design names no port. Undefined for anything else. */
+export function portalOf(text: string): string | undefined {
+  if (isIpAddress(text)) return text.includes(':') ? `[${text}]:3260` : `${text}:3260`;
+  const match = /^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$/.exec(text);
+  const address = match?.[1] ?? match?.[2] ?? '';
+  return isIpAddress(address) && Number(match?.[3]) <= 65_535 ? text : undefined;
+}
+
+const HEAD = `#!/bin/bash
+# Records the portals of the arrays and logs in to them. Safe to run again.
+set -euo pipefail
+${CHECK_SECRETS}
+log_in() {
+  local target=$1 portal=$2 setting rc=0
+  # A record keeps the secret of the day on which it was made, and a discovery may have left others of the same portal.
+  # Those of a running session cannot be deleted; they are written over.
+  iscsiadm -m node -T "$target" -p "$portal" -o delete >/dev/null 2>&1 || true
+  iscsiadm -m node -T "$target" -p "$portal" -o new
+  for setting in "\${@:3}"; do
+    iscsiadm -m node -T "$target" -p "$portal" -o update -n "\${setting%%=*}" -v "\${setting#*=}"
+  done
+  iscsiadm -m node -T "$target" -p "$portal" --login || rc=$?
+  case $rc in
+    0) ;;
+    15) echo "$target at $portal: its session goes on; a changed secret is used when it logs in again" ;;
+    *) exit "$rc" ;;
+  esac
+}
+`;

@@ -1,0 +1,128 @@
+import type { DeploymentPart, Drill, RunbookStep, Secret } from '../../../../bundle/runbook/deployment.ts';
+import type { TargetOs } from '../../../../core/model/design.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { systemFamily, type SystemFamily } from '../../../common/index.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { SanController, SanSwitch } from '../../model/elements.ts';
+import { hasMultipath } from '../../model/pathSettings.ts';
+import { sanClients, type SanClient } from '../../model/sanClients.ts';
+import { CHAP_SECRET, CHAP_SECRET_OF_ARRAY } from '../config/iscsidConf.ts';
+import { fibreSteps } from './fibreSteps.ts';
+import { iscsiSteps } from './iscsiSteps.ts';
+import { lunSteps } from './lunSteps.ts';
+import { manualSections } from './manualSections.ts';
+import { multipathSteps } from './multipathSteps.ts';
+import { packages } from './packages.ts';
+import { PLACE } from './places.ts';
+import { teardownSection } from './teardownSection.ts';
+
+/** Where the image of the running kernel is, and what makes all images anew (update-initramfs(8), dracut(8)). */
+const IMAGES: Readonly<Record<SystemFamily, { readonly path: string; readonly rebuild: string }>> = {
+  debian: { path: '/boot/initrd.img-$(uname -r)', rebuild: 'update-initramfs -u -k all' },
+  'red-hat': { path: '/boot/initramfs-$(uname -r).img', rebuild: 'dracut --force --regenerate-all' },
+  suse: { path: '/boot/initrd-$(uname -r)', rebuild: 'dracut --force --regenerate-all' },
+};
+
+/**
+ * The system boots with copies of multipath.conf and of LVM's settings. With older ones it would take a single path for
+ * the LUN, or activate a volume group that is another server's, before our files are read.
+ */
+function initramfsStep(clients: readonly SanClient[], targetOs: TargetOs): readonly RunbookStep[] {
+  if (clients.length === 0) return [];
+  const { path, rebuild } = IMAGES[systemFamily(targetOs)];
+  return [
+    {
+      phase: 'storage',
+      place: PLACE.initramfs,
+      title: 'Take the settings of multipath and LVM into the initramfs',
+      hostIds: clients.map(({ server }) => server.id),
+      done: `image=${path}
+for file in /etc/multipath.conf /etc/lvm/lvmlocal.conf; do
+  [ ! -e "$file" ] || [ "$image" -nt "$file" ] || { image=; break; }
+done
+[ -n "$image" ]`,
+      run: rebuild,
+      elementIds: clients.flatMap(({ luns }) => luns.map(({ id }) => id)),
+    },
+  ];
+}
+
+/** As long as all initiators and targets take it; RFC 7143, 12.1.4, wants at least 12 bytes. */
+const CHAP_LETTERS = 16;
+
+/** The CHAP secrets of both directions, which differ (RFC 7143, 9.2.1). Arrays have to be told the same. */
+function secrets(clients: readonly SanClient[]): readonly Secret[] {
+  const asks = (kind: 'chap' | 'mutual-chap') =>
+    clients.filter(({ arrays }) =>
+      arrays.some(
+        ({ transport, authentication }) =>
+          transport === 'iscsi' && authentication !== 'none' && (kind === 'chap' || authentication === kind),
+      ),
+    );
+  const secret = (name: string, title: string, users: readonly SanClient[], otherSide: string): Secret[] =>
+    users.length === 0
+      ? []
+      : [
+          {
+            name,
+            title,
+            hostIds: users.map(({ server }) => server.id),
+            origin: { type: 'word', letters: CHAP_LETTERS },
+            otherSide,
+            elementIds: [...new Set(users.flatMap(({ arrays }) => arrays.map(({ id }) => id)))],
+          },
+        ];
+  return [
+    ...secret(
+      CHAP_SECRET,
+      'what servers prove themselves by to the arrays (CHAP)',
+      asks('chap'),
+      'each array knows the user `kolab` by it, see `runbook/01-outside-the-hosts.md`',
+    ),
+    ...secret(
+      CHAP_SECRET_OF_ARRAY,
+      'what the arrays prove themselves by to servers (CHAP)',
+      asks('mutual-chap'),
+      'each array proves itself by it as `array`, see `runbook/01-outside-the-hosts.md`',
+    ),
+  ];
+}
+
+/** What lets each server log in, see one device for all paths, and make what lies on the LUNs. */
+export function deploy({ index }: ViewContext): DeploymentPart {
+  const clients = sanClients(index);
+  return {
+    packages: clients.map((client) => packages(client, index.design.targetOs)),
+    secrets: secrets(clients),
+    steps: [
+      ...clients.flatMap((client) => [
+        ...fibreSteps(client),
+        ...iscsiSteps(client, index),
+        ...multipathSteps(client, index),
+      ]),
+      ...initramfsStep(clients, index.design.targetOs),
+      ...lunSteps(index),
+    ],
+    sections: [...manualSections(index), ...teardownSection(index)],
+    drills: drills(index),
+    watches: clients
+      .filter(({ arrays }) => arrays.some(hasMultipath))
+      .map(({ server }) => ({ command: 'multipath -ll', shows: 'paths that work', hostIds: [server.id] })),
+  };
+}
+
+/** Switches and controllers: what one of two paths is there for. Whole arrays fail with all their controllers. */
+function drills(index: DesignIndex): readonly Drill[] {
+  return [
+    ...index.all(SanSwitch).map(({ id }) => ({
+      elementId: id,
+      how: 'Switch it off, or take down all its ports.',
+      back: 'Switch it on again, and wait until `multipath -ll` shows all paths as active.',
+    })),
+    ...index.all(SanController).map(({ id }) => ({
+      elementId: id,
+      how: "Restart it by the array's own means, or pull the cables of its ports.",
+      back: 'Wait until it is back, and until `multipath -ll` shows all paths as active.',
+    })),
+  ];
+}

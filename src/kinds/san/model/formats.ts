@@ -1,0 +1,47 @@
+import { rewrite, type Normalized, type ValueContext } from '../../../core/model/valueFormat.ts';
+import { isIpAddress } from '../../../core/network/isIpAddress.ts';
+import { addressFormat } from '../../common/index.ts';
+
+/** A SCSI identifier of type EUI-64 (2) or NAA (3). Other types contain vendor text, whose case matters. */
+const HEXADECIMAL_WWID = /^(2([0-9a-f]{8}){2,4}|3([0-9a-f]{16}){1,2})$/i;
+
+const BARE_NAA = /^(?:6(?:[: -]?[0-9a-f]){31}|5(?:[: -]?[0-9a-f]){15})$/i;
+
+/** A WWID as scsi_id(8) prints it, which is what multipath and /dev/disk/by-id match exactly. */
+export function wwidFormat(text: string): Normalized {
+  return rewrite(
+    text,
+    [
+      'the prefix of a WWN in place of the type digit 3',
+      (wwid) => wwid.replace(/^(?:naa\.|0x)(?=(?:[0-9a-f]{16}){1,2}$)/i, '3'),
+    ],
+    // Arrays show the bare NAA name, 32 digits for NAA 6 and 16 for NAA 5. With its type digit, a WWID has an odd length.
+    [
+      'the notation of an array, without the type digit 3',
+      (wwid) => (BARE_NAA.test(wwid) ? `3${wwid.replace(/[: -]/g, '')}` : wwid),
+    ],
+    ['upper-case digits', (wwid) => (HEXADECIMAL_WWID.test(wwid) ? wwid.toLowerCase() : wwid)],
+  );
+}
+
+/** An iSCSI name in lower case (RFC 7143, 4.2.7), or a WWPN with colons. */
+export function portNameFormat(text: string): Normalized {
+  return rewrite(
+    text,
+    ['upper-case letters', (name) => (/^(iqn|eui|naa)\./i.test(name) ? name.toLowerCase() : name)],
+    [
+      'separators other than colons',
+      (name) => (/^([0-9a-f]{2}[ :-]){7}[0-9a-f]{2}$/i.test(name) ? name.replace(/[ -]/g, ':') : name),
+    ],
+  );
+}
+
+/** The address of an iSCSI portal without the default port, or a WWPN. */
+export function portalFormat(text: string, context: ValueContext): Normalized {
+  // Without brackets, ":3260" may be the last group of an IPv6 address.
+  const [, host] = /^([\d.]+|\[.*\]):3260$/.exec(text) ?? [];
+  const address = addressFormat(host ?? text, context);
+  if (address.conflict !== undefined) return address;
+  if (!isIpAddress(address.text)) return portNameFormat(text);
+  return host === undefined ? address : { ...address, causes: [...address.causes, 'the default port 3260'] };
+}

@@ -1,0 +1,10 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { ManagedResource } from '../../../core/resources/managedResource.ts';
+import type { PathContext } from '../../../core/storage/offer.ts';
+import { manageVolumeGroup } from '../../common/index.ts';
+import { Lun } from '../model/elements.ts';
+
+/** What the cluster manager has to start for the elements of this kind: the volume groups that it activates. */
+export function managed(index: DesignIndex, paths: PathContext): readonly ManagedResource[] {
+  return index.all(Lun).flatMap((lun) => manageVolumeGroup(lun, paths, []));
+}

@@ -1,0 +1,58 @@
+import type { SanArray } from '../model/elements.ts';
+import {
+  asksPortal,
+  hasMultipath,
+  noPathRetry,
+  serverSettings,
+  sessionTimes,
+  takeoverSeconds,
+} from '../model/pathSettings.ts';
+
+/** Seconds until TCP gives a silent peer up, at most (tcp(7), tcp_retries2). */
+const TCP_GIVES_UP = 1_800;
+
+/** For how many seconds a lost path holds its I/O, once the loss is noticed; `arrays` are all that the server uses. */
+function holdsFor(array: SanArray, arrays: readonly SanArray[]): number {
+  const { fastIoFail, devLoss } = serverSettings(arrays);
+  if (hasMultipath(array) && fastIoFail !== 'off') return fastIoFail;
+  return array.transport === 'fc' ? devLoss : sessionTimes(array).replacementTimeout;
+}
+
+/** How long I/O of a lost path stalls before another path takes it, in words; `arrays` are all that the server uses. */
+export function formatStall(array: SanArray, arrays: readonly SanArray[]): string {
+  const holds = holdsFor(array, arrays);
+  if (array.transport === 'fc') return `a stall of up to ${holds} s`;
+  const times = sessionTimes(array);
+  if (!asksPortal(times)) return `a stall of ${holds} s, or of minutes if TCP has to notice it`;
+  return `a stall of ${holds} to ${holds + times.noopInterval + times.noopTimeout} s`;
+}
+
+/**
+ * For how many seconds reads and writes may wait and be answered all the same, because another path or controller takes over.
+ * `arrays` are all that the server uses.
+ */
+export function longestWait(array: SanArray, arrays: readonly SanArray[]): number {
+  const times = sessionTimes(array);
+  const notices =
+    array.transport === 'fc' ? 0 : asksPortal(times) ? times.noopInterval + times.noopTimeout : TCP_GIVES_UP;
+  const lastPath = notices + holdsFor(array, arrays);
+  if (!hasMultipath(array)) return lastPath;
+  const { pollingInterval } = serverSettings(arrays);
+  const retries = noPathRetry(array, pollingInterval);
+  return lastPath + Math.max(takeoverSeconds(array), typeof retries === 'number' ? retries * pollingInterval : 0);
+}
+
+/** What becomes of reads and writes while no path works, in words; `arrays` are all that the server uses. */
+export function formatNoPath(array: SanArray, arrays: readonly SanArray[]): string {
+  if (!hasMultipath(array)) {
+    return array.transport === 'fc'
+      ? 'reads and writes wait until the kernel gives the disk up, then the filesystem gets errors.'
+      : `reads and writes wait ${sessionTimes(array).replacementTimeout} s (replacement_timeout), then the filesystem gets errors.`;
+  }
+  const { pollingInterval } = serverSettings(arrays);
+  const retries = noPathRetry(array, pollingInterval);
+  if (retries === 'fail') return 'the filesystem gets errors at once (no_path_retry fail).';
+  if (retries === 'queue')
+    return 'reads and writes wait until a path is back, and nothing ends them (no_path_retry queue).';
+  return `reads and writes wait ${retries * pollingInterval} s (no_path_retry), then the filesystem gets errors.`;
+}

@@ -1,0 +1,82 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import {
+  noOffer,
+  type Offer,
+  type PathContext,
+  type StorageContext,
+  type StorageLayer,
+  type StorageLayers,
+  type StorageLoss,
+} from '../../../core/storage/offer.ts';
+import { activationNeeds, logicalVolume, offerThroughGroup } from '../../common/index.ts';
+import { SanArray, type Lun } from '../model/elements.ts';
+import { lunDevice } from '../model/lunDevice.ts';
+import { hasMultipath } from '../model/pathSettings.ts';
+import { arraysUsedBy, initiatorsOf, isAlive, pathsTo } from '../model/sanPaths.ts';
+import { longestWait } from './pathLoss.ts';
+
+const lun: StorageLayer<Lun> = {
+  restsOn: () => [],
+  offer: offerLun,
+  systemPath: (element, serverId, paths) => {
+    if (!reachesLun(element, paths).includes(serverId)) return undefined;
+    const device = element.volumeGroup === '' ? lunDevice(element, paths.index) : logicalVolume(element.volumeGroup);
+    const array = paths.index.find(SanArray, element.arrayId);
+    if (device === undefined || !array) return undefined;
+    return { device, options: ['_netdev'], loss: lunLoss(element, array, serverId, paths.index) };
+  },
+  needs: activationNeeds,
+  reaches: reachesLun,
+  size: ({ size }) => size,
+};
+
+/** What the elements of this kind store, by element type. */
+export const storage: StorageLayers = { lun };
+
+/** Elements that hold no data, and why. */
+export const noStorage: Readonly<Record<string, string>> = {
+  'san-array': 'Its LUNs hold the data.',
+  'san-controller': 'It leads to the LUNs of its array.',
+  'san-switch': 'It carries traffic and keeps nothing.',
+  'san-path': 'It is a way to an array.',
+  'san-initiator': 'It is the name of a server.',
+};
+
+function lunLoss(element: Lun, array: SanArray, serverId: ElementId, index: DesignIndex): StorageLoss {
+  return {
+    longestWait: longestWait(array, arraysUsedBy(index, serverId)),
+    isEndless: hasMultipath(array) && array.whenNoPath === 'queue',
+    whyLost: (simulation) => {
+      const { access, why } = offerDevice(element, serverId, { index, simulation });
+      return access === 'none' ? why : undefined;
+    },
+  };
+}
+
+function reachesLun(element: Lun, { index }: PathContext): readonly ElementId[] {
+  const serverIds = new Set(initiatorsOf(index, element).map((initiator) => initiator.serverId));
+  return [...serverIds].filter((serverId) => pathsTo(index, element.arrayId, serverId).length > 0);
+}
+
+function offerLun(element: Lun, serverId: ElementId, context: StorageContext): Offer {
+  return offerThroughGroup(offerDevice(element, serverId, context), element, serverId, context);
+}
+
+function offerDevice(
+  element: Lun,
+  serverId: ElementId,
+  { index, simulation }: Pick<StorageContext, 'index' | 'simulation'>,
+): Offer {
+  const { failed } = simulation;
+  if (failed.has(element.id) || failed.has(element.arrayId)) return noOffer('block', `${element.name} is down.`);
+  if (failed.has(serverId)) return noOffer('block', 'The server is down.');
+  const mapped = initiatorsOf(index, element).filter((initiator) => initiator.serverId === serverId);
+  if (mapped.length === 0) return noOffer('block', `${element.name} is not mapped to the server.`);
+  if (mapped.every((initiator) => failed.has(initiator.id))) return noOffer('block', 'The initiator is down.');
+  const paths = pathsTo(index, element.arrayId, serverId);
+  const alive = paths.filter((path) => isAlive(path, { index, failed })).length;
+  if (alive === 0) return noOffer('block', `No path to ${element.name} works (${paths.length} drawn).`);
+  const why = `${alive} of ${paths.length} paths work.`;
+  return { medium: 'block', access: 'read-write', concurrent: true, why };
+}

@@ -1,0 +1,19 @@
+import { createLatestQueue } from '../workers/latestQueue.ts';
+import { createWorkerPool } from '../workers/workerPool.ts';
+import type { ColorPort, ColorRequest, ColorRuns } from './colorMessages.ts';
+
+/** A text that takes longer, in milliseconds, stays plain. */
+const LONGEST_COLOURING = 4000;
+
+const queue = createLatestQueue(
+  createWorkerPool(
+    // Vite finds the worker by exactly this expression.
+    () => new Worker(new URL('./colorWorker.ts', import.meta.url), { type: 'module' }) as unknown as ColorPort,
+  ),
+  { longest: LONGEST_COLOURING, tooLong: 'too long', crashed: 'crashed' },
+);
+
+/** The stretches of a text; undefined if it stays plain, or a newer text took its place. */
+export async function requestColors(question: ColorRequest): Promise<ColorRuns | undefined> {
+  return (await queue.submit(question, { asker: 'text' })).answer;
+}

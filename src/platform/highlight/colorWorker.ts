@@ -1,0 +1,16 @@
+import type { WorkerMessage, WorkerRequest } from '../workers/workerMessages.ts';
+import type { ColorRequest, ColorRuns } from './colorMessages.ts';
+import { highlightText } from './highlightText.ts';
+
+/** The part of a worker's global scope that is used here; the page's own types do not know it. */
+interface WorkerScope {
+  onmessage: ((event: MessageEvent<WorkerRequest<ColorRequest>>) => void) | null;
+  postMessage(told: WorkerMessage<ColorRuns>, transfer: readonly Transferable[]): void;
+}
+
+const scope = self as unknown as WorkerScope;
+
+scope.onmessage = ({ data: { serial, question } }) => {
+  const answer = highlightText(question);
+  scope.postMessage({ serial, answer }, [answer.buffer]);
+};

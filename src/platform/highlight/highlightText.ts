@@ -1,0 +1,78 @@
+import type { LanguageFn } from 'highlight.js';
+import bash from 'highlight.js/lib/languages/bash';
+import ini from 'highlight.js/lib/languages/ini';
+import json from 'highlight.js/lib/languages/json';
+import markdown from 'highlight.js/lib/languages/markdown';
+import xml from 'highlight.js/lib/languages/xml';
+import yaml from 'highlight.js/lib/languages/yaml';
+import { createLowlight } from 'lowlight';
+import { COLORS, type Color, type ColorRequest, type ColorRuns } from './colorMessages.ts';
+
+/** Files of named sections in braces: drbd.conf(5), corosync.conf(5), multipath.conf(5), lvm.conf(5), Graphviz. */
+const sections: LanguageFn = (hljs) => ({
+  name: 'Sections in braces',
+  contains: [
+    hljs.HASH_COMMENT_MODE,
+    hljs.QUOTE_STRING_MODE,
+    { scope: 'section', match: /^[ \t]*[\w.-]+(?=[^\n{};=]*\{)/ },
+    { scope: 'attr', match: /^[ \t]*[\w./-]+(?=[ \t]*[:=]|[ \t]+[^\s{-])/ },
+    { scope: 'literal', match: /\b(?:yes|no|on|off|true|false)\b/ },
+    { scope: 'number', match: /\b\d[\d.:]*(?:[kKMGTsm]\b|\b)/ },
+  ],
+});
+
+/** Files of one record a line: fstab(5), exports(5), hosts(5), lists of checksums. */
+const table: LanguageFn = (hljs) => ({
+  name: 'Columns',
+  contains: [
+    hljs.HASH_COMMENT_MODE,
+    hljs.QUOTE_STRING_MODE,
+    { scope: 'attr', match: /^[^\s#"]+/ },
+    { scope: 'number', match: /(?<![\w.-])\d[\d.:/]*(?![\w-])/ },
+  ],
+});
+
+const lowlight = createLowlight({ bash, ini, json, markdown, sections, table, xml, yaml });
+
+/** The colour of each scope of highlight.js that is not plain. */
+const SCOPES: ReadonlyMap<string, Color> = new Map(
+  (
+    [
+      ['comment', ['comment', 'quote', 'meta', 'doctag']],
+      ['word', ['keyword', 'built_in', 'name', 'section', 'title']],
+      ['name', ['attr', 'attribute', 'property', 'bullet', 'symbol', 'type']],
+      ['text', ['string', 'regexp', 'code', 'link', 'char']],
+      ['number', ['number', 'literal']],
+      ['variable', ['variable', 'template-variable', 'subst', 'params']],
+    ] as const
+  ).flatMap(([colour, scopes]) => scopes.map((scope) => [`hljs-${scope}`, colour] as const)),
+);
+
+type Tree = ReturnType<typeof lowlight.highlight>;
+type Node = Tree['children'][number];
+
+/** Tells what the stretches of a text are. The inner one of two that lie in each other counts. */
+export function highlightText({ language, text }: ColorRequest): ColorRuns {
+  const runs: number[] = [];
+  let at = 0;
+  const add = (length: number, colour: number): void => {
+    const isNext = runs.at(-2) === at && runs.at(-1) === colour;
+    if (isNext) runs[runs.length - 2] = at + length;
+    else if (colour !== 0 && length > 0) runs.push(at, at + length, colour);
+    at += length;
+  };
+  const walk = (nodes: readonly Node[], colour: number): void => {
+    for (const node of nodes) {
+      if (node.type === 'text') add(node.value.length, colour);
+      else if (node.type === 'element') walk(node.children, colorOf(node.properties['className']) ?? colour);
+    }
+  };
+  walk(lowlight.highlight(language, text).children, 0);
+  return Uint32Array.from(runs);
+}
+
+function colorOf(classNames: unknown): number | undefined {
+  if (!Array.isArray(classNames)) return undefined;
+  const colour = classNames.map((name) => SCOPES.get(String(name))).find((found) => found !== undefined);
+  return colour === undefined ? undefined : COLORS.indexOf(colour);
+}

@@ -1,0 +1,18 @@
+import { succeed, type Result } from '../../core/result.ts';
+import type { Layout } from '../../diagram/layout/layout.ts';
+import { layoutJobs } from '../../diagram/layout/layoutJobs.ts';
+import { packLayouts } from '../../diagram/layout/packLayouts.ts';
+import type { Diagram } from '../../diagram/model/diagram.ts';
+import type { DrawingStyle } from '../../diagram/model/theme.ts';
+import { layoutJob } from './graphviz.ts';
+
+/** Lays out a diagram in this thread, without a time limit: for the command line and tests. The error is a sentence. */
+export async function layoutDiagram(diagram: Diagram, style: DrawingStyle): Promise<Result<Layout, string>> {
+  const layouts: Layout[] = [];
+  for (const job of layoutJobs(diagram, style)) {
+    const layout = await layoutJob(job);
+    if (!layout.ok) return layout;
+    layouts.push(layout.value);
+  }
+  return succeed(packLayouts(layouts));
+}

@@ -1,0 +1,40 @@
+import type { Graphviz } from '@hpcc-js/wasm/graphviz';
+import { fail, succeed, type Result } from '../../core/result.ts';
+import { dotGraph, type DotGraph } from '../../formats/dot/dotGraph.ts';
+import { parseDot } from '../../formats/dot/parseDot.ts';
+import { checkDotLimits } from '../../import/checkDotLimits.ts';
+import { drainErrors, freshGraphviz, loadGraphviz } from './graphviz.ts';
+
+/**
+ * Reads a DOT graph with Graphviz's own parser and gives its nodes, edges and subgraphs, or a sentence on what is wrong.
+ * Nothing is laid out: a layout of a strange graph may hang. Graphviz writes the graph back in its plain form, which is
+ * all that is read here, so that every spelling that Graphviz accepts is accepted.
+ */
+export async function readDot(text: string): Promise<Result<DotGraph, string>> {
+  if (text.trim() === '') return fail('The file is empty.');
+  const excess = checkDotLimits(text);
+  if (excess !== undefined) return fail(excess);
+  let plain = rewrite(await loadGraphviz(), text);
+  // An engine that an earlier graph has harmed refuses everything and does not say why; a fresh one knows.
+  if (!plain.ok) plain = rewrite(await freshGraphviz(), text);
+  if (!plain.ok) {
+    await freshGraphviz();
+    return plain;
+  }
+  const ast = parseDot(plain.value);
+  return ast.ok ? succeed(dotGraph(ast.value)) : ast;
+}
+
+function rewrite(graphviz: Graphviz, text: string): Result<string, string> {
+  const graph = graphviz.createGraph();
+  drainErrors();
+  const refuse = (message: string): Result<string, string> => fail([message, ...drainErrors()].join(' ').slice(0, 400));
+  try {
+    const plain = graph.read(text).toDot();
+    return plain.trim() === '' ? refuse('Graphviz finds no graph in the text.') : succeed(plain);
+  } catch {
+    return refuse('Graphviz cannot read the text.');
+  } finally {
+    graph.delete();
+  }
+}

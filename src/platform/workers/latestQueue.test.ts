@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest';
+import { createLatestQueue, type LatestQueue } from './latestQueue.ts';
+import type { WorkerMessage, WorkerRequest } from './workerMessages.ts';
+import { createWorkerPool, type WorkerPort } from './workerPool.ts';
+
+class FakeWorker implements WorkerPort<string, number, string> {
+  onmessage: WorkerPort<string, number, string>['onmessage'] = null;
+  onerror: WorkerPort<string, number, string>['onerror'] = null;
+  readonly questions: WorkerRequest<string>[] = [];
+  postMessage(asked: WorkerRequest<string>): void {
+    this.questions.push(asked);
+  }
+  terminate(): void {
+    this.onmessage = null;
+  }
+  tell(told: WorkerMessage<number, string>): void {
+    this.onmessage?.({ data: told });
+  }
+}
+
+const workers: FakeWorker[] = [];
+function freshQueue(spareAfter?: number): LatestQueue<string, number, string> {
+  workers.length = 0;
+  const spawn = (): FakeWorker => {
+    const worker = new FakeWorker();
+    workers.push(worker);
+    return worker;
+  };
+  const limits = { longest: 1000, tooLong: 'too long', crashed: 'crashed' };
+  return createLatestQueue(createWorkerPool(spawn, spareAfter === undefined ? {} : { spareAfter }), limits);
+}
+
+test('progress is told before the answer, and of the question at work only', async () => {
+  const queue = freshQueue();
+  const told: string[] = [];
+  const asked = queue.submit('a', { onProgress: (progress) => told.push(progress) });
+  workers[0]?.tell({ serial: 1, progress: 'half' });
+  workers[0]?.tell({ serial: 7, progress: 'of another' });
+  workers[0]?.tell({ serial: 1, answer: 0 });
+  workers[0]?.tell({ serial: 1, progress: 'late' });
+  expect(await asked).toEqual({ answer: 0 });
+  expect(told).toEqual(['half']);
+});
+
+test('without a spare, one worker serves all questions, and a crashed one is followed by another when it is needed', async () => {
+  const queue = freshQueue();
+  const first = queue.submit('a');
+  workers[0]?.tell({ serial: 1, answer: 1 });
+  await first;
+  const second = queue.submit('b');
+  expect(workers).toHaveLength(1);
+  workers[0]?.onerror?.(undefined);
+  expect(await second).toEqual({ problem: 'crashed' });
+  expect(workers).toHaveLength(1);
+  void queue.submit('c');
+  expect(workers).toHaveLength(2);
+  expect(workers[1]?.questions).toEqual([{ serial: 3, question: 'c' }]);
+});
+
+test('a newer question takes the place of those of its own asker only, and what has no asker stands', async () => {
+  const queue = freshQueue();
+  const running = queue.submit('picture', { asker: 'figure' });
+  const zip = queue.submit('zip');
+  const old = queue.submit('old', { asker: 'view' });
+  const newest = queue.submit('new', { asker: 'view' });
+  expect(await old).toEqual({});
+  for (const serial of [1, 2, 4]) workers[0]?.tell({ serial, answer: serial });
+  expect([await running, await zip, await newest]).toEqual([{ answer: 1 }, { answer: 2 }, { answer: 4 }]);
+  expect(workers).toHaveLength(1);
+});
+
+test('the spare one that was started after a first crash gets the next question', async () => {
+  const queue = freshQueue(100);
+  const crashed = queue.submit('a');
+  workers[0]?.onerror?.(undefined);
+  await crashed;
+  expect(workers).toHaveLength(2);
+  void queue.submit('b');
+  expect(workers).toHaveLength(2);
+  expect(workers[1]?.questions).toEqual([{ serial: 2, question: 'b' }]);
+});

@@ -1,0 +1,85 @@
+import { nextText } from '../../core/edits/nextValue.ts';
+import { textsIn } from '../../core/edits/unused.ts';
+import { bySiblingOrder } from '../../core/model/designIndex.ts';
+import type { ElementBase, ElementId } from '../../core/model/element.ts';
+import { fieldValue } from '../../core/model/fieldValue.ts';
+import { countHosts } from '../../core/network/addressAllocation.ts';
+import { BuildError, type Hands } from './hands.ts';
+
+/** What the networks are for whose subnets are parameters, and what they are called. */
+const NETWORKS = {
+  clientSubnet: { purpose: 'client', name: 'client' },
+  replicationSubnet: { purpose: 'replication', name: 'replication' },
+  ringSubnet: { purpose: 'cluster', name: 'ring' },
+  storageSubnet: { purpose: 'storage', name: 'storage' },
+};
+
+/**
+ * Makes the network of a parameter with this subnet, unless the design has one of its purpose. Either way it has addresses for
+ * so many hosts more.
+ */
+export function ensureNetwork(hands: Hands, parameter: keyof typeof NETWORKS, cidr: string, hosts: number): void {
+  const { purpose, name } = NETWORKS[parameter];
+  const elements = elementsOf(hands);
+  const networks = elements.filter(({ type }) => type === 'network').sort(bySiblingOrder);
+  const known = networks.find((network) => fieldValue(network, 'purpose') === purpose);
+  if (known) {
+    const free = countHosts(String(fieldValue(known, 'cidr')), textsIn({ elements }));
+    if (free >= hosts) return;
+    // No parameter is to blame: the network of the design is used, whatever subnet was chosen.
+    throw new BuildError(
+      `${hosts} addresses are needed, and ${known.name} has ${free} left; give it a larger subnet first.`,
+    );
+  }
+  const taken = networks.find((network) => fieldValue(network, 'cidr') === cidr);
+  if (taken) throw new BuildError(`The subnet ${cidr} is that of ${taken.name}; choose another one.`, parameter);
+  const room = countHosts(cidr);
+  if (room < hosts)
+    throw new BuildError(`${hosts} addresses are needed, and ${cidr} has ${room} for hosts.`, parameter);
+  const id = hands.drop('network');
+  hands.set(id, 'purpose', purpose);
+  hands.set(id, 'cidr', cidr);
+  hands.rename(id, name);
+}
+
+/** Adds servers; the first of them get these names, of which there may be no more than servers, and the others go on counting. */
+export function addServers(hands: Hands, count: number, names: readonly string[]): readonly ElementId[] {
+  const surplus = names.slice(count).join(', ');
+  if (surplus !== '')
+    throw new BuildError(`There is no server for ${surplus}: ${count} of them are wanted.`, 'hostNames');
+  return Array.from({ length: count }, (_, at) => {
+    const name = names[at] ?? nextInRow(names, hands);
+    const isTaken = elementsOf(hands).some(
+      (element) => String(fieldValue(element, 'hostName')).toLowerCase() === name?.toLowerCase(),
+    );
+    if (isTaken) throw new BuildError(`There is a server called ${name} already; choose another name.`, 'hostNames');
+    const id = hands.drop('server');
+    if (name !== undefined) hands.set(id, 'hostName', name);
+    return id;
+  });
+}
+
+/** After web1 and web2 comes web3; names without a number are no row. */
+function nextInRow(names: readonly string[], hands: Hands): string | undefined {
+  const last = names.at(-1) ?? '';
+  const taken = new Set(elementsOf(hands).map((element) => String(fieldValue(element, 'hostName')).toLowerCase()));
+  return /^[^.]*\d(\.|$)/.test(last) ? nextText(last, (name) => !taken.has(name.toLowerCase())) : undefined;
+}
+
+/** Adds a data disk of this size, in bytes, to a server. */
+export function addDataDisk(hands: Hands, serverId: ElementId, size: number): ElementId {
+  const id = hands.drop('disk-data', serverId);
+  hands.set(id, 'size', size);
+  return id;
+}
+
+/** Puts servers into a new cluster; gives it. */
+export function addClusterOf(hands: Hands, serverIds: readonly ElementId[]): ElementId {
+  const id = hands.drop('cluster');
+  for (const serverId of serverIds) hands.move(serverId, id);
+  return id;
+}
+
+function elementsOf({ design }: Hands): readonly ElementBase[] {
+  return Object.values(design.elements);
+}

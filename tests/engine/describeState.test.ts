@@ -1,0 +1,172 @@
+import { describe, expect, test } from 'vitest';
+import { patchElement } from '../../src/core/edits/edit.ts';
+import type { Design } from '../../src/core/model/design.ts';
+import type { ScenarioEvent } from '../../src/core/model/simulationState.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { Server } from '../../src/kinds/common/index.ts';
+import { productionExamples } from '../../src/templates/production/index.ts';
+import { variants } from '../variants/index.ts';
+
+const fail = (...ids: readonly string[]): ScenarioEvent[] => ids.map((elementId) => ({ type: 'fail', elementId }));
+
+function designOf(id: string): Design {
+  const template = [...engine.templates, ...productionExamples].find((candidate) => candidate.id === id);
+  if (!template) throw new Error(`there is no design ${id}`);
+  return engine.startFrom(template);
+}
+
+const standings = (design: Design, events?: readonly ScenarioEvent[]): readonly string[] =>
+  engine.tell(engine.analyze(design, events)).find(({ title }) => title === 'How it stands')?.sentences ?? [];
+
+const tell = (id: string, ...events: readonly ScenarioEvent[]): readonly string[] => standings(designOf(id), events);
+
+describe('who has which part of the data', () => {
+  test.each([
+    ['drbd-single-primary', 'alice is primary for kolab; bob holds a replica and cannot read it.'],
+    ['drbd-cross-link', 'bob is primary for imap; alice holds a replica and cannot read it.'],
+    ['drbd-dual-primary', 'alice and bob are primary for data at once.'],
+    [
+      'drbd-tie-breaker',
+      'alice is primary for mail; bob holds a replica and cannot read it; charlie votes and holds no data.',
+    ],
+    ['san', 'Kolab Server 1 reaches LUN 0 over 2 of 2 paths.'],
+    ['nas', 'Kolab Server 2 is served /export/kolab.'],
+    ['glusterfs', 'gv0 keeps a copy of its files on each of GlusterFS Node 1 and GlusterFS Node 2.'],
+    [
+      'gluster-arbiters',
+      'files keeps a copy of a share of its files on each of GlusterFS Node 1 and GlusterFS Node 2, and only names on GlusterFS Node 3.',
+    ],
+  ])('%s: %s', (id, sentence) => expect(tell(id)).toContain(sentence));
+});
+
+test('a healthy pair is told from the data to the services', () => {
+  expect(tell('drbd-single-primary')).toEqual([
+    'alice is primary for kolab; bob holds a replica and cannot read it.',
+    'alice and bob have quorum in kolab.',
+    'alice and bob are up.',
+    'XFS of kolab/0 is mounted at /srv/kolab on alice; bob takes over if alice fails.',
+    'LDAP, Database, IMAP, SMTP and Web are running on alice; bob takes over if alice fails.',
+  ]);
+});
+
+test('after a failure it tells who took over and who is missing', () => {
+  expect(tell('drbd-single-primary', ...fail('server-alice'))).toEqual([
+    'bob is primary for kolab; alice is down.',
+    'bob has quorum in kolab.',
+    'alice is down.',
+    'bob is up.',
+    'XFS of kolab/0 is mounted at /srv/kolab on bob.',
+    'LDAP, Database, IMAP, SMTP and Web are running on bob.',
+  ]);
+});
+
+test('when nobody is left, it says so', () => {
+  expect(tell('drbd-single-primary', ...fail('server-alice', 'server-bob'))).toEqual([
+    'No server is primary for kolab; alice and bob are down.',
+    'alice and bob are down.',
+    'XFS of kolab/0 is mounted nowhere.',
+    'LDAP, Database, IMAP, SMTP and Web are stopped.',
+  ]);
+});
+
+test.each<[string, ScenarioEvent[], string]>([
+  ['lost its disk', fail('disk-bob-kolab'), 'bob has lost its disk.'],
+  ['misses writes', fail('network-replication'), 'bob holds an outdated replica.'],
+  [
+    'caught up',
+    [...fail('disk-bob-kolab'), { type: 'recover', elementId: 'disk-bob-kolab' }],
+    'bob holds a replica and cannot read it.',
+  ],
+])('a replica that %s is told as such', (_title, events, words) => {
+  expect(tell('drbd-single-primary', ...events)[0]).toBe(`alice is primary for kolab; ${words}`);
+});
+
+describe('where the data is, after failures', () => {
+  const unfenced = patchElement(designOf('drbd-single-primary'), 'drbd-kolab', { fencing: 'dont-care' });
+  const brickless = engine.remove(designOf('glusterfs'), ['brick-1', 'brick-2']);
+  const variant = (id: string): Design => variants.find((candidate) => candidate.id === id)!.design();
+
+  test.each<[string, Design, string[], string]>([
+    [
+      'a primary that has lost its disk',
+      variant('reactor-tie-breaker'),
+      ['disk-alice-r0'],
+      "alice is primary for r0 but has lost its disk and works on bob's data; bob holds a replica and cannot read it; charlie votes and holds no data.",
+    ],
+    [
+      'one of two primaries that has lost its disk',
+      designOf('drbd-dual-primary'),
+      ['disk-bob-data'],
+      "alice and bob are primary for data at once; bob has lost its disk and works on alice's data.",
+    ],
+    [
+      'a secondary that nobody told that it is behind',
+      unfenced,
+      ['network-replication'],
+      'alice is primary for kolab; bob holds a replica and misses writes that reached alice.',
+    ],
+    [
+      'a primary on old data',
+      unfenced,
+      ['network-replication', 'server-alice'],
+      'bob is primary for kolab but misses writes that reached alice; alice is down.',
+    ],
+    [
+      'the only brick that is left, while nobody writes',
+      designOf('glusterfs'),
+      ['server-kolab1', 'server-kolab2', 'disk-gluster2-vdb'],
+      'gv0 keeps a copy of its files on GlusterFS Node 1 alone; the brick on GlusterFS Node 2 is down.',
+    ],
+    [
+      'bricks that are all down',
+      designOf('glusterfs'),
+      ['server-gluster1', 'server-gluster2'],
+      'gv0 has no copy of its files that is up and complete; the brick on GlusterFS Node 1 is down and misses writes; the brick on GlusterFS Node 2 is down.',
+    ],
+    ['a volume without bricks', brickless, [], 'Kolab Server 1 cannot use gv0.'],
+    [
+      'a filer that is down',
+      designOf('nas'),
+      ['filer-nas1'],
+      'LDAP, Database, IMAP, SMTP and Web are waiting for storage on Kolab Server 1.',
+    ],
+    [
+      'a volume out of reach',
+      designOf('glusterfs'),
+      ['network-storage'],
+      'LDAP, Database, IMAP, SMTP and Web are waiting for storage on Kolab Server 1.',
+    ],
+    [
+      'an outdated replica, to which nothing moves',
+      designOf('drbd-single-primary'),
+      ['network-replication'],
+      'XFS of kolab/0 is mounted at /srv/kolab on alice.',
+    ],
+  ])('%s', (_title, design, ids, sentence) => expect(standings(design, fail(...ids))).toContain(sentence));
+});
+
+test('a secondary that received writes is not told as their author', () => {
+  const { design } = variants.find(({ id }) => id === 'reactor-three-replicas')!;
+  const back: ScenarioEvent = { type: 'recover', elementId: 'server-charlie' };
+  expect(standings(design(), [...fail('server-charlie', 'network-replication'), back])).toContain(
+    'No server is primary for r0; alice and bob hold replicas and cannot read them; charlie holds a replica and misses writes that reached alice and bob.',
+  );
+});
+
+test('two that wrote apart from each other are told as a split brain', () => {
+  const rings = ['network-ring', 'network-replication'];
+  const unfenced = patchElement(designOf('drbd-single-primary'), 'cluster-kolab', { fencing: 'off' });
+  const healed = rings.map((elementId): ScenarioEvent => ({ type: 'recover', elementId }));
+  const told = standings(unfenced, [...fail(...rings), ...healed]);
+  expect(told).toContain("alice and bob have each written to kolab alone and refuse each other's data.");
+});
+
+test.each(variants.map((variant) => [variant.title, variant] as const))(
+  '%s: no server is left out',
+  (_title, { design }) => {
+    const analysis = engine.analyze(design());
+    const text = standings(analysis.design).join('\n');
+    for (const server of analysis.index.all(Server)) expect(text).toContain(server.name);
+    expect(text).not.toMatch(/undefined|\[object|  |\.\./);
+  },
+);

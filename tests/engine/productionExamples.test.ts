@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { printDesign } from '../../src/core/model/printDesign.ts';
+import { blankDesign } from '../../src/engine/blankDesign.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { generator } from '../../src/engine/generator.ts';
+import { Server } from '../../src/kinds/common/index.ts';
+import { templateList } from '../../src/templates/basic/info.ts';
+import { productionExamples } from '../../src/templates/production/index.ts';
+import { productionExampleList } from '../../src/templates/production/info.ts';
+
+test.each(productionExamples.map((template) => [template.id, template] as const))(
+  '%s has nothing to be mended',
+  (_, template) => {
+    const { findings } = engine.analyze(engine.startFrom(template));
+    expect(
+      findings.filter(({ severity }) => severity !== 'info').map(({ ruleId, message }) => `${ruleId}: ${message}`),
+    ).toEqual([]);
+  },
+);
+
+test.each(productionExamples.map((template) => [template.id, template] as const))(
+  '%s survives saving, loading and printing',
+  (_, template) => {
+    const design = engine.startFrom(template);
+    expect(engine.load(printDesign(design))).toEqual({ ok: true, value: design });
+    expect(generator.configs(engine.analyze(design)).length).toBeGreaterThan(20);
+  },
+);
+
+test('no design of the gallery has the name of a template', () => {
+  const ids = [...engine.templates, ...productionExamples].map(({ id }) => id);
+  expect(new Set(ids).size).toBe(ids.length);
+});
+
+test('the lists of the start page tell what the designs hold', () => {
+  const servers = ({ elements }: (typeof productionExamples)[number]): number =>
+    elements().filter(({ type }) => type === Server.type).length;
+  expect(productionExamples.map((template) => ({ ...template, servers: servers(template) }))).toMatchObject(
+    productionExampleList,
+  );
+  expect(engine.templates).toMatchObject(templateList);
+  expect([engine.templates.length, productionExamples.length]).toEqual([
+    templateList.length,
+    productionExampleList.length,
+  ]);
+});
+
+test('the page begins with the design that the engine would make', () => {
+  expect(blankDesign('x')).toEqual(engine.newDesign('x'));
+});

@@ -1,0 +1,36 @@
+import { describe, expect, test } from 'vitest';
+import { HOSTILE } from '../injection/hostileTexts.ts';
+import { writeEverywhere } from '../injection/writeEverywhere.ts';
+import { everyNth, isFull, sample } from '../support/full.ts';
+import { variants } from '../variants/index.ts';
+import { hasTools } from './hasTools.ts';
+import { fastValidators, offlineValidators } from './offline/index.ts';
+import { bundleFiles, validatorFiles } from './offline/validateBundle.ts';
+
+/** Together they have all types of elements that write into files. */
+const GROUNDS = ['drbd-two-sites', 'san', 'nas', 'glusterfs', 'ha-nfs-ganesha', 'reactor-tie-breaker'];
+const chosen = variants.filter(({ id }) => GROUNDS.includes(id));
+
+/** Each text on each ground. By default one text per ground, and only the fast tools. */
+const cases = chosen.flatMap(({ id, design }, at) =>
+  sample(Object.entries(HOSTILE), everyNth(Object.keys(HOSTILE).length, at * 3)).map(([what, text]) => ({
+    what,
+    text,
+    id,
+    design,
+  })),
+);
+const judges = isFull ? offlineValidators : fastValidators;
+
+const tools = [...new Set(offlineValidators.flatMap((judge) => judge.tools))];
+
+describe.skipIf(!hasTools(...tools))(
+  'every judge accepts a bundle with hostile texts wherever they are no error',
+  () => {
+    test.each(cases)('$what in $id', async ({ text, design }) => {
+      const hostile = writeEverywhere(design(), text);
+      expect(JSON.stringify(hostile).split(JSON.stringify(text).slice(1, -1)).length).toBeGreaterThan(10);
+      expect(await validatorFiles(bundleFiles(hostile), judges)).toEqual([]);
+    });
+  },
+);

@@ -1,0 +1,39 @@
+import type { Design } from '../../../src/core/model/design.ts';
+import { engine } from '../../../src/engine/engine.ts';
+import { generator } from '../../../src/engine/generator.ts';
+import { withFolderUntil, writeTextsTo } from '../../support/writeBundle.ts';
+import type { BundleFile, Complaint, OfflineValidator } from './offlineValidator.ts';
+
+/** A complaint with the judge that made it. */
+export interface Verdict extends Complaint {
+  readonly judge: string;
+}
+
+/** All files of the design's bundle but the picture, which no tool of a host reads. */
+export function bundleFiles(design: Design): readonly BundleFile[] {
+  const options = { pictures: {} };
+  const made = generator.bundle(engine.analyze(design), options);
+  if (!made.ok) throw new Error(made.error.message);
+  return made.value.entries.flatMap(({ path, content, executable }) =>
+    typeof content === 'string' ? [{ path, text: content, executable }] : [],
+  );
+}
+
+/** What the judges that have something to judge say against the files; all at once, so that they share the hosts. */
+export async function validatorFiles(
+  files: readonly BundleFile[],
+  judges: readonly OfflineValidator[],
+): Promise<readonly Verdict[]> {
+  return withFolderUntil(async (folder) => {
+    writeTextsTo(folder, files);
+    const said = await Promise.all(
+      judges
+        .filter((judge) => judge.appliesTo(files))
+        .map(async (judge) => {
+          const complaints = await judge.judge(folder, files);
+          return complaints.map((complaint) => ({ judge: judge.id, ...complaint }));
+        }),
+    );
+    return said.flat();
+  });
+}

@@ -1,0 +1,34 @@
+import { describe, expect, test } from 'vitest';
+import { engine } from '../../src/engine/engine.ts';
+import { isFull } from '../support/full.ts';
+import { variants } from '../variants/index.ts';
+import { variantBundle } from '../variants/variantBundle.ts';
+import { hasTools } from './hasTools.ts';
+import { fastValidators, offlineValidators } from './offline/index.ts';
+import { validatorFiles } from './offline/validateBundle.ts';
+
+const tools = [...new Set(offlineValidators.flatMap((judge) => judge.tools))];
+
+const templates = new Set(engine.templates.map(({ id }) => id));
+
+/** For each tool, the first variant that has files for it. */
+const firstVariants = new Map(
+  offlineValidators.map((judge) => [judge, variants.find((variant) => judge.appliesTo(variantBundle(variant)))]),
+);
+
+/** By default the fast tools read the bundle of every template, and every tool reads at least one bundle. */
+const cases = variants
+  .map((variant) => ({
+    ...variant,
+    judges: offlineValidators.filter(
+      (judge) =>
+        isFull || firstVariants.get(judge) === variant || (templates.has(variant.id) && fastValidators.includes(judge)),
+    ),
+  }))
+  .filter(({ judges }) => judges.length > 0);
+
+describe.skipIf(!hasTools(...tools))('every judge that has something to judge is content with', () => {
+  test.each(cases)('$title', async (variant) => {
+    expect(await validatorFiles(variantBundle(variant), variant.judges)).toEqual([]);
+  });
+});

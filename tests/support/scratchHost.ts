@@ -1,0 +1,62 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { onTestFinished } from 'vitest';
+import type { Design } from '../../src/core/model/design.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { generator } from '../../src/engine/generator.ts';
+
+/** Exit status and everything that a piece of shell has printed. */
+export interface ShellResult {
+  readonly status: number | null;
+  readonly output: string;
+}
+
+/** A temporary folder in which parts of a generated runbook run as one host. It is removed when the test ends. */
+export interface ScratchHost {
+  readonly root: string;
+  /** Writes an executable file below the root. */
+  put(path: string, text: string): void;
+  /** The generated text of a script in `runbook/`. */
+  script(file: string): string;
+  /** The steps of a script whose titles match, in their order. */
+  steps(file: string, title: RegExp): string;
+  /** Runs shell after the generated `lib.sh`, with the root as working directory. */
+  run(shell: string): ShellResult;
+}
+
+/** `mocks` is shell that defines functions in place of the host's programs. */
+export function scratchHost(design: Design, hostName: string, mocks: string): ScratchHost {
+  const root = mkdtempSync(join(tmpdir(), 'quorate-host-'));
+  onTestFinished(() => {
+    rmSync(root, { recursive: true });
+  });
+  const files = generator.configs(engine.analyze(design));
+  const put = (path: string, text: string): void => {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), text, { mode: 0o755 });
+  };
+  const script = (file: string): string => {
+    const found = files.find(({ path }) => path === `runbook/${file}`);
+    if (!found) throw new Error(`The runbook has no ${file}.`);
+    return found.lines.map(({ text }) => `${text}\n`).join('');
+  };
+  put('runbook/lib.sh', script('lib.sh'));
+  return {
+    root,
+    put,
+    script,
+    steps: (file, title) => {
+      const blocks = [...script(file).matchAll(/^if on .*\n {2}begin (.*)\n[^]*?^fi$/gm)];
+      const chosen = blocks.filter(([, name = '']) => title.test(name));
+      if (chosen.length === 0) throw new Error(`${file} has no step ${String(title)}.`);
+      return `${chosen.map(([block]) => block).join('\n')}\n[ "$PROBLEMS" -eq 0 ]`;
+    },
+    run: (shell) => {
+      const all = `exec 2>&1\nset -euo pipefail\n. runbook/lib.sh\nHOST=${hostName}\n${mocks}\n${shell}`;
+      const { status, stdout } = spawnSync('bash', ['-c', all], { cwd: root, encoding: 'utf8', timeout: 20_000 });
+      return { status, output: stdout };
+    },
+  };
+}

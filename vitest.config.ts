@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { isFull } from './tests/support/full.ts';
 
+const INTEGRATION = 'tests/integration/**/*.test.ts';
 const RULES = 'src/kinds/*/rules/**/*.test.ts';
 
 /** Integration tests that start daemons on several hosts and mostly wait for them. They run in the background. */
@@ -13,10 +14,10 @@ const DAEMONS = [
   'glusterRunbook',
   'glusterVolume',
   'runbookCluster',
-].map((name) => `tests/judges/${name}.judge.ts`);
+].map((name) => `tests/integration/${name}.test.ts`);
 
 /** Files that only the full run has. Other tests of the default run use the same tools. */
-const FULL_ONLY = isFull ? [] : ['anyVolume', 'glusterClients'].map((name) => `tests/judges/${name}.judge.ts`);
+const FULL_ONLY = isFull ? [] : ['anyVolume', 'glusterClients'].map((name) => `tests/integration/${name}.test.ts`);
 
 /**
  * The engine has no state, so the files of one worker share one load of it; loading it for each file would take most of the
@@ -29,7 +30,7 @@ const common = {
   maxWorkers: Math.min(availableParallelism(), 4),
 };
 const pure = { ...common, testTimeout: 30_000 };
-const judging = { ...common, testTimeout: 300_000, hookTimeout: 300_000 };
+const slow = { ...common, testTimeout: 300_000, hookTimeout: 300_000 };
 
 export default defineConfig({
   test: {
@@ -38,20 +39,20 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['src/**/*.test.ts', 'tests/**/*.test.ts'],
-          exclude: [RULES, '**/node_modules/**'],
+          exclude: [RULES, INTEGRATION, '**/node_modules/**'],
           ...pure,
         },
       },
       { test: { name: 'unit-rules', include: [RULES], ...pure } },
       {
         test: {
-          name: 'judges',
-          include: ['src/**/*.judge.ts', 'tests/**/*.judge.ts'],
+          name: 'integration',
+          include: [INTEGRATION],
           exclude: [...DAEMONS, '**/node_modules/**'],
-          ...judging,
+          ...slow,
         },
       },
-      { test: { name: 'daemons', include: DAEMONS, exclude: FULL_ONLY, ...judging } },
+      { test: { name: 'daemons', include: DAEMONS, exclude: FULL_ONLY, ...slow } },
     ],
   },
 });

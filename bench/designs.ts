@@ -2,7 +2,7 @@ import { putElements } from '../src/core/edits/edit.ts';
 import type { Design } from '../src/core/model/design.ts';
 import { engine } from '../src/engine/engine.ts';
 import { DETAIL_LAYERS } from '../src/templates/basic/serverPair.ts';
-import { createBuilder } from '../src/templates/builder.ts';
+import { emptyBuilder } from '../tests/support/builder.ts';
 
 /** The address number `at` of the network 10.`second`.0.0/16, without the endings .0 and .255. */
 function address(second: number, at: number): string {
@@ -11,7 +11,7 @@ function address(second: number, at: number): string {
 
 /** A design of `servers / 2` separate DRBD pairs, each a Pacemaker cluster of its own with one replicated mount. */
 export function designOfPairs(servers: number): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const client = build.network('client', '10.0.0.0/16', 'client');
   const replication = build.network('replication', '10.1.0.0/16', 'replication');
   const ring = build.network('ring', '10.2.0.0/16', 'cluster');

@@ -27,7 +27,7 @@ export function designOfTemplates(elements: number): Design {
   const all: ElementBase[] = [];
   for (let copy = 0; all.length < elements; copy += 1) {
     const template = engine.templates[copy % engine.templates.length];
-    for (const element of template?.elements() ?? []) {
+    for (const element of template ? engine.analyze(engine.startFrom(template)).index.elements : []) {
       all.push({ ...(rename(element, copy, subnets) as ElementBase), order: all.length });
     }
   }

@@ -7,7 +7,7 @@ export interface DesignFile {
 
 /** The design of an example, with some fields of some elements changed. */
 export function example(name: string, changes: DesignFile['elements'] = {}): DesignFile {
-  const url = new URL(`../src/examples/${name}/golden/design.quorate.json`, import.meta.url);
+  const url = new URL(`../tests/golden/${name}/design.quorate.json`, import.meta.url);
   const design = JSON.parse(readFileSync(url, 'utf8')) as DesignFile;
   const changed = Object.entries(changes).map(([id, fields]) => [id, { ...design.elements[id], ...fields }] as const);
   return { ...design, elements: { ...design.elements, ...Object.fromEntries(changed) } };

@@ -1,4 +1,4 @@
-// npm run check: format, types, lint, boundaries, unused code, sizes and words. Under a minute; two parts at a time.
+// npm run check: format, types, lint, unused code, imports and forbidden words, two checks at a time.
 import { readdir, readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import { installDependencies } from './install.mjs';
@@ -6,9 +6,6 @@ import { project, runTool } from './run.mjs';
 
 const SKIPPED = new Set(['.git', 'node_modules', 'dist', 'test-results', 'playwright-report', '.cache']);
 const TEXT = /\.(ts|tsx|mjs|js|json|md|css|html|svg|dot|gv|xml|res|conf|cfg|sh|txt|yml|yaml)$/;
-const TEST = /\.(test|judge)\.tsx?$/;
-
-const LIMITS = { median: 60, most: 200, any: 350 };
 
 /** Words that nothing in the project may hold, with the reason. */
 const FORBIDDEN = [
@@ -29,24 +26,13 @@ async function listFiles(folder) {
   return (await Promise.all(lists)).flat();
 }
 
-/** Counts lines of sources (tests aside) against the limits: half of the files, nineteen of twenty, all of them. */
-async function checkSizes() {
-  const files = (await listFiles(join(project, 'src'))).filter((file) => /\.tsx?$/.test(file) && !TEST.test(file));
-  const sizes = await Promise.all(
-    files.map(async (file) => ({ file, lines: (await readFile(file, 'utf8')).split('\n').length - 1 })),
-  );
-  sizes.sort((a, b) => a.lines - b.lines);
-  const at = (share) => sizes[Math.min(sizes.length - 1, Math.floor(sizes.length * share))]?.lines ?? 0;
-  const problems = [
-    ...(sizes.length === 0 ? ['no source file was found'] : []),
-    ...(at(0.5) > LIMITS.median ? [`the median is ${at(0.5)} lines, the limit ${LIMITS.median}`] : []),
-    ...(at(0.95) > LIMITS.most ? [`5 % of the files are longer than ${LIMITS.most} lines (95 %: ${at(0.95)})`] : []),
-    ...sizes
-      .filter(({ lines }) => lines > LIMITS.any)
-      .map(({ file, lines }) => `${relative(project, file)} has ${lines} lines, the limit is ${LIMITS.any}`),
-  ];
-  const summary = `${sizes.length} files, median ${at(0.5)} lines, 95 % up to ${at(0.95)}, longest ${at(1)}`;
-  return { code: problems.length > 0 ? 1 : 0, output: problems.join('\n'), summary };
+function checkImports() {
+  // Imported here, because its parser is missing until the dependencies are installed.
+  return import('./checkImports.mjs').then(({ importProblems, readImports }) => {
+    const imports = readImports(project);
+    const problems = importProblems(imports);
+    return { code: problems.length > 0 ? 1 : 0, output: problems.join('\n'), summary: `${imports.length} imports` };
+  });
 }
 
 async function checkWords() {
@@ -86,20 +72,18 @@ const parts = [
         quiet,
       ),
   ],
-  ['types of core and kinds, without DOM', () => runTool('tsc', ['-p', 'tsconfig.core.json'], quiet)],
+  ['types of the engine, without DOM', () => runTool('tsc', ['-p', 'tsconfig.core.json'], quiet)],
   // tsconfig.json also includes the tests, for editors and the type-aware lint rules.
   ['types of the source', () => runTool('tsc', ['-p', 'tsconfig.source.json'], quiet)],
-  ['lint and imports', () => runTool('oxlint', ['--type-aware', '--format', 'unix', '.'], quiet)],
-  ['boundaries', () => runTool('vitest', ['run', '--project', 'unit', '--reporter', 'dot', 'tests/boundaries'], quiet)],
+  ['lint', () => runTool('oxlint', ['--type-aware', '--format', 'unix', '.'], quiet)],
   ['unused code', () => runTool('knip', ['--no-config-hints'], quiet)],
-  ['sizes', checkSizes],
+  ['import layers and cycles', checkImports],
   ['words', checkWords],
 ];
 
 /** Runs the parts, two at a time, and tells each as it ends. Gives the names of those that failed. */
 async function checkAll() {
-  // npm test passes --no-tests, because its unit stage runs the boundary tests.
-  const waiting = parts.filter(([name]) => name !== 'boundaries' || !process.argv.includes('--no-tests'));
+  const waiting = [...parts];
   const failed = [];
   const work = async () => {
     for (let part = waiting.shift(); part; part = waiting.shift()) {

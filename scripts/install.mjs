@@ -124,7 +124,7 @@ function missingJudges() {
  * Installs the tools that judge, where that is possible.
  * @returns {Promise<string>} why the judges cannot run; empty if they can
  */
-export async function installJudges() {
+export async function installTools() {
   if (process.platform !== 'linux') return 'they need Linux';
   if (missingJudges().length > 0 && canInstallPackages()) {
     await installPackages([...new Set(missingJudges().map(([, name]) => name))]);

@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from './build.mjs';
-import { installBrowser, installDependencies, installFirefox, installJudges, TOOL_PATH } from './install.mjs';
+import { installBrowser, installDependencies, installFirefox, installTools, TOOL_PATH } from './install.mjs';
 import { project, run, runTool } from './run.mjs';
 import { printSummary, readPlaywrightReport, readVitestReport, unexpectedSkips } from './testReport.mjs';
 
@@ -64,7 +64,7 @@ function isBuildCurrent() {
     entry.isFile() ? entry.name : [],
   );
   return [...rootFiles, ...['src', 'public', 'scripts', 'docs'].flatMap(below)]
-    .filter((path) => !/\.(test|judge)\.ts$/.test(path))
+    .filter((path) => !/\.test\.ts$/.test(path))
     .every((path) => statSync(join(project, path)).mtimeMs < built);
 }
 
@@ -80,13 +80,13 @@ const buildStage = () =>
 
 const checkStage = () =>
   stage('check', async () => {
-    const { code } = await run(process.execPath, ['scripts/check.mjs', '--no-tests']);
+    const { code } = await run(process.execPath, ['scripts/check.mjs']);
     return { problems: code === 0 ? [] : ['npm run check'] };
   });
 
 const toolsStage = () =>
   stage('install tools', async () => {
-    const lack = await installJudges();
+    const lack = await installTools();
     // Each integration test skips itself if its own tools are missing, so that the others still run.
     return { problems: lack === '' ? [] : missing(`Some integration tests cannot run: ${lack}`) };
   });
@@ -103,7 +103,7 @@ const browsersStage = () =>
   });
 
 const unitStage = () => stage('unit', () => vitest(['unit', 'unit-rules']));
-const integrationStage = () => stage('integration', () => vitest(['judges']));
+const integrationStage = () => stage('integration', () => vitest(['integration']));
 const daemonStage = () => stage('integration with daemons', () => vitest(['daemons'], { quiet: true }));
 
 async function e2eStage() {

@@ -28,8 +28,31 @@ function runbook(part: DeploymentPart, files: readonly ConfigFile[] = []): Reado
   return new Map(fragments.map(({ path, lines }) => [path, lines.map(({ text }) => text).join('\n')]));
 }
 
+const STAGES = {
+  preflight: 'disks',
+  secrets: 'gluster-tls',
+  packages: 'clock',
+  files: 'hostnames',
+  network: 'clock',
+  storage: 'filesystem',
+  'shared-storage': 'filesystem',
+  cluster: 'corosync',
+  fencing: 'fence-tests',
+  resources: 'filesystem',
+  clients: 'mounts',
+  verify: 'mounts',
+} as const;
+
 function step(more: Partial<RunbookStep>): RunbookStep {
-  return { phase: 'storage', place: 0, title: 'Make it', hostIds: ['a'], run: 'make it', elementIds: [], ...more };
+  return {
+    phase: 'storage',
+    stage: STAGES[more.phase ?? 'storage'],
+    title: 'Make it',
+    hostIds: ['a'],
+    run: 'make it',
+    elementIds: [],
+    ...more,
+  };
 }
 
 function file(path: string, text: string): ConfigFile {
@@ -82,12 +105,12 @@ fi
 end_phase`);
 });
 
-test('steps run in the order of their places, whoever told them', () => {
+test('steps run in the order of their stages and ranks', () => {
   const script = runbook({
     steps: [
-      step({ place: 2, title: 'Third' }),
-      step({ place: 1, title: 'Second' }),
-      step({ place: -1, title: 'First' }),
+      step({ stage: 'mounts', rank: 2, title: 'Third' }),
+      step({ stage: 'mounts', rank: 1, title: 'Second' }),
+      step({ stage: 'drbd-unit', title: 'First' }),
     ],
   }).get('runbook/30-storage.sh');
   expect([...(script ?? '').matchAll(/begin (\w+)/g)].map(([, title]) => title)).toEqual(['First', 'Second', 'Third']);
@@ -116,7 +139,7 @@ test('on each host a script waits for the nearest one before it in which that ho
 });
 
 test('the page that takes all down begins with the data, while it is there, and ends with what the hosts remember', () => {
-  const section = { page: 'teardown' as const, place: 90, lines: linesOf('## The volumes') };
+  const section = { page: 'teardown' as const, topic: 'firewall' as const, lines: linesOf('## The volumes') };
   const page = runbook({ steps: [step({})], sections: [section] }).get('runbook/99-teardown.md') ?? '';
   expect(page.match(/^## .*$/gm)).toEqual([
     '## The data of the services',
@@ -140,7 +163,10 @@ test('packages are installed once for all hosts that need the same', () => {
 test('every package is asked for before anything is changed, with where it comes from', () => {
   const need = { hostIds: ['a'], elementIds: [] };
   const script = runbook({
-    steps: [step({ phase: 'preflight', place: -1, title: 'First' }), step({ phase: 'preflight', title: 'Last' })],
+    steps: [
+      step({ phase: 'preflight', stage: 'target-os', title: 'First' }),
+      step({ phase: 'preflight', title: 'Last' }),
+    ],
     packages: [
       { ...need, packages: ['xfsprogs', 'chrony'] },
       { ...need, packages: ['drbd-reactor'], source: { hint: 'Ask LINBIT', comes: 'has it' } },

@@ -1,7 +1,8 @@
+import { byTopicOrder } from './runbook/order.ts';
 import { printAnsible } from './ansible/printAnsible.ts';
 import { linesOf, type ConfigFragment } from './files/configFragment.ts';
 import { firewallTeardown } from './runbook/firewallTeardown.ts';
-import { RUNBOOK_LIBRARY } from './runbook/library/library.ts';
+import { RUNBOOK_LIBRARY } from './runbook/library/index.ts';
 import { phaseBodies } from './runbook/phaseBodies.ts';
 import { printDrills } from './runbook/printDrills.ts';
 import { printPhase } from './runbook/printPhase.ts';
@@ -22,7 +23,7 @@ export function printRunbook(context: RunbookContext): readonly ConfigFragment[]
   const bodies = phaseBodies(context);
   if (bodies.length === 0) return [];
   return [
-    { path: 'runbook/lib.sh', place: 0, exclusive: true, lines: linesOf(RUNBOOK_LIBRARY.trimEnd()) },
+    { path: 'runbook/lib.sh', exclusive: true, lines: linesOf(RUNBOOK_LIBRARY.trimEnd()) },
     ...bodies.map((body) => printPhase(body, bodies, context)),
     page('runbook/README.md', printRunbookReadme(bodies, context)),
     page('secrets/README.md', printSecretsReadme(context)),
@@ -33,7 +34,7 @@ export function printRunbook(context: RunbookContext): readonly ConfigFragment[]
 }
 
 function page(path: string, lines: ConfigFragment['lines']): ConfigFragment {
-  return { path, place: 0, exclusive: true, lines };
+  return { path, exclusive: true, lines };
 }
 
 function sectionPages(context: RunbookContext): readonly ConfigFragment[] {
@@ -41,7 +42,7 @@ function sectionPages(context: RunbookContext): readonly ConfigFragment[] {
   return (['outside', 'split-brain', 'teardown'] as const).flatMap((name) => {
     const told = [...deployment.sections, ...firewallTeardown(context)]
       .filter((section) => section.page === name)
-      .toSorted((a, b) => a.place - b.place);
+      .toSorted(byTopicOrder);
     const sections = name === 'teardown' ? [dataTeardown(), ...told, stateTeardown(context)] : told;
     if (sections.length === 0) return [];
     const { file, title } = PAGES[name];

@@ -1,13 +1,6 @@
-import { putElements, removeElements, type Edit, type NewId } from '../core/edits/edit.ts';
+import { putElements, removeElements, type NewId } from '../core/edits/edit.ts';
 import { renameElement } from '../core/edits/rename.ts';
-import {
-  PALETTE_SECTIONS,
-  refuse,
-  type Action,
-  type PaletteItem,
-  type Payload,
-  type Verdict,
-} from '../core/edits/verdict.ts';
+import { PALETTE_SECTIONS, refuse, type PaletteItem, type Verdict } from '../core/edits/verdict.ts';
 import { emptyDesign, waiverKey, type Design } from '../core/model/design.ts';
 import { indexDesign } from '../core/model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../core/model/element.ts';
@@ -24,7 +17,9 @@ import { filterDiagram } from '../diagram/model/filterDiagram.ts';
 import type { DotGraph } from '../formats/dot/dotGraph.ts';
 import type { Draft } from '../import/draft.ts';
 import { createDraftBuilder } from '../import/draftBuilder.ts';
-import type { EditContext, Kind, Template } from '../kinds/contract/kind.ts';
+import type { EditContext, Kind } from '../kinds/contract/kind.ts';
+import { createBuilder, type DesignEditor } from '../templates/builder.ts';
+import type { Template } from '../templates/template.ts';
 import { createAnalysis, type Analysis } from './analysis.ts';
 import { createClipboard, type Clipboard } from './clipboard/clipboard.ts';
 import type { Part } from './clipboard/part.ts';
@@ -37,7 +32,7 @@ import { withFollowUpEdits } from './withFollowUpEdits.ts';
 export type { Analysis };
 
 /** The engine, assembled from its kinds. Browser, command line and tests all use this. */
-export interface Engine extends Clipboard {
+export interface Engine extends Clipboard, DesignEditor {
   readonly kinds: readonly Kind[];
   readonly catalog: ElementCatalog;
   readonly layers: StorageLayers;
@@ -66,13 +61,6 @@ export interface Engine extends Clipboard {
   /** A new design from what an import understood. */
   openDraft(draft: Draft): Design;
   remove(design: Design, ids: readonly ElementId[]): Design;
-  dropVerdict(design: Design, payload: Payload, targetId: ElementId | undefined): Verdict;
-  connectVerdict(design: Design, fromId: ElementId, toId: ElementId): Verdict;
-  /** Renaming by hand: names made of the old one go along, and what a path or an address takes with it. */
-  rename(elementId: ElementId, name: string): Edit;
-  /** Setting a field by hand: with what linking brings along where the field names the thing linked to. */
-  fieldVerdict(design: Design, elementId: ElementId, field: string, value: unknown): Verdict;
-  actions(design: Design, elementId: ElementId): readonly Action[];
   /** What stands in what on the canvas. The same design gives the same tree object. */
   canvas(design: Design): CanvasTree;
 }
@@ -150,9 +138,9 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
       ),
     );
 
-  const startFrom = (template: Template): Design => fillTemplate(emptyDesign(template.title, versions), template);
+  const startFrom = (template: Template): Design => fillTemplate(engine, template);
 
-  return {
+  const engine: Engine = {
     kinds,
     catalog,
     layers,
@@ -209,6 +197,7 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
     },
     canvas,
   };
+  return engine;
 }
 
 /** The first kind that agrees wins; else the first refusal is told. */
@@ -218,12 +207,15 @@ function firstAnswer(verdicts: readonly (Verdict | undefined)[], otherwise: stri
   );
 }
 
-function fillTemplate(empty: Design, template: Template): Design {
+function fillTemplate(engine: Engine, template: Template): Design {
+  const empty = engine.newDesign(template.title);
+  let count = 0;
+  const builder = createBuilder(engine, empty, (type) => `${type}-${(count += 1)}`);
+  template.build(builder);
   const waivers = (template.waivers ?? []).map(
     (waiver) => [waiverKey(waiver.ruleId, waiver.elementId), waiver] as const,
   );
-  const filled = putElements(empty, template.elements());
-  return { ...filled, view: { ...empty.view, ...template.view }, waivers: Object.fromEntries(waivers) };
+  return { ...builder.design, view: { ...empty.view, ...template.view }, waivers: Object.fromEntries(waivers) };
 }
 
 /**

@@ -1,7 +1,7 @@
 import { parseRulePage, type RulePage } from '../formats/rulePage.ts';
 
 /** Pages by the path of their file; each is loaded when it is first asked for. */
-const PAGES = import.meta.glob<string>('./kinds/*/rules/*/README.md', { query: '?raw', import: 'default' });
+const PAGES = import.meta.glob<string>('../kinds/*/rules/*/README.md', { query: '?raw', import: 'default' });
 
 /** The page of a rule: what it finds, why that hurts, examples, remedy and sources; undefined if there is no such rule. */
 export async function loadRulePage(ruleId: string): Promise<RulePage | undefined> {
@@ -11,6 +11,6 @@ export async function loadRulePage(ruleId: string): Promise<RulePage | undefined
 
 /** The same page as Markdown, as it stands in the file. */
 export async function loadRuleText(ruleId: string): Promise<string | undefined> {
-  const path = `./kinds/${ruleId.replace('/', '/rules/')}/README.md`;
+  const path = `../kinds/${ruleId.replace('/', '/rules/')}/README.md`;
   return Object.hasOwn(PAGES, path) ? PAGES[path]?.() : undefined;
 }

@@ -1,3 +1,7 @@
+import { nextOrder, patchElement, putElements, type Edit, type NewId } from '../core/edits/edit.ts';
+import type { Action, Payload, Verdict } from '../core/edits/verdict.ts';
+import type { Design } from '../core/model/design.ts';
+import { bySiblingOrder } from '../core/model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../core/model/element.ts';
 import { Cluster, FenceDevice, Member } from '../kinds/cluster/index.ts';
 import { Address, Disk, Filesystem, FloatingAddress, Mount, Network, Server, Service } from '../kinds/common/index.ts';
@@ -10,9 +14,47 @@ export const TIB = 1024 ** 4;
 
 type Fields<T extends ElementBase> = Omit<T, keyof ElementBase | 'type'>;
 
-/** Collects elements in the words of the field. Ids follow from the names, so that results are repeatable. */
+/** The part of the engine that checks and performs a user's edits. */
+export interface DesignEditor {
+  dropVerdict(design: Design, payload: Payload, targetId: ElementId | undefined): Verdict;
+  connectVerdict(design: Design, fromId: ElementId, toId: ElementId): Verdict;
+  /** Renames an element, along with the names, paths and addresses that derive from the old name. */
+  rename(elementId: ElementId, name: string): Edit;
+  /** Sets a field. If the field refers to another element, this has the same effect as linking the two. */
+  fieldVerdict(design: Design, elementId: ElementId, field: string, value: unknown): Verdict;
+  actions(design: Design, elementId: ElementId): readonly Action[];
+}
+
+/** An edit was refused. `parameter` is the wizard parameter that has to change, if that is known. */
+export class BuildError extends Error {
+  readonly parameter: string | undefined;
+
+  constructor(reason: string, parameter?: string) {
+    super(reason);
+    this.parameter = parameter;
+  }
+}
+
+/**
+ * Builds templates and wizards. The methods from `drop` to `rename` edit as a user does: the engine picks free names and
+ * addresses, and a refused edit throws a `BuildError`. The others write exactly what they are given, with ids derived from names.
+ */
 export interface Builder {
+  readonly design: Design;
+  /** In sibling order. */
   readonly elements: readonly ElementBase[];
+  /** The most recently added element of the type. */
+  newest(type: string): ElementId;
+  /** Drops a palette item, and returns the first element that this creates. */
+  drop(item: string, targetId?: ElementId): ElementId;
+  move(id: ElementId, targetId: ElementId): void;
+  link(fromId: ElementId, toId: ElementId): void;
+  /** Runs an action of the element's menu. */
+  act(id: ElementId, actionId: string): void;
+  set(id: ElementId, field: string, value: unknown): void;
+  rename(id: ElementId, name: string): void;
+  /** Overwrites fields, by element id. */
+  patch(fields: Readonly<Record<ElementId, Readonly<Record<string, unknown>>>>): void;
   add<T extends ElementBase>(type: ElementType<T>, id: ElementId, name: string, fields: Fields<T>): ElementId;
   network(key: string, cidr: string, purpose: Network['purpose']): ElementId;
   /** A server with one address in each named network, and an OS disk. */
@@ -39,7 +81,8 @@ export interface ClusterOptions {
   readonly name?: string;
   readonly serverIds: readonly ElementId[];
   readonly ringNetworkIds: readonly ElementId[];
-  readonly fenceIps: readonly string[];
+  /** Without addresses the cluster gets no fence devices. */
+  readonly fenceIps?: readonly string[];
   readonly noQuorumPolicy?: Cluster['noQuorumPolicy'];
 }
 
@@ -63,28 +106,69 @@ const SERVICE_NAMES: Readonly<Record<Service['role'], string>> = {
   database: 'Database',
 };
 
-/** Starts an empty collection. */
-export function createBuilder(): Builder {
-  const elements: ElementBase[] = [];
-  const taken = new Map<string, number>();
+/** Starts building on a design. */
+export function createBuilder(editor: DesignEditor, start: Design, newId: NewId): Builder {
+  let design = start;
+  let order = nextOrder(start);
+  // Added elements are merged in batches, so that large designs are not copied once per element.
+  const pending = new Map<ElementId, ElementBase>();
+  const current = (): Design => {
+    if (pending.size > 0) design = putElements(design, [...pending.values()]);
+    pending.clear();
+    return design;
+  };
+  const elements = (): ElementBase[] => Object.values(current().elements).sort(bySiblingOrder);
 
-  const unique = (wanted: string): ElementId => {
-    const id = wanted
+  const apply = (edit: Edit): ElementId | undefined => {
+    const before = current();
+    design = edit(before, newId);
+    order = nextOrder(design);
+    return Object.keys(design.elements).find((id) => !Object.hasOwn(before.elements, id));
+  };
+  const applyVerdict = (verdict: Verdict): ElementId | undefined => {
+    if (!verdict.ok) throw new BuildError(verdict.why);
+    return apply(verdict.edit);
+  };
+  const add: Builder['add'] = (type, wantedId, name, fields) => {
+    const stem = wantedId
       .toLowerCase()
       .replace(/[^a-z0-9]+/g, '-')
       .replace(/-+$/, '');
-    const count = taken.get(id) ?? 0;
-    taken.set(id, count + 1);
-    return count === 0 ? id : `${id}-${count + 1}`;
-  };
-  const add: Builder['add'] = (type, id, name, fields) => {
-    const unused = unique(id);
-    elements.push({ id: unused, type: type.type, name, order: elements.length, ...fields } as ElementBase);
-    return unused;
+    let id = stem;
+    for (let count = 2; pending.has(id) || Object.hasOwn(design.elements, id); count += 1) id = `${stem}-${count}`;
+    pending.set(id, { id, type: type.type, name, order: order++, ...fields } as ElementBase);
+    return id;
   };
 
   return {
-    elements,
+    get design() {
+      return current();
+    },
+    get elements() {
+      return elements();
+    },
+    newest: (type) => {
+      const found = elements().findLast((element) => element.type === type);
+      if (!found) throw new Error(`The design has no ${type}.`);
+      return found.id;
+    },
+    drop: (item, targetId) => {
+      const added = applyVerdict(editor.dropVerdict(current(), { new: item }, targetId));
+      if (added === undefined) throw new Error(`Dropping ${item} added no element.`);
+      return added;
+    },
+    move: (id, targetId) => void applyVerdict(editor.dropVerdict(current(), { move: id }, targetId)),
+    link: (fromId, toId) => void applyVerdict(editor.connectVerdict(current(), fromId, toId)),
+    act: (id, actionId) => {
+      const action = editor.actions(current(), id).find((each) => each.id === actionId);
+      if (!action) throw new BuildError(`This action is not available for ${design.elements[id]?.name ?? id}.`);
+      apply(action.edit);
+    },
+    set: (id, field, value) => void applyVerdict(editor.fieldVerdict(current(), id, field, value)),
+    rename: (id, name) => void apply(editor.rename(id, name)),
+    patch: (fields) => {
+      for (const [id, patch] of Object.entries(fields)) apply((before) => patchElement(before, id, patch));
+    },
     add,
     network: (key, cidr, purpose) => add(Network, `network-${key}`, key, { cidr, purpose }),
     server: (hostName, addresses, name = hostName) => {
@@ -132,6 +216,7 @@ function addCluster(add: Builder['add'], options: ClusterOptions): ElementId {
   options.serverIds.forEach((serverId, at) => {
     const host = serverId.replace(/^server-/, '');
     add(Member, `member-${host}`, host, { clusterId, serverId, nodeId: at + 1, votes: 1 });
+    if (!options.fenceIps) return;
     add(FenceDevice, `fence-${host}`, `fence_${host}`, {
       clusterId,
       targetIds: [serverId],

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { DATA_FUNCTIONS } from '../../src/bundle/runbook/library/dataFunctions.ts';
+import { DATA_FUNCTIONS } from '../../src/bundle/runbook/library/index.ts';
 import { findUnsent } from '../../src/kinds/common/model/serviceData.ts';
 
 /** What the functions use of the host and of the rest of the library: a mount is a file `mounted`. */

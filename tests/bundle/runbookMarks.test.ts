@@ -31,7 +31,7 @@ const PHASES = ['preflight', 'files', 'storage', 'cluster', 'verify'] as const;
 function bundle(name: string, slug = 'mail', failing = ''): void {
   const steps = PHASES.map((phase): RunbookStep => ({
     phase,
-    place: 0,
+    stage: phase === 'preflight' ? 'disks' : phase === 'verify' ? 'mounts' : 'record',
     title: `Do ${phase}`,
     hostIds: ['a'],
     run: phase === failing ? "fail 'no luck'" : `say 'did it for ${name}'`,

@@ -1,10 +1,11 @@
+import { byStepOrder } from '../../src/bundle/runbook/order.ts';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { joinDeployments, type RunbookStep } from '../../src/bundle/runbook/deployment.ts';
-import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/library.ts';
+import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/index.ts';
 import type { Phase } from '../../src/bundle/runbook/phases.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
@@ -47,7 +48,7 @@ function stepsOf(design: Design, hostId: string, phase: Phase, title: RegExp): r
     (step) => step.phase === phase && step.hostIds.includes(hostId) && title.test(step.title),
   );
   expect(steps).not.toEqual([]);
-  return steps.toSorted((a, b) => a.place - b.place);
+  return steps.toSorted(byStepOrder);
 }
 
 /** Runs the steps of a script that have such a title on a host. */

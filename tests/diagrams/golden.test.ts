@@ -11,5 +11,5 @@ test.each(CASES)('the figure of %s in %s is the one that was looked at', async (
   const design = engine.fromTemplate(id);
   if (!design) throw new Error(`no template ${id}`);
   const dot = printDot(toDotAst(engine.draw(engine.analyze(design)), { style, theme: 'light', ids: false }));
-  await expect(dot).toMatchFileSnapshot(`../../src/examples/${id}/golden/diagram-${style}.dot`);
+  await expect(dot).toMatchFileSnapshot(`../golden/${id}/diagram-${style}.dot`);
 });

@@ -6,7 +6,7 @@ import { printDesign } from '../../src/core/model/printDesign.ts';
 import { blankDesign } from '../../src/engine/blankDesign.ts';
 import { printPart } from '../../src/engine/clipboard/partText.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { createBuilder } from '../../src/templates/builder.ts';
+import { emptyBuilder } from '../support/builder.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
 import { designOf } from '../support/designOf.ts';
 
@@ -87,7 +87,7 @@ test('a second server of one that was cut does not mount the same data', () => {
 });
 
 test('a server that is called like what runs on it keeps its host name when it is cut and pasted', () => {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const [ldap] = ['ldap', 'ldap2'].map((name) => {
     const server = build.server(name, {});
     build.service('ldap', '/srv/ldap', [server]);

@@ -1,8 +1,9 @@
+import { byStepOrder } from '../../src/bundle/runbook/order.ts';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/library.ts';
+import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/index.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
 import { generators } from '../../src/kinds/generators.ts';
@@ -95,7 +96,7 @@ function brickLines(): string {
   const steps = generators
     .flatMap((kind) => kind.deploy(view).steps ?? [])
     .filter(({ hostIds, title }) => hostIds.includes('server-n1') && /^(Make xfs on|Mount the bricks)/.test(title))
-    .toSorted((a, b) => a.place - b.place);
+    .toSorted(byStepOrder);
   expect(steps).toHaveLength(2);
   return steps
     .map(

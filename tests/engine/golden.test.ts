@@ -13,7 +13,7 @@ const DECISIVE =
 
 describe.each(engine.templates.map(({ id }) => id))('example %s', (id) => {
   const design = engine.fromTemplate(id) ?? engine.newDesign(id);
-  const golden = (name: string): string => `../src/examples/${id}/golden/${name}`;
+  const golden = (name: string): string => `../golden/${id}/${name}`;
 
   test('is this design', async () => {
     await expect(printDesign(design)).toMatchFileSnapshot(golden('design.quorate.json'));

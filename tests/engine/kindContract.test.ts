@@ -7,13 +7,16 @@ import { QuorumDevice } from '../../src/kinds/cluster/index.ts';
 import { FailureDomain, Site } from '../../src/kinds/common/index.ts';
 import { kinds } from '../../src/kinds/index.ts';
 import { NfsServer } from '../../src/kinds/nas/index.ts';
-import { createBuilder } from '../../src/templates/builder.ts';
+import { emptyBuilder } from '../support/builder.ts';
 
 /** Elements of the six templates, and of the types that no template has. */
-const examples = [...engine.templates.flatMap((template) => [...template.elements()]), ...furtherExamples()];
+const examples = [
+  ...engine.templates.flatMap((template) => Object.values(engine.startFrom(template).elements)),
+  ...furtherExamples(),
+];
 
 function furtherExamples(): readonly ElementBase[] {
-  const build = createBuilder();
+  const build = emptyBuilder();
   build.add(Site, 'site-room-1', 'Room 1', { scale: 'room' });
   build.add(FailureDomain, 'power-feed-1', 'Feed A', { sort: 'power-feed' });
   build.add(QuorumDevice, 'quorum-device-1', 'qnetd', {

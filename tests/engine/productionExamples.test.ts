@@ -33,8 +33,8 @@ test('no design of the gallery has the name of a template', () => {
 });
 
 test('the lists of the start page tell what the designs hold', () => {
-  const servers = ({ elements }: (typeof productionExamples)[number]): number =>
-    elements().filter(({ type }) => type === Server.type).length;
+  const servers = (template: (typeof productionExamples)[number]): number =>
+    Object.values(engine.startFrom(template).elements).filter(({ type }) => type === Server.type).length;
   expect(productionExamples.map((template) => ({ ...template, servers: servers(template) }))).toMatchObject(
     productionExampleList,
   );

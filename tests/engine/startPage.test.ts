@@ -3,7 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
-const project = fileURLToPath(new URL('..', import.meta.url));
+const project = fileURLToPath(new URL('../..', import.meta.url));
 /** `import` and `export … from` at the start of a line, but for those of types only: what a bundler puts into the same file. */
 const STATIC = /^(?:import|export)(?! type)(?:[^'"();]*? from)? '([^']+)';/gm;
 
@@ -27,7 +27,7 @@ test('the start page comes without engine, kinds, canvas and panels', async () =
     expect.arrayContaining(['src/app/shell/start/StartPanel.tsx', 'react', 'src/kinds/versions.ts']),
   );
   const heavy =
-    /^src\/(workbench|printer|rulePages)\.ts$|^src\/kinds\/\w+\/(?!version\.ts)|^@xyflow|^react-resizable|^cmdk/;
+    /^src\/engine\/(engine|generator|rulePages)\.ts$|^src\/kinds\/\w+\/(?!model\/version\.ts)|^@xyflow|^react-resizable|^cmdk/;
   expect([...reached].filter((name) => heavy.test(name))).toEqual([]);
 });
 

@@ -9,7 +9,7 @@ import { clusterState } from '../../src/kinds/cluster/simulation/facts.ts';
 import { findPartitions } from '../../src/kinds/cluster/simulation/partitions.ts';
 import { countPartitions, sumVotes, votesOfDevice } from '../../src/kinds/cluster/simulation/quorum.ts';
 import { Address } from '../../src/kinds/common/index.ts';
-import { createBuilder } from '../../src/templates/builder.ts';
+import { emptyBuilder } from '../support/builder.ts';
 import { openCorosyncCluster, type CorosyncCluster, type QuorumStatus } from '../lab/corosyncCluster.ts';
 import { isFull } from '../support/full.ts';
 import { hasTools } from './hasTools.ts';
@@ -18,7 +18,7 @@ const HOSTS = ['alice', 'bob', 'charlie', 'dora'];
 
 /** Servers on two rings, without fencing, so that every part goes on as far as its votes carry it. */
 function ringsOf(count: number, cluster: Partial<Cluster>, algorithm?: QuorumDevice['algorithm']): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const ring = build.network('ring', '10.2.1.0/24', 'cluster');
   const ring2 = build.network('ring2', '10.2.2.0/24', 'cluster');
   const client = build.network('client', '192.0.2.0/24', 'client');

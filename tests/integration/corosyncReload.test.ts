@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/library.ts';
+import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/index.ts';
 import { patchElement, putElements } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { deploy } from '../../src/kinds/cluster/generate/runbook/index.ts';
-import { createBuilder } from '../../src/templates/builder.ts';
+import { emptyBuilder } from '../support/builder.ts';
 import { openCorosyncCluster, type CorosyncCluster } from '../lab/corosyncCluster.ts';
 import { until } from '../lab/lab.ts';
 import { hasTools } from './hasTools.ts';
@@ -13,7 +13,7 @@ const MEMBERS = ['server-alice', 'server-bob'] as const;
 
 /** A pair with a network for a second ring, which is not used at first. */
 function onOneRing(): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const rings = [1, 2].map((at) => build.network(`ring${at}`, `10.2.${at}.0/24`, 'cluster'));
   const serverIds = ['alice', 'bob'].map((host, at) =>
     build.server(host, Object.fromEntries(rings.map((ring, which) => [ring, `10.2.${which + 1}.${31 + at}`]))),

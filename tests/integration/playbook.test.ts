@@ -9,7 +9,7 @@ import { templateDesign } from '../support/drbdVariants.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { ENVIRONMENT, hasTools } from './hasTools.ts';
 
-const SSH = fileURLToPath(new URL('lab/fakeSsh.sh', import.meta.url));
+const SSH = fileURLToPath(new URL('../lab/fakeSsh.sh', import.meta.url));
 const ADDRESSES: Readonly<Record<string, readonly string[]>> = {
   alice: ['192.0.2.31', '10.1.1.31', '10.2.1.31'],
   bob: ['192.0.2.32', '10.1.1.32', '10.2.1.32'],

@@ -14,7 +14,7 @@ const DISK = '/dev/vg0/kolab';
 const MEBIBYTES = 400;
 const ADDRESSES = { alice: ['10.1.1.31', '10.2.1.31'], bob: ['10.1.1.32', '10.2.1.32'] };
 const UNITS = 'apache2 cyrus-imapd dirsrv@kolab mariadb postfix';
-const DRBDADM = readFileSync(fileURLToPath(new URL('lab/drbdadm.sh', import.meta.url)), 'utf8');
+const DRBDADM = readFileSync(fileURLToPath(new URL('../lab/drbdadm.sh', import.meta.url)), 'utf8');
 
 /** Programs that want the kernel or the network of a real host. */
 const STAND_INS: Readonly<Record<string, string>> = {

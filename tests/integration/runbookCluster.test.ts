@@ -23,7 +23,8 @@ const BEFORE = [
   '35-shared-storage',
 ];
 
-const labFile = (name: string): string => readFileSync(fileURLToPath(new URL(`lab/${name}`, import.meta.url)), 'utf8');
+const labFile = (name: string): string =>
+  readFileSync(fileURLToPath(new URL(`../lab/${name}`, import.meta.url)), 'utf8');
 
 /** Agents of the lab keep a state in a file where the real ones want a device. */
 const PREPARE = [

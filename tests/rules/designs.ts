@@ -2,7 +2,8 @@ import { putElements } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { ElementBase, ElementId } from '../../src/core/model/element.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { createBuilder, type Builder } from '../../src/templates/builder.ts';
+import { type Builder } from '../../src/templates/builder.ts';
+import { emptyBuilder } from '../support/builder.ts';
 
 /** Makes one design of a rule's table, when its test runs. */
 export type MakeDesign = () => Design;
@@ -36,7 +37,7 @@ export function change(base: string | MakeDesign, changes: Changes): MakeDesign 
 export function extend(base: string | MakeDesign, add: (build: Builder) => void): MakeDesign {
   return () => {
     const design = start(base);
-    const build = createBuilder();
+    const build = emptyBuilder();
     add(build);
     const taken = build.elements.find((element) => design.elements[element.id]);
     if (taken) throw new Error(`The element "${taken.id}" is there already.`);

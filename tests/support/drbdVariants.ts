@@ -3,7 +3,7 @@ import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Replica } from '../../src/kinds/drbd/index.ts';
 import { addServerPair, PAIR_FENCE_IPS } from '../../src/templates/basic/serverPair.ts';
-import { createBuilder } from '../../src/templates/builder.ts';
+import { emptyBuilder } from './builder.ts';
 
 /** The design of a template; an unknown id is a mistake of the test. */
 export function templateDesign(id: string): Design {
@@ -19,7 +19,7 @@ export function drbd84Design(): Design {
 
 /** Two replicas and a diskless tie-breaker on a third member, kept apart by DRBD quorum. */
 export function tieBreakerDesign(fencing: 'dont-care' | 'resource-and-stonith' = 'resource-and-stonith'): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const { client, replication, ring, alice, bob } = addServerPair(build);
   const charlie = build.server('charlie', {
     [client]: '192.0.2.33',
@@ -59,7 +59,7 @@ export function tieBreakerDesign(fencing: 'dont-care' | 'resource-and-stonith' =
 /** Three replicas, any of which may be primary. */
 export function threeReplicaDesign(): Design {
   const design = tieBreakerDesign();
-  const build = createBuilder();
+  const build = emptyBuilder();
   const disk = build.dataDisk('server-charlie', '/dev/vg0/r0');
   const withDisk = putElements(design, build.elements);
   const replica = { role: 'secondary', disks: [{ volumeId: 'drbd-r0-volume-0', backingId: disk }] };
@@ -70,7 +70,7 @@ export function threeReplicaDesign(): Design {
 
 /** Metadata on disks of their own, on bob with an index, and every option of the disks filled in. */
 export function externalMetadataDesign(generation: '8.4' | '9' = '9'): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const share = (host: string, index?: number): Record<string, unknown> => ({
     disks: [
       {

@@ -2,7 +2,7 @@ import { putElements } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../src/kinds/gluster/index.ts';
-import { createBuilder } from '../../src/templates/builder.ts';
+import { emptyBuilder } from './builder.ts';
 
 /** A volume `gv0` on servers n1, n2 …, mounted at /srv/mail by k1 and k2. */
 export interface GlusterDesign {
@@ -25,7 +25,7 @@ export interface GlusterDesign {
 
 /** Lays the design; ids are server-n1, brick-1, address-n1-storage, server-k1, gv0. */
 export function glusterDesign(options: GlusterDesign): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const storage = build.network('storage', '10.77.0.0/16', 'storage');
   const poolId = build.add(Pool, 'pool', 'GlusterFS', { networkId: storage, ...options.pool });
   const volumeId = build.add(GlusterVolume, 'gv0', 'gv0', {

@@ -6,7 +6,8 @@ import { Address } from '../../src/kinds/common/index.ts';
 import { Export, NfsServer } from '../../src/kinds/nas/index.ts';
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../../src/kinds/san/index.ts';
 import { PAIR_FENCE_IPS } from '../../src/templates/basic/serverPair.ts';
-import { createBuilder, TIB, type Builder } from '../../src/templates/builder.ts';
+import { TIB, type Builder } from '../../src/templates/builder.ts';
+import { emptyBuilder } from './builder.ts';
 
 /** Alice and bob, who serve NFS from one filesystem on DRBD by the server of the kernel, to two web servers. */
 export function kernelNfsOnDrbd(): Design {
@@ -25,7 +26,7 @@ export function ganeshaOnDrbd(): Design {
 
 /** The same from a LUN with a volume group that is active on one server at a time. */
 export function kernelNfsOnLun(): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const ground = layGround(build);
   const { alice, bob } = ground;
   const volumeGroup = addLun(build, [alice, bob]);
@@ -40,7 +41,7 @@ export function ganeshaOnPlainLun(): Design {
 }
 
 function onDrbd(title: string, implementation: NfsServer['implementation']): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const ground = layGround(build);
   const { replication, alice, bob } = ground;
   const volume = build.drbd({

@@ -5,7 +5,8 @@ import { engine } from '../../src/engine/engine.ts';
 import { Cluster, Member } from '../../src/kinds/cluster/index.ts';
 import { Replica } from '../../src/kinds/drbd/index.ts';
 import { addServerPair } from '../../src/templates/basic/serverPair.ts';
-import { createBuilder, type Builder } from '../../src/templates/builder.ts';
+import { type Builder } from '../../src/templates/builder.ts';
+import { emptyBuilder } from './builder.ts';
 
 /** The networks and the three servers of these designs. */
 interface Ground {
@@ -58,7 +59,7 @@ function withQuorum(build: Builder, title: string, resourceNames: readonly strin
 
 /** Two servers with disks and a diskless tie-breaker, which stays outside the cluster. */
 export function reactorTieBreakerDesign(): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const { client, replication, alice, bob, charlie } = layThree(build);
   const clusterId = addReactorCluster(build, [alice, bob]);
   const volume = build.drbd({
@@ -81,7 +82,7 @@ export function reactorTieBreakerDesign(): Design {
 
 /** Three servers with disks, any of which may run everything. */
 export function reactorThreeReplicaDesign(): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const { client, replication, alice, bob, charlie } = layThree(build);
   const clusterId = addReactorCluster(build, [alice, bob, charlie]);
   const volume = build.drbd({
@@ -103,7 +104,7 @@ export function reactorThreeReplicaDesign(): Design {
 
 /** Two resources, each at home on another server, with one tie-breaker for both. */
 export function reactorCrossLinkDesign(): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const { client, replication, alice, bob, charlie } = layThree(build);
   const clusterId = addReactorCluster(build, [alice, bob]);
   const half = (name: 'ldap' | 'imap', at: number, homes: readonly [ElementId, ElementId]): void => {

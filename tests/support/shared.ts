@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const project = fileURLToPath(new URL('..', import.meta.url));
+const project = fileURLToPath(new URL('../..', import.meta.url));
 const root = resolve(project, process.env['QUORATE_SHARED'] ?? '../shared');
 
 /** Absolute path of a file among the material that several projects share: the seed's graphs, checkers, corpora. */

@@ -2,7 +2,7 @@ import { patchElement, putElements, removeElements } from '../../src/core/edits/
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Initiator } from '../../src/kinds/san/index.ts';
-import { createBuilder } from '../../src/templates/builder.ts';
+import { emptyBuilder } from './builder.ts';
 import { templateDesign } from './drbdVariants.ts';
 
 const LUN = 'lun-0';
@@ -66,7 +66,7 @@ export function sanFcHaLvmDesign(): Design {
     'san-initiator-2': { name: 'kolab2 port A', wwn: '21:00:00:00:00:00:02:0a', switchId: 'san-switch-a' },
   };
   const onFibre = Object.entries(ports).reduce((design, [id, fields]) => patchElement(design, id, fields), san);
-  const build = createBuilder();
+  const build = emptyBuilder();
   const second = [1, 2].map((number) =>
     build.add(Initiator, `san-initiator-${number}-b`, `kolab${number} port B`, {
       serverId: `server-kolab${number}`,
@@ -82,7 +82,7 @@ export function sanFcHaLvmDesign(): Design {
 
 /** The SAN template with a cluster filesystem in its volume group, mounted by both servers at once. */
 function shareLun(fsType: 'gfs2' | 'ocfs2'): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   build.mount('/srv/kolab', `filesystem-${LUN}`, ['server-kolab2'], 'SAN Mount');
   build.floatingAddress('192.0.2.11', 'network-client', 'cluster-kolab', 'service-imap');
   const changes: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {

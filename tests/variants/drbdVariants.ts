@@ -4,7 +4,7 @@ import { engine } from '../../src/engine/engine.ts';
 import { FenceDevice } from '../../src/kinds/cluster/index.ts';
 import { Address, FloatingAddress, Network } from '../../src/kinds/common/index.ts';
 import { Replica, Volume } from '../../src/kinds/drbd/index.ts';
-import { createBuilder } from '../../src/templates/builder.ts';
+import { emptyBuilder } from '../support/builder.ts';
 import { change, extend } from '../rules/designs.ts';
 import { drbd84Design, externalMetadataDesign, threeReplicaDesign, tieBreakerDesign } from '../support/drbdVariants.ts';
 import type { Variant } from './variant.ts';
@@ -73,7 +73,7 @@ const tuned = change('drbd-single-primary', {
 
 /** Two resources on one cluster, told by a second builder so that both keep their own ids. */
 function secondPair(): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const volume = build.drbd({
     resourceName: 'web',
     minor: 7,

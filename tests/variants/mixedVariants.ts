@@ -4,14 +4,15 @@ import { QuorumDevice } from '../../src/kinds/cluster/index.ts';
 import { FailureDomain, Site } from '../../src/kinds/common/index.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../src/kinds/gluster/index.ts';
 import { Export, Filer } from '../../src/kinds/nas/index.ts';
-import { createBuilder, TIB } from '../../src/templates/builder.ts';
+import { TIB } from '../../src/templates/builder.ts';
+import { emptyBuilder } from '../support/builder.ts';
 import { change, extend } from '../rules/designs.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
 import type { Variant } from './variant.ts';
 
 /** The pair keeps its mail on DRBD and its attachments on three GlusterFS nodes of their own. */
 function drbdAndGluster(): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const storage = build.network('storage', '10.9.1.0/24', 'storage');
   const poolId = build.add(Pool, 'pool', 'GlusterFS', { networkId: storage });
   const volumeId = build.add(GlusterVolume, 'gv0', 'files', {
@@ -42,7 +43,7 @@ function drbdAndGluster(): Design {
 
 /** The pair keeps its mail on DRBD and reads its archive from a filer. */
 function drbdAndNas(): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const storage = build.network('storage', '10.9.1.0/24', 'storage');
   const filerId = build.add(Filer, 'filer-nas1', 'NAS', {
     hostName: 'nas1',

@@ -1,7 +1,7 @@
 import type { Design } from '../../core/model/design.ts';
 import { blankDesign } from '../../engine/blankDesign.ts';
 import type { Engine } from '../../engine/createEngine.ts';
-import { preloadEditor } from '../shell/LazyEditor.tsx';
+import { loadEditor } from '../state/editorLoader.ts';
 import { loadEngine } from '../state/loadEngine.ts';
 import { startEmpty } from '../state/shellState.ts';
 import { currentDesign, notify, replaceDesign } from '../state/store.ts';
@@ -34,7 +34,7 @@ export function startOver(): void {
 
 async function startFrom(make: (engine: Engine) => Promise<Design | undefined>): Promise<void> {
   try {
-    const [{ engine }] = await Promise.all([loadEngine(), preloadEditor()]);
+    const [{ engine }] = await Promise.all([loadEngine(), loadEditor()]);
     const design = await make(engine);
     if (design) replaceDesign(`Start from ${design.title}`, design);
   } catch {

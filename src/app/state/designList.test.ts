@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 
 vi.mock('./saving.ts', () => ({ saveNow: async () => undefined, reopen: async () => false }));
-vi.mock('../../platform/persistence/savedStore.ts', () => ({ listKept: async () => [] }));
+vi.mock('../../platform/persistence/savedStore.ts', () => ({ listSaved: async () => [] }));
 
 test('a design that another tab has deleted is told of, and leaves the list', async () => {
   // Files of tests share their modules, and one that was loaded before does not know of the mocks.

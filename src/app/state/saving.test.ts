@@ -40,7 +40,7 @@ async function visit(database: unknown) {
   vi.resetModules();
   vi.doMock('../../platform/persistence/database.ts', () => ({
     TABLES: { kept: 'kept', bases: 'bases', versions: 'versions' },
-    keptDatabase: async () => database,
+    savedDatabase: async () => database,
   }));
   vi.doMock('../../platform/persistence/versions.ts', () => ({
     dropOrphans: async () => undefined,

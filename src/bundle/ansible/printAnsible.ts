@@ -1,6 +1,6 @@
 import { quoteYaml } from '../../formats/yaml.ts';
 import { linesOf, type ConfigFragment, type ConfigLine } from '../files/configFragment.ts';
-import { SECRETS_FOLDER, STATE_FOLDER } from '../runbook/library/library.ts';
+import { SECRETS_FOLDER, STATE_FOLDER } from '../runbook/library/index.ts';
 import { PHASES, READ_ONLY_PHASES, SERIAL_PHASES, SUPERVISED_PHASES, type Phase } from '../runbook/phases.ts';
 import type { PhaseBody } from '../runbook/printPhase.ts';
 import { hostNamesOf, hostNamesOfSecret, type RunbookContext } from '../runbook/runbookContext.ts';
@@ -23,7 +23,7 @@ export function printAnsible(bodies: readonly PhaseBody[], context: RunbookConte
 }
 
 function file(path: string, text: string): ConfigFragment {
-  return { path, place: 0, exclusive: true, lines: linesOf(text) };
+  return { path, exclusive: true, lines: linesOf(text) };
 }
 
 const CONFIG = `[defaults]

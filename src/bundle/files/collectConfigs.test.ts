@@ -9,7 +9,6 @@ const HOSTS = new Map([
 ]);
 const piece = (path: string, text: string, more: Partial<ConfigFragment> = {}): ConfigFragment => ({
   path,
-  place: 0,
   lines: linesOf(text),
   ...more,
 });
@@ -18,8 +17,8 @@ const textOf = (fragments: readonly ConfigFragment[]): unknown =>
 
 test('pieces of one file are joined by place, then by text, whoever came first', () => {
   const pieces = [
-    piece('etc/hosts', 'b', { place: 1 }),
-    piece('etc/hosts', 'a', { place: 1 }),
+    piece('etc/hosts', 'b', { order: 1 }),
+    piece('etc/hosts', 'a', { order: 1 }),
     piece('etc/hosts', 'z'),
   ];
   expect(textOf(pieces)).toEqual([['etc/hosts', 'z|a|b']]);

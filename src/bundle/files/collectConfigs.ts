@@ -7,7 +7,7 @@ import { ConfigProblem } from './configProblem.ts';
 const LONGEST_PATH = 240;
 
 /**
- * Joins the fragments of each path by rising place, then by text, and sorts the files by path, so that the result does
+ * Joins the fragments of each path by rising order, then by text, and sorts the files by path, so that the result does
  * not depend on who was asked first. `hosts` gives the host name of each server whose files there are. Where nobody has a
  * line for a path, there is no file.
  *
@@ -61,7 +61,7 @@ function joinParts(path: string, parts: readonly ConfigFragment[]): ConfigFile {
   const textOf = (part: ConfigFragment): string => part.lines.map((line) => line.text).join('\n');
   const sorted = parts
     .map((part) => ({ part, text: textOf(part) }))
-    .sort((a, b) => a.part.place - b.part.place || (a.text < b.text ? -1 : a.text > b.text ? 1 : 0));
+    .sort((a, b) => (a.part.order ?? 0) - (b.part.order ?? 0) || (a.text < b.text ? -1 : a.text > b.text ? 1 : 0));
   return {
     path,
     executable: parts.some((part) => part.executable === true),

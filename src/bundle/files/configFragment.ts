@@ -12,8 +12,8 @@ export interface ConfigFragment {
   readonly hostId?: ElementId;
   /** Path below the host's folder ("etc/fstab") or below the bundle. */
   readonly path: string;
-  /** Where in the file: fragments are joined by rising place, then by text. */
-  readonly place: number;
+  /** The position in a file with several fragments, which are joined by rising order (default 0), then by text. */
+  readonly order?: number;
   readonly lines: readonly ConfigLine[];
   readonly executable?: boolean;
   /** True if nobody else may write this file. */

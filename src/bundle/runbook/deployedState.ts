@@ -25,12 +25,9 @@ export function recordSteps({ things, ...step }: DeployedRecord): readonly Runbo
   return [
     {
       ...step,
-      place: REMEMBER_PLACE,
+      stage: 'record' as const,
       done: things.map(wasDeployed).join(' &&\n'),
       run: things.map(recordDeployed).join('\n'),
     },
   ];
 }
-
-/** After all that makes or starts something. */
-export const REMEMBER_PLACE = 95;

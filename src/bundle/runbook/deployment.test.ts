@@ -3,7 +3,7 @@ import { joinDeployments, type RunbookStep } from './deployment.ts';
 
 const step: RunbookStep = {
   phase: 'storage',
-  place: 0,
+  stage: 'filesystem',
   title: 'Format',
   hostIds: ['a'],
   run: 'mkfs.xfs /dev/vdb',

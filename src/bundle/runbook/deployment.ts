@@ -1,6 +1,6 @@
+import { type SectionPosition, type StepPosition } from './order.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import type { ConfigLine } from '../files/configFragment.ts';
-import type { Phase } from './phases.ts';
 
 /** Packages of the design's target system that hosts need, by the names that the system gives them. */
 export interface PackageNeed {
@@ -55,10 +55,7 @@ export interface Secret {
 }
 
 /** One step of the runbook. Shell texts are Bash for `set -euo pipefail` and hold no here-documents. */
-export interface RunbookStep {
-  readonly phase: Phase;
-  /** Steps of a phase are sorted by rising place, then by title. */
-  readonly place: number;
+export interface RunbookStep extends StepPosition {
   /** An imperative: "Create the metadata of r0". */
   readonly title: string;
   /** Hosts on which it is run. */
@@ -76,9 +73,7 @@ export interface RunbookStep {
 }
 
 /** A part of a page that people read while they work. */
-export interface RunbookSection {
-  readonly page: 'outside' | 'split-brain' | 'teardown';
-  readonly place: number;
+export interface RunbookSection extends SectionPosition {
   /** Markdown. */
   readonly lines: readonly ConfigLine[];
 }
@@ -145,8 +140,8 @@ export function joinDeployments(parts: readonly DeploymentPart[]): Deployment {
 function mergeSteps(steps: readonly RunbookStep[]): readonly RunbookStep[] {
   const merged = new Map<string, RunbookStep>();
   for (const step of steps) {
-    const { phase, place, title, done, destroys, run, check } = step;
-    const key = JSON.stringify([phase, place, title, done, destroys?.name, destroys?.what, run, check]);
+    const { phase, stage, rank, title, done, destroys, run, check } = step;
+    const key = JSON.stringify([phase, stage, rank, title, done, destroys?.name, destroys?.what, run, check]);
     const known = merged.get(key);
     merged.set(key, {
       ...step,

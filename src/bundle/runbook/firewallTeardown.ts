@@ -1,6 +1,6 @@
 import { linesOf } from '../files/configFragment.ts';
 import type { RunbookSection } from './deployment.ts';
-import { STATE_FOLDER } from './library/library.ts';
+import { STATE_FOLDER } from './library/index.ts';
 import { PHASES } from './phases.ts';
 import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 
@@ -26,5 +26,5 @@ done <${STATE_FOLDER}/${context.slug}/ports
 \`\`\`
 
 Where neither of the two runs nothing was noted: close there by hand what was opened by hand.`;
-  return [{ page: 'teardown', place: 90, lines: linesOf(text, ...hostIds) }];
+  return [{ page: 'teardown', topic: 'firewall', lines: linesOf(text, ...hostIds) }];
 }

@@ -1,10 +1,14 @@
+import { isBeforeBuiltIn } from './order.ts';
 import { quoteShell } from '../../formats/shell.ts';
 import { linesOf, uniqueLines, type ConfigLine } from '../files/configFragment.ts';
 import type { Secret } from './deployment.ts';
-import { FILE_FUNCTIONS } from './library/fileFunctions.ts';
-import { FIREWALL_FUNCTIONS } from './library/firewallFunctions.ts';
-import { KNOWN_PACKAGE_FUNCTIONS, PACKAGE_FUNCTIONS } from './library/packageFunctions.ts';
-import { SECRET_FUNCTIONS } from './library/secretFunctions.ts';
+import {
+  FILE_FUNCTIONS,
+  FIREWALL_FUNCTIONS,
+  KNOWN_PACKAGE_FUNCTIONS,
+  PACKAGE_FUNCTIONS,
+  SECRET_FUNCTIONS,
+} from './library/index.ts';
 import { knownPackagesBody, packageBody } from './packageBody.ts';
 import { PHASE_NAMES, PHASES, type Phase } from './phases.ts';
 import { hostBlock, stepLines, type PhaseBody } from './printPhase.ts';
@@ -27,12 +31,9 @@ export function phaseBodies(context: RunbookContext): readonly PhaseBody[] {
   return PHASE_NAMES.flatMap((phase): PhaseBody[] => {
     const { lines = [], hostIds = [], functions } = own[phase] ?? {};
     const steps = context.deployment.steps.filter((step) => step.phase === phase);
-    const early = stepLines(
-      steps.filter(({ place }) => place < 0),
-      context,
-    );
+    const early = stepLines(steps.filter(isBeforeBuiltIn), context);
     const late = stepLines(
-      steps.filter(({ place }) => place >= 0),
+      steps.filter((step) => !isBeforeBuiltIn(step)),
       context,
     );
     const all = [...early, ...lines, ...late];

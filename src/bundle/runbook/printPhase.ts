@@ -1,3 +1,4 @@
+import { byStepOrder } from './order.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { quoteShell } from '../../formats/shell.ts';
 import { linesOf, type ConfigFragment, type ConfigLine } from '../files/configFragment.ts';
@@ -15,10 +16,10 @@ export interface PhaseBody {
   readonly lines: readonly ConfigLine[];
 }
 
-/** The body that a phase's steps make, in the order of their places. */
+/** The body that a phase's steps make, in the order of their stages. */
 export function stepLines(steps: readonly RunbookStep[], context: RunbookContext): readonly ConfigLine[] {
   return [...steps]
-    .sort((a, b) => a.place - b.place || (a.title < b.title ? -1 : a.title > b.title ? 1 : 0))
+    .sort((a, b) => byStepOrder(a, b) || (a.title < b.title ? -1 : a.title > b.title ? 1 : 0))
     .flatMap((step) => printStep(step, context));
 }
 
@@ -82,7 +83,6 @@ start_phase ${[context.slug, file, ...hosts].map(quoteShell).join(' ')}`;
   const begin = phase === 'preflight' ? ['only_design'] : READ_ONLY_PHASES.has(phase) ? [] : ['begin_phase'];
   return {
     path: `runbook/${file}`,
-    place: 0,
     exclusive: true,
     executable: true,
     lines: [...linesOf([head, ...order, ...begin].join('\n')), ...lines, ...linesOf('\nend_phase')],

@@ -1,8 +1,9 @@
+import { byStepOrder } from './order.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { escapeMarkdown } from '../../formats/markdown.ts';
 import { linesOf, type ConfigLine } from '../files/configFragment.ts';
 import type { Deployment } from './deployment.ts';
-import { PHASE_NAMES, PHASES, SUPERVISED_PHASES, type Phase } from './phases.ts';
+import { PHASES, SUPERVISED_PHASES, type Phase } from './phases.ts';
 import type { PhaseBody } from './printPhase.ts';
 import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 import { secretsOf } from './secretsOf.ts';
@@ -69,9 +70,7 @@ interface Confirmation {
 /** What the scripts destroy when they are told to, in their order; once for all hosts on which that is the same. */
 function confirmations({ steps }: Deployment): readonly Confirmation[] {
   const known = new Map<string, Confirmation>();
-  const inOrder = steps.toSorted(
-    (a, b) => PHASE_NAMES.indexOf(a.phase) - PHASE_NAMES.indexOf(b.phase) || a.place - b.place,
-  );
+  const inOrder = steps.toSorted(byStepOrder);
   for (const { phase, destroys, hostIds, elementIds } of inOrder) {
     if (!destroys) continue;
     const key = JSON.stringify([phase, destroys.name, destroys.what]);

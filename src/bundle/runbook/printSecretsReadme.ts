@@ -2,7 +2,7 @@ import type { ElementId } from '../../core/model/element.ts';
 import { escapeMarkdown } from '../../formats/markdown.ts';
 import { linesOf, type ConfigLine } from '../files/configFragment.ts';
 import type { Secret } from './deployment.ts';
-import { SECRETS_FOLDER } from './library/library.ts';
+import { SECRETS_FOLDER } from './library/index.ts';
 import { hostNamesOfSecret, type RunbookContext } from './runbookContext.ts';
 import { secretsOf } from './secretsOf.ts';
 

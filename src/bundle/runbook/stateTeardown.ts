@@ -1,6 +1,6 @@
 import { linesOf } from '../files/configFragment.ts';
 import type { RunbookSection } from './deployment.ts';
-import { STATE_FOLDER } from './library/library.ts';
+import { STATE_FOLDER } from './library/index.ts';
 import { PHASES } from './phases.ts';
 import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 
@@ -12,7 +12,7 @@ Before anything else, if a host is to go on with this data by itself: directorie
 design, which the steps below unmount. Where the services run, stop them (with Pacemaker by \`target-role=Stopped\` for each) and
 leave their storage mounted. Copy what each link leads to (\`cp -a\`) to a new directory on a disk of the host.
 \`find /etc /srv /var -xdev -type d -name '*.before-quorate'\` finds what lies beside the links.`;
-  return { page: 'teardown', place: Number.NEGATIVE_INFINITY, lines: linesOf(text) };
+  return { page: 'teardown', topic: 'data', lines: linesOf(text) };
 }
 
 /** The end of a deployment, after all other sections: until then its hosts take no other design, and wipe nothing that was in service. */
@@ -33,5 +33,5 @@ Last of all, and only when nothing of this design is in service any more, on ${h
 
 Until then these hosts take no other design. From then on a new deployment wipes what is on their devices where \`CONFIRM\`
 names it.`;
-  return { page: 'teardown', place: Number.POSITIVE_INFINITY, lines: linesOf(text) };
+  return { page: 'teardown', topic: 'state', lines: linesOf(text) };
 }

@@ -1,3 +1,5 @@
+import ipaddr from 'ipaddr.js';
+
 /** True for an IPv4 address in dotted decimal, or an IPv6 address without a zone (inet_pton(3)). */
 export function isIpAddress(text: string): boolean {
   return isIpv4(text) || isIpv6(text);
@@ -5,18 +7,21 @@ export function isIpAddress(text: string): boolean {
 
 /** True for an IPv4 address in dotted decimal without leading zeros. */
 export function isIpv4(text: string): boolean {
-  const parts = text.split('.');
-  return parts.length === 4 && parts.every((part) => /^(0|[1-9]\d{0,2})$/.test(part) && Number(part) <= 255);
+  // The library reports failure by an exception, which is slow for the many texts that are no address at all.
+  return /^[\d.]{7,15}$/.test(text) && ipaddr.IPv4.isValidFourPartDecimal(text);
 }
 
+/** The library also accepts zones, long groups, and octal or hexadecimal in an IPv4 tail. inet_pton(3) does not. */
 function isIpv6(text: string): boolean {
-  const halves = text.split('::');
-  if (halves.length > 2) return false;
-  const groups = halves.map((half) => (half === '' ? [] : half.split(':')));
-  const all = groups.flat();
-  const last = all.at(-1) ?? '';
-  const size = all.length + (isIpv4(last) ? 1 : 0);
-  const isGroup = (group: string, at: number): boolean =>
-    /^[0-9A-Fa-f]{1,4}$/.test(group) || (at === all.length - 1 && isIpv4(group));
-  return all.every(isGroup) && (halves.length === 2 ? size < 8 : size === 8);
+  const groups = withHexTail(text);
+  return /^[\da-f:]{2,39}$/i.test(groups) && !/[^:]{5}/.test(groups) && ipaddr.IPv6.isValid(groups);
+}
+
+/** Rewrites an IPv4 tail as two groups, because the library reads ::1.2.3.4 as ::ffff:1.2.3.4. */
+export function withHexTail(ipv6: string): string {
+  const start = ipv6.lastIndexOf(':') + 1;
+  const tail = ipv6.slice(start);
+  if (!isIpv4(tail)) return ipv6;
+  const groups = ipaddr.IPv4.parse(tail).toIPv4MappedAddress().parts.slice(-2);
+  return ipv6.slice(0, start) + groups.map((group) => group.toString(16)).join(':');
 }

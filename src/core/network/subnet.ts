@@ -1,4 +1,5 @@
-import { isIpAddress, isIpv4 } from './isIpAddress.ts';
+import ipaddr from 'ipaddr.js';
+import { isIpAddress, isIpv4, withHexTail } from './isIpAddress.ts';
 
 /** An IP address as a number of 32 or 128 bits. */
 export interface IpNumber {
@@ -40,35 +41,12 @@ export function canonicalIp(text: string): string | undefined {
 /** The address as a number; undefined if the text is none. */
 export function parseIp(text: string): IpNumber | undefined {
   if (!isIpAddress(text)) return undefined;
-  if (isIpv4(text)) return { bits: 32, value: readIpv4(text) };
-  const [head = '', tail] = text.split('::');
-  const before = groupsOf(head);
-  const after = tail === undefined ? [] : groupsOf(tail);
-  const gap = Array.from({ length: 8 - before.length - after.length }, () => 0n);
-  return { bits: 128, value: [...before, ...gap, ...after].reduce((sum, group) => (sum << 16n) + group, 0n) };
+  const bytes = (isIpv4(text) ? ipaddr.IPv4.parse(text) : ipaddr.IPv6.parse(withHexTail(text))).toByteArray();
+  return { bits: bytes.length === 4 ? 32 : 128, value: bytes.reduce((sum, byte) => (sum << 8n) + BigInt(byte), 0n) };
 }
 
-function groupsOf(half: string): bigint[] {
-  if (half === '') return [];
-  return half.split(':').flatMap((group) => {
-    if (!group.includes('.')) return [BigInt(`0x${group}`)];
-    const value = readIpv4(group);
-    return [value >> 16n, value & 0xffffn];
-  });
-}
-
-function readIpv4(text: string): bigint {
-  return text.split('.').reduce((sum, part) => (sum << 8n) + BigInt(part), 0n);
-}
-
-/** The usual spelling of an address (RFC 5952, 4). */
+/** The canonical spelling of an address (RFC 5952, 4). */
 export function printIp({ bits, value }: IpNumber): string {
-  if (bits === 32) return [24n, 16n, 8n, 0n].map((shift) => (value >> shift) & 255n).join('.');
-  const groups = Array.from({ length: 8 }, (_, at) => ((value >> BigInt(112 - 16 * at)) & 0xffffn).toString(16));
-  const zerosFrom = groups.map((_, at) => groups.slice(at).findIndex((group) => group !== '0'));
-  const runs = zerosFrom.map((length, at) => (length === -1 ? groups.length - at : length));
-  const longest = Math.max(...runs);
-  if (longest < 2) return groups.join(':');
-  const start = runs.indexOf(longest);
-  return `${groups.slice(0, start).join(':')}::${groups.slice(start + longest).join(':')}`;
+  const bytes = Array.from({ length: bits / 8 }, (_, at) => Number((value >> BigInt(bits - 8 - 8 * at)) & 255n));
+  return ipaddr.fromByteArray(bytes).toString();
 }

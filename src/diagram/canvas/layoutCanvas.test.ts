@@ -7,10 +7,7 @@ import { CANVAS_SIZES } from './canvasSizes.ts';
 import { layoutCanvas, type CanvasLayout, type PlacedBox } from './layoutCanvas.ts';
 
 const designs = new Map(
-  [...engine.templates, ...productionExamples].map(({ id, elements }) => [
-    id,
-    { ...engine.newDesign(id), elements: Object.fromEntries(elements().map((element) => [element.id, element])) },
-  ]),
+  [...engine.templates, ...productionExamples].map((template) => [template.id, engine.startFrom(template)]),
 );
 
 function treeOf(id: string): CanvasTree {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { putElements } from '../../core/edits/edit.ts';
 import { engine } from '../../engine/engine.ts';
-import { createBuilder } from '../../templates/builder.ts';
+import { emptyBuilder } from '../../../tests/support/builder.ts';
 import { arrangeDiagram } from '../model/arrangeDiagram.ts';
 import { splitDiagram } from './splitDiagram.ts';
 
 test('pairs that do not replicate with each other are laid out apart', () => {
-  const build = createBuilder();
+  const build = emptyBuilder();
   for (const [one, two] of [
     ['alice', 'bob'],
     ['charlie', 'dave'],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { engine } from '../../engine/engine.ts';
-import type { Template } from '../../kinds/contract/kind.ts';
+import type { Template } from '../../templates/template.ts';
 import { groupware } from '../../templates/production/groupware.ts';
 import { HIDDEN_LAYERS } from '../../templates/production/layers.ts';
 import { arrangeDiagram } from './arrangeDiagram.ts';

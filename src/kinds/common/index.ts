@@ -102,9 +102,9 @@ export {
 export { addNetwork, assignAddress, hasAddress, joinNetwork, spareAddress, spareHostName } from './edits/networks.ts';
 export { addServer } from './edits/servers.ts';
 export { canonicalAddress } from './generate/config/canonicalAddress.ts';
-export { FSTAB_PLACE, fstabLine, isFixed } from './generate/config/fstabLines.ts';
-export { LVM_FILE, LVM_PLACE } from './generate/config/lvmLocalConf.ts';
-export { HOSTS_PLACE, hostsLines, LOOPBACK_LINES } from './generate/config/hostsLines.ts';
+export { FSTAB_ORDER, fstabLine, isFixed } from './generate/config/fstabLines.ts';
+export { LVM_FILE, LVM_ORDER } from './generate/config/lvmLocalConf.ts';
+export { HOSTS_ORDER, hostsLines, LOOPBACK_LINES } from './generate/config/hostsLines.ts';
 export {
   importNetwork,
   importServer,
@@ -114,7 +114,7 @@ export {
   type ImportedServer,
 } from './import/importServers.ts';
 export { dataPlaces } from './generate/runbook/dataPlaces.ts';
-export { FORMAT_PLACE, filesystemStateKey, formatStep, mkfsLine } from './generate/runbook/formatStep.ts';
+export { filesystemStateKey, formatStep, mkfsLine } from './generate/runbook/formatStep.ts';
 export { isEnabledCheck } from './generate/runbook/isEnabledCheck.ts';
 export { prepareLine } from './generate/runbook/prepareLine.ts';
 export { groupSteps } from './generate/runbook/groupSteps.ts';

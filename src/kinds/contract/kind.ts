@@ -1,6 +1,5 @@
 import type { Edit } from '../../core/edits/edit.ts';
 import type { Action, PaletteItem, Payload, Verdict } from '../../core/edits/verdict.ts';
-import type { ViewSettings } from '../../core/model/design.ts';
 import type { DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../../core/model/element.ts';
 import type { SimulationState } from '../../core/model/simulationState.ts';
@@ -54,21 +53,6 @@ export interface ViewContext {
   offerOf(elementId: ElementId | undefined, serverId: ElementId): Offer;
   /** What would be if this failed next, as a failure scenario plays it. */
   afterLossOf(elementId: ElementId): ViewContext;
-}
-
-/** What a list of ready-made designs tells of one. */
-export interface TemplateInfo {
-  readonly id: string;
-  readonly title: string;
-  readonly summary: string;
-}
-
-/** A ready-made design to start from. */
-export interface Template extends TemplateInfo {
-  readonly view: Partial<ViewSettings>;
-  readonly waivers?: readonly { readonly ruleId: string; readonly elementId: ElementId; readonly reason: string }[];
-  /** Ids are fixed, so that the same template always gives the same file. */
-  elements(): readonly ElementBase[];
 }
 
 /** Raises one kind's elements by one version; `elements` are plain JSON of the older form. */

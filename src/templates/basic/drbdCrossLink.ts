@@ -1,5 +1,4 @@
-import type { Template } from '../../kinds/contract/kind.ts';
-import { createBuilder } from '../builder.ts';
+import type { Template } from '../template.ts';
 import { about } from './info.ts';
 import { addServerPair, DETAIL_LAYERS, PAIR_FENCE_IPS } from './serverPair.ts';
 
@@ -9,21 +8,20 @@ export const drbdCrossLink: Template = {
     hiddenLayers: [...DETAIL_LAYERS, 'mounts', 'clusters', 'service-smtp', 'service-web', 'service-database'],
     titles: 'roles',
   },
-  elements: () => {
-    const build = createBuilder();
-    const { client, replication, ring, alice, bob } = addServerPair(build);
-    const clusterId = build.cluster({
+  build: (builder) => {
+    const { client, replication, ring, alice, bob } = addServerPair(builder);
+    const clusterId = builder.cluster({
       clusterName: 'kolab',
       serverIds: [alice, bob],
       ringNetworkIds: [ring, replication],
       fenceIps: PAIR_FENCE_IPS,
     });
-    const aliceLdap = build.dataDisk(alice, '/dev/vg0/ldap', 50 * 1024 ** 3);
-    const aliceImap = build.dataDisk(alice, '/dev/vg0/imap');
-    const bobLdap = build.dataDisk(bob, '/dev/vg0/ldap', 50 * 1024 ** 3);
-    const bobImap = build.dataDisk(bob, '/dev/vg0/imap');
+    const aliceLdap = builder.dataDisk(alice, '/dev/vg0/ldap', 50 * 1024 ** 3);
+    const aliceImap = builder.dataDisk(alice, '/dev/vg0/imap');
+    const bobLdap = builder.dataDisk(bob, '/dev/vg0/ldap', 50 * 1024 ** 3);
+    const bobImap = builder.dataDisk(bob, '/dev/vg0/imap');
     const common = { networkIds: [replication] };
-    const ldap = build.drbd({
+    const ldap = builder.drbd({
       ...common,
       resourceName: 'ldap',
       minor: 0,
@@ -33,7 +31,7 @@ export const drbdCrossLink: Template = {
         [bob, bobLdap],
       ],
     });
-    const imap = build.drbd({
+    const imap = builder.drbd({
       ...common,
       resourceName: 'imap',
       minor: 1,
@@ -43,15 +41,14 @@ export const drbdCrossLink: Template = {
         [alice, aliceImap],
       ],
     });
-    const ldapMount = build.mount('/srv/ldap', build.filesystem(ldap, 'xfs'), [alice, bob]);
-    const imapMount = build.mount('/srv/imap', build.filesystem(imap, 'xfs'), [bob, alice]);
-    build.floatingAddress('192.0.2.11', client, clusterId, ldapMount);
-    build.floatingAddress('192.0.2.12', client, clusterId, imapMount);
-    build.service('ldap', '/srv/ldap/slapd', [alice, bob], 'LDAP?');
-    build.service('database', '/srv/ldap/mysql', [alice, bob]);
-    build.service('imap', '/srv/imap/spool', [bob, alice], 'IMAP?');
-    build.service('smtp', '/srv/imap/postfix', [bob, alice]);
-    build.service('web', '/srv/imap/www', [bob, alice]);
-    return build.elements;
+    const ldapMount = builder.mount('/srv/ldap', builder.filesystem(ldap, 'xfs'), [alice, bob]);
+    const imapMount = builder.mount('/srv/imap', builder.filesystem(imap, 'xfs'), [bob, alice]);
+    builder.floatingAddress('192.0.2.11', client, clusterId, ldapMount);
+    builder.floatingAddress('192.0.2.12', client, clusterId, imapMount);
+    builder.service('ldap', '/srv/ldap/slapd', [alice, bob], 'LDAP?');
+    builder.service('database', '/srv/ldap/mysql', [alice, bob]);
+    builder.service('imap', '/srv/imap/spool', [bob, alice], 'IMAP?');
+    builder.service('smtp', '/srv/imap/postfix', [bob, alice]);
+    builder.service('web', '/srv/imap/www', [bob, alice]);
   },
 };

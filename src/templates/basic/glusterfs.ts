@@ -1,6 +1,5 @@
-import type { Template } from '../../kinds/contract/kind.ts';
+import type { Template } from '../template.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../kinds/gluster/index.ts';
-import { createBuilder } from '../builder.ts';
 import { about } from './info.ts';
 import { addKolabPair, addKolabServices } from './kolabPair.ts';
 import { DETAIL_LAYERS, SERVICE_LAYERS } from './serverPair.ts';
@@ -20,16 +19,15 @@ export const glusterfs: Template = {
       reason: 'All data of Kolab is drawn on the volume, as in the Kolab documentation.',
     })),
   ],
-  elements: () => {
-    const build = createBuilder();
-    const storage = build.network('storage', '10.10.1.0/24', 'storage');
+  build: (builder) => {
+    const storage = builder.network('storage', '10.10.1.0/24', 'storage');
     const nodes = [1, 2].map((number) =>
-      build.server(`gluster${number}`, { [storage]: `10.10.1.2${number}` }, `GlusterFS Node ${number}`),
+      builder.server(`gluster${number}`, { [storage]: `10.10.1.2${number}` }, `GlusterFS Node ${number}`),
     );
-    const disks = nodes.map((serverId) => build.dataDisk(serverId, '/dev/vdb'));
-    const { client, servers, clusterId } = addKolabPair(build, { [storage]: ['10.10.1.31', '10.10.1.32'] });
-    const poolId = build.add(Pool, 'gluster-pool', 'GlusterFS', { networkId: storage });
-    const volumeId = build.add(GlusterVolume, 'gluster-volume-gv0', 'gv0', {
+    const disks = nodes.map((serverId) => builder.dataDisk(serverId, '/dev/vdb'));
+    const { client, servers, clusterId } = addKolabPair(builder, { [storage]: ['10.10.1.31', '10.10.1.32'] });
+    const poolId = builder.add(Pool, 'gluster-pool', 'GlusterFS', { networkId: storage });
+    const volumeId = builder.add(GlusterVolume, 'gluster-volume-gv0', 'gv0', {
       poolId,
       volumeName: 'gv0',
       form: 'replicate',
@@ -40,8 +38,8 @@ export const glusterfs: Template = {
       pingTimeout: 20,
     });
     nodes.forEach((serverId, at) => {
-      build.add(Peer, `gluster-peer-${at + 1}`, `gluster${at + 1}`, { poolId, serverId });
-      build.add(Brick, `brick-${at + 1}`, `Brick ${at + 1}`, {
+      builder.add(Peer, `gluster-peer-${at + 1}`, `gluster${at + 1}`, { poolId, serverId });
+      builder.add(Brick, `brick-${at + 1}`, `Brick ${at + 1}`, {
         volumeId,
         serverId,
         backingId: disks[at] ?? '',
@@ -49,9 +47,8 @@ export const glusterfs: Template = {
         path: '/data/glusterfs/gv0/brick',
       });
     });
-    for (const serverId of servers) build.mount('/srv/kolab', volumeId, [serverId], 'GFS Mount');
-    const imap = addKolabServices(build, '/srv/kolab', servers);
-    build.floatingAddress('192.0.2.10', client, clusterId, imap);
-    return build.elements;
+    for (const serverId of servers) builder.mount('/srv/kolab', volumeId, [serverId], 'GFS Mount');
+    const imap = addKolabServices(builder, '/srv/kolab', servers);
+    builder.floatingAddress('192.0.2.10', client, clusterId, imap);
   },
 };

@@ -1,4 +1,4 @@
-import type { Template } from '../../kinds/contract/kind.ts';
+import type { Template } from '../template.ts';
 import { drbdCrossLink } from './drbdCrossLink.ts';
 import { drbdDualPrimary } from './drbdDualPrimary.ts';
 import { drbdSinglePrimary } from './drbdSinglePrimary.ts';

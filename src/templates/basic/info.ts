@@ -1,4 +1,4 @@
-import type { TemplateInfo } from '../../kinds/contract/kind.ts';
+import type { TemplateInfo } from '../template.ts';
 
 /** What the six deployments are called, in their order: a page lists them before it can make them. */
 export const about = {

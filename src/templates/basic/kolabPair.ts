@@ -11,17 +11,17 @@ export interface KolabPair {
 
 /** Lays the client and ring networks and a cluster "Kolab" of two servers; `storage` gives each an address per storage network. */
 export function addKolabPair(
-  build: Builder,
+  builder: Builder,
   storage: Readonly<Record<ElementId, readonly [string, string]>>,
 ): KolabPair {
-  const client = build.network('client', '192.0.2.0/24', 'client');
-  const ring = build.network('ring', '10.2.1.0/24', 'cluster');
+  const client = builder.network('client', '192.0.2.0/24', 'client');
+  const ring = builder.network('ring', '10.2.1.0/24', 'cluster');
   const [kolab1, kolab2] = [1, 2].map((number, at) => {
     const extra = Object.entries(storage).map(([networkId, ips]) => [networkId, ips[at] ?? ''] as const);
     const addresses = { [client]: `192.0.2.3${number}`, [ring]: `10.2.1.3${number}`, ...Object.fromEntries(extra) };
-    return build.server(`kolab${number}`, addresses, `Kolab Server ${number}`);
+    return builder.server(`kolab${number}`, addresses, `Kolab Server ${number}`);
   }) as [ElementId, ElementId];
-  const clusterId = build.cluster({
+  const clusterId = builder.cluster({
     clusterName: 'kolab',
     name: 'Kolab',
     serverIds: [kolab1, kolab2],
@@ -32,11 +32,11 @@ export function addKolabPair(
 }
 
 /** Puts the five Kolab services on the first server, ready to move to the second. */
-export function addKolabServices(build: Builder, root: string, servers: readonly [ElementId, ElementId]): ElementId {
-  build.service('ldap', `${root}/ldap`, servers);
-  build.service('database', `${root}/mysql`, servers);
-  const imap = build.service('imap', `${root}/imap`, servers);
-  build.service('smtp', `${root}/postfix`, servers);
-  build.service('web', `${root}/www`, servers);
+export function addKolabServices(builder: Builder, root: string, servers: readonly [ElementId, ElementId]): ElementId {
+  builder.service('ldap', `${root}/ldap`, servers);
+  builder.service('database', `${root}/mysql`, servers);
+  const imap = builder.service('imap', `${root}/imap`, servers);
+  builder.service('smtp', `${root}/postfix`, servers);
+  builder.service('web', `${root}/www`, servers);
   return imap;
 }

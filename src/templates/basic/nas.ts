@@ -1,6 +1,6 @@
-import type { Template } from '../../kinds/contract/kind.ts';
+import type { Template } from '../template.ts';
 import { Export, Filer } from '../../kinds/nas/index.ts';
-import { createBuilder, TIB } from '../builder.ts';
+import { TIB } from '../builder.ts';
 import { about } from './info.ts';
 import { addKolabPair, addKolabServices } from './kolabPair.ts';
 import { DETAIL_LAYERS, SERVICE_LAYERS } from './serverPair.ts';
@@ -13,17 +13,16 @@ export const nas: Template = {
     elementId: 'export-kolab',
     reason: 'All data of Kolab is drawn on the export, as in the Kolab documentation.',
   })),
-  elements: () => {
-    const build = createBuilder();
-    const storage = build.network('storage', '10.10.1.0/24', 'storage');
-    const { client, servers, clusterId } = addKolabPair(build, { [storage]: ['10.10.1.31', '10.10.1.32'] });
-    const filerId = build.add(Filer, 'filer-nas1', 'NAS', {
+  build: (builder) => {
+    const storage = builder.network('storage', '10.10.1.0/24', 'storage');
+    const { client, servers, clusterId } = addKolabPair(builder, { [storage]: ['10.10.1.31', '10.10.1.32'] });
+    const filerId = builder.add(Filer, 'filer-nas1', 'NAS', {
       hostName: 'nas1',
       networkId: storage,
       ip: '10.10.1.41',
       heads: 'pair',
     });
-    const exportId = build.add(Export, 'export-kolab', '/export/kolab', {
+    const exportId = builder.add(Export, 'export-kolab', '/export/kolab', {
       filerId,
       path: '/export/kolab',
       size: 2 * TIB,
@@ -34,9 +33,8 @@ export const nas: Template = {
       version: '4.2',
       recovery: 'hard',
     });
-    for (const serverId of servers) build.mount('/srv/kolab', exportId, [serverId], 'NFS Mount');
-    const imap = addKolabServices(build, '/srv/kolab', servers);
-    build.floatingAddress('192.0.2.10', client, clusterId, imap);
-    return build.elements;
+    for (const serverId of servers) builder.mount('/srv/kolab', exportId, [serverId], 'NFS Mount');
+    const imap = addKolabServices(builder, '/srv/kolab', servers);
+    builder.floatingAddress('192.0.2.10', client, clusterId, imap);
   },
 };

@@ -31,12 +31,12 @@ export interface ServerPair {
 }
 
 /** Lays the networks and the servers alice and bob. */
-export function addServerPair(build: Builder): ServerPair {
-  const client = build.network('client', '192.0.2.0/24', 'client');
-  const replication = build.network('replication', '10.1.1.0/24', 'replication');
-  const ring = build.network('ring', '10.2.1.0/24', 'cluster');
-  const alice = build.server('alice', { [client]: '192.0.2.31', [replication]: '10.1.1.31', [ring]: '10.2.1.31' });
-  const bob = build.server('bob', { [client]: '192.0.2.32', [replication]: '10.1.1.32', [ring]: '10.2.1.32' });
+export function addServerPair(builder: Builder): ServerPair {
+  const client = builder.network('client', '192.0.2.0/24', 'client');
+  const replication = builder.network('replication', '10.1.1.0/24', 'replication');
+  const ring = builder.network('ring', '10.2.1.0/24', 'cluster');
+  const alice = builder.server('alice', { [client]: '192.0.2.31', [replication]: '10.1.1.31', [ring]: '10.2.1.31' });
+  const bob = builder.server('bob', { [client]: '192.0.2.32', [replication]: '10.1.1.32', [ring]: '10.2.1.32' });
   return { client, replication, ring, alice, bob };
 }
 

@@ -3,7 +3,7 @@ import { FenceDevice } from '../../kinds/cluster/index.ts';
 import type { Builder } from '../builder.ts';
 
 /** SBD where IPMI does not answer: the board of a server is lost with its rack or site. */
-export function addWatchdog(build: Builder, clusterId: ElementId, targetIds: readonly ElementId[]): void {
+export function addWatchdog(builder: Builder, clusterId: ElementId, targetIds: readonly ElementId[]): void {
   const fields = { clusterId, agent: 'fence_sbd', ip: '', delay: 0, level: 2 } as const;
-  build.add(FenceDevice, 'watchdog', 'watchdog', { ...fields, targetIds: [...targetIds] });
+  builder.add(FenceDevice, 'watchdog', 'watchdog', { ...fields, targetIds: [...targetIds] });
 }

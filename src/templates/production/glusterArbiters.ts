@@ -1,8 +1,7 @@
 import { Site } from '../../kinds/common/index.ts';
-import type { Template } from '../../kinds/contract/kind.ts';
+import type { Template } from '../template.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../kinds/gluster/index.ts';
-import { createBuilder, GIB, TIB } from '../builder.ts';
-import { changed } from './changed.ts';
+import { GIB, TIB } from '../builder.ts';
 import { about } from './info.ts';
 import { ALL_BUT_STORAGE } from './layers.ts';
 
@@ -15,16 +14,15 @@ const SETS = [
 export const glusterArbiters: Template = {
   ...about.glusterArbiters,
   view: { hiddenLayers: ALL_BUT_STORAGE, titles: 'names' },
-  elements: () => {
-    const build = createBuilder();
-    const client = build.network('client', '192.0.2.0/24', 'client');
-    const storage = build.network('storage', '10.10.1.0/24', 'storage');
+  build: (builder) => {
+    const client = builder.network('client', '192.0.2.0/24', 'client');
+    const storage = builder.network('storage', '10.10.1.0/24', 'storage');
     const nodes = [1, 2, 3].map((number) =>
-      build.server(`gluster${number}`, { [storage]: `10.10.1.2${number}` }, `GlusterFS Node ${number}`),
+      builder.server(`gluster${number}`, { [storage]: `10.10.1.2${number}` }, `GlusterFS Node ${number}`),
     );
-    const racks = [1, 2, 3].map((number) => build.add(Site, `rack-${number}`, `Rack ${number}`, { scale: 'rack' }));
-    const poolId = build.add(Pool, 'gluster-pool', 'GlusterFS', { networkId: storage });
-    const volumeId = build.add(GlusterVolume, 'gluster-volume-files', 'files', {
+    const racks = [1, 2, 3].map((number) => builder.add(Site, `rack-${number}`, `Rack ${number}`, { scale: 'rack' }));
+    const poolId = builder.add(Pool, 'gluster-pool', 'GlusterFS', { networkId: storage });
+    const volumeId = builder.add(GlusterVolume, 'gluster-volume-files', 'files', {
       poolId,
       volumeName: 'files',
       form: 'arbiter',
@@ -34,15 +32,15 @@ export const glusterArbiters: Template = {
       serverQuorum: 'on',
       pingTimeout: 20,
     });
-    nodes.forEach((serverId, at) => build.add(Peer, `peer-${at + 1}`, `gluster${at + 1}`, { poolId, serverId }));
+    nodes.forEach((serverId, at) => builder.add(Peer, `peer-${at + 1}`, `gluster${at + 1}`, { poolId, serverId }));
     SETS.forEach((set, row) => {
       set.forEach((node, column) => {
         const isArbiter = column === 2;
         const serverId = nodes[node] ?? '';
         const position = row * set.length + column;
-        const backingId = build.dataDisk(serverId, `/dev/vd${'bc'[row]}`, isArbiter ? 20 * GIB : TIB);
+        const backingId = builder.dataDisk(serverId, `/dev/vd${'bc'[row]}`, isArbiter ? 20 * GIB : TIB);
         const name = isArbiter ? `Arbiter of set ${row + 1}` : `Brick ${position + 1}`;
-        build.add(Brick, `brick-${position + 1}`, name, {
+        builder.add(Brick, `brick-${position + 1}`, name, {
           volumeId,
           serverId,
           backingId,
@@ -53,10 +51,10 @@ export const glusterArbiters: Template = {
     });
     for (const number of [1, 2]) {
       const addresses = { [client]: `192.0.2.3${number}`, [storage]: `10.10.1.3${number}` };
-      const serverId = build.server(`web${number}`, addresses, `Web ${number}`);
-      build.mount('/srv/files', volumeId, [serverId], 'Attachments');
-      build.service('web', '/srv/files/kolab', [serverId]);
+      const serverId = builder.server(`web${number}`, addresses, `Web ${number}`);
+      builder.mount('/srv/files', volumeId, [serverId], 'Attachments');
+      builder.service('web', '/srv/files/kolab', [serverId]);
     }
-    return changed(build.elements, Object.fromEntries(nodes.map((id, at) => [id, { siteId: racks[at] }])));
+    builder.patch(Object.fromEntries(nodes.map((id, at) => [id, { siteId: racks[at] }])));
   },
 };

@@ -1,25 +1,24 @@
 import type { ElementId } from '../../core/model/element.ts';
 import { Address } from '../../kinds/common/index.ts';
-import type { Template } from '../../kinds/contract/kind.ts';
+import type { Template } from '../template.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../kinds/gluster/index.ts';
 import { Export, Filer } from '../../kinds/nas/index.ts';
 import { addServerPair, PAIR_FENCE_IPS } from '../basic/serverPair.ts';
-import { createBuilder, TIB, type Builder } from '../builder.ts';
+import { TIB, type Builder } from '../builder.ts';
 import { about } from './info.ts';
 import { ALL_BUT_STORAGE } from './layers.ts';
 
 export const groupware: Template = {
   ...about.groupware,
   view: { hiddenLayers: ALL_BUT_STORAGE, titles: 'names' },
-  elements: () => {
-    const build = createBuilder();
-    const { client, replication, ring, alice, bob } = addServerPair(build);
-    const storage = build.network('storage', '10.9.1.0/24', 'storage');
+  build: (builder) => {
+    const { client, replication, ring, alice, bob } = addServerPair(builder);
+    const storage = builder.network('storage', '10.9.1.0/24', 'storage');
     for (const [at, serverId] of [alice, bob].entries()) {
       const ip = `10.9.1.3${at + 1}`;
-      build.add(Address, `address-${at + 1}-storage`, ip, { serverId, networkId: storage, ip });
+      builder.add(Address, `address-${at + 1}-storage`, ip, { serverId, networkId: storage, ip });
     }
-    const clusterId = build.cluster({
+    const clusterId = builder.cluster({
       clusterName: 'kolab',
       name: 'Kolab',
       serverIds: [alice, bob],
@@ -31,33 +30,32 @@ export const groupware: Template = {
       { name: 'database', hosts: [bob, alice], ip: '192.0.2.11', roles: ['database', 'ldap'] },
     ] as const;
     halves.forEach(({ name, hosts, ip, roles }, at) => {
-      const volume = build.drbd({
+      const volume = builder.drbd({
         resourceName: name,
         minor: at,
         port: 7788 + at,
         networkIds: [replication],
-        replicas: hosts.map((host) => [host, build.dataDisk(host, `/dev/vg0/${name}`)] as const),
+        replicas: hosts.map((host) => [host, builder.dataDisk(host, `/dev/vg0/${name}`)] as const),
       });
-      const mount = build.mount(`/srv/${name}`, build.filesystem(volume, 'xfs'), hosts);
-      build.floatingAddress(ip, client, clusterId, mount);
-      for (const role of roles) build.service(role, `/srv/${name}/${role}`, hosts);
+      const mount = builder.mount(`/srv/${name}`, builder.filesystem(volume, 'xfs'), hosts);
+      builder.floatingAddress(ip, client, clusterId, mount);
+      for (const role of roles) builder.service(role, `/srv/${name}/${role}`, hosts);
     });
-    const files = layFiles(build, storage);
-    const archive = layArchive(build, storage, [alice, bob]);
+    const files = layFiles(builder, storage);
+    const archive = layArchive(builder, storage, [alice, bob]);
     for (const host of [alice, bob]) {
-      build.mount('/srv/files', files, [host], 'Attachments');
-      build.mount('/srv/archive', archive, [host], 'Archive');
+      builder.mount('/srv/files', files, [host], 'Attachments');
+      builder.mount('/srv/archive', archive, [host], 'Archive');
     }
-    const web = build.service('web', '/srv/files/www', [bob, alice]);
-    build.floatingAddress('192.0.2.12', client, clusterId, web);
-    return build.elements;
+    const web = builder.service('web', '/srv/files/www', [bob, alice]);
+    builder.floatingAddress('192.0.2.12', client, clusterId, web);
   },
 };
 
 /** Three nodes that keep the attachments three times; gives the volume. */
-function layFiles(build: Builder, networkId: ElementId): ElementId {
-  const poolId = build.add(Pool, 'gluster-pool', 'GlusterFS', { networkId });
-  const volumeId = build.add(GlusterVolume, 'gluster-volume-files', 'files', {
+function layFiles(builder: Builder, networkId: ElementId): ElementId {
+  const poolId = builder.add(Pool, 'gluster-pool', 'GlusterFS', { networkId });
+  const volumeId = builder.add(GlusterVolume, 'gluster-volume-files', 'files', {
     poolId,
     volumeName: 'files',
     form: 'replicate',
@@ -68,12 +66,16 @@ function layFiles(build: Builder, networkId: ElementId): ElementId {
     pingTimeout: 20,
   });
   for (const number of [1, 2, 3]) {
-    const serverId = build.server(`gluster${number}`, { [networkId]: `10.9.1.2${number}` }, `GlusterFS Node ${number}`);
-    build.add(Peer, `peer-${number}`, `gluster${number}`, { poolId, serverId });
-    build.add(Brick, `brick-${number}`, `Brick ${number}`, {
+    const serverId = builder.server(
+      `gluster${number}`,
+      { [networkId]: `10.9.1.2${number}` },
+      `GlusterFS Node ${number}`,
+    );
+    builder.add(Peer, `peer-${number}`, `gluster${number}`, { poolId, serverId });
+    builder.add(Brick, `brick-${number}`, `Brick ${number}`, {
       volumeId,
       serverId,
-      backingId: build.dataDisk(serverId, '/dev/vdb', TIB),
+      backingId: builder.dataDisk(serverId, '/dev/vdb', TIB),
       position: number - 1,
       path: '/data/glusterfs/files/brick',
     });
@@ -82,9 +84,9 @@ function layFiles(build: Builder, networkId: ElementId): ElementId {
 }
 
 /** A filer with two heads; gives the directory that it exports. */
-function layArchive(build: Builder, networkId: ElementId, clients: readonly ElementId[]): ElementId {
-  const filerId = build.add(Filer, 'filer', 'NAS', { hostName: 'nas1', networkId, ip: '10.9.1.41', heads: 'pair' });
-  return build.add(Export, 'export-archive', '/export/archive', {
+function layArchive(builder: Builder, networkId: ElementId, clients: readonly ElementId[]): ElementId {
+  const filerId = builder.add(Filer, 'filer', 'NAS', { hostName: 'nas1', networkId, ip: '10.9.1.41', heads: 'pair' });
+  return builder.add(Export, 'export-archive', '/export/archive', {
     filerId,
     path: '/export/archive',
     size: 8 * TIB,

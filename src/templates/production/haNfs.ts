@@ -1,53 +1,52 @@
-import type { Template } from '../../kinds/contract/kind.ts';
+import type { Template } from '../template.ts';
 import { Export, NfsServer } from '../../kinds/nas/index.ts';
 import { PAIR_FENCE_IPS } from '../basic/serverPair.ts';
-import { createBuilder, TIB } from '../builder.ts';
+import { TIB } from '../builder.ts';
 import { about } from './info.ts';
 import { HIDDEN_LAYERS } from './layers.ts';
 
 export const haNfs: Template = {
   ...about.haNfs,
   view: { hiddenLayers: [...HIDDEN_LAYERS, 'floating-addresses', 'os-disks'], direction: 'TB', titles: 'names' },
-  elements: () => {
-    const build = createBuilder();
-    const client = build.network('client', '192.0.2.0/24', 'client');
-    const storage = build.network('storage', '10.20.1.0/24', 'storage');
-    const replication = build.network('replication', '10.1.1.0/24', 'replication');
-    const ring = build.network('ring', '10.2.1.0/24', 'cluster');
+  build: (builder) => {
+    const client = builder.network('client', '192.0.2.0/24', 'client');
+    const storage = builder.network('storage', '10.20.1.0/24', 'storage');
+    const replication = builder.network('replication', '10.1.1.0/24', 'replication');
+    const ring = builder.network('ring', '10.2.1.0/24', 'cluster');
     const [alice = '', bob = ''] = ['alice', 'bob'].map((hostName, at) =>
-      build.server(hostName, {
+      builder.server(hostName, {
         [storage]: `10.20.1.${31 + at}`,
         [replication]: `10.1.1.${31 + at}`,
         [ring]: `10.2.1.${31 + at}`,
       }),
     );
     const clients = [1, 2, 3].map((number) =>
-      build.server(
+      builder.server(
         `web${number}`,
         { [client]: `192.0.2.5${number}`, [storage]: `10.20.1.5${number}` },
         `Web ${number}`,
       ),
     );
-    const clusterId = build.cluster({
+    const clusterId = builder.cluster({
       clusterName: 'nfs',
       name: 'NFS pair',
       serverIds: [alice, bob],
       ringNetworkIds: [ring, replication],
       fenceIps: PAIR_FENCE_IPS,
     });
-    const volume = build.drbd({
+    const volume = builder.drbd({
       resourceName: 'nfs',
       minor: 0,
       port: 7788,
       networkIds: [replication],
       replicas: [
-        [alice, build.dataDisk(alice, '/dev/vg0/nfs', TIB)],
-        [bob, build.dataDisk(bob, '/dev/vg0/nfs', TIB)],
+        [alice, builder.dataDisk(alice, '/dev/vg0/nfs', TIB)],
+        [bob, builder.dataDisk(bob, '/dev/vg0/nfs', TIB)],
       ],
     });
-    const mountId = build.mount('/srv/nfs', build.filesystem(volume, 'xfs'), [alice, bob]);
-    build.floatingAddress('10.20.1.10', storage, clusterId, mountId);
-    const filerId = build.add(NfsServer, 'nfs-server', 'NFS', {
+    const mountId = builder.mount('/srv/nfs', builder.filesystem(volume, 'xfs'), [alice, bob]);
+    builder.floatingAddress('10.20.1.10', storage, clusterId, mountId);
+    const filerId = builder.add(NfsServer, 'nfs-server', 'NFS', {
       mountId,
       hostName: 'nfs1',
       implementation: 'kernel',
@@ -55,7 +54,7 @@ export const haNfs: Template = {
       leaseSeconds: 20,
       graceSeconds: 25,
     });
-    const exportId = build.add(Export, 'export-files', '/srv/nfs/files', {
+    const exportId = builder.add(Export, 'export-files', '/srv/nfs/files', {
       filerId,
       path: '/srv/nfs/files',
       size: TIB / 2,
@@ -67,9 +66,8 @@ export const haNfs: Template = {
       recovery: 'hard',
     });
     for (const serverId of clients) {
-      build.mount('/srv/files', exportId, [serverId], 'Attachments');
-      build.service('web', '/srv/files/kolab', [serverId]);
+      builder.mount('/srv/files', exportId, [serverId], 'Attachments');
+      builder.service('web', '/srv/files/kolab', [serverId]);
     }
-    return build.elements;
   },
 };

@@ -1,4 +1,4 @@
-import type { Template } from '../../kinds/contract/kind.ts';
+import type { Template } from '../template.ts';
 import { glusterArbiters } from './glusterArbiters.ts';
 import { groupware } from './groupware.ts';
 import { haNfs } from './haNfs.ts';

@@ -1,4 +1,4 @@
-import type { TemplateInfo } from '../../kinds/contract/kind.ts';
+import type { TemplateInfo } from '../template.ts';
 
 /** A larger deployment as a list shows it. */
 export interface ExampleInfo extends TemplateInfo {

@@ -1,8 +1,8 @@
 import type { ElementId } from '../../core/model/element.ts';
 import { FenceDevice } from '../../kinds/cluster/index.ts';
-import type { Template } from '../../kinds/contract/kind.ts';
+import type { Template } from '../template.ts';
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../../kinds/san/index.ts';
-import { createBuilder, TIB, type Builder } from '../builder.ts';
+import { TIB, type Builder } from '../builder.ts';
 import { about } from './info.ts';
 import { ALL_BUT_STORAGE } from './layers.ts';
 
@@ -11,23 +11,25 @@ const MIB = 1024 ** 2;
 export const sanFabrics: Template = {
   ...about.sanFabrics,
   view: { hiddenLayers: ALL_BUT_STORAGE, direction: 'TB', titles: 'names' },
-  elements: () => {
-    const build = createBuilder();
-    const client = build.network('client', '192.0.2.0/24', 'client');
-    const ring = build.network('ring', '10.2.1.0/24', 'cluster');
+  build: (builder) => {
+    const client = builder.network('client', '192.0.2.0/24', 'client');
+    const ring = builder.network('ring', '10.2.1.0/24', 'cluster');
     const servers = [1, 2, 3].map((number) =>
-      build.server(`mail${number}`, { [client]: `192.0.2.3${number}`, [ring]: `10.2.1.3${number}` }, `Mail ${number}`),
+      builder.server(
+        `mail${number}`,
+        { [client]: `192.0.2.3${number}`, [ring]: `10.2.1.3${number}` },
+        `Mail ${number}`,
+      ),
     ) as [ElementId, ElementId, ElementId];
-    const clusterId = build.cluster({
+    const clusterId = builder.cluster({
       clusterName: 'mail',
       name: 'Mail',
       serverIds: servers,
       ringNetworkIds: [ring, client],
-      fenceIps: [],
     });
-    const { arrayId, initiatorIds } = layFabrics(build, servers);
+    const { arrayId, initiatorIds } = layFabrics(builder, servers);
     const lun = (number: number, alias: string, size: number, volumeGroup: string): ElementId =>
-      build.add(Lun, `lun-${alias}`, `LUN ${alias}`, {
+      builder.add(Lun, `lun-${alias}`, `LUN ${alias}`, {
         arrayId,
         number,
         size,
@@ -39,7 +41,7 @@ export const sanFabrics: Template = {
     const mail = lun(0, 'mail', 4 * TIB, 'vg_mail');
     const database = lun(1, 'database', TIB / 2, 'vg_database');
     const sbd = lun(2, 'sbd', 64 * MIB, '');
-    build.add(FenceDevice, 'sbd', 'sbd', {
+    builder.add(FenceDevice, 'sbd', 'sbd', {
       clusterId,
       targetIds: [...servers],
       agent: 'fence_sbd',
@@ -50,31 +52,38 @@ export const sanFabrics: Template = {
     const [first, second, third] = servers;
     const mailHosts = [first, second, third] as const;
     const databaseHosts = [second, third, first] as const;
-    const mailMount = build.mount('/srv/mail', build.filesystem(mail, 'xfs'), mailHosts, 'Mail');
-    const databaseMount = build.mount('/srv/database', build.filesystem(database, 'xfs'), databaseHosts, 'Database');
-    build.floatingAddress('192.0.2.10', client, clusterId, mailMount);
-    build.floatingAddress('192.0.2.11', client, clusterId, databaseMount);
-    build.service('imap', '/srv/mail/imap', mailHosts);
-    build.service('smtp', '/srv/mail/postfix', mailHosts);
-    build.service('database', '/srv/database/mysql', databaseHosts);
-    return build.elements.filter(({ id }) => !id.startsWith('fence-mail'));
+    const mailMount = builder.mount('/srv/mail', builder.filesystem(mail, 'xfs'), mailHosts, 'Mail');
+    const databaseMount = builder.mount(
+      '/srv/database',
+      builder.filesystem(database, 'xfs'),
+      databaseHosts,
+      'Database',
+    );
+    builder.floatingAddress('192.0.2.10', client, clusterId, mailMount);
+    builder.floatingAddress('192.0.2.11', client, clusterId, databaseMount);
+    builder.service('imap', '/srv/mail/imap', mailHosts);
+    builder.service('smtp', '/srv/mail/postfix', mailHosts);
+    builder.service('database', '/srv/database/mysql', databaseHosts);
   },
 };
 
 /** An array with two controllers, a port of each in either fabric; gives the initiators of the servers. */
-function layFabrics(build: Builder, servers: readonly ElementId[]): { arrayId: ElementId; initiatorIds: ElementId[] } {
-  const arrayId = build.add(SanArray, 'san-array', 'SAN Array', {
+function layFabrics(
+  builder: Builder,
+  servers: readonly ElementId[],
+): { arrayId: ElementId; initiatorIds: ElementId[] } {
+  const arrayId = builder.add(SanArray, 'san-array', 'SAN Array', {
     transport: 'fc',
     targetName: '',
     failoverSeconds: 30,
   });
   const fabrics = ['a', 'b'].map((letter, fabric) => ({
     letter,
-    switchId: build.add(SanSwitch, `san-switch-${letter}`, `Switch ${letter.toUpperCase()}`, {
+    switchId: builder.add(SanSwitch, `san-switch-${letter}`, `Switch ${letter.toUpperCase()}`, {
       zoning: 'single-initiator',
     }),
     controllers: [1, 2].map((number) =>
-      build.add(
+      builder.add(
         SanController,
         `san-controller-${number}${letter}`,
         `Controller ${number}, port ${letter.toUpperCase()}`,
@@ -89,10 +98,10 @@ function layFabrics(build: Builder, servers: readonly ElementId[]): { arrayId: E
     fabrics.map(({ letter, switchId, controllers }, fabric) => {
       controllers.forEach((controllerId, port) => {
         const name = `Path ${at + 1}${letter.toUpperCase()}${port + 1}`;
-        build.add(SanPath, `san-path-${at + 1}${letter}${port + 1}`, name, { serverId, switchId, controllerId });
+        builder.add(SanPath, `san-path-${at + 1}${letter}${port + 1}`, name, { serverId, switchId, controllerId });
       });
       const wwn = `21:00:00:24:ff:4a:1${at + 1}:0${fabric + 1}`;
-      return build.add(Initiator, `san-initiator-${at + 1}${letter}`, wwn, { serverId, wwn, switchId });
+      return builder.add(Initiator, `san-initiator-${at + 1}${letter}`, wwn, { serverId, wwn, switchId });
     }),
   );
   return { arrayId, initiatorIds };

@@ -25,22 +25,22 @@ export const drbdCluster = defineWizard({
     replicationSubnet: subnet('Replication subnet', '10.1.1.0/24'),
     ringSubnet: subnet('Cluster subnet', '10.2.1.0/24'),
   }),
-  build: (hands, wanted) => {
+  build: (builder, wanted) => {
     const needsThird = wanted.tieBreaker && wanted.servers === 2;
     const count = wanted.servers + (needsThird ? 1 : 0);
-    ensureNetwork(hands, 'clientSubnet', wanted.clientSubnet, count);
-    ensureNetwork(hands, 'replicationSubnet', wanted.replicationSubnet, count);
-    ensureNetwork(hands, 'ringSubnet', wanted.ringSubnet, count);
-    const all = addServers(hands, count, wanted.hostNames);
-    addClusterOf(hands, all);
+    ensureNetwork(builder, 'clientSubnet', wanted.clientSubnet, count);
+    ensureNetwork(builder, 'replicationSubnet', wanted.replicationSubnet, count);
+    ensureNetwork(builder, 'ringSubnet', wanted.ringSubnet, count);
+    const all = addServers(builder, count, wanted.hostNames);
+    addClusterOf(builder, all);
     const [third] = needsThird ? all.slice(-1) : [];
     const storing = all.filter((id) => id !== third);
     for (let made = 0; made < wanted.resources; made += 1) {
-      const [first, ...others] = storing.map((id) => addDataDisk(hands, id, wanted.size));
-      for (const disk of others) if (first !== undefined) hands.link(first, disk);
-      const resource = hands.newest('drbd-resource');
-      if (third !== undefined) hands.act(resource, `add-tie-breaker-${third}`);
-      hands.act(resource, 'mount');
+      const [first, ...others] = storing.map((id) => addDataDisk(builder, id, wanted.size));
+      for (const disk of others) if (first !== undefined) builder.link(first, disk);
+      const resource = builder.newest('drbd-resource');
+      if (third !== undefined) builder.act(resource, `add-tie-breaker-${third}`);
+      builder.act(resource, 'mount');
     }
   },
 });

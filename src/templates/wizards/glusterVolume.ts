@@ -30,18 +30,18 @@ export const glusterVolume = defineWizard({
     size: diskSize,
     storageSubnet: subnet('Storage subnet', '10.10.1.0/24'),
   }),
-  build: (hands, wanted) => {
-    ensureNetwork(hands, 'storageSubnet', wanted.storageSubnet, BRICKS_OF_A_SET);
-    const servers = addServers(hands, BRICKS_OF_A_SET, wanted.hostNames);
-    hands.drop('gluster-volume');
-    const id = hands.newest('gluster-volume');
+  build: (builder, wanted) => {
+    ensureNetwork(builder, 'storageSubnet', wanted.storageSubnet, BRICKS_OF_A_SET);
+    const servers = addServers(builder, BRICKS_OF_A_SET, wanted.hostNames);
+    builder.drop('gluster-volume');
+    const id = builder.newest('gluster-volume');
     for (let set = 0; set < wanted.sets; set += 1) {
       for (const [at, server] of servers.entries()) {
         const isThirdOfFirst = set === 0 && at === BRICKS_OF_A_SET - 1;
-        const disk = addDataDisk(hands, server, wanted.size);
-        if (isThirdOfFirst && wanted.form === 'add-arbiter') hands.act(id, `add-arbiter-${server}`);
-        else hands.act(disk, `brick-${id}`);
-        if (isThirdOfFirst && wanted.form === 'make-2-plus-1') hands.act(id, wanted.form);
+        const disk = addDataDisk(builder, server, wanted.size);
+        if (isThirdOfFirst && wanted.form === 'add-arbiter') builder.act(id, `add-arbiter-${server}`);
+        else builder.act(disk, `brick-${id}`);
+        if (isThirdOfFirst && wanted.form === 'make-2-plus-1') builder.act(id, wanted.form);
       }
     }
   },

@@ -20,16 +20,16 @@ export const nasClients = defineWizard({
     clientSubnet: subnet('Client subnet', '192.0.2.0/24'),
     storageSubnet: subnet('Storage subnet', '10.10.1.0/24'),
   }),
-  build: (hands, wanted) => {
-    ensureNetwork(hands, 'clientSubnet', wanted.clientSubnet, wanted.servers);
+  build: (builder, wanted) => {
+    ensureNetwork(builder, 'clientSubnet', wanted.clientSubnet, wanted.servers);
     // The filer has an address beside its clients.
-    ensureNetwork(hands, 'storageSubnet', wanted.storageSubnet, wanted.servers + 1);
-    const servers = addServers(hands, wanted.servers, wanted.hostNames);
-    if (wanted.cluster && servers.length > 1) addClusterOf(hands, servers);
-    const filer = hands.drop('filer');
+    ensureNetwork(builder, 'storageSubnet', wanted.storageSubnet, wanted.servers + 1);
+    const servers = addServers(builder, wanted.servers, wanted.hostNames);
+    if (wanted.cluster && servers.length > 1) addClusterOf(builder, servers);
+    const filer = builder.drop('filer');
     for (let count = 0; count < wanted.exports; count += 1) {
-      const share = hands.drop('export', filer);
-      for (const server of servers) hands.move(share, server);
+      const share = builder.drop('export', filer);
+      for (const server of servers) builder.move(share, server);
     }
   },
 });

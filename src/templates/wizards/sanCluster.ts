@@ -17,15 +17,15 @@ export const sanCluster = defineWizard({
     clientSubnet: subnet('Client subnet', '192.0.2.0/24'),
     ringSubnet: subnet('Cluster subnet', '10.2.1.0/24'),
   }),
-  build: (hands, wanted) => {
-    ensureNetwork(hands, 'clientSubnet', wanted.clientSubnet, wanted.servers);
-    ensureNetwork(hands, 'ringSubnet', wanted.ringSubnet, wanted.servers);
-    const servers = addServers(hands, wanted.servers, wanted.hostNames);
-    addClusterOf(hands, servers);
-    const array = hands.drop('san-array');
+  build: (builder, wanted) => {
+    ensureNetwork(builder, 'clientSubnet', wanted.clientSubnet, wanted.servers);
+    ensureNetwork(builder, 'ringSubnet', wanted.ringSubnet, wanted.servers);
+    const servers = addServers(builder, wanted.servers, wanted.hostNames);
+    addClusterOf(builder, servers);
+    const array = builder.drop('san-array');
     for (let count = 0; count < wanted.luns; count += 1) {
-      const lun = hands.drop('lun', array);
-      for (const server of servers) hands.link(server, lun);
+      const lun = builder.drop('lun', array);
+      for (const server of servers) builder.link(server, lun);
     }
   },
 });

@@ -4,7 +4,7 @@ import { bySiblingOrder } from '../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../core/model/element.ts';
 import { fieldValue } from '../../core/model/fieldValue.ts';
 import { countHosts } from '../../core/network/addressAllocation.ts';
-import { BuildError, type Hands } from './hands.ts';
+import { BuildError, type Builder } from '../builder.ts';
 
 /** What the networks are for whose subnets are parameters, and what they are called. */
 const NETWORKS = {
@@ -18,9 +18,9 @@ const NETWORKS = {
  * Makes the network of a parameter with this subnet, unless the design has one of its purpose. Either way it has addresses for
  * so many hosts more.
  */
-export function ensureNetwork(hands: Hands, parameter: keyof typeof NETWORKS, cidr: string, hosts: number): void {
+export function ensureNetwork(builder: Builder, parameter: keyof typeof NETWORKS, cidr: string, hosts: number): void {
   const { purpose, name } = NETWORKS[parameter];
-  const elements = elementsOf(hands);
+  const elements = elementsOf(builder);
   const networks = elements.filter(({ type }) => type === 'network').sort(bySiblingOrder);
   const known = networks.find((network) => fieldValue(network, 'purpose') === purpose);
   if (known) {
@@ -36,50 +36,50 @@ export function ensureNetwork(hands: Hands, parameter: keyof typeof NETWORKS, ci
   const room = countHosts(cidr);
   if (room < hosts)
     throw new BuildError(`${hosts} addresses are needed, and ${cidr} has ${room} for hosts.`, parameter);
-  const id = hands.drop('network');
-  hands.set(id, 'purpose', purpose);
-  hands.set(id, 'cidr', cidr);
-  hands.rename(id, name);
+  const id = builder.drop('network');
+  builder.set(id, 'purpose', purpose);
+  builder.set(id, 'cidr', cidr);
+  builder.rename(id, name);
 }
 
 /** Adds servers; the first of them get these names, of which there may be no more than servers, and the others go on counting. */
-export function addServers(hands: Hands, count: number, names: readonly string[]): readonly ElementId[] {
+export function addServers(builder: Builder, count: number, names: readonly string[]): readonly ElementId[] {
   const surplus = names.slice(count).join(', ');
   if (surplus !== '')
     throw new BuildError(`There is no server for ${surplus}: ${count} of them are wanted.`, 'hostNames');
   return Array.from({ length: count }, (_, at) => {
-    const name = names[at] ?? nextInRow(names, hands);
-    const isTaken = elementsOf(hands).some(
+    const name = names[at] ?? nextInRow(names, builder);
+    const isTaken = elementsOf(builder).some(
       (element) => String(fieldValue(element, 'hostName')).toLowerCase() === name?.toLowerCase(),
     );
     if (isTaken) throw new BuildError(`There is a server called ${name} already; choose another name.`, 'hostNames');
-    const id = hands.drop('server');
-    if (name !== undefined) hands.set(id, 'hostName', name);
+    const id = builder.drop('server');
+    if (name !== undefined) builder.set(id, 'hostName', name);
     return id;
   });
 }
 
 /** After web1 and web2 comes web3; names without a number are no row. */
-function nextInRow(names: readonly string[], hands: Hands): string | undefined {
+function nextInRow(names: readonly string[], builder: Builder): string | undefined {
   const last = names.at(-1) ?? '';
-  const taken = new Set(elementsOf(hands).map((element) => String(fieldValue(element, 'hostName')).toLowerCase()));
+  const taken = new Set(elementsOf(builder).map((element) => String(fieldValue(element, 'hostName')).toLowerCase()));
   return /^[^.]*\d(\.|$)/.test(last) ? nextText(last, (name) => !taken.has(name.toLowerCase())) : undefined;
 }
 
 /** Adds a data disk of this size, in bytes, to a server. */
-export function addDataDisk(hands: Hands, serverId: ElementId, size: number): ElementId {
-  const id = hands.drop('disk-data', serverId);
-  hands.set(id, 'size', size);
+export function addDataDisk(builder: Builder, serverId: ElementId, size: number): ElementId {
+  const id = builder.drop('disk-data', serverId);
+  builder.set(id, 'size', size);
   return id;
 }
 
 /** Puts servers into a new cluster; gives it. */
-export function addClusterOf(hands: Hands, serverIds: readonly ElementId[]): ElementId {
-  const id = hands.drop('cluster');
-  for (const serverId of serverIds) hands.move(serverId, id);
+export function addClusterOf(builder: Builder, serverIds: readonly ElementId[]): ElementId {
+  const id = builder.drop('cluster');
+  for (const serverId of serverIds) builder.move(serverId, id);
   return id;
 }
 
-function elementsOf({ design }: Hands): readonly ElementBase[] {
+function elementsOf({ design }: Builder): readonly ElementBase[] {
   return Object.values(design.elements);
 }

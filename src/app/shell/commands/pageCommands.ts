@@ -1,4 +1,4 @@
-import type { TemplateInfo } from '../../../kinds/contract/kind.ts';
+import type { TemplateInfo } from '../../../templates/template.ts';
 import { templateList } from '../../../templates/basic/info.ts';
 import { productionExampleList } from '../../../templates/production/info.ts';
 import type { Command } from '../../commands/command.ts';

@@ -4,7 +4,7 @@ import type { Design } from '../../../core/model/design.ts';
 import { placementOf, type ScenarioEvent } from '../../../core/model/simulationState.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
 import { engine } from '../../../engine/engine.ts';
-import { createBuilder } from '../../../templates/builder.ts';
+import { emptyBuilder } from '../../../../tests/support/builder.ts';
 import { FenceDevice, QuorumDevice, type Cluster } from '../model/elements.ts';
 import { clusterState } from './facts.ts';
 
@@ -16,7 +16,7 @@ const HOSTS = ['alice', 'bob', 'charlie', 'dora', 'eve'];
 
 /** Servers on one ring without fencing, so that every partition goes on as far as its votes carry it. */
 function ringOf(count: number, cluster: Partial<Cluster>, deviceOn?: 'ffsplit' | 'lms'): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const ring = build.network('ring', '10.2.1.0/24', 'cluster');
   const serverIds = HOSTS.slice(0, count).map((host, at) => build.server(host, { [ring]: `10.2.1.${31 + at}` }));
   const clusterId = build.cluster({ clusterName: 'kolab', serverIds, ringNetworkIds: [ring], fenceIps: [] });
@@ -151,7 +151,7 @@ const told = ({ simulation }: Analysis): string => simulation.steps.map(({ text 
 const imapOn = ({ simulation }: Analysis): string => placementOf(simulation, 'p_imap').startedOn.join(' ');
 
 function withDevice(design: Design, id: string, fields: Partial<FenceDevice>): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const base = { clusterId: 'cluster-kolab', targetIds: ['server-alice'], ip: '10.3.1.40', delay: 0 };
   build.add(FenceDevice, id, id, { ...base, agent: 'fence_apc_snmp', ...fields });
   return putElements(design, build.elements);

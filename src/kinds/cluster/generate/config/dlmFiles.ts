@@ -20,7 +20,7 @@ export function dlmFiles(plan: ClusterPlan): readonly ConfigFragment[] {
   if (!locksOverSctp(plan)) return [];
   const elementIds = [plan.cluster.id, ...plan.cluster.ringNetworkIds];
   return plan.members.flatMap(({ member: { serverId: hostId } }) => [
-    { hostId, path: 'etc/dlm/dlm.conf', place: 0, exclusive: true, lines: linesOf('protocol=sctp', ...elementIds) },
-    { hostId, path: 'etc/modules-load.d/dlm.conf', place: 0, exclusive: true, lines: linesOf('sctp', ...elementIds) },
+    { hostId, path: 'etc/dlm/dlm.conf', exclusive: true, lines: linesOf('protocol=sctp', ...elementIds) },
+    { hostId, path: 'etc/modules-load.d/dlm.conf', exclusive: true, lines: linesOf('sctp', ...elementIds) },
   ]);
 }

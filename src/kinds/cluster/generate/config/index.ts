@@ -26,7 +26,7 @@ function reactorFiles(plan: ClusterPlan): readonly ConfigFragment[] {
     ...lists.flatMap((list) => {
       const lines = promoterToml(list, plan.cluster, plan.hostOf);
       const path = `etc/drbd-reactor.d/${drbdNameOf(list.data)}.toml`;
-      return list.serverIds.map((hostId) => ({ hostId, path, place: 0, lines, exclusive: true }));
+      return list.serverIds.map((hostId) => ({ hostId, path, lines, exclusive: true }));
     }),
     ...plan.members.flatMap(({ member }) => dropIns(member.serverId, lists)),
   ];
@@ -50,7 +50,6 @@ function dropIns(hostId: string, lists: readonly StartList[]): readonly ConfigFr
   return [...owners].map(([unit, elementIds]) => ({
     hostId,
     path: `etc/systemd/system/${unit}.d/drbd-reactor.conf`,
-    place: 0,
     lines: linesOf(RESTART, ...elementIds),
     exclusive: true,
   }));
@@ -86,5 +85,5 @@ function pacemakerFiles(plan: ClusterPlan, folder: string, context: ViewContext)
 }
 
 function file(path: string, lines: readonly ConfigLine[]): ConfigFragment {
-  return { path, place: 0, lines, exclusive: true };
+  return { path, lines, exclusive: true };
 }

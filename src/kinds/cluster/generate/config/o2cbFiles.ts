@@ -38,8 +38,8 @@ export function o2cbFiles(plan: ClusterPlan, index: DesignIndex): readonly Confi
   // Debian and Ubuntu keep what services read at their start in another folder than SUSE.
   const start = index.design.targetOs.startsWith('sles') ? 'etc/sysconfig/o2cb' : 'etc/default/o2cb';
   return members.flatMap(({ serverId: hostId }) => [
-    { hostId, path: 'etc/ocfs2/cluster.conf', place: 0, exclusive: true, lines },
-    { hostId, path: start, place: 0, exclusive: true, lines: linesOf(startLines(name), cluster.id) },
+    { hostId, path: 'etc/ocfs2/cluster.conf', exclusive: true, lines },
+    { hostId, path: start, exclusive: true, lines: linesOf(startLines(name), cluster.id) },
   ]);
 }
 

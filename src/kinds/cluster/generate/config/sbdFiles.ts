@@ -51,5 +51,5 @@ function startTime({ device, disks, timings }: SbdPlan): readonly ConfigFragment
 }
 
 function file(path: string, lines: readonly ConfigLine[]): ConfigFragment {
-  return { path, place: 0, lines, exclusive: true };
+  return { path, lines, exclusive: true };
 }

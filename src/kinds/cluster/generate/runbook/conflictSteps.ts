@@ -29,7 +29,7 @@ export function conflictSteps(plan: ClusterPlan, index: DesignIndex): readonly R
     {
       ...common,
       phase: 'preflight',
-      place: 5,
+      stage: 'other-cluster',
       title: `See that no cluster but ${name} is here`,
       done: `is_ours ${CONF}`,
       run: `${READERS}
@@ -49,7 +49,7 @@ others=$(resources_in | ${ours.length === 0 ? 'cat' : `grep -vxF ${ours.map((id)
     {
       ...common,
       phase: 'files',
-      place: -10,
+      stage: 'stop-default-cluster',
       title: 'Stop the cluster without resources that the packages come with',
       done: `${READERS}
 ! pgrep -x corosync || ${isOurs}`,

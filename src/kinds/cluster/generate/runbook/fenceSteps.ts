@@ -18,14 +18,14 @@ export function fenceSteps(plan: ClusterPlan, index: DesignIndex): readonly Runb
   return [
     {
       phase: 'fencing',
-      place: 0,
+      stage: 'nodes-online',
       title: `See that all members of ${plan.name} are there`,
       hostIds: hosts.map(({ id }) => id),
       run: awaitMembers(hosts, BOOT),
       elementIds: [plan.cluster.id],
     },
     ...answerSteps('fencing', plan, hosts),
-    ...fenceTests(plan, index).map((test, at) => fenceStep(plan, test, 40 + at, hosts)),
+    ...fenceTests(plan, index).map((test, at) => fenceStep(plan, test, at, hosts)),
   ];
 }
 
@@ -38,7 +38,7 @@ export function answerSteps(
   const asked = fences.filter(({ device }) => !NEEDS_TARGET.has(device.agent) && !isDiskless(device));
   return (cluster.fencing === 'off' ? [] : asked).map(({ id, device, avoids }) => ({
     phase,
-    place: 20,
+    stage: 'fence-status',
     title: `Ask ${id} whether it could fence`,
     hostIds: hosts.flatMap(({ id: hostId, host }) => (host === avoids ? [] : [hostId])),
     run: `wait_for 90 'stonith_admin --query ${id} --timeout 60' 'fence device ${id} to answer' ||
@@ -50,7 +50,7 @@ export function answerSteps(
 function fenceStep(
   plan: ClusterPlan,
   { target, by, after }: FenceTest,
-  place: number,
+  rank: number,
   hosts: readonly ClusterHost[],
 ): RunbookStep {
   const mark = `"$STATE/$DESIGN/fenced-${target.host}"`;
@@ -59,7 +59,8 @@ function fenceStep(
   const gone = quoteShell(`! crm_node --list | grep -q ' ${target.host} member'`);
   return {
     phase: 'fencing',
-    place,
+    stage: 'fence-tests',
+    rank,
     title: `Let ${by.host} fence ${target.host}`,
     hostIds: [by.id],
     // A device that was changed since has proved nothing.

@@ -1,3 +1,4 @@
+import { byStepOrder } from '../../../../bundle/runbook/order.ts';
 import { describe, expect, test } from 'vitest';
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
@@ -7,7 +8,7 @@ import type { Phase } from '../../../../bundle/runbook/phases.ts';
 import { putElements } from '../../../../core/edits/edit.ts';
 import type { Design, TargetOs } from '../../../../core/model/design.ts';
 import { engine } from '../../../../engine/engine.ts';
-import { createBuilder } from '../../../../templates/builder.ts';
+import { emptyBuilder } from '../../../../../tests/support/builder.ts';
 import { QuorumDevice } from '../../model/elements.ts';
 import { deploy } from './index.ts';
 
@@ -20,7 +21,7 @@ function deployed(design: Design): Deployment {
 function stepsOf(design: Design, phase: Phase): readonly RunbookStep[] {
   return deployed(design)
     .steps.filter((step) => step.phase === phase)
-    .toSorted((a, b) => a.place - b.place);
+    .toSorted(byStepOrder);
 }
 
 /** What the last step of a script looks at or does that does not only remember. */
@@ -29,7 +30,7 @@ const lastOf = (design: Design, phase: Phase): RunbookStep | undefined =>
 
 /** The pair with a quorum device on a third server in its client network. */
 function withQuorumDevice(): Design {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const quorum = build.server('quorum', { 'network-client': '192.0.2.40' });
   build.add(QuorumDevice, 'quorum-device', 'qdevice', {
     clusterId: 'cluster-kolab',

@@ -10,7 +10,7 @@ import type {
 } from '../../../../bundle/runbook/deployment.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
-import { filesystemStateKey, FORMAT_PLACE, formatStep } from '../../../common/index.ts';
+import { filesystemStateKey, formatStep } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { QuorumDevice } from '../../model/elements.ts';
 import { fenceAddress } from '../../model/fenceAddress.ts';
@@ -95,7 +95,7 @@ function filesystemSteps({ plan, folder }: PlacedPlan, context: ViewContext): re
     return [
       formatStep({
         phase: isShared ? 'resources' : 'shared-storage',
-        place: FORMAT_PLACE,
+        stage: 'filesystem',
         hostIds: [home],
         type: fsType,
         device,
@@ -126,7 +126,7 @@ function reachabilitySteps(plan: ClusterPlan, index: DesignIndex): readonly Runb
     return [
       {
         phase: 'preflight',
-        place: 6,
+        stage: 'fence-reachable',
         title: `See that ${id} at ${address} is in reach`,
         hostIds: hosts.flatMap(({ id: hostId, host }) => (host === avoids ? [] : [hostId])),
         run: `need_reach ${quoteShell(address)}`,
@@ -179,7 +179,7 @@ Kept: the files below \`/etc/drbd-reactor.d\`, and all data.`
 
 Kept: all data. To start it again instead of the last step: enable and start the same services, then
 \`crm_attribute --type crm_config --name stop-all-resources --delete\`.`;
-  return { page: 'teardown', place: 10, lines: linesOf(text, plan.cluster.id) };
+  return { page: 'teardown', topic: 'cluster', lines: linesOf(text, plan.cluster.id) };
 }
 
 /** What the manager runs where, and whether the members hear each other. */

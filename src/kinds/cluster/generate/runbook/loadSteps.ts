@@ -50,7 +50,7 @@ export function loadSteps({ plan, folder }: PlacedPlan, context: ViewContext): r
   return [
     {
       phase: 'cluster',
-      place: 60,
+      stage: 'load-cib',
       title: 'Load the configuration, with the cluster in maintenance',
       hostIds: hosts.slice(-1).map(({ id }) => id),
       done: `sha256sum <${source} | cmp -s - ${mark} && cibadmin --query --scope crm_config`,

@@ -22,7 +22,7 @@ export function lockSteps(plan: ClusterPlan, index: DesignIndex): readonly Runbo
           {
             ...common,
             phase: 'packages' as const,
-            place: 50,
+            stage: 'sctp' as const,
             title: 'Install SCTP for the lock manager',
             done: 'modinfo sctp && ! grep -s "^blacklist" /etc/modprobe.d/sctp-blacklist.conf',
             run: `modinfo sctp >/dev/null 2>&1 || dnf install -y "kernel-modules-extra-$(uname -r)" || fail '${hint}'
@@ -33,7 +33,7 @@ export function lockSteps(plan: ClusterPlan, index: DesignIndex): readonly Runbo
     {
       ...common,
       phase: 'cluster',
-      place: 15,
+      stage: 'sctp',
       title: 'Load SCTP for the lock manager',
       done: '[ -e /proc/net/sctp ]',
       run: `modprobe sctp || fail '${hint}'`,
@@ -42,7 +42,7 @@ export function lockSteps(plan: ClusterPlan, index: DesignIndex): readonly Runbo
     {
       ...common,
       phase: 'verify',
-      place: 27,
+      stage: 'sctp',
       title: 'See that the lock manager speaks SCTP',
       run: 'dlm_tool status',
       // As the kernel has it: 0 is TCP, 1 is SCTP.

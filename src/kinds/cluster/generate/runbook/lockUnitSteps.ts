@@ -23,13 +23,13 @@ export function lockUnitSteps(plan: ClusterPlan, index: DesignIndex): readonly R
   return [
     ...units.flatMap((unit) => [
       // Straight after the installation, so that no reboot between two scripts starts it.
-      disableStep({ ...scope, unit }, { phase: 'packages', place: 0 }),
+      disableStep({ ...scope, unit }, { phase: 'packages', stage: 'disable-lock-daemons' }),
       verifyDisabledStep({ ...scope, unit }),
     ]),
     {
       ...scope,
       phase: 'files',
-      place: 51,
+      stage: 'stop-services',
       title: 'Stop unused lock daemons that systemd has started',
       run: units.map(stopUnused).join('\n'),
     },

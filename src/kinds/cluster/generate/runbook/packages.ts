@@ -103,7 +103,7 @@ export function repositorySteps(plan: ClusterPlan, index: DesignIndex): readonly
   return [
     {
       phase: 'packages',
-      place: -20,
+      stage: 'ha-repositories',
       title: 'Switch on the repositories of the High Availability and Resilient Storage add-ons',
       hostIds: [...hostIds, ...(device ? [device.serverId] : [])],
       done: 'rpm -q pacemaker corosync || dnf -q list --available pacemaker',

@@ -14,7 +14,7 @@ export function reactorSteps(plan: ClusterPlan, index: DesignIndex): readonly Ru
     {
       ...common,
       phase: 'cluster',
-      place: 20,
+      stage: 'drbd-reactor',
       title: 'Start drbd-reactor, now and at boot',
       done: isEnabledCheck('drbd-reactor'),
       run: 'systemctl enable --now drbd-reactor',
@@ -23,7 +23,7 @@ export function reactorSteps(plan: ClusterPlan, index: DesignIndex): readonly Ru
     ...votingSteps(plan),
     ...startLists(plan.units).map(({ data, serverIds }) => ({
       phase: 'verify' as const,
-      place: 25,
+      stage: 'cluster-idle' as const,
       title: `See that drbd-reactor runs what goes with ${drbdNameOf(data)} on one server`,
       hostIds: serverIds,
       run: `drbd-reactorctl status ${drbdNameOf(data)} || true`,
@@ -50,7 +50,7 @@ function votingSteps(plan: ClusterPlan): readonly RunbookStep[] {
     return [
       {
         phase: 'cluster',
-        place: 21,
+        stage: 'drbd-tiebreaker',
         title: `Bring ${name} up at boot where it only votes`,
         hostIds,
         done: isEnabledCheck(target),

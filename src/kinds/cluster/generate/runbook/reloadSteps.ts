@@ -31,7 +31,7 @@ export function reloadSteps(plan: ClusterPlan, index: DesignIndex): readonly Run
   return [
     {
       phase: 'cluster',
-      place: 25,
+      stage: 'corosync-reload',
       title: `Let Corosync take over what has changed in ${FILE}`,
       hostIds,
       done: `cmp -s ${FILE} ${USED}`,
@@ -53,7 +53,7 @@ cp ${FILE} ${USED}`,
       : [
           {
             phase: 'cluster' as const,
-            place: 26,
+            stage: 'stop-qdevice' as const,
             title: 'Stop corosync-qdevice, of which the design has none',
             hostIds,
             done: '! systemctl is-enabled --quiet corosync-qdevice && ! systemctl is-active --quiet corosync-qdevice',

@@ -37,7 +37,7 @@ export function resourceSteps(plan: ClusterPlan, context: ViewContext): readonly
   return [
     {
       ...common,
-      place: 10,
+      stage: 'end-maintenance' as const,
       title: 'End the maintenance: the cluster starts what it manages',
       done: '[ "$(crm_attribute --type crm_config --name maintenance-mode --query --quiet --default false)" = false ]',
       run: `${awaitMembers(hosts, 300)}
@@ -47,7 +47,7 @@ ${SETTLE_COMMAND}`,
     },
     ...held.map((unit) => ({
       ...atTheEnd,
-      place: 70,
+      stage: 'cluster-volume-group' as const,
       title: `Let the cluster activate the volume group of ${unit}`,
       done: `! crm_resource --resource ${unit}-clone --meta --get-parameter target-role | grep -x Stopped >/dev/null`,
       run: `crm_resource --resource ${unit}-clone --meta --delete-parameter target-role`,
@@ -55,7 +55,7 @@ ${SETTLE_COMMAND}`,
     })),
     {
       ...atTheEnd,
-      place: 90,
+      stage: 'resources-running' as const,
       title: 'See that everything runs',
       run: [SETTLE_COMMAND, 'crm_mon -1', ...places].join('\n'),
       elementIds: [...elementIds, ...new Set(resources.flatMap((resource) => resource.elementIds))],

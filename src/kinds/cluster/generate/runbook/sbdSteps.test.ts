@@ -1,3 +1,4 @@
+import { byStepOrder } from '../../../../bundle/runbook/order.ts';
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { sbdDisklessDesign, sbdOnLunDesign } from '../../../../../tests/support/fencingDesigns.ts';
@@ -27,9 +28,10 @@ test('no disk is prepared anew below an SBD that runs', () => {
 test('SBD runs before a configuration is loaded that counts on it, and is looked at in the end', () => {
   for (const design of [sbdOnLunDesign(), sbdDisklessDesign()]) {
     const seen = stepsOf(design).filter(({ title }) => title === 'See that SBD runs');
-    expect(seen.map(({ phase, place }) => [phase, place])).toEqual([
-      ['cluster', 45],
-      ['verify', 15],
+    expect(seen.map(({ phase, stage }) => [phase, stage])).toEqual([
+      ['cluster', 'sbd-running'],
+      ['verify', 'sbd-running'],
     ]);
+    expect(byStepOrder(seen[0]!, { phase: 'cluster', stage: 'load-cib' })).toBeLessThan(0);
   }
 });

@@ -14,7 +14,7 @@ export function sbdSteps({ plan, folder }: PlacedPlan, index: DesignIndex): read
   return [
     {
       phase: 'storage',
-      place: 0,
+      stage: 'watchdog',
       title: 'See that there is a watchdog for SBD',
       hostIds,
       run: `[ -c ${watchdog} ] || fail '${sbd.watchdogDevice} is not there: load the driver of the watchdog, at boot as well'`,
@@ -24,7 +24,7 @@ export function sbdSteps({ plan, folder }: PlacedPlan, index: DesignIndex): read
       const isReady = `sbd -d ${quoteShell(disk)} dump 2>/dev/null | grep '^Timeout (msgwait) *: ${sbd.timings.wait}$' >/dev/null`;
       return {
         phase: 'shared-storage',
-        place: 40,
+        stage: 'sbd-disks',
         title: `Prepare ${disk} for SBD`,
         hostIds: hostIds.slice(0, 1),
         done: isReady,
@@ -38,7 +38,7 @@ CONFIRM=sbd${at + 1} "$BUNDLE/${folder}/sbd-disks.sh"`,
     }),
     {
       phase: 'cluster',
-      place: 15,
+      stage: 'sbd-unit',
       title: 'Let SBD start with Corosync',
       hostIds,
       done: 'systemctl is-enabled --quiet sbd',
@@ -49,7 +49,7 @@ CONFIRM=sbd${at + 1} "$BUNDLE/${folder}/sbd-disks.sh"`,
     // Pacemaker stops on every member when its configuration counts on a watchdog that SBD does not feed.
     ...(['cluster', 'verify'] as const).map((phase): RunbookStep => ({
       phase,
-      place: phase === 'cluster' ? 45 : 15,
+      stage: 'sbd-running',
       title: 'See that SBD runs',
       hostIds,
       run: `wait_for 60 'systemctl is-active sbd' 'SBD to start' || fail ${quoteShell(restart(plan.name, 'SBD does not run (journalctl -u sbd); it starts with Corosync only'))}`,

@@ -22,7 +22,7 @@ export function serviceSteps(plan: ClusterPlan, context: ViewContext): readonly 
   return [
     ...held.map(({ id, service, owner, hostIds }): RunbookStep => ({
       phase: 'clients',
-      place: 84,
+      stage: 'service-ready',
       title: `Tell the cluster that ${id} finds its data here`,
       hostIds,
       run: `owner=$(numbers_of ${owner}) || fail 'there is no user ${owner}: its package is not installed'
@@ -31,7 +31,7 @@ crm_attribute --node "$HOST" --name ${attributeOf(id)} --update "$owner"`,
     })),
     {
       phase: 'clients',
-      place: 85,
+      stage: 'release-services',
       title: 'Let the cluster start the services',
       hostIds: last,
       wants: SAME_SETTINGS,
@@ -46,7 +46,7 @@ crm_attribute --node "$HOST" --name ${attributeOf(id)} --update "$owner"`,
     },
     {
       phase: 'clients',
-      place: 90,
+      stage: 'services-running',
       title: 'See that the services run',
       hostIds: last,
       run: [SETTLE_COMMAND, 'crm_mon -1', ...places].join('\n'),

@@ -20,7 +20,7 @@ export function startSteps({ plan, folder }: PlacedPlan, index: DesignIndex): re
     {
       ...common,
       phase: 'cluster',
-      place: 20,
+      stage: 'corosync',
       title: 'Start Corosync, now and at boot',
       done: isEnabledCheck('corosync'),
       run: 'systemctl enable --now corosync',
@@ -32,7 +32,7 @@ corosync-cmapctl -g totem.cluster_name | grep ' = ${name}$' >/dev/null`,
     {
       ...common,
       phase: 'cluster',
-      place: 40,
+      stage: 'pacemaker',
       title: 'Start Pacemaker, now and at boot',
       done: isEnabledCheck('pacemaker'),
       run: `if [ ! -e ${completionMarker('cluster')} ] && grep -qs '<primitive' /var/lib/pacemaker/cib/cib.xml; then
@@ -54,7 +54,7 @@ function keyStep(
   return {
     ...common,
     phase: 'cluster',
-    place: 0,
+    stage: 'authkeys',
     title: `Put the key into ${file}`,
     done: `cmp -s "$SECRETS/${secret}" ${file}`,
     run: `mkdir -p ${file.replace(/\/[^/]+$/, '')}

@@ -18,7 +18,7 @@ export function verifySteps(plan: ClusterPlan, context: ViewContext): readonly R
   return [
     {
       ...common,
-      place: 0,
+      stage: 'quorum' as const,
       title: `See that ${plan.name} has quorum with all ${votes} votes`,
       run: `corosync-quorumtool -s || true
 {
@@ -31,7 +31,7 @@ export function verifySteps(plan: ClusterPlan, context: ViewContext): readonly R
     },
     {
       ...common,
-      place: 5,
+      stage: 'corosync-links' as const,
       title: 'See that all rings work',
       run: `rings=$(corosync-cfgtool -s)
 say "$rings"
@@ -42,7 +42,7 @@ say "$rings"
     ...answerSteps('verify', plan, hosts),
     {
       ...common,
-      place: 25,
+      stage: 'cluster-idle' as const,
       title: 'See that the cluster is at rest, and that nothing has failed or waits to be fenced',
       run: `crm_mon -1
 stonith_admin --history '*' || true
@@ -58,7 +58,7 @@ seen=$(crm_mon -1 --output-as=xml)
       : [
           {
             ...common,
-            place: 26,
+            stage: 'resources-running' as const,
             title: 'See that everything that the cluster manages runs',
             run: ['crm_resource --list || true', ...placedLines(plan, resources, hosts, context)].join('\n'),
             elementIds: resources.flatMap(({ elementIds }) => elementIds),

@@ -8,7 +8,7 @@ import { isClusterMount, isFloating } from '../../model/dataMount.ts';
 import { Mount } from '../../model/elements/index.ts';
 
 /** Where lines stand in etc/fstab: disks of the server itself before what lies on them. */
-export const FSTAB_PLACE = { local: 10, mounts: 20 } as const;
+export const FSTAB_ORDER = { local: 10, mounts: 20 } as const;
 
 /** True if the server mounts it by itself at boot; the cluster manager mounts the others (Clusters from Scratch). */
 export function isFixed(mount: Mount, index: DesignIndex): boolean {

@@ -7,7 +7,7 @@ import { Address, Network, Server } from '../../model/elements/index.ts';
 import { canonicalAddress } from './canonicalAddress.ts';
 
 /** Where lines stand in etc/hosts: the loopback, then servers, then what else has a name. */
-export const HOSTS_PLACE = { loopback: 0, servers: 10, others: 20 } as const;
+export const HOSTS_ORDER = { loopback: 0, servers: 10, others: 20 } as const;
 
 /** The loopback lines that every hosts(5) file starts with. */
 export const LOOPBACK_LINES: readonly ConfigLine[] = linesOf(

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { putElements } from '../../../../core/edits/edit.ts';
 import type { ElementBase } from '../../../../core/model/element.ts';
 import { engine } from '../../../../engine/engine.ts';
-import { createBuilder, type Builder } from '../../../../templates/builder.ts';
+import { type Builder } from '../../../../templates/builder.ts';
+import { emptyBuilder } from '../../../../../tests/support/builder.ts';
 import { configs } from './index.ts';
 
 function design(build: Builder) {
@@ -17,7 +18,7 @@ function textOf(build: Builder, path: string, hostId: string): string {
 }
 
 test('a host name stands for the address of the clients, the others are named after their network', () => {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const ring = build.network('ring', '10.2.1.0/24', 'cluster');
   const client = build.network('client', '192.0.2.0/24', 'client');
   const odd = build.network('two words', '10.3.1.0/24', 'storage');
@@ -30,7 +31,7 @@ test('a host name stands for the address of the clients, the others are named af
 });
 
 test('a fixed mount is in fstab, one that moves is not', () => {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const [alice, bob] = [build.server('alice', {}), build.server('bob', {})];
   const disk = build.filesystem(build.dataDisk(alice, '/dev/vg0/data'), 'ext4');
   build.mount('/srv/my data', disk, [alice]);
@@ -40,7 +41,7 @@ test('a fixed mount is in fstab, one that moves is not', () => {
 });
 
 test('what a cluster manager activates first is not mounted at boot', () => {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const [alice, bob] = [build.server('alice', {}), build.server('bob', {})];
   const disks = [alice, bob].map((id) => [id, build.dataDisk(id, '/dev/vg0/data')] as const);
   const volume = build.drbd({ resourceName: 'r0', minor: 0, port: 7788, networkIds: [], replicas: disks });
@@ -49,7 +50,7 @@ test('what a cluster manager activates first is not mounted at boot', () => {
 });
 
 test('services over a fixed mount wait for it on every server that may run them', () => {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const [alice, bob] = [build.server('alice', {}), build.server('bob', {})];
   for (const id of [alice, bob]) {
     build.mount('/srv/mail', build.filesystem(build.dataDisk(id, '/dev/vg0/mail'), 'xfs'), [id]);
@@ -65,7 +66,7 @@ test.each<[string, Record<string, unknown>]>([
   ['a host name with a line end', { hostName: 'alice\n10.0.0.1 bank' }],
   ['an empty host name', { hostName: '' }],
 ])('%s is refused', (_what, fields) => {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const client = build.network('client', '192.0.2.0/24', 'client');
   build.server('alice', { [client]: '192.0.2.31' });
   const elements = build.elements.map((element): ElementBase =>
@@ -76,7 +77,7 @@ test.each<[string, Record<string, unknown>]>([
 });
 
 test('a mount without a source is refused', () => {
-  const build = createBuilder();
+  const build = emptyBuilder();
   const alice = build.server('alice', {});
   build.mount('/srv/data', build.dataDisk(alice, '/dev/vg0/data'), [alice]);
   expect(() => configs(engine.analyze(design(build)).view)).toThrow('/srv/data has no source');

@@ -7,8 +7,8 @@ import type { ViewContext } from '../../../contract/kind.ts';
 import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
 import { Address, Server, Service } from '../../model/elements/index.ts';
 import { daemonUnit } from '../../model/serviceUnits.ts';
-import { FSTAB_PLACE, fstabLines, isFixed } from './fstabLines.ts';
-import { HOSTS_PLACE, hostsLines, LOOPBACK_LINES } from './hostsLines.ts';
+import { FSTAB_ORDER, fstabLines, isFixed } from './fstabLines.ts';
+import { HOSTS_ORDER, hostsLines, LOOPBACK_LINES } from './hostsLines.ts';
 import { lvmGlobals } from './lvmLocalConf.ts';
 
 /** Files that every server has: its names and addresses, its fixed mounts, and what keeps services waiting for them. */
@@ -17,10 +17,10 @@ export function configs({ index, paths }: ViewContext): readonly ConfigFragment[
   const known = hostsLines(index);
   return [
     ...servers.flatMap(({ id: hostId }): ConfigFragment[] => [
-      { hostId, path: 'etc/hosts', place: HOSTS_PLACE.loopback, lines: LOOPBACK_LINES },
-      { hostId, path: 'etc/hosts', place: HOSTS_PLACE.servers, lines: known },
-      ...whenFilled({ hostId, path: 'addresses', place: 0, lines: addressLines(hostId, index) }),
-      ...whenFilled({ hostId, path: 'etc/fstab', place: FSTAB_PLACE.mounts, lines: fstabLines(hostId, index, paths) }),
+      { hostId, path: 'etc/hosts', order: HOSTS_ORDER.loopback, lines: LOOPBACK_LINES },
+      { hostId, path: 'etc/hosts', order: HOSTS_ORDER.servers, lines: known },
+      ...whenFilled({ hostId, path: 'addresses', lines: addressLines(hostId, index) }),
+      ...whenFilled({ hostId, path: 'etc/fstab', order: FSTAB_ORDER.mounts, lines: fstabLines(hostId, index, paths) }),
     ]),
     ...lvmGlobals(paths),
     ...serviceDropIns(index),
@@ -52,7 +52,7 @@ function serviceDropIns(index: DesignIndex): readonly ConfigFragment[] {
       if (!line) continue;
       const key = `${hostId} ${path}`;
       const before = files.get(key)?.lines ?? [{ text: '[Unit]', elementIds: [service.id] }];
-      files.set(key, { hostId, path, place: 0, exclusive: true, lines: [...before, line] });
+      files.set(key, { hostId, path, exclusive: true, lines: [...before, line] });
     }
   }
   return [...files.values()];

@@ -11,7 +11,7 @@ import { groupedStorage, volumeGroupUse } from '../../model/volumeGroups.ts';
 export const LVM_FILE = 'etc/lvm/lvmlocal.conf';
 
 /** Where sections stand in the file: what all groups need before what one kind of storage needs. */
-export const LVM_PLACE = { global: 0, devices: 10 } as const;
+export const LVM_ORDER = { global: 0, devices: 10 } as const;
 
 /**
  * What LVM has to know on every server that may use a volume group of the design. A group that one server owns at a time
@@ -35,7 +35,7 @@ export function lvmGlobals(paths: PathContext): readonly ConfigFragment[] {
       ...(shared.length > 0 ? linesOf('    use_lvmlockd = 1', ...idsOf(shared)) : []),
       ...linesOf('}', ...idsOf(owned), ...idsOf(shared)),
     ];
-    return [{ hostId, path: LVM_FILE, place: LVM_PLACE.global, lines }];
+    return [{ hostId, path: LVM_FILE, order: LVM_ORDER.global, lines }];
   });
 }
 

@@ -11,7 +11,7 @@ export function isDisabled(unit: string): string {
 }
 
 /** Disables the unit at boot. It does not stop the unit, so it is safe on a cluster in production. */
-export function disableStep({ unit, ...scope }: ClusterUnit, at: Pick<RunbookStep, 'phase' | 'place'>): RunbookStep {
+export function disableStep({ unit, ...scope }: ClusterUnit, at: Pick<RunbookStep, 'phase' | 'stage'>): RunbookStep {
   return {
     ...scope,
     ...at,
@@ -27,7 +27,7 @@ export function verifyDisabledStep({ unit, ...scope }: ClusterUnit): RunbookStep
   return {
     ...scope,
     phase: 'verify',
-    place: 30,
+    stage: 'units-disabled',
     title: `See that only the cluster starts ${unit}`,
     run: `${isDisabled(unit)} ||
   fail '${unit} is enabled, so systemd starts it at boot outside the cluster: run systemctl disable ${unit} (without --now)'`,

@@ -69,7 +69,7 @@ export function cyrusSteps(index: DesignIndex): readonly RunbookStep[] {
     {
       ...scope,
       phase: 'files',
-      place: 45,
+      stage: 'cyrus-services',
       title: 'Disable the Cyrus services that are not installed',
       run: `${missingPrograms(queries)}
 if [ -z "$missing" ]; then
@@ -87,7 +87,7 @@ fi`,
     {
       ...scope,
       phase: 'verify',
-      place: 30,
+      stage: 'cyrus-services',
       title: 'Check that every enabled Cyrus service is installed',
       run: `${missingPrograms(queries)}
 [ -z "$missing" ] ||

@@ -22,24 +22,36 @@ export function dataSteps(context: ViewContext): readonly RunbookStep[] {
     const byHand = at.mountedBy === 'hand';
     return [
       ...(at.service.role === 'ldap'
-        ? [{ ...common, phase: 'files' as const, place: 45, ...instancePart(words) }]
+        ? [{ ...common, phase: 'files' as const, stage: 'service-instance' as const, ...instancePart(words) }]
         : []),
-      { ...common, phase: 'files', place: 60, ...linkPart(words, at.isHome) },
+      { ...common, phase: 'files', stage: 'link-data', ...linkPart(words, at.isHome) },
       ...(at.isHome
         ? [
             byHand
-              ? { ...common, phase: 'shared-storage' as const, place: 56, ...copyByHand(at, words, context) }
-              : { ...common, phase: 'clients' as const, place: 60, ...copyMounted(words) },
+              ? {
+                  ...common,
+                  phase: 'shared-storage' as const,
+                  stage: 'copy-data' as const,
+                  ...copyByHand(at, words, context),
+                }
+              : { ...common, phase: 'clients' as const, stage: 'copy-data' as const, ...copyMounted(words) },
           ]
         : []),
       ...(at.mountedBy === 'host'
         ? []
-        : [{ ...common, phase: 'cluster' as const, place: 15, ...lookPart(words, 'lead_to') }]),
+        : [{ ...common, phase: 'cluster' as const, stage: 'data-check' as const, ...lookPart(words, 'lead_to') }]),
       // Others may come first, where what the home copies is not there yet.
       ...(byHand
         ? []
-        : [{ ...common, phase: 'clients' as const, place: 65, ...lookPart(words, at.isHome ? 'lie_on' : 'lead_to') }]),
-      { ...common, phase: 'verify', place: 20, ...lookPart(words, 'lie_on') },
+        : [
+            {
+              ...common,
+              phase: 'clients' as const,
+              stage: 'data-check' as const,
+              ...lookPart(words, at.isHome ? 'lie_on' : 'lead_to'),
+            },
+          ]),
+      { ...common, phase: 'verify', stage: 'data-check', ...lookPart(words, 'lie_on') },
       ...(at.service.role === 'smtp' ? [queueStep(common)] : []),
     ];
   });
@@ -75,7 +87,7 @@ function wordsOf({ service, mount }: DataPlace, home: DataPlace, { index }: View
   };
 }
 
-type Part = Omit<RunbookStep, 'phase' | 'place' | 'hostIds' | 'elementIds'>;
+type Part = Omit<RunbookStep, 'phase' | 'stage' | 'hostIds' | 'elementIds'>;
 
 /** Shell that succeeds if a function of the library finds all directories as they have to be, and else tells which are not. */
 function testOf({ list, mount }: Words, look: 'lead_to' | 'lie_on'): string {
@@ -185,7 +197,7 @@ export function queueStep(common: Pick<RunbookStep, 'hostIds' | 'elementIds'>): 
   return {
     ...common,
     phase: 'verify',
-    place: 21,
+    stage: 'postfix-queue',
     title: 'See that nothing else lives in the queue of Postfix',
     run: `queue=$(postconf -h queue_directory)
 grep -rlsE --exclude-dir=postfix --exclude-dir=selinux --exclude=postfix --exclude=postfix.conf -- "^[^#]*$queue/" /etc |

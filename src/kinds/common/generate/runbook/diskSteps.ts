@@ -30,7 +30,7 @@ function lookStep(disk: Disk): RunbookStep {
   const hint = isVolume ? `; make it first: lvcreate -n ${volume[2]} -L <size> ${volume[1]}` : '';
   return {
     phase: 'preflight',
-    place: 0,
+    stage: 'disks',
     title: `See that ${device} is there${isToBeEmpty(disk) ? ' and empty' : ''}`,
     hostIds: [serverId],
     run: [
@@ -76,7 +76,7 @@ function stepsOf({ serverId, device }: Disk, filesystem: Filesystem): RunbookSte
   return [
     formatStep({
       phase: 'storage',
-      place: 10,
+      stage: 'filesystem',
       hostIds: [serverId],
       type: filesystem.fsType,
       device,

@@ -4,11 +4,8 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import type { Filesystem } from '../../model/elements/index.ts';
 import { inodeShareOptions } from '../../model/inodeShareOptions.ts';
 
-/** Where filesystems are made on storage that others open before it and close after it. */
-export const FORMAT_PLACE = 50;
-
 /** A filesystem that the runbook makes, and how. */
-export interface NewFilesystem extends Pick<RunbookStep, 'phase' | 'place' | 'hostIds' | 'run' | 'elementIds'> {
+export interface NewFilesystem extends Pick<RunbookStep, 'phase' | 'stage' | 'hostIds' | 'run' | 'elementIds'> {
   /** As blkid(8) and mkfs(8) name it. */
   readonly type: string;
   readonly device: string;

@@ -24,9 +24,6 @@ export interface GroupScripts {
   readonly elementIds: readonly ElementId[];
 }
 
-/** Places around `FORMAT_PLACE`, so that the group is open while a filesystem is made on it; early is before the cluster starts. */
-const PLACE = { make: 30, open: 40, close: 60, join: 65, joinEarly: 5 } as const;
-
 /**
  * What makes a volume group on its first host, opens it there for whoever makes the filesystem, closes it again, and lets
  * the other hosts see it. A shared group needs the lock daemon that the cluster runs (lvmlockd(8)).
@@ -47,7 +44,7 @@ export function groupSteps(group: GroupScripts): readonly RunbookStep[] {
   return [
     {
       ...common,
-      place: PLACE.make,
+      stage: 'volume-group' as const,
       title: `Make the volume group ${volumeGroup}`,
       hostIds: [first],
       done: exists,
@@ -60,7 +57,7 @@ export function groupSteps(group: GroupScripts): readonly RunbookStep[] {
       : [
           {
             ...common,
-            place: PLACE.open,
+            stage: 'activate-volume-group' as const,
             title: `Activate ${volumeGroup} for the filesystem that is made on it`,
             hostIds: [first],
             done: `[ -b ${device} ] || ${wasDeployed(left)}`,
@@ -68,7 +65,7 @@ export function groupSteps(group: GroupScripts): readonly RunbookStep[] {
           },
           {
             ...common,
-            place: PLACE.close,
+            stage: 'deactivate-volume-group' as const,
             title: `Leave the activation of ${volumeGroup} to the cluster`,
             hostIds: [first],
             done: wasDeployed(left),
@@ -83,7 +80,7 @@ ${recordDeployed(left)}`,
             // A script of its own where it can be: the first host need not be the first on which this one runs.
             phase: isShared ? common.phase : ('cluster' as const),
             elementIds,
-            place: isShared ? PLACE.join : PLACE.joinEarly,
+            stage: 'join-volume-group' as const,
             title: `Let this host see ${volumeGroup}`,
             hostIds: others,
             run: `${isShared ? awaitLocks : ''}wait_for 600 "'$BUNDLE/${group.join}'" 'volume group ${volumeGroup} to appear' || fail 'the volume group ${volumeGroup} is not there: was it made on the first host?'`,

@@ -1,3 +1,4 @@
+import { byStepOrder } from '../../../../bundle/runbook/order.ts';
 import { describe, expect, test } from 'vitest';
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { reactorTieBreakerDesign } from '../../../../../tests/support/reactorDesigns.ts';
@@ -34,7 +35,7 @@ test.each<[TargetOs, string]>([
   ['sles-15', 'VERSION_ID="?15'],
 ])('another system than %s is refused before anything else', (targetOs, pattern) => {
   const steps = deployed({ ...pair(), targetOs }).steps.filter(({ phase }) => phase === 'preflight');
-  const [first] = steps.toSorted((a, b) => a.place - b.place);
+  const [first] = steps.toSorted(byStepOrder);
   expect(first?.run).toContain(pattern);
 });
 
@@ -147,8 +148,8 @@ describe('the data of a service', () => {
       /^Copy the data of cyrus-imapd/,
       /^See that cyrus-imapd keeps/,
       /^Start cyrus-imapd/,
-    ].map((title) => stepOf(fixed, title)?.place ?? Number.NaN);
-    expect(places).toEqual(places.toSorted((a, b) => a - b));
+    ].map((title) => stepOf(fixed, title)!);
+    expect(places).toEqual(places.toReversed().toSorted(byStepOrder));
   });
 
   test('is copied by hand before drbd-reactor mounts and starts everything at once', () => {

@@ -76,7 +76,7 @@ function teardownSection({ index, managed }: ViewContext): readonly RunbookSecti
   return [
     {
       page: 'teardown',
-      place: 0,
+      topic: 'services',
       lines: [
         ...linesOf('## Services that no cluster manages\n\nFirst of all, since they write to what goes below:\n'),
         ...services.flatMap(({ service, serverId }) =>

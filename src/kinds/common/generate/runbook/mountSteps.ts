@@ -51,7 +51,7 @@ function pointStep(mounts: readonly [Mount, ...Mount[]], index: ViewContext['ind
   return [
     {
       phase: 'storage',
-      place: 20,
+      stage: 'mount-points',
       title: `Make ${path}, in which nothing can be written while nothing is mounted`,
       hostIds,
       done: `mountpoint -q ${word} || lsattr -d ${word} | grep '^[^ ]*i' >/dev/null`,
@@ -68,7 +68,8 @@ function mountStep(mounts: readonly [Mount, ...Mount[]], phase: 'storage' | 'cli
   const word = quoteShell(path);
   return {
     phase,
-    place: 30 + path.split('/').length,
+    stage: 'mounts',
+    rank: path.split('/').length,
     title: `Mount ${path}`,
     hostIds: mounts.map(({ serverId }) => serverId),
     done: `mountpoint -q ${word}`,
@@ -83,7 +84,7 @@ function verifyStep(mounts: readonly [Mount, ...Mount[]]): RunbookStep {
   const [{ path }] = mounts;
   return {
     phase: 'verify',
-    place: 10,
+    stage: 'mounts',
     title: `See that ${path} is mounted`,
     hostIds: mounts.map(({ serverId }) => serverId),
     run: `findmnt ${quoteShell(path)} || true`,

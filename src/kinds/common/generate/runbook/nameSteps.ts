@@ -23,7 +23,7 @@ export function nameSteps(index: DesignIndex): readonly RunbookStep[] {
       : [
           {
             phase: 'files' as const,
-            place: 20,
+            stage: 'hostnames' as const,
             title: 'See that all host names stand for the addresses of the design',
             hostIds,
             run: 'getent hosts "$HOST"',
@@ -44,7 +44,7 @@ function loopbackSteps(hostIds: readonly string[]): readonly RunbookStep[] {
   return [
     {
       phase: 'files',
-      place: 10,
+      stage: 'loopback-hostname',
       title: 'Let the host name not stand for the loopback',
       hostIds,
       done: `! awk -v host="$HOST" '${LOOPBACK_NAMES} mine != "" { found = 1 } END { exit !found }' /etc/hosts`,
@@ -79,7 +79,7 @@ function addressStep(server: Server, index: DesignIndex): RunbookStep[] {
   return [
     {
       phase: 'preflight',
-      place: -10,
+      stage: 'addresses',
       title: `See that ${server.hostName} has its addresses`,
       hostIds: [server.id],
       run: `need_addresses ${addresses.map(({ ip }) => quoteShell(ip)).join(' ')}`,

@@ -52,10 +52,10 @@ export function disableManagedUnitSteps({
   elementIds,
 }: UnitUse): readonly RunbookStep[] {
   return [
-    disableStep({ unit, hostIds, elementIds }, { phase: 'files', place: 50 }),
+    disableStep({ unit, hostIds, elementIds }, { phase: 'files', stage: 'disable-services' }),
     {
       phase: 'files',
-      place: 51,
+      stage: 'stop-services',
       title: `Stop ${unit} until the cluster starts it`,
       hostIds,
       done: `${wasDeployed(`unit ${unit}`)} || ! systemctl is-active --quiet ${daemon}`,
@@ -76,7 +76,7 @@ export function disableManagedUnitSteps({
     }),
     {
       phase: 'verify',
-      place: 30,
+      stage: 'units-disabled',
       title: `See that only the cluster starts ${unit}`,
       hostIds,
       run: `systemctl cat ${daemon} >/dev/null || fail '${daemon} is not installed'`,
@@ -91,11 +91,11 @@ export function disableManagedUnitSteps({
 function socketSteps(socket: ClusterUnit): readonly RunbookStep[] {
   const { unit, ...scope } = socket;
   return [
-    disableStep(socket, { phase: 'files', place: 48 }),
+    disableStep(socket, { phase: 'files', stage: 'disable-sockets' }),
     {
       ...scope,
       phase: 'files',
-      place: 49,
+      stage: 'stop-sockets',
       title: `Stop ${unit}`,
       done: `! systemctl is-active --quiet ${unit}`,
       run: `systemctl stop ${unit}`,
@@ -108,7 +108,7 @@ function startSteps({ unit, daemon, hostIds, elementIds }: UnitUse): readonly Ru
   return [
     {
       phase: 'clients',
-      place: 80,
+      stage: 'start-services',
       title: `Start ${unit}, now and at boot`,
       hostIds,
       done: isEnabledCheck(unit),
@@ -117,7 +117,7 @@ function startSteps({ unit, daemon, hostIds, elementIds }: UnitUse): readonly Ru
     },
     {
       phase: 'verify',
-      place: 30,
+      stage: 'services-running',
       title: `See that ${unit} runs`,
       hostIds,
       run: `systemctl --no-pager --lines=0 status ${daemon ?? unit} || true`,

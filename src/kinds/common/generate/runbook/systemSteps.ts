@@ -19,14 +19,14 @@ export function systemSteps(index: DesignIndex): readonly RunbookStep[] {
     {
       ...common,
       phase: 'preflight',
-      place: -20,
+      stage: 'target-os',
       title: `See that this is ${TARGET_OS[targetOs]}`,
       run: `{ ${isSystem(targetOs)}; } || fail ${quoteShell(`this bundle was made for ${TARGET_OS[targetOs]}`)}`,
     },
     {
       ...common,
       phase: 'preflight',
-      place: -19,
+      stage: 'free-space',
       title: 'See that there is room for the packages',
       run: `for directory in /usr /var; do
   free=$(df --output=avail -B 1M "$directory" | tail -n 1)
@@ -36,7 +36,7 @@ done`,
     {
       ...common,
       phase: 'preflight',
-      place: -19,
+      stage: 'clock',
       title: 'See whether the clock is kept',
       run: `timedatectl show -p NTPSynchronized --value 2>/dev/null | grep -qx yes ||
   caution 'the clock follows no NTP server yet; 10-packages.sh installs chrony, 20-network-firewall.sh waits for it to be right'`,
@@ -44,7 +44,7 @@ done`,
     {
       ...common,
       phase: 'packages',
-      place: 80,
+      stage: 'clock',
       title: 'Keep the clock by NTP',
       done: isEnabledCheck(clock),
       run: `systemctl enable --now ${clock}`,
@@ -52,7 +52,7 @@ done`,
     {
       ...common,
       phase: 'network',
-      place: 80,
+      stage: 'clock',
       title: 'See that the clock is right',
       run: `wait_for 120 'timedatectl show -p NTPSynchronized --value | grep -qx yes' 'the clock to synchronize' ||
   fail 'the clock follows no NTP server: see chronyc sources'`,

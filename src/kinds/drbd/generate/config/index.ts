@@ -1,6 +1,6 @@
 import { linesOf, type ConfigFragment, type ConfigLine } from '../../../../bundle/files/configFragment.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import { LVM_FILE, LVM_PLACE } from '../../../common/index.ts';
+import { LVM_FILE, LVM_ORDER } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { Resource } from '../../model/elements.ts';
 import { block, line } from './drbdLines.ts';
@@ -44,8 +44,8 @@ export function configs(context: ViewContext): readonly ConfigFragment[] {
     ...[...hostIds].flatMap((hostId) => hostFiles(hostId, plans, context)),
     ...plans
       .flatMap((plan) => groupScripts(plan, context.index))
-      .map((script) => ({ ...script, place: 0, exclusive: true, executable: true })),
-    ...(old ? [{ path: 'drbd-version', place: 0, lines: linesOf('8.4.11'), exclusive: true }] : []),
+      .map((script) => ({ ...script, exclusive: true, executable: true })),
+    ...(old ? [{ path: 'drbd-version', lines: linesOf('8.4.11'), exclusive: true }] : []),
   ];
 }
 
@@ -60,14 +60,14 @@ function hostFiles(
   const common = sharedPeerStatements(here.map(({ resource }) => resource));
   const cron = verifyCron(hostId, here);
   const file = (path: string, lines: ConfigFragment['lines']): ConfigFragment => {
-    return { hostId, path, place: 0, lines, exclusive: true };
+    return { hostId, path, lines, exclusive: true };
   };
   return [
     file('etc/drbd.conf', MAIN_FILE),
     file('etc/drbd.d/global_common.conf', globalCommon(here.map(({ resource }) => resource))),
     ...here.map((plan) => file(`etc/drbd.d/${plan.name}.res`, resourceFile(plan, common))),
     ...(cron.length === 0 ? [] : [file('etc/cron.d/drbd-verify', cron)]),
-    ...(lvm.length === 0 ? [] : [{ hostId, path: LVM_FILE, place: LVM_PLACE.devices, lines: lvm }]),
+    ...(lvm.length === 0 ? [] : [{ hostId, path: LVM_FILE, order: LVM_ORDER.devices, lines: lvm }]),
   ];
 }
 

@@ -1,3 +1,4 @@
+import { byStepOrder } from '../../../../bundle/runbook/order.ts';
 import { expect, test } from 'vitest';
 import { template } from '../../../../../tests/rules/designs.ts';
 import { drbd84Design, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
@@ -15,7 +16,8 @@ function adjusts(design: Design): readonly RunbookStep[] {
 test('every host of a resource takes over changes, after it was brought up', () => {
   const steps = adjusts(tieBreakerDesign());
   expect(steps.flatMap(({ hostIds }) => hostIds)).toEqual(['server-alice', 'server-bob', 'server-charlie']);
-  for (const { phase, place } of steps) expect([phase, place > 15]).toEqual(['storage', true]);
+  for (const step of steps)
+    expect([step.phase, byStepOrder(step, { phase: 'storage', stage: 'drbd-up' }) > 0]).toEqual(['storage', true]);
 });
 
 test('the dry run is shown without the secret, and read, before anything is changed', () => {

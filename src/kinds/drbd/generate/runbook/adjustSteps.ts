@@ -34,7 +34,7 @@ function adjustStep(plan: ResourcePlan, own: ReplicaPlan, context: ViewContext):
   const cut = `the connection of ${name} until this script has run on its other hosts too: nothing is replicated meanwhile`;
   return {
     phase: 'storage',
-    place: 16,
+    stage: 'drbd-adjust',
     title: `Let ${name} take over what has changed in its file`,
     hostIds: [replica.serverId],
     done: `! { ${isUp(name)}; } || { ${has9 ? `${isNode} && ` : ''}${isSame}; }`,

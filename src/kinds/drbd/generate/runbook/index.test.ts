@@ -1,3 +1,4 @@
+import { byStepOrder } from '../../../../bundle/runbook/order.ts';
 import { describe, expect, test } from 'vitest';
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import {
@@ -22,7 +23,7 @@ function deployed(design: Design): Deployment {
 function stepsOf(design: Design, phase: Phase): readonly RunbookStep[] {
   return deployed(design)
     .steps.filter((step) => step.phase === phase)
-    .toSorted((a, b) => a.place - b.place);
+    .toSorted(byStepOrder);
 }
 
 function pageOf(design: Design, page: 'split-brain' | 'teardown'): string {

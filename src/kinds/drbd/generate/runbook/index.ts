@@ -7,7 +7,7 @@ import type {
   Secret,
   Watch,
 } from '../../../../bundle/runbook/deployment.ts';
-import { STATE_FOLDER } from '../../../../bundle/runbook/library/library.ts';
+import { STATE_FOLDER } from '../../../../bundle/runbook/library/index.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { escapeMarkdown } from '../../../../formats/markdown.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
@@ -80,7 +80,7 @@ function conflictSteps(plan: ResourcePlan): readonly RunbookStep[] {
   return [
     {
       phase: 'preflight',
-      place: 12,
+      stage: 'other-drbd',
       title: `See that no other DRBD resource is in the way of ${name}`,
       hostIds: serversOf(replicas),
       done: `is_ours /etc/drbd.d/${name}.res`,
@@ -135,7 +135,7 @@ function teardown(plan: ResourcePlan): RunbookSection {
 Kept: the data, on ${disks.join('; on ')}.
 With metadata at the end of the disk its filesystem can be mounted without DRBD; mount it on one host only, since from then
 on the copies differ.`;
-  return { page: 'teardown', place: 20, lines: linesOf(text, plan.resource.id) };
+  return { page: 'teardown', topic: 'drbd', lines: linesOf(text, plan.resource.id) };
 }
 
 /** Roles, connections and disks of each resource. DRBD 8.4 has them in a file of the kernel (drbd.conf(5), drbdadm(8)). */

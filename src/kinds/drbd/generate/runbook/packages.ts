@@ -87,7 +87,7 @@ export function moduleSteps(plans: readonly ResourcePlan[], { index }: ViewConte
       {
         ...common,
         phase: 'preflight',
-        place: 10,
+        stage: 'drbd-source',
         title: `See where DRBD ${generation} comes from`,
         done: known === undefined ? has : `${has} ||\n{ ${known}; }`,
         run: `fail ${quoteShell(hint)}`,
@@ -95,7 +95,7 @@ export function moduleSteps(plans: readonly ResourcePlan[], { index }: ViewConte
       {
         ...common,
         phase: 'packages',
-        place: 60,
+        stage: 'drbd-module',
         title: `Put the module of DRBD ${generation} into the kernel`,
         done: `${has} && command -v drbdadm`,
         run: install === '' ? `fail ${quoteShell(hint)}` : `{ ${install}; } || fail ${quoteShell(hint)}`,

@@ -1,4 +1,4 @@
-import { recordDeployed, recordSteps, REMEMBER_PLACE } from '../../../../bundle/runbook/deployedState.ts';
+import { recordDeployed, recordSteps } from '../../../../bundle/runbook/deployedState.ts';
 import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
 import { managerOn } from '../../../../core/resources/managerOn.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
@@ -38,7 +38,7 @@ export function recordWhenHealthy({ name }: ResourcePlan, { thing, ...step }: Re
   return {
     ...step,
     phase: 'shared-storage',
-    place: REMEMBER_PLACE,
+    stage: 'record',
     run: `! drbdadm dstate ${name} | grep UpToDate >/dev/null || ${recordDeployed(thing)}`,
   };
 }

@@ -9,9 +9,6 @@ import { isHealthyCheck, isManaged, preferredServerOf, withDisk } from './resour
 /** All states in which two hosts talk to each other; DRBD 8.4 tells of a resync here (drbdadm(8), cstate). */
 const TALKING = '^(Connected|(WFBitMap|Sync|PausedSync|Verify).*)$';
 
-/** Where the steps of others, who make what lies on the device, find it open for writing. */
-const PLACE = { meet: 5, fill: 10, promote: 20, demote: 80 } as const;
-
 /**
  * What is done once, on one host, when all have their resource up: its disk becomes the good one, the others are filled
  * from it, and it is primary while filesystems are made (DRBD user's guide, initial device synchronization).
@@ -35,7 +32,7 @@ export function sharedSteps(plan: ResourcePlan, context: ViewContext): readonly 
   return [
     {
       ...common,
-      place: PLACE.meet,
+      stage: 'drbd-connected' as const,
       title: `See that ${name} is connected between all its ${replicas.length} hosts`,
       done: isLeft,
       run: `wait_for 300 ${quoteShell(test)} ${quoteShell(`${name} to connect to its peers`)} ||
@@ -43,7 +40,7 @@ export function sharedSteps(plan: ResourcePlan, context: ViewContext): readonly 
     },
     {
       ...common,
-      place: PLACE.fill,
+      stage: 'drbd-initial-sync' as const,
       title: `Let ${home.host} have the good data of ${name}`,
       done: isLeftOrGood,
       destroys: {
@@ -62,7 +59,7 @@ drbdadm primary --force ${name}
     },
     {
       ...common,
-      place: PLACE.promote,
+      stage: 'drbd-promote' as const,
       title: `Make ${home.host} primary for ${name}, so that it can be written`,
       done: `${isPrimary} || ${isLeft}`,
       run: `drbdadm primary ${name}`,
@@ -71,7 +68,7 @@ drbdadm primary --force ${name}
       ? [
           {
             ...common,
-            place: PLACE.demote,
+            stage: 'drbd-demote' as const,
             title: `Make ${home.host} secondary for ${name}: the cluster promotes it from now on`,
             done: `! ${isPrimary} || ${isLeft}`,
             run: `drbdadm secondary ${name}`,

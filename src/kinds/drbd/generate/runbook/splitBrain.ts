@@ -38,7 +38,7 @@ ${steps(plan, victim, survivor, context)}`;
     }),
     ...(plan.resource.verifyAlg === 'none' ? [] : [onlineVerification(plan, home?.host ?? '')]),
   ].join('\n');
-  return { page: 'split-brain', place: 10, lines: linesOf(text, plan.resource.id) };
+  return { page: 'split-brain', topic: 'drbd', lines: linesOf(text, plan.resource.id) };
 }
 
 function intro({ name, resource }: ResourcePlan): string {

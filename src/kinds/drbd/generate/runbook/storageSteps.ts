@@ -32,7 +32,7 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
   const steps: readonly RunbookStep[] = [
     {
       phase: 'storage',
-      place: -10,
+      stage: 'drbd-unit',
       title: 'Leave the start of DRBD to the cluster',
       hostIds: left,
       done: `[ ${isEnabled} != enabled ]`,
@@ -43,7 +43,7 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
     verifyDisabledStep({ unit: 'drbd', hostIds: left, elementIds }),
     {
       phase: 'storage',
-      place: -10,
+      stage: 'drbd-unit',
       title: 'Start DRBD at boot',
       hostIds: own,
       done: `[ ${isEnabled} = enabled ]`,
@@ -54,7 +54,7 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
       ? [
           {
             phase: 'storage' as const,
-            place: -5,
+            stage: 'drbd-selinux' as const,
             title: 'Let SELinux not hold back what DRBD calls',
             hostIds: left,
             // Its policy has no room for all of it (Clusters from Scratch, Replicate Storage Using DRBD).
@@ -77,7 +77,7 @@ function metadataStep({ name, resource }: ResourcePlan, { replica, disks }: Repl
   // Even a confirmed step takes no filesystem away.
   return {
     phase: 'storage',
-    place: 10,
+    stage: 'drbd-metadata',
     title: `Create the metadata of ${name}`,
     hostIds: [replica.serverId],
     done: exists,
@@ -93,7 +93,7 @@ function upSteps({ name, resource, replicas }: ResourcePlan, { managers }: ViewC
   const hostIds = serversOf(replicas);
   const up = (ids: readonly string[], isUpOrLeft: string): RunbookStep => ({
     phase: 'storage',
-    place: 15,
+    stage: 'drbd-up',
     title: `Bring ${name} up`,
     hostIds: ids,
     done: isUpOrLeft,

@@ -14,7 +14,7 @@ export function verifySteps(plan: ResourcePlan, { index }: Pick<ViewContext, 'in
   return [
     ...replicas.map((replica): RunbookStep => ({
       phase: 'verify',
-      place: 15,
+      stage: 'drbd-status',
       title: `See that ${name} is good and connected`,
       hostIds: [replica.replica.serverId],
       run: [`drbdadm status ${name} || cat /proc/drbd`, settle(replica, plan, index)].join('\n'),
@@ -25,7 +25,7 @@ export function verifySteps(plan: ResourcePlan, { index }: Pick<ViewContext, 'in
       .filter(({ replica }) => verifyCron(replica.serverId, [plan]).length > 0)
       .map(({ replica }): RunbookStep => ({
         phase: 'verify',
-        place: 16,
+        stage: 'drbd-verify',
         title: `See that the copies of ${name} are compared by the clock`,
         hostIds: [replica.serverId],
         run: 'cat /etc/cron.d/drbd-verify',

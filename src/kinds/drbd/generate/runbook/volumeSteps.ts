@@ -3,7 +3,6 @@ import {
   candidateServersOf,
   Filesystem,
   filesystemStateKey,
-  FORMAT_PLACE,
   formatStep,
   groupSteps,
   inServerOrder,
@@ -68,7 +67,7 @@ function filesystemSteps(
     return [
       formatStep({
         phase: 'shared-storage',
-        place: FORMAT_PLACE,
+        stage: 'filesystem',
         hostIds: [home],
         type: filesystem.fsType,
         device,

@@ -1,5 +1,5 @@
 import type { ConfigFragment, ConfigLine } from '../../../../bundle/files/configFragment.ts';
-import { FSTAB_PLACE } from '../../../common/index.ts';
+import { FSTAB_ORDER } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { bricksPerSet } from '../../model/brickSets.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../model/elements.ts';
@@ -24,7 +24,6 @@ export function configs(context: ViewContext): readonly ConfigFragment[] {
     ...onePerKey(index.all(Peer), (peer) => peer.serverId).map((peer): ConfigFragment => ({
       hostId: peer.serverId,
       path: 'etc/glusterfs/glusterd.vol',
-      place: 0,
       exclusive: true,
       lines: glusterdVol(peer, index.find(Pool, peer.poolId)),
     })),
@@ -38,7 +37,7 @@ export function configs(context: ViewContext): readonly ConfigFragment[] {
 function brickFiles(hostId: string, { index, paths }: ViewContext): readonly ConfigFragment[] {
   const places = brickPlaces(hostId, index, paths);
   return [
-    { hostId, path: 'etc/fstab', place: FSTAB_PLACE.local, lines: places.map(brickFstabLine) },
+    { hostId, path: 'etc/fstab', order: FSTAB_ORDER.local, lines: places.map(brickFstabLine) },
     { hostId, ...script('gluster-prepare.sh', prepareScript(places, hostId)) },
   ];
 }
@@ -48,12 +47,12 @@ function volumeFiles(volume: GlusterVolume, { index }: ViewContext): readonly Co
   const name = `gluster/setup-${volume.volumeName}`;
   return [
     script(`${name}.sh`, setupScript(plan)),
-    { path: `${name}.assert`, place: 0, exclusive: true, lines: setupAsserts(plan) },
+    { path: `${name}.assert`, exclusive: true, lines: setupAsserts(plan) },
   ];
 }
 
 function script(path: string, lines: ConfigFragment['lines']): ConfigFragment {
-  return { path, place: 0, exclusive: true, executable: true, lines };
+  return { path, exclusive: true, executable: true, lines };
 }
 
 /** Files are named by what may repeat in an unfinished design; the first one wins. */

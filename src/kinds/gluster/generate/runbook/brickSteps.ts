@@ -7,9 +7,6 @@ import { Brick } from '../../model/elements.ts';
 import { brickPlaces, type BrickPlace } from '../config/brickPlaces.ts';
 import { poolHosts } from './packages.ts';
 
-/** Where steps stand in the script that prepares the storage of each host. */
-const PLACE = { format: 10, mount: 20, glusterd: 30 } as const;
-
 /** The script of a host that makes its bricks, in the bundle. */
 const PREPARE = 'hosts/$HOST/gluster-prepare.sh';
 
@@ -36,7 +33,7 @@ function brickStep(hostId: ElementId, { brick, device }: BrickPlace): RunbookSte
   const thing = filesystemStateKey(device);
   return formatStep({
     phase: 'storage',
-    place: PLACE.format,
+    stage: 'filesystem',
     hostIds: [hostId],
     type: brick.format ?? 'xfs',
     device,
@@ -54,7 +51,7 @@ function mountStep(hostId: ElementId, places: readonly BrickPlace[]): RunbookSte
   ]);
   return {
     phase: 'storage',
-    place: PLACE.mount,
+    stage: 'mount-bricks',
     title: 'Mount the bricks',
     hostIds: [hostId],
     // Without a disk as argument the script formats none that holds anything; the word of a person was for the step before.
@@ -71,7 +68,7 @@ function mountStep(hostId: ElementId, places: readonly BrickPlace[]): RunbookSte
 function glusterdStep(hostIds: readonly ElementId[], elementIds: readonly ElementId[]): RunbookStep {
   return {
     phase: 'storage',
-    place: PLACE.glusterd,
+    stage: 'glusterd',
     title: 'Start glusterd with its file',
     hostIds,
     done: `systemctl is-enabled --quiet glusterd &&

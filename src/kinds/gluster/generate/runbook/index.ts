@@ -82,7 +82,7 @@ function certificateSteps(index: DesignIndex): readonly RunbookStep[] {
   return [
     {
       phase: 'secrets',
-      place: 0,
+      stage: 'gluster-tls',
       title: 'See that the TLS key and certificates of GlusterFS are there',
       hostIds: [...new Set(hostIds)],
       run: `for file in ${Object.values(CERTIFICATE_FILES).join(' ')}; do
@@ -105,7 +105,7 @@ function clientSteps(context: ViewContext): readonly RunbookStep[] {
   return [
     {
       phase: 'clients',
-      place: 0,
+      stage: 'gluster-mounts',
       title: 'Mount the GlusterFS volumes',
       hostIds: clients.map(({ server }) => server.id),
       run: '"$BUNDLE/gluster/clients.sh"',
@@ -127,8 +127,8 @@ function mountChecks(mount: Mount, hostId: ElementId): RunbookStep[] {
     elementIds: [mount.id],
   };
   return [
-    { phase: 'clients', place: 50, ...check },
-    { phase: 'verify', place: 10, ...check },
+    { phase: 'clients', stage: 'client-access', ...check },
+    { phase: 'verify', stage: 'client-access', ...check },
   ];
 }
 
@@ -147,7 +147,7 @@ function conflictSteps(index: DesignIndex): readonly RunbookStep[] {
   return [
     {
       phase: 'preflight',
-      place: 8,
+      stage: 'other-pool',
       title: 'See that this host is in no other trusted pool',
       hostIds,
       run: `others=$(cat /var/lib/glusterd/peers/* 2>/dev/null | sed -n 's/^hostname[0-9]*=//p' | grep -vxF ${ours.join(' ')}) || true

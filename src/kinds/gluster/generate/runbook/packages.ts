@@ -109,7 +109,7 @@ export function repositorySteps(index: DesignIndex): readonly RunbookStep[] {
   return [
     {
       phase: 'packages',
-      place: -10,
+      stage: 'gluster-repository',
       title: "Add the repository of CentOS' storage group",
       hostIds,
       done: 'dnf -q list --available glusterfs-server || rpm -q glusterfs-server || rpm -q glusterfs-fuse',

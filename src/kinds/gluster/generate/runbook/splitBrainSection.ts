@@ -15,9 +15,9 @@ export function splitBrainSection(index: DesignIndex): readonly RunbookSection[]
   return index
     .all(GlusterVolume)
     .filter((volume) => volume.form !== 'disperse' && bricksPerSet(volume) > 1)
-    .map((volume, place) => ({
+    .map((volume) => ({
       page: 'split-brain' as const,
-      place,
+      topic: 'gluster' as const,
       lines: pageLines(planVolume(volume, index), index),
     }));
 }

@@ -19,7 +19,7 @@ export function teardownSection(context: ViewContext): readonly RunbookSection[]
   return [
     {
       page: 'teardown',
-      place: 50,
+      topic: 'gluster',
       lines: [
         ...linesOf('## GlusterFS\n\n1. Stop what uses the volumes, then unmount them on the clients:\n'),
         ...volumeMounts(context).flatMap(({ server, mounts }) =>

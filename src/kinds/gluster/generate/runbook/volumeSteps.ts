@@ -19,7 +19,8 @@ export function volumeSteps({ index }: ViewContext): readonly RunbookStep[] {
     const plan = planVolume(volume, index);
     const { bricks, hostIds } = plan;
     const common = {
-      place: at,
+      stage: 'gluster-volumes' as const,
+      rank: at,
       hostIds: hostIds.slice(0, 1),
       elementIds: [volume.id, ...bricks.map(({ brick }) => brick.id)],
     };
@@ -60,7 +61,7 @@ function asDesigned(plan: VolumePlan, index: DesignIndex): string {
 /** All bricks run, and none has to be healed. A heal that is under way gets a minute. */
 function verifyStep(
   { volume, bricks }: VolumePlan,
-  common: Pick<RunbookStep, 'place' | 'hostIds' | 'elementIds'>,
+  common: Pick<RunbookStep, 'stage' | 'rank' | 'hostIds' | 'elementIds'>,
 ): RunbookStep {
   const name = volume.volumeName;
   const hasCopies = bricksPerSet(volume) > 1;

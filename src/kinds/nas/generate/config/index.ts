@@ -5,7 +5,7 @@ import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { isA, type ElementId } from '../../../../core/model/element.ts';
 import { isHostName } from '../../../../core/network/isHostName.ts';
 import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
-import { HOSTS_PLACE, hostsLines, LOOPBACK_LINES, Server, systemFamily } from '../../../common/index.ts';
+import { HOSTS_ORDER, hostsLines, LOOPBACK_LINES, Server, systemFamily } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { Export, Filer, NfsServer } from '../../model/elements.ts';
 import { KERNEL_PORTS } from '../../model/helperPorts.ts';
@@ -79,14 +79,14 @@ export function configs({ index }: ViewContext): readonly ConfigFragment[] {
     ...(names.length === 0 ? [] : [...servers, ...filers]).map(({ id }): ConfigFragment => ({
       hostId: id,
       path: 'etc/hosts',
-      place: HOSTS_PLACE.others,
+      order: HOSTS_ORDER.others,
       lines: names,
     })),
     ...filers.flatMap((filer): ConfigFragment[] => [
-      { hostId: filer.id, path: 'etc/hosts', place: HOSTS_PLACE.loopback, lines: LOOPBACK_LINES },
-      { hostId: filer.id, path: 'etc/hosts', place: HOSTS_PLACE.servers, lines: hostsLines(index) },
-      { hostId: filer.id, path: 'addresses', place: 0, lines: [{ text: filer.ip, elementIds: [filer.id] }] },
-      { hostId: filer.id, path: 'etc/exports', place: 0, exclusive: true, lines: exportsLines(filer, index) },
+      { hostId: filer.id, path: 'etc/hosts', order: HOSTS_ORDER.loopback, lines: LOOPBACK_LINES },
+      { hostId: filer.id, path: 'etc/hosts', order: HOSTS_ORDER.servers, lines: hostsLines(index) },
+      { hostId: filer.id, path: 'addresses', lines: [{ text: filer.ip, elementIds: [filer.id] }] },
+      { hostId: filer.id, path: 'etc/exports', exclusive: true, lines: exportsLines(filer, index) },
       ...ownFile(filer.id, 'etc/nfs.conf', nfsConf(filer, index)),
       ...ownFile(filer.id, 'etc/idmapd.conf', idmapdConf([filer], index.design.targetOs)),
     ]),
@@ -129,7 +129,7 @@ function nfsConfPath({ design }: DesignIndex): string {
 
 /** A file that only this kind writes; none where there is nothing to say. */
 function ownFile(hostId: ElementId, path: string, lines: readonly ConfigLine[]): ConfigFragment[] {
-  return lines.length === 0 ? [] : [{ hostId, path, place: 0, exclusive: true, lines }];
+  return lines.length === 0 ? [] : [{ hostId, path, exclusive: true, lines }];
 }
 
 /** The name of an NFS server of our own stands for its floating address; without one it has no line. */

@@ -46,7 +46,7 @@ function answerStep({ mount, host, served }: ExportMount, index: DesignIndex): R
   return [
     {
       phase: isGiven ? 'preflight' : 'clients',
-      place: isGiven ? 20 : 0,
+      stage: 'nfs-server',
       title: `See that ${host.name} serves NFS`,
       hostIds: candidateServersOf(mount),
       run: `wait_for ${isGiven ? 10 : 300} ${quoteShell(ask)} ${quoteShell(`NFS at ${ip}`)} || fail ${quoteShell(why)}`,
@@ -62,7 +62,7 @@ function statdSteps(mounts: readonly ExportMount[]): RunbookStep[] {
   return [
     {
       phase: 'clients',
-      place: 5,
+      stage: 'nfs-statd',
       title: 'Start the lock helper of NFS 3',
       hostIds: [...new Set(old.flatMap(({ mount }) => candidateServersOf(mount)))],
       done: 'systemctl is-active --quiet rpcbind.socket && systemctl is-active --quiet rpc-statd',
@@ -84,7 +84,7 @@ function domainSteps(index: DesignIndex): RunbookStep[] {
   return [
     {
       phase: 'clients',
-      place: 6,
+      stage: 'nfs-idmap',
       title: 'Forget users of another NFSv4 domain',
       hostIds,
       // It fails where nothing was mounted since boot: the kernel has no such keyring yet.
@@ -117,7 +117,7 @@ function mountChecks({ mount, served }: ExportMount): RunbookStep[] {
     elementIds: [mount.id, served.id],
   };
   return [
-    { phase: 'clients', place: 50, ...check },
-    { phase: 'verify', place: 11, ...check },
+    { phase: 'clients', stage: 'client-access', ...check },
+    { phase: 'verify', stage: 'nfs-access', ...check },
   ];
 }

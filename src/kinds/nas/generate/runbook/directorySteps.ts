@@ -7,9 +7,6 @@ import { candidateServersOf, isBelow, Mount, pathInside } from '../../../common/
 import type { ViewContext } from '../../../contract/kind.ts';
 import { Export, NfsServer } from '../../model/elements.ts';
 
-/** After the filesystems are made, and before their devices are closed again. */
-const PLACE = 55;
-
 /** Makes the exported directories in the filesystem that moves: the agents export what is there, and make nothing. */
 export function directorySteps({ index, managers, paths }: ViewContext): readonly RunbookStep[] {
   return index.all(NfsServer).flatMap((server): RunbookStep[] => {
@@ -31,7 +28,7 @@ export function directorySteps({ index, managers, paths }: ViewContext): readonl
     const steps: readonly RunbookStep[] = [
       {
         phase: 'shared-storage',
-        place: PLACE,
+        stage: 'nfs-directories',
         title,
         hostIds: [mount.serverId],
         run: `if mountpoint -q ${point}; then
@@ -49,7 +46,7 @@ fi`,
       },
       {
         phase: 'shared-storage',
-        place: PLACE,
+        stage: 'nfs-directories',
         title,
         hostIds: homes.filter((id) => id !== mount.serverId),
         run: `! mountpoint -q ${point} || mkdir -p ${list(point)}`,

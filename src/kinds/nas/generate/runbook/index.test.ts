@@ -87,7 +87,9 @@ describe('steps', () => {
 
   test('a mount is looked at before services use it, and in the end', () => {
     const looks = deployed(kernelNfsOnDrbd()).steps.filter(({ title }) => /is mounted by NFS/.test(title));
-    expect(new Set(looks.map(({ phase, place }) => `${phase} ${place}`))).toEqual(new Set(['clients 50', 'verify 11']));
+    expect(new Set(looks.map(({ phase, stage }) => `${phase} ${stage}`))).toEqual(
+      new Set(['clients client-access', 'verify nfs-access']),
+    );
   });
 
   test('where root is nobody, the filer has to give each service its directory', () => {

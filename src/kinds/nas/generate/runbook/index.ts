@@ -41,7 +41,7 @@ function unitSteps({ index }: ViewContext): readonly RunbookStep[] {
 function emptyExportsStep(hostIds: readonly string[], elementIds: readonly string[]): RunbookStep {
   return {
     phase: 'verify',
-    place: 30,
+    stage: 'nfs-exports',
     title: 'See that only the cluster exports',
     hostIds,
     run: "grep -Ev '^[[:space:]]*(#|$)' /etc/exports || true",

@@ -19,9 +19,9 @@ export function manualSections(index: DesignIndex): readonly RunbookSection[] {
 }
 
 function filerSections(index: DesignIndex): readonly RunbookSection[] {
-  return index.all(Filer).map((filer, place) => ({
+  return index.all(Filer).map((filer) => ({
     page: 'outside',
-    place: 20 + place,
+    topic: 'nas-filers',
     lines: [
       ...linesOf(
         `## ${escapeMarkdown(filer.name)}\n\nFiles below \`hosts/${filer.hostName}\` say the same in the words of a Linux host.\n`,
@@ -36,7 +36,7 @@ function filerSections(index: DesignIndex): readonly RunbookSection[] {
 
 /** The runbook makes the exported directories; what lies in them belongs to users that only the clients have. */
 function ownSections(index: DesignIndex): readonly RunbookSection[] {
-  return index.all(NfsServer).flatMap((server, place): RunbookSection[] => {
+  return index.all(NfsServer).flatMap((server): RunbookSection[] => {
     const lines = directoryLines(server.id, index);
     const mount = index.find(Mount, server.mountId);
     if (lines.length === 0 || mount === undefined) return [];
@@ -45,7 +45,7 @@ function ownSections(index: DesignIndex): readonly RunbookSection[] {
 Root of a client is nobody on what it serves, and can make none of the directories below. Between
 \`${PHASES.resources.file}\` and \`${PHASES.clients.file}\`, the host on which \`${mount.path}\` is mounted:
 `;
-    return [{ page: 'outside', place: 40 + place, lines: [...linesOf(words, server.id), ...lines] }];
+    return [{ page: 'outside', topic: 'nfs-servers', lines: [...linesOf(words, server.id), ...lines] }];
   });
 }
 

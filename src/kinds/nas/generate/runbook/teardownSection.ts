@@ -1,3 +1,4 @@
+import { type Topic } from '../../../../bundle/runbook/order.ts';
 import { linesOf } from '../../../../bundle/files/configFragment.ts';
 import type { RunbookSection } from '../../../../bundle/runbook/deployment.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
@@ -26,12 +27,15 @@ export function teardownSection(index: DesignIndex): readonly RunbookSection[] {
   const filerOf = ({ sourceId }: Mount) => index.find(Export, sourceId)?.filerId;
   const own = mounts.filter((mount) => index.find(NfsServer, filerOf(mount)));
   const given = mounts.filter((mount) => index.find(Filer, filerOf(mount)));
-  return [...unmountSection(OWN_SERVERS, 5, own, index), ...unmountSection(GIVEN_FILERS, 15, given, index)];
+  return [
+    ...unmountSection(OWN_SERVERS, 'nfs-server-mounts', own, index),
+    ...unmountSection(GIVEN_FILERS, 'filer-mounts', given, index),
+  ];
 }
 
 function unmountSection(
   text: string,
-  place: number,
+  topic: Topic,
   mounts: readonly Mount[],
   index: DesignIndex,
 ): readonly RunbookSection[] {
@@ -39,7 +43,7 @@ function unmountSection(
   return [
     {
       page: 'teardown',
-      place,
+      topic,
       lines: [
         ...linesOf(text),
         ...mounts.flatMap(({ id, serverId, path }) =>

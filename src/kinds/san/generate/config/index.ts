@@ -62,7 +62,7 @@ function file(
   lines: ConfigFragment['lines'],
   more: Pick<ConfigFragment, 'hostId' | 'executable'> = {},
 ): ConfigFragment {
-  return { ...more, path, place: 0, exclusive: true, lines };
+  return { ...more, path, exclusive: true, lines };
 }
 
 /**

@@ -3,7 +3,6 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import type { Initiator } from '../../model/elements.ts';
 import { isIscsiName } from '../../model/isIscsiName.ts';
 import type { SanClient } from '../../model/sanClients.ts';
-import { PLACE } from './places.ts';
 
 /** The ports of Fibre Channel are those of the design, and have looked for LUNs since these were mapped. */
 export function fibreSteps({ server, arrays, initiators }: SanClient): readonly RunbookStep[] {
@@ -14,14 +13,14 @@ export function fibreSteps({ server, arrays, initiators }: SanClient): readonly 
     {
       ...common,
       phase: 'preflight',
-      place: 0,
+      stage: 'fc-ports',
       title: 'See that the ports of Fibre Channel are those of the design',
       run: ports.map(portTest).join('\n'),
     },
     {
       ...common,
       phase: 'storage',
-      place: PLACE.scan,
+      stage: 'fc-scan',
       title: 'Look for LUNs on Fibre Channel',
       run: `for port in /sys/class/fc_host/host*; do
   printf '%s\\n' '- - -' >"/sys/class/scsi_host/\${port##*/}/scan"

@@ -1,3 +1,4 @@
+import { byStepOrder } from '../../../../bundle/runbook/order.ts';
 import { describe, expect, test } from 'vitest';
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { sanSharedGfs2Design } from '../../../../../tests/support/sharedVolumeDesigns.ts';
@@ -67,7 +68,7 @@ describe('secrets', () => {
 describe('steps', () => {
   test('iscsid has its name before anybody logs in, and the LUN is looked for after multipathd has started', () => {
     const steps = deployed(san()).steps.filter(({ phase }) => phase === 'storage');
-    expect([...steps].sort((a, b) => a.place - b.place).map(({ title }) => title)).toEqual([
+    expect([...steps].sort(byStepOrder).map(({ title }) => title)).toEqual([
       'Start iscsid under the name of this server',
       'See that the portals answer',
       'Log in to the arrays',
@@ -125,7 +126,7 @@ describe('steps', () => {
       ({ title }) => title === 'Let this host see vg_kolab',
     );
     expect(told).toMatchObject({ phase: 'cluster', hostIds: ['server-kolab2'] });
-    expect(told?.place).toBeLessThan(20);
+    expect(byStepOrder(told!, { phase: 'cluster', stage: 'corosync' })).toBeLessThan(0);
   });
 });
 

@@ -13,7 +13,6 @@ import { lunSteps } from './lunSteps.ts';
 import { manualSections } from './manualSections.ts';
 import { multipathSteps } from './multipathSteps.ts';
 import { packages } from './packages.ts';
-import { PLACE } from './places.ts';
 import { teardownSection } from './teardownSection.ts';
 
 /** Where the image of the running kernel is, and what makes all images anew (update-initramfs(8), dracut(8)). */
@@ -33,7 +32,7 @@ function initramfsStep(clients: readonly SanClient[], targetOs: TargetOs): reado
   return [
     {
       phase: 'storage',
-      place: PLACE.initramfs,
+      stage: 'initramfs',
       title: 'Take the settings of multipath and LVM into the initramfs',
       hostIds: clients.map(({ server }) => server.id),
       done: `image=${path}

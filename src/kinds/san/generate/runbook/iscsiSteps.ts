@@ -4,7 +4,6 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import { controllersOf, type SanClient } from '../../model/sanClients.ts';
 import { portalOf } from '../config/initiatorScript.ts';
 import { iscsiUnit } from '../config/iscsiUnit.ts';
-import { PLACE } from './places.ts';
 
 /** Starts iscsid under the designed name and logs in to every portal. */
 export function iscsiSteps(client: SanClient, index: DesignIndex): readonly RunbookStep[] {
@@ -28,7 +27,7 @@ export function iscsiSteps(client: SanClient, index: DesignIndex): readonly Runb
   return [
     {
       ...common,
-      place: PLACE.daemon,
+      stage: 'iscsid' as const,
       title: 'Start iscsid under the name of this server',
       done: `systemctl is-enabled --quiet iscsid.socket &&
 systemctl is-enabled --quiet ${unit} &&
@@ -40,7 +39,7 @@ systemctl restart iscsid`,
     },
     {
       ...common,
-      place: PLACE.portals,
+      stage: 'iscsi-portals' as const,
       title: 'See that the portals answer',
       run: portals
         .map(
@@ -53,7 +52,7 @@ systemctl restart iscsid`,
     },
     {
       ...common,
-      place: PLACE.login,
+      stage: 'iscsi-login' as const,
       title: 'Log in to the arrays',
       run: '"$BUNDLE/hosts/$HOST/iscsi-initiator.sh"',
       check: allIn,
@@ -61,7 +60,7 @@ systemctl restart iscsid`,
     },
     {
       phase: 'verify',
-      place: 0,
+      stage: 'iscsi-sessions',
       title: 'See that every session is there',
       hostIds: [server.id],
       run: 'iscsiadm -m session',

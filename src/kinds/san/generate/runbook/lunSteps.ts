@@ -76,7 +76,7 @@ function filesystemStep(lun: Lun, script: LunScript, index: DesignIndex): Runboo
   return [
     formatStep({
       phase: 'shared-storage',
-      place: 30,
+      stage: 'lun-filesystem',
       hostIds: script.hostIds.slice(0, 1),
       type: filesystem.fsType,
       device,

@@ -18,9 +18,9 @@ import { targetSoftware } from './packages.ts';
 export function manualSections(index: DesignIndex): readonly RunbookSection[] {
   const zones = zoningSheet(index);
   return [
-    ...index.all(SanArray).map((array, place) => ({
+    ...index.all(SanArray).map((array) => ({
       page: 'outside' as const,
-      place,
+      topic: 'san-arrays' as const,
       lines: isLinuxHost(array) ? linuxLines(array, index) : arrayLines(array, index),
     })),
     ...(zones.length === 0
@@ -28,7 +28,7 @@ export function manualSections(index: DesignIndex): readonly RunbookSection[] {
       : [
           {
             page: 'outside' as const,
-            place: 50,
+            topic: 'san-zones' as const,
             lines: [
               ...linesOf(
                 '## Zones on the switches\n\nAs in `san/zoning.tsv`; save and activate them on each switch:\n',
@@ -41,7 +41,7 @@ export function manualSections(index: DesignIndex): readonly RunbookSection[] {
           },
         ]),
     ...(sanClients(index).some((client) => bootOrder(client, index).length > 0)
-      ? [{ page: 'outside' as const, place: 60, lines: linesOf(POWER_LOSS) }]
+      ? [{ page: 'outside' as const, topic: 'power-loss' as const, lines: linesOf(POWER_LOSS) }]
       : []),
   ];
 }

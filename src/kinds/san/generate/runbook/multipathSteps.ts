@@ -8,7 +8,6 @@ import { lunDevice } from '../../model/lunDevice.ts';
 import { hasMultipath } from '../../model/pathSettings.ts';
 import type { SanClient } from '../../model/sanClients.ts';
 import { wwidOf } from '../../model/wwidOf.ts';
-import { PLACE } from './places.ts';
 
 /** One device for each LUN, with as many paths as the design draws. */
 export function multipathSteps({ server, arrays, luns }: SanClient, index: DesignIndex): readonly RunbookStep[] {
@@ -19,7 +18,7 @@ export function multipathSteps({ server, arrays, luns }: SanClient, index: Desig
       : [
           {
             phase: 'storage' as const,
-            place: PLACE.multipathd,
+            stage: 'multipathd' as const,
             title: 'Start multipathd with its file',
             hostIds: [server.id],
             done: `systemctl is-enabled --quiet multipathd &&
@@ -60,7 +59,7 @@ multipath -ll ${alias} | grep -cF ' active ready ' | grep -qx ${count}`
     {
       ...common,
       phase: 'storage',
-      place: PLACE.luns,
+      stage: 'luns',
       title: see,
       run: `wait_for 60 ${quoteShell(test)} ${quoteShell(`${device} with ${paths}`)} ||
   fail ${quoteShell(`${device} is not there as LUN ${lun.number} of ${singleLine(array.name)} with ${paths}: see multipath -ll and runbook/01-outside-the-hosts.md`)}
@@ -70,7 +69,7 @@ multipath -ll ${alias} | grep -cF ' active ready ' | grep -qx ${count}`
     {
       ...common,
       phase: 'verify',
-      place: 1,
+      stage: 'luns',
       title: see,
       run: hasMultipath(array) ? `multipath -ll ${alias}` : `lsblk ${quoteShell(device)}`,
     },

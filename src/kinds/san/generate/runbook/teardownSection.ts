@@ -33,7 +33,7 @@ export function teardownSection(index: DesignIndex): readonly RunbookSection[] {
   return [
     {
       page: 'teardown',
-      place: 60,
+      topic: 'san',
       lines: [
         ...linesOf(HEAD),
         ...clients.flatMap((client) => quietLines(client, index)),

@@ -1,7 +1,7 @@
-// npm run judges -- --runs N [--seed S] [--slow-every K]: random designs without errors through all tools that read files of
+// npm run test:random -- --runs N [--seed S] [--slow-every K]: random designs without errors through all tools that read files of
 // a bundle; the tools that take seconds get every Kth of them.
 import { parseArgs } from 'node:util';
-import { installDependencies, installJudges, TOOL_PATH } from './install.mjs';
+import { installDependencies, installTools, TOOL_PATH } from './install.mjs';
 import { runTool } from './run.mjs';
 
 const { values } = parseArgs({
@@ -12,13 +12,13 @@ const { values } = parseArgs({
   },
 });
 
-async function judgeRandomDesigns() {
+async function validateRandomDesigns() {
   if (!/^[1-9]\d*$/.test(values.runs)) throw new Error('--runs wants a number of designs.');
   if (!/^[1-9]\d*$/.test(values['slow-every'])) throw new Error('--slow-every wants a number.');
   if (!(await installDependencies())) return 1;
-  const lack = await installJudges();
+  const lack = await installTools();
   if (lack !== '') {
-    console.error(`Not every judge can run: ${lack}`);
+    console.error(`Some validation tools are missing: ${lack}`);
     return 1;
   }
   const env = {
@@ -27,7 +27,8 @@ async function judgeRandomDesigns() {
     QUORATE_SEED: values.seed,
     QUORATE_SLOW_EVERY: values['slow-every'],
   };
-  return (await runTool('vitest', ['run', '--project', 'judges', 'tests/integration/anyDesign.test.ts'], { env })).code;
+  return (await runTool('vitest', ['run', '--project', 'integration', 'tests/integration/anyDesign.test.ts'], { env }))
+    .code;
 }
 
-process.exitCode = await judgeRandomDesigns();
+process.exitCode = await validateRandomDesigns();

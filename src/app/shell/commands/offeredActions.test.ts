@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { startHand } from '../../../../tests/support/editor.ts';
-import { offeredActions } from './useListEntries.ts';
+import { offeredActions } from './offeredActions.ts';
 
 test('an arbiter is offered without selecting the only volume; of several servers only the selected one counts', () => {
   const hand = startHand();

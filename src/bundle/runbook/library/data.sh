@@ -1,19 +1,17 @@
-/** The part of the library that brings directories of programs onto storage that moves between hosts. */
-export const DATA_FUNCTIONS = `
 # directories_of COMMAND DEFAULT...: prints the directories that a line of shell tells, one a line and outer ones first; where
 # it tells none, the defaults.
 directories_of() {
   local told
-  told=$(bash -c "$1" 2>/dev/null | grep '^/') || told=$(printf '%s\\n' "\${@:2}")
-  printf '%s\\n' "$told" | sed 's,/*$,,' | sort -u
+  told=$(bash -c "$1" 2>/dev/null | grep '^/') || told=$(printf '%s\n' "${@:2}")
+  printf '%s\n' "$told" | sed 's,/*$,,' | sort -u
 }
 
 # numbers_of USER[:GROUP]: the number of the user, and after a dot that of a further group.
 numbers_of() {
-  local user=\${1%%:*} group=\${1#*:} number
+  local user=${1%%:*} group=${1#*:} number
   number=$(id -u "$user") || return 1
   [ "$group" = "$1" ] || number=$number.$(getent group "$group" | cut -d: -f3)
-  printf '%s\\n' "$number"
+  printf '%s\n' "$number"
 }
 
 # leads_below DIRECTORY MOUNT: whether the directory, through all links, lies at or below the mount point.
@@ -104,7 +102,7 @@ copy_data() {
   while read -r directory; do
     if ! leads_below "$directory" "$1"; then continue; fi
     at=$(realpath -m "$directory")
-    copy=$2\${at#"$mount"}
+    copy=$2${at#"$mount"}
     if holds_data "$copy"; then
       [ ! -d "$directory.before-quorate" ] || grep -qxsF -- "$at" "$copied" ||
         confirm "$directory" "nothing, but $copy held data before: the program goes on with that, and what $directory.before-quorate holds is not used"
@@ -130,7 +128,7 @@ copy_data() {
         runuser -u "$owner" -- mv -T "$part" "$copy"
     } || fail "$owner could not copy $directory.before-quorate: bring it to $copy in the storage's own way, then run this again"
     mkdir -p "$STATE/$DESIGN"
-    printf '%s\\n' "$at" >>"$copied"
+    printf '%s\n' "$at" >>"$copied"
     # A new filesystem has no label that programs may pass; storage of other hosts keeps none.
     if command -v selinuxenabled >/dev/null && selinuxenabled; then
       up=$copy
@@ -141,4 +139,3 @@ copy_data() {
     fi
   done
 }
-`;

@@ -1,9 +1,3 @@
-/**
- * The part of the library that only `20-network-firewall.sh` uses. Rules of firewalld belong to zones, by which packets come in
- * (firewalld.zones(5)); ufw(8) has one list for all. What was opened here is noted below the state folder, one line for each
- * rule, so that a changed design takes back its own rules and no others.
- */
-export const FIREWALL_FUNCTIONS = `
 # look_at_firewall: finds what keeps the ports of this host, and what it lets in already.
 look_at_firewall() {
   local zone
@@ -14,8 +8,8 @@ look_at_firewall() {
     ZONES=$(zones_here)
     [ -n "$ZONES" ] || ZONES=$(firewall-cmd --get-default-zone)
     for zone in $ZONES; do
-      RULES+=$(firewall-cmd --permanent --zone="$zone" --list-rich-rules | sed "s|^|permanent $zone |")$'\\n'
-      RULES+=$(firewall-cmd --zone="$zone" --list-rich-rules | sed "s|^|runtime $zone |")$'\\n'
+      RULES+=$(firewall-cmd --permanent --zone="$zone" --list-rich-rules | sed "s|^|permanent $zone |")$'\n'
+      RULES+=$(firewall-cmd --zone="$zone" --list-rich-rules | sed "s|^|runtime $zone |")$'\n'
     done
   elif command -v ufw >/dev/null && ufw status | grep '^Status: active' >/dev/null; then
     FIREWALL=ufw
@@ -35,7 +29,7 @@ zones_here() {
     for zone in $(firewall-cmd --get-active-zones | awk '/^[^ ]/ { zone = $1 } /^ +sources: *[^ ]/ { print zone }'); do
       case $(firewall-cmd --permanent --zone="$zone" --get-target) in
         DROP | *REJECT*) ;;
-        *) printf '%s\\n' "$zone" ;;
+        *) printf '%s\n' "$zone" ;;
       esac
     done
   } | sort -u
@@ -47,10 +41,10 @@ open_port() {
   case $from in *:*) family=ipv6 ;; esac
   case $FIREWALL in
     firewalld)
-      rule="port port=\\"$ports\\" protocol=\\"$protocol\\" accept"
-      [ "$from" = all ] || rule="family=\\"$family\\" source address=\\"$from\\" $rule"
+      rule="port port=\"$ports\" protocol=\"$protocol\" accept"
+      [ "$from" = all ] || rule="family=\"$family\" source address=\"$from\" $rule"
       for zone in $ZONES; do
-        WANTED+="firewalld $zone rule $rule"$'\\n'
+        WANTED+="firewalld $zone rule $rule"$'\n'
         open_in_zone "$zone" "rule $rule"
       done
       ;;
@@ -61,8 +55,8 @@ open_port() {
         return 0
       fi
       [ "$from" != all ] || from=any
-      rule="proto $protocol from $from to any port \${ports/-/:}"
-      WANTED+="ufw $rule"$'\\n'
+      rule="proto $protocol from $from to any port ${ports/-/:}"
+      WANTED+="ufw $rule"$'\n'
       open_in_ufw "$rule"
       ;;
     *)
@@ -88,7 +82,7 @@ open_in_zone() {
 open_in_ufw() {
   local words said
   read -r -a words <<<"$1"
-  said=$(ufw allow "\${words[@]}") || fail "ufw allow $1: $said"
+  said=$(ufw allow "${words[@]}") || fail "ufw allow $1: $said"
   case $said in
     *Skipping*) ;;
     *) note_open "ufw $1" ;;
@@ -96,7 +90,7 @@ open_in_ufw() {
 }
 
 # note_open LINE: remembers that this rule was opened here: firewalld, zone and rule, or ufw and rule.
-note_open() { grep -qxsF -- "$1" "$OPENED" || printf '%s\\n' "$1" >>"$OPENED"; }
+note_open() { grep -qxsF -- "$1" "$OPENED" || printf '%s\n' "$1" >>"$OPENED"; }
 
 # close_ports: takes back what was opened here and is wanted no more. What runs may need it until the whole bundle is in force.
 close_ports() {
@@ -105,10 +99,10 @@ close_ports() {
   [ -s "$OPENED" ] || return 0
   : >"$OPENED.part"
   while read -r line; do
-    if [ "\${line%% *}" = "$FIREWALL" ] && ! grep -xF -- "$line" <<<"$WANTED" >/dev/null; then
+    if [ "${line%% *}" = "$FIREWALL" ] && ! grep -xF -- "$line" <<<"$WANTED" >/dev/null; then
       if ! ended 80-verify.sh; then
         say "  is wanted no more: $line. Run this script again when 80-verify.sh has ended, and it is closed"
-        printf '%s\\n' "$line" >>"$OPENED-left"
+        printf '%s\n' "$line" >>"$OPENED-left"
       elif close_one "$line"; then
         say "  closed: $line"
         continue
@@ -116,7 +110,7 @@ close_ports() {
         caution "it could not be closed: $line"
       fi
     fi
-    printf '%s\\n' "$line" >>"$OPENED.part"
+    printf '%s\n' "$line" >>"$OPENED.part"
   done <"$OPENED"
   mv "$OPENED.part" "$OPENED"
 }
@@ -130,7 +124,6 @@ close_one() {
       firewall-cmd --quiet --zone="$zone" --remove-rich-rule="$rule"
   else
     read -r -a words <<<"$zone $rule"
-    ufw delete allow "\${words[@]}" >/dev/null
+    ufw delete allow "${words[@]}" >/dev/null
   fi </dev/null
 }
-`;

@@ -1,30 +1,18 @@
-import { DATA_FUNCTIONS } from './dataFunctions.ts';
-
-/** Where secrets lie on the hosts. */
-export const SECRETS_FOLDER = '/etc/quorate/secrets';
-
-/** Where hosts remember, in a folder for each design, which scripts have ended. */
-export const STATE_FOLDER = '/var/lib/quorate';
-
-/**
- * `runbook/lib.sh`: what all scripts of the runbook share. They are run as root on the host that they are for, from a copy
- * of the whole bundle.
- */
-export const RUNBOOK_LIBRARY = `# What the scripts of the runbook share. It does nothing by itself.
+# What the scripts of the runbook share. It does nothing by itself.
 # shellcheck shell=bash
 
 # What programs say is read here: they say it in one language.
 export LC_ALL=C
 
 HOST=$(uname -n)
-BUNDLE=$(cd "$(dirname "\${BASH_SOURCE[0]}")/.." && pwd)
-SECRETS=\${QUORATE_SECRETS:-${SECRETS_FOLDER}}
-STATE=\${QUORATE_STATE:-${STATE_FOLDER}}
+BUNDLE=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+SECRETS=${QUORATE_SECRETS:-/etc/quorate/secrets}
+STATE=${QUORATE_STATE:-/var/lib/quorate}
 
-say() { printf '%s\\n' "$*"; }
+say() { printf '%s\n' "$*"; }
 
 fail() {
-  printf '%s: %s\\n' "$(basename "$0")" "$*" >&2
+  printf '%s: %s\n' "$(basename "$0")" "$*" >&2
   exit 1
 }
 
@@ -103,7 +91,7 @@ was_deployed() { grep -qxsF -- "$1" "$STATE/$DESIGN/deployed"; }
 # remember_deployed THING
 remember_deployed() {
   mkdir -p "$STATE/$DESIGN"
-  was_deployed "$1" || printf '%s\\n' "$1" >>"$STATE/$DESIGN/deployed"
+  was_deployed "$1" || printf '%s\n' "$1" >>"$STATE/$DESIGN/deployed"
 }
 
 # is_blank DEVICE: whether it can be read here and nothing is found on it. blkid(8) has one exit status for both.
@@ -136,7 +124,7 @@ caution() { say "  look here: $*"; }
 
 # confirm NAME WHAT: goes on only if CONFIRM holds NAME (several names: with blanks between them).
 confirm() {
-  case " \${CONFIRM:-} " in
+  case " ${CONFIRM:-} " in
     *" $1 "*) return 0 ;;
   esac
   fail "this destroys $2; if that is meant: CONFIRM=$1 $0"
@@ -148,7 +136,7 @@ secret() {
   [ -s "$SECRETS/$1" ] || fail "$SECRETS/$1 is missing (see secrets/README.md)"
   value=$(<"$SECRETS/$1")
   case $value in
-    *CHANGE_ME_* | *$'\\n'*) fail "$SECRETS/$1 has to be one line without CHANGE_ME_" ;;
+    *CHANGE_ME_* | *$'\n'*) fail "$SECRETS/$1 has to be one line without CHANGE_ME_" ;;
   esac
   printf '%s' "$value"
 }
@@ -159,22 +147,22 @@ filled() {
   [ -r "$1" ] || fail "$1 cannot be read: copy the whole bundle to this host"
   text=$(<"$1")
   while [[ $text =~ CHANGE_ME_([A-Za-z0-9_]+) ]]; do
-    value=$(secret "\${BASH_REMATCH[1]}") || exit 1
+    value=$(secret "${BASH_REMATCH[1]}") || exit 1
     case $1 in
       *.xml) value=$(as_xml "$value") ;;
-      *) plain_word "$value" || fail "\${BASH_REMATCH[1]} has characters that would end its place in $1" ;;
+      *) plain_word "$value" || fail "${BASH_REMATCH[1]} has characters that would end its place in $1" ;;
     esac
-    text=\${text/"\${BASH_REMATCH[0]}"/"$value"}
+    text=${text/"${BASH_REMATCH[0]}"/"$value"}
   done
-  printf '%s\\n' "$text"
+  printf '%s\n' "$text"
 }
 
 # as_xml WORD: prints the word as it stands in an attribute of XML.
 as_xml() {
-  local word=\${1//'&'/'&amp;'}
-  word=\${word//'<'/'&lt;'}
-  word=\${word//'>'/'&gt;'}
-  printf '%s' "\${word//'"'/'&quot;'}"
+  local word=${1//'&'/'&amp;'}
+  word=${word//'<'/'&lt;'}
+  word=${word//'>'/'&gt;'}
+  printf '%s' "${word//'"'/'&quot;'}"
 }
 
 # plain_word WORD: whether it means itself in all languages of configuration files and of the shell.
@@ -189,7 +177,7 @@ plain_word() {
 run_filled() {
   local text
   text=$(filled "$BUNDLE/$1") || exit 1
-  bash <(printf '%s\\n' "$text") </dev/null || fail "$1 failed"
+  bash <(printf '%s\n' "$text") </dev/null || fail "$1 failed"
 }
 
 # need_addresses IP...: this host has to have them all.
@@ -249,6 +237,5 @@ is_mounted() {
 # writes_on DIRECTORY: writes a file there, reads it back from there and removes it.
 writes_on() {
   local file=$1/.quorate-$HOST
-  printf '%s\\n' "$HOST" >"$file" && sync "$file" && [ "$(cat "$file")" = "$HOST" ] && rm -f "$file"
+  printf '%s\n' "$HOST" >"$file" && sync "$file" && [ "$(cat "$file")" = "$HOST" ] && rm -f "$file"
 }
-${DATA_FUNCTIONS}`;

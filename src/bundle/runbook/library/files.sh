@@ -1,5 +1,3 @@
-/** The part of the library that only `15-files.sh` uses. */
-export const FILE_FUNCTIONS = `
 # keep_old FILE: keeps what the host had before the first run.
 keep_old() {
   if [ -e "$1" ] && [ ! -e "$1.before-quorate" ]; then cp -a "$1" "$1.before-quorate"; fi
@@ -8,7 +6,7 @@ keep_old() {
 # remember FILE: that it is ours from now on.
 remember() {
   mkdir -p "$STATE/$DESIGN"
-  is_ours "$1" || printf '%s\\n' "$1" >>"$STATE/$DESIGN/files"
+  is_ours "$1" || printf '%s\n' "$1" >>"$STATE/$DESIGN/files"
 }
 
 # put_file FILE MODE: the whole file is the bundle's.
@@ -38,9 +36,9 @@ put_lines() {
     awk -v start="$start" -v end="$end" '$0 == start { skip = 1 } !skip { print } $0 == end { skip = 0 }' "$1" >"$new"
   fi
   {
-    printf '%s\\n' "$start"
+    printf '%s\n' "$start"
     grep -vxF -f <(grep . "$new") "$source" || true
-    printf '%s\\n' "$end"
+    printf '%s\n' "$end"
   } >"$new.block"
   cat "$new.block" >>"$new"
   if ! cmp -s "$new" "$1"; then
@@ -50,4 +48,3 @@ put_lines() {
   fi
   rm -f "$new" "$new.block"
 }
-`;

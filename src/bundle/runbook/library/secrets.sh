@@ -1,5 +1,3 @@
-/** The part of the library that only `05-secrets.sh` uses. */
-export const SECRET_FUNCTIONS = `
 # make_word NAME TITLE LETTERS: letters and digits by chance.
 make_word() {
   local word=
@@ -8,10 +6,10 @@ make_word() {
     say '  is there'
     return 0
   fi
-  while [ "\${#word}" -lt "$3" ]; do
+  while [ "${#word}" -lt "$3" ]; do
     word+=$(head -c 64 /dev/urandom | base64 -w 0 | tr -dc 'A-Za-z0-9')
   done
-  (umask 077 && mkdir -p "$SECRETS" && printf '%s\\n' "\${word:0:$3}" >"$SECRETS/$1")
+  (umask 077 && mkdir -p "$SECRETS" && printf '%s\n' "${word:0:$3}" >"$SECRETS/$1")
 }
 
 # make_file NAME TITLE: by the function make_secret.
@@ -46,4 +44,3 @@ need_secret() {
   begin "$2"
   need_file "$1" "write it into $SECRETS/$1"
 }
-`;

@@ -1,0 +1,83 @@
+// The import boundaries of the project. checkImports.mjs enforces them, and rejects any cycle between folders.
+
+/**
+ * The subfolders of each folder, lowest layer first. A subfolder may import only those before it. Names in a nested list are
+ * independent of each other. `*` matches any one folder.
+ */
+export const LAYERS = {
+  src: [
+    'core',
+    'formats',
+    'diagram',
+    ['bundle', 'import'],
+    ['kinds', 'platform'],
+    'templates',
+    'engine',
+    ['api', 'app'],
+    'cli',
+  ],
+  'src/core': ['model', 'network', ['edits', 'storage'], 'resources', 'simulation', 'rules'],
+  'src/kinds': ['contract', 'common', ['cluster', 'drbd', 'gluster', 'nas', 'san']],
+  'src/kinds/*': ['model', 'simulation', 'diagram', 'edits', 'generate', ['import', 'rules']],
+  'src/app': ['ui', 'state', 'commands', 'components', 'features', 'shell', 'viewer'],
+};
+
+const PURE = /^src\/(core|formats|diagram|bundle|import|kinds|templates|engine)\//;
+const TEST = /\.test\.tsx?$/;
+
+/** Imports from a file matching `from` to one matching `to` are forbidden, unless `except` allows them. */
+export const RESTRICTIONS = [
+  {
+    reason: 'the engine is pure: it uses no platform code and only these packages',
+    from: PURE,
+    to: /^(?!src\/)|^src\/platform\//,
+    except: (from, to) =>
+      /^(fflate|jsonc-parser|ipaddr\.js|marked|@noble\/hashes\/.+)$/.test(to) ||
+      (to === 'zod' && from === 'src/core/schema.ts'),
+  },
+  {
+    reason: 'a kind is imported through its index.ts, generate/index.ts or model/version.ts',
+    from: /^src\//,
+    to: /^src\/kinds\/(?!contract\/)\w+\/(?!index\.ts$)/,
+    except: (from, to) =>
+      from.split('/')[2] === to.split('/')[2] ||
+      (/^src\/kinds\/\w+\.ts$/.test(from) && /\/(generate\/index|model\/version)\.ts$/.test(to)),
+  },
+  {
+    reason: 'the platform adapters do not depend on the UI',
+    from: /^src\/platform\//,
+    to: /^(react|react-dom|zustand|@xyflow)(\/|$)/,
+  },
+  {
+    reason: 'the CLI and the API run without a browser',
+    from: /^src\/(api|cli)\//,
+    to: /^(?!src\/|node:)|^src\/(app|platform)\//,
+    except: (_, to) =>
+      /^(package\.json|fflate|sirv|@resvg\/resvg-wasm)$|\/(decodeFile|hostHeaders|graphviz|layoutDiagram|readDot)\.ts$/.test(
+        to,
+      ),
+  },
+  { reason: 'the app runs in a browser', from: /^src\/(app\/|\w+\.tsx$)/, to: /^node:|^src\/(api|cli)\// },
+  {
+    reason: 'the app generates bundles in a worker',
+    from: /^src\/(app\/|\w+\.tsx$)(?!.*Worker\.ts$)/,
+    to: /^src\/(engine\/generator|kinds\/generators)\.ts$/,
+  },
+  {
+    reason: 'source code does not import test code',
+    from: /^src\//,
+    to: /\.test\.tsx?$|^(tests|e2e|bench)\/|^(vitest|fast-check)$/,
+  },
+];
+
+/** Tests are exempt from the layers and from the restrictions above. These apply to them instead. */
+export const TEST_RESTRICTIONS = [
+  { reason: 'only tests of the app import the app', from: /^src\/(?!app\/)/, to: /^src\/app\// },
+  {
+    reason: 'e2e tests use the built product, not its source',
+    from: /^e2e\//,
+    to: /^src\/(?!app\/ui\/testIds\.ts$)/,
+  },
+];
+
+export const isTest = (file) => TEST.test(file) || file.startsWith('e2e/');

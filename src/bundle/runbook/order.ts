@@ -1,0 +1,219 @@
+import { PHASE_NAMES, type Phase } from './phases.ts';
+
+/**
+ * The order of the steps in each script. A step names its stage. `built-in` stands for what the runbook does for all kinds
+ * together: creating secrets, installing packages and files, opening ports.
+ */
+const STAGES = {
+  preflight: [
+    'target-os',
+    'free-space',
+    'clock',
+    'addresses',
+    'built-in',
+    'disks',
+    'fc-ports',
+    'other-cluster',
+    'fence-reachable',
+    'other-pool',
+    'drbd-source',
+    'other-drbd',
+    'nfs-server',
+  ],
+  secrets: ['qdevice-tools', 'built-in', 'gluster-tls'],
+  packages: [
+    'ha-repositories',
+    'gluster-repository',
+    'built-in',
+    'disable-lock-daemons',
+    'sctp',
+    'drbd-module',
+    'clock',
+  ],
+  files: [
+    'stop-default-cluster',
+    'built-in',
+    'loopback-hostname',
+    'hostnames',
+    'cyrus-services',
+    'service-instance',
+    'disable-sockets',
+    'stop-sockets',
+    'disable-services',
+    'stop-services',
+    'link-data',
+    'record',
+  ],
+  network: ['built-in', 'qnetd', 'clock'],
+  storage: [
+    'drbd-unit',
+    'drbd-selinux',
+    'watchdog',
+    'iscsid',
+    'iscsi-portals',
+    'iscsi-login',
+    'fc-scan',
+    'multipathd',
+    'luns',
+    'drbd-metadata',
+    'filesystem',
+    'drbd-up',
+    'drbd-adjust',
+    'mount-points',
+    'mount-bricks',
+    'glusterd',
+    'mounts',
+    'initramfs',
+    'record',
+  ],
+  'shared-storage': [
+    'gluster-volumes',
+    'drbd-connected',
+    'drbd-initial-sync',
+    'drbd-promote',
+    'lun-filesystem',
+    'volume-group',
+    'activate-volume-group',
+    'sbd-disks',
+    'filesystem',
+    'nfs-directories',
+    'copy-data',
+    'deactivate-volume-group',
+    'drbd-demote',
+    'record',
+  ],
+  cluster: [
+    'authkeys',
+    'join-volume-group',
+    'qdevice-certificates',
+    'sbd-unit',
+    'sctp',
+    'data-check',
+    'corosync',
+    'drbd-reactor',
+    'drbd-tiebreaker',
+    'corosync-reload',
+    'stop-qdevice',
+    'qdevice',
+    'pacemaker',
+    'sbd-running',
+    'load-cib',
+    'record',
+  ],
+  fencing: ['nodes-online', 'fence-status', 'fence-tests'],
+  resources: [
+    'end-maintenance',
+    'volume-group',
+    'activate-volume-group',
+    'filesystem',
+    'deactivate-volume-group',
+    'join-volume-group',
+    'cluster-volume-group',
+    'resources-running',
+    'record',
+  ],
+  clients: [
+    'gluster-mounts',
+    'nfs-server',
+    'nfs-statd',
+    'nfs-idmap',
+    'mounts',
+    'client-access',
+    'copy-data',
+    'data-check',
+    'start-services',
+    'service-ready',
+    'release-services',
+    'services-running',
+    'record',
+  ],
+  verify: [
+    'built-in',
+    'gluster-volumes',
+    'iscsi-sessions',
+    'quorum',
+    'luns',
+    'corosync-links',
+    'mounts',
+    'client-access',
+    'nfs-access',
+    'sbd-running',
+    'drbd-status',
+    'drbd-verify',
+    'fence-status',
+    'data-check',
+    'postfix-queue',
+    'cluster-idle',
+    'resources-running',
+    'sctp',
+    'cyrus-services',
+    'services-running',
+    'nfs-exports',
+    'units-disabled',
+  ],
+} as const satisfies Record<Phase, readonly string[]>;
+
+/** The order of the sections on each page of the runbook. */
+const PAGE_TOPICS = {
+  outside: ['san-arrays', 'nas-filers', 'nfs-servers', 'san-zones', 'power-loss'],
+  'split-brain': ['gluster', 'drbd'],
+  teardown: [
+    'data',
+    'services',
+    'nfs-server-mounts',
+    'cluster',
+    'filer-mounts',
+    'drbd',
+    'gluster',
+    'san',
+    'firewall',
+    'state',
+  ],
+} as const;
+
+export type Stage = (typeof STAGES)[Phase][number];
+export type Page = keyof typeof PAGE_TOPICS;
+export type Topic = (typeof PAGE_TOPICS)[Page][number];
+
+/** The position of a step in the runbook. */
+export interface StepPosition {
+  readonly phase: Phase;
+  readonly stage: Stage;
+  /** Orders the steps of one stage, such as mounts by their depth. Steps of equal rank are sorted by title. */
+  readonly rank?: number;
+}
+
+/** Sorts steps in the order in which they run. */
+export function byStepOrder(a: StepPosition, b: StepPosition): number {
+  return (
+    PHASE_NAMES.indexOf(a.phase) - PHASE_NAMES.indexOf(b.phase) ||
+    stageIndex(a) - stageIndex(b) ||
+    (a.rank ?? 0) - (b.rank ?? 0)
+  );
+}
+
+/** True if the step runs before the built-in part of its script. */
+export function isBeforeBuiltIn(step: StepPosition): boolean {
+  return stageIndex(step) < STAGES[step.phase].findIndex((stage) => stage === 'built-in');
+}
+
+/** Sorts the sections of one page. */
+export function byTopicOrder(a: SectionPosition, b: SectionPosition): number {
+  return indexIn(PAGE_TOPICS[a.page], a.topic, a.page) - indexIn(PAGE_TOPICS[b.page], b.topic, b.page);
+}
+
+/** The position of a section in the runbook. */
+export interface SectionPosition {
+  readonly page: Page;
+  readonly topic: Topic;
+}
+
+function stageIndex({ phase, stage }: StepPosition): number {
+  return indexIn(STAGES[phase], stage, phase);
+}
+
+function indexIn(names: readonly string[], name: string, owner: string): number {
+  const index = names.indexOf(name);
+  if (index === -1) throw new Error(`${name} is not listed in the order of ${owner}.`);
+  return index;
+}

@@ -1,0 +1,18 @@
+import type { ViewSettings } from '../core/model/design.ts';
+import type { ElementId } from '../core/model/element.ts';
+import type { Builder } from './builder.ts';
+
+/** A template as the start page lists it. */
+export interface TemplateInfo {
+  readonly id: string;
+  readonly title: string;
+  readonly summary: string;
+}
+
+/** A ready-made design to start from. */
+export interface Template extends TemplateInfo {
+  readonly view: Partial<ViewSettings>;
+  readonly waivers?: readonly { readonly ruleId: string; readonly elementId: ElementId; readonly reason: string }[];
+  /** Fills an empty design. Ids are fixed, so that the same template always gives the same file. */
+  build(builder: Builder): void;
+}

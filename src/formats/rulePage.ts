@@ -22,7 +22,7 @@ export interface RulePage {
 }
 
 /** The sections of every page, in their order. */
-export const PAGE_HEADINGS = ['What', 'Why it hurts', 'Bad', 'Good', 'Remedy', 'Sources'] as const;
+export const PAGE_HEADINGS = ['Description', 'Impact', 'Incorrect', 'Correct', 'Remedy', 'References'] as const;
 
 const FENCE = '```';
 

@@ -52,11 +52,11 @@ describe.each(kinds.flatMap(({ rules }) => rules).map((rule) => ({ id: rule.id, 
 
   test('says the same on its page and in the program', () => {
     expect(sectionOf(readme, 'Remedy')).toBe(rule.remedy);
-    expect(sectionOf(readme, 'Sources').split('\n')).toEqual(sourceLines(rule));
+    expect(sectionOf(readme, 'References').split('\n')).toEqual(sourceLines(rule));
   });
 });
 
-/** The running text of a page; other Markdown than its reader knows would be shown as it is written. */
+/** The prose of a page. Markdown that the parser does not support would be displayed literally. */
 function wordsOn(sections: readonly PageSection[]): string {
   const texts = sections
     .flatMap(({ blocks }) => blocks)

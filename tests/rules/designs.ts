@@ -8,10 +8,10 @@ import { emptyBuilder } from '../support/builder.ts';
 /** Makes one design of a rule's table, when its test runs. */
 export type MakeDesign = () => Design;
 
-/** Fields to change by element id; `null` deletes the element with all that hangs on it. */
+/** Fields to change by element id; `null` deletes the element and its dependents. */
 export type Changes = Readonly<Record<ElementId, Readonly<Record<string, unknown>> | null>>;
 
-/** A template as it stands. */
+/** An unmodified template. */
 export function template(templateId: string): MakeDesign {
   return () => {
     const design = engine.fromTemplate(templateId);
@@ -20,7 +20,7 @@ export function template(templateId: string): MakeDesign {
   };
 }
 
-/** A template, or another design, with some fields changed and some elements deleted. Unknown ids are a mistake of the test. */
+/** A template, or another design, with some fields changed and some elements deleted. An unknown id is a test error. */
 export function change(base: string | MakeDesign, changes: Changes): MakeDesign {
   return () => {
     const design = start(base);
@@ -49,7 +49,7 @@ export function extend(base: string | MakeDesign, add: (build: Builder) => void)
   };
 }
 
-/** A design drawn from an empty page. */
+/** A design built from scratch. */
 export function draw(add: (build: Builder) => void): MakeDesign {
   return extend(() => engine.newDesign('Test'), add);
 }

@@ -4,10 +4,10 @@ import type { Finding } from '../../src/core/rules/rule.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { change, type MakeDesign } from './designs.ts';
 
-/** More clicks than any of these needs. */
+/** An upper bound on the number of fixes that any of these cases needs. */
 const MAX_CLICKS = 12;
 
-/** Clicks the first fix on offer until none is left; gives the design and what was clicked. */
+/** Applies the first available fix until none is left; returns the design and the applied fixes. */
 function clickFixes(design: Design): { readonly design: Design; readonly labels: readonly string[] } {
   const labels: string[] = [];
   let now = design;

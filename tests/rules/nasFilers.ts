@@ -1,14 +1,14 @@
 import { Export, Filer } from '../../src/kinds/nas/index.ts';
 import { change, extend, type MakeDesign } from './designs.ts';
 
-/** What the second filer's export says of itself, where it is not as usual. */
+/** Non-default settings for the export of the second filer. */
 interface Served {
   readonly clientIds?: string[];
   readonly version?: '3' | '4.2';
   readonly security?: 'sys' | 'krb5' | 'krb5p';
 }
 
-/** The NAS template with a second filer of which kolab1 is a client too; each filer may tell an NFSv4 domain. */
+/** The NAS template with a second filer that kolab1 also mounts; each filer can specify an NFSv4 domain. */
 export function twoFilers(first: string | undefined, second: string | undefined, served: Served = {}): MakeDesign {
   return change(
     extend('nas', (build) => {

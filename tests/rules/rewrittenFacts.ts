@@ -3,7 +3,7 @@ import type { ElementBase } from '../../src/core/model/element.ts';
 import { metadataOf } from '../../src/core/model/field.ts';
 import { engine } from '../../src/engine/engine.ts';
 
-/** The fields that tell about the world, by type of element: their notes say `fact`. */
+/** The fields that describe existing infrastructure (marked `fact` in their notes), by element type. */
 export const factsOf: ReadonlyMap<string, readonly string[]> = new Map(
   [...engine.catalog].map(([type, { fields }]) => [
     type,

@@ -9,12 +9,12 @@ import { deepFreeze } from '../support/deepFreeze.ts';
 import { inLab, type MakeDesign } from './designs.ts';
 import { rewrittenFacts } from './rewrittenFacts.ts';
 
-/** A design that a rule complains about. */
+/** A design that violates a rule. */
 export interface BadCase {
   readonly design: MakeDesign;
   /** Every element that gets a finding; twice if it gets two. */
   readonly reports: readonly ElementId[];
-  /** Words that the messages hold, for facts that are worth pinning down. */
+  /** A pattern that every message must match, to pin down important facts. */
   readonly message?: RegExp;
   /** True if a fix is offered, false if none is; left out where it does not matter. */
   readonly fixable?: boolean;
@@ -26,7 +26,7 @@ export interface RuleTable {
   readonly good: Readonly<Record<string, MakeDesign>>;
 }
 
-/** Tests a rule by its examples: what it blames, what it lets pass, and that its fixes are safe. */
+/** Tests a rule by its examples: what it reports, what it accepts, and that its fixes are safe. */
 export function ruleCases(rule: Rule, { bad, good }: RuleTable): void {
   describe(rule.id, () => {
     test('is listed in its kind, with at least one bad and one good example', () => {
@@ -69,7 +69,7 @@ function expectSafeFixes(rule: Rule, design: Design): void {
   }
 }
 
-/** Findings of this rule alone, so that a mistake in another one is not blamed on it. */
+/** Findings of this rule alone, so that a bug in another rule does not fail its tests. */
 function findingsOf(rule: Rule, design: Design): Finding[] {
   const { index, simulation, managed, managers, paths, offers } = engine.analyze(design);
   const { onCycle, offerOf } = offers;

@@ -11,7 +11,7 @@ import { everyNth, sample, sampleRuns } from '../support/full.ts';
 const RUNS = { numRuns: sampleRuns(60) };
 const SLOW = 60_000;
 
-/** Mistakes that leave open which of two elements counts; what else is found then follows the sibling order. */
+/** Errors that make it ambiguous which of two elements applies; other findings then depend on sibling order. */
 const AMBIGUOUS = [
   'common/filesystem-moves-apart',
   'common/mount-path-duplicate',
@@ -33,7 +33,7 @@ const clearDesign = arbitraryDesign.map((design) => {
   );
 });
 
-/** What is found, without the order of the list and without the fixes, which are functions. */
+/** The findings, ignoring their order and their fixes, which are functions. */
 function formatFindings(design: Design, rename: (id: string) => string = (id) => id): string[] {
   const say = ({ ruleId, severity, elementId, message, related, waived }: Finding): string =>
     JSON.stringify([ruleId, severity, rename(elementId), message, related.map(rename).sort(), waived]);
@@ -45,7 +45,7 @@ function someOf<T>(list: readonly T[]): readonly T[] {
   return sample(list, everyNth(Math.ceil(list.length / 10)));
 }
 
-/** Of two elements with one name, a complaint may be there twice in the same words. */
+/** Two elements with the same name can produce identical findings. */
 function countLike(design: Design, like: Pick<Finding, 'ruleId' | 'elementId' | 'message'>): number {
   const isLike = ({ ruleId, elementId, message }: Finding): boolean =>
     ruleId === like.ruleId && elementId === like.elementId && message === like.message;

@@ -1,7 +1,7 @@
 import { Lun } from '../../src/kinds/san/index.ts';
 import { extend, type MakeDesign } from './designs.ts';
 
-/** A SAN design with a second LUN of 1,024 bytes on its array, mapped to nobody. */
+/** A SAN design with a second LUN of 1,024 bytes on its array, mapped to no initiator. */
 export function withSecondLun(base: MakeDesign): MakeDesign {
   return extend(base, (build) => {
     build.add(Lun, 'lun-1', 'LUN 1', {

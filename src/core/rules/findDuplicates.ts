@@ -3,13 +3,13 @@ import type { ElementBase, ElementType } from '../model/element.ts';
 import { elementsByKey, type KeysOf } from './elementsByKey.ts';
 import { byName } from './formatNames.ts';
 
-/** More sharers than these are not named; it keeps the check linear when everything collides with everything. */
+/** The maximum number of conflicting elements named, which keeps the check linear when all elements conflict. */
 const MAX_SHARERS = 8;
 
 /**
- * Makes a look-up of the other elements of a type that share a key with an element: two servers with one host name, two
- * resources with one port. `keysOf` gives the keys that are meant to be unique; an element without keys shares nothing.
- * The look-up gives at most eight elements, sorted by name.
+ * Creates a lookup of the other elements of a type that share a key with an element: two servers with one hostname, two
+ * resources with one port. `keysOf` returns the keys that must be unique; an element without keys shares nothing.
+ * The lookup returns at most eight elements, sorted by name.
  */
 export function findDuplicates<T extends ElementBase>(
   type: ElementType<T>,

@@ -1,17 +1,17 @@
 import { explainNotation, quoteValue, type FieldText } from './explainNotation.ts';
 import type { Violation } from './rule.ts';
 
-/** A text that a configuration language wants in a certain form. */
+/** A value that a configuration format requires in a specific syntax. */
 export interface ConfigText extends FieldText {
-  /** Of what it consists: "letters, digits and inner hyphens". */
+  /** The expected syntax: "letters, digits and inner hyphens". */
   readonly grammar: string;
 }
 
-/** A complaint if the text is empty or not of the form; with a fix if only its notation is wrong. */
+/** Reports an empty or invalid value, with a fix if only its notation is wrong. */
 export function reportMalformed(machineText: ConfigText): readonly Violation[] {
   const { owner, text, what, grammar, isGood } = machineText;
   if (isGood(text)) return [];
   if (text === '') return [{ message: `${owner.name} has no ${what}.` }];
-  const message = `The ${what} of ${owner.name} is ${quoteValue(text)}; it may have ${grammar}.`;
+  const message = `The ${what} of ${owner.name} is ${quoteValue(text)}, which is invalid (expected ${grammar}).`;
   return [explainNotation(machineText) ?? { message }];
 }

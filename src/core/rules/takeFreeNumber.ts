@@ -1,7 +1,7 @@
 import { patchElement, type Edit } from '../edits/edit.ts';
 import { isA, type ElementBase, type ElementType } from '../model/element.ts';
 
-/** Which number of which element, and in what range a free one is looked for. */
+/** The numeric field to change, and the range in which to search for an unused value. */
 export interface NumberToFree<T extends ElementBase> {
   readonly type: ElementType<T>;
   readonly element: T;
@@ -13,7 +13,7 @@ export interface NumberToFree<T extends ElementBase> {
 }
 
 /**
- * An edit that gives an element the next number that none of its rivals has. It does nothing if the number was changed
+ * An edit that assigns the lowest number that no conflicting element uses. It does nothing if the number was changed
  * in the meantime, or if no number is free.
  */
 export function takeFreeNumber<T extends ElementBase>(wanted: NumberToFree<T>): Edit {

@@ -1,15 +1,15 @@
 import type { Rule } from './rule.ts';
 
 /**
- * A waiver that hides nothing is itself a finding: it would hide the next mistake. `runRules` finds it, because only it
- * knows what the other rules found; here stand the words, so that the rule is listed and explained like the others.
+ * An unused waiver is a finding because it would hide the next occurrence of the problem. The rule runner reports it,
+ * since that requires the results of all other rules. This definition lets it be listed and documented like any rule.
  */
 export const waiverUnused: Rule = {
   id: 'common/waiver-unused',
-  title: 'A waiver hides nothing',
+  title: 'Unused waiver',
   severity: 'info',
   remedy: 'Remove the waiver.',
-  sources: [{ title: 'Quorate, decision 0009: waivers need reasons' }],
+  sources: [{ title: 'Quorate: every waiver requires a reason' }],
   appliesTo: [],
   check: () => [],
 };

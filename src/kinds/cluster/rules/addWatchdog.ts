@@ -8,19 +8,19 @@ import { FenceDevice, QuorumDevice, type Cluster } from '../model/elements.ts';
 import { fenceDevicesFor, hasFenceLevels, levelOf } from '../model/fenceAlternatives.ts';
 import { memberServers } from '../model/memberServers.ts';
 
-/** The last level that a device may have. */
+/** The highest fencing level allowed for a device. */
 const LAST_LEVEL = 9;
 
-/** What is to be done so that SBD vouches for every member that nothing else can switch off. */
+/** The changes needed for SBD to cover every node that no other device can fence. */
 interface Plan {
-  /** The SBD device that is there; a cluster runs one only. */
+  /** The existing SBD device; a cluster runs only one. */
   readonly device: FenceDevice | undefined;
   readonly level: number | undefined;
-  /** Members that the device does not switch off yet. */
+  /** Nodes that the device does not fence yet. */
   readonly newIds: readonly ElementId[];
 }
 
-/** Makes SBD the last way to fence all members; undefined where that is no safe click. */
+/** Makes SBD the last fencing level for all nodes; undefined if that is not safe to do automatically. */
 export function addWatchdog(
   cluster: Cluster,
   { index, paths }: Pick<RuleContext, 'index' | 'paths'>,
@@ -30,7 +30,7 @@ export function addWatchdog(
     plan?.newIds.every((serverId) => paths.reaches(diskId).includes(serverId)) === true;
   if (!plan || plan.device?.diskIds?.every(reachesAll) === false) return undefined;
   return {
-    label: `Let the watchdogs of ${cluster.name} vouch for lost servers`,
+    label: `Add SBD watchdog fencing to ${cluster.name}`,
     edit: buildEdit(index.catalog, (sketch) => {
       const plan = planWatchdog(cluster, sketch.index);
       if (!plan) return;
@@ -57,15 +57,15 @@ function planWatchdog(cluster: Cluster, index: DesignIndex): Plan | undefined {
 }
 
 /**
- * True if the others may count on the watchdog of a server that is cut off. Without a disk only the loss of quorum sets it
- * off, which two members without a third vote do not lose (sbd(8)); where quorum is ignored, those who are cut off shoot, too.
+ * True if the other nodes can rely on the watchdog of an isolated node. Diskless SBD triggers only on loss of quorum,
+ * which never happens with two nodes and no third vote (sbd(8)). If quorum is ignored, isolated nodes also fence.
  */
 function stopsAlone(cluster: Cluster, memberIds: readonly ElementId[], index: DesignIndex): boolean {
   const hasThird = memberIds.length > 2 || index.by(QuorumDevice, 'clusterId', cluster.id).length > 0;
   return hasThird && cluster.noQuorumPolicy !== 'ignore';
 }
 
-/** True if a device of the level is a way of its own beside the others, and leaves theirs as they are. */
+/** True if a device at this level is an independent fencing method and leaves the other levels unchanged. */
 function isFurther(level: number | undefined, others: readonly FenceDevice[]): boolean {
   if (level === undefined) return !hasFenceLevels(others);
   return others.every((other) => levelOf(other) !== level) && (others.length < 2 || hasFenceLevels(others));

@@ -4,12 +4,12 @@ import { defineRule, type Rule } from '../../../core/rules/rule.ts';
 import { Cluster } from '../model/elements.ts';
 import { isReactor } from '../model/managers.ts';
 
-/** A cluster, or what belongs to one. */
+/** A cluster, or an element that belongs to one. */
 type OfCluster = Cluster | (ElementBase & { readonly clusterId: ElementId });
 
 /**
- * Makes a rule about what only Pacemaker and Corosync have or need: rings, votes, fencing, placement by scores. It is
- * silent where drbd-reactor manages the cluster.
+ * Defines a rule specific to Pacemaker and Corosync: links, votes, fencing, placement scores. The rule reports nothing
+ * for clusters managed by drbd-reactor.
  */
 export function definePacemakerRule<T extends OfCluster>(rule: Rule<T>): Rule {
   return defineRule<T>({

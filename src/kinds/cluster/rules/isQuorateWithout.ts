@@ -6,8 +6,8 @@ import { countVotes } from '../simulation/countVotes.ts';
 import { holdsTieBreaker, sumVotes, votesOfDevice } from '../simulation/quorum.ts';
 
 /**
- * True if the rest of a cluster in good health still has quorum when these servers fail at the same moment. Of a cluster
- * with several quorum devices nothing can be said: another rule refuses it.
+ * True if the rest of a healthy cluster keeps quorum when these servers fail simultaneously. Not meaningful for a
+ * cluster with several quorum devices, which another rule rejects.
  */
 export function isQuorateWithout(cluster: Cluster, lost: ReadonlySet<ElementId>, index: DesignIndex): boolean {
   const members = index.by(Member, 'clusterId', cluster.id);

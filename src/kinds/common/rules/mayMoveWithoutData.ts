@@ -3,8 +3,8 @@ import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
 import type { Service } from '../model/elements/index.ts';
 
 /**
- * True if a service may move and leaves its data on the OS disk of its server. Web pages are there on every server that they
- * are installed on.
+ * True if a service can fail over but stores its data on the OS disk. Web content is exempt because it is installed on
+ * every server.
  */
 export function mayMoveWithoutData(service: Service, index: DesignIndex): boolean {
   return (

@@ -3,10 +3,10 @@ import type { RuleContext, Violation } from '../../../core/rules/rule.ts';
 import { mountThatFollows, putIntoMount } from '../edits/services.ts';
 import type { Service } from '../model/elements/index.ts';
 
-/** Services whose data wants no storage over the network: other rules warn of it. */
+/** Services whose data is unsuitable for network storage; other rules warn about that. */
 const WANTS_DISK: ReadonlySet<Service['role']> = new Set(['database', 'ldap']);
 
-/** Puts the data of a service into a mount that can go wherever the service may; nothing if its server has none for it. */
+/** Moves the data of a service into a mount that is available on all of its servers. No fix if there is none. */
 export function moveDataToMount(
   service: Service,
   { index, offerOf }: Pick<RuleContext, 'index' | 'offerOf'>,
@@ -16,7 +16,7 @@ export function moveDataToMount(
     return undefined;
   return (
     mount && {
-      label: `Keep the data of ${service.name} in ${mount.path}`,
+      label: `Store the data of ${service.name} in ${mount.path}`,
       edit: buildEdit(index.catalog, (sketch) => putIntoMount(sketch, service, mount)),
     }
   );

@@ -18,8 +18,8 @@ export function initialSync(resource: Resource, index: DesignIndex): InitialSync
 }
 
 /**
- * How fast a resync may go at most, in KiB/s: with the controller its limit, of which 0 means none, and without it the fixed
- * rate. What is not told is DRBD's own (drbd.conf(5), c-plan-ahead, c-max-rate, resync-rate).
+ * The maximum resync rate in KiB/s: the controller limit (0 means unlimited), or the fixed rate if the controller is
+ * disabled. Unspecified values use the DRBD defaults (drbd.conf(5), c-plan-ahead, c-max-rate, resync-rate).
  */
 function resyncLimit({ cPlanAhead, cMaxRate = 102_400, resyncRate = 250 }: Resource): number {
   if (cPlanAhead === 0) return resyncRate;

@@ -4,7 +4,7 @@ import type { Network } from '../../common/index.ts';
 import type { Resource } from './elements.ts';
 import { replicationNetworks } from './replicationNetworks.ts';
 
-/** A network with the speed that is told of it. */
+/** A network with its specified speed. */
 export interface Link {
   readonly network: Network;
   /** In Mbit/s. */
@@ -14,8 +14,8 @@ export interface Link {
 }
 
 /**
- * The slowest network that a resource replicates over, among those whose speed is told. DRBD uses one path at a time, and
- * it may be this one (drbd.conf(5), path).
+ * The slowest replication network of a resource among those with a specified speed. DRBD uses one path at a time, which
+ * may be this one (drbd.conf(5), path).
  */
 export function slowestLink(resource: Resource, index: DesignIndex): Link | undefined {
   const links = byName(replicationNetworks(resource, index)).flatMap((network) => {

@@ -4,7 +4,7 @@ import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import type { Resource } from '../model/elements.ts';
 import { storageUnder } from '../model/storageUnder.ts';
 
-/** The disks to which a resource sends no flushes (drbd.conf(5), disk-flushes, md-flushes). */
+/** The disks on which a resource has flushes disabled (drbd.conf(5), disk-flushes, md-flushes). */
 export function unflushedDisks(resource: Resource, index: DesignIndex): readonly Disk[] {
   return [
     ...new Set([
@@ -14,7 +14,7 @@ export function unflushedDisks(resource: Resource, index: DesignIndex): readonly
   ];
 }
 
-/** The disks that hold the data of a resource, or its metadata, on all servers; LUNs and the like are not among them. */
+/** The disks that hold the data or metadata of a resource on all servers, excluding LUNs and similar devices. */
 function backingDisksOf(resource: Resource, part: 'data' | 'metadata', index: DesignIndex): readonly Disk[] {
   const ids = diskfulReplicas(resource.id, index)
     .flatMap(({ disks }) => disks)

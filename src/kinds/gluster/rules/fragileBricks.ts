@@ -3,7 +3,7 @@ import { Disk } from '../../common/index.ts';
 import { brickSetsOf } from '../model/brickSets.ts';
 import type { Brick, GlusterVolume } from '../model/elements.ts';
 
-/** Bricks with data that the loss of one disk destroys: those on a single disk, or on RAID 0, as far as the design tells. */
+/** Data bricks that one disk failure destroys: those specified as being on a single disk or RAID 0. */
 export function fragileBricks(volume: GlusterVolume, index: DesignIndex): readonly Brick[] {
   const data = brickSetsOf(index, volume).flatMap((set) => set.bricks.filter((brick) => brick !== set.arbiter));
   return data.filter(({ backingId }) => {

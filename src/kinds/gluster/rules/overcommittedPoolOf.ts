@@ -2,11 +2,11 @@ import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { perIndex } from '../../../core/rules/perIndex.ts';
 import { Disk } from '../../common/index.ts';
 
-/** A thin pool and the thin volumes of it that a design tells. */
+/** A thin pool and the thin volumes that the design specifies for it. */
 export interface ThinPool {
-  /** Bytes of all its volumes together. */
+  /** The total size of its volumes in bytes. */
   readonly promised: number;
-  /** Bytes that it has; the smallest figure, if the volumes tell different ones; endless, if none does. */
+  /** Its size in bytes: the smallest value if the volumes specify different sizes, or infinite if none does. */
   readonly size: number;
 }
 
@@ -21,7 +21,7 @@ const thinPools = perIndex((index): ReadonlyMap<string, ThinPool> => {
   return pools;
 });
 
-/** The thin pool that a disk is a volume of, if it promises more than it has. */
+/** The thin pool that contains a disk, if the pool is overcommitted. */
 export function overcommittedPoolOf(disk: Disk, index: DesignIndex): ThinPool | undefined {
   const pool = thinPools(index).get(keyOf(disk));
   return pool && pool.promised > pool.size ? pool : undefined;

@@ -1,5 +1,8 @@
-/** Milliseconds of a round trip above which synchronous copies of small files are slow; heuristic. */
+/** Round-trip time in milliseconds above which synchronous replication of small files is slow; heuristic. */
 export const HIGH_LATENCY_MS = 5;
 
-/** Milliseconds above which they are not bearable; Red Hat allows 10 ms between the sites of a stretched cluster. */
+/**
+ * Round-trip time in milliseconds above which it is impractical; Red Hat allows 10 ms between the sites of a stretch
+ * cluster.
+ */
 export const MAX_LATENCY_MS = 10;

@@ -7,17 +7,19 @@ import { ownServersOn } from '../model/ownServersOn.ts';
 
 const MAX_SAID = 4;
 
-/** NFS servers that a server is a client of by NFSv4, or keeps itself, and whose domains are not the same. */
+/** NFS servers with differing domains that a server mounts over NFSv4 or hosts itself. */
 export interface MismatchedDomains {
-  /** Those that tell their domain, sorted by name. */
+  /** The NFS servers that specify a domain, sorted by name. */
   readonly hosts: readonly NfsHost[];
-  /** One of them proves users with Kerberos, which names them; with sec=sys Linux sends numbers (nfsd, nfs4_disable_idmapping). */
+  /**
+   * One of them uses Kerberos, which sends names; with sec=sys, Linux sends numeric IDs (nfsd, nfs4_disable_idmapping).
+   */
   readonly areNamesSent: boolean;
   /** "NAS and NAS 2, whose domains differ (example.net, example.org)". */
   readonly said: string;
 }
 
-/** What a server finds of different NFSv4 domains; undefined if there is one at most. NFS 3 has no domains. */
+/** The conflicting NFSv4 domains of a server; undefined if there is at most one. NFSv3 has no domains. */
 export function mismatchedDomains(serverId: ElementId, index: DesignIndex): MismatchedDomains | undefined {
   const exports = index.by(Export, 'clientIds', serverId).filter(({ version }) => version !== '3');
   const all = new Set([

@@ -11,7 +11,7 @@ export function loginNetworks(array: SanArray, index: DesignIndex): readonly Net
   return byName([...networks].flatMap((id) => index.find(Network, id) ?? []));
 }
 
-/** True if others than the servers of the design can listen in a network: it is told so, or it is the clients' one. */
+/** True if hosts outside the design can listen on a network: it is specified as shared, or it is the client network. */
 export function isShared({ trust, purpose }: Network): boolean {
   return trust === 'shared' || (trust === undefined && purpose === 'client');
 }

@@ -3,24 +3,27 @@ import type { ElementBase } from '../../../core/model/element.ts';
 import { Network } from '../../common/index.ts';
 import { SanArray, SanController, SanSwitch, type SanPath } from '../model/elements.ts';
 
-/** A part of a path and the bytes of its largest frame, where told. */
+/** A component of a path and its maximum frame size in bytes, if specified. */
 export interface FramePart {
   readonly part: ElementBase;
   readonly mtu: number;
 }
 
-/** What the parts of an iSCSI path tell about their frames. */
+/** The frame sizes specified for the components of an iSCSI path. */
 export interface PathFrames {
-  /** The network of the servers and the portal, as far as they tell. */
+  /** The server network and the portal, where specified. */
   readonly ends: readonly FramePart[];
   readonly between: FramePart | undefined;
-  /** Both ends tell, and the switch passes less than either sends; of two ends, TCP takes the smaller MTU (RFC 9293, 3.7.1). */
+  /**
+   * Both ends are specified and the switch supports less than either; TCP uses the smaller MTU of the two ends (RFC
+   * 9293, 3.7.1).
+   */
   readonly isHeldBack: boolean;
-  /** Not all told MTUs are of use: the ends differ, or the switch passes less than one of them sends. */
+  /** Some specified MTU is not used: the ends differ, or the switch supports less than one of them. */
   readonly isUneven: boolean;
 }
 
-/** The MTUs of a path; undefined unless it is one of iSCSI. */
+/** The MTUs of a path; undefined unless it is an iSCSI path. */
 export function pathFrames(path: SanPath, index: DesignIndex): PathFrames | undefined {
   const controller = index.find(SanController, path.controllerId);
   const fabric = index.find(SanSwitch, path.switchId);

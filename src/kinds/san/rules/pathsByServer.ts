@@ -2,7 +2,7 @@ import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import { SanController, SanPath, type SanArray } from '../model/elements.ts';
 
-/** The drawn paths that end at an array, by the server that they begin at. */
+/** The paths to an array, grouped by the server they start from. */
 export function pathsByServer(array: SanArray, index: DesignIndex): ReadonlyMap<ElementId, readonly SanPath[]> {
   const servers = new Map<ElementId, SanPath[]>();
   const controllers = index.by(SanController, 'arrayId', array.id);

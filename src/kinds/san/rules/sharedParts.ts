@@ -15,15 +15,15 @@ const fabricsOf = perIndex((index) => {
   return fabrics;
 });
 
-/** Both ends of the paths; what they hang on themselves is no fault of the paths. */
+/** Both ends of the paths; their own dependencies are not attributed to the paths. */
 interface Ends {
   readonly array: SanArray;
   readonly server: Server;
 }
 
 /**
- * What all paths from a server to an array need: a switch, controller or host port; if they share none, a power feed, device
- * or place behind them. Left out is what the whole array has only one of, because that is told of the array.
+ * What all paths from a server to an array depend on: a switch, controller or host port, or else a power feed, device
+ * or location behind them. Components that the entire array has only one of are reported on the array instead.
  */
 export function sharedParts(paths: readonly SanPath[], ends: Ends, index: DesignIndex): readonly ElementBase[] {
   const parts = inAll(paths.map((path) => partsOf(path, ends, index)));

@@ -5,9 +5,9 @@ import { mountsClusterFilesystem } from '../mountsClusterFilesystem.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/cluster-filesystem-needs-freeze',
-  title: 'A cluster filesystem that is stopped without quorum',
+  title: 'Cluster filesystem requires no-quorum-policy=freeze',
   severity: 'warning',
-  remedy: 'Let the cluster freeze without quorum.',
+  remedy: 'Set the no-quorum policy of the cluster to freeze.',
   sources: [
     { title: 'Clusters from Scratch, convert storage to active/active' },
     { title: 'Pacemaker Explained, no-quorum-policy' },
@@ -18,9 +18,9 @@ export const rule = definePacemakerRule({
     if (!stops || !mountsClusterFilesystem(cluster, index)) return [];
     return [
       {
-        message: `${cluster.name} unmounts everything without quorum, and its cluster filesystem cannot be unmounted without quorum.`,
+        message: `${cluster.name} stops all resources when it loses quorum, but its cluster filesystem cannot be unmounted without quorum.`,
         fix: {
-          label: `Let ${cluster.name} freeze without quorum`,
+          label: `Set the no-quorum policy of ${cluster.name} to freeze`,
           edit: (design) => patchElement(design, cluster.id, { noQuorumPolicy: 'freeze' }),
         },
       },

@@ -5,9 +5,9 @@ import { Cluster } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'cluster/cluster-name-duplicate',
-  title: 'Two clusters of one name',
+  title: 'Duplicate cluster name',
   severity: 'error',
-  remedy: 'Give each cluster a name of its own.',
+  remedy: 'Assign a unique name to each cluster.',
   sources: [{ title: 'corosync.conf(5), cluster_name' }, { title: 'gfs2(5)' }],
   appliesTo: [Cluster],
   check(cluster, { index }) {
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${cluster.name} has the cluster name ${cluster.clusterName}, as has ${formatNames(others)}.`,
+        message: `${cluster.name} has the cluster name ${cluster.clusterName}, which is also used by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];

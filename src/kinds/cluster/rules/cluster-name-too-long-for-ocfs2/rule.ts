@@ -7,7 +7,7 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = defineRule({
   id: 'cluster/cluster-name-too-long-for-ocfs2',
-  title: 'A cluster name that OCFS2 cannot hold',
+  title: 'Cluster name too long for OCFS2',
   severity: 'error',
   remedy: 'Choose a cluster name of at most 16 characters.',
   sources: [
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (onOcfs2.length === 0) return [];
     return [
       {
-        message: `The cluster name ${cluster.clusterName} has ${cluster.clusterName.length} characters; the OCFS2 of ${formatNames(onOcfs2)} holds 16.`,
+        message: `The cluster name ${cluster.clusterName} has ${cluster.clusterName.length} characters, but OCFS2 (used by ${formatNames(onOcfs2)}) allows only 16.`,
         related: onOcfs2.map(({ id }) => id),
       },
     ];

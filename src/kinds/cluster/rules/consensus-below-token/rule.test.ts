@@ -8,7 +8,7 @@ ruleCases(rule, {
     'what is right for two is too short for three': {
       design: change(threeMembers, { 'cluster-kolab': { consensus: 4_379 } }),
       reports: ['cluster-kolab'],
-      message: /4379 ms .* 3650 ms/,
+      message: /4379 ms\. .* 3650 ms/,
       fixable: true,
     },
     'a longer token': {

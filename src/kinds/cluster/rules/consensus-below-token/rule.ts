@@ -6,9 +6,9 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/consensus-below-token',
-  title: 'Consensus sooner than the token allows',
+  title: 'Consensus timeout too short for the token timeout',
   severity: 'warning',
-  remedy: 'Leave the consensus timeout empty, or make it at least 1.2 times the token timeout.',
+  remedy: 'Leave the consensus timeout empty, or set it to at least 1.2 times the token timeout.',
   sources: [
     {
       title: 'corosync.conf(5), consensus, token_coefficient',
@@ -23,9 +23,9 @@ export const rule = definePacemakerRule({
     if (cluster.consensus * 10 >= token * 12) return [];
     return [
       {
-        message: `${cluster.name} waits ${cluster.consensus} ms for consensus; its ${count} members have a token timeout of ${token} ms, and 1.2 times that is the least.`,
+        message: `${cluster.name} has a consensus timeout of ${cluster.consensus} ms. With ${count} nodes, the token timeout is ${token} ms, and the consensus timeout must be at least 1.2 times that value.`,
         fix: {
-          label: `Let Corosync choose the consensus timeout of ${cluster.name}`,
+          label: `Use the default consensus timeout for ${cluster.name}`,
           edit: (design) => patchElement(design, cluster.id, { consensus: undefined }),
         },
       },

@@ -5,9 +5,9 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/even-votes',
-  title: 'An even number of votes without a quorum device',
+  title: 'Even number of votes without a quorum device',
   severity: 'warning',
-  remedy: 'Add a quorum device, set “Tie-breaker by node id”, or make the number of votes odd.',
+  remedy: 'Add a quorum device, enable “Auto tiebreaker”, or use an odd number of votes.',
   sources: [{ title: 'votequorum(5)' }, { title: 'Red Hat, cluster quorum' }],
   appliesTo: [Cluster],
   check(cluster, { index }) {
@@ -17,7 +17,7 @@ export const rule = definePacemakerRule({
     if (members.length < 3 || votes % 2 === 1 || index.by(QuorumDevice, 'clusterId', cluster.id).length > 0) return [];
     return [
       {
-        message: `The ${members.length} members of ${cluster.name} have ${votes} votes; a split into equal halves stops both.`,
+        message: `The ${members.length} nodes of ${cluster.name} have ${votes} votes. After an even split, neither partition has quorum.`,
         related: members.map(({ id }) => id),
       },
     ];

@@ -6,9 +6,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/fence-device-address-malformed',
-  title: 'A fence device without a good address',
+  title: 'Missing or invalid fence device address',
   severity: 'error',
-  remedy: 'Write the IP address or host name of the device.',
+  remedy: 'Enter the IP address or hostname of the fence device.',
   sources: [{ title: 'fence_ipmilan(8), ip' }, { title: 'fence_apc_snmp(8), ip' }, { title: 'fence_virsh(8), ip' }],
   appliesTo: [FenceDevice],
   check(device, { index }) {
@@ -19,7 +19,7 @@ export const rule = definePacemakerRule({
       field: 'ip',
       text: device.ip,
       what: 'address',
-      grammar: 'an IP address, or a host name of letters, digits, inner hyphens and dots',
+      grammar: 'an IP address, or a hostname of letters, digits, inner hyphens and dots',
       isGood: (text) => isIpAddress(text) || isHostName(text),
     });
   },

@@ -10,7 +10,7 @@ ruleCases(rule, {
     'an address of the server': {
       design: at('192.0.2.32'),
       reports: ['fence-bob'],
-      message: /which is bob itself/,
+      message: /which belongs to its target bob/,
       fixable: false,
     },
     'its host name': { design: at('bob'), reports: ['fence-bob'] },

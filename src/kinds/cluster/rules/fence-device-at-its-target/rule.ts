@@ -7,9 +7,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/fence-device-at-its-target',
-  title: 'A fence device with the address of its target',
+  title: 'Fence device uses the address of its target',
   severity: 'error',
-  remedy: 'Write the address of the management board, PDU or hypervisor itself.',
+  remedy: 'Enter the address of the BMC, PDU or hypervisor.',
   sources: [
     { title: 'fence_ipmilan(8), ip' },
     {
@@ -30,7 +30,7 @@ export const rule = definePacemakerRule({
     if (own === undefined) return [];
     return [
       {
-        message: `${device.name} is told to be at ${address}, which is ${formatName(index, own)} itself.`,
+        message: `${device.name} has the address ${address}, which belongs to its target ${formatName(index, own)}.`,
         related: [own],
       },
     ];

@@ -15,7 +15,7 @@ ruleCases(rule, {
     'IPMI in a ring': {
       design: inRing,
       reports: ['member-bob'],
-      message: /fence_bob reaches bob only over ring/,
+      message: /fence_bob can reach bob only over ring/,
       fixable: false,
     },
     'both ways in a ring': { design: also({ ip: '10.2.1.140' }), reports: ['member-bob'] },

@@ -8,9 +8,10 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/fence-device-in-ring-network',
-  title: 'Fencing over the network that failed',
+  title: 'Fencing depends on a Corosync network',
   severity: 'warning',
-  remedy: 'Put the fence devices into a management network with a switch of its own, or add SBD as a second way.',
+  remedy:
+    'Move the fence devices to a management network with a separate switch, or add SBD as a second fencing method.',
   sources: [
     {
       title: 'Clusters from Scratch, fencing',
@@ -31,7 +32,7 @@ export const rule = definePacemakerRule({
     const devices = ways.flat();
     return [
       {
-        message: `${formatNames(devices)} reaches ${formatName(index, member.serverId)} only over ${formatNames(networks)}, a ring of ${cluster.name}.`,
+        message: `${formatNames(devices)} can reach ${formatName(index, member.serverId)} only over ${formatNames(networks)}, which ${cluster.name} also uses for Corosync.`,
         related: [...devices, ...networks].map(({ id }) => id),
       },
     ];

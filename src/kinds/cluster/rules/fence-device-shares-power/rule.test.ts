@@ -17,7 +17,7 @@ const withStrip = extend(onOneFeed, (build) => {
   build.add(FenceDevice, 'pdu', 'pdu', { ...device, agent: 'fence_apc_snmp', level: 2 });
 });
 
-/** alice and bob in rooms of their own, and whoever votes beside them in a third. */
+/** alice and bob in rooms of their own, and any additional voter in a third. */
 function inRooms(base: string | MakeDesign): MakeDesign {
   const withRooms = extend(base, (build) => {
     for (const at of [1, 2, 3]) build.add(Site, `room-${at}`, `Room ${at}`, { scale: 'room' });
@@ -50,7 +50,7 @@ ruleCases(rule, {
     'IPMI alone, on the feed of its server': {
       design: onOneFeed,
       reports: ['member-alice'],
-      message: /When feed-a fails, alice is down and fence_alice/,
+      message: /If feed-a fails, alice goes down and fence_alice/,
       fixable: false,
     },
     'the second level hangs on the same feed': {
@@ -73,13 +73,13 @@ ruleCases(rule, {
     'IPMI alone, in a room of its own': {
       design: rooms,
       reports: ['member-alice', 'member-bob'],
-      message: /^When Room [12] fails, (alice|bob) is down and fence_(alice|bob) cannot confirm it/,
+      message: /^If Room [12] fails, (alice|bob) goes down and fence_(alice|bob) cannot confirm fencing/,
       fixable: true,
     },
     'a room and a feed': {
       design: change(inRooms(onOneFeed), { 'server-bob': { siteId: undefined } }),
       reports: ['member-alice'],
-      message: /^When Room 1 or feed-a fails/,
+      message: /^If Room 1 or feed-a fails/,
     },
     'two rooms without a third vote, where a watchdog stops nobody': {
       design: inRooms('drbd-single-primary'),

@@ -13,10 +13,10 @@ import { isQuorateWithout } from '../isQuorateWithout.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/fence-device-shares-power',
-  title: 'Fencing that is lost with its target',
+  title: 'Fence device fails together with its target',
   severity: 'warning',
   remedy:
-    'Add SBD as a further level, with a third vote or a disk in a third place: a server without power has stopped, and its watchdog vouches for that. Where only a feed is shared, outlets on two feeds, both in one level, do as well.',
+    'Add SBD as an additional fencing level, with a third vote or a disk in a third location, so that the watchdog guarantees that a lost server has stopped. If only a power feed is shared, you can instead use outlets on two feeds in the same level.',
   sources: [
     {
       title: 'Clusters from Scratch, fencing',
@@ -34,7 +34,7 @@ export const rule = definePacemakerRule({
     if (!server || cluster?.fencing !== 'on' || !isFenced(cluster, server.id, index, simulation)) return [];
     const losses = losableDomains(server, index).filter((domain) => {
       const failed = failedWith(domain.id, index);
-      // A switch takes no power away, and where the others stop anyway another rule says so.
+      // A switch failure does not cut power, and another rule covers the case in which the other nodes stop anyway.
       if ('sort' in domain && domain.sort === 'switch') return false;
       return (
         isQuorateWithout(cluster, failed, index) && !isFenced(cluster, server.id, index, { ...simulation, failed })
@@ -45,7 +45,7 @@ export const rule = definePacemakerRule({
     const events = byName(losses).map(({ name }) => name);
     return [
       {
-        message: `When ${events.join(' or ')} fails, ${server.name} is down and ${formatNames(devices)} cannot confirm it: nothing is taken over.`,
+        message: `If ${events.join(' or ')} fails, ${server.name} goes down and ${formatNames(devices)} cannot confirm fencing, so no failover occurs.`,
         related: [...losses, ...devices].map(({ id }) => id),
         fix: addWatchdog(cluster, { index, paths }),
       },
@@ -53,7 +53,7 @@ export const rule = definePacemakerRule({
   },
 });
 
-/** Whether those who are left can switch the server off, as the simulation sees it. */
+/** Whether the surviving nodes can fence the server, according to the simulation. */
 function isFenced(cluster: Cluster, serverId: ElementId, index: DesignIndex, simulation: SimulationState): boolean {
   const left = memberServers(index, cluster.id).flatMap(({ id }) => (simulation.failed.has(id) ? [] : [id]));
   return findFence(cluster, serverId, left, { index, simulation }).ok;

@@ -17,13 +17,13 @@ ruleCases(rule, {
     'an empty machine name': {
       design: change(hypervisorDesign, { 'fence-alice': plug('') }),
       reports: ['fence-alice'],
-      message: /has no machine name/,
+      message: /has no VM name/,
     },
     'two machines': { design: change(hypervisorDesign, { 'fence-alice': plug('a,b') }), reports: ['fence-alice'] },
     'a login with a blank': {
       design: change('drbd-single-primary', { 'fence-bob': { userName: 'root user' } }),
       reports: ['fence-bob'],
-      message: /login name/,
+      message: /username/,
     },
     'a watchdog that is no path': {
       design: change(sbdOnLunDesign, { sbd: { watchdogDevice: 'watchdog0' } }),

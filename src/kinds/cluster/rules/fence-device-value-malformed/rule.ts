@@ -6,9 +6,10 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/fence-device-value-malformed',
-  title: 'A value that a fence agent reads otherwise',
+  title: 'Invalid fence device parameter',
   severity: 'error',
-  remedy: 'Write outlets as numbers with commas, machine and login names without blanks, and the watchdog as a path.',
+  remedy:
+    'Enter outlets as comma-separated numbers, VM names and usernames without spaces, and the watchdog as a path.',
   sources: [
     { title: 'fence_apc_snmp(8), fence_virsh(8), fence_ipmilan(8)' },
     { title: 'pacemaker-fenced(7), pcmk_host_map' },
@@ -26,9 +27,8 @@ export const rule = definePacemakerRule({
           index,
           field: 'plugs',
           text: plug,
-          what: agent === 'fence_virsh' ? 'machine name' : 'outlet',
-          grammar:
-            agent === 'fence_virsh' ? 'letters, digits and _ . + -' : 'numbers from 1 to 999 with commas between them',
+          what: agent === 'fence_virsh' ? 'VM name' : 'outlet',
+          grammar: agent === 'fence_virsh' ? 'letters, digits and _ . + -' : 'comma-separated numbers from 1 to 999',
           isGood: (text) => isPlug(agent, text),
         }),
       ),
@@ -38,7 +38,7 @@ export const rule = definePacemakerRule({
             index,
             field: 'userName',
             text: userName,
-            what: 'login name',
+            what: 'username',
             grammar: 'letters, digits and _ . @ -',
             isGood: isLoginName,
           })
@@ -50,7 +50,7 @@ export const rule = definePacemakerRule({
             field: 'watchdogDevice',
             text: watchdogDevice,
             what: 'watchdog',
-            grammar: 'an absolute path of plain segments',
+            grammar: 'an absolute path without special characters',
             isGood: isPlainPath,
           })
         : []),

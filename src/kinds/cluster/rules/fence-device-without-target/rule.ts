@@ -3,12 +3,12 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/fence-device-without-target',
-  title: 'A fence device that switches nothing off',
+  title: 'Fence device has no target',
   severity: 'warning',
-  remedy: 'Name the server that the device switches off, or take the device out.',
+  remedy: 'Select the server that the device fences, or remove the device.',
   sources: [{ title: 'Pacemaker Explained, fencing' }],
   appliesTo: [FenceDevice],
   check(device) {
-    return device.targetIds.length > 0 ? [] : [{ message: `${device.name} switches no server off.` }];
+    return device.targetIds.length > 0 ? [] : [{ message: `${device.name} does not fence any server.` }];
   },
 });

@@ -8,9 +8,9 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/fence-race',
-  title: 'Two servers that shoot at the same moment',
+  title: 'Fence race in a two-node cluster',
   severity: 'warning',
-  remedy: 'Give the fence device of the preferred server a delay of some seconds.',
+  remedy: 'Set a delay of several seconds on the fence device that targets the preferred server.',
   sources: [
     { title: 'pacemaker-fenced(7), pcmk_delay_base' },
     { title: 'Pacemaker Explained, priority-fencing-delay' },
@@ -31,12 +31,12 @@ export const rule = definePacemakerRule({
     const delay = delays[0] === 0 ? 5 : 0;
     return [
       {
-        message: `The fence devices of ${cluster.name} all wait ${delays[0] ?? 0} seconds, so that after a partition each server switches the other off.`,
+        message: `All fence devices of ${cluster.name} have a delay of ${delays[0] ?? 0} seconds, so the nodes fence each other after a network partition.`,
         related: devices.flat().map(({ id }) => id),
         fix:
           target && own.length === 1
             ? {
-                label: `Let ${target.name} wait ${delay} seconds`,
+                label: `Set the delay of ${target.name} to ${delay} seconds`,
                 edit: (design) => patchElement(design, target.id, { delay }),
               }
             : undefined,

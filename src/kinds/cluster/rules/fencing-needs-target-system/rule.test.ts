@@ -15,7 +15,7 @@ ruleCases(rule, {
     'a crash dump alone': {
       design: dump,
       reports: ['member-alice'],
-      message: /alice is fenced by fence_alice alone/,
+      message: /alice is fenced only by fence_alice,/,
       fixable: false,
     },
     'both have to succeed': { design: both(1), reports: ['member-alice'] },

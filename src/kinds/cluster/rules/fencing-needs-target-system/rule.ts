@@ -6,10 +6,10 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/fencing-needs-target-system',
-  title: 'Fencing that needs the help of its target',
+  title: 'Fencing depends on the target node',
   severity: 'error',
   labSeverity: 'warning',
-  remedy: 'Add a device that cuts power or storage, as the next level.',
+  remedy: 'Add a device that cuts power or storage access as the next fencing level.',
   sources: [
     { title: 'fence_kdump(8)', url: 'https://manpages.debian.org/bookworm/fence-agents/fence_kdump.8.en.html' },
     {
@@ -26,7 +26,7 @@ export const rule = definePacemakerRule({
     const devices = ways.flat();
     return [
       {
-        message: `${formatName(index, member.serverId)} is fenced by ${formatNames(devices)} alone, which needs the system of the server that it is to stop.`,
+        message: `${formatName(index, member.serverId)} is fenced only by ${formatNames(devices)}, so fencing requires a response from the failed node itself.`,
         related: devices.map(({ id }) => id),
       },
     ];

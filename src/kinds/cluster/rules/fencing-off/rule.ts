@@ -5,10 +5,10 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/fencing-off',
-  title: 'Fencing is off',
+  title: 'Fencing is disabled',
   severity: 'error',
   labSeverity: 'warning',
-  remedy: 'Switch fencing on, with a device for each server.',
+  remedy: 'Enable fencing, and add a fence device for each node.',
   sources: [{ title: 'Clusters from Scratch, fencing' }, { title: 'votequorum(5), two_node' }],
   appliesTo: [Cluster],
   check(cluster, { index }) {
@@ -19,11 +19,11 @@ export const rule = definePacemakerRule({
     );
     return [
       {
-        message: `${cluster.name} does not fence: it takes lost servers for dead while they may still write.`,
+        message: `Fencing is disabled in ${cluster.name}. Unreachable nodes are assumed to be down while they may still be writing.`,
         related: members.map(({ id }) => id),
         fix: isReady
           ? {
-              label: `Switch fencing on in ${cluster.name}`,
+              label: `Enable fencing in ${cluster.name}`,
               edit: (design) => patchElement(design, cluster.id, { fencing: 'on' }),
             }
           : undefined,

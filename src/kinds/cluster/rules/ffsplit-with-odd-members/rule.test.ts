@@ -11,7 +11,7 @@ const three = extend(threeMembers, (build) => {
 
 ruleCases(rule, {
   bad: {
-    'three members': { design: three, reports: ['qdevice'], message: /3 members/, fixable: false },
+    'three members': { design: three, reports: ['qdevice'], message: /3 nodes/, fixable: false },
   },
   good: {
     lms: change(three, { qdevice: { algorithm: 'lms' } }),

@@ -5,9 +5,9 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/ffsplit-with-odd-members',
-  title: 'ffsplit in a cluster of an odd number',
+  title: 'ffsplit with an odd number of nodes',
   severity: 'warning',
-  remedy: 'Leave the quorum device out of a cluster with an odd number of members.',
+  remedy: 'Remove the quorum device from a cluster with an odd number of nodes.',
   sources: [
     {
       title: 'corosync-qdevice(8)',
@@ -20,7 +20,7 @@ export const rule = definePacemakerRule({
     if (device.algorithm !== 'ffsplit' || members.length < 3 || members.length % 2 === 0) return [];
     return [
       {
-        message: `${formatName(index, device.clusterId)} has ${members.length} members, and ${device.name} decides between equal halves, which an odd number does not have.`,
+        message: `${formatName(index, device.clusterId)} has ${members.length} nodes, but ${device.name} uses ffsplit, which is designed for an even number of nodes.`,
         related: members.map(({ id }) => id),
       },
     ];

@@ -7,9 +7,9 @@ import { Address, FloatingAddress } from '../../../common/index.ts';
 
 export const rule = defineRule({
   id: 'cluster/floating-address-collision',
-  title: 'A floating address that is taken',
+  title: 'Virtual IP address already in use',
   severity: 'error',
-  remedy: 'Choose a free address.',
+  remedy: 'Choose an unused address.',
   sources: [{ title: 'ip-address(8)' }, { title: 'arping(8)' }],
   appliesTo: [FloatingAddress],
   check(address, { index }) {
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (users.length === 0) return [];
     return [
       {
-        message: `The floating address ${address.ip} is used again by ${formatNames(users)}.`,
+        message: `The virtual IP address ${address.ip} is also used by ${formatNames(users)}.`,
         related: users.flatMap((user) => user?.id ?? []),
       },
     ];

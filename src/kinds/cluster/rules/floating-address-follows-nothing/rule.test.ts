@@ -7,12 +7,12 @@ ruleCases(rule, {
     nothing: {
       design: change('drbd-single-primary', { 'floating-address-192-0-2-10': { followsId: undefined } }),
       reports: ['floating-address-192-0-2-10'],
-      message: /follows nothing/,
+      message: /is not colocated with any mount or service/,
     },
     'a mount that stays, below services that move': {
       design: change('nas', { 'floating-address-192-0-2-10': { followsId: 'mount-kolab1-srv-kolab' } }),
       reports: ['floating-address-192-0-2-10'],
-      message: /stays where it is/,
+      message: /which does not fail over/,
       fixable: true,
     },
     'a mount that stays, below nothing that moves': {

@@ -7,22 +7,24 @@ import { dataMountOf, FloatingAddress, groupOf, Mount, Service } from '../../../
 
 export const rule = defineRule({
   id: 'cluster/floating-address-follows-nothing',
-  title: 'A floating address that follows nothing',
+  title: 'Virtual IP address does not fail over with a resource',
   severity: 'warning',
-  remedy: 'Let the address move with a mount or service that moves.',
+  remedy: 'Colocate the address with a mount or service that fails over.',
   sources: [{ title: 'Pacemaker Explained, groups' }, { title: 'ocf_heartbeat_IPaddr2(7)' }],
   appliesTo: [FloatingAddress],
   check(address, { index }) {
     const target = index.get(address.followsId);
     if (target && groupOf(target.id, index)) return [];
-    const why = target ? `follows ${target.name}, which stays where it is` : 'follows nothing';
+    const why = target
+      ? `is colocated with ${target.name}, which does not fail over`
+      : 'is not colocated with any mount or service';
     const service = isA(Mount, target) ? movingServiceOn(target, index) : undefined;
     return [
       {
-        message: `The floating address ${address.ip} ${why}.`,
+        message: `The virtual IP address ${address.ip} ${why}.`,
         related: target ? [target.id] : [],
         fix: service && {
-          label: `Let ${address.ip} move with ${service.name}`,
+          label: `Colocate ${address.ip} with ${service.name}`,
           edit: (design) => patchElement(design, address.id, { followsId: service.id }),
         },
       },

@@ -4,9 +4,9 @@ import { Address, FloatingAddress, groupOf } from '../../../common/index.ts';
 
 export const rule = defineRule({
   id: 'cluster/floating-address-foreign-server',
-  title: 'A floating address that a server cannot carry',
+  title: 'Server is not on the network of a virtual IP address',
   severity: 'error',
-  remedy: 'Give the server an address in the network, or keep the group off it.',
+  remedy: 'Give the server an address on the network, or remove it from the servers of the resource group.',
   sources: [{ title: 'ocf_heartbeat_IPaddr2(7)' }],
   appliesTo: [FloatingAddress],
   check(address, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (strangers.length === 0) return [];
     return [
       {
-        message: `The floating address ${address.ip} may move to ${formatNames(strangers.map((id) => index.get(id)))}, which has no address in ${formatName(index, address.networkId)}.`,
+        message: `The virtual IP address ${address.ip} can fail over to ${formatNames(strangers.map((id) => index.get(id)))}, where no address on ${formatName(index, address.networkId)} is configured.`,
         related: strangers,
       },
     ];

@@ -5,9 +5,9 @@ import { FloatingAddress } from '../../../common/index.ts';
 
 export const rule = defineRule({
   id: 'cluster/floating-address-malformed',
-  title: 'A malformed floating address',
+  title: 'Invalid virtual IP address',
   severity: 'error',
-  remedy: 'Write an IPv4 or IPv6 address.',
+  remedy: 'Enter a valid IPv4 or IPv6 address.',
   sources: [{ title: 'ocf_heartbeat_IPaddr2(7), ip' }],
   appliesTo: [FloatingAddress],
   check(address, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
       field: 'ip',
       text: address.ip,
       what: 'IP address',
-      grammar: 'four numbers from 0 to 255 joined by dots, or an IPv6 address',
+      grammar: 'four numbers from 0 to 255 separated by dots, or an IPv6 address',
       isGood: isIpAddress,
     });
   },

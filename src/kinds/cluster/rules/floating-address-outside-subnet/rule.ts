@@ -4,9 +4,9 @@ import { FloatingAddress, Network } from '../../../common/index.ts';
 
 export const rule = defineRule({
   id: 'cluster/floating-address-outside-subnet',
-  title: 'A floating address outside its subnet',
+  title: 'Virtual IP address outside its subnet',
   severity: 'error',
-  remedy: 'Choose a free address of the subnet.',
+  remedy: 'Choose an unused address in the subnet.',
   sources: [{ title: 'ocf_heartbeat_IPaddr2(7)' }],
   appliesTo: [FloatingAddress],
   check(address, { index }) {
@@ -14,7 +14,7 @@ export const rule = defineRule({
     if (!network || !parseSubnet(network.cidr) || canonicalIp(address.ip) === undefined) return [];
     if (isInSubnet(address.ip, network.cidr)) return [];
     return [
-      { message: `${address.ip} does not lie in ${network.name}, which is ${network.cidr}.`, related: [network.id] },
+      { message: `${address.ip} is outside the subnet of ${network.name} (${network.cidr}).`, related: [network.id] },
     ];
   },
 });

@@ -6,7 +6,7 @@ export const rule = defineRule({
   id: 'cluster/gfs2-on-too-many-servers',
   title: 'GFS2 on more than 16 servers',
   severity: 'warning',
-  remedy: 'Mount a GFS2 on at most 16 servers.',
+  remedy: 'Mount each GFS2 filesystem on at most 16 servers.',
   sources: [
     {
       title: 'Red Hat, RHEL GFS2 file systems: support limits',
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (serverIds.length <= 16) return [];
     return [
       {
-        message: `${filesystem.name} is mounted on ${serverIds.length} servers; Red Hat supports GFS2 on 16.`,
+        message: `${filesystem.name} is mounted on ${serverIds.length} servers, but Red Hat supports GFS2 on at most 16.`,
         related: serverIds,
       },
     ];

@@ -6,9 +6,9 @@ import { mountingServers } from '../mountingServers.ts';
 
 export const rule = defineRule({
   id: 'cluster/gfs2-without-locks',
-  title: 'GFS2 on several servers without locks',
+  title: 'Shared GFS2 without locking',
   severity: 'error',
-  remedy: 'Let GFS2 lock through DLM.',
+  remedy: 'Use DLM locking (lock_dlm) for the filesystem.',
   sources: [
     { title: 'gfs2(5)', url: 'https://manpages.debian.org/bookworm/gfs2-utils/gfs2.5.en.html' },
     { title: 'mkfs.gfs2(8)', url: 'https://manpages.debian.org/bookworm/gfs2-utils/mkfs.gfs2.8.en.html' },
@@ -20,10 +20,10 @@ export const rule = defineRule({
     if (serverIds.length < 2) return [];
     return [
       {
-        message: `${filesystem.name} is made with lock_nolock, and ${formatNames(serverIds.map((id) => index.get(id)))} mount it without knowing of each other.`,
+        message: `${filesystem.name} uses lock_nolock, so ${formatNames(serverIds.map((id) => index.get(id)))} mount it without any coordination.`,
         related: serverIds,
         fix: {
-          label: `Let ${filesystem.name} lock through DLM`,
+          label: `Use DLM locking for ${filesystem.name}`,
           edit: (design) => patchElement(design, filesystem.id, { locking: undefined }),
         },
       },

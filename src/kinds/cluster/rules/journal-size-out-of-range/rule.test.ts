@@ -7,7 +7,7 @@ const sized = (journalSize: number) => change('drbd-dual-primary', { [FS]: { jou
 
 ruleCases(rule, {
   bad: {
-    'below the least': { design: sized(7), reports: [FS], message: /have 7 MiB/, fixable: true },
+    'below the least': { design: sized(7), reports: [FS], message: /journal size of 7 MiB/, fixable: true },
     'above the most': { design: sized(1_025), reports: [FS] },
   },
   good: {

@@ -4,9 +4,9 @@ import { Filesystem } from '../../../common/index.ts';
 
 export const rule = defineRule({
   id: 'cluster/journal-size-out-of-range',
-  title: 'Journals that mkfs.gfs2 refuses',
+  title: 'GFS2 journal size out of range',
   severity: 'error',
-  remedy: 'Leave the size of the journals empty, or choose 8 to 1024 MiB.',
+  remedy: 'Leave the journal size empty, or set it to a value from 8 to 1024 MiB.',
   sources: [{ title: 'mkfs.gfs2(8)', url: 'https://manpages.debian.org/bookworm/gfs2-utils/mkfs.gfs2.8.en.html' }],
   appliesTo: [Filesystem],
   check(filesystem) {
@@ -14,9 +14,9 @@ export const rule = defineRule({
     if (filesystem.fsType !== 'gfs2' || size === undefined || (size >= 8 && size <= 1_024)) return [];
     return [
       {
-        message: `The journals of ${filesystem.name} have ${size} MiB; mkfs.gfs2 makes journals of 8 to 1024 MiB.`,
+        message: `${filesystem.name} has a journal size of ${size} MiB, but mkfs.gfs2 accepts only 8 to 1024 MiB.`,
         fix: {
-          label: `Let mkfs.gfs2 choose the journals of ${filesystem.name}`,
+          label: `Use the default journal size for ${filesystem.name}`,
           edit: (design) => patchElement(design, filesystem.id, { journalSize: undefined }),
         },
       },

@@ -5,9 +5,9 @@ import { possibleServers } from '../mountingServers.ts';
 
 export const rule = defineRule({
   id: 'cluster/journals-do-not-fit',
-  title: 'Journals that do not fit',
+  title: 'GFS2 journals do not fit on the device',
   severity: 'error',
-  remedy: 'Make fewer or smaller journals, or a larger filesystem.',
+  remedy: 'Use fewer or smaller journals, or enlarge the filesystem.',
   sources: [{ title: 'mkfs.gfs2(8)', url: 'https://manpages.debian.org/bookworm/gfs2-utils/mkfs.gfs2.8.en.html' }],
   appliesTo: [Filesystem],
   check(filesystem, { index }) {
@@ -20,14 +20,17 @@ export const rule = defineRule({
     if (size >= needed) return [];
     return [
       {
-        message: `${filesystem.name} has ${printSize(size)}; ${count} journals of ${each} MiB need at least ${printSize(needed)}.`,
+        message: `${filesystem.name} has a size of ${printSize(size)}, but ${count} journals of ${each} MiB require at least ${printSize(needed)}.`,
       },
     ];
   },
 });
 
 const MIB = 1024 ** 2;
-/** MiB of the smallest journal that mkfs.gfs2 makes by itself. */
+/** The smallest default journal size of mkfs.gfs2, in MiB. */
 const LEAST_JOURNAL = 8;
-/** Bytes of all journals from which on mkfs.gfs2 3.5 no longer asks that half of the device is left for the data: they only have to fit. */
+/**
+ * Total journal size in bytes from which mkfs.gfs2 3.5 no longer reserves half of the device for data; the journals
+ * only have to fit.
+ */
 const UNCHECKED = 4_096 * MIB;

@@ -9,7 +9,7 @@ ruleCases(rule, {
     'one journal for two': {
       design: change('drbd-dual-primary', { [FS]: { journals: 1 } }),
       reports: [FS],
-      message: /room for 1 servers at once, and 2 mount it: alice and bob/,
+      message: /mounted on 2 servers \(alice and bob\) but has journals or slots for only 1\./,
       fixable: true,
     },
     'one slot for two': {

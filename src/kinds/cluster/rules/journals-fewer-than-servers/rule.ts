@@ -6,9 +6,9 @@ import { mountingServers } from '../mountingServers.ts';
 
 export const rule = defineRule({
   id: 'cluster/journals-fewer-than-servers',
-  title: 'Fewer journals than servers that mount',
+  title: 'Fewer journals than servers',
   severity: 'error',
-  remedy: 'Make a journal or slot for each server that mounts, or leave the number empty.',
+  remedy: 'Configure one journal or slot for each server that mounts the filesystem, or leave the number empty.',
   sources: [
     { title: 'mkfs.gfs2(8)', url: 'https://manpages.debian.org/bookworm/gfs2-utils/mkfs.gfs2.8.en.html' },
     { title: 'mkfs.ocfs2(8)', url: 'https://manpages.debian.org/bookworm/ocfs2-tools/mkfs.ocfs2.8.en.html' },
@@ -22,10 +22,10 @@ export const rule = defineRule({
     const servers = formatNames(serverIds.map((id) => index.get(id)));
     return [
       {
-        message: `${filesystem.name} has room for ${filesystem.journals} servers at once, and ${serverIds.length} mount it: ${servers}.`,
+        message: `${filesystem.name} is mounted on ${serverIds.length} servers (${servers}) but has journals or slots for only ${filesystem.journals}.`,
         related: serverIds,
         fix: {
-          label: `Give ${filesystem.name} room for every server that mounts it`,
+          label: `Add a journal or slot for every server of ${filesystem.name}`,
           edit: (design) => patchElement(design, filesystem.id, { journals: undefined }),
         },
       },

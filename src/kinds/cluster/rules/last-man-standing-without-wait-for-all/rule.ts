@@ -5,9 +5,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/last-man-standing-without-wait-for-all',
-  title: 'Last man standing without waiting for all',
+  title: 'last_man_standing without wait_for_all',
   severity: 'error',
-  remedy: 'Let a server that starts wait until it has seen all others, or leave last man standing off.',
+  remedy: 'Enable “Wait for all”, or disable “Last man standing”.',
   sources: [{ title: 'votequorum(5)', url: 'https://manpages.debian.org/bookworm/corosync/votequorum.5.en.html' }],
   appliesTo: [Cluster],
   check(cluster, { index }) {
@@ -15,9 +15,9 @@ export const rule = definePacemakerRule({
     if (cluster.waitForAll !== 'off' || twoNode || !lastManStanding) return [];
     return [
       {
-        message: `${cluster.name} counts the votes that it needs down to those who are left, and a server that starts does not wait for the others: two parts may both have quorum.`,
+        message: `${cluster.name} uses last_man_standing without wait_for_all, so two partitions can have quorum at the same time.`,
         fix: {
-          label: `Let the servers of ${cluster.name} wait for all at a start`,
+          label: `Enable wait_for_all in ${cluster.name}`,
           edit: (design) => patchElement(design, cluster.id, { waitForAll: undefined }),
         },
       },

@@ -8,7 +8,7 @@ ruleCases(rule, {
     'bob left the cluster': {
       design: change('drbd-single-primary', { 'member-bob': null }),
       reports: ['server-bob'],
-      message: /bob is to run/,
+      message: /bob is configured to run/,
     },
     'a server with nothing but a replica that may be promoted': {
       design: change(tieBreakerDesign, {

@@ -7,9 +7,9 @@ import { managedOn } from '../managedOn.ts';
 
 export const rule = defineRule({
   id: 'cluster/managed-server-outside-cluster',
-  title: 'A server without a cluster manager',
+  title: 'Server has no cluster manager',
   severity: 'warning',
-  remedy: 'Make the server a member of the cluster.',
+  remedy: 'Add the server to the cluster.',
   sources: [
     { title: 'Clusters from Scratch, introduction' },
     { title: 'Kolab documentation, deployment on redundant servers' },
@@ -24,14 +24,14 @@ export const rule = defineRule({
     const titles = [...new Set(waiting.map(({ title }) => title))].sort();
     return [
       {
-        message: `${server.name} is to run ${titles.slice(0, 3).join(', ')}${titles.length > 3 ? ' and more' : ''}, and belongs to no cluster that would start or move it.`,
+        message: `${server.name} is configured to run ${titles.slice(0, 3).join(', ')}${titles.length > 3 ? ' and more' : ''} but is not in a cluster, so there is no automatic startup or failover.`,
         related: [...new Set(waiting.flatMap(({ elementIds }) => elementIds))],
       },
     ];
   },
 });
 
-/** A replica that may never be promoted, such as a diskless tie-breaker, gives its vote without a cluster manager. */
+/** A replica that is never promoted, such as a diskless tiebreaker, votes without a cluster manager. */
 function isOnlyWitness(
   resource: ManagedResource,
   serverId: string,

@@ -7,7 +7,7 @@ ruleCases(rule, {
     'bob has none': {
       design: change('drbd-single-primary', { 'fence-bob': null }),
       reports: ['member-bob'],
-      message: /switches bob off/,
+      message: /no fence device for bob/,
     },
     'his device belongs to another cluster': {
       design: change(

@@ -4,10 +4,10 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/member-without-fence-device',
-  title: 'A member that cannot be fenced',
+  title: 'Node has no fence device',
   severity: 'error',
   labSeverity: 'warning',
-  remedy: 'Add a fence device that switches the server off.',
+  remedy: 'Add a fence device for the node.',
   sources: [{ title: 'Pacemaker Explained, fencing' }, { title: 'crm_verify(8): resource start-up disabled' }],
   appliesTo: [Member],
   check(member, { index }) {
@@ -17,7 +17,7 @@ export const rule = definePacemakerRule({
       return [];
     return [
       {
-        message: `No fence device of ${cluster.name} switches ${formatName(index, member.serverId)} off.`,
+        message: `${cluster.name} has no fence device for ${formatName(index, member.serverId)}.`,
         related: [member.serverId, cluster.id],
       },
     ];

@@ -7,7 +7,7 @@ ruleCases(rule, {
     'bob is not on the ring': {
       design: change('drbd-single-primary', { 'address-bob-ring': null }),
       reports: ['member-bob'],
-      message: /bob has no address in ring/,
+      message: /bob has no address on ring/,
     },
   },
   good: {

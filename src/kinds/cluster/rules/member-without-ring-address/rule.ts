@@ -5,9 +5,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/member-without-ring-address',
-  title: 'A member without an address on a ring',
+  title: 'Node has no address on a Corosync link',
   severity: 'error',
-  remedy: 'Give the server an address in every ring network.',
+  remedy: 'Give the server an address on every Corosync network.',
   sources: [{ title: 'corosync.conf(5), ring0_addr' }],
   appliesTo: [Member],
   check(member, { index }) {
@@ -17,7 +17,7 @@ export const rule = definePacemakerRule({
     if (missing.length === 0) return [];
     return [
       {
-        message: `${formatName(index, member.serverId)} has no address in ${formatNames(missing.map((id) => index.get(id)))}, which carries the cluster messages.`,
+        message: `${formatName(index, member.serverId)} has no address on ${formatNames(missing.map((id) => index.get(id)))}, which the cluster uses for Corosync.`,
         related: [member.serverId, ...missing],
       },
     ];

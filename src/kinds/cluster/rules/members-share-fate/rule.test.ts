@@ -19,13 +19,13 @@ ruleCases(rule, {
     'both of two in one rack': {
       design: placed('drbd-single-primary', 'server-alice', 'server-bob'),
       reports: ['cluster-kolab'],
-      message: /When rack-1 fails, alice and bob fail with it, and of kolab nobody is left/,
+      message: /If rack-1 fails, alice and bob fail with it, and kolab has no nodes left/,
       fixable: false,
     },
     'two of three in one rack': {
       design: placed(threeMembers, 'server-alice', 'server-charlie'),
       reports: ['cluster-kolab'],
-      message: /bob cannot go on without quorum/,
+      message: /loses quorum, which stops the services on bob/,
     },
     'both on one feed': {
       design: change(placed('drbd-single-primary'), {

@@ -7,10 +7,10 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/members-share-fate',
-  title: 'Members that fall together',
+  title: 'Cluster nodes share a failure domain',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Put the members into different places, and let them hang on different parts.',
+  remedy: 'Place the nodes in different locations, with separate power feeds, hypervisors and enclosures.',
   sources: [
     { title: 'votequorum(5)', url: 'https://manpages.debian.org/bookworm/corosync/votequorum.5.en.html' },
     {
@@ -25,10 +25,11 @@ export const rule = definePacemakerRule({
       const lost = new Set(elements.map(({ id }) => id));
       if (isQuorateWithout(cluster, lost, index)) return [];
       const rest = servers.filter(({ id }) => !lost.has(id));
-      const outcome = rest.length === 0 ? 'nobody is left' : `${formatNames(rest)} cannot go on without quorum`;
+      const outcome =
+        rest.length === 0 ? 'has no nodes left' : `loses quorum, which stops the services on ${formatNames(rest)}`;
       return [
         {
-          message: `When ${domain.name} fails, ${formatNames(elements)} fail with it, and of ${cluster.name} ${outcome}.`,
+          message: `If ${domain.name} fails, ${formatNames(elements)} fail with it, and ${cluster.name} ${outcome}.`,
           related: [domain.id, ...lost],
         },
       ];

@@ -4,10 +4,10 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/messages-in-the-clear',
-  title: 'Cluster messages in the clear',
+  title: 'Corosync traffic is not encrypted',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Encrypt and sign the cluster messages.',
+  remedy: 'Enable encryption and authentication for Corosync traffic.',
   sources: [
     {
       title: 'corosync.conf(5), crypto_cipher, crypto_hash',
@@ -19,9 +19,9 @@ export const rule = definePacemakerRule({
     if (cluster.encryption !== 'off') return [];
     return [
       {
-        message: `${cluster.name} neither encrypts nor signs its messages; whoever is on its rings may join it and have servers switched off.`,
+        message: `Corosync traffic in ${cluster.name} is neither encrypted nor authenticated. Any host on its networks can join the cluster and have nodes fenced.`,
         fix: {
-          label: `Encrypt the messages of ${cluster.name}`,
+          label: `Encrypt Corosync traffic in ${cluster.name}`,
           edit: (design) => patchElement(design, cluster.id, { encryption: undefined }),
         },
       },

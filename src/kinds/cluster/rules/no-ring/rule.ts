@@ -3,14 +3,14 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/no-ring',
-  title: 'No ring',
+  title: 'No Corosync link',
   severity: 'error',
-  remedy: 'Name the networks that carry the cluster messages.',
+  remedy: 'Select the networks that carry Corosync traffic.',
   sources: [{ title: 'corosync.conf(5), nodelist' }],
   appliesTo: [Cluster],
   check(cluster) {
     return cluster.ringNetworkIds.length > 0
       ? []
-      : [{ message: `${cluster.name} has no ring: its servers cannot hear each other.` }];
+      : [{ message: `${cluster.name} has no Corosync link, so its nodes cannot communicate.` }];
   },
 });

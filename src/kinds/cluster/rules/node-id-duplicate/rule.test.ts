@@ -7,7 +7,7 @@ ruleCases(rule, {
     'both are node 1': {
       design: change('drbd-single-primary', { 'member-bob': { nodeId: 1 } }),
       reports: ['member-alice', 'member-bob'],
-      message: /node id 1/,
+      message: /node ID 1/,
       fixable: true,
     },
   },

@@ -6,9 +6,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/node-id-duplicate',
-  title: 'Two members with one node id',
+  title: 'Duplicate Corosync node ID',
   severity: 'error',
-  remedy: 'Give each member of a cluster its own node id.',
+  remedy: 'Assign a unique node ID to each node in the cluster.',
   sources: [{ title: 'corosync.conf(5), nodeid' }],
   appliesTo: [Member],
   check(member, { index }) {
@@ -16,10 +16,10 @@ export const rule = definePacemakerRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${member.name} has the node id ${member.nodeId}, which ${formatNames(others)} has too.`,
+        message: `${member.name} has the node ID ${member.nodeId}, which is also used by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
         fix: {
-          label: `Give ${member.name} a free node id`,
+          label: `Assign an unused node ID to ${member.name}`,
           edit: takeFreeNumber({
             type: Member,
             element: member,

@@ -7,10 +7,10 @@ import { possibleServers } from '../mountingServers.ts';
 
 export const rule = defineRule({
   id: 'cluster/o2cb-beside-pacemaker',
-  title: 'OCFS2 with a membership beside that of the cluster',
+  title: 'OCFS2 uses O2CB in a Pacemaker cluster',
   severity: 'warning',
   remedy:
-    "Let OCFS2 use the cluster's own stack. tunefs.ocfs2 --update-cluster-stack changes a filesystem that exists, while nobody mounts it.",
+    'Use the Pacemaker cluster stack for OCFS2. To convert an existing filesystem, unmount it on all nodes and run tunefs.ocfs2 --update-cluster-stack.',
   sources: [
     { title: 'o2cb(7)', url: 'https://manpages.debian.org/bookworm/ocfs2-tools/o2cb.7.en.html' },
     { title: 'A. Beekhof, Pacemaker and cluster filesystems' },
@@ -22,10 +22,10 @@ export const rule = defineRule({
     if (members.length < 2) return [];
     return [
       {
-        message: `${filesystem.name} has its members from O2CB, while Pacemaker has its own for ${formatNames(members.map((id) => index.get(id)))}; after one and the same fault each may take another server for dead.`,
+        message: `${filesystem.name} uses O2CB for membership, while Pacemaker manages ${formatNames(members.map((id) => index.get(id)))}. After a failure, the two stacks can disagree about which node is down.`,
         related: members,
         fix: {
-          label: `Let ${filesystem.name} use Pacemaker's stack`,
+          label: `Use the Pacemaker stack for ${filesystem.name}`,
           edit: (design) => patchElement(design, filesystem.id, { clusterStack: undefined }),
         },
       },

@@ -6,9 +6,9 @@ import { HIGHEST_O2CB_NUMBER, isO2cbName, o2cbAddress, o2cbMembers } from '../..
 
 export const rule = defineRule({
   id: 'cluster/o2cb-cannot-hold-cluster',
-  title: 'A cluster that O2CB cannot hold',
+  title: 'Cluster settings not supported by O2CB',
   severity: 'error',
-  remedy: 'Name the cluster by letters and digits, give its members node ids up to 254 and IPv4 addresses on a ring.',
+  remedy: 'Use only letters and digits in the cluster name, node IDs up to 254, and IPv4 addresses on a Corosync link.',
   sources: [
     {
       title: 'ocfs2.cluster.conf(5)',
@@ -25,10 +25,10 @@ export const rule = defineRule({
     const unreached = members.filter((member) => !o2cbAddress(member, cluster, index));
     return [
       ...(isMisnamed
-        ? [{ message: `O2CB takes letters and digits only for a cluster name, not ${clusterName}.` }]
+        ? [{ message: `O2CB allows only letters and digits in a cluster name, so ${clusterName} is invalid.` }]
         : []),
-      ...blame(numbered, `O2CB counts to ${HIGHEST_O2CB_NUMBER}; the node id is higher for`),
-      ...blame(unreached, 'O2CB needs an IPv4 address on a ring, and there is none of'),
+      ...blame(numbered, `O2CB supports node IDs up to ${HIGHEST_O2CB_NUMBER}. This limit is exceeded by`),
+      ...blame(unreached, 'O2CB requires an IPv4 address on a Corosync link, but none is configured for'),
     ];
   },
 });

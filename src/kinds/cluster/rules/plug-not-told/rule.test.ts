@@ -14,8 +14,13 @@ const pdu = (fields: Partial<FenceDevice>) =>
 
 ruleCases(rule, {
   bad: {
-    'no outlet at all': { design: pdu({}), reports: ['pdu'], message: /no outlet for alice and bob/, fixable: false },
-    'one of two': { design: pdu({ plugs }), reports: ['pdu'], message: /no outlet for bob/ },
+    'no outlet at all': {
+      design: pdu({}),
+      reports: ['pdu'],
+      message: /no outlet specified for alice and bob/,
+      fixable: false,
+    },
+    'one of two': { design: pdu({ plugs }), reports: ['pdu'], message: /no outlet specified for bob/ },
   },
   good: {
     'every outlet': switchedPduDesign,

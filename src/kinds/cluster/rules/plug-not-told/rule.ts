@@ -5,9 +5,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/plug-not-told',
-  title: 'An outlet that is not told',
+  title: 'PDU outlet not specified',
   severity: 'warning',
-  remedy: 'Write the numbers of all outlets of each server on this PDU.',
+  remedy: 'Enter the numbers of all outlets that power each server on this PDU.',
   sources: [{ title: 'fence_apc_snmp(8), plug' }, { title: 'pacemaker-fenced(7), pcmk_host_map' }],
   appliesTo: [FenceDevice],
   check(device, { index }) {
@@ -15,6 +15,6 @@ export const rule = definePacemakerRule({
     const untold = device.targetIds.filter((serverId) => plugsOf(device, serverId).length === 0);
     if (untold.length === 0) return [];
     const who = formatNames(untold.map((id) => index.get(id)));
-    return [{ message: `${device.name} has no outlet for ${who}.`, related: untold }];
+    return [{ message: `${device.name} has no outlet specified for ${who}.`, related: untold }];
   },
 });

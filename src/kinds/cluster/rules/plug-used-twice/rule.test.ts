@@ -26,7 +26,7 @@ ruleCases(rule, {
     'one outlet': {
       design: change(switchedPduDesign, { 'pdu-a': plugs('3', '3') }),
       reports: ['pdu-a'],
-      message: /alice and bob by the same outlet, 3/,
+      message: /the same outlet \(3\) to fence alice and bob/,
       fixable: false,
     },
     'one of several': { design: change(switchedPduDesign, { 'pdu-a': plugs('1,2', '2,3') }), reports: ['pdu-a'] },

@@ -5,9 +5,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/plug-used-twice',
-  title: 'One outlet for two servers',
+  title: 'Same outlet assigned to two servers',
   severity: 'error',
-  remedy: 'Write for each server the outlets that really feed it.',
+  remedy: 'Enter the outlets that actually power each server.',
   sources: [
     { title: 'fence_apc_snmp(8), plug' },
     { title: 'fence_virsh(8), plug' },
@@ -30,7 +30,7 @@ export const rule = definePacemakerRule({
       const others = here.filter(({ id }) => id !== device.id).map(({ id }) => id);
       return [
         {
-          message: `${formatName(index, device.id)} switches ${who} by the same ${agent === 'fence_virsh' ? 'machine' : 'outlet'}, ${plug}.`,
+          message: `${formatName(index, device.id)} uses the same ${agent === 'fence_virsh' ? 'VM' : 'outlet'} (${plug}) to fence ${who}.`,
           related: [...serverIds, ...others],
         },
       ];
@@ -38,12 +38,12 @@ export const rule = definePacemakerRule({
   },
 });
 
-/** Addresses may be written in several ways, names in one. */
+/** An IP address has several valid notations; a hostname has one. */
 function placeOf(ip: string): string {
   return canonicalIp(ip) ?? ip;
 }
 
-/** A row may stand there still for a server that the device no longer switches off. */
+/** An entry can remain for a server that the device no longer fences. */
 function usedPlugs({
   plugs = [],
   targetIds,

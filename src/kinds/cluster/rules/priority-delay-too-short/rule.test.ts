@@ -7,7 +7,7 @@ ruleCases(rule, {
     'one second short': {
       design: change('drbd-single-primary', { 'cluster-kolab': { priorityDelay: 9 } }),
       reports: ['cluster-kolab'],
-      message: /9 seconds, and a fence device waits 5/,
+      message: /9 seconds, but a fence device has a delay of 5/,
       fixable: true,
     },
   },

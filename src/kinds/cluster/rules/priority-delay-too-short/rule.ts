@@ -4,9 +4,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/priority-delay-too-short',
-  title: 'A head start that the devices eat up',
+  title: 'Priority fencing delay too short',
   severity: 'warning',
-  remedy: 'Make the head start of the busier server at least twice the longest delay of a fence device.',
+  remedy: 'Set the priority fencing delay to at least twice the longest fence device delay.',
   sources: [
     {
       title: 'Pacemaker Explained, priority-fencing-delay',
@@ -21,9 +21,9 @@ export const rule = definePacemakerRule({
     if (cluster.fencing === 'off' || !cluster.priorityDelay || cluster.priorityDelay >= priorityDelay) return [];
     return [
       {
-        message: `The busier server of ${cluster.name} has a head start of ${cluster.priorityDelay} seconds, and a fence device waits ${longest}; the idle server may fire first.`,
+        message: `${cluster.name} has a priority fencing delay of ${cluster.priorityDelay} seconds, but a fence device has a delay of ${longest} seconds. The idle node can win a fence race.`,
         fix: {
-          label: `Give the busier server of ${cluster.name} ${priorityDelay} seconds`,
+          label: `Set the priority fencing delay of ${cluster.name} to ${priorityDelay} seconds`,
           edit: (design) => patchElement(design, cluster.id, { priorityDelay }),
         },
       },

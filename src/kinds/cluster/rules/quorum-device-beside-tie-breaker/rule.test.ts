@@ -13,13 +13,13 @@ ruleCases(rule, {
     'with the tie-breaker': {
       design: change(withDevice, { 'cluster-kolab': { autoTieBreaker: 'lowest' } }),
       reports: ['cluster-kolab'],
-      message: /auto_tie_breaker;/,
+      message: /auto_tie_breaker\./,
       fixable: true,
     },
     'with last man standing': {
       design: change(withDevice, { 'cluster-kolab': { lastManStanding: 'on' } }),
       reports: ['cluster-kolab'],
-      message: /device and last_man_standing;/,
+      message: /device with last_man_standing\./,
     },
     'with both': {
       design: change(withDevice, { 'cluster-kolab': { autoTieBreaker: 'highest', lastManStanding: 'on' } }),

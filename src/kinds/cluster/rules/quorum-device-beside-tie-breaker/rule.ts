@@ -4,9 +4,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/quorum-device-beside-tie-breaker',
-  title: 'A quorum device beside another tie-breaker',
+  title: 'Quorum device combined with incompatible quorum options',
   severity: 'error',
-  remedy: 'Leave either the quorum device or the options tie-breaker and last man standing.',
+  remedy: 'Remove the quorum device, or disable “Auto tiebreaker” and “Last man standing”.',
   sources: [
     { title: 'votequorum(5)', url: 'https://manpages.debian.org/bookworm/corosync/votequorum.5.en.html' },
     {
@@ -23,10 +23,10 @@ export const rule = definePacemakerRule({
     if (options.length === 0 || index.by(QuorumDevice, 'clusterId', cluster.id).length === 0) return [];
     return [
       {
-        message: `${cluster.name} has a quorum device and ${options.join(' and ')}; Corosync does not start with both.`,
+        message: `${cluster.name} combines a quorum device with ${options.join(' and ')}. Corosync does not start with this configuration.`,
         related: index.by(QuorumDevice, 'clusterId', cluster.id).map(({ id }) => id),
         fix: {
-          label: `Leave the decision in ${cluster.name} to the quorum device`,
+          label: `Use only the quorum device in ${cluster.name}`,
           edit: (design) => patchElement(design, cluster.id, { autoTieBreaker: undefined, lastManStanding: undefined }),
         },
       },

@@ -4,7 +4,7 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/quorum-device-on-member',
-  title: 'A quorum device on a member',
+  title: 'Quorum device runs on a cluster node',
   severity: 'error',
   remedy: 'Run the quorum device on a machine outside the cluster.',
   sources: [{ title: 'corosync-qdevice(8)' }, { title: 'Red Hat, quorum devices' }],
@@ -16,7 +16,7 @@ export const rule = definePacemakerRule({
     if (!isInside) return [];
     return [
       {
-        message: `${device.name} runs on ${formatName(index, device.serverId)}, a member of the cluster that it is to arbitrate.`,
+        message: `${device.name} runs on ${formatName(index, device.serverId)}, which is a node of the cluster that it arbitrates.`,
         related: [device.serverId],
       },
     ];

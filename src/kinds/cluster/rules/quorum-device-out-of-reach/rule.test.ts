@@ -3,7 +3,7 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { QuorumDevice } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
-/** Alice and bob with a quorum device on charlie, who has the addresses. */
+/** Alice and bob with a quorum device on charlie, which has the given addresses. */
 function onCharlie(addresses: Readonly<Record<string, string>>): MakeDesign {
   return extend('drbd-single-primary', (build) => {
     build.network('storage', '10.9.1.0/24', 'storage');

@@ -6,9 +6,9 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/quorum-device-out-of-reach',
-  title: 'A quorum device out of reach',
+  title: 'Quorum device is not reachable from all nodes',
   severity: 'error',
-  remedy: 'Give the server of the quorum device an address in a network of all members.',
+  remedy: 'Give the quorum device host an address on a network that all nodes share.',
   sources: [{ title: 'corosync-qdevice(8)' }, { title: 'Red Hat, quorum devices' }],
   appliesTo: [QuorumDevice],
   check(device, { index }) {
@@ -17,7 +17,7 @@ export const rule = definePacemakerRule({
     const host = formatName(index, device.serverId);
     return [
       {
-        message: `${host}, which runs ${device.name}, has no address in a network that all members are in.`,
+        message: `${host}, which runs ${device.name}, has no address on a network that all nodes share.`,
         related: [device.serverId, ...members.map(({ serverId }) => serverId)],
       },
     ];

@@ -18,7 +18,7 @@ ruleCases(rule, {
     'in the rack of a member': {
       design: inRack('server-alice', 'server-witness'),
       reports: ['qdevice'],
-      message: /When rack-1 fails, alice and witness fail, which runs qnetd/,
+      message: /If rack-1 fails, alice and the host of qnetd \(witness\) go down/,
       fixable: false,
     },
     'on the feed of a member': {

@@ -7,10 +7,10 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/quorum-device-shares-fate',
-  title: 'A quorum device that falls with a member',
+  title: 'Quorum device shares a failure domain with a node',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Put the quorum device into a place of its own.',
+  remedy: 'Move the quorum device to a separate failure domain.',
   sources: [
     {
       title: 'corosync-qdevice(8)',
@@ -35,7 +35,7 @@ export const rule = definePacemakerRule({
       const fallen = formatNames([...members].map((id) => index.get(id)));
       return [
         {
-          message: `When ${domain.name} fails, ${fallen} and ${formatName(index, device.serverId)} fail, which runs ${device.name}: the others lose quorum with the vote that was to save them.`,
+          message: `If ${domain.name} fails, ${fallen} and the host of ${device.name} (${formatName(index, device.serverId)}) go down. The remaining nodes lose quorum.`,
           related: [domain.id, ...lost],
         },
       ];

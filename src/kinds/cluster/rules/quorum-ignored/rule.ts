@@ -7,7 +7,7 @@ export const rule = definePacemakerRule({
   id: 'cluster/quorum-ignored',
   title: 'Loss of quorum is ignored',
   severity: 'error',
-  remedy: 'Let the cluster stop without quorum, or freeze if it mounts a cluster filesystem.',
+  remedy: 'Set the no-quorum policy to stop, or to freeze if the cluster mounts a cluster filesystem.',
   sources: [{ title: 'Pacemaker Explained, no-quorum-policy' }],
   appliesTo: [Cluster],
   check(cluster, { index }) {
@@ -15,9 +15,9 @@ export const rule = definePacemakerRule({
     const noQuorumPolicy = mountsClusterFilesystem(cluster, index) ? 'freeze' : 'stop';
     return [
       {
-        message: `${cluster.name} ignores the loss of quorum, so that every part of it runs all services.`,
+        message: `${cluster.name} ignores loss of quorum, so every partition runs all services.`,
         fix: {
-          label: `Let ${cluster.name} ${noQuorumPolicy} without quorum`,
+          label: `Set the no-quorum policy of ${cluster.name} to ${noQuorumPolicy}`,
           edit: (design) => patchElement(design, cluster.id, { noQuorumPolicy }),
         },
       },

@@ -12,7 +12,7 @@ ruleCases(rule, {
     'a filesystem on a SAN': {
       design: change('san', { 'cluster-kolab': { manager: 'drbd-reactor' } }),
       reports: ['cluster-kolab'],
-      message: /lie on no DRBD resource/,
+      message: /are not on a DRBD resource/,
       fixable: false,
     },
     'an export of a filer': {
@@ -22,7 +22,7 @@ ruleCases(rule, {
     'a service whose data does not move': {
       design: change(reactorTieBreakerDesign, { 'service-imap': { dataPath: '/var/spool/imap' } }),
       reports: ['cluster-kolab'],
-      message: /^IMAP lies on no DRBD resource, so drbd-reactor does not start it\.$/,
+      message: /^IMAP is not on a DRBD resource, so drbd-reactor cannot start it\.$/,
     },
     'a group on two resources': {
       design: change(reactorCrossLinkDesign, {
@@ -30,7 +30,7 @@ ruleCases(rule, {
         'service-imap': { dataPath: '/srv/ldap/imap', serverId: 'server-alice', standbyIds: ['server-bob'] },
       }),
       reports: ['cluster-kolab'],
-      message: /need the resources imap and ldap at once/,
+      message: /need the resources imap and ldap at the same time/,
     },
     'the mount is where no replica is': {
       design: change(reactorThreeReplicaDesign, {
@@ -40,7 +40,7 @@ ruleCases(rule, {
         'service-imap': { standbyIds: ['server-charlie'] },
       }),
       reports: ['cluster-kolab'],
-      message: /no server that could run everything on r0/,
+      message: /no server that can run everything on r0/,
     },
   },
   good: {

@@ -8,9 +8,9 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = defineRule({
   id: 'cluster/reactor-cannot-start',
-  title: 'Services that drbd-reactor cannot start',
+  title: 'drbd-reactor cannot start a service',
   severity: 'error',
-  remedy: 'Put everything that moves together on one DRBD resource, or let Pacemaker manage the cluster.',
+  remedy: 'Place everything that fails over together on one DRBD resource, or use Pacemaker as the cluster manager.',
   sources: [
     {
       title: 'drbd-reactor, promoter.md, Design and Configuration',
@@ -38,9 +38,9 @@ function messageFor(unit: Unit, units: readonly Unit[]): string {
   const data = units.filter(({ id, type }) => type === 'promotable' && unit.needs.some(({ unitId }) => unitId === id));
   const names = joinNames(data.map(({ resources: [{ title }] }) => title).sort());
   const fact = {
-    none: `${isOne ? 'lies' : 'lie'} on no DRBD resource`,
-    one: `${isOne ? 'has' : 'have'} no server that could run everything on ${names}`,
-    several: `${isOne ? 'needs' : 'need'} the resources ${names} at once`,
+    none: `${isOne ? 'is' : 'are'} not on a DRBD resource`,
+    one: `${isOne ? 'has' : 'have'} no server that can run everything on ${names}`,
+    several: `${isOne ? 'needs' : 'need'} the resources ${names} at the same time`,
   }[data.length === 0 ? 'none' : data.length === 1 ? 'one' : 'several'];
-  return `${titles} ${fact}, so drbd-reactor does not start ${isOne ? 'it' : 'them'}.`;
+  return `${titles} ${fact}, so drbd-reactor cannot start ${isOne ? 'it' : 'them'}.`;
 }

@@ -7,7 +7,7 @@ ruleCases(rule, {
     'the same network twice': {
       design: change('drbd-single-primary', { 'cluster-kolab': { ringNetworkIds: ['network-ring', 'network-ring'] } }),
       reports: ['cluster-kolab'],
-      message: /names ring more than once/,
+      message: /lists ring more than once/,
       fixable: true,
     },
   },

@@ -5,9 +5,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/ring-named-twice',
-  title: 'A ring that is named twice',
+  title: 'Corosync network listed twice',
   severity: 'error',
-  remedy: 'Name each network once among the rings.',
+  remedy: 'List each network only once as a Corosync link.',
   sources: [
     {
       title: 'corosync.conf(5), nodelist',
@@ -22,10 +22,10 @@ export const rule = definePacemakerRule({
     if (twice.length === 0) return [];
     return [
       {
-        message: `${cluster.name} names ${formatNames(twice.map((id) => index.get(id)))} more than once among its rings, so that two links have the same addresses.`,
+        message: `${cluster.name} lists ${formatNames(twice.map((id) => index.get(id)))} more than once as a Corosync link, so two links have the same addresses.`,
         related: twice,
         fix: {
-          label: `Name each ring of ${cluster.name} once`,
+          label: `Remove duplicate Corosync links from ${cluster.name}`,
           edit: (design) => patchElement(design, cluster.id, { ringNetworkIds: [...new Set(rings)] }),
         },
       },

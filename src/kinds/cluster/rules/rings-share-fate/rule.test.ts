@@ -15,7 +15,7 @@ ruleCases(rule, {
         'network-replication': { domainIds: ['switch-a'] },
       }),
       reports: ['cluster-kolab'],
-      message: /replication and ring, hang on switch-a/,
+      message: /\(replication and ring\) depend on switch-a/,
       fixable: false,
     },
   },

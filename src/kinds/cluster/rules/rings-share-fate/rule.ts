@@ -5,9 +5,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/rings-share-fate',
-  title: 'Rings that fail together',
+  title: 'Corosync links share a switch',
   severity: 'warning',
-  remedy: 'Lead the rings over separate switches.',
+  remedy: 'Connect the Corosync links through separate switches.',
   sources: [
     { title: "DRBD user's guide, configuring fencing with Pacemaker: two rings" },
     { title: 'corosync.conf(5), link', url: 'https://manpages.debian.org/bookworm/corosync/corosync.conf.5.en.html' },
@@ -19,7 +19,7 @@ export const rule = definePacemakerRule({
     return sharedFailures(rings, index)
       .filter(({ elements }) => elements.length === rings.length)
       .map(({ domain }) => ({
-        message: `All rings of ${cluster.name}, ${formatNames(rings)}, hang on ${domain.name}; when it fails, all servers take each other for dead.`,
+        message: `All Corosync links of ${cluster.name} (${formatNames(rings)}) depend on ${domain.name}. If it fails, the nodes lose contact with each other.`,
         related: [domain.id, ...rings.map(({ id }) => id)],
       }));
   },

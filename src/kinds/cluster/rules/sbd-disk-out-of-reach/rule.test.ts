@@ -8,7 +8,7 @@ ruleCases(rule, {
     'a LUN that is mapped to one': {
       design: change(sbdOnLunDesign, { 'lun-sbd': { initiatorIds: ['san-initiator-1'] } }),
       reports: ['sbd'],
-      message: /Kolab Server 2 does not reach LUN of SBD/,
+      message: /Kolab Server 2 cannot access LUN of SBD/,
       fixable: false,
     },
     'a disk of one server': {
@@ -16,7 +16,7 @@ ruleCases(rule, {
         'fence-alice': { agent: 'fence_sbd', diskIds: ['disk-alice-kolab'], ip: '' },
       }),
       reports: ['fence-alice'],
-      message: /bob does not reach/,
+      message: /bob cannot access/,
     },
   },
   good: {

@@ -5,10 +5,10 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/sbd-disk-out-of-reach',
-  title: 'A disk of SBD that not all members reach',
+  title: 'SBD disk is not accessible from all nodes',
   severity: 'error',
   remedy:
-    'Use a disk that all members reach by the same path, such as a LUN with an alias that is mapped to all of them.',
+    'Use a disk that all nodes access by the same path, such as a LUN that has an alias and is mapped to all of them.',
   sources: [
     { title: 'sbd(8)', url: 'https://manpages.debian.org/bookworm/sbd/sbd.8.en.html' },
     {
@@ -30,8 +30,8 @@ export const rule = definePacemakerRule({
       const differs = new Set(reach.map(({ path }) => path)).size > 1;
       if (!disk || (!without && !differs)) return [];
       const message = without
-        ? `${formatName(index, without.serverId)} does not reach ${formatQualifiedName(disk, index)}, a disk of ${device.name}.`
-        : `${formatQualifiedName(disk, index)}, a disk of ${device.name}, has not the same path on all members.`;
+        ? `${formatName(index, without.serverId)} cannot access ${formatQualifiedName(disk, index)}, which ${device.name} uses as an SBD disk.`
+        : `${formatQualifiedName(disk, index)}, which ${device.name} uses as an SBD disk, does not have the same path on all nodes.`;
       return [{ message, related: [diskId, ...members.map(({ serverId }) => serverId)] }];
     });
   },

@@ -23,13 +23,13 @@ ruleCases(rule, {
     'one without disks for each member': {
       design: oneEach,
       reports: ['cluster-kolab'],
-      message: /^sbd, sbd_bob and sbd_charlie are SBD without disks/,
+      message: /^sbd, sbd_bob and sbd_charlie are diskless SBD devices/,
       fixable: true,
     },
     'another watchdog': {
       design: change(oneEach, { 'sbd-bob': { watchdogDevice: '/dev/watchdog1' } }),
       reports: ['cluster-kolab'],
-      message: /different settings/,
+      message: /conflicting settings/,
       fixable: false,
     },
     'one of them on another level': {
@@ -46,7 +46,7 @@ ruleCases(rule, {
     'another timeout': {
       design: second({ watchdogTimeout: 30 }),
       reports: ['cluster-kolab'],
-      message: /sbd and sbd_2 ask/,
+      message: /sbd and sbd_2 have conflicting/,
     },
   },
   good: {

@@ -8,9 +8,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/sbd-told-twice',
-  title: 'More than one SBD',
+  title: 'More than one SBD configuration',
   severity: 'error',
-  remedy: 'Keep one SBD device, and let it switch off all members.',
+  remedy: 'Keep one SBD device and make all nodes its targets.',
   sources: [
     { title: 'sbd(8)', url: 'https://manpages.debian.org/bookworm/sbd/sbd.8.en.html' },
     { title: 'fence_watchdog(8)', url: 'https://manpages.ubuntu.com/manpages/noble/man8/fence_watchdog.8.html' },
@@ -24,12 +24,12 @@ export const rule = definePacemakerRule({
     return [
       {
         message: differ
-          ? `${names} ask for different settings of the one SBD that a server runs.`
-          : `${names} are SBD without disks, and ${cluster.name} takes only one such device, for all its members.`,
+          ? `${names} have conflicting settings, but a node runs only one SBD instance.`
+          : `${names} are diskless SBD devices, but ${cluster.name} supports only one, which covers all nodes.`,
         related: devices.map(({ id }) => id),
         fix: areAlike(devices)
           ? {
-              label: `Keep one SBD device for all members of ${cluster.name}`,
+              label: `Use one SBD device for all nodes of ${cluster.name}`,
               edit: buildEdit(index.catalog, (sketch) => joinDevices(sketch, cluster.id)),
             }
           : undefined,
@@ -47,12 +47,14 @@ function settingsOf(device: FenceDevice | undefined): string {
   return JSON.stringify([diskIds.toSorted(), watchdogDevice, watchdogTimeout]);
 }
 
-/** True if nothing is lost when one of the devices does the work of all. A level of its own moves the other devices of a server. */
+/**
+ * True if one device can replace all of them without loss. A separate level would shift the other devices of a node.
+ */
 function areAlike(devices: readonly FenceDevice[]): boolean {
   return new Set(devices.map((device) => `${device.level ?? ''} ${settingsOf(device)}`)).size === 1;
 }
 
-/** The first device switches off what all did; without a head start for anybody, as a lost server stops by itself. */
+/** The first device takes over all targets. It needs no delay, because a lost node self-fences. */
 function joinDevices(sketch: EditBuilder, clusterId: ElementId): void {
   const [first, ...others] = sbdDevices(clusterId, sketch.index);
   if (!first) return;

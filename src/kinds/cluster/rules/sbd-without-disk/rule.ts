@@ -5,9 +5,9 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/sbd-without-disk',
-  title: 'SBD of two members without a disk',
+  title: 'Diskless SBD in a two-node cluster',
   severity: 'error',
-  remedy: 'Give SBD one or three disks that all members reach, or the cluster a quorum device or a third member.',
+  remedy: 'Add one or three SBD disks that all nodes can access, or add a quorum device or a third node.',
   sources: [
     { title: 'sbd(8)', url: 'https://manpages.debian.org/bookworm/sbd/sbd.8.en.html' },
     {
@@ -23,7 +23,7 @@ export const rule = definePacemakerRule({
     if (members.length > 2 || index.by(QuorumDevice, 'clusterId', device.clusterId).length > 0) return [];
     return [
       {
-        message: `${device.name} has no disk, and ${cluster.name} has too few votes for a lost server to stop by itself.`,
+        message: `${device.name} has no disk, and ${cluster.name} has too few votes for an isolated node to self-fence.`,
         related: [cluster.id],
       },
     ];

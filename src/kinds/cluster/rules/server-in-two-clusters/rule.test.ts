@@ -15,7 +15,7 @@ ruleCases(rule, {
         });
       }),
       reports: ['again', 'member-bob'],
-      message: /bob is a member of kolab/,
+      message: /bob is a node of kolab/,
     },
   },
   good: {

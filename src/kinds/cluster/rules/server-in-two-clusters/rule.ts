@@ -5,9 +5,9 @@ import { Member } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'cluster/server-in-two-clusters',
-  title: 'A server in two clusters',
+  title: 'Server belongs to two clusters',
   severity: 'error',
-  remedy: 'Leave each server in one cluster, once.',
+  remedy: 'Keep only one cluster membership for each server.',
   sources: [{ title: 'corosync(8)' }],
   appliesTo: [Member],
   check(member, { index }) {
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${formatName(index, member.serverId)} is a member of ${formatName(index, member.clusterId)} and again of ${formatNames(others.map(({ clusterId }) => index.get(clusterId)))}.`,
+        message: `${formatName(index, member.serverId)} is a node of ${formatName(index, member.clusterId)} and has another membership in ${formatNames(others.map(({ clusterId }) => index.get(clusterId)))}.`,
         related: others.map(({ id }) => id),
       },
     ];

@@ -17,9 +17,9 @@ import { Member } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'cluster/service-without-floating-address',
-  title: 'A moving service without an address that moves',
+  title: 'Failover service has no virtual IP address',
   severity: 'warning',
-  remedy: 'Add a floating address that moves with the service.',
+  remedy: 'Add a virtual IP address that is colocated with the service.',
   sources: [{ title: 'Clusters from Scratch, active/passive' }, { title: 'ocf_heartbeat_IPaddr2(7)' }],
   appliesTo: [Service],
   check(service, { index }) {
@@ -27,7 +27,7 @@ export const rule = defineRule({
     if (service.standbyIds.length === 0 || !group || floatingAddressesOf(group, index).length > 0) return [];
     return [
       {
-        message: `${service.name} may move to ${formatNames(service.standbyIds.map((id) => index.get(id)))}, and no address moves with it.`,
+        message: `${service.name} can fail over to ${formatNames(service.standbyIds.map((id) => index.get(id)))} but has no virtual IP address.`,
         related: service.standbyIds,
         fix: addressFix(service, index),
       },
@@ -35,12 +35,12 @@ export const rule = defineRule({
   },
 });
 
-/** Adds a free address of the client network, where there is one such network of all servers and one cluster of them. */
+/** Adds an unused address on the client network, provided that all servers share one such network and one cluster. */
 function addressFix(service: Service, index: DesignIndex): Violation['fix'] {
   const place = placeFor(service, index);
   if (!place) return undefined;
   return {
-    label: `Add the floating address ${place.ip} for ${service.name}`,
+    label: `Add the virtual IP address ${place.ip} for ${service.name}`,
     edit: buildEdit(index.catalog, (sketch) => {
       const now = sketch.index.find(Service, service.id);
       const group = groupOf(service.id, sketch.index);

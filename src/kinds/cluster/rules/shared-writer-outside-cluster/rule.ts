@@ -6,9 +6,9 @@ import { managedOn } from '../managedOn.ts';
 
 export const rule = defineRule({
   id: 'cluster/shared-writer-outside-cluster',
-  title: 'Two writers without a cluster',
+  title: 'Concurrent writers without a cluster',
   severity: 'error',
-  remedy: 'Make all servers that write to the device members of one cluster.',
+  remedy: 'Add all servers that write to the device to the same cluster.',
   sources: [{ title: 'gfs2(5)' }, { title: 'dlm_controld(8)' }, { title: "DRBD user's guide, using GFS with DRBD" }],
   appliesTo: [Server],
   check(server, { index, managed }) {
@@ -18,7 +18,7 @@ export const rule = defineRule({
     const titles = [...new Set(shared.map(({ title }) => title))].sort();
     return [
       {
-        message: `${server.name} writes ${titles.slice(0, 3).join(', ')} together with others, and belongs to no cluster that could fence it.`,
+        message: `${server.name} writes to shared storage (${titles.slice(0, 3).join(', ')}) but is not in a cluster that can fence it.`,
       },
     ];
   },

@@ -3,9 +3,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/single-ring',
-  title: 'One ring',
+  title: 'Single Corosync link',
   severity: 'warning',
-  remedy: 'Add a second ring on another network.',
+  remedy: 'Add a second Corosync link on a different network.',
   sources: [
     { title: "DRBD user's guide, configuring fencing with Pacemaker: two rings" },
     { title: 'corosync.conf(5), link' },
@@ -15,7 +15,7 @@ export const rule = definePacemakerRule({
     if (new Set(cluster.ringNetworkIds).size !== 1) return [];
     return [
       {
-        message: `${cluster.name} has one ring; when that network breaks, all servers take each other for dead.`,
+        message: `${cluster.name} has one Corosync link. If that network fails, the nodes lose contact with each other.`,
         related: cluster.ringNetworkIds,
       },
     ];

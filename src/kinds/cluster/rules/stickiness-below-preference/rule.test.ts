@@ -6,7 +6,7 @@ const sticky = (stickiness: number) => change('drbd-single-primary', { 'cluster-
 
 ruleCases(rule, {
   bad: {
-    none: { design: sticky(0), reports: ['cluster-kolab'], message: /stickiness of 0 in kolab/, fixable: true },
+    none: { design: sticky(0), reports: ['cluster-kolab'], message: /stickiness of 0, kolab moves/, fixable: true },
     // The group has a mount, an address and five services.
     'seven resources with 14 each are 98': { design: sticky(14), reports: ['cluster-kolab'] },
   },

@@ -8,9 +8,9 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/stickiness-below-preference',
-  title: 'Services that move back by themselves',
+  title: 'Low stickiness causes automatic failback',
   severity: 'info',
-  remedy: 'Raise the stickiness above the preference for the first server.',
+  remedy: 'Increase the resource stickiness above the score of the preferred server.',
   sources: [
     {
       title: 'Clusters from Scratch, prevent resources from moving after recovery',
@@ -23,7 +23,7 @@ export const rule = definePacemakerRule({
   ],
   appliesTo: [Cluster],
   check(cluster, { index, managed }) {
-    // No preference is above 100, so that the units need not be looked at where it cannot matter.
+    // No location score exceeds 100, so higher stickiness values need no further check.
     if (cluster.stickiness >= 100) return [];
     const serverIds = membersByName(cluster.id, index).map(({ serverId }) => serverId);
     const here = [...new Set(serverIds.flatMap((serverId) => managedOn(serverId, managed)))];
@@ -34,10 +34,10 @@ export const rule = definePacemakerRule({
     const elements = restless.flatMap(({ resources }) => resources.flatMap(({ elementIds }) => elementIds));
     return [
       {
-        message: `With a stickiness of ${cluster.stickiness} in ${cluster.name}, ${formatNames(elements.map((id) => index.get(id)))} move back as soon as their first server returns, which is a second outage.`,
+        message: `With a resource stickiness of ${cluster.stickiness}, ${cluster.name} moves ${formatNames(elements.map((id) => index.get(id)))} back as soon as the preferred server returns, which causes a second outage.`,
         related: [...new Set(elements)],
         fix: {
-          label: `Let the services of ${cluster.name} stay where they are`,
+          label: `Prevent automatic failback in ${cluster.name}`,
           edit: (design) => patchElement(design, cluster.id, { stickiness: 200 }),
         },
       },

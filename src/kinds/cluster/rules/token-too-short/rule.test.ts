@@ -8,7 +8,7 @@ ruleCases(rule, {
     'too short for four tries': {
       design: change('drbd-single-primary', { 'cluster-kolab': { token: 125 } }),
       reports: ['cluster-kolab'],
-      message: /125 ms; below 126 ms/,
+      message: /125 ms\. Corosync does not start below 126 ms/,
     },
   },
   good: {

@@ -6,9 +6,9 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/token-too-short',
-  title: 'A token timeout that Corosync refuses',
+  title: 'Token timeout too short',
   severity: 'error',
-  remedy: 'Leave the token timeout empty, or make it some seconds long.',
+  remedy: 'Leave the token timeout empty, or set it to several seconds.',
   sources: [
     {
       title: 'corosync.conf(5), token, token_coefficient, token_retransmits_before_loss_const',
@@ -21,9 +21,9 @@ export const rule = definePacemakerRule({
     if (cluster.token === undefined || tokenTimeout(cluster, count) >= LEAST) return [];
     return [
       {
-        message: `${cluster.name} has a token timeout of ${cluster.token} ms; below ${LEAST} ms Corosync does not start, since it sends the token four times within and waits at least 30 ms each time.`,
+        message: `${cluster.name} has a token timeout of ${cluster.token} ms. Corosync does not start below ${LEAST} ms, because it sends the token four times within the timeout, at least 30 ms apart.`,
         fix: {
-          label: `Let Corosync choose the token timeout of ${cluster.name}`,
+          label: `Use the default token timeout for ${cluster.name}`,
           edit: (design) => patchElement(design, cluster.id, { token: undefined }),
         },
       },
@@ -31,5 +31,5 @@ export const rule = definePacemakerRule({
   },
 });
 
-/** Milliseconds: 4.2 times the shortest retransmission of 30; as corosync -t of version 3.1.7 has it. */
+/** In milliseconds: 4.2 times the minimum retransmit interval of 30, as enforced by corosync -t in version 3.1.7. */
 const LEAST = 126;

@@ -7,7 +7,7 @@ ruleCases(rule, {
     'one member': {
       design: change('drbd-single-primary', { 'member-bob': null }),
       reports: ['cluster-kolab'],
-      message: /one member, alice/,
+      message: /one node, alice/,
     },
     'no member': {
       design: change('drbd-single-primary', { 'member-bob': null, 'member-alice': null }),

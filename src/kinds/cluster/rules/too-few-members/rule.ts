@@ -5,7 +5,7 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/too-few-members',
-  title: 'A cluster with fewer than two members',
+  title: 'Cluster has fewer than two nodes',
   severity: 'warning',
   remedy: 'Add a second server to the cluster.',
   sources: [{ title: 'Clusters from Scratch, introduction' }],
@@ -15,8 +15,10 @@ export const rule = definePacemakerRule({
     if (members.length >= 2) return [];
     const who =
       members.length === 0
-        ? 'no member'
-        : `one member, ${formatNames(members.map(({ serverId }) => index.get(serverId)))}`;
-    return [{ message: `${cluster.name} has ${who}; nobody can take over.`, related: members.map(({ id }) => id) }];
+        ? 'no nodes'
+        : `only one node, ${formatNames(members.map(({ serverId }) => index.get(serverId)))}`;
+    return [
+      { message: `${cluster.name} has ${who}, so failover is not possible.`, related: members.map(({ id }) => id) },
+    ];
   },
 });

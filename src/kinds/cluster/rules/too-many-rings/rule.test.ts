@@ -18,7 +18,7 @@ ruleCases(rule, {
         })();
       },
       reports: ['cluster-kolab'],
-      message: /9 rings/,
+      message: /9 Corosync links/,
     },
   },
   good: {

@@ -3,13 +3,15 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/too-many-rings',
-  title: 'More than eight rings',
+  title: 'More than eight Corosync links',
   severity: 'error',
-  remedy: 'Leave eight rings at most.',
+  remedy: 'Use at most eight Corosync links.',
   sources: [{ title: 'corosync.conf(5), linknumber' }],
   appliesTo: [Cluster],
   check(cluster) {
     const count = cluster.ringNetworkIds.length;
-    return count <= 8 ? [] : [{ message: `${cluster.name} has ${count} rings; corosync knows eight.` }];
+    return count <= 8
+      ? []
+      : [{ message: `${cluster.name} has ${count} Corosync links, but Corosync supports at most eight.` }];
   },
 });

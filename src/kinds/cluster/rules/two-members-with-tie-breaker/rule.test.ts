@@ -9,13 +9,13 @@ ruleCases(rule, {
     'the lowest node id': {
       design: change('drbd-single-primary', { 'cluster-kolab': { autoTieBreaker: 'lowest' } }),
       reports: ['cluster-kolab'],
-      message: /only alice goes/,
+      message: /only alice can keep quorum/,
       fixable: true,
     },
     'the highest node id': {
       design: change('drbd-single-primary', { 'cluster-kolab': { autoTieBreaker: 'highest' } }),
       reports: ['cluster-kolab'],
-      message: /only bob goes/,
+      message: /only bob can keep quorum/,
     },
     'it starts without waiting for the other': {
       design: change('drbd-single-primary', { 'cluster-kolab': { autoTieBreaker: 'lowest', waitForAll: 'off' } }),

@@ -8,10 +8,11 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/two-members-with-tie-breaker',
-  title: 'Two members of which one cannot go on alone',
+  title: 'auto_tie_breaker in a two-node cluster',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Leave the tie-breaker to larger clusters; add a quorum device on a third machine.',
+  remedy:
+    'Disable “Auto tiebreaker”, which is intended for larger clusters, and add a quorum device on a third machine.',
   sources: [
     { title: 'votequorum(5)', url: 'https://manpages.debian.org/bookworm/corosync/votequorum.5.en.html' },
     {
@@ -29,11 +30,11 @@ export const rule = definePacemakerRule({
     if (members.length !== 2 || tieBreaker === undefined) return [];
     return [
       {
-        message: `Of the two members of ${cluster.name} only ${keeper} goes on alone: when it fails, the other stops as well.`,
+        message: `In the two-node cluster ${cluster.name}, only ${keeper} can keep quorum alone. If it fails, the other node also stops its services.`,
         fix:
           cluster.fencing === 'on'
             ? {
-                label: `Let both servers of ${cluster.name} go on alone`,
+                label: `Allow either node of ${cluster.name} to keep quorum alone`,
                 edit: (design) => patchElement(design, cluster.id, { autoTieBreaker: undefined, ...waiting(cluster) }),
               }
             : undefined,
@@ -42,7 +43,10 @@ export const rule = definePacemakerRule({
   },
 });
 
-/** Two of which each may go on alone have to see each other at a start, or each fences the other in turn (votequorum(5), two_node). */
+/**
+ * If either node can continue alone, both must see each other at startup or they fence each other in a loop
+ * (votequorum(5), two_node).
+ */
 function waiting(cluster: Cluster): { readonly waitForAll?: undefined } {
   return cluster.waitForAll === 'off' ? { waitForAll: undefined } : {};
 }

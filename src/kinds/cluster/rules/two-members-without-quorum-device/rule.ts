@@ -11,7 +11,7 @@ import { membersByName } from '../membersByName.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/two-members-without-quorum-device',
-  title: 'Two members without a third vote',
+  title: 'Two-node cluster without a quorum device',
   severity: 'info',
   remedy: 'Add a quorum device on a third machine.',
   sources: [{ title: 'Red Hat, quorum devices' }, { title: 'corosync-qdevice(8)' }],
@@ -22,7 +22,7 @@ export const rule = definePacemakerRule({
     const witness = spareWitness(index).find(({ id }) => isWitnessFor(cluster, id, index));
     return [
       {
-        message: `${cluster.name} has two members and no third vote: after a partition both are quorate, and fencing alone decides.`,
+        message: `${cluster.name} has two nodes and no third vote. After a network partition, both nodes are quorate and only fencing determines the survivor.`,
         related: members.map(({ id }) => id),
         fix: witness && {
           label: `Add a quorum device for ${cluster.name} on ${witness.name}`,
@@ -37,15 +37,18 @@ export const rule = definePacemakerRule({
   },
 });
 
-/** More servers than these are not looked at for a place for the device. */
+/** The maximum number of servers considered as hosts for the device. */
 const MAX_CANDIDATES = 8;
 
-/** Servers that are in no cluster, by name. */
+/** Servers that are not in any cluster, sorted by name. */
 const spareWitness = perIndex((index) =>
   byName(index.all(Server).filter(({ id }) => index.by(Member, 'serverId', id).length === 0)).slice(0, MAX_CANDIDATES),
 );
 
-/** True if the cluster lacks a third vote, and the server can give it: within reach of both, and not fallen with one. */
+/**
+ * True if the cluster lacks a third vote and the server can provide it: reachable from both nodes and in a separate
+ * failure domain.
+ */
 function isWitnessFor(cluster: Cluster, serverId: string, index: DesignIndex): boolean {
   const members = membersByName(cluster.id, index);
   const isLacking = quorumOptions(cluster, index).twoNode && cluster.lastManStanding !== 'on';

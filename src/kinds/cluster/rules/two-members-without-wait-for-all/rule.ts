@@ -5,18 +5,18 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/two-members-without-wait-for-all',
-  title: 'Two members that do not wait for each other',
+  title: 'Two-node cluster without wait_for_all',
   severity: 'error',
-  remedy: 'Let a server that starts wait until it has seen the other.',
+  remedy: 'Enable “Wait for all” so that a starting node waits until it has seen the other node.',
   sources: [{ title: 'votequorum(5)', url: 'https://manpages.debian.org/bookworm/corosync/votequorum.5.en.html' }],
   appliesTo: [Cluster],
   check(cluster, { index }) {
     if (cluster.waitForAll !== 'off' || !quorumOptions(cluster, index).twoNode) return [];
     return [
       {
-        message: `In ${cluster.name} a server that starts alone has quorum at once: it fences the other and starts the services, and the other does the same when it is back.`,
+        message: `In ${cluster.name}, a node that starts alone has quorum immediately. It fences the other node and starts the services, and the other node does the same after it reboots.`,
         fix: {
-          label: `Let the servers of ${cluster.name} wait for each other at a start`,
+          label: `Enable wait_for_all in ${cluster.name}`,
           edit: (design) => patchElement(design, cluster.id, { waitForAll: undefined }),
         },
       },

@@ -5,9 +5,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/two-quorum-devices',
-  title: 'Two quorum devices of a cluster',
+  title: 'More than one quorum device',
   severity: 'error',
-  remedy: 'Leave one quorum device.',
+  remedy: 'Keep only one quorum device.',
   sources: [{ title: 'corosync.conf(5), quorum.device' }],
   appliesTo: [QuorumDevice],
   check(device, { index }) {

@@ -24,7 +24,7 @@ ruleCases(rule, {
     'with last man standing': {
       design: change(threeMembers, { 'cluster-kolab': { lastManStanding: 'on' }, 'member-bob': { votes: 0 } }),
       reports: ['member-bob'],
-      message: /0 votes, and last man standing/,
+      message: /0 votes, but last_man_standing/,
     },
   },
   good: {

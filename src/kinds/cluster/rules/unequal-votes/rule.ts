@@ -5,9 +5,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/unequal-votes',
-  title: 'A member with more or fewer votes than one',
+  title: 'Node does not have exactly one vote',
   severity: 'error',
-  remedy: 'Give every member one vote.',
+  remedy: 'Assign one vote to every node.',
   sources: [
     { title: 'votequorum(5)', url: 'https://manpages.debian.org/bookworm/corosync/votequorum.5.en.html' },
     {
@@ -23,13 +23,13 @@ export const rule = definePacemakerRule({
       .by(QuorumDevice, 'clusterId', member.clusterId)
       .some(({ algorithm }) => algorithm === 'ffsplit');
     if (!counts && !splits) return [];
-    const who = splits ? 'a quorum device with ffsplit' : 'last man standing';
+    const who = splits ? 'a quorum device with ffsplit' : 'last_man_standing';
     return [
       {
-        message: `${formatName(index, member.serverId)} has ${member.votes} votes, and ${who} counts on one for each member.`,
+        message: `${formatName(index, member.serverId)} has ${member.votes} votes, but ${who} requires one vote per node.`,
         related: [member.clusterId],
         fix: {
-          label: `Give ${formatName(index, member.serverId)} one vote`,
+          label: `Assign one vote to ${formatName(index, member.serverId)}`,
           edit: (design) => patchElement(design, member.id, { votes: 1 }),
         },
       },

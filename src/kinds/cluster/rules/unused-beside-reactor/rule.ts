@@ -8,9 +8,9 @@ import { isReactor } from '../../model/managers.ts';
 
 export const rule = defineRule<Cluster | FenceDevice | QuorumDevice>({
   id: 'cluster/unused-beside-reactor',
-  title: 'What drbd-reactor has no use for',
+  title: 'Element is not used by drbd-reactor',
   severity: 'info',
-  remedy: 'Remove it, or let Pacemaker manage the cluster.',
+  remedy: 'Remove the element, or use Pacemaker as the cluster manager.',
   sources: [
     {
       title: 'drbd-reactor, promoter.md, Design',
@@ -22,17 +22,22 @@ export const rule = defineRule<Cluster | FenceDevice | QuorumDevice>({
     const cluster = isA(Cluster, element) ? element : index.find(Cluster, element.clusterId);
     if (!cluster || !isReactor(cluster)) return [];
     if (!isA(Cluster, element)) {
-      const work = isA(FenceDevice, element) ? 'fences nobody' : 'gives no vote';
-      return [{ message: `${element.name} ${work}: drbd-reactor manages ${cluster.name}.`, related: [cluster.id] }];
+      const work = isA(FenceDevice, element) ? 'does not fence any node' : 'provides no vote';
+      return [
+        {
+          message: `${element.name} ${work}, because ${cluster.name} is managed by drbd-reactor.`,
+          related: [cluster.id],
+        },
+      ];
     }
     if (cluster.ringNetworkIds.length === 0) return [];
     const rings = cluster.ringNetworkIds.map((id) => index.find(Network, id));
     return [
       {
-        message: `${cluster.name} has the rings ${formatNames(rings)}, and drbd-reactor sends no cluster messages.`,
+        message: `${cluster.name} has Corosync links on ${formatNames(rings)}, but drbd-reactor does not use Corosync.`,
         related: cluster.ringNetworkIds,
         fix: {
-          label: `Take the rings out of ${cluster.name}`,
+          label: `Remove the Corosync links from ${cluster.name}`,
           edit: (design) => patchElement(design, cluster.id, { ringNetworkIds: [] }),
         },
       },

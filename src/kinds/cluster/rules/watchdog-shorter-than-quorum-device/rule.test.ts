@@ -14,7 +14,7 @@ ruleCases(rule, {
     'ten seconds': {
       design: change(sbdWithQuorumDeviceDesign, waits(10)),
       reports: ['sbd'],
-      message: /after 10 of the 30 seconds/,
+      message: /after 10 seconds, but .* up to 30 seconds/,
       fixable: true,
     },
     'just as long': { design: change(sbdWithQuorumDeviceDesign, waits(30)), reports: ['sbd'] },

@@ -6,9 +6,9 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/watchdog-shorter-than-quorum-device',
-  title: 'A watchdog that does not wait for the quorum device',
+  title: 'Watchdog timeout shorter than the quorum device timeout',
   severity: 'error',
-  remedy: 'Let the watchdog wait longer than 30 seconds, or leave the field empty.',
+  remedy: 'Set the watchdog timeout to more than 30 seconds, or leave it empty.',
   sources: [
     {
       title: 'corosync-qdevice(8), sync_timeout',
@@ -28,10 +28,10 @@ export const rule = definePacemakerRule({
     const wanted = QUORUM_DEVICE_SYNC + 5;
     return [
       {
-        message: `The watchdog of ${device.name} runs out after ${watchdogTimeout} of the ${QUORUM_DEVICE_SYNC} seconds that ${formatNames(quorumDevices)} may take to answer.`,
+        message: `The watchdog of ${device.name} expires after ${watchdogTimeout} seconds, but ${formatNames(quorumDevices)} can take up to ${QUORUM_DEVICE_SYNC} seconds to respond.`,
         related: quorumDevices.map(({ id }) => id).sort(),
         fix: {
-          label: `Let the watchdog of ${device.name} wait ${wanted} seconds`,
+          label: `Set the watchdog timeout of ${device.name} to ${wanted} seconds`,
           edit: (design) => patchElement(design, device.id, { watchdogTimeout: wanted }),
         },
       },

@@ -6,9 +6,9 @@ import { Address } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/address-duplicate',
-  title: 'One address on two servers',
+  title: 'Duplicate IP address',
   severity: 'error',
-  remedy: 'Give each interface an address of its own.',
+  remedy: 'Assign a unique IP address to each interface.',
   sources: [{ title: 'ip-address(8)' }, { title: 'pcs cluster setup: duplicate addresses' }],
   appliesTo: [Address],
   check(address, { index }) {
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${formatQualifiedName(address, index)} is used again by ${formatNames(others.map(({ serverId }) => index.get(serverId)))}.`,
+        message: `${formatQualifiedName(address, index)} is also assigned to ${formatNames(others.map(({ serverId }) => index.get(serverId)))}.`,
         related: others.map(({ id }) => id),
       },
     ];

@@ -5,9 +5,9 @@ import { Address } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/address-malformed',
-  title: 'A malformed address',
+  title: 'Invalid IP address',
   severity: 'error',
-  remedy: 'Write an IPv4 or IPv6 address.',
+  remedy: 'Enter a valid IPv4 or IPv6 address.',
   sources: [{ title: 'inet_pton(3)' }],
   appliesTo: [Address],
   check(address, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
       field: 'ip',
       text: address.ip,
       what: 'IP address',
-      grammar: 'four numbers from 0 to 255 joined by dots, or an IPv6 address',
+      grammar: 'four numbers from 0 to 255 separated by dots, or an IPv6 address',
       isGood: isIpAddress,
     });
   },

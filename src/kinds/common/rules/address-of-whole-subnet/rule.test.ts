@@ -10,7 +10,7 @@ ruleCases(rule, {
     'the last address of a small subnet': {
       design: client('192.0.2.0/28', '192.0.2.15'),
       reports: ['address-alice-client'],
-      message: /^alice has 192\.0\.2\.15, the broadcast address of 192\.0\.2\.0\/28\.$/,
+      message: /^alice uses 192\.0\.2\.15, which is the broadcast address of 192\.0\.2\.0\/28\.$/,
     },
     'its first address': {
       design: client('192.0.2.0/28', '192.0.2.0'),

@@ -5,9 +5,9 @@ import { FloatingAddress } from '../../model/floatingAddresses.ts';
 
 export const rule = defineRule<Address | FloatingAddress>({
   id: 'common/address-of-whole-subnet',
-  title: 'A network or broadcast address for a host',
+  title: 'Network or broadcast address assigned to a host',
   severity: 'error',
-  remedy: 'Choose an address between the first and the last of the subnet.',
+  remedy: 'Choose an address between the first and last addresses of the subnet.',
   sources: [
     { title: 'RFC 1122, 3.2.1.3', url: 'https://www.rfc-editor.org/rfc/rfc1122' },
     { title: 'RFC 3021', url: 'https://www.rfc-editor.org/rfc/rfc3021' },
@@ -18,6 +18,11 @@ export const rule = defineRule<Address | FloatingAddress>({
     const meant = network && intendedSubnet(address.ip, network.cidr);
     if (!meant) return [];
     const owner = index.parentOf(address)?.name ?? 'A host';
-    return [{ message: `${owner} has ${address.ip}, the ${meant} address of ${network.cidr}.`, related: [network.id] }];
+    return [
+      {
+        message: `${owner} uses ${address.ip}, which is the ${meant} address of ${network.cidr}.`,
+        related: [network.id],
+      },
+    ];
   },
 });

@@ -11,9 +11,9 @@ import { Address, Network } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/address-outside-subnet',
-  title: 'An address outside its subnet',
+  title: 'IP address outside its subnet',
   severity: 'error',
-  remedy: 'Choose an address of the subnet, or correct the subnet.',
+  remedy: 'Choose an address in the subnet, or correct the subnet.',
   sources: [{ title: 'ip-address(8)' }],
   appliesTo: [Address],
   check(address, { index }) {
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (isInSubnet(address.ip, network.cidr)) return [];
     return [
       {
-        message: `${formatQualifiedName(address, index)} does not lie in ${network.name}, which is ${network.cidr}.`,
+        message: `${formatQualifiedName(address, index)} is outside the subnet of ${network.name} (${network.cidr}).`,
         related: [network.id],
         fix: moveInto(network, address, index),
       },
@@ -30,7 +30,7 @@ export const rule = defineRule({
   },
 });
 
-/** Who says which text, in whichever field. */
+/** Maps each text value, in any field, to the elements that use it. */
 const holders = perIndex((index) => {
   const ids = new Map<string, ElementId[]>();
   for (const element of index.elements) {
@@ -39,7 +39,7 @@ const holders = perIndex((index) => {
   return ids;
 });
 
-/** The host keeps its number, as long as nobody else has it there. */
+/** Keeps the host part of the address, provided that the result is not in use. */
 function moveInto(network: Network, address: Address, index: DesignIndex): Violation['fix'] {
   const ip = addressLike(network.cidr, address.ip);
   if (
@@ -50,7 +50,7 @@ function moveInto(network: Network, address: Address, index: DesignIndex): Viola
   )
     return undefined;
   return {
-    label: `Make it ${ip}`,
+    label: `Change the address to ${ip}`,
     edit: (design) => patchNamed(index.catalog, design, address.id, { ip, ...followName(address, 'ip', ip) }),
   };
 }

@@ -10,7 +10,7 @@ ruleCases(rule, {
     'a volume with two mounts is asked for once': {
       design: template('glusterfs'),
       reports: ['gluster-volume-gv0'],
-      message: /gv0 keeps the data of Database, IMAP, LDAP, SMTP and 1 more/,
+      message: /gv0 stores the data of Database, IMAP, LDAP, SMTP and 1 more/,
       fixable: false,
     },
     'each data set is asked for': {

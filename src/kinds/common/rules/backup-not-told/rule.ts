@@ -5,9 +5,9 @@ import { storedData } from '../../model/storedData.ts';
 
 export const rule = defineRule({
   id: 'common/backup-not-told',
-  title: 'Data of which no backup is told',
+  title: 'No backup specified',
   severity: 'info',
-  remedy: 'Tell in one of its mounts where the backup is, or that there is none.',
+  remedy: 'Set “Backup” on one of the mounts of this storage, even if there is no backup.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',
@@ -21,7 +21,7 @@ export const rule = defineRule({
     if (!services || mounts.some(({ backup }) => backup !== undefined)) return [];
     return [
       {
-        message: `${element.name} keeps the data of ${formatNames(services)}, and nothing tells where its backup is.`,
+        message: `${element.name} stores the data of ${formatNames(services)}, but no backup is specified.`,
         related: mounts.map(({ id }) => id),
       },
     ];

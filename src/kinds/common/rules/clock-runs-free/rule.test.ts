@@ -7,7 +7,7 @@ ruleCases(rule, {
     'it runs free': {
       design: change('nas', { 'server-kolab2': { timeSync: 'none' } }),
       reports: ['server-kolab2'],
-      message: /The clock of Kolab Server 2 runs free/,
+      message: /The clock of Kolab Server 2 is not synchronized/,
       fixable: false,
     },
   },

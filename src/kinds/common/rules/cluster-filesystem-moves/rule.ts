@@ -9,9 +9,9 @@ import { mountsOn } from '../../model/mountsOf.ts';
 
 export const rule = defineRule({
   id: 'common/cluster-filesystem-moves',
-  title: 'A mount of a cluster filesystem that moves',
+  title: 'Cluster filesystem configured as a failover mount',
   severity: 'warning',
-  remedy: 'Mount the cluster filesystem on both servers at once.',
+  remedy: 'Mount the cluster filesystem on both servers at the same time.',
   sources: [{ title: 'gfs2(5)' }, { title: 'Clusters from Scratch, convert storage to active/active' }],
   appliesTo: [Mount],
   check(mount, { index, offerOf }) {
@@ -26,15 +26,15 @@ export const rule = defineRule({
       );
     return [
       {
-        message: `${mount.name} moves between servers, and ${formatName(index, mount.sourceId ?? '')} is made to be mounted on all of them at once.`,
+        message: `${mount.name} fails over between servers, but ${formatName(index, mount.sourceId ?? '')} is designed to be mounted on all of them at the same time.`,
         related: mount.standbyIds,
-        fix: isSafe ? { label: `Mount ${mount.name} on all its servers`, edit: mountEverywhere(mount) } : undefined,
+        fix: isSafe ? { label: `Mount ${mount.name} on all of its servers`, edit: mountEverywhere(mount) } : undefined,
       },
     ];
   },
 });
 
-/** False if the filesystem is made without locks, or with fewer journals than all its servers need at once. */
+/** False if the filesystem has no locking, or too few journals for all of its servers to mount it concurrently. */
 function hasRoom(mount: Mount, index: DesignIndex): boolean {
   const filesystem = index.find(Filesystem, mount.sourceId);
   const serverIds = new Set(index.by(Mount, 'sourceId', mount.sourceId ?? '').flatMap(candidateServersOf));

@@ -16,10 +16,14 @@ ruleCases(rule, {
     'GFS2 on RHEL 10': {
       design: on('el-10', 'gfs2'),
       reports: [FILESYSTEM],
-      message: /GFS2, which RHEL, Alma, Rocky 10 does not have: it is gone/,
+      message: /on RHEL, Alma, Rocky 10, which does not provide GFS2\. It is .*lock manager/,
       fixable: false,
     },
-    'OCFS2 on RHEL 9': { design: on('el-9', 'ocfs2'), reports: [FILESYSTEM], message: /kernel of Oracle Linux/ },
+    'OCFS2 on RHEL 9': {
+      design: on('el-9', 'ocfs2'),
+      reports: [FILESYSTEM],
+      message: /Oracle Linux.* not in .*Red Hat/,
+    },
   },
   good: {
     'GFS2 on Debian 12': template('drbd-dual-primary'),

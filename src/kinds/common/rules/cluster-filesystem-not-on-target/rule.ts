@@ -5,9 +5,10 @@ import { STACK_NAMES, supportStatusOf } from '../../model/lifeCycle.ts';
 
 export const rule = defineRule({
   id: 'common/cluster-filesystem-not-on-target',
-  title: 'A cluster filesystem that the target system does not have',
+  title: 'Cluster filesystem not available on the target OS',
   severity: 'error',
-  remedy: 'Choose another target system, or let one mount of a local filesystem move between the servers.',
+  remedy:
+    'Choose another target OS, or use a local filesystem with a single mount that fails over between the servers.',
   sources: [
     {
       title: 'CentOS Stream 10 package set, removal of gfs2-utils',
@@ -30,7 +31,7 @@ export const rule = defineRule({
     if (standing?.have !== 'absent') return [];
     return [
       {
-        message: `${filesystem.name} is ${STACK_NAMES[fsType]}, which ${TARGET_OS[design.targetOs]} does not have: it is ${standing.where}.`,
+        message: `${filesystem.name} cannot be created on ${TARGET_OS[design.targetOs]}, which does not provide ${STACK_NAMES[fsType]}. It is ${standing.where}.`,
       },
     ];
   },

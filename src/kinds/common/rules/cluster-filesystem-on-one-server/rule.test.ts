@@ -7,7 +7,7 @@ ruleCases(rule, {
     'bob does not mount it': {
       design: change('drbd-dual-primary', { 'mount-bob-srv-data': null }),
       reports: ['filesystem-drbd-data-volume-0'],
-      message: /only alice/,
+      message: /mounted only on alice/,
     },
   },
   good: {

@@ -6,9 +6,9 @@ import { Filesystem, Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/cluster-filesystem-on-one-server',
-  title: 'A cluster filesystem on one server',
+  title: 'Cluster filesystem mounted on only one server',
   severity: 'warning',
-  remedy: 'Use XFS or ext4, or mount it on the second server too.',
+  remedy: 'Use XFS or ext4, or also mount the filesystem on the second server.',
   sources: [{ title: 'gfs2(5)' }, { title: 'Red Hat, Configuring GFS2 file systems' }],
   appliesTo: [Filesystem],
   check(filesystem, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (!isClusterFilesystem(filesystem) || servers.size !== 1 || mounts.some(isFloating)) return [];
     return [
       {
-        message: `${filesystem.name} is a cluster filesystem, and only ${formatNames([...servers].map((id) => index.get(id)))} mounts it.`,
+        message: `${filesystem.name} is a cluster filesystem but is mounted only on ${formatNames([...servers].map((id) => index.get(id)))}.`,
         related: mounts.map(({ id }) => id),
       },
     ];

@@ -10,7 +10,7 @@ ruleCases(rule, {
     'all services on GFS2': {
       design: template('drbd-dual-primary'),
       reports: [FILESYSTEM],
-      message: /^Database, IMAP, LDAP and SMTP work with/,
+      message: /^The many small or memory-mapped files of Database, IMAP, LDAP and SMTP are stored/,
       fixable: false,
     },
     'a database on OCFS2': {

@@ -6,10 +6,10 @@ import { storedData } from '../../model/storedData.ts';
 
 export const rule = defineRule({
   id: 'common/cluster-filesystem-under-mail',
-  title: 'Mail or a database on a cluster filesystem',
+  title: 'Mail or database on a cluster filesystem',
   severity: 'info',
   remedy:
-    'Give each of these services a local filesystem that moves with it, unless several servers have to see its files.',
+    'Give each of these services a local filesystem that fails over with it, unless several servers need access to its files.',
   sources: [
     {
       title: 'Red Hat, Configuring GFS2 file systems, node locking',
@@ -29,7 +29,7 @@ export const rule = defineRule({
     if (services.length === 0) return [];
     return [
       {
-        message: `${formatNames(services)} work with many small files or with memory-mapped ones on ${filesystem.name}, where each lock may have to come from another server.`,
+        message: `The many small or memory-mapped files of ${formatNames(services)} are stored on ${filesystem.name}, where each lock may have to be acquired from another server.`,
         related: services.map(({ id }) => id),
       },
     ];

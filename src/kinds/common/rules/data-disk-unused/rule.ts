@@ -4,13 +4,15 @@ import { Disk } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/data-disk-unused',
-  title: 'A data disk that nobody uses',
+  title: 'Unused data disk',
   severity: 'info',
-  remedy: 'Use the disk, or take it out of the design.',
+  remedy: 'Use the disk, or remove it from the design.',
   sources: [{ title: 'Quorate: every data disk has a purpose' }],
   appliesTo: [Disk],
   check(disk, { index }) {
     if (disk.purpose !== 'data' || index.referrers(disk.id).some(({ spec }) => spec.to === 'storage')) return [];
-    return [{ message: `${formatQualifiedName(disk, index)} is used by no resource, filesystem, brick or mount.` }];
+    return [
+      { message: `${formatQualifiedName(disk, index)} is not used by any resource, filesystem, brick or mount.` },
+    ];
   },
 });

@@ -5,9 +5,9 @@ import { Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/data-path-malformed',
-  title: 'A malformed data path',
+  title: 'Invalid data directory',
   severity: 'error',
-  remedy: 'Write the absolute path under which the service keeps its data.',
+  remedy: 'Enter the absolute path of the directory in which the service stores its data.',
   sources: [{ title: 'systemd.unit(5), RequiresMountsFor=' }],
   appliesTo: [Service],
   check(service, { index }) {
@@ -16,8 +16,8 @@ export const rule = defineRule({
       index,
       field: 'dataPath',
       text: service.dataPath,
-      what: 'data path',
-      grammar: 'an absolute path of plain segments: letters, digits and _ . , : = + @ % -',
+      what: 'data directory',
+      grammar: 'an absolute path that contains only letters, digits and _ . , : = + @ % -',
       isGood: isPlainPath,
     });
   },

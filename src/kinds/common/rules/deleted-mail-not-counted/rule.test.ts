@@ -12,7 +12,7 @@ ruleCases(rule, {
     'a byte above half': {
       design: keeps(501),
       reports: ['export-kolab'],
-      message: /stays for 69 days/,
+      message: /retained for 69 days/,
       fixable: false,
     },
     'four fifths': { design: keeps(800), reports: ['export-kolab'] },

@@ -3,14 +3,14 @@ import { formatBytes } from '../../model/formatBytes.ts';
 import { storedData } from '../../model/storedData.ts';
 import { FULLEST } from '../quotas-exceed-storage/rule.ts';
 
-/** Of the storage; heuristic: with fuller quotas a season of deleted mail does not fit beside them. */
+/** Fraction of the storage. Heuristic: above it, the retained deleted mail no longer fits. */
 const HALF = 0.5;
 
 export const rule = defineRule({
   id: 'common/deleted-mail-not-counted',
-  title: 'No room for deleted mail',
+  title: 'No space reserved for deleted mail',
   severity: 'info',
-  remedy: 'Reckon with the mail that comes in within 69 days, or let cyr_expire remove deleted mail earlier.',
+  remedy: 'Add capacity for 69 days of incoming mail, or configure cyr_expire to remove deleted mail sooner.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations: data retention',
@@ -29,7 +29,7 @@ export const rule = defineRule({
     if (!mail || size === undefined || quotas <= size * HALF || quotas > size * FULLEST) return [];
     return [
       {
-        message: `Quotas take ${formatBytes(quotas)} of the ${formatBytes(size)} of ${storage.name}; deleted mail stays for 69 days beside them and counts towards no quota.`,
+        message: `Quotas account for ${formatBytes(quotas)} of the ${formatBytes(size)} on ${storage.name}. Deleted mail is retained for 69 days and does not count toward any quota.`,
         related: [mail.id],
       },
     ];

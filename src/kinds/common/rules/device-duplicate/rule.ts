@@ -5,9 +5,9 @@ import { Disk } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/device-duplicate',
-  title: 'One device for two disks of a server',
+  title: 'Duplicate device path on a server',
   severity: 'error',
-  remedy: 'Give each disk its own device path.',
+  remedy: 'Assign a unique device path to each disk.',
   sources: [{ title: 'drbd.conf(5), disk' }],
   appliesTo: [Disk],
   check(disk, { index }) {
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${formatQualifiedName(disk, index)} is ${disk.device}, and so is another disk of the same server.`,
+        message: `${formatQualifiedName(disk, index)} uses ${disk.device}, which is also the device of another disk on the same server.`,
         related: others.map(({ id }) => id),
       },
     ];

@@ -5,9 +5,9 @@ import { Disk } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/device-malformed',
-  title: 'A malformed device path',
+  title: 'Invalid device path',
   severity: 'error',
-  remedy: 'Write the path of the device below /dev, such as /dev/vg0/data.',
+  remedy: 'Enter a device path under /dev, such as /dev/vg0/data.',
   sources: [{ title: 'drbd.conf(5), disk' }, { title: 'fstab(5)' }],
   appliesTo: [Disk],
   check(disk, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
       field: 'device',
       text: disk.device,
       what: 'device path',
-      grammar: '/dev/ and plain segments of letters, digits and _ . , : = + @ % -',
+      grammar: 'a path under /dev/ that contains only letters, digits and _ . , : = + @ % -',
       isGood: (text) => isPlainPath(text) && text.startsWith('/dev/'),
     });
   },

@@ -16,13 +16,13 @@ ruleCases(rule, {
     'both supplies on one feed': {
       design: hung(['feed-a', 'feed-a']),
       reports: ['alice'],
-      message: /alice names feed-a more than once/,
+      message: /alice lists feed-a more than once/,
       fixable: true,
     },
     'two feeds, both twice': {
       design: hung(['feed-a', 'feed-b', 'feed-b', 'feed-a']),
       reports: ['alice'],
-      message: /names feed-a and feed-b more than once/,
+      message: /lists feed-a and feed-b more than once/,
     },
   },
   good: {

@@ -5,10 +5,10 @@ import type { DomainDependent } from '../../edits/failureDomains.ts';
 
 export const rule = defineRule({
   id: 'common/failure-domain-named-twice',
-  title: 'One power feed or switch taken for two',
+  title: 'Power feed or switch listed twice',
   severity: 'warning',
-  remedy: 'Connect the second supply or port to another feed or switch, or name the one only once.',
-  sources: [{ title: 'Quorate: of two different parts of a sort, one is enough' }],
+  remedy: 'Connect the second power supply or port to a different feed or switch, or remove the duplicate entry.',
+  sources: [{ title: 'Quorate: two different dependencies of the same type are redundant' }],
   appliesTo: 'all',
   check(element: DomainDependent, { index }) {
     const named = element.domainIds ?? [];
@@ -16,10 +16,10 @@ export const rule = defineRule({
     if (again.size === 0) return [];
     return [
       {
-        message: `${element.name} names ${formatNames([...again].map((id) => index.get(id)))} more than once; what is named twice still fails as one.`,
+        message: `${element.name} lists ${formatNames([...again].map((id) => index.get(id)))} more than once. A duplicate entry provides no redundancy.`,
         related: [...again],
         fix: {
-          label: `Name everything that ${element.name} hangs on once`,
+          label: `Remove duplicate dependencies of ${element.name}`,
           edit: (design) => {
             const now = (design.elements[element.id] as DomainDependent | undefined)?.domainIds ?? [];
             return patchElement(design, element.id, { domainIds: [...new Set(now)] });

@@ -12,7 +12,7 @@ function switchOf(domainIds: string[]): MakeDesign {
 
 ruleCases(rule, {
   bad: {
-    'a switch of no network': { design: switchOf([]), reports: ['switch'], message: /Nothing hangs on Switch 1/ },
+    'a switch of no network': { design: switchOf([]), reports: ['switch'], message: /No element depends on Switch 1/ },
   },
   good: { 'a switch of a network': switchOf(['switch']) },
 });

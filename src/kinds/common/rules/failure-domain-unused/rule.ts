@@ -4,12 +4,12 @@ import { dependentsOf } from '../../model/failureDomains.ts';
 
 export const rule = defineRule({
   id: 'common/failure-domain-unused',
-  title: 'A power feed or switch that nothing hangs on',
+  title: 'Unused power feed or switch',
   severity: 'info',
-  remedy: 'Link it to everything that fails with it, or take it out of the design.',
-  sources: [{ title: 'Quorate: parts fail what hangs on them' }],
+  remedy: 'Connect it to every element that depends on it, or remove it from the design.',
+  sources: [{ title: 'Quorate: a failure affects all dependent elements' }],
   appliesTo: [FailureDomain],
   check(domain, { index }) {
-    return dependentsOf(domain, index).length > 0 ? [] : [{ message: `Nothing hangs on ${domain.name}.` }];
+    return dependentsOf(domain, index).length > 0 ? [] : [{ message: `No element depends on ${domain.name}.` }];
   },
 });

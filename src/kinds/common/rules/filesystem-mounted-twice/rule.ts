@@ -5,9 +5,9 @@ import { Filesystem, Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/filesystem-mounted-twice',
-  title: 'A local filesystem mounted on two servers',
+  title: 'Local filesystem mounted on two servers',
   severity: 'error',
-  remedy: 'Let one mount move between the servers, or use a cluster filesystem.',
+  remedy: 'Use a single mount that fails over between the servers, or use a cluster filesystem.',
   sources: [
     { title: 'gfs2(5)' },
     { title: 'Red Hat, Configuring GFS2 file systems' },
@@ -22,7 +22,7 @@ export const rule = defineRule({
     const names = formatNames(servers.map((id) => index.get(id)));
     return [
       {
-        message: `${filesystem.name} is ${filesystem.fsType}, made for one server, and is mounted on ${names} at once.`,
+        message: `${filesystem.name} is mounted on ${names} at the same time, but ${filesystem.fsType} is not a cluster filesystem.`,
         related: mounts.map(({ id }) => id),
       },
     ];

@@ -6,9 +6,9 @@ import { Filesystem, Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/filesystem-moves-apart',
-  title: 'Two mounts of one filesystem that move apart',
+  title: 'Mounts of one filesystem fail over independently',
   severity: 'error',
-  remedy: 'Give both mounts the same servers, in the same order.',
+  remedy: 'Assign the same servers to both mounts, in the same order.',
   sources: [{ title: 'Pacemaker Explained, groups' }, { title: 'mount(8)' }],
   appliesTo: [Filesystem],
   check(filesystem, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (isClusterFilesystem(filesystem) || ways.size < 2) return [];
     return [
       {
-        message: `${filesystem.name} is mounted by ${formatNames(moving)}, which move between different servers and so may part.`,
+        message: `${filesystem.name} is mounted by ${formatNames(moving)}, which have different server lists and can end up on different servers.`,
         related: moving.map(({ id }) => id),
       },
     ];

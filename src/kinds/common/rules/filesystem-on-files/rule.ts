@@ -3,9 +3,9 @@ import { Filesystem } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/filesystem-on-files',
-  title: 'A filesystem on file storage',
+  title: 'Filesystem placed on file storage',
   severity: 'error',
-  remedy: 'Mount the export or volume itself; it needs no filesystem.',
+  remedy: 'Mount the export or volume directly, without a filesystem on top of it.',
   sources: [{ title: 'nfs(5)' }, { title: 'mount.glusterfs(8)' }],
   appliesTo: [Filesystem],
   check(filesystem, { index, onCycle, offerOf }) {
@@ -13,7 +13,7 @@ export const rule = defineRule({
     if (!backing || onCycle.has(backing.id) || offerOf(backing.id, '').medium !== 'file') return [];
     return [
       {
-        message: `${filesystem.name} lies on ${backing.name}, which offers files, not a block device.`,
+        message: `${filesystem.name} is placed on ${backing.name}, which provides file storage instead of a block device.`,
         related: [backing.id],
       },
     ];

@@ -12,12 +12,12 @@ ruleCases(rule, {
       design: lun(16 * TIB + 1),
       reports,
       fixable: false,
-      message: /^The mail of IMAP lies in one filesystem of 17592186044417 B on LUN 0;/,
+      message: /^The mail of IMAP is stored in a single 17592186044417 B filesystem on LUN 0\./,
     },
     'the filesystem is told': {
       design: change(lun(TIB), { 'filesystem-lun-0': { size: 20 * TIB } }),
       reports,
-      message: /of 20 TiB on LUN 0;/,
+      message: /single 20 TiB filesystem on LUN 0\./,
     },
     'it lies on DRBD': {
       design: change('drbd-single-primary', {
@@ -29,7 +29,7 @@ ruleCases(rule, {
     'two services keep mail in it': {
       design: change(lun(32 * TIB), { 'service-web': { role: 'imap' } }),
       reports,
-      message: /^The mail of IMAP and Web lies/,
+      message: /^The mail of IMAP and Web is stored/,
     },
   },
   good: {

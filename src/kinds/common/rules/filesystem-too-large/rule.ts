@@ -6,9 +6,9 @@ import { servicesOn } from '../../model/servicesOn.ts';
 
 export const rule = defineRule({
   id: 'common/filesystem-too-large',
-  title: 'A mail spool of one huge filesystem',
+  title: 'Mail spool on one very large filesystem',
   severity: 'warning',
-  remedy: 'Split the spool into several partitions on filesystems of their own.',
+  remedy: 'Split the spool into several partitions, each on its own filesystem.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (spools.length === 0) return [];
     return [
       {
-        message: `The mail of ${formatNames(spools)} lies in one filesystem of ${printSize(size)} on ${formatName(index, filesystem.backingId)}; until it is checked or restored, nobody reads mail.`,
+        message: `The mail of ${formatNames(spools)} is stored in a single ${printSize(size)} filesystem on ${formatName(index, filesystem.backingId)}. All mail is unavailable during a filesystem check or restore.`,
         related: spools.map(({ id }) => id),
       },
     ];

@@ -6,9 +6,9 @@ import { volumeGroupOn } from '../../model/volumeGroups.ts';
 
 export const rule = defineRule({
   id: 'common/gfs2-without-volume-group',
-  title: 'GFS2 as Red Hat does not support it',
+  title: 'GFS2 without a shared volume group is unsupported on RHEL',
   severity: 'info',
-  remedy: 'Put a shared volume group below it.',
+  remedy: 'Place the filesystem on a shared volume group.',
   sources: [
     { title: 'Red Hat, GFS2 on a device without LVM', url: 'https://access.redhat.com/solutions/129133' },
     {
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (new Set(index.by(Mount, 'sourceId', filesystem.id).map(({ serverId }) => serverId)).size < 2) return [];
     return [
       {
-        message: `${filesystem.name} lies on ${formatName(index, backingId)} without a shared volume group; on ${TARGET_OS[design.targetOs]} GFS2 is supported only on one.`,
+        message: `${filesystem.name} is placed directly on ${formatName(index, backingId)}. On ${TARGET_OS[design.targetOs]}, GFS2 is supported only on a shared volume group.`,
         related: [backingId],
       },
     ];

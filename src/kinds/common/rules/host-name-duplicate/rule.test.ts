@@ -18,7 +18,7 @@ ruleCases(rule, {
         'server-bob': { hostName: 'alice.example.org' },
       }),
       reports: ['server-alice', 'server-bob'],
-      message: /differs only by a domain from that of (alice|bob)/,
+      message: /differs only in its domain from the hostname of (alice|bob)/,
     },
   },
   good: {

@@ -7,23 +7,23 @@ import { Server } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/host-name-duplicate',
-  title: 'Two servers with one host name',
+  title: 'Duplicate hostname',
   severity: 'error',
-  remedy: 'Give each server a host name of its own.',
+  remedy: 'Assign a unique hostname to each server.',
   sources: [{ title: 'hostname(7)' }, { title: 'drbd.conf(5), on' }, { title: 'corosync.conf(5), nodelist' }],
   appliesTo: [Server],
   check(server, { index }) {
     const same = findSharers(server, index);
     const alike = findAlike(server, index);
     return [
-      { others: same, fact: 'as has' },
-      { others: alike, fact: 'which differs only by a domain from that of' },
+      { others: same, fact: 'which is also used by' },
+      { others: alike, fact: 'which differs only in its domain from the hostname of' },
     ].flatMap(({ others, fact }) =>
       others.length === 0
         ? []
         : [
             {
-              message: `${server.name} has the host name ${server.hostName}, ${fact} ${formatNames(others)}.`,
+              message: `${server.name} has the hostname ${server.hostName}, ${fact} ${formatNames(others)}.`,
               related: others.map(({ id }) => id),
             },
           ],
@@ -31,7 +31,7 @@ export const rule = defineRule({
   },
 });
 
-/** drbdadm takes a short name and a full one that begins with it for one host; two full names it tells apart. */
+/** drbdadm treats a short name and an FQDN that starts with it as one host, but distinguishes two FQDNs. */
 function findAlike({ hostName }: Server, index: DesignIndex): readonly Server[] {
   const name = hostName.toLowerCase();
   const [label = '', ...domain] = name.split('.');

@@ -12,7 +12,7 @@ ruleCases(rule, {
     'no name': {
       design: change('drbd-single-primary', { 'server-alice': { hostName: '' } }),
       reports: ['server-alice'],
-      message: /has no host name/,
+      message: /has no hostname/,
     },
     'a line end': {
       design: change('drbd-single-primary', { 'server-alice': { hostName: 'alice\nbob' } }),

@@ -5,9 +5,9 @@ import { Server } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/host-name-malformed',
-  title: 'A malformed host name',
+  title: 'Invalid hostname',
   severity: 'error',
-  remedy: 'Choose a host name of letters, digits and hyphens, exactly as uname -n prints it.',
+  remedy: 'Enter the hostname exactly as uname -n prints it, using only letters, digits and hyphens.',
   sources: [{ title: 'hostname(7)' }, { title: 'RFC 1123, 2.1', url: 'https://www.rfc-editor.org/rfc/rfc1123' }],
   appliesTo: [Server],
   check(server, { index }) {
@@ -16,9 +16,8 @@ export const rule = defineRule({
       index,
       field: 'hostName',
       text: server.hostName,
-      what: 'host name',
-      grammar:
-        'letters, digits and inner hyphens, in parts of at most 63 characters joined by dots, the last one no number',
+      what: 'hostname',
+      grammar: 'dot-separated labels of up to 63 letters, digits and inner hyphens, with a non-numeric last label',
       isGood: isHostName,
     });
   },

@@ -2,7 +2,7 @@ import { draw, extend, template, type MakeDesign } from '../../../../../tests/ru
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
-/** The single-primary template, whose /srv/kolab moves, with a further filesystem of alice's mounted at the path. */
+/** The single-primary template, whose /srv/kolab fails over, with another filesystem mounted on alice at the path. */
 function beside(path: string, servers: readonly [string, ...string[]] = ['server-alice']): MakeDesign {
   return extend('drbd-single-primary', (build) => {
     const disk = build.dataDisk('server-alice', '/dev/sdx');
@@ -17,7 +17,7 @@ ruleCases(rule, {
     'a fixed mount below one that moves': {
       design: beside('/srv/kolab/imap'),
       reports: [INNER],
-      message: /Inner of alice at \/srv\/kolab\/imap lies under \/srv\/kolab/,
+      message: /Inner of alice at \/srv\/kolab\/imap is nested under \/srv\/kolab/,
       fixable: false,
     },
     'two levels below, with another slash': {

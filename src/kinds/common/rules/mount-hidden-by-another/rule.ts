@@ -7,9 +7,9 @@ import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-hidden-by-another',
-  title: 'A mount that another one covers',
+  title: 'Mount hidden by another mount',
   severity: 'error',
-  remedy: 'Mount both side by side, or let both move together.',
+  remedy: 'Use mount points that are not nested, or make both mounts fail over together.',
   sources: [
     { title: 'mount(8)' },
     { title: 'findmnt(8), --verify' },
@@ -26,7 +26,7 @@ export const rule = defineRule({
     if (later.length === 0) return [];
     return [
       {
-        message: `${formatQualifiedName(mount, index)} at ${mount.path} lies under ${formatNames(later)}, which the cluster mounts afterwards and over it.`,
+        message: `${formatQualifiedName(mount, index)} at ${mount.path} is nested under ${formatNames(later)}, which the cluster mounts later. The inner mount is then hidden.`,
         related: later.map(({ id }) => id),
       },
     ];
@@ -37,7 +37,7 @@ const mountsAt = elementsByKey(Mount, (mount) =>
   candidateServersOf(mount).map((serverId) => `${serverId} ${partsOf(mount.path).join('/')}`),
 );
 
-/** Fixed mounts are there before the cluster starts, in the order of their paths; a group mounts outer ones first. */
+/** Static mounts are mounted in path order before the cluster starts; a group mounts outer paths first. */
 function comesLater(outer: Mount, inner: Mount, index: DesignIndex): boolean {
   if (!isFloating(outer)) return isClusterMount(outer, index);
   return candidateServersOf(outer).join(' ') !== candidateServersOf(inner).join(' ');

@@ -6,9 +6,9 @@ import { Disk, Filesystem, Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-of-foreign-disk',
-  title: "A mount of another server's disk",
+  title: 'Mount uses the local disk of another server',
   severity: 'error',
-  remedy: 'Mount it on the server of the disk, or replicate or share the disk.',
+  remedy: 'Mount the disk on the server that contains it, or replicate or share the disk.',
   sources: [{ title: 'fstab(5)' }],
   appliesTo: [Mount],
   check(mount, { index }) {
@@ -20,7 +20,7 @@ export const rule = defineRule({
     const names = formatNames(strangers.map((id) => index.get(id)));
     return [
       {
-        message: `${mount.name} is to be mounted on ${names}, and its data is on ${formatQualifiedName(disk, index)}, which only that server reaches.`,
+        message: `${mount.name} must be mountable on ${names}, but its data is on ${formatQualifiedName(disk, index)}, which is accessible only locally.`,
         related: [disk.id, ...strangers],
       },
     ];

@@ -4,9 +4,9 @@ import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-of-raw-storage',
-  title: 'A mount of storage without a filesystem',
+  title: 'Mounted device has no filesystem',
   severity: 'error',
-  remedy: 'Put a filesystem on the device and mount that.',
+  remedy: 'Add a filesystem to the device and mount the filesystem.',
   sources: [{ title: 'mount(8)' }],
   appliesTo: [Mount],
   check(mount, { index, onCycle, offerOf }) {
@@ -14,7 +14,7 @@ export const rule = defineRule({
     if (!source || onCycle.has(source.id) || offerOf(source.id, mount.serverId).medium !== 'block') return [];
     return [
       {
-        message: `${formatQualifiedName(mount, index)} mounts ${source.name}, a device without a filesystem.`,
+        message: `${formatQualifiedName(mount, index)} mounts ${source.name}, which is a block device without a filesystem.`,
         related: [source.id],
       },
     ];

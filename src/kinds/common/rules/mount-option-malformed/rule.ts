@@ -4,9 +4,9 @@ import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-option-malformed',
-  title: 'A malformed mount option',
+  title: 'Invalid mount option',
   severity: 'error',
-  remedy: 'Write each option as a word, or as name=value, in an entry of its own.',
+  remedy: 'Enter each option separately, as a single word or as name=value.',
   sources: [{ title: 'fstab(5), the fourth field' }, { title: 'mount(8), options' }],
   appliesTo: [Mount],
   check(mount, { index }) {
@@ -20,9 +20,7 @@ export const rule = defineRule({
       what: 'mount option',
       isGood: isOption,
     });
-    return [
-      notation ?? { message: `${mount.name} has the mount option ${JSON.stringify(text)}, which is no single word.` },
-    ];
+    return [notation ?? { message: `The mount option ${JSON.stringify(text)} of ${mount.name} is not a single word.` }];
   },
 });
 

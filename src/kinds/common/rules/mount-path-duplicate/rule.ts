@@ -6,9 +6,9 @@ import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-path-duplicate',
-  title: 'Two mounts at one path of a server',
+  title: 'Duplicate mount point on a server',
   severity: 'error',
-  remedy: 'Mount one of them at another path.',
+  remedy: 'Change the mount point of one of the mounts.',
   sources: [{ title: 'mount(8)' }, { title: 'findmnt(8), --verify' }],
   appliesTo: [Mount],
   check(mount, { index }) {
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${formatQualifiedName(mount, index)} is at ${mount.path}, where ${formatNames(others)} may be mounted on the same server.`,
+        message: `${formatQualifiedName(mount, index)} uses the mount point ${mount.path}, where ${formatNames(others)} can also be mounted on the same server.`,
         related: others.map(({ id }) => id),
       },
     ];

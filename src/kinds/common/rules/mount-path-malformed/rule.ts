@@ -5,9 +5,9 @@ import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-path-malformed',
-  title: 'A malformed mount path',
+  title: 'Invalid mount point',
   severity: 'error',
-  remedy: 'Write an absolute path other than /, such as /srv/kolab.',
+  remedy: 'Enter an absolute path other than /, such as /srv/kolab.',
   sources: [{ title: 'fstab(5)' }, { title: 'ocf_heartbeat_Filesystem(7), directory' }],
   appliesTo: [Mount],
   check(mount, { index }) {
@@ -16,8 +16,8 @@ export const rule = defineRule({
       index,
       field: 'path',
       text: mount.path,
-      what: 'mount path',
-      grammar: 'an absolute path of plain segments: letters, digits and _ . , : = + @ % -',
+      what: 'mount point',
+      grammar: 'an absolute path that contains only letters, digits and _ . , : = + @ % -',
       isGood: (text) => text !== '/' && isPlainPath(text),
     });
   },

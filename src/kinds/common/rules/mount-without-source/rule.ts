@@ -4,13 +4,13 @@ import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/mount-without-source',
-  title: 'A mount without a source',
+  title: 'Mount has no source',
   severity: 'error',
   remedy: 'Connect the mount to a filesystem, an export or a volume.',
   sources: [{ title: 'fstab(5), the first field' }],
   appliesTo: [Mount],
   check(mount, { index }) {
     if (index.get(mount.sourceId)) return [];
-    return [{ message: `${formatQualifiedName(mount, index)} has no source: nothing is mounted there.` }];
+    return [{ message: `${formatQualifiedName(mount, index)} has no source, so nothing is mounted.` }];
   },
 });

@@ -8,7 +8,7 @@ ruleCases(rule, {
     'a server whose services move': {
       design: change('nas', { 'server-kolab1': { nameSource: 'own-service' } }),
       reports: ['server-kolab1'],
-      message: /Kolab Server 1 gets its names from a service that runs in its own cluster/,
+      message: /Kolab Server 1 resolves names through a service in its own cluster/,
       fixable: false,
     },
     'the standby': {

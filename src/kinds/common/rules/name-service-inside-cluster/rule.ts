@@ -5,26 +5,26 @@ import { groupServices } from '../../model/serviceGroups.ts';
 
 export const rule = defineRule({
   id: 'common/name-service-inside-cluster',
-  title: 'Names from a service that the cluster has yet to start',
+  title: 'Name resolution depends on a clustered service',
   severity: 'warning',
-  remedy: 'Let the hosts file name the servers, and keep addresses in the configuration of the cluster.',
+  remedy: 'List the servers in the hosts file, and use IP addresses in the cluster configuration.',
   sources: [
     { title: 'nsswitch.conf(5)' },
     { title: 'corosync.conf(5), ring0_addr' },
-    { title: 'systemd-resolved(8), and the services that wait for names' },
+    { title: 'systemd-resolved(8), and services that depend on name resolution' },
   ],
   appliesTo: [Server],
   check(server, { index }) {
     if (server.nameSource !== 'own-service' || !managedServers(index).has(server.id)) return [];
     return [
       {
-        message: `${server.name} gets its names from a service that runs in its own cluster, which needs names to start.`,
+        message: `${server.name} resolves names through a service in its own cluster, but the cluster needs name resolution to start.`,
       },
     ];
   },
 });
 
-/** Servers on which the cluster manager starts something of this kind. */
+/** Servers on which the cluster manager starts a service of this kind. */
 const managedServers = perIndex((index) => {
   const { groups, clones } = groupServices(index);
   return new Set([

@@ -18,7 +18,7 @@ ruleCases(rule, {
     'snapshots on the same storage': {
       design: change('nas', { [FIRST]: { backup: 'same-storage' } }),
       reports: [FIRST],
-      message: /only snapshots/,
+      message: /only by snapshots/,
     },
     'both mounts tell the same': {
       design: change('nas', { [FIRST]: { backup: 'none' }, [SECOND]: { backup: 'same-storage' } }),

@@ -5,9 +5,9 @@ import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/no-backup',
-  title: 'No copy that a mistake cannot reach',
+  title: 'No independent backup',
   severity: 'warning',
-  remedy: 'Keep a backup on another machine, and try to restore from it.',
+  remedy: 'Keep a backup on a separate machine, and test restoring from it.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',
@@ -19,8 +19,7 @@ export const rule = defineRule({
   check(mount, { index }) {
     if (mount.backup !== 'none' && mount.backup !== 'same-storage') return [];
     if (isBackedUp(mount.sourceId, index)) return [];
-    const has =
-      mount.backup === 'none' ? 'has no backup' : 'has only snapshots, on the storage that they are to replace';
+    const has = mount.backup === 'none' ? 'has no backup' : 'is backed up only by snapshots on the same storage';
     return [
       {
         message: `${formatQualifiedName(mount, index)} ${has}.`,

@@ -5,7 +5,7 @@ import { rule } from './rule.ts';
 
 const ROLES = ['ldap', 'database', 'imap', 'smtp', 'web'];
 
-/** A template whose services may not move. */
+/** A template whose services cannot fail over. */
 function bound(base: string): MakeDesign {
   return change(base, Object.fromEntries(ROLES.map((role) => [`service-${role}`, { standbyIds: [] }])));
 }
@@ -15,7 +15,7 @@ ruleCases(rule, {
     'GlusterFS with one client that runs services': {
       design: bound('glusterfs'),
       reports: ['server-kolab1'],
-      message: /Database, IMAP, LDAP, SMTP and 1 more can run on Kolab Server 1 only, and the data lies on gv0/,
+      message: /Database, IMAP, LDAP, SMTP and 1 more can run only on Kolab Server 1, although the data on gv0/,
       fixable: false,
     },
     'a filer behind one server': {
@@ -25,7 +25,7 @@ ruleCases(rule, {
     'a replica that no service may move to': {
       design: change(bound('drbd-single-primary'), { 'mount-alice-srv-kolab': { standbyIds: [] } }),
       reports: ['server-alice'],
-      message: /lies on XFS/,
+      message: /the data on XFS/,
     },
     'IMAP alone stays behind': {
       design: change('nas', { 'service-imap': { standbyIds: [] } }),

@@ -8,10 +8,10 @@ import { Disk, Filesystem, Server, Service } from '../../model/elements/index.ts
 
 export const rule = defineRule({
   id: 'common/one-server-on-redundant-storage',
-  title: 'One server in front of shared storage',
+  title: 'Single server on redundant storage',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Add a second server that mounts the storage, and let the services move to it.',
+  remedy: 'Add a second server that mounts the storage, and make it a standby server for the services.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations: redundancy is not availability',
@@ -28,14 +28,14 @@ export const rule = defineRule({
     const stores = new Set(bound.map((service) => dataSourceOf(service, index)));
     return [
       {
-        message: `${formatNames(bound)} can run on ${server.name} only, and the data lies on ${formatNames([...stores])}, which would serve another server as well.`,
+        message: `${formatNames(bound)} can run only on ${server.name}, although the data on ${formatNames([...stores])} could also be used by another server.`,
         related: byName(bound).map(({ id }) => id),
       },
     ];
   },
 });
 
-/** Servers that may run a service of a role: another one of the role elsewhere takes over as well. */
+/** Servers that can run a service of a role; another service of the same role also counts as a standby. */
 const serversOf = perIndex((index) => {
   const servers = new Map<Service['role'], Set<string>>();
   for (const service of index.all(Service)) {
@@ -46,7 +46,7 @@ const serversOf = perIndex((index) => {
   return servers;
 });
 
-/** True if the data is on more than a disk of the server's own. */
+/** True if the data is stored on more than a local disk. */
 function liesOnShared(service: Service, index: DesignIndex): boolean {
   const source = dataSourceOf(service, index);
   const bottom = isA(Filesystem, source) ? index.get(source.backingId) : source;

@@ -15,11 +15,11 @@ ruleCases(rule, {
     'a site in a rack': {
       design: nested('site', 'rack'),
       reports: ['inner'],
-      message: /inner is a site and stands inside outer, which is a rack/,
+      message: /inner is a site but is located in outer, which is only a rack/,
       fixable: true,
     },
-    'a room in a rack': { design: nested('room', 'rack'), reports: ['inner'], message: /which is a rack only/ },
-    'a rack in a rack': { design: nested('rack', 'rack'), reports: ['inner'], message: /which is a rack too/ },
+    'a room in a rack': { design: nested('room', 'rack'), reports: ['inner'], message: /which is only a rack/ },
+    'a rack in a rack': { design: nested('rack', 'rack'), reports: ['inner'], message: /which is also a rack/ },
     'a site in a room': { design: nested('site', 'room'), reports: ['inner'] },
   },
   good: {

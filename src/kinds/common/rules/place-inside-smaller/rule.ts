@@ -5,20 +5,20 @@ import { PLACE_RANK } from '../../model/failureDomains.ts';
 
 export const rule = defineRule({
   id: 'common/place-inside-smaller',
-  title: 'A place inside one that is no larger',
+  title: 'Invalid nesting of sites, rooms and racks',
   severity: 'warning',
-  remedy: 'Take the place out of the other one, or correct what kind of place it is.',
-  sources: [{ title: 'Quorate: racks stand in rooms, rooms in sites' }],
+  remedy: 'Move the inner location out of the outer one, or correct its type.',
+  sources: [{ title: 'Quorate: racks are located in rooms, and rooms in sites' }],
   appliesTo: [Site],
   check(site, { index }) {
     const around = index.find(Site, site.siteId);
     if (!around || PLACE_RANK[around.scale] > PLACE_RANK[site.scale]) return [];
     return [
       {
-        message: `${site.name} is a ${site.scale} and stands inside ${around.name}, which is a ${around.scale} ${around.scale === site.scale ? 'too' : 'only'}.`,
+        message: `${site.name} is a ${site.scale} but is located in ${around.name}, which is ${around.scale === site.scale ? 'also' : 'only'} a ${around.scale}.`,
         related: [around.id],
         fix: {
-          label: `Take ${site.name} out of ${around.name}`,
+          label: `Move ${site.name} out of ${around.name}`,
           edit: (design) => patchElement(design, site.id, { siteId: undefined }),
         },
       },

@@ -6,7 +6,7 @@ import { engine } from '../../../../engine/engine.ts';
 import { Server, Site } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
-/** The pair of the single-primary template in the places told, in a hall with two rooms of a rack each. */
+/** The pair of the single-primary template in the given locations, at a site with two rooms of one rack each. */
 function pairIn(alice: string | undefined, bob: string | undefined, separation: Separation = 'rack'): MakeDesign {
   const hall = extend('drbd-single-primary', (build) => {
     build.add(Site, 'hall', 'hall', { scale: 'site' });
@@ -24,18 +24,18 @@ ruleCases(rule, {
     'no place at all, said once': {
       design: template('drbd-single-primary'),
       reports: ['server-alice'],
-      message: /in which rack alice and bob stand/,
+      message: /alice and bob have no rack assigned/,
       fixable: false,
     },
     'the nodes of a GlusterFS pool, without any cluster': {
       design: change('glusterfs', { 'cluster-kolab': null }),
       reports: ['server-gluster1'],
-      message: /GlusterFS Node 1 and GlusterFS Node 2 stand/,
+      message: /GlusterFS Node 1 and GlusterFS Node 2 have no/,
     },
     'one of them is told': {
       design: pairIn('rack-1', undefined),
       reports: ['server-bob'],
-      message: /in which rack bob stands/,
+      message: /^bob has no rack assigned/,
     },
     'both in one room': { design: pairIn('room-1', 'room-1'), reports: ['server-alice'] },
     'one in a rack of the room that the other stands in': {
@@ -45,14 +45,14 @@ ruleCases(rule, {
     'no site told where sites are wanted': {
       design: change(pairIn('rack-1', 'rack-2', 'site'), { hall: null }),
       reports: ['server-alice'],
-      message: /in which site/,
+      message: /no site assigned/,
     },
     'a server without part in it is not asked for': {
       design: extend('drbd-single-primary', (build) => {
         build.server('aaron', {});
       }),
       reports: ['server-alice'],
-      message: /alice and bob stand/,
+      message: /alice and bob have no/,
     },
   },
   good: {

@@ -7,9 +7,9 @@ import { PLACE_RANK, placeOf, placesAround } from '../../model/failureDomains.ts
 
 export const rule = defineRule({
   id: 'common/place-not-told',
-  title: 'Servers without a place',
+  title: 'Servers have no location assigned',
   severity: 'info',
-  remedy: 'Put the servers into the racks, rooms or sites where they stand.',
+  remedy: 'Assign each server to its rack, room or site.',
   sources: [
     {
       title: "LINSTOR user's guide, placing replicas on different nodes",
@@ -24,7 +24,7 @@ export const rule = defineRule({
     const servers = [...open.servers];
     return [
       {
-        message: `Nothing tells in which ${index.design.separation} ${formatNames(servers)} ${servers.length === 1 ? 'stands' : 'stand'}, so that nobody knows whether one event takes several of them.`,
+        message: `${formatNames(servers)} ${servers.length === 1 ? 'has' : 'have'} no ${index.design.separation} assigned, so shared failure domains cannot be detected.`,
         related: servers.flatMap(({ id }) => (id === server.id ? [] : [id])),
       },
     ];
@@ -32,8 +32,8 @@ export const rule = defineRule({
 });
 
 /**
- * Servers whose place could be that of another: of those that take part in storage or cluster, the ones that stand in no
- * place of the chosen scale and are not apart by a larger one. One of them, by name, is blamed for all.
+ * Storage or cluster servers that might share a location: those with no location at the chosen level that are not
+ * separated at a higher level. The finding is reported once, on the first server by name.
  */
 const openServers = perIndex(
   (index): { readonly servers: ReadonlySet<Server>; readonly spokesman: string | undefined } => {
@@ -54,7 +54,7 @@ function isApart(server: Server, index: DesignIndex, inside: ReadonlyMap<string,
   return larger !== undefined && inside.get(larger.id) === 1;
 }
 
-/** True if an element of another kind lives on the server: a replica, a brick, a vote. */
+/** True if the server hosts an element of another kind: a replica, a brick or a vote. */
 function takesPart(server: Server, index: DesignIndex): boolean {
   return index.referrers(server.id).some(({ spec, element }) => spec.onDelete === 'cascade' && !OWN.has(element.type));
 }

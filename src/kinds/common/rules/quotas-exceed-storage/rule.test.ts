@@ -13,7 +13,7 @@ ruleCases(rule, {
     'an export': {
       design: mail(1000, 2 * GIB),
       reports: ['export-kolab'],
-      message: /IMAP may come to 1\.95 TiB by quota, and \/export\/kolab holds 2 TiB/,
+      message: /IMAP total 1\.95 TiB, which is more than 80% of the 2 TiB on \/export\/kolab/,
       fixable: false,
     },
     'a byte above four fifths': {
@@ -31,7 +31,7 @@ ruleCases(rule, {
     'one that tells only its users is not named': {
       design: change('nas', { 'service-imap': { users: 1000, quota: 2 * GIB }, 'service-database': { users: 1000 } }),
       reports: ['export-kolab'],
-      message: /^IMAP may come/,
+      message: /^The quotas of IMAP total/,
     },
     'a DRBD volume, whose smaller disk counts': {
       design: change('drbd-single-primary', {
@@ -46,7 +46,7 @@ ruleCases(rule, {
         'service-imap': { users: 100, quota: GIB },
       }),
       reports: ['filesystem-lun-0'],
-      message: /XFS holds 100 GiB/,
+      message: /100 GiB on XFS/,
     },
   },
   good: {

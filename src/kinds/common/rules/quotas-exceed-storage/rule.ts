@@ -3,14 +3,14 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { formatBytes } from '../../model/formatBytes.ts';
 import { storedData } from '../../model/storedData.ts';
 
-/** Of the storage: above it there is no room for deleted mail, indexes and growth until somebody has bought disks. */
+/** Fraction of the storage. Above it, there is no headroom for deleted mail, indexes and growth. */
 export const FULLEST = 0.8;
 
 export const rule = defineRule({
   id: 'common/quotas-exceed-storage',
-  title: 'Quotas that fill the storage',
+  title: 'Quotas exceed storage capacity',
   severity: 'warning',
-  remedy: 'Enlarge the storage, or grant smaller quotas, so that four fifths of it hold them all.',
+  remedy: 'Enlarge the storage or reduce the quotas so that they total at most 80% of its capacity.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',
@@ -25,7 +25,7 @@ export const rule = defineRule({
     const keepers = kept.services.filter(({ users, quota }) => users !== undefined && quota !== undefined);
     return [
       {
-        message: `${formatNames(keepers)} may come to ${formatBytes(kept.quotas)} by quota, and ${storage.name} holds ${formatBytes(size)}.`,
+        message: `The quotas of ${formatNames(keepers)} total ${formatBytes(kept.quotas)}, which is more than 80% of the ${formatBytes(size)} on ${storage.name}.`,
         related: keepers.map(({ id }) => id),
       },
     ];

@@ -4,10 +4,10 @@ import { FailureDomain, Server } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/server-in-two-enclosures',
-  title: 'A server in two enclosures',
+  title: 'Server assigned to two enclosures',
   severity: 'warning',
-  remedy: 'Name the one enclosure that the server sits in.',
-  sources: [{ title: 'Quorate: of two different parts of a sort, one is enough' }],
+  remedy: 'Keep only the enclosure in which the server is installed.',
+  sources: [{ title: 'Quorate: two different dependencies of the same type are redundant' }],
   appliesTo: [Server],
   check(server, { index }) {
     const domains = [...new Set(server.domainIds ?? [])].flatMap((id) => index.find(FailureDomain, id) ?? []);
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (enclosures.length < 2) return [];
     return [
       {
-        message: `${server.name} hangs on the enclosures ${formatNames(enclosures)}, of which it can sit in one only.`,
+        message: `${server.name} depends on the enclosures ${formatNames(enclosures)}, but a server can be installed in only one.`,
         related: enclosures.map(({ id }) => id),
       },
     ];

@@ -16,7 +16,7 @@ ruleCases(rule, {
         'service-web': { memory: GIB },
       }),
       reports: ['server-alice'],
-      message: /needs 8 GiB once it runs what it takes over from bob/,
+      message: /needs 8 GiB after a failover from bob/,
       fixable: false,
     },
     'the home among the standbys is none': {
@@ -33,7 +33,7 @@ ruleCases(rule, {
         'service-web': { memory: 2 * GIB },
       }),
       reports: ['server-bob'],
-      message: /The services of bob need 9 GiB of memory, and it has 8 GiB/,
+      message: /The services on bob need 9 GiB of memory, but the server has only 8 GiB/,
     },
   },
   good: {

@@ -8,17 +8,20 @@ import { Server, Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/server-overloaded-after-failover',
-  title: 'A server without memory for what it takes over',
+  title: 'Insufficient memory after failover',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Add memory, or let some of the services move elsewhere.',
-  sources: [{ title: 'Quorate: a standby carries what it takes over' }, { title: 'Clusters from Scratch, cross-link' }],
+  remedy: 'Add memory, or assign different standby servers to some of the services.',
+  sources: [
+    { title: 'Quorate: a standby server must have capacity for the services it takes over' },
+    { title: 'Clusters from Scratch, cross-link' },
+  ],
   appliesTo: [Server],
   check(server, { index }) {
     if (server.memory === undefined) return [];
     const own = memoryOf(index.by(Service, 'serverId', server.id));
     if (own > server.memory) {
-      const message = `The services of ${server.name} need ${printSize(own)} of memory, and it has ${printSize(server.memory)}.`;
+      const message = `The services on ${server.name} need ${printSize(own)} of memory, but the server has only ${printSize(server.memory)}.`;
       return [{ message }];
     }
     const room = server.memory - own;
@@ -27,7 +30,7 @@ export const rule = defineRule({
     const most = addSizes([own, Math.max(...heavy.map(([, services]) => memoryOf(services)))]);
     return [
       {
-        message: `${server.name} has ${printSize(server.memory)} of memory, and needs ${printSize(most)} once it runs what it takes over from ${formatNames(heavy.map(([id]) => index.get(id)))}.`,
+        message: `${server.name} has ${printSize(server.memory)} of memory but needs ${printSize(most)} after a failover from ${formatNames(heavy.map(([id]) => index.get(id)))}.`,
         related: heavy.flatMap(([id, services]) => [id, ...services.map((service) => service.id)]),
       },
     ];
@@ -35,8 +38,8 @@ export const rule = defineRule({
 });
 
 /**
- * The services that move to a server when one other fails, by the server that they run on when all is well: of several
- * standbys it is the first that takes them over.
+ * The services that fail over to a server when one other server fails, grouped by preferred server. A service fails
+ * over to its first standby server.
  */
 function takenOver(server: Server, index: DesignIndex): ReadonlyMap<ElementId, readonly Service[]> {
   const homes = new Map<ElementId, Service[]>();
@@ -50,7 +53,7 @@ function takenOver(server: Server, index: DesignIndex): ReadonlyMap<ElementId, r
   return homes;
 }
 
-/** What is told of it: a lower bound. */
+/** Counts only the specified values, so this is a lower bound. */
 function memoryOf(services: readonly Service[]): number {
   return addSizes(services.map(({ memory }) => memory ?? 0));
 }

@@ -7,7 +7,7 @@ import { Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/service-apart-from-mount',
-  title: 'A service apart from its data',
+  title: 'Service and its data are on different servers',
   severity: 'error',
   remedy: 'Place the service on the server that mounts its data.',
   sources: [{ title: 'Pacemaker Explained, colocation constraints' }],
@@ -19,11 +19,11 @@ export const rule = defineRule({
     const isThere = dataMountOf(service, mount.serverId, index) === mount;
     return [
       {
-        message: `${service.name} starts on ${formatName(index, service.serverId)}, and ${mount.name} with its data is mounted on ${formatName(index, mount.serverId)}.`,
+        message: `${service.name} starts on ${formatName(index, service.serverId)}, but its data in ${mount.name} is mounted on ${formatName(index, mount.serverId)}.`,
         related: [mount.id],
         fix: isThere
           ? {
-              label: `Place ${service.name} on ${formatName(index, mount.serverId)}`,
+              label: `Move ${service.name} to ${formatName(index, mount.serverId)}`,
               edit: moveTo(service, mount.serverId),
             }
           : undefined,

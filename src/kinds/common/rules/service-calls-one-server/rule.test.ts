@@ -9,7 +9,7 @@ ruleCases(rule, {
     'IMAP calls LDAP by the name of a server': {
       design: change('drbd-cross-link', { 'service-imap': { ...CALLS, callsBy: 'server-name' } }),
       reports: ['service-imap'],
-      message: /IMAP\? calls LDAP\? by the name of a server/,
+      message: /IMAP\? connects to LDAP\? by server hostname/,
       fixable: false,
     },
     'by the name of a server that both leave together': {
@@ -20,7 +20,7 @@ ruleCases(rule, {
     'at localhost, and LDAP is elsewhere': {
       design: change('drbd-cross-link', { 'service-imap': { ...CALLS, callsBy: 'localhost' } }),
       reports: ['service-imap'],
-      message: /at localhost/,
+      message: /through localhost/,
       fixable: false,
     },
     'at localhost, and LDAP does not move along': {

@@ -4,9 +4,9 @@ import { Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/service-calls-one-server',
-  title: 'A service calls another one where it may not run',
+  title: 'Service connects to a dependency at a fixed server',
   severity: 'warning',
-  remedy: 'Call it by its floating address, or by a name that stands for that.',
+  remedy: 'Connect through the virtual IP address of the service, or a name that resolves to it.',
   sources: [{ title: 'Clusters from Scratch, active/passive' }, { title: 'ocf_heartbeat_IPaddr2(7)' }],
   appliesTo: [Service],
   check(service, { index }) {
@@ -15,17 +15,17 @@ export const rule = defineRule({
     const called = [...new Set(callsIds)].flatMap((id) => index.find(Service, id) ?? []);
     const lost = called.filter((other) => other.id !== service.id && mayBeElsewhere(other, service));
     if (lost.length === 0) return [];
-    const by = callsBy === 'localhost' ? 'at localhost' : 'by the name of a server';
+    const by = callsBy === 'localhost' ? 'through localhost' : 'by server hostname';
     return [
       {
-        message: `${service.name} calls ${formatNames(lost)} ${by}, and will not find it there after a failover.`,
+        message: `${service.name} connects to ${formatNames(lost)} ${by}, so the connection fails after a failover.`,
         related: lost.map(({ id }) => id),
       },
     ];
   },
 });
 
-/** Services with the same servers in the same order move together; `localhost` finds such a one. */
+/** Services with the same servers in the same order fail over together, so `localhost` works between them. */
 function mayBeElsewhere(called: Service, caller: Service): boolean {
   const [there, here] = [called, caller].map(({ serverId, standbyIds }) => [serverId, ...standbyIds].join(' '));
   if (caller.callsBy === 'localhost') return there !== here;

@@ -10,7 +10,7 @@ ruleCases(rule, {
     'the mount stays behind': {
       design: change('drbd-single-primary', { 'mount-alice-srv-kolab': { standbyIds: [] } }),
       reports: ['service-database', 'service-imap', 'service-ldap', 'service-smtp', 'service-web'],
-      message: /may move to bob/,
+      message: /can fail over to bob/,
       fixable: true,
     },
     'a volume is mounted on one of them only': {
@@ -21,7 +21,7 @@ ruleCases(rule, {
     'the data lies on the OS disk': {
       design: change('drbd-single-primary', { 'service-imap': { dataPath: '/var/spool/imap' } }),
       reports: ['service-imap'],
-      message: /may move to bob, and its data at \/var\/spool\/imap stays on the OS disk of alice/,
+      message: /can fail over to bob, but its data at \/var\/spool\/imap remains on the OS disk of alice/,
       fixable: true,
     },
     'the same volume is mounted at another path': {

@@ -12,9 +12,9 @@ import { moveDataToMount } from '../moveDataToMount.ts';
 
 export const rule = defineRule({
   id: 'common/service-standby-without-data',
-  title: 'A standby server without the data',
+  title: 'Standby server has no access to the data',
   severity: 'error',
-  remedy: 'Let a mount with the data move to that server too, or mount the same source there.',
+  remedy: 'Add the standby server to the mount that holds the data, or mount the same source on that server.',
   sources: [
     { title: 'Pacemaker Explained, colocation constraints' },
     { title: 'Kolab documentation, deployment on redundant servers' },
@@ -29,7 +29,7 @@ export const rule = defineRule({
     const names = formatNames(bare.map((id) => index.get(id)));
     return [
       {
-        message: `${service.name} may move to ${names}, where the data of ${home.name} is not mounted.`,
+        message: `${service.name} can fail over to ${names}, where the data of ${home.name} is not mounted.`,
         related: [home.id, ...bare],
         fix: extendMount(service, { home, serverIds: bare }, context) ?? stayOff(service, bare, index),
       },
@@ -37,15 +37,15 @@ export const rule = defineRule({
   },
 });
 
-/** The data lies on the OS disk, which goes nowhere. */
+/** The data is on the OS disk, which does not fail over. */
 function leftBehind(service: Service, context: RuleContext): Violation {
   const { index } = context;
   const others = candidateServersOf(service).filter((id) => id !== service.serverId);
   const names = formatNames(others.map((id) => index.get(id)));
   const server = formatName(index, service.serverId);
   return {
-    message: `${service.name} may move to ${names}, and its data${service.dataPath === '' ? '' : ` at ${service.dataPath}`} stays on the OS disk of ${server}.`,
-    // One of the mounts there may have been meant.
+    message: `${service.name} can fail over to ${names}, but its data${service.dataPath === '' ? '' : ` at ${service.dataPath}`} remains on the OS disk of ${server}.`,
+    // One of the existing mounts may be the intended location.
     related: [service.serverId, ...others, ...index.by(Mount, 'serverId', service.serverId).map(({ id }) => id)],
     fix: moveDataToMount(service, context) ?? stayOff(service, others, index),
   };
@@ -53,7 +53,7 @@ function leftBehind(service: Service, context: RuleContext): Violation {
 
 function stayOff(service: Service, serverIds: readonly ElementId[], index: DesignIndex): Violation['fix'] {
   return {
-    label: `Keep ${service.name} off ${formatNames(serverIds.map((id) => index.get(id)))}`,
+    label: `Remove ${formatNames(serverIds.map((id) => index.get(id)))} from the standby servers of ${service.name}`,
     edit: (design) =>
       patchElement(design, service.id, { standbyIds: service.standbyIds.filter((id) => !serverIds.includes(id)) }),
   };
@@ -64,9 +64,9 @@ function holdsSame(service: Service, serverId: ElementId, home: Mount | undefine
 }
 
 /**
- * Brings the data of a service to more servers, so that it keeps its failover: the mount moves there, too, or its source is
- * mounted there as well if several servers may use it at once. Nothing where a server does not reach it, or has another mount
- * in the way.
+ * Makes the data of a service available on more servers so that it can still fail over. Either the mount gains standby
+ * servers, or a source that allows concurrent access is mounted there too. No fix if a server cannot reach the source
+ * or has a conflicting mount.
  */
 function extendMount(
   service: Service,
@@ -82,8 +82,8 @@ function extendMount(
   const names = formatNames(serverIds.map((id) => index.get(id)));
   return {
     label: isShared
-      ? `Mount ${formatName(index, sourceId)} on ${names}, too`
-      : `Let ${home.name} move to ${names}, too`,
+      ? `Also mount ${formatName(index, sourceId)} on ${names}`
+      : `Allow ${home.name} to fail over to ${names}`,
     edit: buildEdit(index.catalog, (sketch) => {
       for (const serverId of serverIds) {
         const twin = dataMountOf(service, serverId, sketch.index);

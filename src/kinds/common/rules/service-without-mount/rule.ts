@@ -7,9 +7,9 @@ import { moveDataToMount } from '../moveDataToMount.ts';
 
 export const rule = defineRule({
   id: 'common/service-without-mount',
-  title: 'A service that keeps its data on the OS disk',
+  title: 'Service stores its data on the OS disk',
   severity: 'warning',
-  remedy: 'Mount storage at or above the data path, or move the data path below a mount.',
+  remedy: 'Mount storage at or above the data directory, or move the data directory under a mount point.',
   sources: [
     { title: 'systemd.unit(5), RequiresMountsFor=' },
     { title: 'Kolab documentation, deployment on redundant servers' },
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (dataMountOf(service, service.serverId, index) || mayMoveWithoutData(service, index)) return [];
     return [
       {
-        message: `${service.name} keeps its data at ${service.dataPath || 'no path'}, where ${formatName(index, service.serverId)} mounts nothing.`,
+        message: `${service.name} stores its data in ${service.dataPath || 'an unspecified directory'}, which is not on any mount of ${formatName(index, service.serverId)}.`,
         related: [service.serverId],
         fix: moveDataToMount(service, context),
       },

@@ -9,7 +9,7 @@ ruleCases(rule, {
     'two databases on a server': {
       design: change('drbd-single-primary', { 'service-web': { role: 'database' } }),
       reports: ['service-database', 'service-web'],
-      message: /the unit mariadb on alice/,
+      message: /the systemd unit mariadb on alice/,
     },
     'they meet after a failover': {
       design: change('drbd-single-primary', { 'service-web': ON_BOB }),

@@ -7,9 +7,9 @@ import { serviceUnit } from '../../model/serviceUnits.ts';
 
 export const rule = defineRule({
   id: 'common/services-share-a-unit',
-  title: 'Two services that are one program on a server',
+  title: 'Two services share a systemd unit',
   severity: 'error',
-  remedy: 'Keep services of one kind on servers of their own, standby servers included, or delete one of them.',
+  remedy: 'Run services of the same type on separate servers, including their standby servers, or delete one of them.',
   sources: [{ title: 'Pacemaker Explained, systemd resources and multiple-active' }, { title: 'systemd.unit(5)' }],
   appliesTo: [Service],
   check(service, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
       const other = servicesOfRole(service.role, serverId, index).find(({ id }) => id !== service.id);
       if (!other) continue;
       const unit = serviceUnit(service.role, index.design.targetOs);
-      const message = `${service.name} and ${other.name} would both be the unit ${unit} on ${formatName(index, serverId)}.`;
+      const message = `${service.name} and ${other.name} would both use the systemd unit ${unit} on ${formatName(index, serverId)}.`;
       return [{ message, related: [other.id, serverId] }];
     }
     return [];

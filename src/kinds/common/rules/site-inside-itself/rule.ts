@@ -6,14 +6,14 @@ import { Site } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/site-inside-itself',
-  title: 'A place inside itself',
+  title: 'Location contains itself',
   severity: 'error',
-  remedy: 'Take one of the places out of the other.',
-  sources: [{ title: 'Quorate: places nest like racks in rooms' }],
+  remedy: 'Move one of the locations out of the other.',
+  sources: [{ title: 'Quorate: a location can contain only smaller locations' }],
   appliesTo: [Site],
   check(site, { index }) {
     if (!isNested(site, index)) return [];
-    return [{ message: `${site.name} stands inside itself.` }];
+    return [{ message: `${site.name} is located inside itself.` }];
   },
 });
 

@@ -5,10 +5,10 @@ import { Mount, Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule<Mount | Service>({
   id: 'common/standby-at-home',
-  title: 'A server named twice for one thing',
+  title: 'Server listed twice for a mount or service',
   severity: 'warning',
-  remedy: 'Name each server once.',
-  sources: [{ title: 'Quorate: standby servers are others than the home' }],
+  remedy: 'List each server only once.',
+  sources: [{ title: 'Quorate: standby servers must differ from the preferred server' }],
   appliesTo: [Mount, Service],
   check(element: Mount | Service, { index }) {
     const servers = [element.serverId, ...element.standbyIds];
@@ -16,9 +16,9 @@ export const rule = defineRule<Mount | Service>({
     if (distinct.length === servers.length) return [];
     return [
       {
-        message: `${formatQualifiedName(element, index)} names a server twice as the place where it may be.`,
+        message: `${formatQualifiedName(element, index)} lists the same server more than once as a preferred or standby server.`,
         fix: {
-          label: `Name each server of ${element.name} once`,
+          label: `Remove duplicate servers from ${element.name}`,
           edit: (design) => patchElement(design, element.id, { standbyIds: distinct.slice(1) }),
         },
       },

@@ -3,15 +3,15 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 
 export const rule = defineRule({
   id: 'common/storage-cycle',
-  title: 'Storage that stands on itself',
+  title: 'Circular storage dependency',
   severity: 'error',
-  remedy: 'Break the circle: give one of them another disk to stand on.',
+  remedy: 'Break the cycle by assigning a different backing disk to one of the elements.',
   sources: [{ title: 'drbd.conf(5), disk' }],
   appliesTo: 'all',
   check(element, { index, onCycle }) {
     if (!onCycle.has(element.id)) return [];
     return [
-      { message: `${formatQualifiedName(element, index)} stands on itself in the end, so that it holds no data.` },
+      { message: `${formatQualifiedName(element, index)} is ultimately backed by itself and cannot store data.` },
     ];
   },
 });

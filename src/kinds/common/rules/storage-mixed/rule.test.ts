@@ -24,7 +24,7 @@ ruleCases(rule, {
     'DRBD on a LUN': {
       design: replicatedLun,
       reports: ['filesystem-lun-0'],
-      message: /passes through 2 layers, .*: DRBD volume, LUN\./,
+      message: /passes through 2 storage layers, .*: DRBD volume, LUN\./,
       fixable: false,
     },
     'GlusterFS on DRBD': {

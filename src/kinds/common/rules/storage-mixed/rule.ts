@@ -6,9 +6,9 @@ import { Disk, Filesystem, Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/storage-mixed',
-  title: 'Several storage technologies one above the other',
+  title: 'Stacked storage technologies',
   severity: 'info',
-  remedy: 'Choose one technology for the data, unless each layer has a reason of its own.',
+  remedy: 'Use a single storage technology for the data, unless each layer serves a distinct purpose.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',
@@ -23,7 +23,7 @@ export const rule = defineRule({
     const labels = layers.map((type) => index.catalog.get(type)?.label ?? type).toSorted();
     return [
       {
-        message: `The data of ${storage.name} passes through ${labels.length} layers, each with its own delay and its own ways to fail: ${labels.join(', ')}.`,
+        message: `The data of ${storage.name} passes through ${labels.length} storage layers, each of which adds latency and failure modes: ${labels.join(', ')}.`,
       },
     ];
   },
@@ -31,7 +31,10 @@ export const rule = defineRule({
 
 const LOCAL: ReadonlySet<string> = new Set([Disk.type, Filesystem.type]);
 
-/** Types of storage beside disks and filesystems that the element stands on, itself among them; parts of one count with it. */
+/**
+ * The storage types in the stack of the element, including its own, other than disks and filesystems. Parts count as
+ * their parent.
+ */
 function technologiesBelow(storage: ElementBase, index: DesignIndex, paths: PathContext): readonly string[] {
   const seen = new Set([storage]);
   for (const element of seen) for (const id of paths.restsOn(element.id)) addKnown(seen, index.get(id));

@@ -5,9 +5,9 @@ import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/storage-used-twice',
-  title: 'One disk used twice',
+  title: 'Block device used more than once',
   severity: 'error',
-  remedy: 'Give each user a disk, partition or logical volume of its own.',
+  remedy: 'Use a separate disk, partition or logical volume for each purpose.',
   sources: [
     { title: "DRBD user's guide, preparing your lower-level storage" },
     { title: 'drbdsetup(8): lower device is already claimed' },
@@ -19,7 +19,8 @@ export const rule = defineRule({
     const owners = uses.filter((use) => !isA(Mount, use.element));
     if (owners.length === 0 || uses.length < 2 || uses.every(({ spec }) => spec.takesSlot === true)) return [];
     const users = [...new Set(uses.map((use) => use.element))];
-    const who = users.length === 1 ? `${formatNames(users)} for two purposes` : `${formatNames(users)} at once`;
+    const who =
+      users.length === 1 ? `${formatNames(users)} for two purposes` : `${formatNames(users)} at the same time`;
     return [
       { message: `${formatQualifiedName(element, index)} is used by ${who}.`, related: users.map(({ id }) => id) },
     ];

@@ -6,9 +6,9 @@ import { Network } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/subnet-duplicate',
-  title: 'Two networks with one subnet',
+  title: 'Duplicate subnet',
   severity: 'warning',
-  remedy: 'Give each network a subnet of its own, or draw one network.',
+  remedy: 'Assign a unique subnet to each network, or merge the networks.',
   sources: [
     { title: "DRBD user's guide, configuring Pacemaker fencing: two rings" },
     { title: 'corosync.conf(5), link' },
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${network.name} and ${formatNames(others)} are all ${network.cidr}, and so one network for the servers.`,
+        message: `${network.name} shares the subnet ${network.cidr} with ${formatNames(others)}, so servers treat them as one network.`,
         related: others.map(({ id }) => id),
       },
     ];

@@ -5,9 +5,9 @@ import { Network } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/subnet-malformed',
-  title: 'A malformed subnet',
+  title: 'Invalid subnet',
   severity: 'error',
-  remedy: 'Write the subnet as its first address, a slash and the prefix length.',
+  remedy: 'Enter the subnet in CIDR notation: the network address, a slash and the prefix length.',
   sources: [{ title: 'ip-address(8)' }, { title: 'RFC 4632, 3.1', url: 'https://www.rfc-editor.org/rfc/rfc4632' }],
   appliesTo: [Network],
   check(network, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
       field: 'cidr',
       text: network.cidr,
       what: 'subnet',
-      grammar: 'an address, a slash and a prefix length without host bits, such as 10.1.1.0/24',
+      grammar: 'CIDR notation without host bits, such as 10.1.1.0/24',
       isGood: (text) => parseSubnet(text) !== undefined,
     });
   },

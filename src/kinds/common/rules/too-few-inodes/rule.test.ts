@@ -20,7 +20,7 @@ ruleCases(rule, {
     'ext4 of 1 TiB has 67 million inodes': {
       design: holds(70_000_000, 'ext4', TIB),
       reports,
-      message: /about 67\.1 million files, and its services keep 70 million/,
+      message: /about 67\.1 million files, but its services store 70 million/,
       fixable: false,
     },
     'one file too many on a small ext4': { design: holds(3, 'ext4', 32 * 1024), reports, message: /about 2 files/ },
@@ -41,12 +41,12 @@ ruleCases(rule, {
     'a million is said in words': {
       design: holds(1_000_000, 'ext4', 32 * 1024),
       reports,
-      message: /keep 1 million\./,
+      message: /store 1 million\./,
     },
     'two services together': {
       design: change(holds(2, 'ext4', 48 * 1024), { 'service-smtp': { files: 2 } }),
       reports,
-      message: /keep 4/,
+      message: /store 4/,
     },
   },
   good: {

@@ -6,10 +6,10 @@ const TIB = 1024 ** 4;
 
 export const rule = defineRule({
   id: 'common/too-few-inodes',
-  title: 'More files than the filesystem can name',
+  title: 'Not enough inodes',
   severity: 'warning',
   remedy:
-    'On XFS that is there, raise the share of inodes with xfs_growfs -m; make a new filesystem larger or with more: mkfs.xfs -i maxpct, mke2fs -i.',
+    'For existing XFS, increase the inode percentage with xfs_growfs -m. For a new filesystem, increase the size or allocate more inodes with mkfs.xfs -i maxpct or mke2fs -i.',
   sources: [
     { title: 'xfs_growfs(8), -m', url: 'https://man7.org/linux/man-pages/man8/xfs_growfs.8.html' },
     { title: 'mkfs.xfs(8), -i maxpct', url: 'https://man7.org/linux/man-pages/man8/mkfs.xfs.8.html' },
@@ -23,16 +23,16 @@ export const rule = defineRule({
     if (files === undefined || most === undefined || files <= most) return [];
     return [
       {
-        message: `${filesystem.name} has room for about ${formatCount(most)} files, and its services keep ${formatCount(files)}.`,
+        message: `${filesystem.name} has inodes for about ${formatCount(most)} files, but its services store ${formatCount(files)}.`,
       },
     ];
   },
 });
 
 /**
- * How many files there is room for: XFS gives inodes of 512 bytes the share that is told, or 25 % of the space below
- * 1 TiB, 5 % below 50 TiB and 1 % above (mkfs.xfs(8)); the tool gives ext4 one inode for each 16, 32 (from 4 TiB) or 64 KiB (from 16 TiB; mke2fs(8), -T).
- * GFS2 and OCFS2 make them as they are needed.
+ * The maximum number of files. XFS allocates 512-byte inodes in the specified percentage of the space, by default 25%
+ * below 1 TiB, 5% below 50 TiB and 1% above (mkfs.xfs(8)). ext4 gets one inode per 16 KiB, 32 KiB (from 4 TiB) or 64
+ * KiB (from 16 TiB; mke2fs(8), -T). GFS2 and OCFS2 allocate inodes on demand.
  */
 function inodesOf({ fsType, inodeShare }: Filesystem, size: number): number | undefined {
   const usual = size < TIB ? 25 : size < 50 * TIB ? 5 : 1;

@@ -5,7 +5,7 @@ import { engine } from '../../../../engine/engine.ts';
 import { Service } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
-/** The template with a second service of a role on the other server; the first one stays where it is. */
+/** The template with a second service of a role on the other server; the first one does not fail over. */
 function doubled(templateId: string, role: Service['role'], path: string, serverId: string): MakeDesign {
   const second = extend(templateId, (build) => {
     build.add(Service, 'service-second', 'Second', { role, dataPath: path, serverId, standbyIds: [] });
@@ -20,7 +20,7 @@ ruleCases(rule, {
     'Cyrus on both clients of a GlusterFS volume': {
       design: doubled('glusterfs', 'imap', '/srv/kolab/imap', 'server-kolab2'),
       reports: both('imap'),
-      message: /is active on Kolab Server 1 and Kolab Server 2 at once, over the same data/,
+      message: /is active on Kolab Server 1 and Kolab Server 2 at the same time, using the same data/,
       fixable: false,
     },
     'a database on both clients of an export': {

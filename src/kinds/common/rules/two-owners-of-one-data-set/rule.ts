@@ -5,10 +5,10 @@ import { Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/two-owners-of-one-data-set',
-  title: 'Two active owners of one data set',
+  title: 'Two active services use the same data directory',
   severity: 'error',
   remedy:
-    'Let one service own the data and move between the servers, or give each its own data and replicate inside the application.',
+    'Run a single service that fails over between the servers, or give each service its own data and use application-level replication.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',
@@ -28,7 +28,7 @@ export const rule = defineRule({
     const others = owners.services.slice(0, MAX_OWNERS_NAMED).filter(({ id }) => id !== service.id);
     return [
       {
-        message: `${service.name} at ${service.dataPath} is active on ${owners.saidServers} at once, over the same data.`,
+        message: `${service.name} is active on ${owners.saidServers} at the same time, using the same data in ${service.dataPath}.`,
         related: [mount.id, ...others.map(({ id }) => id)],
       },
     ];

@@ -10,7 +10,7 @@ ruleCases(rule, {
     'the side with fewer changes is restarted': {
       design: dual(calling({ afterSb0pri: 'discard-least-changes' })),
       reports: ['drbd-data'],
-      message: /the one that discard-least-changes picks; after-sb-1pri discard-secondary then decides/,
+      message: /the primary selected by discard-least-changes\. after-sb-1pri discard-secondary then determines/,
       fixable: true,
     },
     'the younger primary is restarted': {

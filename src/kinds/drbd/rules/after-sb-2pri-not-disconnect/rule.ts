@@ -2,12 +2,12 @@ import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Resource } from '../../model/elements.ts';
 
-/** Policies that pick a victim though both sides have changes (drbd.conf(5), after-sb-0pri). */
+/** Policies that select a victim even if both sides have changes (drbd.conf(5), after-sb-0pri). */
 const PICKING: readonly unknown[] = ['discard-least-changes', 'discard-younger-primary', 'discard-older-primary'];
 
 export const rule = defineRule({
   id: 'drbd/after-sb-2pri-not-disconnect',
-  title: 'A program chooses between two primaries that both wrote',
+  title: 'Automatic split-brain recovery with two primaries',
   severity: 'warning',
   remedy: 'Set after-sb-2pri to disconnect.',
   sources: [
@@ -24,9 +24,9 @@ export const rule = defineRule({
     if (afterSb2pri !== 'call-pri-lost-after-sb' || !PICKING.includes(afterSb0pri)) return [];
     return [
       {
-        message: `${resource.name} restarts one of two primaries after split brain, the one that ${afterSb0pri} picks; after-sb-1pri ${afterSb1pri} then decides about its writes.`,
+        message: `After a split brain, ${resource.name} reboots the primary selected by ${afterSb0pri}. after-sb-1pri ${afterSb1pri} then determines whether its writes are discarded.`,
         fix: {
-          label: `Let a person choose in ${resource.name}`,
+          label: `Use manual split-brain recovery for ${resource.name}`,
           edit: (design) => patchElement(design, resource.id, { afterSb2pri: undefined }),
         },
       },

@@ -2,7 +2,7 @@ import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Resource } from '../../model/elements.ts';
 
-/** Policies that change data under a running primary: field, option and value. */
+/** Policies that change data on an active primary: field, option and value. */
 const VIOLENT = [
   ['afterSb1pri', 'after-sb-1pri', 'violently-as0p'],
   ['afterSb2pri', 'after-sb-2pri', 'violently-as0p'],
@@ -11,9 +11,9 @@ const VIOLENT = [
 
 export const rule = defineRule({
   id: 'drbd/after-sb-violent',
-  title: 'Data is changed under a mounted filesystem',
+  title: 'Resync can overwrite a mounted primary',
   severity: 'error',
-  remedy: 'Use disconnect instead, and let a person choose.',
+  remedy: 'Set the policy to disconnect and resolve conflicts manually.',
   sources: [
     { title: 'drbd.conf(5), after-sb-1pri: violently-as0p' },
     { title: 'drbd.conf(5), rr-conflict: violently' },
@@ -25,9 +25,9 @@ export const rule = defineRule({
     const options = violent.map(([, option, value]) => `${option} ${value}`).join(' and ');
     return [
       {
-        message: `${resource.name} sets ${options}: a resync may overwrite the data of a primary while it is mounted.`,
+        message: `${resource.name} sets ${options}, so a resync can overwrite the data of a primary while it is mounted.`,
         fix: {
-          label: `Let a person choose in ${resource.name}`,
+          label: `Use manual split-brain recovery for ${resource.name}`,
           edit: (design) =>
             patchElement(design, resource.id, Object.fromEntries(violent.map(([field]) => [field, 'disconnect']))),
         },

@@ -7,9 +7,9 @@ import { mountsOfResource } from '../mountsOfResource.ts';
 
 export const rule = defineRule({
   id: 'drbd/auto-promote-beside-manager',
-  title: 'Whoever opens the device promotes it, beside the cluster manager',
+  title: 'Auto-promote enabled on a cluster-managed resource',
   severity: 'info',
-  remedy: 'Set auto-promote to no where the cluster manager promotes.',
+  remedy: 'Disable “Auto-promote” on resources that the cluster manager promotes.',
   sources: [
     {
       title: "DRBD user's guide, automatic promotion of resources",
@@ -26,10 +26,10 @@ export const rule = defineRule({
     if (managed.length === 0) return [];
     return [
       {
-        message: `The cluster manager promotes ${resource.name} for ${formatNames(managed)}, and so does everybody who opens the device.`,
+        message: `The cluster manager promotes ${resource.name} for ${formatNames(managed)}, but auto-promote also allows any process that opens the device to promote it.`,
         related: managed.map(({ id }) => id),
         fix: {
-          label: `Leave the promotion of ${resource.name} to the cluster manager`,
+          label: `Disable auto-promote for ${resource.name}`,
           edit: (design) => patchElement(design, resource.id, { autoPromote: undefined }),
         },
       },

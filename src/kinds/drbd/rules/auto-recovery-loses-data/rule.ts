@@ -4,7 +4,7 @@ import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
 import { Resource } from '../../model/elements.ts';
 import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 
-/** Policies that choose a victim though it has changes, and what to set instead. */
+/** Policies that select a victim even if it has changes, and their replacements. */
 const POLICIES: readonly {
   readonly field: 'afterSb0pri' | 'afterSb1pri';
   readonly option: string;
@@ -22,9 +22,9 @@ const POLICIES: readonly {
 
 export const rule = defineRule({
   id: 'drbd/auto-recovery-loses-data',
-  title: 'Split brain is mended by throwing writes away',
+  title: 'Automatic split-brain recovery discards writes',
   severity: 'warning',
-  remedy: 'Prevent split brain by fencing or quorum, and let only a side without changes be overwritten unasked.',
+  remedy: 'Prevent split brain with fencing or quorum, and allow automatic recovery only when one node has no changes.',
   sources: [
     {
       title: "DRBD user's guide, automatic split brain recovery policies",
@@ -43,9 +43,9 @@ export const rule = defineRule({
     const milder = Object.fromEntries(losing.map(({ field, mild }) => [field, mild]));
     return [
       {
-        message: `${resource.name} has neither fencing nor quorum, and mends split brain unasked (${named}): the writes of one side are lost.`,
+        message: `${resource.name} has neither fencing nor quorum and resolves split brain automatically (${named}). The writes of one node are lost.`,
         fix: {
-          label: `Let only a side without changes be overwritten in ${resource.name}`,
+          label: `Limit automatic recovery of ${resource.name} to nodes without changes`,
           edit: (design) => patchElement(design, resource.id, milder),
         },
       },

@@ -10,9 +10,9 @@ const FASTER: Readonly<Record<Medium, readonly Medium[]>> = { hdd: ['ssd', 'nvme
 
 export const rule = defineRule({
   id: 'drbd/backing-disks-unequal-speed',
-  title: 'Backing disks of different speed',
+  title: 'Backing disks differ in speed',
   severity: 'info',
-  remedy: 'Give all replicas the same kind of disks and RAID.',
+  remedy: 'Use the same media type and RAID level for all replicas.',
   sources: [
     {
       title: "DRBD user's guide, dealing with permanent node failure",
@@ -33,14 +33,14 @@ export const rule = defineRule({
     const servers = formatNames(slow.map(({ serverId }) => index.get(serverId)));
     return [
       {
-        message: `Every write to ${volume.name} waits for the backing disk on ${servers}, which is slower than another one.`,
+        message: `Every write to ${volume.name} waits for the slower backing disk on ${servers}.`,
         related: slow.map(({ id }) => id),
       },
     ];
   },
 });
 
-/** True if the design tells so: a slower medium, or the same medium with parity to compute. */
+/** True if the design specifies a slower media type, or the same media type with parity RAID. */
 function isSlower(disk: Disk, other: Disk): boolean {
   if (disk.media !== other.media) {
     return disk.media !== undefined && other.media !== undefined && FASTER[disk.media].includes(other.media);

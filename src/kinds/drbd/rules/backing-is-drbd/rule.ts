@@ -5,9 +5,9 @@ import { storageUnder } from '../../model/storageUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/backing-is-drbd',
-  title: 'A replica on a DRBD volume',
+  title: 'Replica backed by a DRBD volume',
   severity: 'error',
-  remedy: 'Use a real block device as backing disk; for more copies add replicas to the resource.',
+  remedy: 'Use a block device other than DRBD as the backing disk. For more copies, add replicas to the resource.',
   sources: [
     {
       title: "DRBD user's guide, three-way replication",
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (volumes.length === 0) return [];
     return [
       {
-        message: `${replica.name} lies on ${formatNames(volumes)}, which is a DRBD device itself.`,
+        message: `${replica.name} is backed by ${formatNames(volumes)}, which is itself a DRBD device.`,
         related: volumes.map(({ id }) => id),
       },
     ];

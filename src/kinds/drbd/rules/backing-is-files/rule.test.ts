@@ -16,7 +16,7 @@ ruleCases(rule, {
         { ...shares('filesystem-disk-alice-files') },
       ),
       reports: ['drbd-kolab-alice'],
-      message: /XFS, which offers files/,
+      message: /XFS, which provides file storage/,
     },
     'its metadata on an export': {
       design: () => {

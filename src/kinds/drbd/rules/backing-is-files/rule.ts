@@ -5,9 +5,9 @@ import { storageUnder } from '../../model/storageUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/backing-is-files',
-  title: 'A replica on file storage',
+  title: 'Replica backed by file storage',
   severity: 'error',
-  remedy: 'Use a disk, a logical volume or a LUN as backing disk and for the metadata.',
+  remedy: 'Use a disk, logical volume or LUN for the backing disk and the metadata.',
   sources: [
     {
       title: "DRBD user's guide, preparing your lower-level storage",
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (files.length === 0) return [];
     return [
       {
-        message: `${replica.name} lies on ${formatNames(files)}, which offers files, not a block device.`,
+        message: `${replica.name} is backed by ${formatNames(files)}, which provides file storage instead of a block device.`,
         related: files.flatMap((storage) => storage?.id ?? []),
       },
     ];

@@ -9,7 +9,7 @@ ruleCases(rule, {
         'drbd-kolab-bob': { disks: [{ volumeId: 'drbd-kolab-volume-0', backingId: 'disk-alice-os' }] },
       }),
       reports: ['drbd-kolab-bob'],
-      message: /bob does not reach/,
+      message: /bob cannot access/,
     },
     "bob's metadata lies on a disk of alice": {
       design: change('drbd-single-primary', {
@@ -18,7 +18,7 @@ ruleCases(rule, {
         },
       }),
       reports: ['drbd-kolab-bob'],
-      message: /OS Disk, which bob does not reach/,
+      message: /OS Disk, which bob cannot access/,
     },
   },
   good: {

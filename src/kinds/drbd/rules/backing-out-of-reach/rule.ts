@@ -6,15 +6,15 @@ import { storageUnder } from '../../model/storageUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/backing-out-of-reach',
-  title: 'A backing disk that the server does not reach',
+  title: 'Backing disk is not accessible from the server',
   severity: 'error',
-  remedy: 'Choose a disk of the same server as backing disk.',
+  remedy: 'Select a backing disk on the same server.',
   sources: [{ title: 'drbd.conf(5), disk' }],
   appliesTo: [Replica],
   check(replica, { index, paths, onCycle }) {
     const isOutOfReach = (id: ElementId): boolean => !onCycle.has(id) && !paths.reaches(id).includes(replica.serverId);
     return [...new Set(replica.disks.flatMap((share) => storageUnder(share)))].filter(isOutOfReach).map((id) => ({
-      message: `${replica.name} lies on ${formatName(index, id)}, which ${formatName(index, replica.serverId)} does not reach.`,
+      message: `${replica.name} is backed by ${formatName(index, id)}, which ${formatName(index, replica.serverId)} cannot access.`,
       related: [id],
     }));
   },

@@ -3,7 +3,7 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { GIB } from '../../../../templates/builder.ts';
 import { rule } from './rule.ts';
 
-/** Of 500 GiB for one peer. */
+/** The bitmap size for 500 GiB and one peer. */
 const BITMAP = 16_384_000;
 
 ruleCases(rule, {
@@ -11,7 +11,7 @@ ruleCases(rule, {
     'a byte less than the bitmap': {
       design: change('drbd-single-primary', { 'server-bob': { memory: BITMAP - 1 } }),
       reports: ['server-bob'],
-      message: /bob needs 16000 KiB of memory for the bitmaps of its replicas, and has/,
+      message: /bob needs 16000 KiB of memory for DRBD bitmaps, but has/,
       fixable: false,
     },
     'the services take the rest': {
@@ -21,7 +21,7 @@ ruleCases(rule, {
         'service-ldap': { memory: GIB },
       }),
       reports: ['server-alice'],
-      message: /beside 4 GiB for its services/,
+      message: /in addition to 4 GiB for its services/,
     },
     'the bitmaps of two replicas': {
       design: change('drbd-cross-link', { 'server-alice': { memory: BITMAP } }),

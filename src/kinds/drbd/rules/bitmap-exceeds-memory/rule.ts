@@ -9,9 +9,9 @@ import { bitmapSize } from '../../model/metadataSize.ts';
 
 export const rule = defineRule({
   id: 'drbd/bitmap-exceeds-memory',
-  title: 'No memory left for the bitmaps',
+  title: 'Not enough memory for DRBD bitmaps',
   severity: 'warning',
-  remedy: 'Add memory, move a service, or replicate less to the server.',
+  remedy: 'Add memory, move a service to another server, or replicate less data to this server.',
   sources: [
     {
       title: "DRBD user's guide, hardware and environment requirements",
@@ -24,12 +24,12 @@ export const rule = defineRule({
     const replicas = index.by(Replica, 'serverId', server.id).filter(({ role }) => role !== 'tie-breaker');
     const bitmaps = addSizes(replicas.map((replica) => bitmapsOf(replica, index)));
     const services = addSizes(index.by(Service, 'serverId', server.id).map(({ memory }) => memory ?? 0));
-    // What the services want by themselves is a matter of the services.
+    // If the services alone exceed the memory, another rule reports it.
     if (bitmaps === 0 || services > server.memory || addSizes([bitmaps, services]) <= server.memory) return [];
-    const beside = services === 0 ? '' : ` beside ${printSize(services)} for its services`;
+    const beside = services === 0 ? '' : ` in addition to ${printSize(services)} for its services`;
     return [
       {
-        message: `${server.name} needs ${printSize(bitmaps)} of memory for the bitmaps of its replicas${beside}, and has ${printSize(server.memory)}.`,
+        message: `${server.name} needs ${printSize(bitmaps)} of memory for DRBD bitmaps${beside}, but has only ${printSize(server.memory)}.`,
         related: replicas.map(({ id }) => id),
       },
     ];

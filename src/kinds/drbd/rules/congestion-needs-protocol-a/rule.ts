@@ -4,9 +4,9 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/congestion-needs-protocol-a',
-  title: 'Running ahead of a congested link without protocol A',
+  title: 'Congestion policy requires protocol A',
   severity: 'error',
-  remedy: 'Let writers wait (on-congestion block), or replicate with protocol A.',
+  remedy: 'Set the congestion policy to block (on-congestion block), or use protocol A.',
   sources: [{ title: 'drbd.conf(5), on-congestion' }, { title: 'drbdsetup(8), on-congestion: only with protocol A' }],
   appliesTo: [Resource],
   check(resource) {
@@ -14,9 +14,9 @@ export const rule = defineRule({
     if (onCongestion === 'block' || protocol === 'A') return [];
     return [
       {
-        message: `${resource.name} combines on-congestion ${onCongestion} with protocol ${protocol}, which the kernel refuses.`,
+        message: `${resource.name} combines on-congestion ${onCongestion} with protocol ${protocol}, which the kernel module rejects.`,
         fix: {
-          label: `Let the writers of ${resource.name} wait when the link is congested`,
+          label: `Set the congestion policy of ${resource.name} to block`,
           edit: (design) => patchElement(design, resource.id, { onCongestion: undefined }),
         },
       },

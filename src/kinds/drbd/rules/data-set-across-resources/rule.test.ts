@@ -12,20 +12,20 @@ ruleCases(rule, {
     'the database has its log in another resource': {
       design: change(CROSS, { 'service-database': { logPath: '/srv/imap/binlog' } }),
       reports: ['service-database'],
-      message: /data in ldap and its log in imap/,
+      message: /data on ldap and its log on imap/,
       fixable: false,
     },
     'the log stays on the disk of the system': {
       design: change('drbd-single-primary', { 'service-database': { logPath: '/var/lib/mysql-log' } }),
       reports: ['service-database'],
-      message: /data in kolab and its log in no DRBD resource/,
+      message: /data on kolab and its log on storage outside DRBD/,
     },
     'the data stays there, and the log is replicated': {
       design: change('drbd-single-primary', {
         'service-database': { dataPath: '/var/lib/mysql', logPath: '/srv/kolab/binlog' },
       }),
       reports: ['service-database'],
-      message: /data in no DRBD resource and its log in kolab/,
+      message: /data on storage outside DRBD and its log on kolab/,
     },
   },
   good: {

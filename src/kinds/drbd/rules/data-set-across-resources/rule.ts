@@ -4,9 +4,9 @@ import { resourceUnder } from '../../model/resourceUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/data-set-across-resources',
-  title: 'Data and its log in different resources',
+  title: 'Data and log on different DRBD resources',
   severity: 'warning',
-  remedy: 'Make them volumes of one resource, or keep both on one filesystem.',
+  remedy: 'Use two volumes of the same resource, or store the data and the log on one filesystem.',
   sources: [
     {
       title: "DRBD user's guide, resources",
@@ -22,10 +22,10 @@ export const rule = defineRule({
     if (logPath === undefined || log?.id === data?.id) return [];
     const [under, beside] = [resourceUnder(data?.sourceId, index), resourceUnder(log?.sourceId, index)];
     if (under?.id === beside?.id) return [];
-    const [dataIn, logIn] = [under, beside].map((resource) => resource?.name ?? 'no DRBD resource');
+    const [dataIn, logIn] = [under, beside].map((resource) => resource?.name ?? 'storage outside DRBD');
     return [
       {
-        message: `${service.name} keeps its data in ${dataIn} and its log in ${logIn}; DRBD keeps the order of writes within one resource only.`,
+        message: `${service.name} stores its data on ${dataIn} and its log on ${logIn}, but DRBD preserves write order only within a resource.`,
         related: [under, beside].flatMap((resource) => resource?.id ?? []),
       },
     ];

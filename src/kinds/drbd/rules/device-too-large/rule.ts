@@ -8,9 +8,9 @@ const LARGEST = 1024 ** 5;
 
 export const rule = defineRule({
   id: 'drbd/device-too-large',
-  title: 'A DRBD device above 1 PiB',
+  title: 'DRBD device larger than 1 PiB',
   severity: 'error',
-  remedy: 'Divide the data among several volumes.',
+  remedy: 'Split the data across several volumes.',
   sources: [
     {
       title: "DRBD user's guide, hardware and environment requirements",
@@ -21,6 +21,8 @@ export const rule = defineRule({
   check(volume, { index }) {
     const size = deviceSize(volume.id, index);
     if (size === undefined || size <= LARGEST) return [];
-    return [{ message: `${volume.name} is ${printSize(size)}; DRBD has devices of at most 1 PiB.` }];
+    return [
+      { message: `${volume.name} has a size of ${printSize(size)}, but DRBD supports devices of at most 1 PiB.` },
+    ];
   },
 });

@@ -4,9 +4,9 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/disk-timeout-set',
-  title: 'A timeout for the backing disk',
+  title: 'disk-timeout is set',
   severity: 'warning',
-  remedy: 'Leave disk-timeout at 0, and fence a server whose disk hangs.',
+  remedy: 'Leave disk-timeout at 0, and use fencing to handle a server with a hung disk.',
   sources: [{ title: 'drbd.conf(5), disk-timeout' }],
   appliesTo: [Resource],
   check(resource) {
@@ -14,9 +14,9 @@ export const rule = defineRule({
     if (tenths === 0) return [];
     return [
       {
-        message: `${resource.name} gives a backing disk up after ${tenths / 10} seconds; a disk that answers later writes into memory that is used for something else.`,
+        message: `${resource.name} aborts requests to a backing disk after ${tenths / 10} seconds. A request that completes later can corrupt memory that has been reused.`,
         fix: {
-          label: `Let ${resource.name} wait for its disks`,
+          label: `Disable the disk timeout of ${resource.name}`,
           edit: (design) => patchElement(design, resource.id, { diskTimeout: 0 }),
         },
       },

@@ -5,7 +5,7 @@ export const rule = defineRule({
   id: 'drbd/dual-primary-in-9-0',
   title: 'Permanent dual-primary with DRBD 9.0',
   severity: 'warning',
-  remedy: 'Install a newer DRBD, or make the resource single-primary.',
+  remedy: 'Use a newer DRBD version, or make the resource single-primary.',
   sources: [
     {
       title: "DRBD user's guide, dual-primary mode",
@@ -21,7 +21,7 @@ export const rule = defineRule({
     if (resource.mode !== 'dual-primary' || resource.generation !== '9' || resource.release !== '9.0') return [];
     return [
       {
-        message: `${resource.name} is dual-primary with DRBD 9.0, whose makers mean two primaries for the moment of a live migration only.`,
+        message: `${resource.name} is dual-primary with DRBD 9.0, in which two primaries are intended only for live migration.`,
       },
     ];
   },

@@ -6,7 +6,7 @@ export const rule = defineRule({
   id: 'drbd/dual-primary-more-than-two-replicas',
   title: 'Dual-primary with more than two replicas',
   severity: 'error',
-  remedy: 'Keep two replicas in a dual-primary resource, and a third copy by backup.',
+  remedy: 'Use two replicas in a dual-primary resource, and keep a third copy as a backup.',
   sources: [
     {
       title: "DRBD user's guide, using GFS with DRBD",
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (resource.mode !== 'dual-primary' || replicas.length <= 2) return [];
     return [
       {
-        message: `${resource.name} is dual-primary and has ${replicas.length} replicas; DRBD supports two.`,
+        message: `${resource.name} has ${replicas.length} replicas, but DRBD supports only two in dual-primary mode.`,
         related: replicas.map(({ id }) => id),
       },
     ];

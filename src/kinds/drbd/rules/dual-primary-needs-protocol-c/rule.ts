@@ -4,7 +4,7 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-needs-protocol-c',
-  title: 'Two primaries without protocol C',
+  title: 'Dual-primary requires protocol C',
   severity: 'error',
   remedy: 'Set the protocol to C.',
   sources: [
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (resource.mode !== 'dual-primary' || resource.protocol === 'C') return [];
     return [
       {
-        message: `${resource.name} is dual-primary with protocol ${resource.protocol}; the kernel refuses two primaries without protocol C.`,
+        message: `${resource.name} is dual-primary with protocol ${resource.protocol}, but the kernel module allows two primaries only with protocol C.`,
         fix: {
           label: `Set ${resource.name} to protocol C`,
           edit: (design) => patchElement(design, resource.id, { protocol: 'C' }),

@@ -19,9 +19,9 @@ export const rule = defineRule({
     if (resource.mode !== 'dual-primary' || resource.fencing === 'resource-and-stonith') return [];
     return [
       {
-        message: `${resource.name} is dual-primary with the fencing policy ${resource.fencing}, so that both servers go on writing when the link breaks.`,
+        message: `${resource.name} is dual-primary with the fencing policy ${resource.fencing}, so both servers continue to write if the replication link fails.`,
         fix: {
-          label: `Fence the peer of ${resource.name} by STONITH`,
+          label: `Set the fencing policy of ${resource.name} to resource-and-stonith`,
           edit: (design) => patchElement(design, resource.id, { fencing: 'resource-and-stonith', protocol: 'C' }),
         },
       },

@@ -13,7 +13,7 @@ ruleCases(rule, {
         'service-web': ON_ALICE,
       }),
       reports: ['drbd-data'],
-      message: /runs on alice: Database, IMAP, LDAP, SMTP and 1 more/,
+      message: /\(Database, IMAP, LDAP, SMTP and 1 more\) run on alice/,
       fixable: false,
     },
     'one service is left': {
@@ -24,7 +24,7 @@ ruleCases(rule, {
         'service-web': null,
       }),
       reports: ['drbd-data'],
-      message: /runs on bob: IMAP/,
+      message: /\(IMAP\) run on bob/,
     },
   },
   good: {

@@ -9,9 +9,9 @@ import { resourceUnder } from '../../model/resourceUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-only-for-failover',
-  title: 'Dual-primary for services that run on one server',
+  title: 'Dual-primary used only for failover',
   severity: 'info',
-  remedy: 'Make the resource single-primary, with an ordinary filesystem that moves along.',
+  remedy: 'Make the resource single-primary, with a local filesystem that fails over with the services.',
   sources: [
     {
       title: "DRBD user's guide, single-primary mode",
@@ -30,14 +30,14 @@ export const rule = defineRule({
     if (services.some(({ serverId }) => serverId !== first.serverId)) return [];
     return [
       {
-        message: `${resource.name} is primary on two servers, and all that uses it runs on ${formatName(index, first.serverId)}: ${formatNames(services)}.`,
+        message: `${resource.name} is primary on two servers, but all of its services (${formatNames(services)}) run on ${formatName(index, first.serverId)}.`,
         related: services.map(({ id }) => id),
       },
     ];
   },
 });
 
-/** The services whose data lies on a resource where they run when all is well. */
+/** The services that store data on a resource on their preferred server. */
 const servicesByResource: (index: DesignIndex) => ReadonlyMap<ElementId, readonly Service[]> = perIndex((index) => {
   const users = new Map<ElementId, Service[]>();
   for (const service of byName(index.all(Service))) {

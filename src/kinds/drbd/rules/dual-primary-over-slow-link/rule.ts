@@ -3,14 +3,14 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { Resource } from '../../model/elements.ts';
 import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
-/** In milliseconds; a rule of thumb: a lock of DLM and a write of protocol C each wait for a round trip. */
+/** In milliseconds; a rule of thumb. Each DLM lock and each protocol C write waits for a round trip. */
 const LONGEST = 2;
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-over-slow-link',
-  title: 'Dual-primary over a long line',
+  title: 'Dual-primary over a high-latency link',
   severity: 'warning',
-  remedy: 'Make the resource single-primary, and replicate to a far site asynchronously.',
+  remedy: 'Make the resource single-primary, and use asynchronous replication to a remote site.',
   sources: [
     {
       title: "DRBD user's guide, enabling dual-primary mode",
@@ -28,7 +28,7 @@ export const rule = defineRule({
     const longest = Math.max(...slow.map(({ roundTrip }) => roundTrip ?? 0));
     return [
       {
-        message: `${resource.name} is dual-primary over ${formatNames(slow)}, where every write and every lock may wait ${longest} milliseconds.`,
+        message: `${resource.name} is dual-primary over ${formatNames(slow)}, where every write and lock request can take ${longest} milliseconds.`,
         related: slow.map(({ id }) => id),
       },
     ];

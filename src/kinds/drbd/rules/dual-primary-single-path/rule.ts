@@ -3,9 +3,9 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-single-path',
-  title: 'Dual-primary over one path',
+  title: 'Dual-primary with a single replication link',
   severity: 'warning',
-  remedy: 'Give the resource a second replication network.',
+  remedy: 'Add a second replication network to the resource.',
   sources: [
     {
       title: "DRBD user's guide, enabling dual-primary mode",
@@ -21,7 +21,7 @@ export const rule = defineRule({
     if (resource.mode !== 'dual-primary' || resource.networkIds.length !== 1) return [];
     return [
       {
-        message: `${resource.name} is dual-primary and replicates over one network; any break of it gets a server fenced.`,
+        message: `${resource.name} is dual-primary and has one replication link. Any interruption causes a server to be fenced.`,
         related: resource.networkIds,
       },
     ];

@@ -6,10 +6,10 @@ import { Resource, Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-under-single-writer',
-  title: 'Something that expects one writer lies on two primaries',
+  title: 'Single-writer storage on a dual-primary volume',
   severity: 'error',
   remedy:
-    'Keep GlusterFS bricks and other replicas on local disks, and put only GFS2 or OCFS2 on a dual-primary volume.',
+    'Place GlusterFS bricks and other replicas on local disks, and use only GFS2 or OCFS2 on a dual-primary volume.',
   sources: [
     {
       title: "DRBD user's guide, using GFS with DRBD",
@@ -30,7 +30,7 @@ export const rule = defineRule({
     const names = formatNames(users.map(({ element }) => element));
     return [
       {
-        message: `${names} on ${volume.name} expects to be the only writer, and ${resource.name} is primary on two servers.`,
+        message: `Exclusive write access to ${volume.name} is required by ${names}, but ${resource.name} is primary on two servers.`,
         related: users.map(({ element }) => element.id),
       },
     ];

@@ -8,7 +8,7 @@ import { holdsData } from '../holdsData.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-with-local-filesystem',
-  title: 'A local filesystem on two primaries',
+  title: 'Local filesystem on a dual-primary resource',
   severity: 'error',
   remedy: 'Change the filesystem to GFS2 or OCFS2, or make the resource single-primary.',
   sources: [
@@ -25,9 +25,9 @@ export const rule = defineRule({
     const hasData = diskfulReplicas(resource.id, index).some((replica) => holdsData(replica, index));
     return [
       {
-        message: `${filesystem.name} is ${filesystem.fsType}, made for one writer, and ${resource.name} is primary on two servers.`,
+        message: `${resource.name} is primary on two servers, but ${filesystem.name} uses ${filesystem.fsType}, which is not a cluster filesystem.`,
         related: [resource.id],
-        // Another type means mkfs.
+        // Changing the type requires mkfs.
         fix: hasData
           ? undefined
           : {

@@ -6,9 +6,9 @@ import { holdsData } from '../holdsData.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-with-one-primary',
-  title: 'Dual-primary mode with one primary',
+  title: 'Dual-primary mode with only one primary',
   severity: 'warning',
-  remedy: 'Make the second replica primary, or choose single-primary mode.',
+  remedy: 'Make the second replica primary, or switch to single-primary mode.',
   sources: [
     {
       title: "DRBD user's guide, enabling dual-primary mode",
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (resource.mode !== 'dual-primary' || replicas.length - secondaries.length >= 2) return [];
     return [
       {
-        message: `${resource.name} allows two primaries, and fewer than two of its replicas are meant to be primary.`,
+        message: `${resource.name} allows two primaries, but fewer than two of its replicas have the primary role.`,
         related: secondaries.map(({ id }) => id),
         fix:
           replicas.length === 2 && !secondaries.some((replica) => holdsData(replica, index))

@@ -11,7 +11,7 @@ export const rule = defineRule({
   id: 'drbd/dual-primary-without-cluster-filesystem',
   title: 'Dual-primary without a cluster filesystem',
   severity: 'error',
-  remedy: 'Put GFS2 or OCFS2 on the volume, or make the resource single-primary.',
+  remedy: 'Add GFS2 or OCFS2 to the volume, or make the resource single-primary.',
   sources: [
     {
       title: "DRBD user's guide, dual-primary mode",
@@ -28,15 +28,15 @@ export const rule = defineRule({
       !diskfulReplicas(resource.id, index).some((replica) => holdsData(replica, index));
     return [
       {
-        message: `${resource.name} is primary on two servers, and no cluster filesystem lies on ${volume.name}.`,
+        message: `${resource.name} is primary on two servers, but ${volume.name} has no cluster filesystem.`,
         related: [resource.id],
-        fix: isFree ? { label: `Put GFS2 on ${volume.name}`, edit: putGfs2On(volume.id) } : undefined,
+        fix: isFree ? { label: `Add GFS2 to ${volume.name}`, edit: putGfs2On(volume.id) } : undefined,
       },
     ];
   },
 });
 
-/** What lies on the volume besides filesystems: a mount of the bare device, a brick, another replica. */
+/** Users of the volume other than filesystems: a mount of the raw device, a brick, another replica. */
 function usersOf(volumeId: ElementId, index: DesignIndex): readonly ElementId[] {
   return index.referrers(volumeId).flatMap(({ spec, element }) => (spec.to === 'storage' ? [element.id] : []));
 }

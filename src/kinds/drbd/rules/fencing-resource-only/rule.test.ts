@@ -10,7 +10,7 @@ ruleCases(rule, {
     'a mount moves; whether the cluster fences at all is not asked here': {
       design: weak(),
       reports: ['drbd-kolab'],
-      message: /below \/srv\/kolab/,
+      message: /writes to \/srv\/kolab/,
       fixable: false,
     },
     'DRBD 8.4, whose quorum setting means nothing': {

@@ -8,13 +8,13 @@ import { mountsOfResource } from '../mountsOfResource.ts';
 
 export const rule = defineRule({
   id: 'drbd/fencing-resource-only',
-  title: 'Writing goes on while the peer is being fenced',
+  title: 'Writes continue while the peer is being fenced',
   severity: 'info',
-  remedy: 'Where the cluster fences its servers, set the fencing policy to resource-and-stonith.',
+  remedy: 'If the cluster has node fencing, set the fencing policy to resource-and-stonith.',
   sources: [{ title: 'ocf_linbit_drbd(7), fencing' }, { title: 'drbd.conf(5), fencing' }],
   appliesTo: [Resource],
   check(resource, { index }) {
-    // Dual-primary has a rule of its own, and protocol A cannot have the stronger policy.
+    // Dual-primary is covered by a separate rule, and protocol A does not support the stronger policy.
     if (resource.fencing !== 'resource-only' || resource.mode === 'dual-primary' || resource.protocol === 'A')
       return [];
     if (quorumPolicyOf(resource, diskfulReplicas(resource.id, index).length) !== 'off') return [];
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (moving.length === 0) return [];
     return [
       {
-        message: `${resource.name} fences the resource only: its primary goes on writing below ${formatNames(moving)} while the peer may still be promoted.`,
+        message: `${resource.name} uses the fencing policy resource-only. The primary continues to accept writes to ${formatNames(moving)} while the peer can still be promoted.`,
         related: moving.map(({ id }) => id),
       },
     ];

@@ -13,7 +13,7 @@ ruleCases(rule, {
     'as large as the disk, with the metadata on it': {
       design: change('drbd-single-primary', { [FILESYSTEM]: { size: 500 * GIB } }),
       reports: [FILESYSTEM],
-      message: /500 GiB, and kolab\/0 has 524271964 KiB/,
+      message: /500 GiB, but kolab\/0 provides only 524271964 KiB/,
       fixable: false,
     },
     'one byte too large': {

@@ -6,10 +6,10 @@ import { Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/filesystem-larger-than-device',
-  title: 'A filesystem larger than its DRBD device',
+  title: 'Filesystem larger than its DRBD device',
   severity: 'error',
   remedy:
-    'Make the filesystem no larger than the device (shrink one with data before create-md), enlarge the backing disks, or keep the metadata elsewhere.',
+    'Reduce the filesystem to the size of the device (shrink an existing one before create-md), enlarge the backing disks, or use external metadata.',
   sources: [
     {
       title: "DRBD user's guide, estimating metadata size",
@@ -25,7 +25,7 @@ export const rule = defineRule({
     if (!volume || device === undefined || filesystem.size === undefined || filesystem.size <= device) return [];
     return [
       {
-        message: `${filesystem.name} is ${printSize(filesystem.size)}, and ${volume.name} has ${printSize(device)} for data.`,
+        message: `${filesystem.name} has a size of ${printSize(filesystem.size)}, but ${volume.name} provides only ${printSize(device)}.`,
         related: [filesystem.backingId],
       },
     ];

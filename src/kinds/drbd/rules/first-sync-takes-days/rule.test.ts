@@ -25,28 +25,28 @@ ruleCases(rule, {
     'a page more than a day': {
       design: sized(diskForOneDay() + 4_096, { cMaxRate: 1_024 }),
       reports: ['drbd-kolab'],
-      message: /takes 24 hours/,
+      message: /takes at least 24 hours/,
     },
     'ten tebibytes at the limit that DRBD has by itself': {
       design: sized(10 * TIB),
       reports: ['drbd-kolab'],
-      message: /copies 10 TiB and takes 29 hours at best/,
+      message: /copies 10 TiB and takes at least 29 hours/,
       fixable: false,
     },
     'a slow line': {
       design: sized(500 * GIB, {}, { speed: 45 }),
       reports: ['drbd-kolab'],
-      message: /takes 26 hours/,
+      message: /takes at least 26 hours/,
     },
     'without the controller nobody set the rate': {
       design: sized(50 * GIB, { cPlanAhead: 0 }),
       reports: ['drbd-kolab'],
-      message: /takes 58 hours/,
+      message: /takes at least 58 hours/,
     },
     'no limit, and a line that is slow all the same': {
       design: sized(10 * TIB, { cMaxRate: 0 }, { speed: 1_000 }),
       reports: ['drbd-kolab'],
-      message: /takes 24 hours/,
+      message: /takes at least 24 hours/,
     },
   },
   good: {

@@ -10,9 +10,9 @@ const DAY = 24 * HOUR;
 
 export const rule = defineRule({
   id: 'drbd/first-sync-takes-days',
-  title: 'A first sync of more than a day',
+  title: 'Initial sync takes more than a day',
   severity: 'info',
-  remedy: 'Use a faster link or limit, or skip the first sync where the disks are empty.',
+  remedy: 'Use a faster link or a higher resync rate, or skip the initial sync if the disks are empty.',
   sources: [
     {
       title: "DRBD user's guide, estimating a synchronization time",
@@ -30,7 +30,7 @@ export const rule = defineRule({
     if (seconds <= DAY) return [];
     return [
       {
-        message: `The first sync of ${resource.name} copies ${printSize(Math.round(bytes / GIB) * GIB)} and takes ${Math.floor(seconds / HOUR)} hours at best; until then there is one copy.`,
+        message: `The initial sync of ${resource.name} copies ${printSize(Math.round(bytes / GIB) * GIB)} and takes at least ${Math.floor(seconds / HOUR)} hours. The data is not redundant until it completes.`,
       },
     ];
   },

@@ -15,7 +15,7 @@ ruleCases(rule, {
     "nothing is told of bob's cache": {
       design: change('drbd-single-primary', { ...off, 'disk-alice-kolab': { cache: 'protected' } }),
       reports: ['drbd-kolab'],
-      message: /on bob, and/,
+      message: /on bob, but/,
     },
   },
   good: {

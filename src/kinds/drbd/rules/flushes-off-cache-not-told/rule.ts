@@ -5,9 +5,9 @@ import { unflushedDisks } from '../unflushedDisks.ts';
 
 export const rule = defineRule({
   id: 'drbd/flushes-off-cache-not-told',
-  title: 'No flushes, and a cache of which nothing is told',
+  title: 'Flushes disabled and write cache not specified',
   severity: 'info',
-  remedy: 'Tell whether the write cache of the disks has a battery.',
+  remedy: 'Set “Write cache” on the disks to specify whether the cache is battery-backed.',
   sources: [
     {
       title: "DRBD user's guide, disabling backing device flushes",
@@ -22,7 +22,7 @@ export const rule = defineRule({
     const servers = formatNames([...new Set(disks.map(({ serverId }) => index.get(serverId)))]);
     return [
       {
-        message: `${resource.name} does not flush its disks on ${servers}, and the design does not tell whether their write cache outlives a power failure.`,
+        message: `${resource.name} has flushes disabled on ${servers}, but the design does not specify whether the write cache survives a power failure.`,
         related: disks.map(({ id }) => id),
       },
     ];

@@ -20,7 +20,7 @@ ruleCases(rule, {
     "bob's cache has no battery": {
       design: change('drbd-single-primary', { ...resource({ diskFlushes: 'no' }), ...bobs('unprotected') }),
       reports: ['drbd-kolab'],
-      message: /its disks on bob, whose/,
+      message: /flushes disabled on bob, where/,
       fixable: true,
     },
     'the metadata beside the data is not flushed': {

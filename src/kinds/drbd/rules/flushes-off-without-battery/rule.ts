@@ -6,9 +6,9 @@ import { unflushedDisks } from '../unflushedDisks.ts';
 
 export const rule = defineRule({
   id: 'drbd/flushes-off-without-battery',
-  title: 'No flushes to a cache without battery',
+  title: 'Flushes disabled with an unprotected write cache',
   severity: 'warning',
-  remedy: 'Leave the flushes on, or use a write cache with battery or flash.',
+  remedy: 'Enable flushes, or use a battery- or flash-backed write cache.',
   sources: [
     {
       title: "DRBD user's guide, disabling backing device flushes",
@@ -23,10 +23,10 @@ export const rule = defineRule({
     const servers = formatNames([...new Set(disks.map(({ serverId }) => index.get(serverId)))]);
     return [
       {
-        message: `${resource.name} does not flush its disks on ${servers}, whose write cache loses what it holds when the power fails.`,
+        message: `${resource.name} has flushes disabled on ${servers}, where the contents of the write cache are lost in a power failure.`,
         related: disks.map(({ id }) => id),
         fix: {
-          label: `Flush the disks of ${resource.name}`,
+          label: `Enable flushes for ${resource.name}`,
           edit: (design) => patchElement(design, resource.id, { diskFlushes: 'yes', mdFlushes: 'yes' }),
         },
       },

@@ -13,7 +13,8 @@ ruleCases(rule, {
     'DRBD 9 on Debian 12': {
       design: template('drbd-single-primary'),
       reports: ['drbd-kolab'],
-      message: /needs DRBD 9, which is no part of Debian 12; it comes as packages of LINBIT, and the runbook stops/,
+      message:
+        /requires DRBD 9, which is not included in Debian 12\. It is available as packages \w+ LINBIT, .* script stops/,
       fixable: false,
     },
     'DRBD 9 on RHEL 8': { design: on('el-8', '9'), reports: ['drbd-kolab'], message: /LINBIT or ELRepo/ },

@@ -5,10 +5,10 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/generation-not-on-target',
-  title: 'A DRBD that the target system does not bring along',
+  title: 'DRBD version requires an external repository',
   severity: 'info',
   remedy:
-    'Add the repository that has the packages on every host before the runbook begins, and plan for their updates with every new kernel; two replicas can take the generation that the system has instead.',
+    'Add the package repository on every host before starting the runbook, and plan to update the packages with every new kernel. With two replicas, you can instead use the DRBD version included in the target OS.',
   sources: [
     {
       title: 'LINBIT, DRBD 9: supported distributions',
@@ -34,7 +34,7 @@ export const rule = defineRule({
     if (standing?.have !== 'elsewhere') return [];
     return [
       {
-        message: `${resource.name} needs ${STACK_NAMES[stack]}, which is no part of ${TARGET_OS[design.targetOs]}; it comes ${standing.where}, and the runbook stops at its first script until the hosts know them.`,
+        message: `${resource.name} requires ${STACK_NAMES[stack]}, which is not included in ${TARGET_OS[design.targetOs]}. It is available ${standing.where}, and the first runbook script stops until the hosts have that package source.`,
       },
     ];
   },

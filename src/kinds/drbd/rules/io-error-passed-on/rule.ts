@@ -4,9 +4,9 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/io-error-passed-on',
-  title: 'A failed disk stays attached',
+  title: 'Failed disk remains attached',
   severity: 'info',
-  remedy: 'Detach a disk that fails (on-io-error detach).',
+  remedy: 'Set the I/O error policy to detach the disk (on-io-error detach).',
   sources: [
     {
       title: "DRBD user's guide, configuring I/O error handling strategies",
@@ -19,9 +19,9 @@ export const rule = defineRule({
     if (resource.onIoError !== 'pass_on') return [];
     return [
       {
-        message: `${resource.name} keeps a disk attached after it has failed (pass_on); without a peer its errors reach the filesystem.`,
+        message: `${resource.name} keeps a failed disk attached (pass_on). If no peer is connected, I/O errors reach the filesystem.`,
         fix: {
-          label: `Let ${resource.name} detach a disk that fails`,
+          label: `Set the I/O error policy of ${resource.name} to detach`,
           edit: (design) => patchElement(design, resource.id, { onIoError: 'detach' }),
         },
       },

@@ -7,7 +7,7 @@ ruleCases(rule, {
     "bob's disk holds data, and he is secondary": {
       design: change('drbd-single-primary', { 'disk-bob-kolab': { content: 'keep' } }),
       reports: ['drbd-kolab-bob'],
-      message: /Data Disk on bob/,
+      message: /bob has data to preserve on Data Disk/,
       fixable: false,
     },
   },

@@ -6,9 +6,9 @@ import { isSyncSource } from '../isSyncSource.ts';
 
 export const rule = defineRule({
   id: 'drbd/kept-data-on-secondary',
-  title: 'Data to keep where the first synchronization writes',
+  title: 'Initial sync overwrites existing data on a secondary',
   severity: 'error',
-  remedy: 'Make the replica with the data primary, or save the data before DRBD starts.',
+  remedy: 'Make the replica that holds the data primary, or back up the data before starting DRBD.',
   sources: [
     {
       title: "DRBD user's guide, the initial device synchronization",
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (disks.length === 0) return [];
     return [
       {
-        message: `${formatNames(disks)} on ${formatName(index, replica.serverId)} holds data to keep, and ${replica.name} gets all its blocks from the primary first.`,
+        message: `${formatName(index, replica.serverId)} has data to preserve on ${formatNames(disks)}, but the initial sync of ${replica.name} overwrites it with the blocks of the primary.`,
         related: disks.flatMap((disk) => disk?.id ?? []),
       },
     ];

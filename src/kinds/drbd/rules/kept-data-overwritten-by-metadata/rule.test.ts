@@ -11,7 +11,7 @@ ruleCases(rule, {
     'the disk of the primary holds data': {
       design: change('drbd-single-primary', KEPT),
       reports: ['drbd-kolab-alice'],
-      message: /Data Disk of kolab on alice/,
+      message: /kolab on alice overwrites the end of the data to preserve on Data Disk/,
       fixable: false,
     },
     'no replica is meant to be primary, so that any may be the source': {

@@ -7,9 +7,9 @@ import { isSyncSource } from '../isSyncSource.ts';
 
 export const rule = defineRule({
   id: 'drbd/kept-data-overwritten-by-metadata',
-  title: 'Metadata over the end of data to keep',
+  title: 'Internal metadata overwrites existing data',
   severity: 'error',
-  remedy: 'Shrink the filesystem first and tell its size, enlarge the disk, or keep the metadata on another disk.',
+  remedy: 'Shrink the filesystem and enter its size, enlarge the disk, or use external metadata.',
   sources: [
     {
       title: "DRBD user's guide, internal metadata",
@@ -27,14 +27,14 @@ export const rule = defineRule({
     if (disks.length === 0) return [];
     return [
       {
-        message: `${formatNames(disks)} of ${replica.name} holds data to keep, and the metadata is written over its end.`,
+        message: `The internal metadata of ${replica.name} overwrites the end of the data to preserve on ${formatNames(disks)}.`,
         related: disks.flatMap((disk) => disk?.id ?? []),
       },
     ];
   },
 });
 
-/** A told size is that of the filesystem as it is; whether it fits is judged by the rule on filesystems that are too large. */
+/** A specified size is that of the existing filesystem; the rule for oversized filesystems checks whether it fits. */
 function isSizeTold(volumeId: string, index: DesignIndex): boolean {
   return index.by(Filesystem, 'backingId', volumeId).some(({ size }) => size !== undefined);
 }

@@ -4,7 +4,7 @@ import { threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/suppo
 import { rule } from './rule.ts';
 
 const hundred = { 'network-replication': { speed: 100 } };
-/** Three servers; charlie with a disk, or a tie-breaker without one. */
+/** Three servers; charlie with a disk, or as a diskless tiebreaker. */
 const three = (base: MakeDesign, writeRate: number) => change(base, { ...hundred, 'service-imap': { writeRate } });
 
 ruleCases(rule, {
@@ -12,7 +12,7 @@ ruleCases(rule, {
     'one service writes more than the line carries': {
       design: change('drbd-single-primary', { ...hundred, 'service-imap': { writeRate: 101 } }),
       reports: ['drbd-kolab'],
-      message: /IMAP on kolab write 101 Mbit\/s, and replication carries 100/,
+      message: /IMAP on kolab is 101 Mbit\/s, but replication provides only 100/,
       fixable: false,
     },
     'two together': {
@@ -27,7 +27,7 @@ ruleCases(rule, {
     'each of two peers is sent the writes': {
       design: three(threeReplicaDesign, 51),
       reports: ['drbd-r0'],
-      message: /write 51 Mbit\/s, which is 102 Mbit\/s to 2 peers, and .* carries 100/,
+      message: /is 51 Mbit\/s \(102 Mbit\/s to 2 peers\), but .* provides only 100/,
     },
   },
   good: {

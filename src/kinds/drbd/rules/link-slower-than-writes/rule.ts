@@ -9,9 +9,9 @@ import { slowestLink } from '../../model/slowestLink.ts';
 
 export const rule = defineRule({
   id: 'drbd/link-slower-than-writes',
-  title: 'A link slower than the writes',
+  title: 'Replication link slower than the write rate',
   severity: 'warning',
-  remedy: 'Replicate over a faster link, or spread the services over several resources and links.',
+  remedy: 'Use a faster replication link, or distribute the services across several resources and links.',
   sources: [
     {
       title: "DRBD user's guide, estimating a synchronization speed",
@@ -26,10 +26,10 @@ export const rule = defineRule({
     const link = slowestLink(resource, index);
     const peers = diskfulReplicas(resource.id, index).length - 1;
     if (!link || written * peers <= link.speed || peers < 1) return [];
-    const sent = peers === 1 ? '' : `, which is ${written * peers} Mbit/s to ${peers} peers`;
+    const sent = peers === 1 ? '' : ` (${written * peers} Mbit/s to ${peers} peers)`;
     return [
       {
-        message: `${formatNames(writers)} on ${resource.name} write ${written} Mbit/s${sent}, and ${link.network.name} carries ${link.speed} Mbit/s.`,
+        message: `The write rate of ${formatNames(writers)} on ${resource.name} is ${written} Mbit/s${sent}, but ${link.network.name} provides only ${link.speed} Mbit/s.`,
         related: [link.network.id, ...writers.map(({ id }) => id)],
       },
     ];

@@ -7,7 +7,7 @@ ruleCases(rule, {
     'a loop device': {
       design: change('drbd-single-primary', { 'disk-bob-kolab': { device: '/dev/loop0' } }),
       reports: ['drbd-kolab-bob'],
-      message: /Data Disk, a loop device/,
+      message: /a loop device \(Data Disk\)/,
       fixable: false,
     },
     'the metadata on one': {

@@ -6,7 +6,7 @@ import { storageUnder } from '../../model/storageUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/loop-device-backing',
-  title: 'A replica on a loop device',
+  title: 'Replica backed by a loop device',
   severity: 'warning',
   labSeverity: 'info',
   remedy: 'Use a partition or a logical volume.',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (loops.length === 0) return [];
     return [
       {
-        message: `${replica.name} lies on ${formatNames(loops)}, a loop device: under memory pressure it waits for itself.`,
+        message: `${replica.name} is backed by a loop device (${formatNames(loops)}), which can deadlock under memory pressure.`,
         related: loops.flatMap((disk) => disk?.id ?? []),
       },
     ];

@@ -3,7 +3,7 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { Replica } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
-/** The resource of alice and bob with replicas on so many servers altogether. */
+/** The resource of alice and bob with replicas on the given total number of servers. */
 function withServers(count: number): MakeDesign {
   return extend('drbd-single-primary', (build) => {
     for (let nodeId = 2; nodeId < count; nodeId += 1) {
@@ -20,7 +20,7 @@ ruleCases(rule, {
     six: {
       design: withServers(6),
       reports: ['drbd-kolab'],
-      message: /keeps 6 copies, and its primary sends every write 5 times/,
+      message: /has 6 replicas, so the primary sends every write 5 times/,
       fixable: false,
     },
     'as many as DRBD 9 can count': { design: withServers(32), reports: ['drbd-kolab'] },

@@ -2,15 +2,15 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
 import { Replica, Resource } from '../../model/elements.ts';
 
-/** What LINBIT advises at most, and what DRBD 9 can count (DRBD user's guide, hardware requirements). */
+/** The maximum that LINBIT recommends, and the DRBD 9 limit (DRBD user's guide, hardware requirements). */
 const ADVISED = 5;
 const POSSIBLE = 32;
 
 export const rule = defineRule({
   id: 'drbd/many-replicas',
-  title: 'More copies than is wise',
+  title: 'More than five replicas',
   severity: 'info',
-  remedy: 'Leave three copies, five at most; add a backup instead of further ones.',
+  remedy: 'Use three replicas, or five at most, and add a backup instead of more replicas.',
   sources: [
     {
       title: "DRBD user's guide, hardware requirements",
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (resource.generation !== '9' || copies.length <= ADVISED || !isPossible) return [];
     return [
       {
-        message: `${resource.name} keeps ${copies.length} copies, and its primary sends every write ${copies.length - 1} times.`,
+        message: `${resource.name} has ${copies.length} replicas, so the primary sends every write ${copies.length - 1} times.`,
         related: copies.map(({ id }) => id),
       },
     ];

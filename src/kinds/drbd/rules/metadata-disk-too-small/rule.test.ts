@@ -5,7 +5,7 @@ import { rule } from './rule.ts';
 const MIB = 1024 ** 2;
 const share = { volumeId: 'drbd-kolab-volume-0', backingId: 'disk-alice-kolab', metaId: 'disk-alice-meta' };
 
-/** Alice keeps her metadata on a disk of that size. */
+/** alice stores its metadata on a disk of the given size. */
 function apart(size: number, fields: Record<string, unknown> = {}, more: Changes = {}): MakeDesign {
   const base = extend('drbd-single-primary', (build) => {
     build.dataDisk('server-alice', '/dev/vg0/meta', size);
@@ -21,18 +21,18 @@ ruleCases(rule, {
     'a byte short': {
       design: apart(NEEDED - 1),
       reports: ['drbd-kolab-alice'],
-      message: /needs 16036 KiB, and Data Disk has 16420863 B/,
+      message: /requires 16036 KiB, but Data Disk has only 16420863 B/,
       fixable: false,
     },
     'less than any metadata device, for a small volume': {
       design: apart(MIB - 1, {}, { 'disk-alice-kolab': { size: 1024 * MIB }, 'disk-bob-kolab': { size: 1024 * MIB } }),
       reports: ['drbd-kolab-alice'],
-      message: /needs 1 MiB/,
+      message: /requires 1 MiB/,
     },
     'a slot beyond the end of the device': {
       design: apart(256 * MIB - 1, { metaIndex: 1 }),
       reports: ['drbd-kolab-alice'],
-      message: /needs 256 MiB/,
+      message: /requires 256 MiB/,
     },
   },
   good: {

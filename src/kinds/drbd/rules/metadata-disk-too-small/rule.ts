@@ -6,14 +6,14 @@ import { deviceSize, metadataPeers, sizeOf } from '../../model/deviceSize.ts';
 import { Replica } from '../../model/elements.ts';
 import { metadataSize, SLOT_SIZE } from '../../model/metadataSize.ts';
 
-/** The kernel takes no smaller device for metadata (drbdsetup(8): meta device too small). */
+/** The smallest metadata device that the kernel accepts (drbdsetup(8): meta device too small). */
 const LEAST = 1024 ** 2;
 
 export const rule = defineRule({
   id: 'drbd/metadata-disk-too-small',
-  title: 'A metadata disk that is too small',
+  title: 'Metadata device too small',
   severity: 'error',
-  remedy: 'Give the metadata a device of the size that its volume needs, and of at least 1 MiB.',
+  remedy: 'Use a metadata device that is large enough for the volume, and at least 1 MiB.',
   sources: [
     {
       title: "DRBD user's guide, external metadata",
@@ -35,7 +35,7 @@ export const rule = defineRule({
       if (metaId === undefined || size === undefined || size >= needed) return [];
       return [
         {
-          message: `The metadata of ${replica.name} needs ${printSize(needed)}, and ${formatName(index, metaId)} has ${printSize(size)}.`,
+          message: `The metadata of ${replica.name} requires ${printSize(needed)}, but ${formatName(index, metaId)} has only ${printSize(size)}.`,
           related: [metaId],
         },
       ];
@@ -43,7 +43,7 @@ export const rule = defineRule({
   },
 });
 
-/** With an index, all slots up to its own; else what the volume needs. In bytes. */
+/** In bytes. With an index, all slots up to and including its own; otherwise, the size that the volume needs. */
 function neededFor({ volumeId, metaIndex }: Replica['disks'][number], index: DesignIndex): number {
   if (metaIndex !== undefined) return SLOT_SIZE * (metaIndex + 1);
   const device = deviceSize(volumeId, index);

@@ -25,7 +25,7 @@ ruleCases(rule, {
     'both take the whole device': {
       design: shared(undefined, undefined),
       reports: ['drbd-imap-alice', 'drbd-ldap-alice'],
-      message: /in the same place of Data Disk as (imap|ldap) on alice/,
+      message: /the same metadata location on Data Disk as (imap|ldap) on alice/,
       fixable: false,
     },
     'one takes all of it, the other a slot': {

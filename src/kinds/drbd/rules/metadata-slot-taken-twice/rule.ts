@@ -5,14 +5,14 @@ import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Replica } from '../../model/elements.ts';
 
-/** More users of one place than these are not named. */
+/** The maximum number of conflicting replicas named in a message. */
 const MAX_USERS = 9;
 
 export const rule = defineRule({
   id: 'drbd/metadata-slot-taken-twice',
-  title: 'Two volumes with one place for their metadata',
+  title: 'Two volumes share a metadata location',
   severity: 'error',
-  remedy: 'Give each volume a metadata device of its own, or an index of its own in a shared one.',
+  remedy: 'Use a separate metadata device for each volume, or a unique index on a shared device.',
   sources: [
     { title: 'drbd.conf(5), meta-disk' },
     {
@@ -32,7 +32,7 @@ export const rule = defineRule({
       const others = [...new Set(users)].filter(({ id }) => id !== replica.id);
       const who = others.length === 0 ? 'for two volumes' : `as ${formatNames(others)}`;
       return {
-        message: `${replica.name} keeps its metadata in the same place of ${formatName(index, metaId)} ${who}.`,
+        message: `${replica.name} uses the same metadata location on ${formatName(index, metaId)} ${who}.`,
         related: [metaId, ...others.map(({ id }) => id)],
       };
     });
@@ -41,13 +41,13 @@ export const rule = defineRule({
 
 type Slots = ReadonlyMap<number | 'whole' | 'any', readonly Replica[]>;
 
-/** Who uses a place of a metadata device; a volume without an index takes all of it. */
+/** A user of a metadata location; a volume without an index occupies the entire device. */
 function usersOf(slots: Slots | undefined, metaIndex: number | undefined): readonly Replica[] {
   if (metaIndex === undefined) return slots?.get('any') ?? [];
   return [...(slots?.get(metaIndex) ?? []), ...(slots?.get('whole') ?? [])];
 }
 
-/** The replicas on each metadata device by what they take of it, no more of a kind than are named. */
+/** The replicas on each metadata device, grouped by location and limited to the number named in a message. */
 const slotsOf: (index: DesignIndex) => ReadonlyMap<ElementId, Slots> = perIndex((index) => {
   const devices = new Map<ElementId, Map<number | 'whole' | 'any', Replica[]>>();
   for (const replica of byName(index.all(Replica)).filter(({ role }) => role !== 'tie-breaker')) {

@@ -5,7 +5,7 @@ import { rule } from './rule.ts';
 const MIB = 1024 ** 2;
 const share = { volumeId: 'drbd-kolab-volume-0', backingId: 'disk-alice-kolab', metaId: 'disk-alice-meta' };
 
-/** Alice keeps her metadata on a disk of that size. */
+/** alice stores its metadata on a disk of the given size. */
 function apart(size: number, fields: Record<string, unknown> = {}, more: Changes = {}): MakeDesign {
   const base = extend('drbd-single-primary', (build) => {
     build.dataDisk('server-alice', '/dev/vg0/meta', size);
@@ -13,7 +13,7 @@ function apart(size: number, fields: Record<string, unknown> = {}, more: Changes
   return change(base, { 'drbd-kolab-alice': { disks: [{ ...share, ...fields }] }, ...more });
 }
 
-/** Alice's disk is that large, and bob's larger. */
+/** The disk of alice has the given size; that of bob is larger. */
 function disks(size: number): Changes {
   return { 'disk-alice-kolab': { size }, 'disk-bob-kolab': { size: size + 1024 * MIB } };
 }
@@ -25,7 +25,7 @@ ruleCases(rule, {
     '4 TiB do not fit into a slot': {
       design: apart(128 * MIB, { metaIndex: 0 }, disks(LARGEST + 4096)),
       reports: ['drbd-kolab-alice'],
-      message: /a slot of Data Disk has 128 MiB/,
+      message: /a slot on Data Disk holds only 128 MiB/,
       fixable: false,
     },
   },

@@ -7,9 +7,9 @@ import { metadataSize, SLOT_SIZE } from '../../model/metadataSize.ts';
 
 export const rule = defineRule({
   id: 'drbd/metadata-slot-too-small',
-  title: 'A volume too large for indexed metadata',
+  title: 'Volume too large for indexed metadata',
   severity: 'warning',
-  remedy: 'Give the metadata a device of its own, without an index.',
+  remedy: 'Use a dedicated metadata device without an index.',
   sources: [{ title: 'drbd.conf(5), meta-disk' }],
   appliesTo: [Replica],
   check(replica, { index }) {
@@ -21,7 +21,7 @@ export const rule = defineRule({
       if (needed <= SLOT_SIZE) return [];
       return [
         {
-          message: `${formatName(index, volumeId)} has ${printSize(device)} and needs ${printSize(needed)} of metadata; a slot of ${formatName(index, metaId)} has 128 MiB.`,
+          message: `${formatName(index, volumeId)} has a size of ${printSize(device)} and requires ${printSize(needed)} of metadata, but a slot on ${formatName(index, metaId)} holds only 128 MiB.`,
           related: [metaId, volumeId],
         },
       ];

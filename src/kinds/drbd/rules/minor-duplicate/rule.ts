@@ -6,9 +6,9 @@ import { Replica, Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/minor-duplicate',
-  title: 'Two volumes with one minor',
+  title: 'Duplicate DRBD minor number',
   severity: 'error',
-  remedy: 'Number the minors through on each server.',
+  remedy: 'Assign a unique minor number to each volume on a server.',
   sources: [{ title: 'drbd.conf(5), device' }],
   appliesTo: [Volume],
   check(volume, { index }) {
@@ -16,10 +16,10 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${volume.name} is /dev/drbd${volume.minor} on a server where ${formatNames(others)} is that too.`,
+        message: `${volume.name} uses /dev/drbd${volume.minor}, which is also used by ${formatNames(others)} on the same server.`,
         related: others.map(({ id }) => id),
         fix: {
-          label: `Give ${volume.name} a free minor`,
+          label: `Assign an unused minor number to ${volume.name}`,
           edit: takeFreeNumber({ type: Volume, element: volume, field: 'minor', least: 0, most: 1_048_575 }),
         },
       },

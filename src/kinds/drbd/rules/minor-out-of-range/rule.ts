@@ -7,9 +7,9 @@ const HIGHEST_MINOR = 1_048_575;
 
 export const rule = defineRule({
   id: 'drbd/minor-out-of-range',
-  title: 'A minor above 1048575',
+  title: 'DRBD minor number out of range',
   severity: 'error',
-  remedy: 'Choose a minor from 0 to 1048575.',
+  remedy: 'Choose a minor number from 0 to 1048575.',
   sources: [
     {
       title: "DRBD user's guide, hardware requirements",
@@ -21,9 +21,9 @@ export const rule = defineRule({
     if (volume.minor <= HIGHEST_MINOR) return [];
     return [
       {
-        message: `${volume.name} has the minor ${volume.minor}; the highest is ${HIGHEST_MINOR}.`,
+        message: `${volume.name} has the minor number ${volume.minor}, but the maximum is ${HIGHEST_MINOR}.`,
         fix: {
-          label: `Give ${volume.name} a free minor`,
+          label: `Assign an unused minor number to ${volume.name}`,
           edit: takeFreeNumber({ type: Volume, element: volume, field: 'minor', least: 0, most: HIGHEST_MINOR }),
         },
       },

@@ -9,9 +9,9 @@ import { resourceUnder } from '../../model/resourceUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/mount-on-secondary',
-  title: 'A mount on a secondary',
+  title: 'Mount on a DRBD secondary',
   severity: 'error',
-  remedy: 'Mount it on the server of the primary, or make the replica there primary.',
+  remedy: 'Move the mount to the server with the primary, or make the local replica primary.',
   sources: [
     {
       title: "DRBD user's guide, resource roles",
@@ -29,10 +29,10 @@ export const rule = defineRule({
       .find(({ role, serverId }) => role === 'primary' && mount.standbyIds.includes(serverId));
     return [
       {
-        message: `${mount.name} is mounted on ${formatName(index, mount.serverId)}, where ${resource.name} is secondary and cannot be read.`,
+        message: `${mount.name} is mounted on ${formatName(index, mount.serverId)}, where ${resource.name} is secondary and cannot be accessed.`,
         related: [replica.id],
         fix: primary && {
-          label: `Mount it on ${formatName(index, primary.serverId)}`,
+          label: `Move the mount to ${formatName(index, primary.serverId)}`,
           edit: moveHome(mount, primary.serverId),
         },
       },

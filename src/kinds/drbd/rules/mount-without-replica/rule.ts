@@ -9,9 +9,9 @@ import { resourceUnder } from '../../model/resourceUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/mount-without-replica',
-  title: 'A mount on a server without a replica',
+  title: 'Mount on a server without a replica',
   severity: 'error',
-  remedy: 'Add a replica on the server, or take the server out of the mount.',
+  remedy: 'Add a replica on the server, or remove the server from the mount.',
   sources: [
     {
       title: "DRBD user's guide, resource roles",
@@ -28,13 +28,13 @@ export const rule = defineRule({
     const names = formatNames(strangers.map((id) => index.get(id)));
     return [
       {
-        message: `${mount.name} lies on ${resource.name}, which has no replica with a disk on ${names}.`,
+        message: `${mount.name} uses ${resource.name}, which has no diskful replica on ${names}.`,
         related: strangers,
         fix:
           strangers.includes(mount.serverId) || hasToMove(mount, strangers, index)
             ? undefined
             : {
-                label: `Keep ${mount.name} off ${names}`,
+                label: `Remove ${names} from the servers of ${mount.name}`,
                 edit: buildEdit(index.catalog, (sketch) => removeMountStandby(sketch, mount, strangers)),
               },
       },
@@ -42,7 +42,7 @@ export const rule = defineRule({
   },
 });
 
-/** True if what lives by the mount, such as an NFS server, would stay where it is without these servers. */
+/** True if a dependent of the mount, such as an NFS server, could no longer fail over without these servers. */
 function hasToMove(mount: Mount, strangers: readonly ElementId[], index: DesignIndex): boolean {
   const stays = mount.standbyIds.every((id) => strangers.includes(id));
   return stays && index.referrers(mount.id).some(({ spec }) => spec.onDelete === 'cascade');

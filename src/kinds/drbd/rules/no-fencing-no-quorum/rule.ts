@@ -8,10 +8,10 @@ import { mountsOfResource } from '../mountsOfResource.ts';
 
 export const rule = defineRule({
   id: 'drbd/no-fencing-no-quorum',
-  title: 'Automatic failover with neither fencing nor quorum',
+  title: 'Automatic failover without fencing or quorum',
   severity: 'error',
   labSeverity: 'warning',
-  remedy: 'Set a fencing policy, or switch DRBD quorum on with three servers.',
+  remedy: 'Set a fencing policy, or enable DRBD quorum with three servers.',
   sources: [
     { title: 'ocf_linbit_drbd(7), fencing' },
     {
@@ -23,14 +23,14 @@ export const rule = defineRule({
   check(resource, { index, managers }) {
     const hasQuorum = resource.generation === '9' && resource.quorum !== 'off';
     if (resource.mode === 'dual-primary' || resource.fencing !== 'dont-care' || hasQuorum) return [];
-    // drbd-reactor knows quorum only, and has a rule of its own.
+    // drbd-reactor uses only quorum and is covered by a separate rule.
     if (usesDrbdQuorumManager(resource, { index, managers })) return [];
     const moving = mountsOfResource(resource.id, index).filter(isFloating);
     if (moving.length === 0) return [];
     const fencing = resource.protocol === 'A' ? 'resource-only' : 'resource-and-stonith';
     return [
       {
-        message: `${formatNames(moving)} moves between servers by itself, and ${resource.name} has neither a fencing policy nor quorum.`,
+        message: `Failover of ${formatNames(moving)} is automatic, but ${resource.name} has neither a fencing policy nor quorum.`,
         related: moving.map(({ id }) => id),
         fix: {
           label: `Set the fencing policy of ${resource.name} to ${fencing}`,

@@ -9,19 +9,19 @@ ruleCases(rule, {
     'no algorithm': {
       design: checked({ verifyAlg: 'none' }),
       reports: ['drbd-kolab'],
-      message: /without an algorithm/,
+      message: /no algorithm is set/,
       fixable: true,
     },
     'an algorithm that nobody uses': {
       design: checked({ verifyAlg: 'crc32c', verifySchedule: 'never' }),
       reports: ['drbd-kolab'],
-      message: /never compared/,
+      message: /never verified/,
       fixable: true,
     },
     'a schedule without an algorithm': {
       design: checked({ verifyAlg: 'none', verifySchedule: 'weekly' }),
       reports: ['drbd-kolab'],
-      message: /without an algorithm/,
+      message: /no algorithm is set/,
       fixable: true,
     },
     'neither of both': {

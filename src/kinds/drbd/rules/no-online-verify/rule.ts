@@ -4,9 +4,9 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/no-online-verify',
-  title: 'Copies that are never compared',
+  title: 'No online verification',
   severity: 'info',
-  remedy: 'Choose an algorithm, and compare the copies every month.',
+  remedy: 'Select a verification algorithm, and schedule monthly online verification.',
   sources: [
     {
       title: "DRBD user's guide, using online device verification",
@@ -18,12 +18,12 @@ export const rule = defineRule({
   check(resource) {
     const { verifyAlg, verifySchedule } = resource;
     if (verifyAlg !== 'none' && verifySchedule !== 'never') return [];
-    const why = verifyAlg === 'none' ? 'cannot be compared without an algorithm' : 'are never compared';
+    const why = verifyAlg === 'none' ? 'cannot be verified because no algorithm is set' : 'are never verified';
     return [
       {
-        message: `The copies of ${resource.name} ${why}; a difference is seen when the wrong one is read.`,
+        message: `The replicas of ${resource.name} ${why}. Corruption goes undetected until the affected replica is read.`,
         fix: {
-          label: `Compare the copies of ${resource.name} regularly`,
+          label: `Schedule online verification for ${resource.name}`,
           edit: (design) =>
             patchElement(design, resource.id, {
               ...(verifyAlg === 'none' ? { verifyAlg: 'sha256' } : {}),

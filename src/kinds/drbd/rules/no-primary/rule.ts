@@ -9,7 +9,7 @@ import { mountsOfResource } from '../mountsOfResource.ts';
 
 export const rule = defineRule({
   id: 'drbd/no-primary',
-  title: 'No replica is meant to be primary',
+  title: 'Resource has no primary',
   severity: 'warning',
   remedy: 'Make one replica primary.',
   sources: [
@@ -26,7 +26,7 @@ export const rule = defineRule({
     const chosen = choosePrimary(resource, replicas, index);
     return [
       {
-        message: `No replica of ${resource.name} is meant to be primary, so that nothing can use it and the first synchronization has no source.`,
+        message: `${resource.name} has no primary replica, so it cannot be used and the initial sync has no source.`,
         related: replicas.map(({ id }) => id),
         fix: chosen && {
           label: `Make ${resource.name} primary on ${formatName(index, chosen.serverId)}`,
@@ -37,7 +37,10 @@ export const rule = defineRule({
   },
 });
 
-/** Where the data is, else where it is mounted; nobody where several have data, because the others are overwritten. */
+/**
+ * Prefers the replica with data, then the one that is mounted. None if several have data, because the others would be
+ * overwritten.
+ */
 function choosePrimary(resource: Resource, replicas: readonly Replica[], index: DesignIndex): Replica | undefined {
   const holders = replicas.filter((replica) => holdsData(replica, index));
   if (holders.length > 0) return holders.length === 1 ? holders[0] : undefined;

@@ -3,13 +3,13 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/no-replication-network',
-  title: 'A resource without a replication network',
+  title: 'No replication network',
   severity: 'error',
-  remedy: 'Name the network over which the resource replicates.',
+  remedy: 'Select a replication network for the resource.',
   sources: [{ title: 'drbd.conf(5), address' }],
   appliesTo: [Resource],
   check(resource) {
     if (resource.networkIds.length > 0) return [];
-    return [{ message: `${resource.name} names no network to replicate over.` }];
+    return [{ message: `${resource.name} has no replication network.` }];
   },
 });

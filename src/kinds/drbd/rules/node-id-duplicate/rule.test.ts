@@ -7,7 +7,7 @@ ruleCases(rule, {
     'both are node 0': {
       design: change('drbd-single-primary', { 'drbd-kolab-bob': { nodeId: 0 } }),
       reports: ['drbd-kolab-alice', 'drbd-kolab-bob'],
-      message: /node id 0/,
+      message: /node ID 0/,
       fixable: true,
     },
   },

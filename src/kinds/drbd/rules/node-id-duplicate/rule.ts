@@ -6,9 +6,9 @@ import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/node-id-duplicate',
-  title: 'Two replicas with one node id',
+  title: 'Duplicate DRBD node ID',
   severity: 'error',
-  remedy: 'Give each replica of a resource its own node id.',
+  remedy: 'Assign a unique node ID to each replica of the resource.',
   sources: [{ title: 'drbd.conf(5), node-id' }],
   appliesTo: [Replica],
   check(replica, { index }) {
@@ -16,10 +16,10 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${replica.name} has the node id ${replica.nodeId}, which ${formatNames(others)} has too.`,
+        message: `${replica.name} has the node ID ${replica.nodeId}, which is also used by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
         fix: {
-          label: `Give ${replica.name} a free node id`,
+          label: `Assign an unused node ID to ${replica.name}`,
           edit: takeFreeNumber({
             type: Replica,
             element: replica,

@@ -4,18 +4,18 @@ import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/node-id-out-of-range',
-  title: 'A node id above 31',
+  title: 'DRBD node ID out of range',
   severity: 'error',
-  remedy: 'Choose a node id from 0 to 31.',
+  remedy: 'Choose a node ID from 0 to 31.',
   sources: [{ title: 'drbd.conf(5), node-id' }],
   appliesTo: [Replica],
   check(replica) {
     if (replica.nodeId <= 31) return [];
     return [
       {
-        message: `${replica.name} has the node id ${replica.nodeId}; DRBD knows 0 to 31.`,
+        message: `${replica.name} has the node ID ${replica.nodeId}, but DRBD supports only 0 to 31.`,
         fix: {
-          label: `Give ${replica.name} a free node id`,
+          label: `Assign an unused node ID to ${replica.name}`,
           edit: takeFreeNumber({
             type: Replica,
             element: replica,

@@ -10,7 +10,7 @@ ruleCases(rule, {
     'errors without quorum, a freeze without data': {
       design: answers({ onNoQuorum: 'io-error', onNoData: 'suspend-io' }),
       reports: ['drbd-r0'],
-      message: /lost quorum with io-error and lost data with suspend-io/,
+      message: /on-no-quorum to io-error but on-no-data-accessible to suspend-io/,
       fixable: true,
     },
   },

@@ -6,9 +6,9 @@ import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 
 export const rule = defineRule({
   id: 'drbd/on-no-data-differs',
-  title: 'Two answers to the loss of quorum',
+  title: 'on-no-quorum and on-no-data-accessible differ',
   severity: 'warning',
-  remedy: 'Set on-no-data-accessible to the same as on-no-quorum.',
+  remedy: 'Set on-no-data-accessible to the same value as on-no-quorum.',
   sources: [{ title: 'drbd.conf(5), on-no-data-accessible' }, { title: 'drbd.conf(5), on-no-quorum' }],
   appliesTo: [Resource],
   check(resource, { index }) {
@@ -17,9 +17,9 @@ export const rule = defineRule({
     if (!hasQuorum || onNoData === onNoQuorum) return [];
     return [
       {
-        message: `${resource.name} answers lost quorum with ${onNoQuorum} and lost data with ${onNoData}; the latter takes precedence.`,
+        message: `${resource.name} sets on-no-quorum to ${onNoQuorum} but on-no-data-accessible to ${onNoData}, which takes precedence.`,
         fix: {
-          label: `Answer both with ${onNoQuorum} in ${resource.name}`,
+          label: `Set both policies of ${resource.name} to ${onNoQuorum}`,
           edit: (design) => patchElement(design, resource.id, { onNoData: undefined }),
         },
       },

@@ -18,7 +18,7 @@ ruleCases(rule, {
         },
       }),
       reports: ['drbd-kolab-alice'],
-      message: /keeps its metadata on OS Disk/,
+      message: /stores its metadata on OS Disk/,
     },
   },
   good: {

@@ -6,9 +6,9 @@ import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/os-disk-replicated',
-  title: 'The OS disk is replicated',
+  title: 'OS disk used by DRBD',
   severity: 'error',
-  remedy: 'Use a data disk or a logical volume of its own as backing disk.',
+  remedy: 'Use a data disk or a dedicated logical volume as the backing disk.',
   sources: [
     {
       title: "DRBD user's guide, preparing your lower-level storage",
@@ -23,10 +23,10 @@ export const rule = defineRule({
     const metadata = replica.disks.flatMap(({ metaId }) => metaId ?? []).filter(isOfSystem);
     const disks = [...new Set([...data, ...metadata])].flatMap((id) => index.find(Disk, id) ?? []);
     if (disks.length === 0) return [];
-    const does = data.length > 0 ? 'replicates' : 'keeps its metadata on';
+    const does = data.length > 0 ? 'replicates' : 'stores its metadata on';
     return [
       {
-        message: `${replica.name} ${does} ${formatNames(disks)}, on which ${formatName(index, replica.serverId)} runs.`,
+        message: `${replica.name} ${does} ${formatNames(disks)}, which holds the operating system of ${formatName(index, replica.serverId)}.`,
         related: disks.map(({ id }) => id),
       },
     ];

@@ -7,7 +7,7 @@ import { rule } from './rule.ts';
 const TO_ALICE = { serverId: 'server-alice', standbyIds: ['server-bob'] };
 const BOBS_SERVICES = ['service-imap', 'service-smtp', 'service-web'];
 
-/** Cross-link, with both resources at home on alice. */
+/** Cross-link, with both resources primary on alice. */
 const allOnAlice: MakeDesign = change('drbd-cross-link', {
   'drbd-imap-alice': { role: 'primary' },
   'drbd-imap-bob': { role: 'secondary' },
@@ -20,7 +20,7 @@ ruleCases(rule, {
     'bob only waits': {
       design: allOnAlice,
       reports: ['server-alice'],
-      message: /imap and ldap are all meant to be primary on alice, and bob has nothing to do/,
+      message: /imap and ldap are primary on alice, while bob is idle/,
       fixable: false,
     },
   },

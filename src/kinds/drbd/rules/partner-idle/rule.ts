@@ -8,9 +8,9 @@ import { mountsOfResource } from '../mountsOfResource.ts';
 
 export const rule = defineRule({
   id: 'drbd/partner-idle',
-  title: 'All resources prefer one server of a pair',
+  title: 'All resources are primary on the same server',
   severity: 'info',
-  remedy: 'Make some of the resources primary on the other server, or put all data into one resource.',
+  remedy: 'Make some of the resources primary on the other server, or combine all data in one resource.',
   sources: [
     { title: 'Kolab documentation, deployment on redundant servers: cross-link' },
     {
@@ -32,14 +32,14 @@ export const rule = defineRule({
     const partner = index.get(partnerId);
     return [
       {
-        message: `${formatNames(resources)} are all meant to be primary on ${server.name}, and ${partner?.name ?? partnerId} has nothing to do.`,
+        message: `${formatNames(resources)} are primary on ${server.name}, while ${partner?.name ?? partnerId} is idle.`,
         related: [partnerId, ...resources.map(({ id }) => id)],
       },
     ];
   },
 });
 
-/** The only other server with a disk of the resource; undefined if there are none or several. */
+/** The only other diskful server of the resource; undefined if there are none or several. */
 function partnerOf(serverId: ElementId, resourceId: ElementId, index: DesignIndex): ElementId | undefined {
   const others = index
     .by(Replica, 'resourceId', resourceId)

@@ -3,7 +3,7 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { FailureDomain } from '../../../common/index.ts';
 import { rule } from './rule.ts';
 
-/** Replication over two networks, in a house with two switches. */
+/** Replication over two networks, with two switches available. */
 const withSwitches = (changes: Changes) =>
   change(
     extend('drbd-single-primary', (build) => {
@@ -18,7 +18,7 @@ ruleCases(rule, {
     'both on one switch': {
       design: withSwitches({ 'network-replication': on('switch-1'), 'network-ring': on('switch-1') }),
       reports: ['drbd-kolab'],
-      message: /replication and ring, hang on switch-1/,
+      message: /\(replication and ring\) depend on switch-1/,
       fixable: false,
     },
   },

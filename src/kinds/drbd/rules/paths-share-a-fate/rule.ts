@@ -6,9 +6,9 @@ import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
 export const rule = defineRule({
   id: 'drbd/paths-share-a-fate',
-  title: 'All replication paths hang on one thing',
+  title: 'Replication links share a single point of failure',
   severity: 'warning',
-  remedy: 'Take the paths over different switches, cards and cables.',
+  remedy: 'Route the replication links through separate switches, network adapters and cables.',
   sources: [
     {
       title: "DRBD user's guide, configuring multiple paths",
@@ -24,7 +24,7 @@ export const rule = defineRule({
     const networks = replicationNetworks(resource, index);
     const shared = sharedFailures(networks, index).filter(({ elements }) => elements.length === networks.length);
     return byName(shared.map(({ domain }) => domain)).map((domain) => ({
-      message: `All paths of ${resource.name}, ${formatNames(networks)}, hang on ${domain.name}; when it fails, replication stops.`,
+      message: `All replication links of ${resource.name} (${formatNames(networks)}) depend on ${domain.name}. If it fails, replication stops.`,
       related: [domain.id, ...networks.map(({ id }) => id)],
     }));
   },

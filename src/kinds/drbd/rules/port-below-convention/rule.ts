@@ -2,14 +2,14 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
 import { Resource } from '../../model/elements.ts';
 
-/** Where the customary range of DRBD begins (DRBD user's guide, preparing your network configuration). */
+/** The start of the conventional DRBD port range (DRBD user's guide, preparing your network configuration). */
 const FIRST_PORT = 7_788;
 
 export const rule = defineRule({
   id: 'drbd/port-below-convention',
-  title: "A port below DRBD's range",
+  title: 'Port below the conventional DRBD range',
   severity: 'info',
-  remedy: 'Use a port from 7788 on, and open it both ways in the firewalls.',
+  remedy: 'Use port 7788 or higher, and open it in both directions in the firewalls.',
   sources: [
     {
       title: "DRBD user's guide, preparing your network configuration",
@@ -21,9 +21,9 @@ export const rule = defineRule({
     if (resource.port >= FIRST_PORT) return [];
     return [
       {
-        message: `${resource.name} replicates over TCP port ${resource.port}; nobody looks for DRBD below ${FIRST_PORT}.`,
+        message: `${resource.name} replicates over TCP port ${resource.port}, but DRBD conventionally uses ports from ${FIRST_PORT} upward.`,
         fix: {
-          label: `Give ${resource.name} a free port from ${FIRST_PORT} on`,
+          label: `Move ${resource.name} to an unused port from ${FIRST_PORT} upward`,
           edit: takeFreeNumber({ type: Resource, element: resource, field: 'port', least: FIRST_PORT, most: 65_535 }),
         },
       },

@@ -6,9 +6,9 @@ import { Replica, Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/port-duplicate',
-  title: 'Two resources on one port',
+  title: 'Duplicate DRBD port',
   severity: 'error',
-  remedy: 'Give each resource a port of its own, from 7788 on.',
+  remedy: 'Assign a unique port, 7788 or higher, to each resource.',
   sources: [
     {
       title: "DRBD user's guide, preparing your network configuration",
@@ -22,10 +22,10 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${resource.name} uses TCP port ${resource.port} on a server where ${formatNames(others)} uses it too.`,
+        message: `${resource.name} uses TCP port ${resource.port}, which is also used by ${formatNames(others)} on the same server.`,
         related: others.map(({ id }) => id),
         fix: {
-          label: `Give ${resource.name} a free port`,
+          label: `Assign an unused port to ${resource.name}`,
           edit: takeFreeNumber({ type: Resource, element: resource, field: 'port', least: 7788, most: 65_535 }),
         },
       },

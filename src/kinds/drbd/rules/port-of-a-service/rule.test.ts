@@ -7,13 +7,13 @@ ruleCases(rule, {
     'the LDAP port, where LDAP runs and where it may move': {
       design: change('drbd-single-primary', { 'drbd-kolab': { port: 389 } }),
       reports: ['drbd-kolab', 'drbd-kolab'],
-      message: /port 389, a usual one of LDAP of (alice|bob)/,
+      message: /port 389, which is a standard port of LDAP on (alice|bob)/,
       fixable: true,
     },
     'LDAP on one of the servers': {
       design: change('drbd-single-primary', { 'drbd-kolab': { port: 389 }, 'service-ldap': { standbyIds: [] } }),
       reports: ['drbd-kolab'],
-      message: /LDAP of alice/,
+      message: /LDAP on alice/,
     },
   },
   good: {

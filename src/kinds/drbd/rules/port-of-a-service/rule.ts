@@ -5,7 +5,7 @@ import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
 import { candidateServersOf, Service } from '../../../common/index.ts';
 import { Replica, Resource } from '../../model/elements.ts';
 
-/** TCP ports on which services of a kind usually listen (services(5), IANA); a design does not tell them. */
+/** The standard TCP ports of each service type (services(5), IANA); a design does not specify them. */
 const PORTS: Readonly<Record<Service['role'], readonly number[]>> = {
   ldap: [389, 636],
   imap: [110, 143, 993, 995, 4190],
@@ -16,9 +16,9 @@ const PORTS: Readonly<Record<Service['role'], readonly number[]>> = {
 
 export const rule = defineRule({
   id: 'drbd/port-of-a-service',
-  title: "Replication over a service's port",
+  title: 'DRBD port conflicts with a service',
   severity: 'warning',
-  remedy: 'Give the resource a port that nothing else listens on, from 7788 on.',
+  remedy: 'Assign an unused port, 7788 or higher, to the resource.',
   sources: [
     {
       title: "DRBD user's guide, preparing your network configuration",
@@ -33,13 +33,13 @@ export const rule = defineRule({
     return byName(replicas).flatMap(({ serverId }) => {
       const services = listeners.get(`${serverId} ${resource.port}`) ?? [];
       if (services.length === 0) return [];
-      const names = `${formatNames(services)} of ${formatName(index, serverId)}`;
+      const names = `${formatNames(services)} on ${formatName(index, serverId)}`;
       return [
         {
-          message: `${resource.name} replicates over TCP port ${resource.port}, a usual one of ${names}.`,
+          message: `${resource.name} replicates over TCP port ${resource.port}, which is a standard port of ${names}.`,
           related: [serverId, ...services.map(({ id }) => id)],
           fix: {
-            label: `Give ${resource.name} a free port`,
+            label: `Assign an unused port to ${resource.name}`,
             edit: takeFreeNumber({ type: Resource, element: resource, field: 'port', least: 7_788, most: 65_535 }),
           },
         },

@@ -4,9 +4,9 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/protocol-a-loses-writes',
-  title: 'Protocol A may lose writes',
+  title: 'Protocol A can lose writes',
   severity: 'warning',
-  remedy: 'Set the protocol to C, or keep A only for a distant copy.',
+  remedy: 'Set the protocol to C. Use protocol A only for a remote replica.',
   sources: [
     {
       title: "DRBD user's guide, protocol A",
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (resource.protocol !== 'A' || resource.mode === 'dual-primary') return [];
     return [
       {
-        message: `${resource.name} replicates with protocol A; a failover loses the writes that are still in the send buffer.`,
+        message: `${resource.name} replicates with protocol A, so writes that are still in the send buffer are lost in a failover.`,
         fix: {
           label: `Set ${resource.name} to protocol C`,
           edit: (design) => patchElement(design, resource.id, { protocol: 'C' }),

@@ -13,7 +13,7 @@ export const rule = defineRule({
     if (resource.protocol !== 'A' || resource.fencing !== 'resource-and-stonith') return [];
     return [
       {
-        message: `${resource.name} combines protocol A with the fencing policy resource-and-stonith, which the kernel refuses.`,
+        message: `${resource.name} combines protocol A with the fencing policy resource-and-stonith, which the kernel module rejects.`,
         fix: {
           label: `Set ${resource.name} to protocol C`,
           edit: (design) => patchElement(design, resource.id, { protocol: 'C' }),

@@ -4,7 +4,7 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/protocol-b-power-loss',
-  title: 'Protocol B may lose writes when both servers lose power',
+  title: 'Protocol B can lose writes if both servers lose power',
   severity: 'info',
   remedy: 'Set the protocol to C.',
   sources: [
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (resource.protocol !== 'B' || resource.mode === 'dual-primary') return [];
     return [
       {
-        message: `${resource.name} replicates with protocol B; a write is acknowledged while the peer has it in memory only.`,
+        message: `${resource.name} replicates with protocol B, so writes are acknowledged before they reach the disk of the peer.`,
         fix: {
           label: `Set ${resource.name} to protocol C`,
           edit: (design) => patchElement(design, resource.id, { protocol: 'C' }),

@@ -9,7 +9,7 @@ ruleCases(rule, {
     'six milliseconds': {
       design: change('drbd-single-primary', far),
       reports: ['drbd-kolab'],
-      message: /replication, 6 ms there and back, because of protocol C/,
+      message: /^With protocol C, .* a round trip of 6 ms over replication/,
       fixable: false,
     },
     'protocol B waits for the line as well': {
@@ -22,7 +22,7 @@ ruleCases(rule, {
         'drbd-kolab': { networkIds: ['network-replication', 'network-ring'] },
       }),
       reports: ['drbd-kolab'],
-      message: /over ring, 30 ms/,
+      message: /30 ms over ring/,
     },
   },
   good: {

@@ -3,14 +3,14 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { Resource } from '../../model/elements.ts';
 import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
-/** Milliseconds that writers are made to wait without complaint; a rule of thumb. */
+/** The longest acceptable write latency in milliseconds; a rule of thumb. */
 const BEARABLE = 5;
 
 export const rule = defineRule({
   id: 'drbd/protocol-over-distance',
-  title: 'Every write waits for a distant server',
+  title: 'Synchronous replication over a high-latency link',
   severity: 'warning',
-  remedy: 'Replicate between near servers, and keep a backup at the distant site.',
+  remedy: 'Replicate between nearby servers, and keep a backup at the remote site.',
   sources: [
     {
       title: "DRBD user's guide, protocol C",
@@ -26,7 +26,7 @@ export const rule = defineRule({
     const longest = Math.max(...distant.map(({ roundTrip = 0 }) => roundTrip));
     return [
       {
-        message: `Every write to ${resource.name} waits for an answer over ${formatNames(distant)}, ${longest} ms there and back, because of protocol ${resource.protocol}.`,
+        message: `With protocol ${resource.protocol}, every write to ${resource.name} waits for a round trip of ${longest} ms over ${formatNames(distant)}.`,
         related: byName(distant).map(({ id }) => id),
       },
     ];

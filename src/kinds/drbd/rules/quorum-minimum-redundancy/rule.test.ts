@@ -8,7 +8,12 @@ const wanting = (minimumRedundancy: number, fields: Record<string, unknown> = {}
 
 ruleCases(rule, {
   bad: {
-    'two copies': { design: wanting(2), reports: ['drbd-r0'], message: /wants 2 up-to-date copies/, fixable: true },
+    'two copies': {
+      design: wanting(2),
+      reports: ['drbd-r0'],
+      message: /requires 2 up-to-date replicas/,
+      fixable: true,
+    },
     'both copies beside a tie-breaker': {
       design: change(tieBreakerDesign, { 'drbd-r0': { minimumRedundancy: 2 } }),
       reports: ['drbd-r0'],

@@ -6,9 +6,9 @@ import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 
 export const rule = defineRule({
   id: 'drbd/quorum-minimum-redundancy',
-  title: 'The last copy may not go on',
+  title: 'Minimum redundancy stops the last replica',
   severity: 'info',
-  remedy: 'Leave the least number of copies empty, unless standing still is better than writing to one disk.',
+  remedy: 'Leave “Minimum redundancy” empty, unless downtime is preferable to writing to a single disk.',
   sources: [
     {
       title: "DRBD user's guide, guaranteed minimal redundancy",
@@ -20,14 +20,14 @@ export const rule = defineRule({
   check(resource, { index }) {
     const { minimumRedundancy: copies = 1 } = resource;
     const disks = diskfulReplicas(resource.id, index).length;
-    // More than there are is another mistake, and as many as there are of three is a quorum of all.
+    // Other rules cover a value above the number of replicas, or equal to it with three or more.
     if (copies < 2 || copies > disks || (copies === disks && disks > 2) || quorumPolicyOf(resource, disks) === 'off')
       return [];
     return [
       {
-        message: `${resource.name} wants ${copies} up-to-date copies; fewer stop, even if all others have left in good order.`,
+        message: `${resource.name} requires ${copies} up-to-date replicas. With fewer, I/O stops even if the other nodes were shut down cleanly.`,
         fix: {
-          label: `Let the last copy of ${resource.name} go on`,
+          label: `Clear the minimum redundancy of ${resource.name}`,
           edit: (design) => patchElement(design, resource.id, { minimumRedundancy: undefined }),
         },
       },

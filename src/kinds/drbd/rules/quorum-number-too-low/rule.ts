@@ -6,9 +6,9 @@ import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 
 export const rule = defineRule({
   id: 'drbd/quorum-number-too-low',
-  title: 'A quorum that two halves can have',
+  title: 'Quorum count allows split brain',
   severity: 'error',
-  remedy: 'Ask for more than half of the servers with a disk, or for the majority.',
+  remedy: 'Set the quorum count to more than half of the diskful nodes, or set quorum to majority.',
   sources: [
     {
       title: "DRBD user's guide, configuring quorum by a number",
@@ -24,13 +24,13 @@ export const rule = defineRule({
     const servers = index.by(Replica, 'resourceId', resource.id).length;
     return [
       {
-        message: `${resource.name} asks for ${wanted} of ${disks} servers; after a split both parts have as many, and both write.`,
+        message: `${resource.name} requires ${wanted} of ${disks} servers for quorum. After a network partition, both sides can have quorum and write.`,
         fix:
-          // A majority of two servers would stop both, which is an error of its own.
+          // Majority quorum with two servers would stop both, which is a separate error.
           servers === 2
             ? undefined
             : {
-                label: `Let the majority decide in ${resource.name}`,
+                label: `Set the quorum of ${resource.name} to majority`,
                 edit: (design) => patchElement(design, resource.id, { quorum: 'majority', quorumNumber: undefined }),
               },
       },

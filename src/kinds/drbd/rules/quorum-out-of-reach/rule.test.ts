@@ -8,13 +8,13 @@ ruleCases(rule, {
     'three of two; the tie-breaker has no vote': {
       design: change(tieBreakerDesign, { 'drbd-r0': { quorum: 'number', quorumNumber: 3 } }),
       reports: ['drbd-r0'],
-      message: /3 servers for quorum, and 2 have a disk/,
+      message: /3 servers for quorum, but the number of diskful replicas is 2/,
       fixable: true,
     },
     'four copies on three servers': {
       design: change(threeReplicaDesign, { 'drbd-r0': { minimumRedundancy: 4 } }),
       reports: ['drbd-r0'],
-      message: /4 up-to-date copies, and 3 have a disk/,
+      message: /4 up-to-date replicas, but the number of diskful replicas is 3/,
       fixable: true,
     },
     both: {
@@ -22,7 +22,7 @@ ruleCases(rule, {
         'drbd-r0': { quorum: 'number', quorumNumber: 5, minimumRedundancy: 4 },
       }),
       reports: ['drbd-r0'],
-      message: /5 servers for quorum and 4 up-to-date copies/,
+      message: /5 servers for quorum and 4 up-to-date replicas/,
       fixable: true,
     },
   },

@@ -6,9 +6,9 @@ import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 
 export const rule = defineRule({
   id: 'drbd/quorum-out-of-reach',
-  title: 'A quorum that nobody can have',
+  title: 'Quorum can never be reached',
   severity: 'error',
-  remedy: 'Ask for no more servers and copies than there are replicas with a disk.',
+  remedy: 'Set the quorum count and minimum redundancy to no more than the number of diskful replicas.',
   sources: [{ title: 'drbd.conf(5), quorum' }, { title: 'drbd.conf(5), quorum-minimum-redundancy' }],
   appliesTo: [Resource],
   check(resource, { index }) {
@@ -20,15 +20,15 @@ export const rule = defineRule({
       ...(typeof wanted === 'number' && wanted > disks
         ? [{ field: 'quorumNumber', what: `${wanted} servers for quorum` }]
         : []),
-      ...(copies > disks ? [{ field: 'minimumRedundancy', what: `${copies} up-to-date copies` }] : []),
+      ...(copies > disks ? [{ field: 'minimumRedundancy', what: `${copies} up-to-date replicas` }] : []),
     ];
     if (unmet.length === 0) return [];
     const lower = Object.fromEntries(unmet.map(({ field }) => [field, undefined]));
     return [
       {
-        message: `${resource.name} asks for ${unmet.map(({ what }) => what).join(' and ')}, and ${disks} have a disk; nobody is ever promoted.`,
+        message: `${resource.name} requires ${unmet.map(({ what }) => what).join(' and ')}, but the number of diskful replicas is ${disks}. No node can be promoted.`,
         fix: {
-          label: `Ask for less in ${resource.name}`,
+          label: `Lower the quorum requirements of ${resource.name}`,
           edit: (design) => patchElement(design, resource.id, lower),
         },
       },

@@ -8,7 +8,7 @@ ruleCases(rule, {
     'all of three': {
       design: change(threeReplicaDesign, { 'drbd-r0': { quorum: 'all' } }),
       reports: ['drbd-r0'],
-      message: /all of its 3 servers/,
+      message: /all 3 servers/,
       fixable: true,
     },
     'three of three': {
@@ -19,19 +19,19 @@ ruleCases(rule, {
     'the majority of three, with all three copies up to date': {
       design: change(threeReplicaDesign, { 'drbd-r0': { minimumRedundancy: 3 } }),
       reports: ['drbd-r0'],
-      message: /all of its 3 copies up to date/,
+      message: /all 3 replicas to be up to date/,
       fixable: true,
     },
     'two of three, with all three copies up to date': {
       design: change(threeReplicaDesign, { 'drbd-r0': { quorum: 'number', quorumNumber: 2, minimumRedundancy: 3 } }),
       reports: ['drbd-r0'],
-      message: /copies/,
+      message: /replicas/,
       fixable: true,
     },
     'all of three, in both ways': {
       design: change(threeReplicaDesign, { 'drbd-r0': { quorum: 'all', minimumRedundancy: 3 } }),
       reports: ['drbd-r0'],
-      message: /all of its 3 servers/,
+      message: /all 3 servers/,
       fixable: true,
     },
   },

@@ -7,9 +7,10 @@ import { hasDrbdQuorum } from '../../simulation/countDrbdQuorum.ts';
 
 export const rule = defineRule({
   id: 'drbd/quorum-wants-all',
-  title: 'A quorum that one lost server takes away',
+  title: 'Quorum requires all replicas',
   severity: 'warning',
-  remedy: 'Let the majority decide, and leave the least number of copies empty or below that of the disks.',
+  remedy:
+    'Set quorum to majority, and leave “Minimum redundancy” empty or set it below the number of diskful replicas.',
   sources: [
     { title: 'drbd.conf(5), quorum, quorum-minimum-redundancy' },
     {
@@ -35,12 +36,12 @@ export const rule = defineRule({
     };
     if (hasDrbdQuorum(afterLoss, policy, copies)) return [];
     const hasVotes = hasDrbdQuorum(afterLoss, policy);
-    const what = hasVotes ? `${copies} copies up to date` : `${disks} servers`;
+    const what = hasVotes ? `${copies} replicas to be up to date` : `${disks} servers`;
     return [
       {
-        message: `${resource.name} wants all of its ${what} for quorum; when one of them is lost, the others stop.`,
+        message: `${resource.name} requires all ${what} for quorum. If one fails, the others stop.`,
         fix: {
-          label: `Let the majority decide in ${resource.name}`,
+          label: `Set the quorum of ${resource.name} to majority`,
           edit: (design) =>
             patchElement(design, resource.id, {
               ...(hasVotes ? {} : { quorum: 'majority', quorumNumber: undefined }),

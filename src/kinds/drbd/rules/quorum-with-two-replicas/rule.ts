@@ -6,9 +6,9 @@ import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/quorum-with-two-replicas',
-  title: 'DRBD quorum with two servers',
+  title: 'DRBD quorum with only two servers',
   severity: 'error',
-  remedy: 'Add a third server, which may be a diskless tie-breaker, or switch quorum off.',
+  remedy: 'Add a third server, which can be a diskless tiebreaker, or disable quorum.',
   sources: [
     {
       title: "DRBD user's guide, quorum",
@@ -23,16 +23,16 @@ export const rule = defineRule({
   check(resource, { index, managers }) {
     const servers = index.by(Replica, 'resourceId', resource.id).length;
     const policy = quorumPolicyOf(resource, servers);
-    // A number that one server has alone stops nobody; it is a mistake of another sort.
+    // A count that one server meets alone stops nothing; another rule covers it.
     if (servers !== 2 || votesNeeded(policy, servers) < 2) return [];
-    // drbd-reactor needs the quorum, and a rule of its own asks for the third server.
+    // drbd-reactor needs quorum, and a separate rule asks for the third server.
     if (usesDrbdQuorumManager(resource, { index, managers })) return [];
     const fencing = resource.protocol === 'A' ? 'resource-only' : 'resource-and-stonith';
     return [
       {
-        message: `${resource.name} asks for quorum (${policy}) among two servers, so that losing either stops the other.`,
+        message: `${resource.name} uses quorum (${policy}) with only two servers, so the failure of either stops the other.`,
         fix: {
-          label: `Switch the quorum of ${resource.name} off`,
+          label: `Disable quorum for ${resource.name}`,
           edit: (design) =>
             patchElement(design, resource.id, {
               quorum: 'off',

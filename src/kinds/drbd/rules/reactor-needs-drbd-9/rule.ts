@@ -4,9 +4,9 @@ import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/reactor-needs-drbd-9',
-  title: 'drbd-reactor over DRBD 8.4',
+  title: 'drbd-reactor requires DRBD 9',
   severity: 'error',
-  remedy: 'Use DRBD 9, or let Pacemaker manage the cluster.',
+  remedy: 'Use DRBD 9, or use Pacemaker as the cluster manager.',
   sources: [
     {
       title: 'drbd-reactor, promoter.md, DRBD resource configuration',
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (resource.generation === '9' || !usesDrbdQuorumManager(resource, context)) return [];
     return [
       {
-        message: `drbd-reactor is to promote ${resource.name}, and DRBD 8.4 has neither quorum nor the events that it waits for.`,
+        message: `drbd-reactor manages ${resource.name}, but DRBD 8.4 provides neither the quorum nor the events that drbd-reactor requires.`,
       },
     ];
   },

@@ -5,7 +5,7 @@ import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/reactor-needs-quorum',
-  title: 'drbd-reactor without DRBD quorum',
+  title: 'drbd-reactor requires DRBD quorum',
   severity: 'error',
   remedy: 'Set the quorum of the resource to majority and on-no-quorum to io-error.',
   sources: [
@@ -25,11 +25,11 @@ export const rule = defineRule({
     const servers = context.index.by(Replica, 'resourceId', resource.id).length;
     return [
       {
-        message: `drbd-reactor is to promote ${resource.name}, whose quorum is off; nothing else keeps two sides from writing.`,
+        message: `drbd-reactor manages ${resource.name}, but quorum is disabled. No other mechanism prevents split brain.`,
         fix:
           servers >= 3 && resource.mode === 'single-primary'
             ? {
-                label: `Let the majority decide over ${resource.name}`,
+                label: `Set the quorum of ${resource.name} to majority`,
                 edit: (design) =>
                   patchElement(design, resource.id, {
                     quorum: 'majority',

@@ -8,13 +8,13 @@ ruleCases(rule, {
     'two replicas': {
       design: change(reactorTieBreakerDesign, { 'drbd-r0-charlie': null }),
       reports: ['drbd-r0'],
-      message: /two servers are no majority/,
+      message: /two servers cannot keep a majority/,
       fixable: false,
     },
     'one replica': {
       design: change(reactorTieBreakerDesign, { 'drbd-r0-charlie': null, 'drbd-r0-bob': null }),
       reports: ['drbd-r0'],
-      message: /one server is no majority/,
+      message: /one server cannot keep a majority/,
     },
   },
   good: {

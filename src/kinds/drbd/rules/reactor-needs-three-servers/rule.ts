@@ -4,9 +4,9 @@ import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/reactor-needs-three-servers',
-  title: 'drbd-reactor with fewer than three servers',
+  title: 'drbd-reactor requires three servers',
   severity: 'error',
-  remedy: 'Add a third replica, which may be a diskless tie-breaker.',
+  remedy: 'Add a third replica, which can be a diskless tiebreaker.',
   sources: [
     {
       title: "DRBD user's guide, quorum",
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (servers >= 3 || resource.generation !== '9' || !usesDrbdQuorumManager(resource, context)) return [];
     return [
       {
-        message: `drbd-reactor goes by the quorum of ${resource.name}, and ${servers < 2 ? 'one server is' : 'two servers are'} no majority once one is lost.`,
+        message: `drbd-reactor relies on the quorum of ${resource.name}, but ${servers < 2 ? 'one server' : 'two servers'} cannot keep a majority after a server failure.`,
         related: replicas.map(({ id }) => id),
       },
     ];

@@ -4,9 +4,9 @@ import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/reactor-with-dual-primary',
-  title: 'drbd-reactor over a dual-primary resource',
+  title: 'drbd-reactor does not support dual-primary',
   severity: 'error',
-  remedy: 'Make the resource single-primary, or let Pacemaker manage the cluster.',
+  remedy: 'Make the resource single-primary, or use Pacemaker as the cluster manager.',
   sources: [
     {
       title: 'drbd-reactor, promoter.md, Promotion and Service Start',
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (resource.mode !== 'dual-primary' || !usesDrbdQuorumManager(resource, context)) return [];
     return [
       {
-        message: `drbd-reactor is to manage ${resource.name}, which two servers write at once; it knows no locks and no fencing, which that needs.`,
+        message: `${resource.name} is dual-primary and requires locking and fencing, which drbd-reactor does not provide.`,
       },
     ];
   },

@@ -5,9 +5,9 @@ import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/reactor-with-fencing-policy',
-  title: 'A fencing policy for Pacemaker under drbd-reactor',
+  title: 'Pacemaker fencing policy used with drbd-reactor',
   severity: 'error',
-  remedy: 'Set the fencing policy to dont-care; the quorum of DRBD decides.',
+  remedy: 'Set the fencing policy to dont-care, and rely on DRBD quorum.',
   sources: [
     { title: 'drbd.conf(5), fencing' },
     {
@@ -22,10 +22,10 @@ export const rule = defineRule({
     const isSafe = resource.quorum !== 'off' && resource.mode === 'single-primary';
     return [
       {
-        message: `${resource.name} has the fencing policy ${resource.fencing}, whose handlers ask Pacemaker, and drbd-reactor manages it.`,
+        message: `${resource.name} is managed by drbd-reactor but has the fencing policy ${resource.fencing}, whose handlers require Pacemaker.`,
         fix: isSafe
           ? {
-              label: `Leave ${resource.name} to its quorum`,
+              label: `Set the fencing policy of ${resource.name} to dont-care`,
               edit: (design) => patchElement(design, resource.id, { fencing: 'dont-care' }),
             }
           : undefined,

@@ -7,7 +7,7 @@ import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/reactor-with-suspended-writes',
-  title: 'Frozen writes under drbd-reactor',
+  title: 'suspend-io used with drbd-reactor',
   severity: 'warning',
   remedy: 'Set on-no-quorum to io-error.',
   sources: [
@@ -23,9 +23,9 @@ export const rule = defineRule({
     if (!usesDrbdQuorumManager(resource, context)) return [];
     return [
       {
-        message: `Without quorum the writes to ${resource.name} are frozen, and so are the services that drbd-reactor has to stop.`,
+        message: `${resource.name} suspends I/O when it loses quorum, which blocks the services that drbd-reactor must stop.`,
         fix: {
-          label: `End the writes to ${resource.name} with errors`,
+          label: `Set on-no-quorum to io-error for ${resource.name}`,
           edit: (design) => patchElement(design, resource.id, { onNoQuorum: 'io-error', onNoData: undefined }),
         },
       },

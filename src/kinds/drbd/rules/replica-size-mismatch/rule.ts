@@ -4,9 +4,9 @@ import { Replica, Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/replica-size-mismatch',
-  title: 'Backing disks of different sizes',
+  title: 'Backing disks differ in size',
   severity: 'warning',
-  remedy: 'Give all replicas backing disks of the same size.',
+  remedy: 'Use backing disks of the same size for all replicas.',
   sources: [
     {
       title: "DRBD user's guide, preparing your lower-level storage",
@@ -28,7 +28,7 @@ export const rule = defineRule({
     const lost = Math.max(...sizes) - Math.min(...sizes);
     return [
       {
-        message: `The backing disks of ${volume.name} differ in size; it is as large as the smallest, and ${formatBytes(lost)} of the largest stay unused.`,
+        message: `The backing disks of ${volume.name} differ in size. The volume is limited to the smallest, which leaves ${formatBytes(lost)} of the largest unused.`,
         related: disks.map(({ id }) => id),
       },
     ];

@@ -4,9 +4,9 @@ import { Replica, Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/replica-without-disk',
-  title: 'A replica without a disk for a volume',
+  title: 'Replica has no backing disk for a volume',
   severity: 'error',
-  remedy: 'Give the replica a backing disk for every volume, or make it a tie-breaker.',
+  remedy: 'Assign a backing disk for every volume, or make the replica a tiebreaker.',
   sources: [{ title: 'drbd.conf(5), disk' }],
   appliesTo: [Replica],
   check(replica, { index }) {

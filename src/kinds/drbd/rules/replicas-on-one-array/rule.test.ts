@@ -28,7 +28,7 @@ ruleCases(rule, {
     'two LUNs of one array': {
       design: pair({ 'lun-a': 'array-1', 'lun-b': 'array-1' }),
       reports: ['drbd-kolab'],
-      message: /All copies of kolab lie on array-1/,
+      message: /All replicas of kolab are stored on array-1/,
       fixable: false,
     },
   },

@@ -9,9 +9,9 @@ import { holdersOf } from '../supports.ts';
 
 export const rule = defineRule({
   id: 'drbd/replicas-on-one-array',
-  title: 'All replicas on one array',
+  title: 'All replicas on one storage array',
   severity: 'warning',
-  remedy: 'Put the replicas on local disks or on different arrays, or use the array without DRBD.',
+  remedy: 'Place the replicas on local disks or separate arrays, or use the array without DRBD.',
   sources: [
     {
       title: "DRBD user's guide, fundamentals: shared nothing",
@@ -25,7 +25,7 @@ export const rule = defineRule({
     if (!first || new Set(replicas.map(({ serverId }) => serverId)).size < 2) return [];
     const shared = [...first].filter((array) => others.every((arrays) => arrays.has(array)));
     return byName(shared).map((array) => ({
-      message: `All copies of ${resource.name} lie on ${array.name}; DRBD makes its writes slower and its data no safer.`,
+      message: `All replicas of ${resource.name} are stored on ${array.name}, so DRBD adds write latency without improving redundancy.`,
       related: [array.id, ...replicas.map(({ id }) => id)],
     }));
   },

@@ -5,7 +5,7 @@ import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/replicas-on-one-server',
-  title: 'Two replicas of a resource on one server',
+  title: 'Two replicas on the same server',
   severity: 'error',
   remedy: 'Move one replica to another server.',
   sources: [
@@ -22,7 +22,7 @@ export const rule = defineRule({
     const resource = formatName(index, replica.resourceId);
     return [
       {
-        message: `${replica.name} is on ${formatName(index, replica.serverId)}, as is ${formatNames(others)}; ${resource} is not redundant there.`,
+        message: `${replica.name} shares the server ${formatName(index, replica.serverId)} with ${formatNames(others)}, so these replicas provide no redundancy for ${resource}.`,
         related: others.map(({ id }) => id),
       },
     ];

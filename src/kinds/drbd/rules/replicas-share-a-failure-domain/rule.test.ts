@@ -28,7 +28,8 @@ ruleCases(rule, {
     'both in one rack': {
       design: housed('drbd-single-primary', { 'server-alice': at('rack-1'), 'server-bob': at('rack-1') }),
       reports: ['drbd-kolab'],
-      message: /When rack-1 fails, it takes the replicas of kolab on alice and bob along: every copy\./,
+      message:
+        /If rack-1 fails, the replicas of kolab on alice and bob fail with it, .* loses all copies of its data\./,
       fixable: false,
     },
     'both in one room, where rooms are to be apart': {
@@ -37,12 +38,12 @@ ruleCases(rule, {
         separation: 'room',
       }),
       reports: ['drbd-kolab'],
-      message: /When room fails/,
+      message: /If room fails/,
     },
     'the same feed and the same hypervisor': {
       design: housed('drbd-single-primary', { 'server-alice': on('feed-a', 'esx'), 'server-bob': on('feed-a', 'esx') }),
       reports: ['drbd-kolab', 'drbd-kolab'],
-      message: /When (feed-a|esx) fails/,
+      message: /If (feed-a|esx) fails/,
     },
     'their disks in one shelf': {
       design: housed('drbd-single-primary', { 'disk-alice-kolab': on('shelf-1'), 'disk-bob-kolab': on('shelf-1') }),
@@ -60,12 +61,12 @@ ruleCases(rule, {
         'server-charlie': at('rack-1'),
       }),
       reports: ['drbd-r0'],
-      message: /on alice and charlie along: the quorum of the rest\./,
+      message: /on alice and charlie fail with it, and the resource loses quorum\./,
     },
     'two of three, which decide': {
       design: housed(threeReplicaDesign, { 'server-alice': at('rack-1'), 'server-bob': at('rack-1') }),
       reports: ['drbd-r0'],
-      message: /the quorum of the rest/,
+      message: /the resource loses quorum/,
     },
     'two of three without quorum': {
       design: housed(threeReplicaDesign, {

@@ -9,9 +9,10 @@ import { dependenciesOf } from '../supports.ts';
 
 export const rule = defineRule({
   id: 'drbd/replicas-share-a-failure-domain',
-  title: 'Replicas that one event takes away together',
+  title: 'Replicas share a failure domain',
   severity: 'warning',
-  remedy: 'Put the replicas, the tie-breaker too, into different places and on different feeds, hosts and shelves.',
+  remedy:
+    'Place the replicas, including the tiebreaker, in different locations and on separate power feeds, hypervisors and enclosures.',
   sources: [
     {
       title: "DRBD user's guide, quorum",
@@ -39,7 +40,7 @@ export const rule = defineRule({
       const names = formatNames(servers.map((id) => index.get(id)));
       return [
         {
-          message: `When ${domain.name} fails, it takes the replicas of ${resource.name} on ${names} along: ${loss}.`,
+          message: `If ${domain.name} fails, the replicas of ${resource.name} on ${names} fail with it, and the resource loses ${loss}.`,
           related: [domain.id, ...lost.map(({ id }) => id)],
         },
       ];
@@ -57,9 +58,9 @@ function countVoters(replicas: readonly Replica[]): Voters {
   return { disks, tieBreakers: replicas.length - disks };
 }
 
-/** What is gone with some of all voters; undefined if it is one copy only, as with any server. */
+/** What is lost with some of the voters; undefined if it is only one copy, as with any server failure. */
 function lossOf(resource: Resource, all: Voters, lost: Voters): string | undefined {
-  if (lost.disks === all.disks) return lost.disks === 0 ? undefined : 'every copy';
+  if (lost.disks === all.disks) return lost.disks === 0 ? undefined : 'all copies of its data';
   const ballot = {
     upToDate: all.disks - lost.disks,
     present: 0,
@@ -71,6 +72,6 @@ function lossOf(resource: Resource, all: Voters, lost: Voters): string | undefin
     hadQuorum: true,
   };
   const policy = quorumPolicyOf(resource, all.disks);
-  if (!hasDrbdQuorum(ballot, policy, resource.minimumRedundancy)) return 'the quorum of the rest';
+  if (!hasDrbdQuorum(ballot, policy, resource.minimumRedundancy)) return 'quorum';
   return lost.disks < 2 ? undefined : `${lost.disks} of ${all.disks} copies`;
 }

@@ -10,7 +10,7 @@ ruleCases(rule, {
     'neither server': {
       design: change('drbd-single-primary', { 'server-alice': none, 'server-bob': none }),
       reports: ['drbd-kolab'],
-      message: /None of alice and bob is monitored/,
+      message: /Monitoring is disabled on alice and bob/,
       fixable: false,
     },
     'only the tie-breaker, which does not see the disks': {

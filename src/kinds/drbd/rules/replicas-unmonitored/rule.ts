@@ -6,10 +6,10 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/replicas-unmonitored',
-  title: 'Nobody is told when the copies part',
+  title: 'Replication is not monitored',
   severity: 'info',
   remedy:
-    'Watch connections, disk states and quorum, and let an alert reach somebody; mail of the handlers to root is not enough.',
+    'Monitor connections, disk states and quorum, and send alerts to an administrator. Mail from the handlers to root is not sufficient.',
   sources: [
     {
       title: "DRBD user's guide, split brain notification",
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (servers.length < 2 || servers.some(({ monitoring }) => monitoring !== 'none')) return [];
     return [
       {
-        message: `None of ${formatNames(servers)} is monitored; when the copies of ${resource.name} part, nobody learns of it.`,
+        message: `Monitoring is disabled on ${formatNames(servers)}, so a replication failure of ${resource.name} goes unnoticed.`,
         related: servers.map(({ id }) => id),
       },
     ];

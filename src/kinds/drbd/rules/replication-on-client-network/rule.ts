@@ -5,9 +5,9 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/replication-on-client-network',
-  title: "Replication over the clients' network",
+  title: 'Replication over the client network',
   severity: 'warning',
-  remedy: 'Replicate over a network of its own.',
+  remedy: 'Use a dedicated replication network.',
   sources: [
     {
       title: "DRBD user's guide, preparing your network configuration",
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (shared.length === 0) return [];
     return [
       {
-        message: `${resource.name} replicates over ${formatNames(shared)}, which carries the clients.`,
+        message: `${resource.name} replicates over ${formatNames(shared)}, which also carries client traffic.`,
         related: shared.flatMap((network) => network?.id ?? []),
       },
     ];

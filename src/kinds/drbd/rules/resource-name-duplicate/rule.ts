@@ -5,9 +5,9 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/resource-name-duplicate',
-  title: 'Two resources of one name',
+  title: 'Duplicate DRBD resource name',
   severity: 'error',
-  remedy: 'Give each resource a name of its own.',
+  remedy: 'Assign a unique name to each resource.',
   sources: [{ title: 'drbd.conf(5), resource' }],
   appliesTo: [Resource],
   check(resource, { index }) {
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${resource.name} is called ${resource.resourceName} in drbd.conf, and so is ${formatNames(others)}.`,
+        message: `${resource.name} has the resource name ${resource.resourceName} in drbd.conf, which is also used by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];

@@ -5,7 +5,7 @@ import { isResourceName } from '../../model/isResourceName.ts';
 
 export const rule = defineRule({
   id: 'drbd/resource-name-malformed',
-  title: 'A malformed resource name',
+  title: 'Invalid DRBD resource name',
   severity: 'error',
   remedy: 'Choose a resource name of letters, digits, _ and -.',
   sources: [
@@ -23,7 +23,7 @@ export const rule = defineRule({
       field: 'resourceName',
       text: resource.resourceName,
       what: 'resource name',
-      grammar: 'letters, digits and . _ -, and is not "all"',
+      grammar: 'letters, digits and . _ -, other than "all"',
       isGood: isResourceName,
     });
   },

@@ -7,7 +7,7 @@ ruleCases(rule, {
     'a fixed rate beside the controller': {
       design: change('drbd-single-primary', { 'drbd-kolab': { resyncRate: 10_000 } }),
       reports: ['drbd-kolab'],
-      message: /sets resync-rate, which has no effect, because the controller/,
+      message: /sets resync-rate, which has no effect because the dynamic resync controller/,
       fixable: true,
     },
     'a fixed rate beside a controller that is told to plan': {
@@ -18,7 +18,7 @@ ruleCases(rule, {
     'a limit for a controller that is off': {
       design: change('drbd-single-primary', { 'drbd-kolab': { cMaxRate: 10_000, cPlanAhead: 0 } }),
       reports: ['drbd-kolab'],
-      message: /sets c-max-rate, which has no effect, because c-plan-ahead 0/,
+      message: /sets c-max-rate, which has no effect because c-plan-ahead 0/,
       fixable: true,
     },
   },

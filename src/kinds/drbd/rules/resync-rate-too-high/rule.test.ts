@@ -2,7 +2,7 @@ import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
-// 1000 Mbit/s are 122070 KiB/s, three tenths of it 36621.
+// 1000 Mbit/s is 122070 KiB/s; 30% of that is 36621.
 const gigabit = { 'network-replication': { speed: 1_000 } };
 const fixed = (resyncRate: number) => ({ cPlanAhead: 0, resyncRate });
 
@@ -11,7 +11,7 @@ ruleCases(rule, {
     'just above three tenths': {
       design: change('drbd-single-primary', { ...gigabit, 'drbd-kolab': fixed(36_622) }),
       reports: ['drbd-kolab'],
-      message: /goes at 36622 KiB\/s whatever else is written, and replication carries 122070 KiB\/s/,
+      message: /a fixed 36622 KiB\/s regardless of application I\/O, and replication has a bandwidth of 122070 KiB\/s/,
       fixable: true,
     },
     'the slower of two paths counts': {
@@ -21,7 +21,7 @@ ruleCases(rule, {
         'drbd-kolab': { ...fixed(100_000), networkIds: ['network-replication', 'network-ring'] },
       }),
       reports: ['drbd-kolab'],
-      message: /ring carries/,
+      message: /ring has a bandwidth/,
     },
     'the slowest line that can be told': {
       design: change('drbd-single-primary', { 'network-replication': { speed: 1 }, 'drbd-kolab': fixed(37) }),

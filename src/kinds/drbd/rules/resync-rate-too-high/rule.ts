@@ -3,14 +3,18 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { Resource } from '../../model/elements.ts';
 import { slowestLink } from '../../model/slowestLink.ts';
 
-/** The share of a link that a resync leaves the writers enough of (DRBD user's guide, estimating a synchronization speed). */
+/**
+ * The share of a link that a resync can use without starving application writes (DRBD user's guide, estimating a
+ * synchronization speed).
+ */
 const SHARE = 0.3;
 
 export const rule = defineRule({
   id: 'drbd/resync-rate-too-high',
-  title: 'A fixed resync rate that takes the link for itself',
+  title: 'Fixed resync rate too high',
   severity: 'warning',
-  remedy: 'Leave the pace to the controller, or fix it at three tenths of the slower of link and disk.',
+  remedy:
+    'Use the dynamic resync controller, or set the fixed rate to 30% of the link or disk throughput, whichever is lower.',
   sources: [
     {
       title: "DRBD user's guide, estimating a synchronization speed",
@@ -22,16 +26,16 @@ export const rule = defineRule({
   check(resource, { index }) {
     const { cPlanAhead, resyncRate: rate } = resource;
     const link = slowestLink(resource, index);
-    // The controller makes way for the writers by itself, down to c-min-rate.
+    // The controller yields to application writes, down to c-min-rate.
     if (cPlanAhead !== 0 || rate === undefined || !link) return [];
     const most = Math.floor(link.rate * SHARE);
     if (rate <= most) return [];
     return [
       {
-        message: `A resync of ${resource.name} goes at ${rate} KiB/s whatever else is written, and ${link.network.name} carries ${Math.floor(link.rate)} KiB/s.`,
+        message: `${resource.name} resyncs at a fixed ${rate} KiB/s regardless of application I/O, and ${link.network.name} has a bandwidth of ${Math.floor(link.rate)} KiB/s. The resync can starve application writes.`,
         related: [link.network.id],
         fix: {
-          label: `Fix the resync rate of ${resource.name} at ${most} KiB/s`,
+          label: `Set the resync rate of ${resource.name} to ${most} KiB/s`,
           edit: (design) => patchElement(design, resource.id, { resyncRate: most }),
         },
       },

@@ -7,7 +7,7 @@ ruleCases(rule, {
     "bob's address is missing": {
       design: change('drbd-single-primary', { 'address-bob-replication': null }),
       reports: ['drbd-kolab-bob'],
-      message: /bob has no address in replication/,
+      message: /bob has no address on replication/,
     },
   },
   good: {

@@ -5,9 +5,9 @@ import { Replica, Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/server-without-replication-address',
-  title: 'A replica without an address in the replication network',
+  title: 'Server has no address on the replication network',
   severity: 'error',
-  remedy: 'Give the server an address in every network of the resource.',
+  remedy: 'Give the server an address on every replication network of the resource.',
   sources: [
     { title: 'drbd.conf(5), address' },
     {
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (!resource || missing.length === 0) return [];
     return [
       {
-        message: `${formatName(index, replica.serverId)} has no address in ${formatNames(missing.map((id) => index.get(id)))}, over which ${resource.name} replicates.`,
+        message: `${formatName(index, replica.serverId)} has no address on ${formatNames(missing.map((id) => index.get(id)))}, which ${resource.name} uses for replication.`,
         related: [replica.serverId, ...missing],
       },
     ];

@@ -9,9 +9,9 @@ import { resourceUnder } from '../../model/resourceUnder.ts';
 
 export const rule = defineRule({
   id: 'drbd/service-on-secondary',
-  title: 'A service on a secondary',
+  title: 'Service on a DRBD secondary',
   severity: 'error',
-  remedy: 'Place the service on the server of the primary.',
+  remedy: 'Move the service to the server with the primary.',
   sources: [
     {
       title: "DRBD user's guide, resource roles",
@@ -30,10 +30,10 @@ export const rule = defineRule({
       .find(({ role, serverId }) => role === 'primary' && service.standbyIds.includes(serverId));
     return [
       {
-        message: `${service.name} runs on ${formatName(index, service.serverId)}, where ${resource.name} with its data is secondary and cannot be read.`,
+        message: `${service.name} runs on ${formatName(index, service.serverId)}, where ${resource.name} is secondary, so its data cannot be accessed.`,
         related: [replica.id],
         fix: primary && {
-          label: `Run it on ${formatName(index, primary.serverId)}`,
+          label: `Move the service to ${formatName(index, primary.serverId)}`,
           edit: moveHome(service, primary.serverId),
         },
       },

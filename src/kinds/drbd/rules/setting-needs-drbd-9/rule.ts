@@ -2,14 +2,14 @@ import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Resource } from '../../model/elements.ts';
 
-/** The slowest limit that DRBD 8.4 takes, in KiB/s (drbdsetup-84(8), c-max-rate). */
+/** The lowest limit that DRBD 8.4 accepts, in KiB/s (drbdsetup-84(8), c-max-rate). */
 const LEAST_MAX_RATE = 250;
 
 export const rule = defineRule({
   id: 'drbd/setting-needs-drbd-9',
-  title: 'A setting that DRBD 8.4 refuses',
+  title: 'Setting requires DRBD 9',
   severity: 'error',
-  remedy: 'Take the setting back, or use DRBD 9 for the resource.',
+  remedy: 'Clear the setting, or use DRBD 9 for the resource.',
   sources: [{ title: 'drbdsetup-84(8), rr-conflict' }, { title: 'drbdsetup-84(8), c-max-rate' }],
   appliesTo: [Resource],
   check(resource) {
@@ -19,9 +19,9 @@ export const rule = defineRule({
     const names = refused.map(({ option, value }) => `${option} ${value}`).join(' and ');
     return [
       {
-        message: `${resource.name} asks DRBD 8.4 for ${names}, which only DRBD 9 knows.`,
+        message: `${resource.name} uses DRBD 8.4 with ${names}, which only DRBD 9 supports.`,
         fix: {
-          label: `Take ${names} back in ${resource.name}`,
+          label: `Clear ${names} in ${resource.name}`,
           edit: (design) =>
             refused.reduce((edited, { field }) => patchElement(edited, resource.id, { [field]: undefined }), design),
         },

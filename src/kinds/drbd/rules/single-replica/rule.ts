@@ -5,7 +5,7 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/single-replica',
-  title: 'A resource with one replica',
+  title: 'Resource has fewer than two replicas',
   severity: 'error',
   remedy: 'Add a replica on a second server.',
   sources: [
@@ -20,10 +20,13 @@ export const rule = defineRule({
     if (replicas.length >= 2) return [];
     const where =
       replicas.length === 0
-        ? 'no replica'
-        : `one replica, on ${formatNames(replicas.map(({ serverId }) => index.get(serverId)))}`;
+        ? 'no replicas'
+        : `only one replica, on ${formatNames(replicas.map(({ serverId }) => index.get(serverId)))}`;
     return [
-      { message: `${resource.name} has ${where}; nothing is replicated.`, related: replicas.map(({ id }) => id) },
+      {
+        message: `${resource.name} has ${where}, so its data is not replicated.`,
+        related: replicas.map(({ id }) => id),
+      },
     ];
   },
 });

@@ -17,7 +17,7 @@ ruleCases(rule, {
     'one network': {
       design: template('drbd-single-primary'),
       reports: ['drbd-kolab'],
-      message: /over replication alone/,
+      message: /one replication link \(replication\)/,
       fixable: false,
     },
     'one network on one switch': { design: withSwitches('switch-1', 'feed'), reports: ['drbd-kolab'] },

@@ -6,9 +6,9 @@ import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
 export const rule = defineRule({
   id: 'drbd/single-replication-path',
-  title: 'Replication over one path',
+  title: 'Single replication link',
   severity: 'info',
-  remedy: 'Bond the interfaces of the network, or, with DRBD 9, add a second network to the resource.',
+  remedy: 'Bond the network interfaces or, with DRBD 9, add a second replication network to the resource.',
   sources: [
     {
       title: "DRBD user's guide, configuring multiple paths",
@@ -21,14 +21,14 @@ export const rule = defineRule({
     if (resource.mode !== 'single-primary' || !network || others.length > 0 || isBonded(network, index)) return [];
     return [
       {
-        message: `${resource.name} replicates over ${network.name} alone; when it breaks, the copy grows old.`,
+        message: `${resource.name} has one replication link (${network.name}). If it fails, the secondary becomes outdated.`,
         related: [network.id],
       },
     ];
   },
 });
 
-/** True if the network is told to hang on several switches: its interfaces are bonded over them. */
+/** True if the network depends on several switches, which implies bonded interfaces. */
 function isBonded(network: Network, index: DesignIndex): boolean {
   const domains = [...new Set(network.domainIds)].map((id) => index.find(FailureDomain, id));
   return domains.filter((domain) => domain?.sort === 'switch').length > 1;

@@ -8,7 +8,7 @@ ruleCases(rule, {
     'two disks and a tie-breaker': {
       design: tieBreakerDesign,
       reports: ['drbd-r0-charlie'],
-      message: /With charlie, half of the disks of r0/,
+      message: /tiebreaker charlie lets half of the diskful nodes of r0/,
       fixable: false,
     },
   },

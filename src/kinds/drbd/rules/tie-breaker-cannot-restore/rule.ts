@@ -6,9 +6,9 @@ import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 
 export const rule = defineRule({
   id: 'drbd/tie-breaker-cannot-restore',
-  title: 'A tie-breaker keeps quorum and cannot give it back',
+  title: 'Diskless tiebreaker cannot restore lost quorum',
   severity: 'info',
-  remedy: 'Give the third server a disk too, or note in the runbook that a halt waits for the other disk.',
+  remedy: 'Add a disk to the third server, or document in the runbook that recovery requires the other diskful node.',
   sources: [
     {
       title: "DRBD user's guide, using a diskless node as a tie-breaker",
@@ -20,12 +20,12 @@ export const rule = defineRule({
     const resource = index.find(Resource, replica.resourceId);
     if (replica.role !== 'tie-breaker' || !resource) return [];
     const disks = diskfulReplicas(resource.id, index).length;
-    // Ties happen among an even number only.
+    // Ties occur only with an even number of disks.
     if (disks === 0 || disks % 2 === 1 || quorumPolicyOf(resource, disks) === 'off') return [];
     const server = formatName(index, replica.serverId);
     return [
       {
-        message: `With ${server}, half of the disks of ${resource.name} keep quorum; once they have lost it, or restarted, ${server} cannot give it back.`,
+        message: `The tiebreaker ${server} lets half of the diskful nodes of ${resource.name} keep quorum, but cannot restore it after it is lost or after a restart.`,
         related: [resource.id],
       },
     ];

@@ -4,9 +4,9 @@ import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/tie-breaker-with-disk',
-  title: 'A tie-breaker with a disk',
+  title: 'Tiebreaker has a backing disk',
   severity: 'error',
-  remedy: 'Take the disk away from the tie-breaker, or make it a secondary.',
+  remedy: 'Remove the backing disk from the tiebreaker, or make it a secondary.',
   sources: [
     {
       title: "DRBD user's guide, using a diskless node as a tie-breaker",
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (replica.role !== 'tie-breaker' || replica.disks.length === 0) return [];
     return [
       {
-        message: `${replica.name} is a diskless tie-breaker and names a backing disk.`,
+        message: `${replica.name} is a diskless tiebreaker but has a backing disk.`,
         fix: {
           label: `Make ${replica.name} diskless`,
           edit: (design) => patchElement(design, replica.id, { disks: [] }),

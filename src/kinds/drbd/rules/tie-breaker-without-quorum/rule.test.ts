@@ -8,7 +8,7 @@ ruleCases(rule, {
     'quorum is off': {
       design: change(tieBreakerDesign, { 'drbd-r0': { quorum: 'off' } }),
       reports: ['drbd-r0-charlie'],
-      message: /charlie is to break ties over r0, whose quorum is off/,
+      message: /charlie is a tiebreaker for r0, but quorum is disabled/,
       fixable: true,
     },
   },

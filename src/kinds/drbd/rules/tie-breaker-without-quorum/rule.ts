@@ -8,9 +8,9 @@ import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
 export const rule = defineRule({
   id: 'drbd/tie-breaker-without-quorum',
-  title: 'A tie-breaker of a resource whose quorum is off',
+  title: 'Tiebreaker without quorum enabled',
   severity: 'warning',
-  remedy: 'Set the quorum of the resource to majority, or take the tie-breaker away.',
+  remedy: 'Set the quorum of the resource to majority, or remove the tiebreaker.',
   sources: [
     {
       title: "DRBD user's guide, using a diskless node as a tie-breaker",
@@ -24,16 +24,16 @@ export const rule = defineRule({
     if (replica.role !== 'tie-breaker' || resource?.generation !== '9') return [];
     if (usesDrbdQuorumManager(resource, context)) return [];
     const disks = diskfulReplicas(resource.id, index).length;
-    // With one disk there is no tie, and asking for a majority would only let the tie-breaker stop it.
+    // With one disk there is no tie, and majority quorum would only let the tiebreaker stop the resource.
     if (disks < 2 || quorumPolicyOf(resource, disks) !== 'off') return [];
     return [
       {
-        message: `${formatName(index, replica.serverId)} is to break ties over ${resource.name}, whose quorum is off: nobody counts its vote.`,
+        message: `${formatName(index, replica.serverId)} is a tiebreaker for ${resource.name}, but quorum is disabled, so its vote is not counted.`,
         related: [resource.id],
         fix:
           resource.mode === 'single-primary'
             ? {
-                label: `Let the majority decide over ${resource.name}`,
+                label: `Set the quorum of ${resource.name} to majority`,
                 edit: (design) => patchElement(design, resource.id, { quorum: 'majority', onNoData: undefined }),
               }
             : undefined,

@@ -11,13 +11,13 @@ ruleCases(rule, {
     'as long as both intervals, which nobody told': {
       design: timed({ timeout: 100 }),
       reports: ['drbd-kolab'],
-      message: /is 10 s, which is not below ping-int \(10 s\) and connect-int \(10 s\)/,
+      message: /is 10 s, which is not less than ping-int \(10 s\) and connect-int \(10 s\)/,
       fixable: true,
     },
     'a ping as often as the timeout, which nobody told': {
       design: timed({ pingInt: 6 }),
       reports: ['drbd-kolab'],
-      message: /is 6 s, which is not below ping-int \(6 s\)\./,
+      message: /is 6 s, which is not less than ping-int \(6 s\)\./,
       fixable: true,
     },
     'a ping of five seconds, and the timeout of DRBD itself': {
@@ -33,7 +33,7 @@ ruleCases(rule, {
     'a reconnect sooner than the timeout': {
       design: timed({ connectInt: 6 }),
       reports: ['drbd-kolab'],
-      message: /not below connect-int \(6 s\)\./,
+      message: /not less than connect-int \(6 s\)\./,
       fixable: true,
     },
   },

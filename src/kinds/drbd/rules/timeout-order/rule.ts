@@ -4,9 +4,9 @@ import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/timeout-order',
-  title: 'A reply timeout as long as the ping interval',
+  title: 'Network timeout is not shorter than ping-int and connect-int',
   severity: 'warning',
-  remedy: 'Keep timeout below ping-int and connect-int, such as 60 (6 seconds), 10 and 10.',
+  remedy: 'Set timeout below both ping-int and connect-int, for example 60 (6 seconds) with both intervals at 10.',
   sources: [{ title: 'drbd.conf(5), timeout' }],
   appliesTo: [Resource],
   check(resource) {
@@ -20,9 +20,9 @@ export const rule = defineRule({
     const below = Math.min(pingInt, connectInt) * 10 - 1;
     return [
       {
-        message: `The timeout of ${resource.name} is ${timeout / 10} s, which is not below ${reached.join(' and ')}.`,
+        message: `The timeout of ${resource.name} is ${timeout / 10} s, which is not less than ${reached.join(' and ')}.`,
         fix: {
-          label: `Give a silent peer of ${resource.name} up after ${below / 10} s`,
+          label: `Set the network timeout of ${resource.name} to ${below / 10} s`,
           edit: (design) => patchElement(design, resource.id, { timeout: below }),
         },
       },

@@ -6,7 +6,7 @@ export const rule = defineRule({
   id: 'drbd/too-many-replicas-for-8-4',
   title: 'More than two servers with DRBD 8.4',
   severity: 'error',
-  remedy: 'Use DRBD 9 for the resource, or leave two replicas.',
+  remedy: 'Use DRBD 9 for the resource, or reduce it to two replicas.',
   sources: [{ title: "DRBD 8.4 user's guide, features: two nodes, three by stacking" }],
   appliesTo: [Resource],
   check(resource, { index }) {
@@ -14,7 +14,7 @@ export const rule = defineRule({
     if (resource.generation !== '8.4' || replicas.length <= 2) return [];
     return [
       {
-        message: `${resource.name} has ${replicas.length} servers; DRBD 8.4 knows two.`,
+        message: `${resource.name} has ${replicas.length} servers, but DRBD 8.4 supports only two.`,
         related: replicas.map(({ id }) => id),
         fix: {
           label: `Use DRBD 9 for ${resource.name}`,

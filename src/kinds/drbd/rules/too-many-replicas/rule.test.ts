@@ -3,7 +3,7 @@ import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
 import { Replica } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
-/** The resource of alice and bob with replicas on so many servers altogether. */
+/** The resource of alice and bob with replicas on the given total number of servers. */
 function withServers(count: number): MakeDesign {
   return extend('drbd-single-primary', (build) => {
     for (let nodeId = 2; nodeId < count; nodeId += 1) {

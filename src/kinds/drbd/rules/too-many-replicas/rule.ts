@@ -6,9 +6,9 @@ const MAX = 32;
 
 export const rule = defineRule({
   id: 'drbd/too-many-replicas',
-  title: 'More servers than DRBD 9 can count',
+  title: 'Too many nodes for DRBD 9',
   severity: 'error',
-  remedy: 'Leave 32 replicas at most; three are plenty for most data.',
+  remedy: 'Use at most 32 replicas. Three are sufficient for most data.',
   sources: [
     { title: 'drbdmeta(8), create-md' },
     {
@@ -20,6 +20,6 @@ export const rule = defineRule({
   check(resource, { index }) {
     const replicas = index.by(Replica, 'resourceId', resource.id);
     if (resource.generation !== '9' || replicas.length <= MAX) return [];
-    return [{ message: `${resource.name} has ${replicas.length} servers; DRBD 9 connects ${MAX} at most.` }];
+    return [{ message: `${resource.name} has ${replicas.length} servers, but DRBD 9 supports at most ${MAX}.` }];
   },
 });

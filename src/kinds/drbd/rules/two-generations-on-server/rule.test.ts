@@ -7,7 +7,7 @@ ruleCases(rule, {
     'one of two resources of a cross-link is older': {
       design: change('drbd-cross-link', { 'drbd-ldap': { generation: '8.4' } }),
       reports: ['drbd-ldap'],
-      message: /ldap is for DRBD 8\.4 and .* for DRBD 9, and the kernel of alice loads one of them/,
+      message: /ldap uses DRBD 8\.4 and .* uses DRBD 9, but alice can load only one kernel module/,
       fixable: false,
     },
   },

@@ -4,9 +4,9 @@ import { Replica, Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/two-generations-on-server',
-  title: 'DRBD 8.4 and DRBD 9 on one server',
+  title: 'DRBD 8.4 and DRBD 9 on the same server',
   severity: 'error',
-  remedy: 'Let all resources of a server be of the same DRBD.',
+  remedy: 'Use the same DRBD version for all resources on a server.',
   sources: [
     {
       title: 'LINBIT, DRBD module of distribution kernels',
@@ -26,7 +26,7 @@ export const rule = defineRule({
     if (!clash) return [];
     return [
       {
-        message: `${resource.name} is for DRBD 8.4 and ${clash.newer.name} for DRBD 9, and the kernel of ${formatName(index, clash.serverId)} loads one of them: the files of the other are refused.`,
+        message: `${resource.name} uses DRBD 8.4 and ${clash.newer.name} uses DRBD 9, but ${formatName(index, clash.serverId)} can load only one kernel module. The configuration for the other version is rejected.`,
         related: [...new Set(clashes.flatMap(({ newer, serverId }) => [newer.id, serverId]))],
       },
     ];

@@ -7,7 +7,7 @@ export const rule = defineRule({
   id: 'drbd/two-primaries-in-single-primary-mode',
   title: 'Two primaries in single-primary mode',
   severity: 'error',
-  remedy: 'Leave one replica primary, or choose dual-primary mode with all that it needs.',
+  remedy: 'Keep only one replica primary, or switch to dual-primary mode and meet its requirements.',
   sources: [
     {
       title: "DRBD user's guide, switching resource roles",
@@ -21,7 +21,7 @@ export const rule = defineRule({
     const servers = formatNames(primaries.map(({ serverId }) => index.get(serverId)));
     return [
       {
-        message: `${resource.name} is single-primary, and ${servers} are all meant to be primary.`,
+        message: `${resource.name} is single-primary, but ${servers} have the primary role.`,
         related: primaries.map(({ id }) => id),
       },
     ];

@@ -5,9 +5,9 @@ import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/volume-backed-twice',
-  title: 'A replica backs one volume with two disks',
+  title: 'Volume has two backing disks on one replica',
   severity: 'error',
-  remedy: 'Leave one backing disk for each volume.',
+  remedy: 'Keep one backing disk for each volume.',
   sources: [{ title: 'drbd.conf(5), disk' }],
   appliesTo: [Replica],
   check(replica, { index }) {
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (twice.length === 0) return [];
     return [
       {
-        message: `${replica.name} names more than one backing disk for ${formatNames([...new Set(twice.map(({ volumeId }) => index.get(volumeId)))])}.`,
+        message: `${replica.name} has more than one backing disk for ${formatNames([...new Set(twice.map(({ volumeId }) => index.get(volumeId)))])}.`,
       },
     ];
   },

@@ -9,7 +9,7 @@ const named = (imap: string, ldap: string) =>
 
 ruleCases(rule, {
   bad: {
-    'on two volumes': { design: named('vg_mail', 'vg_mail'), reports: [IMAP, LDAP], message: /and so does/ },
+    'on two volumes': { design: named('vg_mail', 'vg_mail'), reports: [IMAP, LDAP], message: /, as does/ },
     'that of the disks below': { design: named('vg0', 'vg_ldap'), reports: [IMAP], message: /Data Disk/ },
   },
   good: {

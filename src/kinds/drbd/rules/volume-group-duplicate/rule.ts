@@ -7,9 +7,9 @@ import { Replica, Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/volume-group-duplicate',
-  title: 'One volume group on two devices',
+  title: 'Duplicate volume group name on a DRBD volume',
   severity: 'error',
-  remedy: 'Give the volume group on each device a name of its own.',
+  remedy: 'Use a unique volume group name on each device.',
   sources: [{ title: 'vgcreate(8)' }, { title: 'lvmsystemid(7)' }],
   appliesTo: [Volume],
   check(volume, { index }) {
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${volume.name} carries the volume group ${name}, and so ${others.length > 1 ? 'do' : 'does'} ${formatNames(others)}.`,
+        message: `${volume.name} contains the volume group ${name}, as ${others.length > 1 ? 'do' : 'does'} ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];

@@ -5,7 +5,7 @@ import { Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/volume-group-malformed',
-  title: 'A malformed volume group name',
+  title: 'Invalid volume group name on a DRBD volume',
   severity: 'error',
   remedy: 'Choose a name of letters, digits, _ and -, or leave it empty.',
   sources: [{ title: 'lvm(8), valid names' }],

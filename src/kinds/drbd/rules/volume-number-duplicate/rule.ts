@@ -6,9 +6,9 @@ import { Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/volume-number-duplicate',
-  title: 'Two volumes of a resource with one number',
+  title: 'Duplicate volume number',
   severity: 'error',
-  remedy: 'Number the volumes of a resource through.',
+  remedy: 'Assign a unique number to each volume of the resource.',
   sources: [{ title: 'drbd.conf(5), volume' }],
   appliesTo: [Volume],
   check(volume, { index }) {
@@ -16,10 +16,10 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${volume.name} and ${formatNames(others)} are both volume ${volume.number} of ${formatName(index, volume.resourceId)}.`,
+        message: `${volume.name} has the volume number ${volume.number} in ${formatName(index, volume.resourceId)}, which is also used by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
         fix: {
-          label: `Give ${volume.name} a free number`,
+          label: `Assign an unused volume number to ${volume.name}`,
           edit: takeFreeNumber({
             type: Volume,
             element: volume,

@@ -10,7 +10,7 @@ ruleCases(rule, {
     'an impossible address': {
       design: allow('10.10.1.31', '10.1.1.311'),
       ...bad,
-      message: /has allowed holds "10\.1\.1\.311"/,
+      message: /allowed clients of gv0 include "10\.1\.1\.311"/,
     },
     'an empty entry': { design: allow(''), ...bad },
     'two in one': { design: allow('10.10.1.31,10.10.1.32'), ...bad },
@@ -20,7 +20,7 @@ ruleCases(rule, {
     'among those refused': {
       design: change('glusterfs', { 'gluster-volume-gv0': { reject: ['10.1.1'] } }),
       ...bad,
-      message: /has refused holds/,
+      message: /rejected clients of gv0 include/,
     },
     'in both lists': {
       design: change('glusterfs', { 'gluster-volume-gv0': { allow: ['?'], reject: ['-'] } }),

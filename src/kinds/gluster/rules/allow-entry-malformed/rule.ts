@@ -5,9 +5,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/allow-entry-malformed',
-  title: 'A client list with an entry that names nothing',
+  title: 'Invalid entry in a client list',
   severity: 'error',
-  remedy: 'Write an address, a pattern such as 10.1.1.*, a subnet such as 10.1.1.0/24, or a host name.',
+  remedy: 'Enter an IP address, a pattern such as 10.1.1.*, a subnet such as 10.1.1.0/24, or a hostname.',
   sources: [
     {
       title: 'Gluster docs, Tuning volume options',
@@ -19,7 +19,7 @@ export const rule = defineRule({
   check(volume, { index }) {
     const lists = [
       { list: volume.allow ?? [], field: 'allow', what: 'allowed' },
-      { list: volume.reject ?? [], field: 'reject', what: 'refused' },
+      { list: volume.reject ?? [], field: 'reject', what: 'rejected' },
     ];
     return lists.flatMap(({ list, field, what }) => {
       const strange = list.find((entry) => !isAllowEntry(entry));
@@ -33,7 +33,7 @@ export const rule = defineRule({
           what: `${what} client`,
           isGood: isAllowEntry,
         }) ?? {
-          message: `The list of clients that ${volume.name} has ${what} holds ${JSON.stringify(strange)}, which is no address, pattern, subnet or host name.`,
+          message: `The ${what} clients of ${volume.name} include ${JSON.stringify(strange)}, which is not an IP address, pattern, subnet or hostname.`,
         },
       ];
     });

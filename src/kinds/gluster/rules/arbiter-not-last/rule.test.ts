@@ -14,7 +14,7 @@ ruleCases(rule, {
     'the first': {
       design: named('Arbiter', 'a', 'b'),
       reports: ['brick-1'],
-      message: /arbiter, which is b\./,
+      message: /the last brick, b, as the arbiter\./,
       fixable: false,
     },
     'the second, in other words': {

@@ -7,10 +7,10 @@ import { hasClearOrder } from '../hasClearOrder.ts';
 
 export const rule = defineRule({
   id: 'gluster/arbiter-not-last',
-  title: 'An arbiter that gets the data',
+  title: 'Arbiter is not the last brick of its set',
   severity: 'warning',
   remedy:
-    'Put the arbiter last in its set before the volume is made; of a volume that exists, name the bricks as they are.',
+    'Before creating the volume, move the arbiter to the last position in its set. For an existing volume, rename the bricks to match their actual roles.',
   sources: [
     {
       title: 'Gluster docs, Arbiter volumes and quorum options',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (!arbiter || !ARBITER.test(brick.name)) return [];
     return [
       {
-        message: `${formatQualifiedName(brick, index)} is named as the arbiter of its set, and GlusterFS makes the last brick the arbiter, which is ${arbiter.name}.`,
+        message: `${formatQualifiedName(brick, index)} is named as the arbiter of its set, but GlusterFS uses the last brick, ${arbiter.name}, as the arbiter.`,
         related: [arbiter.id],
       },
     ];
@@ -33,7 +33,7 @@ export const rule = defineRule({
 
 const ARBITER = /\barbiter\b/i;
 
-/** By data brick: the arbiter of its set. Without a clear order it is open which brick that is. */
+/** Maps each data brick to the arbiter of its set. The arbiter is undetermined if the brick order is ambiguous. */
 const arbiterBeside = perIndex((index) => {
   const volumes = index.all(GlusterVolume).filter((volume) => hasClearOrder(volume, index));
   const sets = volumes.flatMap((volume) => brickSetsOf(index, volume));

@@ -4,7 +4,7 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/arbiter-quorum-changed',
-  title: 'An arbiter volume with another quorum than auto',
+  title: 'Arbiter volume requires client quorum auto',
   severity: 'error',
   remedy: 'Set the client quorum to auto.',
   sources: [
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (volume.form !== 'arbiter' || volume.quorumType === 'default' || volume.quorumType === 'auto') return [];
     return [
       {
-        message: `${volume.name} has an arbiter and the client quorum ${volume.quorumType}; the arbiter relies on auto.`,
+        message: `${volume.name} has the client quorum ${volume.quorumType}, but its arbiter requires auto.`,
         fix: {
           label: `Set the client quorum of ${volume.name} to auto`,
           edit: (design) => patchElement(design, volume.id, { quorumType: 'auto', quorumCount: undefined }),

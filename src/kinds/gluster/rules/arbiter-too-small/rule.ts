@@ -8,9 +8,9 @@ import { ARBITER_BYTES_PER_FILE, filesPerSet } from '../../model/filesPerSet.ts'
 
 export const rule = defineRule({
   id: 'gluster/arbiter-too-small',
-  title: 'An arbiter too small for its files',
+  title: 'Arbiter too small for the number of files',
   severity: 'warning',
-  remedy: 'Give the arbiter a disk of at least 4 KiB for each file of its set.',
+  remedy: 'Give the arbiter a disk with at least 4 KiB for each file in its set.',
   sources: [
     {
       title: 'Gluster docs, Arbiter volumes and quorum options',
@@ -27,7 +27,7 @@ export const rule = defineRule({
     if (needed <= disk.size) return [];
     return [
       {
-        message: `${formatQualifiedName(brick, index)} is the arbiter for ${files} files on ${printSize(disk.size)}; at 4 KiB for each it needs ${printSize(roundUp(needed))}.`,
+        message: `${formatQualifiedName(brick, index)} is the arbiter for ${files} files. At 4 KiB per file it needs ${printSize(roundUp(needed))}, but it has only ${printSize(disk.size)}.`,
         related: [disk.id],
       },
     ];

@@ -5,7 +5,7 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-access-times',
-  title: 'Access times written on a brick',
+  title: 'Access time updates enabled on a brick',
   severity: 'info',
   remedy: 'Mount the disk of the brick with noatime.',
   sources: [
@@ -21,7 +21,7 @@ export const rule = defineRule({
     const name = formatQualifiedName(brick, index);
     return [
       {
-        message: `The disk of ${name} is mounted with ${brick.accessTimes}, so that reads of mail cost writes.`,
+        message: `The disk of ${name} is mounted with ${brick.accessTimes}, so reads cause additional writes.`,
         fix: {
           label: `Mount the disk of ${name} with noatime`,
           edit: (design) => patchElement(design, brick.id, { accessTimes: undefined }),

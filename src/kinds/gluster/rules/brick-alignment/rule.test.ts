@@ -11,7 +11,7 @@ ruleCases(rule, {
     'RAID 6 behind a controller': {
       design: disk(CONTROLLER),
       reports: ['brick-1'],
-      message: /behind a controller/,
+      message: /striped hardware RAID/,
       fixable: false,
     },
     'a stripe unit without RAID': {

@@ -6,9 +6,9 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-alignment',
-  title: 'XFS that does not know the stripes below it',
+  title: 'XFS is not aligned to the RAID stripe',
   severity: 'info',
-  remedy: 'Tell the stripe unit of the controller on the brick, and the level and number of disks of its RAID.',
+  remedy: 'Set “RAID stripe unit” on the brick, and set the RAID level and number of RAID disks on its disk.',
   sources: [
     { title: 'Red Hat Gluster Storage 3.5 Administration Guide, brick configuration' },
     { title: 'mkfs.xfs(8), -d su and sw' },
@@ -22,16 +22,16 @@ export const rule = defineRule({
     if (brick.stripeUnit !== undefined) {
       return [
         {
-          message: `${name} tells a stripe unit of ${brick.stripeUnit} KiB, and ${disk.name} not over how many disks of a striped RAID; the files leave it out.`,
+          message: `${name} specifies a stripe unit of ${brick.stripeUnit} KiB, but ${disk.name} does not specify a striped RAID and its number of disks. The generated files omit the alignment.`,
           related: [disk.id],
         },
       ];
     }
-    // A write cache with a battery is that of a controller, which shows a plain disk to mkfs.xfs.
+    // A battery-backed write cache implies a RAID controller, which presents a plain disk to mkfs.xfs.
     if (!isStriped(disk) || disk.cache !== 'protected') return [];
     return [
       {
-        message: `${name} lies on a striped RAID behind a controller, whose stripes mkfs.xfs cannot see by itself.`,
+        message: `${name} is on a striped hardware RAID, whose geometry mkfs.xfs cannot detect.`,
         related: [disk.id],
       },
     ];

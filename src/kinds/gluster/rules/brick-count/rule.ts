@@ -4,9 +4,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-count',
-  title: 'An unfinished set of bricks',
+  title: 'Brick count is not a multiple of the set size',
   severity: 'error',
-  remedy: 'Complete the set with further bricks, or take the surplus ones out.',
+  remedy: 'Add bricks to complete the set, or remove the extra bricks.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',
@@ -20,6 +20,6 @@ export const rule = defineRule({
     const size = bricksPerSet(volume);
     if (count % size === 0) return [];
     const bricks = count === 1 ? 'one brick' : `${count} bricks`;
-    return [{ message: `${volume.name} has ${bricks}, which is no multiple of the ${size} in a set.` }];
+    return [{ message: `${volume.name} has ${bricks}, which is not a multiple of the ${size} bricks per set.` }];
   },
 });

@@ -4,9 +4,9 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-disk-out-of-reach',
-  title: 'A brick on a disk of another server',
+  title: 'Brick disk is not accessible from the server',
   severity: 'error',
-  remedy: 'Choose a disk of the same server.',
+  remedy: 'Select a disk on the same server.',
   sources: [
     {
       title: 'Gluster docs, Formatting and mounting bricks',
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (!disk || onCycle.has(disk.id) || paths.reaches(disk.id).includes(brick.serverId)) return [];
     return [
       {
-        message: `${formatQualifiedName(brick, index)} lies on ${formatQualifiedName(disk, index)}, which ${formatName(index, brick.serverId)} does not reach.`,
+        message: `${formatQualifiedName(brick, index)} is on ${formatQualifiedName(disk, index)}, which ${formatName(index, brick.serverId)} cannot access.`,
         related: [disk.id],
       },
     ];

@@ -4,7 +4,7 @@ import { rule } from './rule.ts';
 
 const bad = {
   reports: ['brick-1'],
-  message: /256 bytes/,
+  message: /256-byte inodes/,
   fixable: true,
 };
 

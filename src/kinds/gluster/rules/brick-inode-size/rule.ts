@@ -6,9 +6,9 @@ import { isInUse } from '../isInUse.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-inode-size',
-  title: 'Inodes too small for the attributes of GlusterFS',
+  title: 'Inode size too small for GlusterFS',
   severity: 'error',
-  remedy: 'Make XFS with inodes of 512 bytes or more.',
+  remedy: 'Set the XFS inode size to at least 512 bytes.',
   sources: [
     {
       title: 'Gluster docs, Formatting and mounting bricks',
@@ -22,11 +22,11 @@ export const rule = defineRule({
     const name = formatQualifiedName(brick, index);
     return [
       {
-        message: `${name} asks for inodes of 256 bytes, which mkfs.xfs refuses with checksums and which cannot hold the attributes of GlusterFS.`,
+        message: `${name} specifies 256-byte inodes, which mkfs.xfs rejects when checksums are enabled and which cannot hold the GlusterFS extended attributes.`,
         fix: isInUse(brick, index)
           ? undefined
           : {
-              label: `Make ${name} with inodes of 512 bytes`,
+              label: `Set the inode size of ${name} to 512 bytes`,
               edit: (design) => patchElement(design, brick.id, { inodeSize: undefined }),
             },
       },

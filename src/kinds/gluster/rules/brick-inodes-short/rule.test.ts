@@ -20,7 +20,7 @@ const mail = (files: number | undefined, sets = 1) =>
 
 const GIB = 1024 ** 3;
 const TIB = 1024 * GIB;
-/** As many files as a disk of the size has inodes of 512 bytes at a share. */
+/** As many files as a disk of the size has 512-byte inodes at the given percentage. */
 const room = (size: number, percent: number): number => Math.floor((size * percent) / 100 / 512);
 const first = (files: number, size: number, fields: Readonly<Record<string, unknown>> = {}) =>
   change(mail(files), {
@@ -35,30 +35,30 @@ ruleCases(rule, {
     'below a tebibyte': {
       design: first(room(4 * GIB, 25) + 1, 4 * GIB),
       reports: ['brick-1'],
-      message: /2097152 inodes \(25 percent of 4 GiB\) and gets 2097153 files/,
+      message: /2097152 inodes \(25% of 4 GiB\) but must store 2097153 files/,
       fixable: true,
     },
     'from a tebibyte on': {
       design: first(room(TIB, 5) + 1, TIB),
       reports: ['brick-1'],
-      message: /5 percent/,
+      message: /\(5%/,
       fixable: true,
     },
     'below fifty': {
       design: first(room(50 * TIB - 512, 5) + 1, 50 * TIB - 512),
       reports: ['brick-1'],
-      message: /5 percent/,
+      message: /\(5%/,
     },
     'from fifty on': {
       design: first(room(50 * TIB, 1) + 1, 50 * TIB),
       reports: ['brick-1'],
-      message: /\(1 percent/,
+      message: /\(1%/,
       fixable: true,
     },
     'a share that was chosen': {
       design: first(room(4 * GIB, 10) + 1, 4 * GIB, { inodeShare: 10 }),
       reports: ['brick-1'],
-      message: /10 percent/,
+      message: /10%/,
       fixable: true,
     },
     'larger inodes': {
@@ -75,7 +75,7 @@ ruleCases(rule, {
     'an arbiter with a small share': {
       design: change(first(GIB / 4096, 4 * GIB), { 'disk-n3-vdb': { size: GIB }, 'brick-3': { inodeShare: 12 } }),
       reports: ['brick-3'],
-      message: /12 percent of 1 GiB/,
+      message: /12% of 1 GiB/,
       fixable: true,
     },
   },

@@ -10,9 +10,9 @@ import { ARBITER_BYTES_PER_FILE, filesPerSet } from '../../model/filesPerSet.ts'
 
 export const rule = defineRule({
   id: 'gluster/brick-inodes-short',
-  title: 'A brick that runs out of inodes',
+  title: 'Not enough inodes on a brick',
   severity: 'warning',
-  remedy: 'Let inodes take more of the brick, at any time by xfs_growfs -m, or give it a larger disk.',
+  remedy: 'Increase the inode percentage of the brick, which xfs_growfs -m can do online, or use a larger disk.',
   sources: [
     { title: 'xfs_growfs(8), -m' },
     { title: 'mkfs.xfs(8), -i maxpct' },
@@ -27,7 +27,7 @@ export const rule = defineRule({
     const volume = index.find(GlusterVolume, brick.volumeId);
     if (!disk || !volume || (brick.format ?? 'xfs') !== 'xfs') return [];
     const files = filesPerSet(volume, index) ?? 0;
-    // An arbiter that is too small altogether is another mistake, which more room for inodes does not mend.
+    // An arbiter that is too small overall is a separate problem, which a higher inode percentage does not fix.
     if (isArbiter(brick, index) && files * ARBITER_BYTES_PER_FILE > disk.size) return [];
     const share = inodeShareOf(brick, index) ?? usualShare(disk.size);
     const inodes = Math.floor((disk.size * share) / 100 / Number(brick.inodeSize ?? '512'));
@@ -35,12 +35,12 @@ export const rule = defineRule({
     const needed = Math.ceil((files * Number(brick.inodeSize ?? '512') * 100) / disk.size);
     return [
       {
-        message: `${formatQualifiedName(brick, index)} has room for ${inodes} inodes (${share} percent of ${printSize(disk.size)}) and gets ${files} files.`,
+        message: `${formatQualifiedName(brick, index)} has space for ${inodes} inodes (${share}% of ${printSize(disk.size)}) but must store ${files} files.`,
         related: [disk.id],
         fix:
           needed <= 100
             ? {
-                label: `Let inodes take ${needed} percent of ${brick.name}`,
+                label: `Set the inode space of ${brick.name} to ${needed}%`,
                 edit: (design) => patchElement(design, brick.id, { inodeShare: needed }),
               }
             : undefined,
@@ -51,7 +51,7 @@ export const rule = defineRule({
 
 const TIB = 1024 ** 4;
 
-/** Percent that mkfs.xfs lets inodes take by itself. */
+/** The default inode percentage of mkfs.xfs. */
 function usualShare(bytes: number): number {
   if (bytes < TIB) return 25;
   return bytes < 50 * TIB ? 5 : 1;

@@ -25,13 +25,13 @@ ruleCases(rule, {
     'a filesystem at the mount point of the brick': {
       design: mountLocally('/data/glusterfs/gv0'),
       reports: ['brick-1'],
-      message: /^\/data\/glusterfs\/gv0 is the place of the disk of Brick 1 of gv0 on /,
+      message: /^The disk of Brick 1 of gv0 on .* shares the mount point \/data\/glusterfs\/gv0 with/,
       fixable: false,
     },
     'a filesystem on the brick itself': {
       design: mountLocally('/data/glusterfs/gv0/brick'),
       reports: ['brick-1'],
-      message: /^Inside Brick 1/,
+      message: /is inside Brick 1/,
     },
     'a filesystem inside the brick': { design: mountLocally('/data/glusterfs/gv0/brick/mail'), reports: ['brick-1'] },
     'two disks at one mount point': {

@@ -9,9 +9,9 @@ import { pathsAbove } from '../pathsAbove.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-mount-taken',
-  title: 'Something else mounted where a brick is',
+  title: 'Mount conflicts with a brick',
   severity: 'error',
-  remedy: 'Give the disk of each brick a mount point of its own, and mount nothing inside a brick.',
+  remedy: 'Use a separate mount point for the disk of each brick, and do not mount anything inside a brick.',
   sources: [
     {
       title: 'Gluster docs, Brick naming conventions',
@@ -30,9 +30,9 @@ export const rule = defineRule({
     return [
       ...complain(
         [...at, ...bricks],
-        (names) => `${mountPoint} is the place of the disk of ${place}, and of ${names} as well.`,
+        (names) => `The disk of ${place} shares the mount point ${mountPoint} with ${names}.`,
       ),
-      ...complain(inside, (names) => `Inside ${place}, at or below ${brick.path}, is the place of ${names}.`),
+      ...complain(inside, (names) => `The mount point of ${names} is inside ${place}, at or below ${brick.path}.`),
     ];
   },
 });
@@ -41,7 +41,7 @@ function complain(rivals: readonly ElementBase[], say: (names: string) => string
   return rivals.length === 0 ? [] : [{ message: say(formatNames(rivals)), related: rivals.map(({ id }) => id) }];
 }
 
-/** More mounts than these are not named, which keeps the check linear when all share one path. */
+/** The maximum number of mounts named, which keeps the check linear when all share one path. */
 const MAX_NAMED = 8;
 
 const mountsAt = elementsByKey(Mount, (mount) =>

@@ -19,7 +19,7 @@ ruleCases(rule, {
     'directly inside': {
       design: withBrick('/data/glusterfs/gv0/brick/inner'),
       reports: ['brick-3'],
-      message: /inside Brick 1,/,
+      message: /inside Brick 1\./,
       fixable: false,
     },
     'deep inside': { design: withBrick('/data/glusterfs/gv0/brick/a/b'), reports: ['brick-3'] },

@@ -6,9 +6,9 @@ import { pathsAbove } from '../pathsAbove.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-nested',
-  title: 'A brick inside another brick',
+  title: 'Brick nested inside another brick',
   severity: 'error',
-  remedy: 'Put the brick into a directory that lies in no other brick.',
+  remedy: 'Move the brick to a directory outside all other bricks.',
   sources: [
     {
       title: 'Gluster docs, Brick naming conventions',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (around.length === 0) return [];
     return [
       {
-        message: `${formatQualifiedName(brick, index)} at ${brick.path} of ${formatName(index, brick.serverId)} lies inside ${formatNames(around)}, which glusterd refuses.`,
+        message: `${formatQualifiedName(brick, index)} at ${brick.path} on ${formatName(index, brick.serverId)} is inside ${formatNames(around)}. glusterd rejects nested bricks.`,
         related: around.map(({ id }) => id),
       },
     ];

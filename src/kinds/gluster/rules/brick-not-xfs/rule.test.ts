@@ -10,7 +10,7 @@ ruleCases(rule, {
     'ext4 on an empty disk': {
       design: onDisk('empty'),
       reports: ['brick-1'],
-      message: /lies on ext4;/,
+      message: /uses ext4,/,
       fixable: true,
     },
     'ext4 of a brick that runs': { design: onDisk('in-use'), reports: ['brick-1'], fixable: false },

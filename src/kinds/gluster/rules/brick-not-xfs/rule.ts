@@ -6,9 +6,9 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-not-xfs',
-  title: 'A brick on another filesystem than XFS',
+  title: 'Brick filesystem is not XFS',
   severity: 'info',
-  remedy: 'Put XFS on the disk of a brick that is yet to be made; let a brick that runs be.',
+  remedy: 'Use XFS for new bricks. Leave existing bricks unchanged.',
   sources: [
     {
       title: 'Gluster docs, Quick start guide',
@@ -23,12 +23,12 @@ export const rule = defineRule({
     const name = formatQualifiedName(brick, index);
     return [
       {
-        message: `${name} lies on ${brick.format}; most of the tests and advice for GlusterFS are about XFS.`,
-        // With anything on the disk the changed fstab line would no longer mount what is there.
+        message: `${name} uses ${brick.format}, but most GlusterFS testing and guidance assume XFS.`,
+        // If the disk holds anything, the changed fstab entry would no longer mount it.
         fix:
           disk?.content === 'empty'
             ? {
-                label: `Put XFS under ${name}`,
+                label: `Use XFS for ${name}`,
                 edit: (design) => patchElement(design, brick.id, { format: undefined }),
               }
             : undefined,

@@ -29,7 +29,7 @@ ruleCases(rule, {
     'on a filesystem': {
       design: change(onFilesystem, { 'brick-1': { backingId: 'filesystem-disk-gluster1-vdb' } }),
       reports: ['brick-1'],
-      message: /on XFS, which offers files/,
+      message: /on XFS, which provides file storage/,
       fixable: false,
     },
   },

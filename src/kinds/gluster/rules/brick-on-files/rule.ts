@@ -4,9 +4,9 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-on-files',
-  title: 'A brick on file storage',
+  title: 'Brick placed on file storage',
   severity: 'error',
-  remedy: 'Give the brick a disk, logical volume or LUN.',
+  remedy: 'Use a disk, logical volume or LUN for the brick.',
   sources: [
     {
       title: 'Gluster docs, Formatting and mounting bricks',
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (!backing || onCycle.has(backing.id) || offerOf(backing.id, brick.serverId).medium !== 'file') return [];
     return [
       {
-        message: `${formatQualifiedName(brick, index)} lies on ${backing.name}, which offers files; a brick is made on a block device.`,
+        message: `${formatQualifiedName(brick, index)} is on ${backing.name}, which provides file storage, but a brick requires a block device.`,
         related: [backing.id],
       },
     ];

@@ -5,10 +5,10 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-on-kept-data',
-  title: 'A brick on a disk whose data is to be kept',
+  title: 'Brick on a disk with data to preserve',
   severity: 'error',
   remedy:
-    'Take an empty disk, or copy the data away first and into the volume afterwards; of a brick that exists, tell that the disk is in use.',
+    'Use an empty disk, or copy the data elsewhere and restore it into the volume afterward. For an existing brick, set “Existing contents” to show that the disk is in use.',
   sources: [
     {
       title: 'Gluster docs, Formatting and mounting bricks',
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (disk?.content !== 'keep') return [];
     return [
       {
-        message: `${formatQualifiedName(brick, index)} is made on ${disk.name} of ${formatName(index, disk.serverId)}, whose data is to be kept: a new brick wants a fresh filesystem and an empty directory.`,
+        message: `${formatQualifiedName(brick, index)} is created on ${disk.name} of ${formatName(index, disk.serverId)}, which holds data to preserve. A new brick requires a new filesystem and an empty directory.`,
         related: [disk.id],
       },
     ];

@@ -17,7 +17,7 @@ ruleCases(rule, {
     'on DRBD': {
       design: change(withDrbd, { 'brick-1': { backingId: 'drbd-r0-volume-0' } }),
       reports: ['brick-1'],
-      message: /lies on r0\/0, which the cluster manager has to activate on/,
+      message: /is on r0\/0, which the cluster manager must activate on/,
       fixable: false,
     },
     'on a logical volume that moves': {

@@ -4,9 +4,9 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-on-managed-storage',
-  title: 'A brick on storage that moves between servers',
+  title: 'Brick on failover storage',
   severity: 'warning',
-  remedy: 'Give the brick a disk of its server that the cluster manager does not move.',
+  remedy: 'Use a local disk that the cluster manager does not move between servers.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (paths.needs(backing.id).length === 0) return [];
     return [
       {
-        message: `${formatQualifiedName(brick, index)} lies on ${backing.name}, which the cluster manager has to activate on ${formatName(index, brick.serverId)} before the brick can start.`,
+        message: `${formatQualifiedName(brick, index)} is on ${backing.name}, which the cluster manager must activate on ${formatName(index, brick.serverId)} before the brick can start.`,
         related: [backing.id],
       },
     ];

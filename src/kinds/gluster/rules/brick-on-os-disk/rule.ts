@@ -5,9 +5,9 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-on-os-disk',
-  title: 'A brick on the OS disk',
+  title: 'Brick on the OS disk',
   severity: 'error',
-  remedy: 'Give the brick a disk or logical volume of its own.',
+  remedy: 'Use a dedicated disk or logical volume for the brick.',
   sources: [
     {
       title: 'Gluster docs, Formatting and mounting bricks',
@@ -21,7 +21,7 @@ export const rule = defineRule({
     if (disk?.purpose !== 'os') return [];
     return [
       {
-        message: `${formatQualifiedName(brick, index)} lies on ${disk.name} of ${formatName(index, disk.serverId)}, on which the server runs.`,
+        message: `${formatQualifiedName(brick, index)} is on ${disk.name}, which holds the operating system of ${formatName(index, disk.serverId)}.`,
         related: [disk.id],
       },
     ];

@@ -5,9 +5,9 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-path-duplicate',
-  title: 'One directory for two bricks',
+  title: 'Duplicate brick directory',
   severity: 'error',
-  remedy: 'Give each brick a directory of its own.',
+  remedy: 'Assign a unique directory to each brick.',
   sources: [
     {
       title: 'Gluster docs, Brick naming conventions',
@@ -21,7 +21,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${formatQualifiedName(brick, index)} is at ${brick.path}, and so is ${formatNames(others)} on the same server.`,
+        message: `${formatQualifiedName(brick, index)} uses ${brick.path}, which is also used by ${formatNames(others)} on the same server.`,
         related: others.map(({ id }) => id),
       },
     ];

@@ -5,9 +5,9 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-path-malformed',
-  title: 'A malformed brick directory',
+  title: 'Invalid brick directory',
   severity: 'error',
-  remedy: 'Write a sub-directory of the mount point of the disk, such as /data/gv0/brick.',
+  remedy: 'Enter a subdirectory of the mount point of the disk, such as /data/gv0/brick.',
   sources: [
     {
       title: 'Gluster docs, Brick naming conventions',
@@ -23,7 +23,8 @@ export const rule = defineRule({
       field: 'path',
       text: brick.path,
       what: 'brick directory',
-      grammar: 'an absolute path below a mount point, of letters, digits and . _ -, such as /data/gv0/brick',
+      grammar:
+        'an absolute path under a mount point that contains only letters, digits and . _ -, such as /data/gv0/brick',
       isGood: isBrickPath,
     });
   },

@@ -35,19 +35,19 @@ ruleCases(rule, {
     'one port for two bricks': {
       design: crowded(50_000, 50_000),
       reports: ['pool'],
-      message: /1 brick port, from 50000 to 50000, and n1 serves 2 bricks/,
+      message: /1 brick port \(50000 to 50000\), but must serve 2 bricks on n1\./,
       fixable: true,
     },
     'the last before the first': {
       design: ranged(50_000, 49_999),
       reports: ['pool'],
-      message: /0 brick ports.*serves 1 brick\./,
+      message: /0 brick ports.*serve 1 brick on/,
     },
-    'beyond the last port there is': { design: crowded(65_535), reports: ['pool'], message: /1 brick port,/ },
+    'beyond the last port there is': { design: crowded(65_535), reports: ['pool'], message: /1 brick port \(/ },
     'no bricks yet': {
       design: change(ranged(50_000, 49_999), { 'brick-1': null, 'brick-2': null }),
       reports: ['pool'],
-      message: /49999\.$/,
+      message: /49999\)\.$/,
     },
     'as many bricks as the default has ports for': {
       design: withBricks(crowded(50_000, 50_098), 100),

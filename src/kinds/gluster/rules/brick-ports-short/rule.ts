@@ -6,7 +6,7 @@ import { Server } from '../../../common/index.ts';
 import { brickPorts } from '../../generate/config/glusterdVol.ts';
 import { Brick, GlusterVolume, Pool } from '../../model/elements.ts';
 
-/** More are not named; it keeps what is said short. */
+/** The maximum number of servers named, which keeps messages short. */
 const MAX_NAMED = 4;
 
 /** How many bricks of the pool's volumes the busiest server has, and which servers have as many; sorted by name. */
@@ -28,9 +28,9 @@ function busiestPeers(
 
 export const rule = defineRule({
   id: 'gluster/brick-ports-short',
-  title: 'Too few brick ports',
+  title: 'Not enough brick ports',
   severity: 'error',
-  remedy: 'Widen the range of brick ports, and open all of it in the firewall.',
+  remedy: 'Extend the brick port range, and open the entire range in the firewall.',
   sources: [
     {
       title: 'Gluster docs, Setting up clients',
@@ -45,15 +45,15 @@ export const rule = defineRule({
     const { servers, bricks } = busiestPeers(pool, index);
     if (ports >= Math.max(1, bricks)) return [];
     const need =
-      bricks === 0 ? '' : `, and ${formatNames(servers)} serves ${bricks} ${bricks === 1 ? 'brick' : 'bricks'}`;
+      bricks === 0 ? '' : `, but must serve ${bricks} ${bricks === 1 ? 'brick' : 'bricks'} on ${formatNames(servers)}`;
     return [
       {
-        message: `${pool.name} has ${ports} brick ${ports === 1 ? 'port' : 'ports'}, from ${first} to ${last}${need}.`,
+        message: `${pool.name} has ${ports} brick ${ports === 1 ? 'port' : 'ports'} (${first} to ${last})${need}.`,
         related: servers.map(({ id }) => id),
         fix:
           bricks <= DEFAULT_PORTS
             ? {
-                label: `Let ${pool.name} choose its brick ports`,
+                label: `Use the default brick ports for ${pool.name}`,
                 edit: (design) => patchElement(design, pool.id, { firstPort: undefined, lastPort: undefined }),
               }
             : undefined,
@@ -65,5 +65,5 @@ export const rule = defineRule({
 /** The highest TCP port. */
 const LAST_PORT = 65_535;
 
-/** How many there are where the design does not say. */
+/** The number of ports if the design does not specify a range. */
 const DEFAULT_PORTS = 100;

@@ -8,9 +8,9 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-position-duplicate',
-  title: 'Two bricks at one position',
+  title: 'Duplicate brick position',
   severity: 'error',
-  remedy: 'Number the bricks of a volume through.',
+  remedy: 'Assign a unique position to each brick of the volume.',
   sources: [{ title: 'gluster(8), volume create' }],
   appliesTo: [Brick],
   check(brick, { index }) {
@@ -18,13 +18,14 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${formatQualifiedName(brick, index)} has the position ${brick.position}, which ${formatNames(others)} has too.`,
+        message: `${formatQualifiedName(brick, index)} has the position ${brick.position}, which is also used by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
-        // Where a server has several bricks, the order decides whether copies share it: that is the author's to say.
+        // If a server has several bricks, the order determines whether copies share the server, so the user must
+        // decide.
         fix: crowdedVolumes(index).has(brick.volumeId)
           ? undefined
           : {
-              label: `Give ${brick.name} a free position`,
+              label: `Assign an unused position to ${brick.name}`,
               edit: takeFreeNumber({
                 type: Brick,
                 element: brick,

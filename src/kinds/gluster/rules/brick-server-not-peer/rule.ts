@@ -8,7 +8,7 @@ import { Brick, GlusterVolume, Peer, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-server-not-peer',
-  title: 'A brick on a server outside the pool',
+  title: 'Brick on a server outside the trusted storage pool',
   severity: 'error',
   remedy: 'Add the server to the pool.',
   sources: [
@@ -25,7 +25,7 @@ export const rule = defineRule({
     const server = formatName(index, brick.serverId);
     return [
       {
-        message: `${formatQualifiedName(brick, index)} lies on ${server}, which is no peer of ${formatName(index, volume.poolId)}.`,
+        message: `${formatQualifiedName(brick, index)} is on ${server}, which is not a peer of ${formatName(index, volume.poolId)}.`,
         related: [brick.serverId, volume.poolId],
         fix:
           peers.length === 0 && isInReach(brick.serverId, volume.poolId, index) && !makesRiskyPair(volume.poolId, index)
@@ -39,7 +39,7 @@ export const rule = defineRule({
   },
 });
 
-/** A peer needs an address in the network of its pool, where the pool names one. */
+/** A peer needs an address on the network of its pool, if the pool specifies one. */
 function isInReach(serverId: ElementId, poolId: ElementId, index: DesignIndex): boolean {
   const networkId = index.find(Pool, poolId)?.networkId;
   return (
@@ -48,7 +48,7 @@ function isInReach(serverId: ElementId, poolId: ElementId, index: DesignIndex): 
   );
 }
 
-/** Server quorum in a pool of two stops the bricks of both when either is lost; a third peer is not for a fix to choose. */
+/** With server quorum, a pool of two stops all bricks when either peer fails; a fix cannot choose a third peer. */
 function makesRiskyPair(poolId: ElementId, index: DesignIndex): boolean {
   return (
     index.by(Peer, 'poolId', poolId).length === 1 &&

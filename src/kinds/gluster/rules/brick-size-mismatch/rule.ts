@@ -6,9 +6,9 @@ import { hasClearOrder } from '../hasClearOrder.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-size-mismatch',
-  title: 'Bricks of a set that differ in size',
+  title: 'Bricks in a set differ in size',
   severity: 'warning',
-  remedy: 'Give all bricks of a set disks of the same size.',
+  remedy: 'Use disks of the same size for all bricks in a set.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',
@@ -24,7 +24,7 @@ export const rule = defineRule({
       if (new Set(sizes).size < 2) return [];
       return [
         {
-          message: `The bricks of set ${at + 1} of ${volume.name} lie on disks from ${printSize(Math.min(...sizes))} to ${printSize(Math.max(...sizes))}; the smallest one counts.`,
+          message: `The disks in set ${at + 1} of ${volume.name} range from ${printSize(Math.min(...sizes))} to ${printSize(Math.max(...sizes))}. The smallest limits the capacity of the set.`,
           related: data.map(({ id }) => id),
         },
       ];

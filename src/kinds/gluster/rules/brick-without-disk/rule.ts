@@ -4,9 +4,9 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-without-disk',
-  title: 'A brick without a disk',
+  title: 'Brick has no disk',
   severity: 'error',
-  remedy: 'Give the brick a disk.',
+  remedy: 'Assign a disk to the brick.',
   sources: [
     {
       title: 'Gluster docs, Formatting and mounting bricks',

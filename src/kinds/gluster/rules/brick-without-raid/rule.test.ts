@@ -15,13 +15,13 @@ ruleCases(rule, {
     'one of three copies on a single disk': {
       design: disks(REPLICA, 'none'),
       reports: ['gv0'],
-      message: /takes Brick 1 of gv0 away/,
+      message: /gv0 has no RAID protection for Brick 1\./,
       fixable: false,
     },
     'RAID 0 is no better': {
       design: disks(REPLICA, 'raid-0', 'none'),
       reports: ['gv0'],
-      message: /takes Brick 1 and Brick 2/,
+      message: /protection for Brick 1 and Brick 2/,
     },
     'two fragments to spare': {
       design: disks({ form: 'disperse', bricks: 6, redundancy: 2 }, 'none'),

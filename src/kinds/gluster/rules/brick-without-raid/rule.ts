@@ -6,9 +6,9 @@ import { fragileBricks } from '../fragileBricks.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-without-raid',
-  title: 'Bricks that each lost disk takes along',
+  title: 'Bricks without RAID',
   severity: 'info',
-  remedy: 'Keep spare disks at hand and room for a heal of each lost one, or put RAID below the bricks.',
+  remedy: 'Keep spare disks available and plan for a full heal after each disk failure, or use RAID for the bricks.',
   sources: [
     { title: 'Red Hat Gluster Storage 3.5 Administration Guide, brick configuration' },
     {
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (fragile.length === 0 || spareCopies(volume) < 2) return [];
     return [
       {
-        message: `A single lost disk takes ${formatNames(fragile)} of ${volume.name} away; the whole brick is then healed over the network.`,
+        message: `${volume.name} has no RAID protection for ${formatNames(fragile)}. After a single disk failure, an entire brick must be healed over the network.`,
         related: fragile.map(({ id }) => id),
       },
     ];

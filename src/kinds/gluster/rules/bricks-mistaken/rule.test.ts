@@ -21,7 +21,7 @@ ruleCases(rule, {
     'two disks of a server, both with a directory "brick"': {
       design: two,
       reports: ['gv0'],
-      message: /^Brick 1 and Brick 3 on n1 are told apart only by \/dev\/vdb and \/dev\/vdc/,
+      message: /^Brick 1 and Brick 3 on n1 are distinguished only by \/dev\/vdb and \/dev\/vdc/,
       fixable: true,
     },
     'they hold files already': {
@@ -34,7 +34,7 @@ ruleCases(rule, {
     'one on each server': one,
     'directories of different names': change(two, { 'brick-3': { path: '/data/glusterfs/gv0-2/brick2' } }),
     'a disk by a name that stays': change(two, { 'disk-n1-vdc': { device: '/dev/disk/by-id/wwn-0x5000c500a1b2c3d4' } }),
-    // Every brick knows its volume, and one of another does not start.
+    // Every brick records its volume, so a brick of another volume does not start.
     'bricks of two volumes': extend(one, (build) => {
       const backingId = build.dataDisk('server-n1', '/dev/vdc');
       addOneBrick(build, { name: 'archive', serverId: 'server-n1', backingId, poolId: 'pool' });

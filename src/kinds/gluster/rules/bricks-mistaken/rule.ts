@@ -9,9 +9,9 @@ import { isInUse } from '../isInUse.ts';
 
 export const rule = defineRule({
   id: 'gluster/bricks-mistaken',
-  title: 'Bricks that may take each other’s place',
+  title: 'Bricks can be swapped at boot',
   severity: 'warning',
-  remedy: 'Give the directories of the bricks different names, or name their disks below /dev/disk/by-id.',
+  remedy: 'Use a different directory name for each brick, or specify the disks by their /dev/disk/by-id paths.',
   sources: [
     { title: 'udev(7), persistent names' },
     {
@@ -30,12 +30,12 @@ export const rule = defineRule({
       const disks = alike.map(({ backingId }) => index.find(Disk, backingId)?.device ?? '');
       return [
         {
-          message: `${formatNames(alike)} on ${formatName(index, first.serverId)} are told apart only by ${disks.join(' and ')}, which may change places at a boot: each then has the files of the other.`,
+          message: `${formatNames(alike)} on ${formatName(index, first.serverId)} are distinguished only by ${disks.join(' and ')}. If these device names change at boot, each brick serves the files of the other.`,
           related: alike.map(({ id }) => id),
           fix: alike.some((brick) => isInUse(brick, index))
             ? undefined
             : {
-                label: `Number the directories of the bricks on ${formatName(index, first.serverId)}`,
+                label: `Number the brick directories on ${formatName(index, first.serverId)}`,
                 edit: numberPaths(alike),
               },
         },
@@ -48,7 +48,7 @@ function lastOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** The first keeps its name. */
+/** The first brick keeps its directory name. */
 function numberPaths([, ...others]: readonly Brick[]): Edit {
   return (design) =>
     others.reduce((current, { id, path }, at) => patchElement(current, id, { path: `${path}${at + 2}` }), design);

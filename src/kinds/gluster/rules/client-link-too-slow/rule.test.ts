@@ -13,7 +13,7 @@ ruleCases(rule, {
       design: writes(501),
       reports: both,
       message:
-        /^With all services .* Kolab Server [12] sends 1002 Mbit\/s to the bricks of gv0, .* storage carries 1000\.$/,
+        /^With all services .* Kolab Server [12] sends 1002 Mbit\/s to the bricks of gv0, .* storage provides only 1000 Mbit\/s\.$/,
       fixable: false,
     },
     'a service that stays': {

@@ -8,9 +8,9 @@ import { writeFactor } from '../../model/writeFactor.ts';
 
 export const rule = defineRule({
   id: 'gluster/client-link-too-slow',
-  title: 'More to write than the network of the client carries',
+  title: 'Client write rate exceeds network bandwidth',
   severity: 'warning',
-  remedy: 'Take a faster network for the pool, or spread the services over more servers.',
+  remedy: 'Use a faster network for the pool, or distribute the services across more servers.',
   sources: [
     {
       title: 'Gluster docs, Network configuration techniques',
@@ -32,7 +32,7 @@ export const rule = defineRule({
       if (rate <= speed) return [];
       return [
         {
-          message: `With all services that may run there, ${formatName(index, serverId)} sends ${Math.round(rate)} Mbit/s to the bricks of ${volume.name}, counting each copy, and ${network.name} carries ${speed}.`,
+          message: `With all services that can run on it, ${formatName(index, serverId)} sends ${Math.round(rate)} Mbit/s to the bricks of ${volume.name}, counting every copy, but ${network.name} provides only ${speed} Mbit/s.`,
           related: [serverId, network.id],
         },
       ];

@@ -13,7 +13,7 @@ ruleCases(rule, {
     'one of two is on the list': {
       design: lists(['10.10.1.31']),
       reports: ['mount-kolab2-srv-kolab'],
-      message: /^gv0 misses on its list of allowed clients Kolab Server 2;/,
+      message: /^gv0 does not list Kolab Server 2 among its allowed clients\./,
       fixable: true,
     },
     'addresses of another network': { design: lists(['192.0.2.31', '192.0.2.32']), reports: both, fixable: true },
@@ -23,7 +23,7 @@ ruleCases(rule, {
     'refused, though allowed': {
       design: lists(['*'], ['10.10.1.32']),
       reports: ['mount-kolab2-srv-kolab'],
-      message: /^gv0 has on its list of refused clients Kolab Server 2;/,
+      message: /^gv0 lists Kolab Server 2 among its rejected clients\./,
       fixable: false,
     },
     'refused, and nobody is allowed by name': {
@@ -37,7 +37,7 @@ ruleCases(rule, {
         'mount-kolab1-srv-kolab': { standbyIds: ['server-kolab2'] },
       }),
       reports: ['mount-kolab1-srv-kolab'],
-      message: /clients Kolab Server 2;/,
+      message: /list Kolab Server 2 among/,
     },
   },
   good: {

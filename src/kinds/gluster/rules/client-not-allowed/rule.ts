@@ -11,16 +11,16 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/client-not-allowed',
-  title: 'A client that the volume refuses',
+  title: 'Client is denied access to the volume',
   severity: 'error',
   remedy:
-    'Put the addresses of all servers that mount the volume on its list of allowed clients, and none on that of refused ones.',
+    'Add the addresses of all servers that mount the volume to “Allowed clients”, and remove them from “Rejected clients”.',
   sources: [
     {
       title: 'Gluster docs, Tuning volume options',
       url: 'https://docs.gluster.org/en/latest/Administrator-Guide/Tuning-Volume-Options/',
     },
-    { title: 'GlusterFS 10, xlators/protocol/auth/addr: reject goes before allow' },
+    { title: 'GlusterFS 10, xlators/protocol/auth/addr: reject takes precedence over allow' },
   ],
   appliesTo: [Mount],
   check(mount, { index }) {
@@ -31,14 +31,16 @@ export const rule = defineRule({
       const ids = judged.filter((each) => each.verdict === verdict).map(({ id }) => id);
       if (ids.length === 0) return [];
       const names = formatNames(ids.map((id) => index.get(id)));
-      const how =
-        verdict === 'refused' ? 'has on its list of refused clients' : 'misses on its list of allowed clients';
+      const how = verdict === 'refused' ? 'lists' : 'does not list';
       const missing = ids.flatMap((id) => addressesTowards(volume, id, index));
       return [
         {
-          message: `${volume.name} ${how} ${names}; the mount command says nothing, and the client ends by itself.`,
+          message: `${volume.name} ${how} ${names} among its ${verdict === 'refused' ? 'rejected' : 'allowed'} clients. The mount command reports no error, but the client process exits.`,
           related: [volume.id, ...ids],
-          fix: verdict === 'refused' ? undefined : { label: `Allow ${names}`, edit: allow(volume.id, missing) },
+          fix:
+            verdict === 'refused'
+              ? undefined
+              : { label: `Add ${names} to the allowed clients`, edit: allow(volume.id, missing) },
         },
       ];
     });
@@ -47,7 +49,7 @@ export const rule = defineRule({
 
 type Verdict = 'allowed' | 'not allowed' | 'refused' | 'unknown';
 
-/** What the bricks say to a server, by its addresses; unknown where a list names hosts that the design does not know. */
+/** Whether the bricks accept a server, based on its addresses; unknown if a list contains hosts outside the design. */
 function verdictOn(serverId: ElementId, volume: GlusterVolume, index: DesignIndex): Verdict {
   const addresses = addressesTowards(volume, serverId, index);
   const [allow = [], reject = []] = [volume.allow, volume.reject];

@@ -11,7 +11,7 @@ ruleCases(rule, {
     'on its own server': {
       design: change(three, { 'mount-k1-srv-mail': { serverId: 'server-n2' } }),
       reports: ['mount-k1-srv-mail'],
-      message: /^gv0 is mounted on n2, beside a brick/,
+      message: /^gv0 is mounted on n2, where it also has bricks/,
       fixable: false,
     },
     'on a server that it may move to': {

@@ -5,9 +5,9 @@ import { Brick, GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/client-on-brick-server',
-  title: 'A client that holds a copy itself',
+  title: 'Client also hosts a brick',
   severity: 'info',
-  remedy: 'Count with the loss of both at once: the services of the server and its copy.',
+  remedy: 'Plan for losing the services and the brick of this server at the same time.',
   sources: [
     {
       title: 'Gluster docs, Setting up clients',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (both.length === 0) return [];
     return [
       {
-        message: `${volume.name} is mounted on ${formatNames(both.map((id) => index.get(id)))}, beside a brick of it: one loss takes the service and a copy.`,
+        message: `${volume.name} is mounted on ${formatNames(both.map((id) => index.get(id)))}, where it also has bricks. A server failure affects both the services and a copy of the data.`,
         related: both,
       },
     ];

@@ -4,7 +4,7 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/client-quorum-off',
-  title: 'Three copies without client quorum',
+  title: 'No effective client quorum with three or more replicas',
   severity: 'error',
   remedy: 'Set the client quorum to auto.',
   sources: [
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (volume.form !== 'replicate' || volume.setSize < 3 || !isQuorumTooLow(volume)) return [];
     return [
       {
-        message: `${volume.name} keeps ${volume.setSize} copies, and its client quorum lets a minority write.`,
+        message: `${volume.name} has ${volume.setSize} replicas, but its client quorum allows a minority to write.`,
         fix: {
           label: `Set the client quorum of ${volume.name} to auto`,
           edit: (design) => patchElement(design, volume.id, { quorumType: 'auto', quorumCount: undefined }),

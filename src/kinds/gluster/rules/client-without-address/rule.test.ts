@@ -14,7 +14,7 @@ ruleCases(rule, {
     'over no network at all': {
       design: change('glusterfs', { 'gluster-pool': { networkId: undefined }, 'address-kolab2-storage': null }),
       reports: ['mount-kolab2-srv-kolab'],
-      message: /has no address in a network of each of its bricks\.$/,
+      message: /no client address is configured on a network shared with each brick\.$/,
     },
     'one brick is out of reach': {
       design: change(

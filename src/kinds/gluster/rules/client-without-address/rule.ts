@@ -8,9 +8,9 @@ import { Brick, GlusterVolume, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/client-without-address',
-  title: 'A client that does not reach the bricks',
+  title: 'Client cannot reach the bricks',
   severity: 'error',
-  remedy: 'Give the server an address in the network of the pool.',
+  remedy: 'Give the server an address on the network of the pool.',
   sources: [
     {
       title: 'Gluster docs, Setting up clients',
@@ -28,7 +28,7 @@ export const rule = defineRule({
     if (strangers.length === 0) return [];
     return [
       {
-        message: `${formatNames(strangers.map((id) => index.get(id)))} mounts ${volume.name} and has no address in ${networkId === undefined ? 'a network of each of its bricks' : `${formatName(index, networkId)}, where its bricks are`}.`,
+        message: `${volume.name} is mounted on ${formatNames(strangers.map((id) => index.get(id)))}, but no client address is configured on ${networkId === undefined ? 'a network shared with each brick' : `${formatName(index, networkId)}, the network of its bricks`}.`,
         related: [volume.id, ...strangers],
       },
     ];
@@ -39,7 +39,7 @@ function isAt(serverId: ElementId, networkId: ElementId, index: DesignIndex): bo
   return index.by(Address, 'serverId', serverId).some((address) => address.networkId === networkId);
 }
 
-/** Over any network, where the pool names none. A client that misses one brick writes to the others only. */
+/** Any network counts if the pool specifies none. A client that cannot reach one brick writes only to the others. */
 function reachesAll(serverId: ElementId, volume: GlusterVolume, index: DesignIndex): boolean {
   const serverIds = brickServers(index).get(volume.id) ?? [];
   return serverIds.every((id) => isConnected({ index, failed: NOTHING }, serverId, id));

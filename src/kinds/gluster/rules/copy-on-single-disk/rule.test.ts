@@ -15,13 +15,13 @@ ruleCases(rule, {
     'two copies': {
       design: disks({ ...REPLICA, bricks: 2 }, 'none'),
       reports: ['gv0'],
-      message: /takes Brick 1 of gv0 away, and nothing is left to spare/,
+      message: /gv0 has no RAID protection for Brick 1\. .* no redundancy remains/,
       fixable: false,
     },
     'two copies and an arbiter': {
       design: disks({ form: 'arbiter', bricks: 3 }, 'raid-6', 'raid-0'),
       reports: ['gv0'],
-      message: /takes Brick 2 of gv0 away, and the other copy is the only one/,
+      message: /gv0 has no RAID protection for Brick 2\. .* only one copy remains/,
     },
     'one fragment to spare': {
       design: disks({ form: 'disperse', bricks: 3, redundancy: 1 }, 'none'),
@@ -30,7 +30,7 @@ ruleCases(rule, {
     'no copies': {
       design: disks({ form: 'distribute', bricks: 2 }, 'none'),
       reports: ['gv0'],
-      message: /its files are gone/,
+      message: /the files on that brick are lost/,
     },
   },
   good: {

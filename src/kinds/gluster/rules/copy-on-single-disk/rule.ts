@@ -6,10 +6,10 @@ import { fragileBricks } from '../fragileBricks.ts';
 
 export const rule = defineRule({
   id: 'gluster/copy-on-single-disk',
-  title: 'One broken disk away from the last copy',
+  title: 'One disk failure leaves no redundancy',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Put RAID 6 or RAID 10 below the bricks, or keep a third copy in place of an arbiter.',
+  remedy: 'Use RAID 6 or RAID 10 for the bricks, or use a third replica instead of an arbiter.',
   sources: [{ title: 'Red Hat Gluster Storage 3.5 Administration Guide, brick configuration' }],
   appliesTo: [GlusterVolume],
   check(volume, { index }) {
@@ -18,16 +18,16 @@ export const rule = defineRule({
     const left = LEFT[volume.form === 'arbiter' ? 'arbiter' : spareCopies(volume) === 1 ? 'none' : 'lost'];
     return [
       {
-        message: `A single lost disk takes ${formatNames(fragile)} of ${volume.name} away, and ${left}.`,
+        message: `${volume.name} has no RAID protection for ${formatNames(fragile)}. After a single disk failure, ${left}.`,
         related: fragile.map(({ id }) => id),
       },
     ];
   },
 });
 
-/** What a lost brick leaves behind, after "and". */
+/** The consequence of losing a brick, as the end of a sentence. */
 const LEFT = {
-  arbiter: 'the other copy is the only one until it is healed, as an arbiter holds names alone',
-  none: 'nothing is left to spare',
-  lost: 'its files are gone',
+  arbiter: 'only one copy remains until the heal completes, because an arbiter stores no file data',
+  none: 'no redundancy remains',
+  lost: 'the files on that brick are lost',
 };

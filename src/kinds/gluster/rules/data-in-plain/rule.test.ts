@@ -11,7 +11,7 @@ ruleCases(rule, {
     'others are on it': {
       design: on({ trust: 'shared' }),
       reports,
-      message: /^The files of gv0 cross storage in plain/,
+      message: /^gv0 sends data unencrypted over storage/,
       fixable: false,
     },
     'told to go in plain': { design: on({ trust: 'shared' }, { encryption: 'off' }), reports },

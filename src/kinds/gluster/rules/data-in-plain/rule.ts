@@ -4,10 +4,10 @@ import { GlusterVolume, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/data-in-plain',
-  title: 'Files in plain on a network that others use',
+  title: 'Unencrypted traffic on a shared network',
   severity: 'warning',
   remedy:
-    'Ask for TLS, with certificates of your own authority on all servers and clients, or give the pool a network of its own.',
+    'Enable TLS with certificates from your own CA on all servers and clients, or use a dedicated network for the pool.',
   sources: [
     {
       title: 'Gluster docs, Setting up GlusterFS with SSL/TLS',
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (network?.trust !== 'shared' || volume.encryption === 'tls') return [];
     return [
       {
-        message: `The files of ${volume.name} cross ${network.name} in plain, which other machines use as well; bricks trust any address that claims to be a client.`,
+        message: `${volume.name} sends data unencrypted over ${network.name}, which is shared with other hosts. Bricks authenticate clients only by IP address.`,
         related: [network.id],
       },
     ];

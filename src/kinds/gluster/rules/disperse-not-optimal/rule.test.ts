@@ -8,7 +8,7 @@ ruleCases(rule, {
     '3 + 2': {
       design: change('glusterfs', { 'gluster-volume-gv0': { form: 'disperse', setSize: 5, redundancy: 2 } }),
       reports: ['gluster-volume-gv0'],
-      message: /3 bricks/,
+      message: /3 data bricks/,
     },
     '3 + 1': {
       design: change('glusterfs', { 'gluster-volume-gv0': { form: 'disperse', setSize: 4, redundancy: 1 } }),

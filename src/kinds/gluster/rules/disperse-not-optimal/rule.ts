@@ -3,9 +3,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/disperse-not-optimal',
-  title: 'An erasure code with slow writes',
+  title: 'Dispersed volume configuration is not optimal',
   severity: 'warning',
-  remedy: 'Choose 2, 4, 8 or 16 bricks for data.',
+  remedy: 'Use 2, 4, 8 or 16 data bricks.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (volume.form !== 'disperse' || data < 1 || Number.isInteger(Math.log2(data))) return [];
     return [
       {
-        message: `${volume.name} spreads its data over ${data} bricks, which is no power of two; writes read and write again.`,
+        message: `${volume.name} has ${data} data bricks, which is not a power of two, so most writes require a read-modify-write cycle.`,
       },
     ];
   },

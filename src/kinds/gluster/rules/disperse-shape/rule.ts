@@ -3,9 +3,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/disperse-shape',
-  title: 'An erasure code that does not exist',
+  title: 'Invalid dispersed volume configuration',
   severity: 'error',
-  remedy: 'Choose at least three bricks, and fewer redundancy bricks than half of them.',
+  remedy: 'Use at least three bricks per set, of which fewer than half are redundancy bricks.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (setSize >= 3 && redundancy >= 1 && redundancy * 2 < setSize && setSize - redundancy <= 16) return [];
     return [
       {
-        message: `${volume.name} disperses over ${setSize} bricks with ${redundancy} for redundancy, which GlusterFS refuses.`,
+        message: `${volume.name} has a disperse count of ${setSize} and a redundancy of ${redundancy}, which GlusterFS rejects.`,
       },
     ];
   },

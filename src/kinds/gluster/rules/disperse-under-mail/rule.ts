@@ -5,9 +5,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/disperse-under-mail',
-  title: 'An erasure code under mail',
+  title: 'Mail or database on a dispersed volume',
   severity: 'warning',
-  remedy: 'Replicate the volume instead: three copies, or two and an arbiter.',
+  remedy: 'Use a replicated volume with three replicas, or two replicas and an arbiter.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',
@@ -25,15 +25,15 @@ export const rule = defineRule({
     if (services.length === 0) return [];
     return [
       {
-        message: `${volume.name} is dispersed and holds the data of ${formatNames(services)}: every small write reads and writes a whole stripe on ${volume.setSize} bricks.`,
+        message: `${volume.name} is a dispersed volume and stores the data of ${formatNames(services)}. Every small write reads and rewrites an entire stripe across ${volume.setSize} bricks.`,
         related: services.slice(0, MAX_RELATED).map(({ id }) => id),
       },
     ];
   },
 });
 
-/** Kinds of service that write in small pieces. */
+/** Service types that issue small writes. */
 const SMALL_WRITES: readonly Service['role'][] = ['imap', 'smtp', 'ldap', 'database'];
 
-/** More are not named as related, so that the check stays linear. */
+/** The maximum number of related elements, which keeps the check linear. */
 const MAX_RELATED = 9;

@@ -4,9 +4,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/favorite-child-policy',
-  title: 'Split brains that settle themselves',
+  title: 'Automatic split-brain resolution discards data',
   severity: 'warning',
-  remedy: 'Leave a split brain to a person: choose no favorite child.',
+  remedy: 'Set “Split-brain policy” to none, and resolve split brain manually.',
   sources: [
     {
       title: 'Gluster docs, Split brain and the ways to deal with it',
@@ -23,9 +23,9 @@ export const rule = defineRule({
     if (policy === undefined || policy === 'none' || !hasCopies(volume)) return [];
     return [
       {
-        message: `${volume.name} settles a split brain by ${policy} and throws the other versions of a file away.`,
+        message: `${volume.name} resolves split brain automatically by ${policy} and discards the other versions of a file.`,
         fix: {
-          label: `Let ${volume.name} keep all versions`,
+          label: `Use manual split-brain resolution for ${volume.name}`,
           edit: (design) => patchElement(design, volume.id, { favoriteChild: 'none' }),
         },
       },

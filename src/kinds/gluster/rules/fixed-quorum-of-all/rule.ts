@@ -4,9 +4,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/fixed-quorum-of-all',
-  title: 'A quorum that spares no brick',
+  title: 'Client quorum requires all bricks',
   severity: 'warning',
-  remedy: 'Ask for more than half of the bricks, and add an arbiter to two copies.',
+  remedy: 'Require only a majority of the bricks, and add an arbiter to a volume with two replicas.',
   sources: [
     {
       title: 'Gluster docs, Split brain and the ways to deal with it',
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (form !== 'replicate' || setSize < 2 || quorumType !== 'fixed' || quorumCount !== setSize) return [];
     return [
       {
-        message: `${volume.name} wants all ${setSize} bricks of a set for its client quorum, so that the loss of any one stops it.`,
+        message: `${volume.name} requires all ${setSize} bricks of a set for client quorum, so the failure of any brick stops the volume.`,
         fix:
           setSize > 2
             ? {

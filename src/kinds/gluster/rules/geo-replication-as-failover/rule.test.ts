@@ -9,7 +9,7 @@ ruleCases(rule, {
     'to take over': {
       design: geo('failover'),
       reports: ['gluster-volume-gv0'],
-      message: /take over when it fails/,
+      message: /used as a failover target/,
       fixable: false,
     },
   },

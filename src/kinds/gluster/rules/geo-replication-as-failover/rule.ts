@@ -3,9 +3,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/geo-replication-as-failover',
-  title: 'Geo-replication taken for high availability',
+  title: 'Geo-replication used for high availability',
   severity: 'warning',
-  remedy: 'Keep copies within the site for failures, and geo-replication, one way, for the loss of the site.',
+  remedy: 'Use replicas within the site for high availability, and one-way geo-replication for disaster recovery.',
   sources: [
     {
       title: 'Gluster docs, Geo-replication: replicated volumes and geo-replication',
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (volume.geoReplication !== 'failover') return [];
     return [
       {
-        message: `The copy of ${volume.name} in the other place is to take over when it fails, and is behind by what was written last, which is then lost.`,
+        message: `The geo-replica of ${volume.name} is used as a failover target. It lags behind, so a failover loses the most recent writes.`,
       },
     ];
   },

@@ -9,7 +9,7 @@ ruleCases(rule, {
     'written in both places': {
       design: geo('both-ways'),
       reports: ['gluster-volume-gv0'],
-      message: /one way and overwrites/,
+      message: /one-way, so .* are overwritten/,
       fixable: false,
     },
   },

@@ -5,7 +5,7 @@ export const rule = defineRule({
   id: 'gluster/geo-replication-both-ways',
   title: 'Geo-replication in both directions',
   severity: 'error',
-  remedy: 'Write in one place, and let geo-replication go from there to the other one.',
+  remedy: 'Write at one site only, and geo-replicate from that site to the other.',
   sources: [
     {
       title: 'Gluster docs, Geo-replication: replicated volumes and geo-replication',
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (volume.geoReplication !== 'both-ways') return [];
     return [
       {
-        message: `The copy of ${volume.name} in the other place is written as well, and its changes do not come back: geo-replication goes one way and overwrites them.`,
+        message: `The geo-replica of ${volume.name} also accepts writes. Geo-replication is one-way, so those changes are not copied back and are overwritten.`,
       },
     ];
   },

@@ -14,7 +14,7 @@ ruleCases(rule, {
     'nobody is told': {
       design: told('none', 'none'),
       reports: ['gluster-volume-gv0'],
-      message: /with bricks of gv0 alerts anybody/,
+      message: /No brick server of gv0 raises alerts/,
       fixable: false,
     },
   },

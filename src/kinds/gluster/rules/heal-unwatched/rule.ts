@@ -6,9 +6,10 @@ import { spareCopies } from '../../model/spareCopies.ts';
 
 export const rule = defineRule({
   id: 'gluster/heal-unwatched',
-  title: 'Heals and split brains that nobody hears of',
+  title: 'Heals and split brain are not monitored',
   severity: 'info',
-  remedy: 'Let one server watch `gluster volume heal info`: alert on entries for half an hour, and on any split brain.',
+  remedy:
+    'Monitor `gluster volume heal info` on one server. Raise an alert for entries pending for 30 minutes and for any split brain.',
   sources: [
     {
       title: 'Gluster docs, Split brain and ways to deal with it',
@@ -22,12 +23,12 @@ export const rule = defineRule({
     if (spareCopies(volume) < 1 || silent.length === 0 || silent.length < serverIds.length) return [];
     return [
       {
-        message: `No server with bricks of ${volume.name} alerts anybody: clients go on with one copy less, and nobody notices until the next one goes.`,
+        message: `No brick server of ${volume.name} raises alerts. The loss of a copy goes unnoticed until the next one fails.`,
         related: silent.slice(0, MAX_NAMED),
       },
     ];
   },
 });
 
-/** More servers than these are not named as related. */
+/** The maximum number of servers listed as related. */
 const MAX_NAMED = 8;

@@ -10,19 +10,19 @@ ruleCases(rule, {
     'a server outside the pool': {
       design: options('backup-volfile-servers=gluster2:kolab2'),
       reports,
-      message: /falls back to kolab2, outside GlusterFS/,
+      message: /falls back to kolab2, but servers outside GlusterFS/,
       fixable: true,
     },
     'the only one that is named': {
       design: options('backupvolfile-server=kolab2'),
       reports,
-      message: /back to kolab2, outside/,
+      message: /back to kolab2, but servers outside/,
       fixable: true,
     },
     'by the address of a server outside': {
       design: options('backup-volfile-servers=10.10.1.32:alias.example.org'),
       reports,
-      message: /back to 10\.10\.1\.32, outside/,
+      message: /back to 10\.10\.1\.32, but servers outside/,
       fixable: true,
     },
     'no pool left': {

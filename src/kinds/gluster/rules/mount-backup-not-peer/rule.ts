@@ -11,9 +11,9 @@ import { backupServersIn } from '../../model/mountOptions.ts';
 
 export const rule = defineRule({
   id: 'gluster/mount-backup-not-peer',
-  title: 'A backup server that is no peer',
+  title: 'Backup volfile server is not a peer',
   severity: 'warning',
-  remedy: 'Name servers of the pool, or leave the option out: the files then name all of them.',
+  remedy: 'List only servers in the pool, or remove the option so that the generated files list all of them.',
   sources: [
     {
       title: 'Gluster docs, Setting up clients',
@@ -30,10 +30,10 @@ export const rule = defineRule({
     if (strangers.length === 0) return [];
     return [
       {
-        message: `${formatQualifiedName(mount, index)} falls back to ${strangers.slice(0, 4).join(', ')}, outside ${formatName(index, volume.poolId)}, where nothing is known of ${volume.name}.`,
+        message: `${formatQualifiedName(mount, index)} falls back to ${strangers.slice(0, 4).join(', ')}, but servers outside ${formatName(index, volume.poolId)} cannot provide the volfile of ${volume.name}.`,
         related: [volume.poolId],
         fix: {
-          label: `Take ${strangers.slice(0, 4).join(', ')} out of what ${formatQualifiedName(mount, index)} falls back to`,
+          label: `Remove ${strangers.slice(0, 4).join(', ')} from the backup volfile servers of ${formatQualifiedName(mount, index)}`,
           edit: (design) => {
             const now = design.elements[mount.id];
             if (!isA(Mount, now)) return design;
@@ -46,8 +46,8 @@ export const rule = defineRule({
 });
 
 /**
- * True for a name or address of a server of the design that is in another pool or none. Names that the design does not
- * know may well be aliases of a peer.
+ * True for the name or address of a server in the design that is not in this pool. Unknown names may be aliases of a
+ * peer.
  */
 function isStranger(name: string, poolId: ElementId, index: DesignIndex): boolean {
   if (namesOfPeers(index).get(poolId)?.has(name)) return false;
@@ -57,7 +57,7 @@ function isStranger(name: string, poolId: ElementId, index: DesignIndex): boolea
 const serversNamed = elementsByKey(Server, ({ hostName }) => [hostName]);
 const addressesWith = elementsByKey(Address, ({ ip }) => [ip]);
 
-/** Mount options that name none of the servers any more. */
+/** The mount options with these servers removed. */
 function withoutServers(options: readonly string[], servers: ReadonlySet<string>): readonly string[] {
   return options.flatMap((option) => {
     const named = backupServersIn(option);
@@ -67,7 +67,7 @@ function withoutServers(options: readonly string[], servers: ReadonlySet<string>
   });
 }
 
-/** Host names and addresses of the servers of each pool, as a client may write them. */
+/** The hostnames and addresses by which a client can refer to the servers of each pool. */
 const namesOfPeers = perIndex((index: DesignIndex): ReadonlyMap<ElementId, ReadonlySet<string>> => {
   const names = new Map<ElementId, Set<string>>();
   for (const { poolId, serverId, probeName } of index.all(Peer)) {

@@ -7,7 +7,7 @@ ruleCases(rule, {
     'a client mounts a brick': {
       design: change('glusterfs', { 'mount-kolab1-srv-kolab': { sourceId: 'brick-1' } }),
       reports: ['mount-kolab1-srv-kolab'],
-      message: /never reaches the other bricks/,
+      message: /never reach the other bricks/,
       fixable: true,
     },
     'on a server without an address in the network of the pool': {

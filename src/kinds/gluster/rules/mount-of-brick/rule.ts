@@ -7,9 +7,9 @@ import { Brick } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/mount-of-brick',
-  title: 'A mount of a brick',
+  title: 'Brick mounted directly',
   severity: 'error',
-  remedy: 'Mount the volume, not one of its bricks.',
+  remedy: 'Mount the volume instead of one of its bricks.',
   sources: [
     {
       title: 'Gluster docs, Setting up clients',
@@ -23,7 +23,7 @@ export const rule = defineRule({
     const volume = formatName(index, brick.volumeId);
     return [
       {
-        message: `${formatQualifiedName(mount, index)} mounts ${brick.name} itself; what is written there never reaches the other bricks of ${volume}.`,
+        message: `${formatQualifiedName(mount, index)} mounts ${brick.name} directly, so writes never reach the other bricks of ${volume}.`,
         related: [brick.id, brick.volumeId],
         fix: candidateServersOf(mount).every((serverId) => offerOf(brick.volumeId, serverId).access === 'read-write')
           ? { label: `Mount ${volume} instead`, edit: mountVolume(mount.id, brick) }

@@ -10,7 +10,7 @@ ruleCases(rule, {
     'a letter missing': {
       design: options('backup-volfile-server=gluster2'),
       reports,
-      message: /^GFS Mount of Kolab Server 1 has the option "backup-volfile-server=gluster2",/,
+      message: /^GFS Mount of Kolab Server 1 specifies "backup-volfile-server=gluster2",/,
       fixable: true,
     },
     'an option of NFS': { design: options('_netdev', 'hard'), reports, message: /"hard"/, fixable: true },

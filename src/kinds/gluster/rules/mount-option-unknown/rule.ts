@@ -8,9 +8,9 @@ import { isMountOption } from '../../model/mountOptions.ts';
 
 export const rule = defineRule({
   id: 'gluster/mount-option-unknown',
-  title: 'A mount option that GlusterFS does not know',
+  title: 'Unknown GlusterFS mount option',
   severity: 'error',
-  remedy: 'Take the option out, or spell it as in mount.glusterfs(8).',
+  remedy: 'Remove the option, or spell it as documented in mount.glusterfs(8).',
   sources: [
     { title: 'mount.glusterfs(8)' },
     {
@@ -26,9 +26,9 @@ export const rule = defineRule({
     const shown = unknown.slice(0, 3).map((option) => JSON.stringify(option));
     return [
       {
-        message: `${formatQualifiedName(mount, index)} has the option ${shown.join(' and ')}, with which mount.glusterfs does not mount.`,
+        message: `${formatQualifiedName(mount, index)} specifies ${shown.join(' and ')}, which mount.glusterfs rejects.`,
         fix: {
-          label: `Take ${shown.join(' and ')} out`,
+          label: `Remove ${shown.join(' and ')}`,
           edit: (design) => {
             const now = design.elements[mount.id];
             if (!isA(Mount, now)) return design;

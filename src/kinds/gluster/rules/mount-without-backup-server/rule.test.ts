@@ -12,7 +12,7 @@ ruleCases(rule, {
     'no other server is named': {
       design: change(three, alone),
       reports: ['gv0'],
-      message: /asked for gv0 by \/srv\/mail and \/srv\/mail;/,
+      message: /gv0 has no backup volfile server for \/srv\/mail and \/srv\/mail\./,
       fixable: true,
     },
     'one mount names servers by itself, the other does not': {

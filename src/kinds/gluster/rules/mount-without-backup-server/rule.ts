@@ -7,15 +7,15 @@ import { bricksOf } from '../../model/brickSets.ts';
 import { GlusterVolume, Peer } from '../../model/elements.ts';
 import { backupServersIn } from '../../model/mountOptions.ts';
 
-/** More mounts than these are not named, which keeps the check linear. */
+/** The maximum number of mounts named, which keeps the check linear. */
 const MAX_NAMED = 8;
 
 export const rule = defineRule({
   id: 'gluster/mount-without-backup-server',
-  title: 'Clients that can mount from one server only',
+  title: 'No backup volfile servers',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Let the mounts name the other servers of the pool with backup-volfile-servers.',
+  remedy: 'List the other servers in the pool in the backup-volfile-servers option of the mounts.',
   sources: [
     {
       title: 'Gluster docs, Setting up clients',
@@ -32,10 +32,10 @@ export const rule = defineRule({
     if (mounts.length === 0) return [];
     return [
       {
-        message: `A single server is asked for ${volume.name} by ${formatNames(mounts)}; a client that boots while it is down mounts nothing.`,
+        message: `${volume.name} has no backup volfile server for ${formatNames(mounts)}. If a client boots while the listed server is down, the mount fails.`,
         related: mounts.slice(0, MAX_NAMED).map(({ id }) => id),
         fix: {
-          label: `Let the mounts of ${volume.name} name all servers`,
+          label: `Add backup volfile servers to the mounts of ${volume.name}`,
           edit: (design) => patchElement(design, volume.id, { backupServers: undefined }),
         },
       },

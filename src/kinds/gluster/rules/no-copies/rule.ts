@@ -3,7 +3,7 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/no-copies',
-  title: 'A volume without copies',
+  title: 'Volume has no redundancy',
   severity: 'error',
   labSeverity: 'warning',
   remedy: 'Replicate the volume, or add redundancy bricks.',
@@ -16,6 +16,6 @@ export const rule = defineRule({
   appliesTo: [GlusterVolume],
   check(volume) {
     const isSingle = volume.form === 'distribute' || (volume.form === 'replicate' && volume.setSize === 1);
-    return isSingle ? [{ message: `${volume.name} keeps each file on one brick only.` }] : [];
+    return isSingle ? [{ message: `${volume.name} stores each file on only one brick.` }] : [];
   },
 });

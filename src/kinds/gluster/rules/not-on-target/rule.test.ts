@@ -12,7 +12,7 @@ ruleCases(rule, {
     'RHEL 10': {
       design: on('el-10'),
       reports: ['gluster-pool'],
-      message: /GlusterFS needs GlusterFS, which is neither part of the system.*on RHEL, Alma, Rocky 10/,
+      message: /GlusterFS requires GlusterFS, but on RHEL, Alma, Rocky 10 it is neither .* nor built by the CentOS/,
       fixable: false,
     },
   },

@@ -5,11 +5,11 @@ import { Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/not-on-target',
-  title: 'GlusterFS on a system without packages of it',
+  title: 'GlusterFS is not packaged for the target OS',
   severity: 'warning',
-  remedy: 'Choose a target system that has GlusterFS, or another way to share the storage.',
+  remedy: 'Choose a target OS that provides GlusterFS, or use a different storage technology.',
   sources: [
-    { title: 'Gluster, packages for RHEL and its relatives', url: 'https://github.com/gluster/glusterfs/issues/4646' },
+    { title: 'Gluster, packages for RHEL and derivatives', url: 'https://github.com/gluster/glusterfs/issues/4646' },
   ],
   appliesTo: [Pool],
   check(pool, { design }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (standing?.have !== 'absent') return [];
     return [
       {
-        message: `${pool.name} needs GlusterFS, which is ${standing.where} on ${TARGET_OS[design.targetOs]}.`,
+        message: `${pool.name} requires GlusterFS, but on ${TARGET_OS[design.targetOs]} it is ${standing.where}.`,
       },
     ];
   },

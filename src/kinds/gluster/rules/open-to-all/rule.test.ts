@@ -8,7 +8,7 @@ const reports = ['gluster-volume-gv0'];
 
 ruleCases(rule, {
   bad: {
-    'the star': { design: allow(['*']), reports, message: /^gv0 allows \*: .* reaches GlusterFS/, fixable: true },
+    'the star': { design: allow(['*']), reports, message: /^gv0 allows \*, .* can reach GlusterFS/, fixable: true },
     'stars only': { design: allow(['10.10.1.31', '*.*.*.*']), reports, fixable: true },
     'told to go in plain': { design: allow(['*'], { encryption: 'off' }), reports, fixable: true },
   },

@@ -5,9 +5,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/open-to-all',
-  title: 'A volume that anybody may mount',
+  title: 'Any host can mount the volume',
   severity: 'warning',
-  remedy: 'List the servers that mount the volume, or ask for TLS with certificates of your own authority.',
+  remedy: 'Allow only the servers that mount the volume, or enable TLS with certificates from your own CA.',
   sources: [
     {
       title: 'Gluster docs, Tuning volume options',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (open.length === 0 || volume.encryption === 'tls') return [];
     return [
       {
-        message: `${volume.name} allows ${open[0] ?? ''}: each machine that reaches ${formatName(index, volume.poolId)} may mount it and read and write all mail.`,
+        message: `${volume.name} allows ${open[0] ?? ''}, so any host that can reach ${formatName(index, volume.poolId)} can mount it and read and write all data.`,
         fix: {
           label: `Allow only the servers that mount ${volume.name}`,
           edit: (design) => patchElement(design, volume.id, { allow: undefined }),

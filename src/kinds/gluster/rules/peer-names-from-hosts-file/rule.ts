@@ -5,9 +5,9 @@ import { Peer, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/peer-names-from-hosts-file',
-  title: 'Peers that know each other from hosts files only',
+  title: 'Peer hostnames are resolved only from hosts files',
   severity: 'info',
-  remedy: 'Keep the names of the peers in DNS too, forward and reverse.',
+  remedy: 'Add forward and reverse DNS records for the peers.',
   sources: [
     {
       title: 'Gluster docs, Common setup criteria',
@@ -21,12 +21,12 @@ export const rule = defineRule({
     if (local.length === 0) return [];
     return [
       {
-        message: `${pool.name} writes its bricks by host name, and on ${formatNames(local)} these names come from the hosts file only.`,
+        message: `${pool.name} identifies its bricks by hostname, but on ${formatNames(local)} these names are resolved only from the hosts file.`,
         related: local.slice(0, MAX_RELATED).map(({ id }) => id),
       },
     ];
   },
 });
 
-/** More are not named as related, so that the check stays linear. */
+/** The maximum number of related elements, which keeps the check linear. */
 const MAX_RELATED = 9;

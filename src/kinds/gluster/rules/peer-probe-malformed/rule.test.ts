@@ -15,7 +15,7 @@ ruleCases(rule, {
     'a dot at the end': { design: probed('n2.example.org.'), reports: ['peer-2'], fixable: true },
     localhost: { design: probed('localhost'), reports: ['peer-2'], fixable: true },
     'the loopback address': { design: probed('127.0.0.1'), reports: ['peer-2'], fixable: true },
-    'nothing at all': { design: probed(''), reports: ['peer-2'], message: /has no name/, fixable: true },
+    'nothing at all': { design: probed(''), reports: ['peer-2'], message: /has no probe name/, fixable: true },
     'a server that is called localhost': {
       design: probed(undefined, 'localhost'),
       reports: ['peer-2'],

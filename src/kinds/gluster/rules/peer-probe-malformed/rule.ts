@@ -9,9 +9,9 @@ import { isLoopback, isProbeName } from '../../model/isProbeName.ts';
 
 export const rule = defineRule({
   id: 'gluster/peer-probe-malformed',
-  title: 'A peer that cannot be probed',
+  title: 'Invalid peer probe name',
   severity: 'error',
-  remedy: 'Name the peer as the others find it: by host name or by address.',
+  remedy: 'Enter the hostname or IP address by which the other peers reach this server.',
   sources: [
     {
       title: 'Gluster docs, Managing trusted storage pools',
@@ -23,12 +23,12 @@ export const rule = defineRule({
   check(peer, { index }) {
     const host = index.find(Server, peer.serverId)?.hostName ?? '';
     const text = peer.probeName ?? host;
-    // A malformed host name is the server's own mistake.
+    // An invalid hostname is reported on the server.
     if (isProbeName(text) || (peer.probeName === undefined && !isLoopback(text))) return [];
     const fix =
       peer.probeName !== undefined && isProbeName(host)
         ? {
-            label: `Probe ${formatName(index, peer.serverId)} by its host name`,
+            label: `Probe ${formatName(index, peer.serverId)} by its hostname`,
             edit: clearProbeName(peer.id),
           }
         : undefined;
@@ -37,8 +37,8 @@ export const rule = defineRule({
       index,
       field: 'probeName',
       text,
-      what: 'name to be probed by',
-      grammar: 'the form of a host name or an address, and must not mean the asking host itself, such as localhost',
+      what: 'probe name',
+      grammar: 'a hostname or IP address that does not refer to the probing host itself, as localhost does',
       isGood: isProbeName,
     });
     return blame ? [{ ...blame, related: [peer.serverId], fix: blame.fix ?? fix }] : [];

@@ -13,7 +13,7 @@ ruleCases(rule, {
     'by address': {
       design: probed('10.77.0.12'),
       reports: ['peer-2'],
-      message: /as 10\.77\.0\.12.*named n2/,
+      message: /as 10\.77\.0\.12.*the hostname n2/,
       fixable: true,
     },
     'by a longer name': { design: probed('n2.example.org'), reports: ['peer-2'], fixable: true },

@@ -7,9 +7,9 @@ import { isProbeName } from '../../model/isProbeName.ts';
 
 export const rule = defineRule({
   id: 'gluster/peer-probed-by-other-name',
-  title: 'A peer with two names',
+  title: 'Peer probe name differs from the hostname',
   severity: 'info',
-  remedy: 'Probe the peer by its host name, which its bricks and mounts use.',
+  remedy: 'Probe the peer by the hostname that its bricks and mounts use.',
   sources: [
     {
       title: 'Gluster docs, Managing trusted storage pools',
@@ -24,10 +24,10 @@ export const rule = defineRule({
     if (!server || probeName === undefined || !isProbeName(probeName) || isSame(probeName, server.hostName)) return [];
     return [
       {
-        message: `${server.name} joins ${formatName(index, peer.poolId)} as ${probeName}, and its bricks are named ${server.hostName}.`,
+        message: `${server.name} joins ${formatName(index, peer.poolId)} as ${probeName}, but its bricks use the hostname ${server.hostName}.`,
         related: [server.id],
         fix: {
-          label: `Probe ${server.name} by its host name`,
+          label: `Probe ${server.name} by its hostname`,
           edit: (design) => patchElement(design, peer.id, { probeName: undefined }),
         },
       },

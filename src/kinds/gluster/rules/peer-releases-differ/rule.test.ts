@@ -13,7 +13,12 @@ const releases = (...told: readonly (number | undefined)[]) =>
 
 ruleCases(rule, {
   bad: {
-    'one is behind': { design: releases(10, 9, 10), reports: ['pool'], message: /9, 10; n2 with 9/, fixable: false },
+    'one is behind': {
+      design: releases(10, 9, 10),
+      reports: ['pool'],
+      message: /\(9, 10\)\. Version 9 on n2/,
+      fixable: false,
+    },
     'three releases': { design: releases(11, 10, 9), reports: ['pool'], message: /9, 10, 11/ },
   },
   good: {

@@ -5,9 +5,9 @@ import { Peer, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/peer-releases-differ',
-  title: 'Peers of different releases',
+  title: 'Peers run different GlusterFS versions',
   severity: 'warning',
-  remedy: 'Bring all peers to one release, one after the other, and raise the op-version at the end.',
+  remedy: 'Upgrade the peers to the same version one at a time, and then raise the op-version.',
   sources: [{ title: 'Gluster docs, Upgrade guide', url: 'https://docs.gluster.org/en/latest/Upgrade-Guide/' }],
   appliesTo: [Pool],
   check(pool, { index }) {
@@ -21,7 +21,7 @@ export const rule = defineRule({
     const [oldest = 0] = releases;
     return [
       {
-        message: `${pool.name} has peers of GlusterFS ${releases.join(', ')}; ${formatNames(serversOf(oldest))} with ${oldest} decides what all of them can do.`,
+        message: `The peers of ${pool.name} run different GlusterFS versions (${releases.join(', ')}). Version ${oldest} on ${formatNames(serversOf(oldest))} limits the features of the entire pool.`,
         related: serversOf(oldest)
           .slice(0, MAX_RELATED)
           .map(({ id }) => id),
@@ -30,5 +30,5 @@ export const rule = defineRule({
   },
 });
 
-/** More are not named as related, so that the check stays linear. */
+/** The maximum number of related elements, which keeps the check linear. */
 const MAX_RELATED = 9;

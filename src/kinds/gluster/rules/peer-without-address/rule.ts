@@ -5,9 +5,9 @@ import { Peer, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/peer-without-address',
-  title: "A peer without an address in the pool's network",
+  title: 'Peer has no address on the pool network',
   severity: 'error',
-  remedy: 'Give the server an address in the network of the pool.',
+  remedy: 'Give the server an address on the network of the pool.',
   sources: [
     {
       title: 'Gluster docs, Managing trusted storage pools',
@@ -28,7 +28,7 @@ export const rule = defineRule({
       return [];
     return [
       {
-        message: `${formatName(index, peer.serverId)} has no address in ${formatName(index, networkId)}, over which ${formatName(index, peer.poolId)} talks.`,
+        message: `${formatName(index, peer.serverId)} has no address on ${formatName(index, networkId)}, which is the network of ${formatName(index, peer.poolId)}.`,
         related: [peer.serverId, networkId],
       },
     ];

@@ -4,9 +4,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/ping-timeout-long',
-  title: 'A long ping timeout',
+  title: 'Ping timeout too long',
   severity: 'info',
-  remedy: 'Choose a ping timeout of 10 to 20 seconds.',
+  remedy: 'Set the ping timeout to a value from 10 to 20 seconds.',
   sources: [
     {
       title: 'Gluster docs, Tuning volume options',
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (volume.pingTimeout < 42) return [];
     return [
       {
-        message: `When a server of ${volume.name} loses power, all clients stand still for ${volume.pingTimeout} seconds.`,
+        message: `If a server of ${volume.name} loses power, all clients block for ${volume.pingTimeout} seconds.`,
         fix: {
           label: `Set the ping timeout of ${volume.name} to 20 seconds`,
           edit: (design) => patchElement(design, volume.id, { pingTimeout: 20 }),

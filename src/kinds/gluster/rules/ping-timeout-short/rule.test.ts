@@ -7,13 +7,13 @@ ruleCases(rule, {
     'nine seconds': {
       design: change('glusterfs', { 'gluster-volume-gv0': { pingTimeout: 9 } }),
       reports: ['gluster-volume-gv0'],
-      message: /lost after 9 seconds/,
+      message: /disconnects a server after 9 seconds/,
       fixable: true,
     },
     'zero means never': {
       design: change('glusterfs', { 'gluster-volume-gv0': { pingTimeout: 0 } }),
       reports: ['gluster-volume-gv0'],
-      message: /^gv0 never takes a silent server for lost/,
+      message: /^gv0 never times out an unresponsive server/,
       fixable: true,
     },
   },

@@ -4,9 +4,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/ping-timeout-short',
-  title: 'A short ping timeout',
+  title: 'Ping timeout too short or disabled',
   severity: 'warning',
-  remedy: 'Choose a ping timeout from 10 to 42 seconds.',
+  remedy: 'Set the ping timeout to a value from 10 to 42 seconds.',
   sources: [
     {
       title: 'Gluster docs, Tuning volume options',
@@ -20,8 +20,8 @@ export const rule = defineRule({
       {
         message:
           volume.pingTimeout === 0
-            ? `${volume.name} never takes a silent server for lost: its clients hang until the server is back.`
-            : `${volume.name} takes a server for lost after ${volume.pingTimeout} seconds, which load alone may cause.`,
+            ? `${volume.name} never times out an unresponsive server, so its clients hang until the server returns.`
+            : `${volume.name} disconnects a server after ${volume.pingTimeout} seconds, which high load alone can trigger.`,
         fix: {
           label: `Set the ping timeout of ${volume.name} to 20 seconds`,
           edit: (design) => patchElement(design, volume.id, { pingTimeout: 20 }),

@@ -9,13 +9,13 @@ ruleCases(rule, {
     'the network of the users': {
       design: over('client'),
       reports: ['gluster-pool'],
-      message: /^GlusterFS shares storage with the users:/,
+      message: /^GlusterFS shares storage with client traffic\./,
       fixable: false,
     },
     'the network of the cluster': {
       design: over('cluster'),
       reports: ['gluster-pool'],
-      message: /with the cluster messages:/,
+      message: /with Corosync traffic\./,
     },
   },
   good: {

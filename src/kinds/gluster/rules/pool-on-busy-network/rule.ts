@@ -3,16 +3,16 @@ import { Network } from '../../../common/index.ts';
 import { Pool } from '../../model/elements.ts';
 
 const USERS: Readonly<Partial<Record<Network['purpose'], string>>> = {
-  client: 'the users',
-  cluster: 'the cluster messages',
+  client: 'client traffic',
+  cluster: 'Corosync traffic',
 };
 
 export const rule = defineRule({
   id: 'gluster/pool-on-busy-network',
-  title: 'A pool on the network of others',
+  title: 'Pool shares a network with other traffic',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Give the pool and its clients a storage network of their own, over two switches.',
+  remedy: 'Use a dedicated storage network with two switches for the pool and its clients.',
   sources: [
     {
       title: 'Gluster docs, Network configuration techniques',
@@ -26,7 +26,7 @@ export const rule = defineRule({
     if (!network || users === undefined) return [];
     return [
       {
-        message: `${pool.name} shares ${network.name} with ${users}: when one side fills it, the other one waits, and a stall beyond the ping timeout takes bricks away.`,
+        message: `${pool.name} shares ${network.name} with ${users}. Each can starve the other, and a stall longer than the ping timeout disconnects bricks.`,
         related: [network.id],
       },
     ];

@@ -7,7 +7,7 @@ ruleCases(rule, {
     'a network for replication': {
       design: change('glusterfs', { 'network-storage': { purpose: 'replication' } }),
       reports: ['gluster-pool'],
-      message: /^GlusterFS talks over storage, /,
+      message: /^GlusterFS uses storage, /,
       fixable: false,
     },
   },

@@ -4,10 +4,10 @@ import { Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/pool-on-replication-network',
-  title: 'Replication drawn between the servers',
+  title: 'Pool uses a server-to-server replication network',
   severity: 'info',
   remedy:
-    'Draw the network of the pool as a storage network between the clients and all bricks, and size it for what clients write.',
+    'Model the pool network as a storage network that connects the clients to all bricks, and size it for the client write rate.',
   sources: [
     {
       title: 'Gluster docs, Arbiter volumes and quorum options',
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (network?.purpose !== 'replication') return [];
     return [
       {
-        message: `${pool.name} talks over ${network.name}, which is meant for replication between servers; in GlusterFS each client writes to all bricks by itself, and the servers exchange little more than heals.`,
+        message: `${pool.name} uses ${network.name}, which is intended for replication between servers. In GlusterFS, each client writes directly to all bricks, and traffic between servers consists mainly of heals.`,
         related: [network.id],
       },
     ];

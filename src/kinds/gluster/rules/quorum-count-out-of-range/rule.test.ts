@@ -25,7 +25,7 @@ ruleCases(rule, {
         { 'gluster-volume-gv0': { form: 'replicate', setSize: 3, quorumType: 'fixed', quorumCount: 4 } },
       ),
       reports: ['gluster-volume-gv0'],
-      message: /of 4/,
+      message: /quorum count is 4/,
     },
     'no number': {
       design: change(
@@ -43,7 +43,7 @@ ruleCases(rule, {
         { 'gluster-volume-gv0': { form: 'replicate', setSize: 3, quorumType: 'fixed' } },
       ),
       reports: ['gluster-volume-gv0'],
-      message: /no number/,
+      message: /quorum count is not specified/,
     },
   },
   good: {

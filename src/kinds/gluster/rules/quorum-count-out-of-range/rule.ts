@@ -4,9 +4,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/quorum-count-out-of-range',
-  title: 'A fixed quorum that cannot be met',
+  title: 'Missing or invalid quorum count',
   severity: 'error',
-  remedy: 'Give the number of bricks needed, at most as many as a set has.',
+  remedy: 'Enter a quorum count that does not exceed the number of bricks per set.',
   sources: [
     {
       title: 'Gluster docs, Arbiter volumes and quorum options',
@@ -19,8 +19,12 @@ export const rule = defineRule({
     if (volume.quorumType !== 'fixed' || !hasCopies(volume)) return [];
     const size = bricksPerSet(volume);
     if (volume.quorumCount !== undefined && volume.quorumCount <= size) return [];
-    const count = volume.quorumCount === undefined ? 'no number' : `${volume.quorumCount}`;
-    return [{ message: `${volume.name} has a fixed client quorum of ${count}, with ${size} bricks in a set.` }];
+    const count = volume.quorumCount === undefined ? 'not specified' : `${volume.quorumCount}`;
+    return [
+      {
+        message: `${volume.name} uses fixed client quorum with ${size} bricks per set, but the quorum count is ${count}.`,
+      },
+    ];
   },
 });
 

@@ -7,7 +7,7 @@ const counted = (quorumType: 'default' | 'auto' | 'none' | 'fixed', quorumCount?
 
 ruleCases(rule, {
   bad: {
-    auto: { design: counted('auto', 2), reports: ['gv0'], message: /it is auto/, fixable: true },
+    auto: { design: counted('auto', 2), reports: ['gv0'], message: /the client quorum is auto/, fixable: true },
     default: { design: counted('default', 2), reports: ['gv0'], fixable: true },
   },
   good: {

@@ -4,9 +4,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/quorum-count-without-fixed',
-  title: 'A quorum count that is ignored',
+  title: 'Quorum count has no effect',
   severity: 'info',
-  remedy: 'Forget the count, or set the client quorum to fixed.',
+  remedy: 'Clear the quorum count, or set the client quorum to fixed.',
   sources: [
     {
       title: 'Gluster docs, Arbiter volumes and quorum options',
@@ -18,9 +18,9 @@ export const rule = defineRule({
     if (volume.quorumCount === undefined || volume.quorumType === 'fixed') return [];
     return [
       {
-        message: `${volume.name} names ${volume.quorumCount} as the bricks needed, which counts only with the client quorum fixed; it is ${volume.quorumType}.`,
+        message: `${volume.name} has a quorum count of ${volume.quorumCount}, which is ignored because the client quorum is ${volume.quorumType} instead of fixed.`,
         fix: {
-          label: `Forget the quorum count of ${volume.name}`,
+          label: `Clear the quorum count of ${volume.name}`,
           edit: (design) => patchElement(design, volume.id, { quorumCount: undefined }),
         },
       },

@@ -3,7 +3,7 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/replica-2-with-auto-quorum',
-  title: 'Two copies that depend on the first',
+  title: 'Replica 2 with auto quorum depends on the first brick',
   severity: 'warning',
   remedy: 'Add an arbiter brick on a third server.',
   sources: [
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (volume.form !== 'replicate' || volume.setSize !== 2 || volume.quorumType !== 'auto') return [];
     return [
       {
-        message: `${volume.name} keeps two copies with client quorum auto: losing the first brick of a set stops it, losing the second does not.`,
+        message: `${volume.name} has two replicas with client quorum auto. It tolerates the loss of the second brick of a set, but stops if the first fails.`,
       },
     ];
   },

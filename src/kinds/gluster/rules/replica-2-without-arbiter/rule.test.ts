@@ -9,14 +9,14 @@ const withVoter = (serverQuorum: 'on' | 'off') =>
   extend(pair(serverQuorum), (build) => {
     build.add(Peer, 'peer-3', 'k1', { poolId: 'pool', serverId: 'server-k1' });
   });
-const SILENT_ON_VOTERS = /different versions of a file\.$/;
+const SILENT_ON_VOTERS = /in split brain\.$/;
 
 ruleCases(rule, {
   bad: {
     'a third peer that only votes': {
       design: withVoter('on'),
       reports: ['gv0'],
-      message: /which k1 votes without a brick/,
+      message: /The vote of k1 without a brick/,
     },
     'a third peer, and no server quorum': { design: withVoter('off'), reports: ['gv0'], message: SILENT_ON_VOTERS },
     'server quorum of the two themselves': { design: pair('on'), reports: ['gv0'], message: SILENT_ON_VOTERS },

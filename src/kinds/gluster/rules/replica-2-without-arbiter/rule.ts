@@ -8,10 +8,10 @@ import { quorumTypeOf } from '../../simulation/clientQuorum.ts';
 
 export const rule = defineRule({
   id: 'gluster/replica-2-without-arbiter',
-  title: 'Two copies and no arbiter',
+  title: 'Replica 2 without an arbiter',
   severity: 'error',
   labSeverity: 'warning',
-  remedy: 'Add a third copy or an arbiter brick on a third server, which may be a peer that only votes now.',
+  remedy: 'Add a third replica or an arbiter brick on a third server, which can be a peer that currently only votes.',
   sources: [
     {
       title: 'Gluster docs, Split brain and the ways to deal with it',
@@ -29,23 +29,23 @@ export const rule = defineRule({
     const dummies =
       voters.length === 0
         ? ''
-        : ` The server quorum, for which ${formatNames(voters)} votes without a brick, counts servers and not copies.`;
+        : ` The vote of ${formatNames(voters)} without a brick does not help, because server quorum counts servers instead of copies.`;
     return [
       {
-        message: `${volume.name} keeps two copies and no arbiter: two outages, one after the other, leave two different versions of a file.${dummies}`,
+        message: `${volume.name} has two replicas and no arbiter. Two consecutive outages can leave files in split brain.${dummies}`,
         related: voters.slice(0, MAX_RELATED).map(({ id }) => id),
       },
     ];
   },
 });
 
-/** Two copies that depend on the first of them, or on each other, are other mistakes: they cannot differ. */
+/** Two replicas that require the first brick, or both, cannot diverge; other rules cover them. */
 function lettingOneWrite(volume: GlusterVolume): boolean {
   const type = quorumTypeOf(volume, 2);
   return type === 'none' || (type === 'fixed' && volume.quorumCount === 1);
 }
 
-/** More are not named as related, so that the check stays linear. */
+/** The maximum number of related elements, which keeps the check linear. */
 const MAX_RELATED = 9;
 
 /** The servers of the pool that count for the server quorum of the volume and hold no brick of it, sorted by name. */

@@ -12,10 +12,10 @@ ruleCases(rule, {
     'four copies, half of which count only with the first': {
       design: copies(4),
       reports: ['gv0'],
-      message: /4 copies, .* 4 times\. Half .* adds little availability to 3\.$/,
+      message: /4 replicas, .* 4 times\. Half .* little better than with 3\.$/,
       fixable: false,
     },
-    'six, quorum said': { design: copies(6, 'auto'), reports: ['gv0'], message: /availability to 5\.$/ },
+    'six, quorum said': { design: copies(6, 'auto'), reports: ['gv0'], message: /better than with 5\.$/ },
     'four without a tie': { design: copies(4, 'fixed'), reports: ['gv0'], message: /4 times\.$/ },
     'five, which no half can share': { design: copies(5), reports: ['gv0'], message: /5 times\.$/ },
   },

@@ -4,9 +4,9 @@ import { quorumTypeOf } from '../../simulation/clientQuorum.ts';
 
 export const rule = defineRule({
   id: 'gluster/replica-above-three',
-  title: 'More than three copies',
+  title: 'More than three replicas',
   severity: 'warning',
-  remedy: 'Keep three copies, and a further one by geo-replication.',
+  remedy: 'Use three replicas, and geo-replication for an additional copy.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',
@@ -23,11 +23,11 @@ export const rule = defineRule({
     if (form !== 'replicate' || setSize <= 3) return [];
     const isTied = setSize % 2 === 0 && quorumTypeOf(volume, setSize) === 'auto';
     const tie = isTied
-      ? ` Half of them are enough only with the first brick, so that the last one adds little availability to ${setSize - 1}.`
+      ? ` Half of the bricks form a quorum only if they include the first, so availability is little better than with ${setSize - 1}.`
       : '';
     return [
       {
-        message: `${volume.name} keeps ${setSize} copies, and every client sends every byte ${setSize} times.${tie}`,
+        message: `${volume.name} has ${setSize} replicas, so every client sends each write ${setSize} times.${tie}`,
       },
     ];
   },

@@ -7,7 +7,7 @@ const reports = ['gluster-volume-gv0'];
 
 ruleCases(rule, {
   bad: {
-    'six milliseconds': { design: takes(6), reports, message: /over storage takes 6 ms/, fixable: false },
+    'six milliseconds': { design: takes(6), reports, message: /storage has a round-trip time of 6 ms/, fixable: false },
     'ten milliseconds': { design: takes(10), reports },
   },
   good: {

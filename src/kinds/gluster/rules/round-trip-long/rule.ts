@@ -5,9 +5,9 @@ import { HIGH_LATENCY_MS, MAX_LATENCY_MS } from '../roundTrips.ts';
 
 export const rule = defineRule({
   id: 'gluster/round-trip-long',
-  title: 'A long way to the bricks',
+  title: 'High latency to the bricks',
   severity: 'info',
-  remedy: 'Keep clients and bricks within one site; serve a second site by geo-replication.',
+  remedy: 'Keep clients and bricks at one site, and use geo-replication for a second site.',
   sources: [
     {
       title: 'Gluster docs, Geo-replication: replicated volumes and geo-replication',
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (!network || roundTrip === undefined || roundTrip <= HIGH_LATENCY_MS || roundTrip > MAX_LATENCY_MS) return [];
     return [
       {
-        message: `A round trip over ${network.name} takes ${roundTrip} ms, and each mail costs several of them: clients and bricks of ${volume.name} wait for each other all the time.`,
+        message: `${network.name} has a round-trip time of ${roundTrip} ms. Each message requires several round trips between the clients and bricks of ${volume.name}, which slows all access.`,
         related: [network.id],
       },
     ];

@@ -8,7 +8,12 @@ const reports = ['gluster-volume-gv0'];
 
 ruleCases(rule, {
   bad: {
-    'eleven milliseconds': { design: takes(11), reports, message: /over storage takes 11 ms/, fixable: false },
+    'eleven milliseconds': {
+      design: takes(11),
+      reports,
+      message: /storage has a round-trip time of 11 ms/,
+      fixable: false,
+    },
     'across the world': { design: takes(200), reports },
     'only the way to an arbiter is long, which takes part in each change': {
       design: change(() => glusterDesign({ form: 'arbiter', bricks: 3 }), { 'network-storage': { roundTrip: 11 } }),

@@ -5,9 +5,9 @@ import { MAX_LATENCY_MS } from '../roundTrips.ts';
 
 export const rule = defineRule({
   id: 'gluster/round-trip-too-long',
-  title: 'A way to the bricks that is too long for small files',
+  title: 'Latency to the bricks too high for small files',
   severity: 'warning',
-  remedy: 'Keep clients and bricks within one site; serve a second site by geo-replication.',
+  remedy: 'Keep clients and bricks at one site, and use geo-replication for a second site.',
   sources: [
     {
       title: 'Gluster docs, Geo-replication: replicated volumes and geo-replication',
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (!network || roundTrip === undefined || roundTrip <= MAX_LATENCY_MS) return [];
     return [
       {
-        message: `A round trip over ${network.name} takes ${roundTrip} ms, beyond what synchronous copies of small files bear: clients and bricks of ${volume.name} wait for each other all the time.`,
+        message: `${network.name} has a round-trip time of ${roundTrip} ms, which is too high for synchronous replication of small files between the clients and bricks of ${volume.name}.`,
         related: [network.id],
       },
     ];

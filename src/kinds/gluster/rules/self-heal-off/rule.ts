@@ -4,9 +4,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/self-heal-off',
-  title: 'No self-heal daemon',
+  title: 'Self-heal daemon is disabled',
   severity: 'error',
-  remedy: 'Switch the self-heal daemon on.',
+  remedy: 'Enable the self-heal daemon.',
   sources: [
     {
       title: 'Gluster docs, Split brain and the ways to deal with it',
@@ -22,9 +22,9 @@ export const rule = defineRule({
     if (volume.selfHeal !== 'off' || volume.form === 'distribute') return [];
     return [
       {
-        message: `${volume.name} has its self-heal daemon switched off: a brick that was away stays behind the others.`,
+        message: `The self-heal daemon of ${volume.name} is disabled, so a brick remains outdated after an outage.`,
         fix: {
-          label: `Switch the self-heal daemon of ${volume.name} on`,
+          label: `Enable the self-heal daemon of ${volume.name}`,
           edit: (design) => patchElement(design, volume.id, { selfHeal: 'on' }),
         },
       },

@@ -5,9 +5,9 @@ import { Peer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/server-in-two-pools',
-  title: 'A server in two pools',
+  title: 'Server belongs to two trusted storage pools',
   severity: 'error',
-  remedy: 'Leave each server in one pool, once.',
+  remedy: 'Keep only one pool membership for each server.',
   sources: [
     {
       title: 'Gluster docs, Managing trusted storage pools',
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${formatName(index, peer.serverId)} is a peer of ${formatName(index, peer.poolId)} and again of ${formatNames(others.map(({ poolId }) => index.get(poolId)))}.`,
+        message: `${formatName(index, peer.serverId)} is a peer of ${formatName(index, peer.poolId)} and has another membership in ${formatNames(others.map(({ poolId }) => index.get(poolId)))}.`,
         related: others.map(({ id }) => id),
       },
     ];

@@ -12,8 +12,13 @@ const peers = (bricks: number, serverQuorum: 'on' | 'off', serverQuorumRatio?: n
 
 ruleCases(rule, {
   bad: {
-    four: { design: peers(4, 'on'), reports: ['pool'], message: /4 peers.*spares 1, no more than 3/, fixable: false },
-    six: { design: peers(6, 'on'), reports: ['pool'], message: /spares 2/ },
+    four: {
+      design: peers(4, 'on'),
+      reports: ['pool'],
+      message: /4 peers.*the loss of 1, which is no better than with 3/,
+      fixable: false,
+    },
+    six: { design: peers(6, 'on'), reports: ['pool'], message: /tolerates the loss of 2/ },
   },
   good: {
     three: peers(3, 'on'),

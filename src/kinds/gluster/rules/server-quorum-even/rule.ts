@@ -4,10 +4,10 @@ import { peersNeeded } from '../../simulation/serverQuorum.ts';
 
 export const rule = defineRule({
   id: 'gluster/server-quorum-even',
-  title: 'Server quorum among an even number of peers',
+  title: 'Server quorum with an even number of peers',
   severity: 'info',
   remedy:
-    'Have an odd number of peers; one without bricks is enough, but give it the arbiter of volumes with two copies.',
+    'Use an odd number of peers. The additional peer needs no data bricks, but place the arbiters of two-replica volumes on it.',
   sources: [
     {
       title: 'Gluster docs, Arbiter volumes and quorum options',
@@ -26,7 +26,7 @@ export const rule = defineRule({
     if (index.by(GlusterVolume, 'poolId', pool.id).every(({ serverQuorum }) => serverQuorum === 'off')) return [];
     return [
       {
-        message: `${pool.name} has ${total} peers, and its server quorum spares ${spare}, no more than ${total - 1} peers do.`,
+        message: `With ${total} peers, the server quorum of ${pool.name} tolerates the loss of ${spare}, which is no better than with ${total - 1} peers.`,
       },
     ];
   },

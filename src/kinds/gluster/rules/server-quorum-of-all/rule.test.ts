@@ -17,7 +17,7 @@ ruleCases(rule, {
     'two thirds, rounded up': {
       design: peers(3, 67),
       reports: ['pool'],
-      message: /67 percent of its 3 peers/,
+      message: /67% of its 3 peers/,
       fixable: true,
     },
     'all of four': { design: peers(4, 76), reports: ['pool'], fixable: true },

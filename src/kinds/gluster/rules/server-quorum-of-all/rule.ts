@@ -5,9 +5,9 @@ import { peersNeeded } from '../../simulation/serverQuorum.ts';
 
 export const rule = defineRule({
   id: 'gluster/server-quorum-of-all',
-  title: 'Server quorum that spares no peer',
+  title: 'Server quorum requires all peers',
   severity: 'warning',
-  remedy: 'Lower the ratio to 51 percent.',
+  remedy: 'Lower the server quorum ratio to 51%.',
   sources: [
     {
       title: 'Gluster docs, Arbiter volumes and quorum options',
@@ -25,9 +25,9 @@ export const rule = defineRule({
     if (index.by(GlusterVolume, 'poolId', pool.id).every(({ serverQuorum }) => serverQuorum === 'off')) return [];
     return [
       {
-        message: `${pool.name} wants ${pool.serverQuorumRatio} percent of its ${total} peers, which is all of them: the loss of any one stops all bricks.`,
+        message: `${pool.name} requires ${pool.serverQuorumRatio}% of its ${total} peers, which means all of them. The failure of any peer stops all bricks.`,
         fix: {
-          label: `Let ${pool.name} go on with more than half of its peers`,
+          label: `Require only a majority of peers in ${pool.name}`,
           edit: (design) => patchElement(design, pool.id, { serverQuorumRatio: undefined }),
         },
       },

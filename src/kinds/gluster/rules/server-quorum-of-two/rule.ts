@@ -5,9 +5,9 @@ import { peersNeeded } from '../../simulation/serverQuorum.ts';
 
 export const rule = defineRule({
   id: 'gluster/server-quorum-of-two',
-  title: 'Server quorum among two peers',
+  title: 'Server quorum with only two peers',
   severity: 'error',
-  remedy: 'Add a third peer, or switch server quorum off.',
+  remedy: 'Add a third peer, or disable server quorum.',
   sources: [
     {
       title: 'Gluster docs, Arbiter volumes and quorum options',
@@ -20,9 +20,9 @@ export const rule = defineRule({
     if (peersNeeded(index.find(Pool, volume.poolId), 2) < 2) return [];
     return [
       {
-        message: `${volume.name} asks for server quorum in a pool of two, so that losing either server stops the bricks of the other.`,
+        message: `${volume.name} uses server quorum in a pool of two peers, so the failure of either stops the bricks of the other.`,
         fix: {
-          label: `Switch the server quorum of ${volume.name} off`,
+          label: `Disable server quorum for ${volume.name}`,
           edit: (design) => patchElement(design, volume.id, { serverQuorum: 'off' }),
         },
       },

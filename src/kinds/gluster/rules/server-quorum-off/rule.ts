@@ -4,9 +4,9 @@ import { GlusterVolume, Peer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/server-quorum-off',
-  title: 'Server quorum is off',
+  title: 'Server quorum is disabled',
   severity: 'warning',
-  remedy: 'Switch server quorum on.',
+  remedy: 'Enable server quorum.',
   sources: [
     {
       title: 'Gluster docs, Arbiter volumes and quorum options',
@@ -19,9 +19,9 @@ export const rule = defineRule({
     if (volume.serverQuorum === 'on' || peers < 3) return [];
     return [
       {
-        message: `${volume.name} has no server quorum in a pool of ${peers}; a cut-off minority still changes its configuration.`,
+        message: `${volume.name} has server quorum disabled in a pool of ${peers} peers, so an isolated minority can still change its configuration.`,
         fix: {
-          label: `Switch the server quorum of ${volume.name} on`,
+          label: `Enable server quorum for ${volume.name}`,
           edit: (design) => patchElement(design, volume.id, { serverQuorum: 'on' }),
         },
       },

@@ -15,7 +15,7 @@ const peers =
 
 ruleCases(rule, {
   bad: {
-    'half of four': { design: peers(4, 50), reports: ['pool'], message: /50 percent/, fixable: true },
+    'half of four': { design: peers(4, 50), reports: ['pool'], message: /50%/, fixable: true },
     'nothing at all': { design: peers(3, 0), reports: ['pool'], fixable: true },
     'half of two': { design: peers(2, 50), reports: ['pool'], fixable: false },
     'before there are peers': { design: change(peers(1, 50), { 'peer-1': null }), reports: ['pool'], fixable: true },

@@ -4,9 +4,9 @@ import { GlusterVolume, Peer, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/server-quorum-ratio-low',
-  title: 'Server quorum that two halves can have',
+  title: 'Server quorum ratio too low',
   severity: 'warning',
-  remedy: 'Leave the ratio out, or set it to 51 percent or more.',
+  remedy: 'Leave the server quorum ratio empty, or set it to at least 51%.',
   sources: [
     {
       title: 'Gluster docs, Arbiter volumes and quorum options',
@@ -20,17 +20,17 @@ export const rule = defineRule({
   appliesTo: [Pool],
   check(pool, { index }) {
     if (pool.serverQuorumRatio === undefined || pool.serverQuorumRatio > 50) return [];
-    // Where no volume asks for server quorum, the ratio decides nothing.
+    // The ratio has no effect unless a volume uses server quorum.
     if (index.by(GlusterVolume, 'poolId', pool.id).every(({ serverQuorum }) => serverQuorum === 'off')) return [];
-    // Of two peers both would have to be there then, which is no better.
+    // With two peers, both would then be required, which is no improvement.
     const isPair = index.by(Peer, 'poolId', pool.id).length === 2;
     return [
       {
-        message: `${pool.name} takes ${pool.serverQuorumRatio} percent of its peers for a quorum, which two halves have at once when the pool is cut apart.`,
+        message: `${pool.name} requires only ${pool.serverQuorumRatio}% of its peers for quorum, so both sides of a network partition can have quorum.`,
         fix: isPair
           ? undefined
           : {
-              label: `Let ${pool.name} want more than half of its peers`,
+              label: `Require a majority of peers in ${pool.name}`,
               edit: (design) => patchElement(design, pool.id, { serverQuorumRatio: undefined }),
             },
       },

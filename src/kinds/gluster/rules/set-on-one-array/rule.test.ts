@@ -25,7 +25,7 @@ ruleCases(rule, {
     'two LUNs of one array': {
       design: bricksOn('lun-1', 'lun-2'),
       reports: ['gluster-volume-gv0'],
-      message: /^Brick 1 and Brick 2 of set 1 of gv0 lie on array-1,/,
+      message: /^Brick 1 and Brick 2 in set 1 of gv0 are stored on array-1 and/,
       fixable: false,
     },
     'two of three copies, the third on another array': {
@@ -47,7 +47,7 @@ ruleCases(rule, {
         },
       ),
       reports: ['gluster-volume-gv0'],
-      message: /^Brick 1 and Brick 2 of set 1 of gv0/,
+      message: /^Brick 1 and Brick 2 in set 1 of gv0/,
     },
   },
   good: {

@@ -9,10 +9,10 @@ import { hasClearOrder } from '../hasClearOrder.ts';
 
 export const rule = defineRule({
   id: 'gluster/set-on-one-array',
-  title: 'Copies of one set on one array',
+  title: 'Bricks of a set on the same array',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Put the bricks of a set on local disks, or on LUNs of different arrays.',
+  remedy: 'Place the bricks of a set on local disks or on LUNs from different arrays.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',
@@ -29,7 +29,7 @@ export const rule = defineRule({
       )
         .filter(({ keeper }) => !isA(Server, keeper))
         .map(({ keeper, elements }) => ({
-          message: `${formatNames(elements)} of set ${at + 1} of ${volume.name} lie on ${keeper.name}, and fail with it.`,
+          message: `${formatNames(elements)} in set ${at + 1} of ${volume.name} are stored on ${keeper.name} and fail together with it.`,
           related: [keeper.id, ...elements.map(({ id }) => id)],
         })),
     );

@@ -9,9 +9,9 @@ import { isInUse } from '../isInUse.ts';
 
 export const rule = defineRule({
   id: 'gluster/set-on-one-server',
-  title: 'Two bricks of a set on one server',
+  title: 'Two bricks of a set on the same server',
   severity: 'error',
-  remedy: 'List one brick of every server before the second brick of any, or add servers.',
+  remedy: 'Order the bricks so that every server is listed once before any is repeated, or add servers.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',
@@ -27,14 +27,14 @@ export const rule = defineRule({
     const size = bricksPerSet(volume);
     if (size < 2 || !hasClearOrder(volume, index)) return [];
     const bricks = bricksOf(index, volume);
-    // The order of bricks that hold files is settled; another one would only make the drawing differ from the volume.
+    // The order of bricks that hold files is fixed; changing it would only make the design differ from the volume.
     const isSettled = volume.form === 'arbiter' || bricks.some((brick) => isInUse(brick, index));
     const better = isSettled ? undefined : spreadBricks(bricks, size);
     return brickSetsOf(index, volume).flatMap((set, at) =>
       crowdedServers(set.bricks).map((crowd) => ({
         message: `Set ${at + 1} of ${volume.name} has ${formatNames(crowd)} on ${formatName(index, crowd[0]?.serverId ?? '')}.`,
         related: crowd.map(({ id }) => id),
-        fix: better && { label: `Order the bricks of ${volume.name} by server`, edit: orderBricks(better) },
+        fix: better && { label: `Reorder the bricks of ${volume.name} across servers`, edit: orderBricks(better) },
       })),
     );
   },
@@ -51,7 +51,7 @@ function orderBricks(bricks: readonly Brick[]): Edit {
 }
 
 /**
- * Orders bricks so that no set of `size` consecutive ones has two on a server, by taking from the servers that have most
+ * Orders bricks so that no set of `size` consecutive bricks has two on one server, preferring the servers with the most
  * left; undefined if there is no such order.
  */
 function spreadBricks(bricks: readonly Brick[], size: number): readonly Brick[] | undefined {

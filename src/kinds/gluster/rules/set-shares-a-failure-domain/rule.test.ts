@@ -7,7 +7,7 @@ import { rule } from './rule.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Places and parts to stand in and to hang on, and where the elements stand. */
+/** Locations and failure domains, and the placement of the elements. */
 const placed = (base: () => Design, where: Readonly<Record<string, Fields>>, separation: Separation = 'rack') => {
   const design = change(
     extend(base, (build) => {
@@ -37,7 +37,7 @@ ruleCases(rule, {
     'two of three in one rack': {
       design: placed(copies(3), { 'server-n1': rack('a'), 'server-n2': rack('a'), 'server-n3': rack('b') }),
       reports: ['gv0'],
-      message: /^Rack A takes Brick 1 and Brick 2 of gv0 along/,
+      message: /^If Rack A fails, gv0 loses Brick 1 and Brick 2,/,
       fixable: false,
     },
     'both of two on one feed': {
@@ -53,7 +53,7 @@ ruleCases(rule, {
     'the disks of two servers in one shelf': {
       design: placed(copies(3), { 'disk-n1-vdb': shelf, 'disk-n3-vdb': shelf }),
       reports: ['gv0'],
-      message: /Shelf takes Brick 1 and Brick 3/,
+      message: /Shelf fails, gv0 loses Brick 1 and Brick 3/,
     },
     'a server and the disk of another one': {
       design: placed(copies(3), { 'server-n1': shelf, 'disk-n3-vdb': shelf }),
@@ -75,7 +75,7 @@ ruleCases(rule, {
         'server-n4': rack('a'),
       }),
       reports: ['gv0'],
-      message: /bricks of 2 sets of gv0/,
+      message: /gv0 loses bricks of 2 sets/,
     },
     'two reasons': {
       design: placed(copies(2), {
@@ -87,7 +87,7 @@ ruleCases(rule, {
     'racks of one site, where sites have to differ': {
       design: placed(copies(2), { 'server-n1': rack('a'), 'server-n2': rack('b') }, 'site'),
       reports: ['gv0'],
-      message: /^Site 1/,
+      message: /^If Site 1/,
     },
   },
   good: {

@@ -8,10 +8,10 @@ import { hasClearOrder } from '../hasClearOrder.ts';
 
 export const rule = defineRule({
   id: 'gluster/set-shares-a-failure-domain',
-  title: 'Copies that fail together',
+  title: 'Bricks of a set share a failure domain',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Spread the bricks of each set over racks, power feeds and enclosures of their own.',
+  remedy: 'Distribute the bricks of each set across separate racks, power feeds and enclosures.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',
@@ -40,14 +40,14 @@ export const rule = defineRule({
       const [first = []] = sets;
       const what = sets.length === 1 ? formatNames(first) : `bricks of ${sets.length} sets`;
       return {
-        message: `${domain.name} takes ${what} of ${volume.name} along when it fails, more than a set can spare.`,
+        message: `If ${domain.name} fails, ${volume.name} loses ${what}, which is more than a set can tolerate.`,
         related: [domain.id, ...first.map(({ id }) => id)],
       };
     });
   },
 });
 
-/** What the bricks of a set stand on: their servers and their disks. */
+/** What the bricks of a set depend on: their servers and disks. */
 function standingOf(set: BrickSet, index: DesignIndex): readonly (Server | Disk)[] {
   return set.bricks.flatMap(({ serverId, backingId }) =>
     [index.find(Server, serverId), index.find(Disk, backingId)].filter((element) => element !== undefined),
@@ -58,7 +58,7 @@ function takenWith(lost: ReadonlySet<string>, set: BrickSet): Brick[] {
   return set.bricks.filter(({ serverId, backingId }) => lost.has(serverId) || lost.has(backingId ?? ''));
 }
 
-/** True if bricks of several servers go, and what is left is no majority, or too few fragments. */
+/** True if bricks on several servers fail and the rest has no majority or too few fragments. */
 function isTooMany(volume: GlusterVolume, set: BrickSet, lost: readonly Brick[]): boolean {
   if (new Set(lost.map(({ serverId }) => serverId)).size < 2) return false;
   return volume.form === 'disperse' ? lost.length > volume.redundancy : lost.length * 2 >= set.bricks.length;

@@ -12,7 +12,7 @@ const withMail = (sharding?: 'on' | 'off') =>
 
 ruleCases(rule, {
   bad: {
-    'mail on shards': { design: withMail('on'), reports: ['gv0'], message: /holds the files of IMAP/, fixable: false },
+    'mail on shards': { design: withMail('on'), reports: ['gv0'], message: /stores the files of IMAP/, fixable: false },
     'mail on a volume that runs already, where switching it off cuts files': {
       design: change(withMail('on'), { 'disk-n1-vdb': { content: 'in-use' } }),
       reports: ['gv0'],

@@ -5,9 +5,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/sharding-under-mail',
-  title: 'Sharding under mail',
+  title: 'Mail or database on a sharded volume',
   severity: 'warning',
-  remedy: 'Copy the mail into a volume without sharding; leave sharding of a volume with files as it is.',
+  remedy: 'Copy the data to a volume without sharding. Do not disable sharding on a volume that contains files.',
   sources: [
     {
       title: 'Gluster docs, Tuning volume options',
@@ -21,12 +21,12 @@ export const rule = defineRule({
     if (services.length === 0) return [];
     return [
       {
-        message: `${volume.name} cuts its files into shards; it holds the files of ${formatNames(services)}, and sharding is made for images of virtual machines.`,
+        message: `${volume.name} stores the files of ${formatNames(services)} with sharding enabled, which is intended for virtual machine images.`,
         related: services.slice(0, MAX_RELATED).map(({ id }) => id),
       },
     ];
   },
 });
 
-/** More are not named as related, so that the check stays linear. */
+/** The maximum number of related elements, which keeps the check linear. */
 const MAX_RELATED = 9;

@@ -8,9 +8,9 @@ const GFS2 = /\bgfs[ _-]?2\b/i;
 
 export const rule = defineRule<GlusterVolume | Mount>({
   id: 'gluster/taken-for-gfs2',
-  title: 'GlusterFS taken for GFS2',
+  title: 'GlusterFS labeled as GFS2',
   severity: 'warning',
-  remedy: 'Call it GlusterFS; put GFS2 on a shared block device if that is what is meant.',
+  remedy: 'Rename the element to GlusterFS. If you need GFS2, place it on a shared block device.',
   sources: [
     { title: 'Kolab documentation, deployment on redundant servers: GFS is not GlusterFS' },
     { title: 'gfs2(5)' },
@@ -21,9 +21,9 @@ export const rule = defineRule<GlusterVolume | Mount>({
     if (!isGluster || !GFS2.test(element.name)) return [];
     return [
       {
-        message: `${element.name} is GlusterFS; GFS2 is a filesystem for a shared block device, with locks and fencing.`,
+        message: `${element.name} is GlusterFS, not GFS2. GFS2 is a filesystem for shared block devices and requires locking and fencing.`,
         fix: {
-          label: `Call it ${element.name.replace(GFS2, 'GlusterFS')}`,
+          label: `Rename to ${element.name.replace(GFS2, 'GlusterFS')}`,
           edit: (design) => patchElement(design, element.id, { name: element.name.replace(GFS2, 'GlusterFS') }),
         },
       },

@@ -17,7 +17,7 @@ ruleCases(rule, {
     'a little too much': {
       design: pool(999),
       reports: ['brick-1'],
-      message: /promises 1000 GiB and has 999 GiB/,
+      message: /1000 GiB provisioned but a capacity of only 999 GiB/,
       fixable: false,
     },
     'a single volume larger than its pool': {

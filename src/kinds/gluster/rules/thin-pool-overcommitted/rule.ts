@@ -7,10 +7,10 @@ import { overcommittedPoolOf } from '../overcommittedPoolOf.ts';
 
 export const rule = defineRule({
   id: 'gluster/thin-pool-overcommitted',
-  title: 'A brick in a thin pool that promises more than it has',
+  title: 'Brick in an overcommitted thin pool',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Enlarge the thin pool to the sum of its volumes, or watch it and tell so on the server.',
+  remedy: 'Enlarge the thin pool to the total size of its volumes, or monitor it and set “Monitoring” on the server.',
   sources: [
     {
       title: 'Gluster docs, Formatting and mounting bricks',
@@ -25,7 +25,7 @@ export const rule = defineRule({
     if (!disk || !pool || index.find(Server, disk.serverId)?.monitoring !== undefined) return [];
     return [
       {
-        message: `${formatQualifiedName(brick, index)} lies in the thin pool ${disk.thinPool ?? ''} of ${formatName(index, disk.serverId)}, which promises ${printSize(pool.promised)} and has ${printSize(pool.size)}.`,
+        message: `${formatQualifiedName(brick, index)} is in the thin pool ${disk.thinPool ?? ''} on ${formatName(index, disk.serverId)}, which has ${printSize(pool.promised)} provisioned but a capacity of only ${printSize(pool.size)}.`,
         related: [disk.id, disk.serverId],
       },
     ];

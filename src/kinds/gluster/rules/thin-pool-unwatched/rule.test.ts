@@ -15,7 +15,7 @@ ruleCases(rule, {
     'nobody is told': {
       design: pool(499, 'none'),
       reports: ['brick-1'],
-      message: /promises 500 GiB and has 499 GiB; nobody is told/,
+      message: /500 GiB provisioned but a capacity of only 499 GiB\. No alert is raised/,
       fixable: false,
     },
   },

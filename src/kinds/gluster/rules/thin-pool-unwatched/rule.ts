@@ -7,10 +7,10 @@ import { overcommittedPoolOf } from '../overcommittedPoolOf.ts';
 
 export const rule = defineRule({
   id: 'gluster/thin-pool-unwatched',
-  title: 'A brick in a thin pool that fills unseen',
+  title: 'Brick in an overcommitted, unmonitored thin pool',
   severity: 'error',
   labSeverity: 'warning',
-  remedy: 'Enlarge the thin pool to the sum of its volumes, or let somebody be alerted well before it is full.',
+  remedy: 'Enlarge the thin pool to the total size of its volumes, or configure an alert well before it is full.',
   sources: [
     {
       title: 'Gluster docs, Formatting and mounting bricks',
@@ -25,7 +25,7 @@ export const rule = defineRule({
     if (!disk || !pool || index.find(Server, disk.serverId)?.monitoring !== 'none') return [];
     return [
       {
-        message: `${formatQualifiedName(brick, index)} lies in the thin pool ${disk.thinPool ?? ''} of ${formatName(index, disk.serverId)}, which promises ${printSize(pool.promised)} and has ${printSize(pool.size)}; nobody is told when it fills.`,
+        message: `${formatQualifiedName(brick, index)} is in the thin pool ${disk.thinPool ?? ''} on ${formatName(index, disk.serverId)}, which has ${printSize(pool.promised)} provisioned but a capacity of only ${printSize(pool.size)}. No alert is raised when it fills up.`,
         related: [disk.id, disk.serverId],
       },
     ];

@@ -4,10 +4,10 @@ import { Peer, Pool } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/too-few-peers',
-  title: 'A pool without a second server',
+  title: 'Trusted storage pool has fewer than two servers',
   severity: 'error',
   labSeverity: 'warning',
-  remedy: 'Add further servers to the pool.',
+  remedy: 'Add more servers to the pool.',
   sources: [
     {
       title: 'Gluster docs, Managing trusted storage pools',
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (peers.length >= 2) return [];
     return [
       {
-        message: `${pool.name} has ${peers.length === 0 ? 'no server' : `one server, ${formatNames(peers.map(({ serverId }) => index.get(serverId)))}`}: nothing is redundant.`,
+        message: `${pool.name} has ${peers.length === 0 ? 'no servers' : `only one server, ${formatNames(peers.map(({ serverId }) => index.get(serverId)))}`}, so it provides no redundancy.`,
         related: peers.map(({ id }) => id),
       },
     ];

@@ -4,9 +4,9 @@ import { GlusterVolume, Peer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/transport-rdma',
-  title: 'A volume over RDMA',
+  title: 'RDMA transport is no longer supported',
   severity: 'error',
-  remedy: 'Choose TCP as the transport.',
+  remedy: 'Set the transport to TCP.',
   sources: [
     {
       title: 'Gluster docs, RDMA transport',
@@ -21,9 +21,9 @@ export const rule = defineRule({
     if (releases.length > 0 && releases.every((release) => release !== undefined && release < RDMA_REMOVED)) return [];
     return [
       {
-        message: `${volume.name} asks for the transport ${volume.transport}; GlusterFS takes the word, but has no RDMA since release ${RDMA_REMOVED}.`,
+        message: `${volume.name} uses the transport ${volume.transport}. GlusterFS still accepts the setting, but RDMA support was removed in version ${RDMA_REMOVED}.`,
         fix: {
-          label: `Let ${volume.name} use TCP`,
+          label: `Set the transport of ${volume.name} to TCP`,
           edit: (design) => patchElement(design, volume.id, { transport: 'tcp' }),
         },
       },
@@ -31,5 +31,5 @@ export const rule = defineRule({
   },
 });
 
-/** Release in which the transport went (release notes of GlusterFS 8). */
+/** The version that removed the transport (GlusterFS 8 release notes). */
 const RDMA_REMOVED = 8;

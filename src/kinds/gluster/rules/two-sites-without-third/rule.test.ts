@@ -25,13 +25,13 @@ ruleCases(rule, {
     'two copies at one site': {
       design: byOne,
       reports: ['gv0'],
-      message: /stand at north and south only; without north the volume stops/,
+      message: /located only at north and south\. Without north, the volume also stops/,
       fixable: false,
     },
     'the arbiter beside a copy': {
       design: at({ form: 'arbiter', bricks: 3 }, ['north', 'south', 'south']),
       reports: ['gv0'],
-      message: /without south the/,
+      message: /Without south, the/,
     },
     'fragments at two sites': {
       design: at({ form: 'disperse', bricks: 6, redundancy: 2 }, [
@@ -43,7 +43,7 @@ ruleCases(rule, {
         'south',
       ]),
       reports: ['gv0'],
-      message: /without north and south the/,
+      message: /Without north and south, the/,
     },
     'in racks within the sites': {
       design: change(

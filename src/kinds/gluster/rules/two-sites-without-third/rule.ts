@@ -9,10 +9,10 @@ import { hasClearOrder } from '../hasClearOrder.ts';
 
 export const rule = defineRule({
   id: 'gluster/two-sites-without-third',
-  title: 'Copies at two sites, and no third to decide',
+  title: 'Bricks at two sites without a third site for quorum',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Put the arbiter, or one copy of each set, at a third site.',
+  remedy: 'Place the arbiter, or one replica of each set, at a third site.',
   sources: [
     {
       title: 'Gluster docs, Arbiter volumes and quorum options',
@@ -25,7 +25,7 @@ export const rule = defineRule({
   ],
   appliesTo: [GlusterVolume],
   check(volume, { index }) {
-    // Where copies have to stand at different sites, two of a set at one of them are found as a shared fate.
+    // If the failure domain level is site, two bricks of a set at one site are reported as a shared failure domain.
     if (index.design.separation === 'site' || bricksPerSet(volume) < 3 || !hasClearOrder(volume, index)) return [];
     const bricks = bricksOf(index, volume);
     const sites = new Set(bricks.map((brick) => siteOf(brick, index)));
@@ -34,7 +34,7 @@ export const rule = defineRule({
     if (deciding.length === 0) return [];
     return [
       {
-        message: `The bricks of ${volume.name} stand at ${formatNames([...sites])} only; without ${formatNames(deciding)} the volume stops at the other site as well.`,
+        message: `The bricks of ${volume.name} are located only at ${formatNames([...sites])}. Without ${formatNames(deciding)}, the volume also stops at the other site.`,
         related: deciding.map(({ id }) => id),
       },
     ];

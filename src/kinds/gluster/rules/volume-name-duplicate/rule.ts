@@ -5,9 +5,9 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/volume-name-duplicate',
-  title: 'Two volumes of one name',
+  title: 'Duplicate GlusterFS volume name',
   severity: 'error',
-  remedy: 'Give each volume of a pool a name of its own.',
+  remedy: 'Assign a unique name to each volume in the pool.',
   sources: [{ title: 'gluster(8), volume create' }],
   appliesTo: [GlusterVolume],
   check(volume, { index }) {
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${volume.name} has the volume name ${volume.volumeName}, as has ${formatNames(others)}.`,
+        message: `${volume.name} has the volume name ${volume.volumeName}, which is also used by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];

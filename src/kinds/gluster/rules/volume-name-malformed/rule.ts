@@ -5,7 +5,7 @@ import { isVolumeName } from '../../model/isVolumeName.ts';
 
 export const rule = defineRule({
   id: 'gluster/volume-name-malformed',
-  title: 'A malformed volume name',
+  title: 'Invalid GlusterFS volume name',
   severity: 'error',
   remedy: 'Choose a volume name of at most 63 letters, digits, _ and -.',
   sources: [{ title: 'gluster(8), volume create' }],
@@ -17,7 +17,7 @@ export const rule = defineRule({
       field: 'volumeName',
       text: volume.volumeName,
       what: 'volume name',
-      grammar: 'at most 63 letters, digits, _ and -, and is not "all", "volume" or "help"',
+      grammar: 'at most 63 letters, digits, _ and -, other than "all", "volume" or "help"',
       isGood: isVolumeName,
     });
   },

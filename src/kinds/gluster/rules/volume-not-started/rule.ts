@@ -4,14 +4,14 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { Mount } from '../../../common/index.ts';
 import { GlusterVolume } from '../../model/elements.ts';
 
-/** More mounts than these are not named, which keeps the check linear. */
+/** The maximum number of mounts named, which keeps the check linear. */
 const MAX_NAMED = 8;
 
 export const rule = defineRule({
   id: 'gluster/volume-not-started',
-  title: 'A volume that is mounted and never started',
+  title: 'Mounted volume is not started',
   severity: 'error',
-  remedy: 'Let the set-up start the volume.',
+  remedy: 'Set “Start volume” so that the volume is started during setup.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes: starting volumes',
@@ -25,7 +25,7 @@ export const rule = defineRule({
     if (volume.started !== 'no' || mounts.length === 0) return [];
     return [
       {
-        message: `${volume.name} is created, never started, and mounted all the same: ${formatNames(mounts)}.`,
+        message: `${volume.name} is created but never started, although it is mounted by ${formatNames(mounts)}.`,
         related: mounts.slice(0, MAX_NAMED).map(({ id }) => id),
         fix: {
           label: `Start ${volume.name}`,

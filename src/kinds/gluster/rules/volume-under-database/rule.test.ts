@@ -9,7 +9,7 @@ ruleCases(rule, {
     'a database and a directory': {
       design: template('glusterfs'),
       reports,
-      message: /each commit of Database and LDAP waits/,
+      message: /Each commit of Database and LDAP waits/,
       fixable: false,
     },
     'a directory alone': {

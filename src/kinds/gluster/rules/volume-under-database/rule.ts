@@ -5,10 +5,10 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/volume-under-database',
-  title: 'A database or directory on GlusterFS',
+  title: 'Database or LDAP directory on GlusterFS',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Keep it on a local filesystem and replicate inside the application, or on DRBD.',
+  remedy: 'Store the data on a local filesystem with application-level replication, or on DRBD.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',
@@ -25,7 +25,7 @@ export const rule = defineRule({
     if (stores.length === 0) return [];
     return [
       {
-        message: `On ${volume.name} each commit of ${formatNames(stores)} waits for a write to all bricks, and files are mapped into memory that each client caches by itself.`,
+        message: `Each commit of ${formatNames(stores)} waits for a write to all bricks of ${volume.name}, and each client caches memory-mapped files independently.`,
         related: stores.map(({ id }) => id),
       },
     ];

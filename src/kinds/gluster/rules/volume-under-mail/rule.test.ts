@@ -9,13 +9,13 @@ ruleCases(rule, {
     'Cyrus on the volume': {
       design: template('glusterfs'),
       reports,
-      message: /^Each mail of IMAP is a small file on gv0,/,
+      message: /^gv0 stores each message for IMAP as a small file,/,
       fixable: false,
     },
     'with its users': {
       design: change('glusterfs', { 'service-imap': { users: 800 } }),
       reports,
-      message: /of IMAP for 800 users is/,
+      message: /for IMAP \(800 users\) as/,
     },
     'only after a move': {
       design: change('glusterfs', { 'mount-kolab1-srv-kolab': null }),

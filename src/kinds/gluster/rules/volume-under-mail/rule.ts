@@ -5,11 +5,11 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/volume-under-mail',
-  title: 'A mail spool on GlusterFS',
+  title: 'Mail spool on GlusterFS',
   severity: 'warning',
   labSeverity: 'info',
   remedy:
-    'Keep the spool on DRBD or on a LUN, or on disk images of virtual machines that lie on the volume, or let Cyrus replicate.',
+    'Store the spool on DRBD, on a LUN or in virtual machine disk images on the volume, or use Cyrus replication.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',
@@ -21,10 +21,10 @@ export const rule = defineRule({
     const spools = servicesOn(volume, index).filter(({ role }) => role === 'imap');
     if (spools.length === 0) return [];
     const users = spools.flatMap((service) => service.users ?? []);
-    const count = users.length === 0 ? '' : ` for ${users.reduce((sum, some) => sum + some, 0)} users`;
+    const count = users.length === 0 ? '' : ` (${users.reduce((sum, some) => sum + some, 0)} users)`;
     return [
       {
-        message: `Each mail of ${formatNames(spools)}${count} is a small file on ${volume.name}, which costs several round trips to all bricks.`,
+        message: `${volume.name} stores each message for ${formatNames(spools)}${count} as a small file, which takes several round trips to all bricks.`,
         related: spools.map(({ id }) => id),
       },
     ];

@@ -4,7 +4,7 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/volume-without-bricks',
-  title: 'A volume without bricks',
+  title: 'Volume has no bricks',
   severity: 'error',
   remedy: 'Add bricks to the volume.',
   sources: [
@@ -17,6 +17,6 @@ export const rule = defineRule({
   check(volume, { index }) {
     return bricksOf(index, volume).length > 0
       ? []
-      : [{ message: `${volume.name} has no bricks, and so holds no data.` }];
+      : [{ message: `${volume.name} has no bricks, so it cannot store data.` }];
   },
 });

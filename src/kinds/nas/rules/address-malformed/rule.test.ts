@@ -9,7 +9,7 @@ ruleCases(rule, {
     'of a head': {
       design: change('nas', { 'filer-nas1': { headIps: ['10.10.1.42', '10.10.1.430', '10.10.1.430'] } }),
       reports: ['filer-nas1'],
-      message: /^The IP address of a head of NAS is "10\.10\.1\.430";/,
+      message: /^The NAS head address of NAS is "10\.10\.1\.430", which is invalid/,
     },
   },
   good: {

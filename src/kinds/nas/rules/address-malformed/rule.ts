@@ -5,13 +5,13 @@ import { Filer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/address-malformed',
-  title: 'A malformed address of a filer',
+  title: 'Invalid filer IP address',
   severity: 'error',
-  remedy: 'Write an IPv4 or IPv6 address.',
+  remedy: 'Enter a valid IPv4 or IPv6 address.',
   sources: [{ title: 'hosts(5)' }],
   appliesTo: [Filer],
   check(filer, { index }) {
-    const grammar = 'four numbers from 0 to 255 joined by dots, or an IPv6 address';
+    const grammar = 'four numbers from 0 to 255 separated by dots, or an IPv6 address';
     const heads = filer.heads === 'pair' ? (filer.headIps ?? []) : [];
     return [
       ...reportMalformed({
@@ -29,7 +29,7 @@ export const rule = defineRule({
           index,
           field: 'headIps',
           text,
-          what: 'IP address of a head',
+          what: 'NAS head address',
           grammar,
           isGood: isIpAddress,
         }),

@@ -7,12 +7,12 @@ ruleCases(rule, {
     'another subnet': {
       design: change('nas', { 'filer-nas1': { ip: '10.10.2.41' } }),
       reports: ['filer-nas1'],
-      message: /^NAS has 10\.10\.2\.41, not in storage \(10\.10\.1\.0\/24\)\.$/,
+      message: /^NAS uses 10\.10\.2\.41, outside the subnet of storage \(10\.10\.1\.0\/24\)\.$/,
     },
     'one head in another subnet': {
       design: change('nas', { 'filer-nas1': { headIps: ['10.10.1.42', '10.10.2.43'] } }),
       reports: ['filer-nas1'],
-      message: /^NAS has 10\.10\.2\.43, not in/,
+      message: /^NAS uses 10\.10\.2\.43, outside/,
     },
   },
   good: {

@@ -6,9 +6,9 @@ import { Filer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/address-outside-subnet',
-  title: 'A filer outside its subnet',
+  title: 'Filer address outside its subnet',
   severity: 'error',
-  remedy: 'Choose an address of the subnet, or another network.',
+  remedy: 'Choose an address in the subnet, or select another network.',
   sources: [{ title: 'ip-address(8)' }],
   appliesTo: [Filer],
   check(filer, { index }) {
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (outside.length === 0) return [];
     return [
       {
-        message: `${filer.name} has ${outside.slice(0, MAX_SAID).join(', ')}, not in ${network.name} (${network.cidr}).`,
+        message: `${filer.name} uses ${outside.slice(0, MAX_SAID).join(', ')}, outside the subnet of ${network.name} (${network.cidr}).`,
         related: [network.id],
       },
     ];

@@ -22,7 +22,7 @@ ruleCases(rule, {
     'a head has that of a server': {
       design: change('nas', { 'filer-nas1': { headIps: ['10.10.1.42', '10.10.1.31'] } }),
       reports: ['filer-nas1'],
-      message: /^NAS has the address 10\.10\.1\.31, which Kolab Server 1 has too\.$/,
+      message: /^NAS has the address 10\.10\.1\.31, which is also used by Kolab Server 1\.$/,
     },
     'a head has that of another filer': {
       design: change(

@@ -7,14 +7,14 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { Address } from '../../../common/index.ts';
 import { Filer } from '../../model/elements.ts';
 
-/** More of each sort are not named; it keeps the check linear when all machines have one address. */
+/** The maximum number named per type, which keeps the check linear when all machines share one address. */
 const MAX_NAMED = 8;
 
 export const rule = defineRule({
   id: 'nas/address-taken',
-  title: 'A filer with the address of another machine',
+  title: 'Filer address already in use',
   severity: 'error',
-  remedy: 'Give the filer a free address.',
+  remedy: 'Assign an unused address to the filer.',
   sources: [{ title: 'ip-address(8)' }],
   appliesTo: [Filer],
   check(filer, { index }) {
@@ -23,7 +23,7 @@ export const rule = defineRule({
       if (others.length === 0) return [];
       return [
         {
-          message: `${filer.name} has the address ${text}, which ${formatNames(others)} has too.`,
+          message: `${filer.name} has the address ${text}, which is also used by ${formatNames(others)}.`,
           related: others.map(({ id }) => id),
         },
       ];
@@ -37,7 +37,7 @@ function othersWith(key: string, filer: Filer, index: DesignIndex): readonly Ele
   return [...filers.slice(0, MAX_NAMED), ...addresses.flatMap(({ serverId }) => index.get(serverId) ?? [])];
 }
 
-/** Its own address, or the floating one and those of its heads, as written, by what is compared; each once. */
+/** The distinct addresses of a filer, including those of its heads, as written and keyed by normalized form. */
 function textsByKey({ ip, heads, headIps }: Filer): ReadonlyMap<string, string> {
   const all = heads === 'pair' ? [...(headIps ?? []), ip] : [ip];
   return new Map(all.flatMap((text) => [canonicalIp(text) ?? []].flat().map((key) => [key, text] as const)));

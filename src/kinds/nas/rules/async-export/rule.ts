@@ -5,18 +5,18 @@ import { isOfGanesha } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/async-export',
-  title: 'An export that acknowledges too early',
+  title: 'Export uses async',
   severity: 'error',
   labSeverity: 'warning',
-  remedy: 'Export it with sync.',
+  remedy: 'Set the write mode of the export to sync.',
   sources: [{ title: 'exports(5), async' }],
   appliesTo: [Export],
   check(element, { index }) {
-    // NFS-Ganesha answers when the data is as safe as the client asks, whatever the export says.
+    // NFS-Ganesha replies when the data is as durable as the client requested, regardless of the export option.
     if (element.commit === 'sync' || isOfGanesha(element, index)) return [];
     return [
       {
-        message: `${element.name} acknowledges writes before they are on disk; a crash of the NFS server loses them.`,
+        message: `${element.name} acknowledges writes before they are on disk, so they are lost if the NFS server crashes.`,
         fix: {
           label: `Export ${element.name} with sync`,
           edit: (design) => patchElement(design, element.id, { commit: 'sync' }),

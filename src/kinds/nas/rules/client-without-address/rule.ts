@@ -6,9 +6,9 @@ import { networkIdOf, nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/client-without-address',
-  title: 'A client outside the network of its NFS server',
+  title: 'Client is not on the network of its NFS server',
   severity: 'error',
-  remedy: 'Give the server an address in the network of the NFS server.',
+  remedy: 'Give the client an address on the network of the NFS server.',
   sources: [{ title: 'exports(5)' }, { title: 'nfs(5)' }],
   appliesTo: [Export],
   check(element, { index }) {
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (networkId === undefined || strangers.length === 0) return [];
     return [
       {
-        message: `${formatNames(strangers.map((id) => index.get(id)))} is a client of ${element.name} and has no address in ${formatName(index, networkId)}, where the NFS server is.`,
+        message: `${element.name} is exported to ${formatNames(strangers.map((id) => index.get(id)))}, but no client address is configured on ${formatName(index, networkId)}, the network of the NFS server.`,
         related: [...strangers, networkId],
       },
     ];

@@ -9,7 +9,7 @@ import { networkIdOf, nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/export-client-missing',
-  title: 'An export that does not admit a server that mounts it',
+  title: 'Server is not a client of the export it mounts',
   severity: 'error',
   remedy: 'Add the server to the clients of the export.',
   sources: [{ title: 'exports(5)' }],
@@ -22,10 +22,10 @@ export const rule = defineRule({
       .map((serverId) => {
         const server = formatName(index, serverId);
         return {
-          message: `${server} mounts ${element.name}, and is not among its clients.`,
+          message: `${server} mounts ${element.name} but is not listed as one of its clients.`,
           related: [serverId],
           fix: isNear(serverId, networkId, index)
-            ? { label: `Admit ${server} to ${element.name}`, edit: admit(element.id, serverId) }
+            ? { label: `Add ${server} to the clients of ${element.name}`, edit: admit(element.id, serverId) }
             : undefined,
         };
       });

@@ -11,7 +11,7 @@ ruleCases(rule, {
     'a part that is checked': {
       design: served({ extent: 'part', subtreeCheck: 'subtree_check' }),
       reports,
-      message: /what lies beside it can fill it\.$/,
+      message: /Data outside the export can fill the filesystem\.$/,
     },
     'a part that is not checked': {
       design: served({ extent: 'part', subtreeCheck: 'no_subtree_check' }),

@@ -8,7 +8,7 @@ const reports = ['export-www'];
 
 ruleCases(rule, {
   bad: {
-    'on the OS disk': { design: at('/export/www'), reports, message: /not in \/srv\/nfs,/, fixable: false },
+    'on the OS disk': { design: at('/export/www'), reports, message: /is outside \/srv\/nfs,/, fixable: false },
     'beside the mount, with a name that begins alike': { design: at('/srv/nfs2/www'), reports },
   },
   good: {

@@ -6,9 +6,9 @@ import { nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/export-outside-mount',
-  title: 'An export outside of what its NFS server serves',
+  title: 'Export path outside the mount of the NFS server',
   severity: 'error',
-  remedy: 'Choose a directory in the mount that the NFS server serves.',
+  remedy: 'Choose a directory within the mount that the NFS server exports.',
   sources: [{ title: 'exports(5)' }, { title: 'ocf_heartbeat_exportfs(7), directory' }],
   appliesTo: [Export],
   check(element, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (!mount || element.path === '' || isBelow(element.path, mount.path)) return [];
     return [
       {
-        message: `${element.name} is ${element.path}, which is not in ${mount.path}, the mount that moves with its NFS server.`,
+        message: `The path of ${element.name}, ${element.path}, is outside ${mount.path}, the mount that fails over with its NFS server.`,
         related: [mount.id],
       },
     ];

@@ -5,9 +5,9 @@ import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/export-path-duplicate',
-  title: 'One directory exported twice',
+  title: 'Duplicate export path',
   severity: 'error',
-  remedy: 'Export each directory once, with all its clients.',
+  remedy: 'Export each directory once, and list all of its clients on that export.',
   sources: [{ title: 'exports(5)' }],
   appliesTo: [Export],
   check(element, { index }) {
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${element.name} is ${element.path} of ${formatName(index, element.filerId)}, and so is ${formatNames(others)}.`,
+        message: `${element.name} exports ${element.path} on ${formatName(index, element.filerId)}, which is also exported by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];

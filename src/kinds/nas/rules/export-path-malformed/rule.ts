@@ -5,9 +5,9 @@ import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/export-path-malformed',
-  title: 'A malformed export path',
+  title: 'Invalid export path',
   severity: 'error',
-  remedy: 'Write an absolute path such as /export/kolab.',
+  remedy: 'Enter an absolute path, such as /export/kolab.',
   sources: [{ title: 'exports(5)' }],
   appliesTo: [Export],
   check(element, { index }) {
@@ -16,8 +16,8 @@ export const rule = defineRule({
       index,
       field: 'path',
       text: element.path,
-      what: 'path on the filer',
-      grammar: 'an absolute path of plain segments: letters, digits and _ . , : = + @ % -',
+      what: 'export path',
+      grammar: 'an absolute path that contains only letters, digits and _ . , : = + @ % -',
       isGood: isPlainPath,
     });
   },

@@ -5,10 +5,10 @@ import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/export-under-database',
-  title: 'A database or directory on NFS',
+  title: 'Database or LDAP directory on NFS',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Keep it on a local filesystem and replicate inside the application, or on DRBD or a LUN.',
+  remedy: 'Store the data on a local filesystem with application-level replication, or on DRBD or a LUN.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',
@@ -26,7 +26,7 @@ export const rule = defineRule({
     if (stores.length === 0) return [];
     return [
       {
-        message: `Each commit of ${formatNames(stores)} waits for the NFS server of ${element.name}, and a lock that is lost there lets a second server start on the same files.`,
+        message: `Each commit of ${formatNames(stores)} waits for the NFS server of ${element.name}. If a lock is lost, a second instance can start on the same files.`,
         related: stores.map(({ id }) => id),
       },
     ];

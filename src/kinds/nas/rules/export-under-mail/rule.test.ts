@@ -9,7 +9,7 @@ ruleCases(rule, {
     'Cyrus on the export': {
       design: template('nas'),
       reports,
-      message: /^The mail of IMAP lies on \/export\/kolab:/,
+      message: /^The mail of IMAP is stored on \/export\/kolab,/,
       fixable: false,
     },
     'only after a move': { design: change('nas', { 'mount-kolab1-srv-kolab': null }), reports },

@@ -5,11 +5,11 @@ import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/export-under-mail',
-  title: 'A mail spool on NFS',
+  title: 'Mail spool on NFS',
   severity: 'warning',
   labSeverity: 'info',
   remedy:
-    'Keep spool and metadata on a local disk, on DRBD or on a LUN, and only few large files such as backups on the export.',
+    'Store the spool and metadata on a local disk, DRBD or a LUN. Use the export only for a few large files, such as backups.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',
@@ -23,7 +23,7 @@ export const rule = defineRule({
     const called = spools.filter(({ name }, at) => spools.findIndex((other) => other.name === name) === at);
     return [
       {
-        message: `The mail of ${formatNames(called)} lies on ${element.name}: Cyrus maps and locks files in ways that NFS does not keep in order.`,
+        message: `The mail of ${formatNames(called)} is stored on ${element.name}, but NFS does not provide the memory-mapping and locking semantics that Cyrus requires.`,
         related: spools.map(({ id }) => id),
       },
     ];

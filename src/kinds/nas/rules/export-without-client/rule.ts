@@ -3,14 +3,14 @@ import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/export-without-client',
-  title: 'An export without clients',
+  title: 'Export has no clients',
   severity: 'warning',
-  remedy: 'Name the servers that may mount the export.',
+  remedy: 'Add the servers that are allowed to mount the export.',
   sources: [{ title: 'exports(5)' }],
   appliesTo: [Export],
   check(element) {
     return element.clientIds.length > 0
       ? []
-      : [{ message: `${element.name} has no clients, so that nobody may mount it.` }];
+      : [{ message: `${element.name} has no clients, so it cannot be mounted.` }];
   },
 });

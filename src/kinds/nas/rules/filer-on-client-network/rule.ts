@@ -5,16 +5,19 @@ import { networkIdOf, type NfsHost } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule<NfsHost>({
   id: 'nas/filer-on-client-network',
-  title: "NFS over the clients' network",
+  title: 'NFS over the client network',
   severity: 'warning',
-  remedy: 'Use a network of its own for storage.',
+  remedy: 'Use a dedicated storage network.',
   sources: [{ title: 'nfs(5), security considerations' }],
   appliesTo: [Filer, NfsServer],
   check(host, { index }) {
     const network = index.find(Network, networkIdOf(host, index));
     if (network?.purpose !== 'client') return [];
     return [
-      { message: `${host.name} serves over ${network.name}, the network of the clients.`, related: [network.id] },
+      {
+        message: `${host.name} serves NFS over ${network.name}, which also carries client traffic.`,
+        related: [network.id],
+      },
     ];
   },
 });

@@ -6,9 +6,9 @@ import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/fsid-duplicate',
-  title: 'Two exports with one fsid',
+  title: 'Duplicate fsid',
   severity: 'error',
-  remedy: 'Give each export of a filer its own fsid.',
+  remedy: 'Assign a unique fsid to each export of the filer.',
   sources: [{ title: 'exports(5), fsid=' }],
   appliesTo: [Export],
   check(element, { index }) {
@@ -16,10 +16,10 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${element.name} has the fsid ${element.fsid}, as has ${formatNames(others)}.`,
+        message: `${element.name} has the fsid ${element.fsid}, which is also used by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
         fix: {
-          label: `Give ${element.name} a free fsid`,
+          label: `Assign an unused fsid to ${element.name}`,
           edit: takeFreeNumber({
             type: Export,
             element,

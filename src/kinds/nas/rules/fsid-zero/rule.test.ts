@@ -11,7 +11,7 @@ ruleCases(rule, {
     'by the kernel': {
       design: change(kernelNfsOnDrbd, zero),
       reports,
-      message: /under \/srv\/nfs\/www/,
+      message: /find it at \/srv\/nfs\/www/,
       fixable: true,
     },
     'by Ganesha': { design: change(ganeshaOnDrbd, zero), reports, fixable: true },

@@ -6,9 +6,9 @@ import { nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/fsid-zero',
-  title: 'An export that is the root of all others',
+  title: 'Export with fsid 0 becomes the NFSv4 root',
   severity: 'error',
-  remedy: 'Give the export an fsid from 1 on.',
+  remedy: 'Set the fsid of the export to 1 or higher.',
   sources: [{ title: 'exports(5), fsid=0' }, { title: 'ganesha-export-config(8), Export_id' }],
   appliesTo: [Export],
   check(element, { index }) {
@@ -16,9 +16,9 @@ export const rule = defineRule({
     if (element.fsid !== 0 || !isA(NfsServer, server)) return [];
     return [
       {
-        message: `${element.name} has the fsid 0, by which ${server.name} takes it for the root of all exports: clients do not find it under ${element.path}.`,
+        message: `${element.name} has the fsid 0, so ${server.name} treats it as the NFSv4 root and clients cannot find it at ${element.path}.`,
         fix: {
-          label: `Give ${element.name} a free fsid`,
+          label: `Assign an unused fsid to ${element.name}`,
           edit: takeFreeNumber({
             type: Export,
             element,

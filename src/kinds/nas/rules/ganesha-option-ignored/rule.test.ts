@@ -10,7 +10,7 @@ ruleCases(rule, {
     async: {
       design: change(ganeshaOnDrbd, { 'export-www': { commit: 'async' } }),
       reports,
-      message: /asks for async,/,
+      message: /specifies async,/,
     },
     both: {
       design: change(ganeshaOnDrbd, { 'export-www': { commit: 'async', subtreeCheck: 'subtree_check' } }),

@@ -4,9 +4,9 @@ import { isOfGanesha } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/ganesha-option-ignored',
-  title: 'An export option that NFS-Ganesha does not have',
+  title: 'Export option not supported by NFS-Ganesha',
   severity: 'info',
-  remedy: 'Export it with sync and without a subtree check.',
+  remedy: 'Set the write mode to sync, and disable the subtree check.',
   sources: [{ title: 'ganesha-export-config(8)' }],
   appliesTo: [Export],
   check(element, { index }) {
@@ -15,6 +15,6 @@ export const rule = defineRule({
       ...(element.subtreeCheck === 'subtree_check' ? ['subtree_check'] : []),
     ];
     if (ignored.length === 0 || !isOfGanesha(element, index)) return [];
-    return [{ message: `${element.name} asks for ${ignored.join(' and ')}, which NFS-Ganesha does not have.` }];
+    return [{ message: `${element.name} specifies ${ignored.join(' and ')}, which NFS-Ganesha does not support.` }];
   },
 });

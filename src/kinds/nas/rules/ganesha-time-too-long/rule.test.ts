@@ -9,7 +9,7 @@ const reports = ['nfs-server'];
 
 ruleCases(rule, {
   bad: {
-    'the lease': { design: times(121, 180), reports, message: /a lease of 121 s \(at most 120\), with/ },
+    'the lease': { design: times(121, 180), reports, message: /a lease time of 121 s \(maximum 120\), so/ },
     'the grace period': { design: times(120, 181), reports, message: /has a grace period of 181 s/ },
     both: { design: times(200, 200), reports, message: /200 s .* and a grace period of 200 s/ },
   },

@@ -8,7 +8,12 @@ const reports = ['filer-nas1'];
 
 ruleCases(rule, {
   bad: {
-    'both told': { design: times(30, 29), reports, message: /waits 29 s .* silent for 30 s/, fixable: true },
+    'both told': {
+      design: times(30, 29),
+      reports,
+      message: /grace period of 29 s but a lease time of 30 s/,
+      fixable: true,
+    },
   },
   good: {
     'nothing told': template('nas'),

@@ -5,9 +5,9 @@ import type { NfsHost } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule<NfsHost>({
   id: 'nas/grace-below-lease',
-  title: 'A grace period shorter than the lease',
+  title: 'Grace period shorter than the lease time',
   severity: 'error',
-  remedy: 'Make the grace period at least as long as the lease.',
+  remedy: 'Set the grace period to at least the lease time.',
   sources: [
     { title: 'nfs.conf(5), grace-time and lease-time' },
     {
@@ -21,9 +21,9 @@ export const rule = defineRule<NfsHost>({
     if (grace === undefined || lease === undefined || grace >= lease) return [];
     return [
       {
-        message: `${host.name} waits ${grace} s for clients to have their locks back, and lets a client be silent for ${lease} s: some come too late.`,
+        message: `${host.name} has a grace period of ${grace} s but a lease time of ${lease} s, so some clients cannot reclaim their locks in time.`,
         fix: {
-          label: `Let ${host.name} wait ${lease} s`,
+          label: `Set the grace period of ${host.name} to ${lease} s`,
           edit: (design) => patchElement(design, host.id, { graceSeconds: lease }),
         },
       },

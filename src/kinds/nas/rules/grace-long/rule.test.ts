@@ -9,7 +9,7 @@ ruleCases(rule, {
     'told and long': {
       design: filer({ leaseSeconds: 30, graceSeconds: 31 }),
       reports: ['filer-nas1'],
-      message: /wait 31 s\.$/,
+      message: /blocked for 31 s\.$/,
       fixable: false,
     },
   },

@@ -5,9 +5,9 @@ import type { NfsHost } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule<NfsHost>({
   id: 'nas/grace-long',
-  title: 'A grace period that makes each failover long',
+  title: 'Long grace period delays failover',
   severity: 'info',
-  remedy: 'Choose a lease and a grace period of 15 to 30 seconds.',
+  remedy: 'Set the lease time and grace period to between 15 and 30 seconds.',
   sources: [
     { title: 'nfs.conf(5), grace-time' },
     {
@@ -20,9 +20,9 @@ export const rule = defineRule<NfsHost>({
     const grace = host.graceSeconds ?? 0;
     const mayMove = isA(NfsServer, host) || host.heads === 'pair';
     if (!mayMove || grace <= LONGEST_SECONDS) return [];
-    return [{ message: `After each failover of ${host.name}, new opens and locks wait ${grace} s.` }];
+    return [{ message: `After each failover of ${host.name}, new opens and locks are blocked for ${grace} s.` }];
   },
 });
 
-/** A failover of the heads takes about as long; a longer wait is what the users notice. */
+/** A head failover takes about this long; users notice any longer wait. */
 const LONGEST_SECONDS = 30;

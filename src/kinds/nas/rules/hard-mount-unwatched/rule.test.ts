@@ -9,7 +9,7 @@ ruleCases(rule, {
     'nobody is told': {
       design: unwatched(),
       reports: ['mount-kolab1-srv-kolab'],
-      message: /^NFS Mount of Kolab Server 1 waits .* nobody watches Kolab Server 1\.$/,
+      message: /^NFS Mount of Kolab Server 1 blocks .* monitoring is disabled on Kolab Server 1\.$/,
       fixable: false,
     },
     'where it may move to': {
@@ -19,7 +19,7 @@ ruleCases(rule, {
         'mount-kolab1-srv-kolab': { standbyIds: ['server-kolab2'] },
       }),
       reports: ['mount-kolab1-srv-kolab'],
-      message: /watches Kolab Server 2/,
+      message: /disabled on Kolab Server 2/,
     },
   },
   good: {

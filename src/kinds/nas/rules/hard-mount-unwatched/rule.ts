@@ -5,9 +5,9 @@ import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/hard-mount-unwatched',
-  title: 'A mount that hangs and tells nobody',
+  title: 'Hard mount is not monitored',
   severity: 'info',
-  remedy: 'Watch the mount from outside, and alert somebody when it does not answer.',
+  remedy: 'Monitor the mount externally, and raise an alert when it stops responding.',
   sources: [{ title: 'nfs(5), hard' }],
   appliesTo: [Mount],
   check(mount, { index }) {
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (unwatched.length === 0) return [];
     return [
       {
-        message: `${formatQualifiedName(mount, index)} waits for a silent NFS server without end, and nobody watches ${formatNames(unwatched)}.`,
+        message: `${formatQualifiedName(mount, index)} blocks indefinitely if the NFS server stops responding, and monitoring is disabled on ${formatNames(unwatched)}.`,
         related: unwatched.map(({ id }) => id),
       },
     ];

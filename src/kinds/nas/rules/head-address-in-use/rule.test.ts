@@ -10,7 +10,7 @@ ruleCases(rule, {
     'the address of the first head': {
       design: filer({ headIps: ['10.10.1.41', '10.10.1.42'] }),
       reports,
-      message: /^NAS is mounted by 10\.10\.1\.41, the own address/,
+      message: /^Clients mount NAS through 10\.10\.1\.41, which is the static address/,
       fixable: false,
     },
     'the address of the second head': { design: filer({ headIps: ['10.10.1.42', '10.10.1.41'] }), reports },

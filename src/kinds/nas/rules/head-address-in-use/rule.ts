@@ -4,9 +4,9 @@ import { Filer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/head-address-in-use',
-  title: 'Clients use the own address of one head',
+  title: 'Clients use the static address of one NAS head',
   severity: 'error',
-  remedy: 'Let the clients use the floating address, which moves to the head that works.',
+  remedy: 'Use the virtual IP address, which fails over to the healthy NAS head.',
   sources: [{ title: 'ocf_heartbeat_IPaddr2(7)' }, { title: 'nfs(5)' }],
   appliesTo: [Filer],
   check(filer) {
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (filer.heads !== 'pair' || address === undefined || !isOwn) return [];
     return [
       {
-        message: `${filer.name} is mounted by ${filer.ip}, the own address of one of its heads, which stays with that head.`,
+        message: `Clients mount ${filer.name} through ${filer.ip}, which is the static address of one NAS head and does not fail over.`,
       },
     ];
   },

@@ -21,13 +21,18 @@ const reports = ['filer-nas1'];
 
 ruleCases(rule, {
   bad: {
-    'one power feed': { design: hanging(['power-feed']), reports, message: /hang on Part 0 and fail/, fixable: false },
+    'one power feed': {
+      design: hanging(['power-feed']),
+      reports,
+      message: /depend on Part 0 and can fail/,
+      fixable: false,
+    },
     'one switch': { design: hanging(['switch']), reports },
     'one hypervisor': { design: hanging(['hypervisor']), reports },
     'two feeds and one switch': {
       design: hanging(['power-feed', 'power-feed', 'switch']),
       reports,
-      message: /^Both heads of NAS hang on Part 2 and/,
+      message: /^Both NAS heads of NAS depend on Part 2 and/,
     },
   },
   good: {

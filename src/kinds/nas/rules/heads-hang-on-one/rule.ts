@@ -5,10 +5,10 @@ import { Filer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/heads-hang-on-one',
-  title: 'Two heads on one power feed or switch',
+  title: 'Both NAS heads depend on one power feed or switch',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Feed the heads from two power feeds, and connect them to two switches.',
+  remedy: 'Connect the NAS heads to two power feeds and two switches.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',
@@ -18,12 +18,12 @@ export const rule = defineRule({
   appliesTo: [Filer],
   check(filer, { index }) {
     if (filer.heads !== 'pair') return [];
-    // Two heads in one enclosure are how most filers are sold, and its backplane has hardly a part that fails.
+    // Most filers ship with both heads in one enclosure, whose backplane rarely fails.
     const sole = soleDomains(filer, index).filter(({ sort }) => sort !== 'enclosure');
     if (sole.length === 0) return [];
     return [
       {
-        message: `Both heads of ${filer.name} hang on ${formatNames(sole)} and fail together with it.`,
+        message: `Both NAS heads of ${filer.name} depend on ${formatNames(sole)} and can fail at the same time.`,
         related: sole.map(({ id }) => id),
       },
     ];

@@ -6,9 +6,9 @@ import type { NfsHost } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule<NfsHost>({
   id: 'nas/host-name-malformed',
-  title: 'A malformed host name of an NFS server',
+  title: 'Invalid NFS server hostname',
   severity: 'error',
-  remedy: 'Choose a host name of letters, digits and hyphens.',
+  remedy: 'Enter a hostname that contains only letters, digits and hyphens.',
   sources: [{ title: 'hostname(7)' }, { title: 'nfs(5)' }],
   appliesTo: [Filer, NfsServer],
   check(host, { index }) {
@@ -17,8 +17,8 @@ export const rule = defineRule<NfsHost>({
       index,
       field: 'hostName',
       text: host.hostName,
-      what: 'host name',
-      grammar: 'letters, digits and inner hyphens, in parts of at most 63 characters joined by dots',
+      what: 'hostname',
+      grammar: 'dot-separated labels of up to 63 letters, digits and inner hyphens',
       isGood: isHostName,
     });
   },

@@ -8,9 +8,9 @@ import type { NfsHost } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule<NfsHost>({
   id: 'nas/host-name-taken',
-  title: 'An NFS server with the host name of another machine',
+  title: 'NFS server hostname already in use',
   severity: 'error',
-  remedy: 'Give the NFS server a host name of its own.',
+  remedy: 'Assign a unique hostname to the NFS server.',
   sources: [{ title: 'hostname(7)' }],
   appliesTo: [Filer, NfsServer],
   check(host, { index }) {
@@ -21,14 +21,14 @@ export const rule = defineRule<NfsHost>({
     if (key === '' || others.length === 0) return [];
     return [
       {
-        message: `${host.name} has the host name ${host.hostName}, as has ${formatNames(others)}.`,
+        message: `${host.name} has the hostname ${host.hostName}, which is also used by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];
   },
 });
 
-/** More of each sort are not named; it keeps the check linear when all machines have one name. */
+/** The maximum number named per type, which keeps the check linear when all machines share one name. */
 const MAX_NAMED = 8;
 
 const nameOf = ({ hostName }: { readonly hostName: string }): string[] => [hostName.toLowerCase()];

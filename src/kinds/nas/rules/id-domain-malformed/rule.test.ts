@@ -10,7 +10,7 @@ ruleCases(rule, {
     'a blank in it': {
       design: domain('example org'),
       reports,
-      message: /^The NFSv4 domain of NAS is "example org";/,
+      message: /^The NFSv4 domain of NAS is "example org", which is invalid/,
       fixable: false,
     },
     'with an at sign': { design: domain('kolab@example.org'), reports },

@@ -6,9 +6,9 @@ import type { NfsHost } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule<NfsHost>({
   id: 'nas/id-domain-malformed',
-  title: 'A malformed NFSv4 domain',
+  title: 'Invalid NFSv4 domain',
   severity: 'error',
-  remedy: 'Write a DNS name such as example.org, or leave it empty.',
+  remedy: 'Enter a DNS name such as example.org, or leave the field empty.',
   sources: [{ title: 'idmapd.conf(5), Domain' }],
   appliesTo: [Filer, NfsServer],
   check(host, { index }) {
@@ -19,7 +19,7 @@ export const rule = defineRule<NfsHost>({
       field: 'idDomain',
       text: host.idDomain,
       what: 'NFSv4 domain',
-      grammar: 'letters, digits and inner hyphens, in parts of at most 63 characters joined by dots',
+      grammar: 'dot-separated labels of up to 63 letters, digits and inner hyphens',
       isGood: isHostName,
     });
   },

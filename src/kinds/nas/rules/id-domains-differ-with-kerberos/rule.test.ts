@@ -10,7 +10,7 @@ ruleCases(rule, {
     'one proves users': {
       design: twoFilers('example.org', 'example.net', krb5),
       reports: ['server-kolab1'],
-      message: /client of NAS and NAS 2, whose domains differ \(example\.net, example\.org\); with Kerberos/,
+      message: /client of NAS and NAS 2, whose domains differ \(example\.net, example\.org\)\. Kerberos/,
       fixable: false,
     },
     'the other one proves them': {

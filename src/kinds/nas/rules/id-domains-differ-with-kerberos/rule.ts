@@ -4,9 +4,9 @@ import { mismatchedDomains } from '../mismatchedDomains.ts';
 
 export const rule = defineRule({
   id: 'nas/id-domains-differ-with-kerberos',
-  title: 'Users by name, and filers with different NFSv4 domains',
+  title: 'Kerberos client uses filers with different NFSv4 domains',
   severity: 'error',
-  remedy: 'Give all filers of a server the same domain.',
+  remedy: 'Use the same NFSv4 domain on all filers that a server mounts from.',
   sources: [{ title: 'idmapd.conf(5), Domain' }, { title: 'nfsidmap(8)' }],
   appliesTo: [Server],
   check(server, { index }) {
@@ -14,7 +14,7 @@ export const rule = defineRule({
     if (!torn || !torn.areNamesSent) return [];
     return [
       {
-        message: `${server.name} is a client of ${torn.said}; with Kerberos users are known by name, and its idmapd.conf can name one domain only.`,
+        message: `${server.name} is a client of ${torn.said}. Kerberos identifies users by name, and idmapd.conf can specify only one domain.`,
         related: torn.hosts.map(({ id }) => id),
       },
     ];

@@ -4,9 +4,9 @@ import { mismatchedDomains } from '../mismatchedDomains.ts';
 
 export const rule = defineRule({
   id: 'nas/id-domains-differ',
-  title: 'A client of filers with different NFSv4 domains',
+  title: 'Client uses filers with different NFSv4 domains',
   severity: 'info',
-  remedy: 'Give all filers of a server the same domain.',
+  remedy: 'Use the same NFSv4 domain on all filers that a server mounts from.',
   sources: [{ title: 'idmapd.conf(5), Domain' }, { title: 'nfsidmap(8)' }],
   appliesTo: [Server],
   check(server, { index }) {
@@ -14,7 +14,7 @@ export const rule = defineRule({
     if (!torn || torn.areNamesSent) return [];
     return [
       {
-        message: `${server.name} is a client of ${torn.said}; names of users are not sent as long as security is sys.`,
+        message: `${server.name} is a client of ${torn.said}. This has no effect while the security flavor is sys, which does not send usernames.`,
         related: torn.hosts.map(({ id }) => id),
       },
     ];

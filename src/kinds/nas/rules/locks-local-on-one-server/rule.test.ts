@@ -23,7 +23,7 @@ ruleCases(rule, {
     'a mail spool': {
       design: alone('imap'),
       reports,
-      message: /^NFS Mount of Kolab Server 1 has the option "nolock"; .* sees no lock of IMAP\.$/,
+      message: /^NFS Mount of Kolab Server 1 specifies "nolock"\. .* cannot see the locks of IMAP\.$/,
       fixable: true,
     },
     'a directory': { design: alone('ldap', ['local_lock=posix']), reports, fixable: true },

@@ -9,10 +9,10 @@ import { localLocks } from '../localLocks.ts';
 
 export const rule = defineRule({
   id: 'nas/locks-local-on-one-server',
-  title: 'Locks that a second server would not see',
+  title: 'Local locking on an NFS export with one client',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Take nolock and local_lock out, or use NFS 4.1 or 4.2, which locks by itself.',
+  remedy: 'Remove nolock and local_lock, or use NFS 4.1 or 4.2, which have built-in locking.',
   sources: [{ title: 'nfs(5), nolock and local_lock' }],
   appliesTo: [Mount],
   check(mount, { index }) {
@@ -24,9 +24,9 @@ export const rule = defineRule({
     const said = formatOptions(local);
     return [
       {
-        message: `${formatQualifiedName(mount, index)} has the option ${said}; another server that mounts ${served.name} sees no lock of ${formatNames(services)}.`,
+        message: `${formatQualifiedName(mount, index)} specifies ${said}. If another server mounts ${served.name}, it cannot see the locks of ${formatNames(services)}.`,
         related: [served.id, ...services.map(({ id }) => id)],
-        fix: { label: `Take ${said} out`, edit: removeOptions(mount.id, local) },
+        fix: { label: `Remove ${said}`, edit: removeOptions(mount.id, local) },
       },
     ];
   },

@@ -15,7 +15,7 @@ ruleCases(rule, {
     nolock: {
       design: mounted(['nolock']),
       reports,
-      message: /^NFS Mount of Kolab Server 1 has the option "nolock", so that no other server/,
+      message: /^NFS Mount of Kolab Server 1 specifies "nolock", so .* not visible to other servers/,
       fixable: true,
     },
     'two servers, whatever lies there': {

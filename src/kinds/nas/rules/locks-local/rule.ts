@@ -9,9 +9,9 @@ import { localLocks } from '../localLocks.ts';
 
 export const rule = defineRule({
   id: 'nas/locks-local',
-  title: 'Locks that other servers do not see',
+  title: 'Local locking on a shared NFS export',
   severity: 'error',
-  remedy: 'Take nolock and local_lock out, or use NFS 4.1 or 4.2, which locks by itself.',
+  remedy: 'Remove nolock and local_lock, or use NFS 4.1 or 4.2, which have built-in locking.',
   sources: [{ title: 'nfs(5), nolock and local_lock' }],
   appliesTo: [Mount],
   check(mount, { index }) {
@@ -21,9 +21,9 @@ export const rule = defineRule({
     const said = formatOptions(local);
     return [
       {
-        message: `${formatQualifiedName(mount, index)} has the option ${said}, so that no other server sees the locks on ${served.name}.`,
+        message: `${formatQualifiedName(mount, index)} specifies ${said}, so its locks on ${served.name} are not visible to other servers.`,
         related: [served.id],
-        fix: { label: `Take ${said} out`, edit: removeOptions(mount.id, local) },
+        fix: { label: `Remove ${said}`, edit: removeOptions(mount.id, local) },
       },
     ];
   },

@@ -3,9 +3,9 @@ import { Filer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/locks-of-one-head',
-  title: 'A head that does not know the locks of the other',
+  title: 'NAS heads do not share lock state',
   severity: 'error',
-  remedy: 'Keep what the server remembers of clients and locks on storage that moves with the address.',
+  remedy: 'Store the lock and client state on storage that fails over with the virtual IP address.',
   sources: [
     { title: 'ocf_heartbeat_nfsserver(7), nfs_shared_infodir' },
     { title: 'nfsdcld(8)' },
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (filer.heads !== 'pair' || filer.lockState !== 'separate') return [];
     return [
       {
-        message: `Each head of ${filer.name} remembers clients and locks for itself, so that after a failover nobody may have a lock back.`,
+        message: `Each NAS head of ${filer.name} keeps its own lock and client state, so clients cannot reclaim their locks after a failover.`,
       },
     ];
   },

@@ -10,7 +10,7 @@ ruleCases(rule, {
     'a letter too many': {
       design: options('timeout=600'),
       reports,
-      message: /^NFS Mount of Kolab Server 1 has the option "timeout=600", with/,
+      message: /^NFS Mount of Kolab Server 1 specifies "timeout=600", which/,
       fixable: true,
     },
     'an option of GlusterFS': { design: options('backup-volfile-servers=nas2'), reports, fixable: true },
@@ -24,7 +24,7 @@ ruleCases(rule, {
     'more than are shown': {
       design: options('a', 'b', 'c', 'd'),
       reports,
-      message: /option "a" and "b" and "c", with/,
+      message: /specifies "a" and "b" and "c", which/,
     },
   },
   good: {

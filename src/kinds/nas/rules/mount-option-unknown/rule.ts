@@ -8,9 +8,9 @@ import { isMountOption } from '../../model/mountOptions.ts';
 
 export const rule = defineRule({
   id: 'nas/mount-option-unknown',
-  title: 'A mount option that NFS does not know',
+  title: 'Unknown NFS mount option',
   severity: 'error',
-  remedy: 'Take the option out, or spell it as in nfs(5).',
+  remedy: 'Remove the option, or spell it as documented in nfs(5).',
   sources: [{ title: 'nfs(5), mount options' }, { title: 'mount(8), filesystem-independent mount options' }],
   appliesTo: [Mount],
   check(mount, { index }) {
@@ -20,8 +20,8 @@ export const rule = defineRule({
     const shown = formatOptions(unknown);
     return [
       {
-        message: `${formatQualifiedName(mount, index)} has the option ${shown}, with which the kernel does not mount an export.`,
-        fix: { label: `Take ${shown} out`, edit: removeOptions(mount.id, unknown) },
+        message: `${formatQualifiedName(mount, index)} specifies ${shown}, which the kernel rejects for NFS mounts.`,
+        fix: { label: `Remove ${shown}`, edit: removeOptions(mount.id, unknown) },
       },
     ];
   },

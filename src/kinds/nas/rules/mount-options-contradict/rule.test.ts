@@ -12,7 +12,7 @@ ruleCases(rule, {
     'soft below a hard export': {
       design: options('soft'),
       reports,
-      message: /^NFS Mount of Kolab Server 1 has the option "soft", and \/export\/kolab is served with "hard"\.$/,
+      message: /^NFS Mount of Kolab Server 1 specifies "soft", but \/export\/kolab is exported with "hard"\.$/,
       fixable: true,
     },
     'nearly soft': { design: options('softerr'), reports, fixable: true },
@@ -28,7 +28,7 @@ ruleCases(rule, {
     'the last of two minor versions counts': {
       design: options('vers=4', 'minorversion=1', 'minorversion=2'),
       reports,
-      message: /option "minorversion=1", and/,
+      message: /specifies "minorversion=1", but/,
       fixable: true,
     },
     'a version that is not whole': { design: options('vers=4'), reports, fixable: true },
@@ -50,7 +50,7 @@ ruleCases(rule, {
     'read-only and not': {
       design: options('ro', 'rw'),
       reports,
-      message: /has the options "ro" and "rw", of which only the last/,
+      message: /has the conflicting options "ro" and "rw"\. Only the last/,
       fixable: false,
     },
     'a word and its opposite': { design: options('ac', 'noac'), reports, fixable: false },

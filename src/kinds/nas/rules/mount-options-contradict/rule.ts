@@ -8,9 +8,9 @@ import { exportSettings, mountSettings, type MountSetting } from '../../model/mo
 
 export const rule = defineRule({
   id: 'nas/mount-options-contradict',
-  title: 'Mount options that contradict each other',
+  title: 'Conflicting NFS mount options',
   severity: 'error',
-  remedy: 'Leave one of the options, and set at the export what holds for all mounts.',
+  remedy: 'Keep only one of the options. Configure settings that apply to all mounts on the export.',
   sources: [{ title: 'nfs(5), mount options' }, { title: 'mount(8), filesystem-independent mount options' }],
   appliesTo: [Mount],
   check(mount, { index }) {
@@ -43,9 +43,9 @@ function againstExport(
   const said = formatOptions(wrong);
   return [
     {
-      message: `${name} has the option ${said}, and ${served.name} is served with "${ofExport.option}".`,
+      message: `${name} specifies ${said}, but ${served.name} is exported with "${ofExport.option}".`,
       related: [served.id],
-      fix: { label: `Take ${said} out`, edit: removeOptions(mount.id, wrong) },
+      fix: { label: `Remove ${said}`, edit: removeOptions(mount.id, wrong) },
     },
   ];
 }
@@ -53,5 +53,7 @@ function againstExport(
 function amongThemselves(settings: readonly MountSetting[], name: string): Violation[] {
   if (new Set(settings.map(({ value }) => value)).size < 2) return [];
   const options = new Set(settings.map(({ option }) => option));
-  return [{ message: `${name} has the options ${formatOptions([...options])}, of which only the last is heard.` }];
+  return [
+    { message: `${name} has the conflicting options ${formatOptions([...options])}. Only the last one takes effect.` },
+  ];
 }

@@ -4,7 +4,7 @@ import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-3-locks',
-  title: 'NFS 3 under locked data',
+  title: 'NFSv3 locks can be lost in a failover',
   severity: 'warning',
   remedy: 'Use NFS 4.1 or 4.2.',
   sources: [{ title: 'nfs(5), the lock protocol' }],
@@ -13,7 +13,7 @@ export const rule = defineRule({
     if (element.version !== '3') return [];
     return [
       {
-        message: `${element.name} is mounted by NFS 3, whose locks are a protocol of their own and may be lost at a failover.`,
+        message: `${element.name} is mounted with NFSv3, which uses a separate locking protocol. Locks can be lost in a failover.`,
         fix: {
           label: `Use NFS 4.2 for ${element.name}`,
           edit: (design) => patchElement(design, element.id, { version: '4.2' }),

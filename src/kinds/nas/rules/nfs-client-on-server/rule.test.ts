@@ -11,9 +11,9 @@ ruleCases(rule, {
     'the server that has it now': {
       design: clients('server-alice', 'server-web1'),
       reports,
-      message: /^alice may mount/,
+      message: /^alice can both mount/,
     },
-    'the server that stands by': { design: clients('server-bob'), reports, message: /^bob may mount/ },
+    'the server that stands by': { design: clients('server-bob'), reports, message: /^bob can both mount/ },
   },
   good: {
     'others only': kernelNfsOnDrbd,

@@ -7,10 +7,10 @@ import { nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-client-on-server',
-  title: 'A client that serves itself',
+  title: 'NFS server mounts its own export',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Let only servers mount the export that never serve it.',
+  remedy: 'Mount the export only on servers that never run its NFS server.',
   sources: [
     { title: 'ocf_heartbeat_Filesystem(7)' },
     { title: 'LWN, Loopback NFS: theory and practice', url: 'https://lwn.net/Articles/595652/' },
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (!server || both.length === 0) return [];
     return [
       {
-        message: `${formatNames(both.map((id) => index.get(id)))} may mount ${element.name}, and may have to serve it: short of memory, it waits for itself, and ${server.name} does not move away.`,
+        message: `${formatNames(both.map((id) => index.get(id)))} can both mount and serve ${element.name}. This can deadlock under memory pressure and prevent ${server.name} from failing over.`,
         related: both,
       },
     ];

@@ -8,7 +8,7 @@ ruleCases(rule, {
     'no standby': {
       design: change(kernelNfsOnDrbd, { 'mount-alice-srv-nfs': { standbyIds: [] } }),
       reports: ['nfs-server'],
-      message: /^NFS serves \/srv\/nfs of alice, which stays there/,
+      message: /^NFS exports \/srv\/nfs of alice, which does not fail over/,
     },
   },
   good: {

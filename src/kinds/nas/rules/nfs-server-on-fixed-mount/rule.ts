@@ -5,9 +5,9 @@ import { NfsServer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-server-on-fixed-mount',
-  title: 'An NFS server that nobody starts',
+  title: 'NFS server exports a mount that cannot fail over',
   severity: 'error',
-  remedy: 'Let the mount move to another server of the cluster.',
+  remedy: 'Add another cluster node as a standby server for the mount.',
   sources: [{ title: 'ocf_heartbeat_nfsserver(7)' }, { title: 'Pacemaker Explained, groups' }],
   appliesTo: [NfsServer],
   check(server, { index }) {
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (!mount || isFloating(mount)) return [];
     return [
       {
-        message: `${server.name} serves ${formatQualifiedName(mount, index)}, which stays there, so that no cluster manager starts ${server.name} or moves its address.`,
+        message: `${server.name} exports ${formatQualifiedName(mount, index)}, which does not fail over, so the cluster manager does not start ${server.name} or move its address.`,
         related: [mount.id],
       },
     ];

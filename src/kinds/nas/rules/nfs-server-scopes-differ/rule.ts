@@ -5,10 +5,10 @@ import { agentSupportsScope } from '../../model/serverScope.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-server-scopes-differ',
-  title: 'NFS servers that look like strangers',
+  title: 'NFS server scope differs between nodes',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Use NFS-Ganesha, or an operating system whose resource-agents are 4.10 or later.',
+  remedy: 'Use NFS-Ganesha, or a target OS with resource-agents 4.10 or later.',
   sources: [
     { title: 'ocf_heartbeat_nfsserver(7), nfs_server_scope' },
     {
@@ -22,7 +22,7 @@ export const rule = defineRule({
     if (server.implementation !== 'kernel' || !speaks4 || agentSupportsScope(design.targetOs)) return [];
     return [
       {
-        message: `On ${TARGET_OS[design.targetOs]} each server of ${server.name} has a server scope of its own, so that clients of NFS 4 lose their locks at a failover.`,
+        message: `On ${TARGET_OS[design.targetOs]}, each node of ${server.name} has a different server scope, so NFSv4 clients lose their locks in a failover.`,
       },
     ];
   },

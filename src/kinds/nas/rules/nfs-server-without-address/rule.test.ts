@@ -12,7 +12,7 @@ const second = extend(kernelNfsOnDrbd, (build) => {
   build.add(FloatingAddress, 'floating-address-2', '10.20.1.11', fields);
 });
 
-/** Both addresses move with the mount. */
+/** Both addresses are colocated with the mount. */
 const both = change(second, { 'floating-address-2': { followsId: 'mount-alice-srv-nfs' } });
 
 ruleCases(rule, {
@@ -20,13 +20,13 @@ ruleCases(rule, {
     'one of two, and nobody tells which': {
       design: both,
       reports,
-      message: /10\.20\.1\.10 and 10\.20\.1\.11 move with NFS, and nothing tells/,
+      message: /10\.20\.1\.10 and 10\.20\.1\.11 fail over with NFS, but the design does not specify/,
       fixable: false,
     },
     none: {
       design: change(kernelNfsOnDrbd, { [ADDRESS]: null }),
       reports,
-      message: /No floating address moves with NFS/,
+      message: /No virtual IP address fails over with NFS/,
       fixable: false,
     },
     'one that follows nothing': {
@@ -37,7 +37,7 @@ ruleCases(rule, {
     'another one is told': {
       design: change(second, { 'nfs-server': { addressId: 'floating-address-2' } }),
       reports,
-      message: /mount from 10\.20\.1\.11/,
+      message: /mount from NFS through 10\.20\.1\.11/,
       fixable: true,
     },
   },

@@ -8,10 +8,10 @@ import { floatingAddressOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-server-without-address',
-  title: 'An NFS server without an address that moves',
+  title: 'NFS server has no virtual IP address',
   severity: 'error',
   remedy:
-    'Let one floating address move with the mount, in the network of the clients, or tell which of several it is.',
+    'Colocate a virtual IP address on the network of the NFS clients with the mount. If there are several, select one on the NFS server.',
   sources: [{ title: 'ocf_heartbeat_IPaddr2(7)' }, { title: 'nfs(5)' }],
   appliesTo: [NfsServer],
   check(server, { index }) {
@@ -22,12 +22,12 @@ export const rule = defineRule({
     if (told) return [blameTold(server, told, moving)];
     if (moving.length === 0) {
       return [
-        { message: `No floating address moves with ${server.name}, so that clients have nothing to mount from.` },
+        { message: `No virtual IP address fails over with ${server.name}, so clients have no address to mount from.` },
       ];
     }
     return [
       {
-        message: `${formatNames(moving)} move with ${server.name}, and nothing tells from which of them clients mount.`,
+        message: `${formatNames(moving)} fail over with ${server.name}, but the design does not specify which one clients use.`,
         related: moving.map(({ id }) => id),
       },
     ];
@@ -38,10 +38,10 @@ function blameTold(server: NfsServer, told: FloatingAddress, moving: readonly Fl
   const [only, another] = moving;
   const fit = another ? undefined : only;
   return {
-    message: `Clients of ${server.name} mount from ${told.ip}, which does not move with it.`,
+    message: `Clients mount from ${server.name} through ${told.ip}, which does not fail over with it.`,
     related: [told.id],
     fix: fit && {
-      label: `Serve ${server.name} at ${fit.ip}`,
+      label: `Use ${fit.ip} as the address of ${server.name}`,
       edit: (design) => {
         const now = design.elements[server.id];
         const isSame = isA(NfsServer, now) && now.addressId === told.id;

@@ -16,12 +16,12 @@ ruleCases(rule, {
     crosswise: {
       design: second(['server-bob', 'server-alice']),
       reports: ['nfs-server', 'nfs-server-2'],
-      message: /may both run on alice and bob/,
+      message: /can run together with .* on alice and bob/,
     },
     'on one of the servers': {
       design: second(['server-web1', 'server-bob']),
       reports: ['nfs-server', 'nfs-server-2'],
-      message: /may both run on bob,/,
+      message: /can run together with .* on bob,/,
     },
     'for one mount': {
       design: extend(kernelNfsOnDrbd, (build) => {

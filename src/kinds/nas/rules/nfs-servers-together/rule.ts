@@ -6,9 +6,9 @@ import { ownServersOn } from '../../model/ownServersOn.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-servers-together',
-  title: 'Two NFS servers on one machine',
+  title: 'Two NFS servers can run on the same node',
   severity: 'error',
-  remedy: 'Let one NFS server serve all mounts of these servers, or keep their mounts on different servers.',
+  remedy: 'Export all mounts of these servers from one NFS server, or keep the mounts on separate servers.',
   sources: [{ title: 'ocf_heartbeat_nfsserver(7)' }, { title: 'nfsd(7)' }],
   appliesTo: [NfsServer],
   check(server, { index }) {
@@ -24,12 +24,12 @@ export const rule = defineRule({
     const places = shared.map(({ id }) => id);
     return [
       {
-        message: `${server.name} and ${formatNames(others)} may both run on ${formatNames(places.map((id) => index.get(id)))}, and a machine has one NFS server at a time.`,
+        message: `${server.name} can run together with ${formatNames(others)} on ${formatNames(places.map((id) => index.get(id)))}, but a node can run only one NFS server at a time.`,
         related: [...others.map(({ id }) => id), ...places],
       },
     ];
   },
 });
 
-/** More are not named; it keeps the check linear when all are on one machine. */
+/** The maximum number named, which keeps the check linear when all are on one machine. */
 const MAX_NAMED = 8;

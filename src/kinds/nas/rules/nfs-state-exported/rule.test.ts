@@ -10,7 +10,7 @@ ruleCases(rule, {
     'the whole mount': {
       design: change(kernelNfsOnDrbd, { 'export-www': { path: '/srv/nfs' } }),
       reports,
-      message: /holds \/srv\/nfs\/\.nfs/,
+      message: /contains \/srv\/nfs\/\.nfs/,
     },
     'it is told so': {
       design: change(kernelNfsOnDrbd, { 'nfs-server': { stateDir: '/srv/nfs/www/state' } }),

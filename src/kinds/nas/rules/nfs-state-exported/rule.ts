@@ -7,10 +7,10 @@ import { stateDirOf } from '../../model/stateDir.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-state-exported',
-  title: 'Clients see what their NFS server remembers',
+  title: 'NFS state directory is inside an export',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Export directories below the mount, and keep the memory of the NFS server beside them.',
+  remedy: 'Export subdirectories of the mount, and keep the state directory outside them.',
   sources: [
     { title: 'ocf_heartbeat_nfsserver(7), nfs_shared_infodir' },
     { title: 'ganesha-core-config(8), RecoveryRoot' },
@@ -23,7 +23,7 @@ export const rule = defineRule({
     if (!isBelow(stateDir, element.path)) return [];
     return [
       {
-        message: `${element.name} holds ${stateDir}, where ${server.name} remembers clients and locks: a client can change it or take it away.`,
+        message: `${element.name} contains ${stateDir}, the state directory of ${server.name}, so clients can modify or delete the lock state.`,
         related: [server.id],
       },
     ];

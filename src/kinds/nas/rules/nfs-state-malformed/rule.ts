@@ -5,9 +5,9 @@ import { NfsServer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-state-malformed',
-  title: 'A malformed directory for what an NFS server remembers',
+  title: 'Invalid NFS state directory',
   severity: 'error',
-  remedy: 'Write an absolute path in the mount, such as /srv/nfs/.nfs, or leave it empty.',
+  remedy: 'Enter an absolute path within the mount, such as /srv/nfs/.nfs, or leave the field empty.',
   sources: [
     { title: 'ocf_heartbeat_nfsserver(7), nfs_shared_infodir' },
     { title: 'ganesha-core-config(8), RecoveryRoot' },
@@ -20,8 +20,8 @@ export const rule = defineRule({
       index,
       field: 'stateDir',
       text: server.stateDir,
-      what: 'directory of clients and locks',
-      grammar: 'an absolute path of plain segments: letters, digits and _ . , : = + @ % -',
+      what: 'state directory',
+      grammar: 'an absolute path that contains only letters, digits and _ . , : = + @ % -',
       isGood: isPlainPath,
     });
   },

@@ -11,7 +11,7 @@ ruleCases(rule, {
     'on each server': {
       design: change(kernelNfsOnDrbd, told('/var/lib/nfs')),
       reports,
-      message: /in \/var\/lib\/nfs, which is no directory in \/srv\/nfs/,
+      message: /in \/var\/lib\/nfs, which is not a subdirectory of \/srv\/nfs/,
       fixable: true,
     },
     'where Ganesha has it by itself': {

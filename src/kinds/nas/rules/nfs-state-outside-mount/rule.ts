@@ -7,9 +7,9 @@ import { stateDirOf } from '../../model/stateDir.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-state-outside-mount',
-  title: 'An NFS server that forgets its clients when it moves',
+  title: 'NFS state directory does not fail over',
   severity: 'error',
-  remedy: 'Keep what the NFS server remembers in the mount that moves with it.',
+  remedy: 'Place the state directory within the mount that fails over with the NFS server.',
   sources: [
     { title: 'ocf_heartbeat_nfsserver(7), nfs_shared_infodir' },
     { title: 'ganesha-core-config(8), RecoveryRoot' },
@@ -25,10 +25,10 @@ export const rule = defineRule({
     if (!mount || (isBelow(stateDir, mount.path) && !isBelow(mount.path, stateDir))) return [];
     return [
       {
-        message: `${server.name} remembers clients and locks in ${stateDir}, which is no directory in ${mount.path}: the server that takes over knows none of them.`,
+        message: `${server.name} stores client and lock state in ${stateDir}, which is not a subdirectory of ${mount.path}. The state is unavailable after a failover.`,
         related: [mount.id],
         fix: {
-          label: `Let ${server.name} remember them in ${mount.path}`,
+          label: `Move the state directory of ${server.name} to ${mount.path}`,
           edit: (design) => {
             const now = design.elements[server.id];
             const isSame = isA(NfsServer, now) && now.stateDir === server.stateDir;

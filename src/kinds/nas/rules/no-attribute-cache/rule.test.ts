@@ -10,7 +10,7 @@ ruleCases(rule, {
     noac: {
       design: options('noac'),
       reports,
-      message: /^NFS Mount of Kolab Server 1 has the option "noac": each look of IMAP at/,
+      message: /^NFS Mount of Kolab Server 1 specifies "noac", so every message access by IMAP requires/,
       fixable: true,
     },
     'the same by a time of zero': { design: options('actimeo=0'), reports, fixable: true },

@@ -8,10 +8,10 @@ import { disablesAttributeCache } from '../../model/mountOptions.ts';
 
 export const rule = defineRule({
   id: 'nas/no-attribute-cache',
-  title: 'A mail spool without an attribute cache',
+  title: 'Attribute cache disabled for a mail spool',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Take noac and actimeo=0 out; one server at a time works on a spool.',
+  remedy: 'Remove noac and actimeo=0. They are unnecessary because only one server uses a spool at a time.',
   sources: [{ title: 'nfs(5), ac and noac' }],
   appliesTo: [Mount],
   check(mount, { index }) {
@@ -21,9 +21,9 @@ export const rule = defineRule({
     const said = formatOptions(forgetting);
     return [
       {
-        message: `${formatQualifiedName(mount, index)} has the option ${said}: each look of ${formatNames(spools)} at a message is a round trip, and each write waits for the NFS server.`,
+        message: `${formatQualifiedName(mount, index)} specifies ${said}, so every message access by ${formatNames(spools)} requires a round trip and every write waits for the NFS server.`,
         related: spools.map(({ id }) => id),
-        fix: { label: `Take ${said} out`, edit: removeOptions(mount.id, forgetting) },
+        fix: { label: `Remove ${said}`, edit: removeOptions(mount.id, forgetting) },
       },
     ];
   },

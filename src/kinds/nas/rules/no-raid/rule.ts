@@ -3,10 +3,10 @@ import { Filer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/no-raid',
-  title: 'A filer without RAID',
+  title: 'Filer has no RAID',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Use RAID 10, RAID 6 or RAID-Z2 below the exports.',
+  remedy: 'Use RAID 10, RAID 6 or RAID-Z2 for the exports.',
   sources: [
     { title: 'md(4)' },
     {
@@ -17,7 +17,7 @@ export const rule = defineRule({
   appliesTo: [Filer],
   check(filer) {
     return filer.raid === 'none'
-      ? [{ message: `${filer.name} has no RAID; one disk takes the data of its exports along.` }]
+      ? [{ message: `${filer.name} has no RAID, so a single disk failure destroys exported data.` }]
       : [];
   },
 });

@@ -8,7 +8,7 @@ const reports = ['export-kolab'];
 
 ruleCases(rule, {
   bad: {
-    'security not told': { design: shared({}), reports, message: /goes in plain text over/, fixable: false },
+    'security not told': { design: shared({}), reports, message: /is served unencrypted over/, fixable: false },
     sys: { design: shared({ security: 'sys' }), reports },
   },
   good: {

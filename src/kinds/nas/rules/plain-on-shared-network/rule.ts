@@ -5,10 +5,10 @@ import { networkIdOf, nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/plain-on-shared-network',
-  title: 'User numbers believed on a shared network',
+  title: 'sec=sys on a shared network',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Give storage a network of its own, or use krb5p.',
+  remedy: 'Use a dedicated storage network, or set the security flavor to krb5p.',
   sources: [{ title: 'nfs(5), security considerations' }, { title: 'exports(5), sec=' }],
   appliesTo: [Export],
   check(element, { index }) {
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if ((element.security ?? 'sys') !== 'sys' || network?.trust !== 'shared') return [];
     return [
       {
-        message: `${element.name} goes in plain text over ${network.name}, which others use too, and believes whatever user number a client sends.`,
+        message: `${element.name} is served unencrypted over ${network.name}, which is shared with other hosts, and trusts any UID that a client sends.`,
         related: [network.id],
       },
     ];

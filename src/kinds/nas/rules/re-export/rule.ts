@@ -7,10 +7,10 @@ import { nfsHostOf } from '../../model/nfsHosts.ts';
 
 export const rule = defineRule({
   id: 'nas/re-export',
-  title: 'A network filesystem exported once more',
+  title: 'Network filesystem is re-exported',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Let the servers mount the volume itself, or let a server in user space such as NFS-Ganesha serve it.',
+  remedy: 'Mount the volume directly on the servers, or export it with a user-space server such as NFS-Ganesha.',
   sources: [
     {
       title: 'Gluster docs, NFS-Ganesha',
@@ -26,13 +26,13 @@ export const rule = defineRule({
     if (element.below !== 'network' && !servesNetworkFiles(element, index)) return [];
     return [
       {
-        message: `${element.name} lies on another network filesystem, so that each write takes two ways, and locks are not handed on reliably.`,
+        message: `${element.name} re-exports another network filesystem, so every write crosses the network twice and locks are not forwarded reliably.`,
       },
     ];
   },
 });
 
-/** True if an NFS server of our own serves a mount of files that others serve, and not of a filesystem. */
+/** True if a self-hosted NFS server exports a mount of remote files instead of a filesystem. */
 function servesNetworkFiles(element: Export, index: DesignIndex): boolean {
   const server = nfsHostOf(element, index);
   const mount = isA(NfsServer, server) ? index.find(Mount, server.mountId) : undefined;

@@ -5,18 +5,18 @@ import { rootServicesOn } from '../../model/rootServices.ts';
 
 export const rule = defineRule({
   id: 'nas/root-on-the-share',
-  title: 'Root of any client is root on the share',
+  title: 'Root squashing is disabled',
   severity: 'warning',
-  remedy: 'Export it with root_squash.',
+  remedy: 'Export the directory with root_squash.',
   sources: [{ title: 'exports(5), no_root_squash' }],
   appliesTo: [Export],
   check(element, { index }) {
     if (element.rootSquash === 'root_squash' || rootServicesOn(element, index).length > 0) return [];
     return [
       {
-        message: `${element.name} lets root of every client be root on the share.`,
+        message: `${element.name} grants root access to the root user of every client.`,
         fix: {
-          label: `Squash root on ${element.name}`,
+          label: `Enable root squashing on ${element.name}`,
           edit: (design) => patchElement(design, element.id, { rootSquash: 'root_squash' }),
         },
       },

@@ -5,9 +5,9 @@ import { rootServicesOn } from '../../model/rootServices.ts';
 
 export const rule = defineRule({
   id: 'nas/root-squashed',
-  title: 'A service that starts as root finds its data closed to root',
+  title: 'Root squashing blocks a service that starts as root',
   severity: 'error',
-  remedy: 'Export it with no_root_squash, to the servers of the service alone.',
+  remedy: 'Export the directory with no_root_squash, and only to the servers that run the service.',
   sources: [{ title: 'exports(5), root_squash' }, { title: 'Postfix, master(8)' }],
   appliesTo: [Export],
   check(element, { index }) {
@@ -16,9 +16,9 @@ export const rule = defineRule({
     if (services.length === 0) return [];
     return [
       {
-        message: `Root is nobody on ${element.name}, and these start as root there: ${services.map(({ name }) => name).join(', ')}.`,
+        message: `${element.name} maps root to the user nobody, which blocks services that start as root: ${services.map(({ name }) => name).join(', ')}.`,
         fix: {
-          label: `Let root be root on ${element.name}`,
+          label: `Disable root squashing on ${element.name}`,
           edit: (design) => patchElement(design, element.id, { rootSquash: 'no_root_squash' }),
         },
       },

@@ -3,10 +3,10 @@ import { Filer } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/single-head',
-  title: 'A filer with one head',
+  title: 'Filer has a single NAS head',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Use a filer with two heads and a floating address.',
+  remedy: 'Use a filer with two NAS heads and a virtual IP address.',
   sources: [
     { title: 'Kolab documentation, deployment on redundant servers' },
     { title: 'Cyrus IMAP, storage considerations' },
@@ -15,6 +15,6 @@ export const rule = defineRule({
   check(filer) {
     return filer.heads === 'pair'
       ? []
-      : [{ message: `${filer.name} has one head: when it is down, all its clients stand still.` }];
+      : [{ message: `${filer.name} has one NAS head. If it fails, all clients block.` }];
   },
 });

@@ -4,18 +4,18 @@ import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/soft-mount',
-  title: 'A soft mount',
+  title: 'Soft NFS mount',
   severity: 'error',
-  remedy: 'Mount it hard.',
+  remedy: 'Use a hard mount.',
   sources: [{ title: 'nfs(5), soft and hard' }],
   appliesTo: [Export],
   check(element) {
     if (element.recovery === 'hard') return [];
     return [
       {
-        message: `${element.name} is mounted soft: when the filer is silent for too long, writes are dropped.`,
+        message: `${element.name} is soft-mounted, so writes are dropped if the filer does not respond in time.`,
         fix: {
-          label: `Mount ${element.name} hard`,
+          label: `Use a hard mount for ${element.name}`,
           edit: (design) => patchElement(design, element.id, { recovery: 'hard' }),
         },
       },

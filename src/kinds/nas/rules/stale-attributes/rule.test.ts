@@ -10,7 +10,7 @@ ruleCases(rule, {
     nocto: {
       design: options('nocto'),
       reports,
-      message: /^NFS Mount of Kolab Server 1 has the option "nocto", with/,
+      message: /^NFS Mount of Kolab Server 1 specifies "nocto", which/,
       fixable: true,
     },
     'a minute and a second': { design: options('actimeo=61'), reports, fixable: true },

@@ -9,9 +9,9 @@ import { makesAttributesStale } from '../../model/mountOptions.ts';
 
 export const rule = defineRule({
   id: 'nas/stale-attributes',
-  title: 'What others wrote is seen late',
+  title: 'Stale attribute cache on a shared export',
   severity: 'warning',
-  remedy: 'Take nocto out, and leave the times of the attribute cache at 60 s or less.',
+  remedy: 'Remove nocto, and keep the attribute cache timeouts at 60 s or less.',
   sources: [{ title: 'nfs(5), data and metadata coherence' }],
   appliesTo: [Mount],
   check(mount, { index }) {
@@ -21,9 +21,9 @@ export const rule = defineRule({
     const said = formatOptions(stale);
     return [
       {
-        message: `${formatQualifiedName(mount, index)} has the option ${said}, with which it sees late what another server wrote to ${served.name}.`,
+        message: `${formatQualifiedName(mount, index)} specifies ${said}, which delays the visibility of changes that other servers make to ${served.name}.`,
         related: [served.id],
-        fix: { label: `Take ${said} out`, edit: removeOptions(mount.id, stale) },
+        fix: { label: `Remove ${said}`, edit: removeOptions(mount.id, stale) },
       },
     ];
   },

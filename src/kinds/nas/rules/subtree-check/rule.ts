@@ -4,16 +4,16 @@ import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/subtree-check',
-  title: 'File handles that hang on the directory',
+  title: 'Subtree checking is enabled',
   severity: 'info',
-  remedy: 'Export it with no_subtree_check.',
+  remedy: 'Export the directory with no_subtree_check.',
   sources: [{ title: 'exports(5), no_subtree_check' }],
   appliesTo: [Export],
   check(element) {
     if (element.subtreeCheck !== 'subtree_check') return [];
     return [
       {
-        message: `${element.name} checks the directory of each file, so that a file that is moved while it is open is lost to its user.`,
+        message: `${element.name} uses subtree checking, so an open file becomes inaccessible if it is moved to another directory.`,
         fix: {
           label: `Export ${element.name} with no_subtree_check`,
           edit: (design) => patchElement(design, element.id, { subtreeCheck: undefined }),

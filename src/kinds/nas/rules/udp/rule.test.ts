@@ -10,13 +10,13 @@ ruleCases(rule, {
     'the export, by NFS 3': {
       design: design({ transport: 'udp', version: '3' }),
       reports: ['export-kolab'],
-      message: /^\/export\/kolab uses UDP: .* joined into one\.$/,
+      message: /^\/export\/kolab uses UDP\. .* reassembled together, which corrupts data\.$/,
       fixable: true,
     },
     'the export, by NFS 4.2': {
       design: design({ transport: 'udp' }),
       reports: ['export-kolab'],
-      message: /which NFS 4\.2 does not have/,
+      message: /which NFS 4\.2 does not support/,
       fixable: true,
     },
     'a mount': {

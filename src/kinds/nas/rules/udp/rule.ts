@@ -42,6 +42,6 @@ export const rule = defineRule<Export | Mount>({
 
 function formatUdp(name: string, { version }: Export): string {
   return version === '3'
-    ? `${name} uses UDP: at the speed of today's networks, fragments of different writes are joined into one.`
-    : `${name} uses UDP, which NFS ${version} does not have: the mount fails.`;
+    ? `${name} uses UDP. On fast networks, fragments of different writes can be reassembled together, which corrupts data.`
+    : `${name} uses UDP, which NFS ${version} does not support, so the mount fails.`;
 }

@@ -24,7 +24,8 @@ ruleCases(rule, {
     'two numbers': {
       design: two('web', { userId: 48 }),
       reports,
-      message: /^Services of one kind write to web on \/export\/kolab as different users: Other as 48, Web as 33\.$/,
+      message:
+        /^Services of the same type write to web on \/export\/kolab with different user IDs: Other as 48, Web as 33\.$/,
       fixable: false,
     },
     'the whole export': {
@@ -32,7 +33,7 @@ ruleCases(rule, {
         'service-web': { dataPath: '/srv/kolab' },
       }),
       reports,
-      message: /write to \/export\/kolab as/,
+      message: /write to \/export\/kolab with/,
     },
     'security told': { design: two('web', { userId: 48 }, { security: 'sys' }), reports },
   },

@@ -5,9 +5,9 @@ import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'nas/user-ids-differ',
-  title: 'One directory with two owners of its files',
+  title: 'Services share a directory with different UIDs',
   severity: 'warning',
-  remedy: 'Give the user of the service the same number on all servers.',
+  remedy: 'Use the same user ID for the service on all servers.',
   sources: [{ title: 'exports(5), user ID mapping' }, { title: 'nfs(5), security considerations' }],
   appliesTo: [Export],
   check(element, { index }) {
@@ -18,7 +18,7 @@ export const rule = defineRule({
       const place = path === '' ? element.name : `${path} on ${element.name}`;
       return [
         {
-          message: `Services of one kind write to ${place} as different users: ${said.slice(0, MAX_SAID).join(', ')}.`,
+          message: `Services of the same type write to ${place} with different user IDs: ${said.slice(0, MAX_SAID).join(', ')}.`,
           related: services.map(({ id }) => id),
         },
       ];
@@ -26,7 +26,7 @@ export const rule = defineRule({
   },
 });
 
-/** A directory of an export, and the services of one role that keep their data there and tell their user. */
+/** A directory of an export, and the services of one role that store data there and specify a user ID. */
 interface Place {
   readonly path: string;
   readonly services: Service[];

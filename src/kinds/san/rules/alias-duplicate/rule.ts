@@ -5,9 +5,9 @@ import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/alias-duplicate',
-  title: 'Two LUNs with one alias',
+  title: 'Duplicate multipath alias',
   severity: 'error',
-  remedy: 'Give each LUN an alias of its own.',
+  remedy: 'Assign a unique alias to each LUN.',
   sources: [{ title: 'multipath.conf(5), alias' }],
   appliesTo: [Lun],
   check(lun, { index }) {
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${lun.name} has the alias ${lun.alias}, as has ${formatNames(others)}.`,
+        message: `${lun.name} has the alias ${lun.alias}, which is also used by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];

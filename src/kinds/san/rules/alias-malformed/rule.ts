@@ -5,7 +5,7 @@ import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/alias-malformed',
-  title: 'A malformed multipath alias',
+  title: 'Missing or invalid multipath alias',
   severity: 'error',
   remedy: 'Choose an alias of letters, digits, _ and -.',
   sources: [{ title: 'multipath.conf(5), alias' }],

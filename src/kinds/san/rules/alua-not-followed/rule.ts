@@ -5,9 +5,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/alua-not-followed',
-  title: 'Paths that ALUA advises against are used',
+  title: 'Multipath configuration ignores ALUA',
   severity: 'warning',
-  remedy: 'Group the paths by priority, and let ALUA give it.',
+  remedy: 'Group the paths by priority, and use the ALUA path prioritizer.',
   sources: [{ title: 'multipath.conf(5), prio' }, { title: 'multipath.conf(5), path_grouping_policy' }],
   appliesTo: [SanArray],
   check(array) {
@@ -16,8 +16,8 @@ export const rule = defineRule({
     if (!hasMultipath(array) || array.access !== 'alua' || (!isBlind && !isMixed)) return [];
     return [
       {
-        message: `${array.name} tells by ALUA which controller serves a LUN, and ${isBlind ? `prio ${array.prio}` : `path_grouping_policy ${array.pathGrouping}`} takes the other one as well.`,
-        fix: resetToDefault(array, `Follow the ALUA of ${array.name}`, ['prio', 'pathGrouping']),
+        message: `${array.name} reports the optimized controller for each LUN through ALUA, but ${isBlind ? `prio ${array.prio}` : `path_grouping_policy ${array.pathGrouping}`} also sends I/O to the other controller.`,
+        fix: resetToDefault(array, `Use ALUA path priorities for ${array.name}`, ['prio', 'pathGrouping']),
       },
     ];
   },

@@ -3,9 +3,9 @@ import { Lun, SanArray } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/array-single-site',
-  title: 'Data on one array only',
+  title: 'Array is not replicated',
   severity: 'info',
-  remedy: 'Replicate to a second array, and know how far it is behind.',
+  remedy: 'Replicate to a second array, and monitor the replication lag.',
   sources: [
     { title: 'NetApp ONTAP SnapMirror, synchronous and asynchronous' },
     { title: 'Cyrus IMAP, storage considerations' },
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (array.replication !== 'none' || index.by(Lun, 'arrayId', array.id).length === 0) return [];
     return [
       {
-        message: `No second array has a copy of what is on ${array.name}.`,
+        message: `The data on ${array.name} is not replicated to a second array.`,
       },
     ];
   },

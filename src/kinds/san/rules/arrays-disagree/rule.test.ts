@@ -33,7 +33,7 @@ ruleCases(rule, {
     'two intervals': {
       design: two({ pollingInterval: 5 }, { pollingInterval: 10 }),
       reports: ['array-2', 'san-array'],
-      message: /differ in polling_interval;/,
+      message: /differ in polling_interval\./,
       fixable: false,
     },
     'several options': {

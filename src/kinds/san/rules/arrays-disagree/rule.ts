@@ -7,9 +7,9 @@ import { serversOf } from '../serversOf.ts';
 
 export const rule = defineRule({
   id: 'san/arrays-disagree',
-  title: 'Arrays that want different settings of one server',
+  title: 'Arrays require conflicting multipath settings',
   severity: 'warning',
-  remedy: 'Choose the same settings for all arrays that a server uses.',
+  remedy: 'Use the same settings for all arrays that a server accesses.',
   sources: [{ title: 'multipath.conf(5), defaults and devices' }],
   appliesTo: [SanArray],
   check(array, { index }) {
@@ -20,13 +20,13 @@ export const rule = defineRule({
     if (!hasMultipath(array) || torn.length === 0) return [];
     return [
       {
-        message: `${array.name} and another array of its servers differ in ${torn.map((name) => OPTIONS[name]).join(', ')}; the multipath.conf that is written for a server has one value for all arrays: the smallest number, the first word of the alphabet.`,
+        message: `${array.name} and another array used by the same servers differ in ${torn.map((name) => OPTIONS[name]).join(', ')}. The generated multipath.conf uses one value for all arrays: the smallest number, or the first value alphabetically.`,
       },
     ];
   },
 });
 
-/** What the arrays of each server tell for the settings that a server has one of. */
+/** The values that the arrays of each server specify for per-server settings. */
 const settingsByServer = perIndex((index) => {
   const servers = new Map<ElementId, Map<string, Set<unknown>>>();
   for (const array of index.all(SanArray).filter(hasMultipath)) {

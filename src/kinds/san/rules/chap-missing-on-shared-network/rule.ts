@@ -6,9 +6,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/chap-missing-on-shared-network',
-  title: 'An iSCSI login without password in a shared network',
+  title: 'iSCSI without CHAP authentication on a shared network',
   severity: 'error',
-  remedy: 'Log in by CHAP, and give storage a network of its own.',
+  remedy: 'Enable CHAP, and use a dedicated storage network.',
   sources: [
     { title: 'RFC 7143, 12.1: CHAP', url: 'https://www.rfc-editor.org/rfc/rfc7143' },
     { title: 'iscsid.conf, CHAP settings' },
@@ -20,9 +20,9 @@ export const rule = defineRule({
     if (shared.length === 0) return [];
     return [
       {
-        message: `Servers log in to ${array.name} without a password over ${formatNames(shared)}, which others use as well.`,
+        message: `${array.name} accepts unauthenticated iSCSI logins over ${formatNames(shared)}, which other hosts also use.`,
         related: shared.map(({ id }) => id),
-        fix: resetToDefault(array, `Log in to ${array.name} by CHAP`, ['authentication']),
+        fix: resetToDefault(array, `Enable CHAP for ${array.name}`, ['authentication']),
       },
     ];
   },

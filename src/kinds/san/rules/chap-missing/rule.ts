@@ -5,9 +5,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/chap-missing',
-  title: 'An iSCSI login without password',
+  title: 'iSCSI without CHAP authentication',
   severity: 'info',
-  remedy: 'Log in by CHAP, in both directions where the array can.',
+  remedy: 'Enable CHAP, or mutual CHAP if the array supports it.',
   sources: [
     { title: 'RFC 7143, 12.1: CHAP', url: 'https://www.rfc-editor.org/rfc/rfc7143' },
     { title: 'iscsid.conf, CHAP settings' },
@@ -19,8 +19,8 @@ export const rule = defineRule({
     if (shared.length > 0) return [];
     return [
       {
-        message: `Servers log in to ${array.name} without a password; who gives the name of a server gets its disk.`,
-        fix: resetToDefault(array, `Log in to ${array.name} by CHAP`, ['authentication']),
+        message: `${array.name} does not authenticate iSCSI logins, so any host that uses the initiator name of a server can access its LUNs.`,
+        fix: resetToDefault(array, `Enable CHAP for ${array.name}`, ['authentication']),
       },
     ];
   },

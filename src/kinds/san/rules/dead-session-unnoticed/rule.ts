@@ -5,9 +5,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/dead-session-unnoticed',
-  title: 'Nobody asks whether the portal lives',
+  title: 'iSCSI NOP-Out pings are disabled',
   severity: 'info',
-  remedy: 'Ask every 5 s, and wait 5 s for the answer.',
+  remedy: 'Set both the NOP-Out interval and the NOP-Out timeout to 5 s.',
   sources: [
     {
       title: 'open-iscsi README, 8.1: noop_out_interval, noop_out_timeout',
@@ -19,8 +19,8 @@ export const rule = defineRule({
     if (array.transport !== 'iscsi' || asksPortal(sessionTimes(array))) return [];
     return [
       {
-        message: `Servers send no NOPs to ${array.name}, or wait for their answers for ever; a session that died without a word is noticed when TCP gives up.`,
-        fix: resetToDefault(array, `Ask ${array.name} every 5 s`, ['noopInterval', 'noopTimeout']),
+        message: `The NOP-Out interval or timeout is disabled for ${array.name}, so a failed session is detected only when TCP times out.`,
+        fix: resetToDefault(array, `Send NOP-Out pings to ${array.name} every 5 s`, ['noopInterval', 'noopTimeout']),
       },
     ];
   },

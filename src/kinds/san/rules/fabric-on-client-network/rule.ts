@@ -4,9 +4,9 @@ import { SanSwitch } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/fabric-on-client-network',
-  title: "iSCSI over the clients' network",
+  title: 'iSCSI over the client network',
   severity: 'warning',
-  remedy: 'Use networks of their own for storage.',
+  remedy: 'Use dedicated storage networks.',
   sources: [{ title: 'NetApp ONTAP SAN configuration: dedicated networks' }],
   appliesTo: [SanSwitch],
   check(fabric, { index }) {
@@ -14,7 +14,7 @@ export const rule = defineRule({
     if (network?.purpose !== 'client') return [];
     return [
       {
-        message: `${fabric.name} carries the storage over ${network.name}, the network of the clients.`,
+        message: `${fabric.name} carries storage traffic over ${network.name}, which also carries client traffic.`,
         related: [network.id],
       },
     ];

@@ -5,9 +5,9 @@ import { SanSwitch } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/fabrics-share-network',
-  title: 'Two switches in one subnet',
+  title: 'Two iSCSI fabrics share a subnet',
   severity: 'warning',
-  remedy: 'Give each fabric a subnet of its own.',
+  remedy: 'Assign a separate subnet to each fabric.',
   sources: [{ title: 'open-iscsi README, 8.1: multiple interfaces' }],
   appliesTo: [SanSwitch],
   check(fabric, { index }) {
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${fabric.name} and ${formatNames(others)} are all in ${formatName(index, fabric.networkId ?? '')}, so that a server sends both paths through one interface.`,
+        message: `${fabric.name} shares ${formatName(index, fabric.networkId ?? '')} with ${formatNames(others)}, so a server routes their paths through the same interface.`,
         related: others.map(({ id }) => id),
       },
     ];

@@ -7,9 +7,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/failback-tug-of-war',
-  title: 'Servers that pull a LUN to and fro',
+  title: 'Immediate failback causes path thrashing',
   severity: 'info',
-  remedy: 'Choose followover or manual for the failback.',
+  remedy: 'Set failback to followover or manual.',
   sources: [{ title: 'multipath.conf(5), failback' }],
   appliesTo: [SanArray],
   check(array, { index }) {
@@ -21,9 +21,9 @@ export const rule = defineRule({
     if (shared.length === 0) return [];
     return [
       {
-        message: `One controller of ${array.name} serves at a time, and each server of ${formatNames(shared)} fails back on its own account.`,
+        message: `${array.name} is an active/passive array, and each server that uses ${formatNames(shared)} fails back independently. LUNs can move back and forth between the controllers.`,
         related: shared.map(({ id }) => id),
-        fix: resetToDefault(array, `Let the servers of ${array.name} follow each other`, ['failback']),
+        fix: resetToDefault(array, `Use followover failback for ${array.name}`, ['failback']),
       },
     ];
   },

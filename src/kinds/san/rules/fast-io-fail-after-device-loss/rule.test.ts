@@ -8,7 +8,7 @@ ruleCases(rule, {
       design: change('san', { 'san-array': { transport: 'fc', fastIoFail: 130 } }),
       reports: ['san-array'],
       fixable: true,
-      message: /after 130 s .* after 120 s/,
+      message: /I\/O failure timeout of 130 s and a device loss timeout of 120 s/,
     },
     'at the same time': {
       design: change('san', { 'san-array': { transport: 'fc', fastIoFail: 10, devLoss: 10 } }),

@@ -5,9 +5,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/fast-io-fail-after-device-loss',
-  title: 'Paths are removed before they give their I/O back',
+  title: 'fast_io_fail_tmo is not less than dev_loss_tmo',
   severity: 'error',
-  remedy: 'Make fast_io_fail_tmo smaller than dev_loss_tmo.',
+  remedy: 'Set fast_io_fail_tmo to less than dev_loss_tmo.',
   sources: [{ title: 'multipath.conf(5), fast_io_fail_tmo' }, { title: 'multipath.conf(5), dev_loss_tmo' }],
   appliesTo: [SanArray],
   check(array) {
@@ -15,8 +15,11 @@ export const rule = defineRule({
     if (array.transport !== 'fc' || !hasMultipath(array) || fastIoFail === 'off' || fastIoFail < devLoss) return [];
     return [
       {
-        message: `A lost path to ${array.name} is to give its I/O back after ${fastIoFail} s and to be removed after ${devLoss} s; the kernel refuses that order.`,
-        fix: resetToDefault(array, `Give I/O of lost paths to ${array.name} back after 5 s`, ['fastIoFail', 'devLoss']),
+        message: `${array.name} has a fast I/O failure timeout of ${fastIoFail} s and a device loss timeout of ${devLoss} s. The kernel requires the first to be shorter.`,
+        fix: resetToDefault(array, `Set the fast I/O failure timeout of ${array.name} to 5 s`, [
+          'fastIoFail',
+          'devLoss',
+        ]),
       },
     ];
   },

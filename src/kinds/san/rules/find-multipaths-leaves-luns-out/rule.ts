@@ -7,9 +7,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/find-multipaths-leaves-luns-out',
-  title: 'LUNs that multipath does not take',
+  title: 'find_multipaths excludes LUNs',
   severity: 'warning',
-  remedy: 'Choose find_multipaths no or greedy; only the LUNs of the design are taken anyway.',
+  remedy: 'Set find_multipaths to no or greedy. The generated configuration includes only the LUNs in the design.',
   sources: [{ title: 'multipath.conf(5), find_multipaths' }],
   appliesTo: [SanArray],
   check(array, { index }) {
@@ -22,8 +22,8 @@ export const rule = defineRule({
     const who = wantsTwo ? `a LUN with one path, as on ${formatNames(thin)}` : 'a LUN that it has not seen before';
     return [
       {
-        message: `Servers of ${array.name} run multipath with find_multipaths ${array.findMultipaths}, which makes no device for ${who}.`,
-        fix: resetToDefault(array, `Take all LUNs of ${array.name}`, ['findMultipaths']),
+        message: `The servers of ${array.name} use find_multipaths ${array.findMultipaths}, which creates no multipath device for ${who}.`,
+        fix: resetToDefault(array, `Create multipath devices for all LUNs of ${array.name}`, ['findMultipaths']),
       },
     ];
   },

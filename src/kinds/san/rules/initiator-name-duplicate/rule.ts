@@ -5,9 +5,9 @@ import { Initiator } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/initiator-name-duplicate',
-  title: 'Two servers with one initiator name',
+  title: 'Duplicate initiator name',
   severity: 'error',
-  remedy: 'Give each server a name of its own, also after cloning a machine.',
+  remedy: 'Assign a unique initiator name to each server, including cloned machines.',
   sources: [{ title: '/etc/iscsi/initiatorname.iscsi, header' }],
   appliesTo: [Initiator],
   check(initiator, { index }) {
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${formatQualifiedName(initiator, index)} and ${formatNames(others.map(({ serverId }) => index.get(serverId)))} log in by the same name.`,
+        message: `${formatQualifiedName(initiator, index)} has the same initiator name as ${formatNames(others.map(({ serverId }) => index.get(serverId)))}.`,
         related: others.map(({ id }) => id),
       },
     ];

@@ -7,9 +7,9 @@ import { isWwpn } from '../isWwpn.ts';
 
 export const rule = defineRule({
   id: 'san/initiator-name-malformed',
-  title: 'A malformed initiator name',
+  title: 'Invalid initiator name',
   severity: 'error',
-  remedy: 'Write the IQN of /etc/iscsi/initiatorname.iscsi, or the WWPN of the port.',
+  remedy: 'Enter the IQN from /etc/iscsi/initiatorname.iscsi, or the WWPN of the port.',
   sources: [{ title: 'RFC 7143, 4.2.7', url: 'https://www.rfc-editor.org/rfc/rfc7143' }, { title: 'iscsiadm(8)' }],
   appliesTo: [Initiator],
   check(initiator, { index }) {
@@ -22,7 +22,7 @@ export const rule = defineRule({
       field: 'wwn',
       text: initiator.wwn,
       what: 'IQN or WWPN',
-      grammar: `an iSCSI name such as iqn.2024-05.org.example:host in lower case${isLio ? ' with two dots behind the date' : ''}, or sixteen hexadecimal digits`,
+      grammar: `a lowercase iSCSI name such as iqn.2024-05.org.example:host${isLio ? ' with two dots after the date' : ''}, or 16 hexadecimal digits`,
       isGood: (text) => (isLio ? isLioName(text) : isIscsiName(text)) || isWwpn(text),
     });
   },

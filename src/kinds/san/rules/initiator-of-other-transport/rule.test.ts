@@ -8,12 +8,12 @@ ruleCases(rule, {
       design: change('san', { 'san-array': { transport: 'fc' } }),
       reports: ['san-initiator-1', 'san-initiator-2'],
       fixable: false,
-      message: /reached by Fibre Channel/,
+      message: /the transport is Fibre Channel/,
     },
     'a WWPN at an iSCSI array': {
       design: change('san', { 'san-initiator-1': { wwn: '50:01:43:80:12:34:56:78' } }),
       reports: ['san-initiator-1'],
-      message: /reached by iSCSI/,
+      message: /the transport is iSCSI/,
     },
   },
   good: {

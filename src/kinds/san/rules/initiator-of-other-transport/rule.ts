@@ -7,9 +7,9 @@ import { isWwpn } from '../isWwpn.ts';
 
 export const rule = defineRule({
   id: 'san/initiator-of-other-transport',
-  title: 'An initiator that does not speak the transport of the array',
+  title: 'Initiator does not match the transport of the array',
   severity: 'error',
-  remedy: 'Map the LUN to the IQN of an iSCSI array, and to the WWPN of a Fibre Channel array.',
+  remedy: 'Map the LUN to an IQN on an iSCSI array, or to a WWPN on a Fibre Channel array.',
   sources: [{ title: 'RFC 7143, 4.2.7', url: 'https://www.rfc-editor.org/rfc/rfc7143' }, { title: 'iscsiadm(8)' }],
   appliesTo: [Initiator],
   check(initiator, { index }) {
@@ -19,7 +19,7 @@ export const rule = defineRule({
     const [own, other] = speaks === 'fc' ? ['a WWPN', 'iSCSI'] : ['an iSCSI name', 'Fibre Channel'];
     return [
       {
-        message: `${formatQualifiedName(initiator, index)} is ${own}, and ${formatNames(deaf)}, whose LUNs are mapped to it, is reached by ${other}.`,
+        message: `${formatQualifiedName(initiator, index)} has ${own} but is mapped to LUNs of ${formatNames(deaf)}, where the transport is ${other}.`,
         related: deaf.map(({ id }) => id),
       },
     ];

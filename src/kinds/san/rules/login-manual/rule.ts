@@ -6,9 +6,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/login-manual',
-  title: 'Servers that do not log in at boot',
+  title: 'No automatic iSCSI login at boot',
   severity: 'warning',
-  remedy: 'Log in at boot.',
+  remedy: 'Enable “Log in at boot”.',
   sources: [{ title: 'iscsiadm(8), node.startup' }],
   appliesTo: [SanArray],
   check(array, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (used.length === 0) return [];
     return [
       {
-        message: `Servers log in to ${array.name} by hand, and ${formatNames(used)} is mounted on them; after a restart it is not there.`,
+        message: `${array.name} requires a manual login, so the servers cannot mount ${formatNames(used)} after a reboot.`,
         related: used.map(({ id }) => id),
         fix: resetToDefault(array, `Log in to ${array.name} at boot`, ['startup']),
       },

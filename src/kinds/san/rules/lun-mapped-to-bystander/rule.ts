@@ -7,9 +7,10 @@ import { initiatorsOf } from '../../model/sanPaths.ts';
 
 export const rule = defineRule({
   id: 'san/lun-mapped-to-bystander',
-  title: 'A LUN mapped to a server that does not use it',
+  title: 'LUN mapped to a server that does not use it',
   severity: 'warning',
-  remedy: 'Ask what that server uses the LUN for; if for nothing, take the mapping away, or let the mount move to it.',
+  remedy:
+    'Check whether the server needs the LUN. If it does not, remove the mapping or make it a standby server for the mount.',
   sources: [{ title: 'targetcli(8), ACLs' }, { title: 'NetApp ONTAP SAN configuration: LUN masking' }],
   appliesTo: [Lun],
   check(lun, { index }) {
@@ -22,7 +23,7 @@ export const rule = defineRule({
     if (idle.length === 0) return [];
     return [
       {
-        message: `${lun.name} is mapped to ${formatNames(idle.map(({ serverId }) => index.get(serverId)))}, which never mounts it and could write to it.`,
+        message: `${lun.name} is mapped to ${formatNames(idle.map(({ serverId }) => index.get(serverId)))} but is never mounted there, so it could be overwritten by accident.`,
         related: idle.map(({ serverId }) => serverId),
       },
     ];

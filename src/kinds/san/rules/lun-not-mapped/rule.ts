@@ -8,7 +8,7 @@ import { pathsTo } from '../../model/sanPaths.ts';
 
 export const rule = defineRule({
   id: 'san/lun-not-mapped',
-  title: 'A LUN that is not mapped to a server that mounts it',
+  title: 'LUN is not mapped to a server that mounts it',
   severity: 'error',
   remedy: 'Map the LUN to the initiator of the server.',
   sources: [{ title: 'Kolab documentation, deployment on redundant servers' }, { title: 'targetcli(8), ACLs' }],
@@ -23,7 +23,7 @@ export const rule = defineRule({
         const isReached = initiators.length > 0 && pathsTo(index, lun.arrayId, serverId).length > 0;
         const server = formatName(index, serverId);
         return {
-          message: `${server} is to mount ${lun.name}, which is not mapped to it.`,
+          message: `${server} must be able to mount ${lun.name}, but the LUN is not mapped to it.`,
           related: [serverId],
           fix: isReached ? { label: `Map ${lun.name} to ${server}`, edit: mapTo(lun, initiators) } : undefined,
         };

@@ -4,17 +4,17 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/lun-not-masked',
-  title: 'LUNs that everybody sees',
+  title: 'LUN masking is disabled',
   severity: 'error',
-  remedy: 'Show each LUN only to the initiators that it is mapped to.',
+  remedy: 'Set “LUN masking” so that each LUN is visible only to its mapped initiators.',
   sources: [{ title: 'targetcli(8), ACLs' }, { title: 'Kernel documentation, LIO: generate_node_acls' }],
   appliesTo: [SanArray],
   check(array) {
     if (array.masking !== 'open') return [];
     return [
       {
-        message: `Whoever logs in to ${array.name} sees all its LUNs and may write to them.`,
-        fix: resetToDefault(array, `Mask the LUNs of ${array.name}`, ['masking']),
+        message: `Any initiator that logs in to ${array.name} can see and write to all of its LUNs.`,
+        fix: resetToDefault(array, `Enable LUN masking on ${array.name}`, ['masking']),
       },
     ];
   },

@@ -24,7 +24,7 @@ ruleCases(rule, {
       design: other(4),
       reports: ['lun-0'],
       fixable: false,
-      message: /number 0, and 4 for iqn.*kolab2\./,
+      message: /number 0, but is presented to iqn.*kolab2 as 4\./,
     },
     'its own is taken there': { design: second(0), reports: ['lun-0'], fixable: false },
     'another LUN has another number': { design: second(1), reports: ['lun-0'], fixable: false },

@@ -5,9 +5,10 @@ import { initiatorsOf, numberFor } from '../../model/sanPaths.ts';
 
 export const rule = defineRule({
   id: 'san/lun-number-differs',
-  title: 'A LUN with different numbers',
+  title: 'LUN number differs between initiators',
   severity: 'info',
-  remedy: 'Map the LUN under one number when its mappings are made anew; leave those of a mounted LUN alone.',
+  remedy:
+    'Use the same LUN number for all initiators the next time you re-create the mappings. Do not change the mappings of a mounted LUN.',
   sources: [{ title: 'targetcli(8), mapped LUNs' }, { title: 'NetApp ONTAP SAN configuration: LUN mapping' }],
   appliesTo: [Lun],
   check(lun, { index }) {
@@ -16,7 +17,7 @@ export const rule = defineRule({
     const numbers = [...new Set(odd.map(({ id }) => numberFor(lun, id)))].sort((a, b) => a - b).slice(0, 4);
     return [
       {
-        message: `${lun.name} has the number ${lun.number}, and ${numbers.join(', ')} for ${formatNames(odd)}.`,
+        message: `${lun.name} has the LUN number ${lun.number}, but is presented to ${formatNames(odd)} as ${numbers.join(', ')}.`,
         related: odd.map(({ id }) => id),
       },
     ];

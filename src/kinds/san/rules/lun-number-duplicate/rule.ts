@@ -6,9 +6,9 @@ import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/lun-number-duplicate',
-  title: 'Two LUNs with one number',
+  title: 'Duplicate LUN number',
   severity: 'error',
-  remedy: 'Number the LUNs of an array through.',
+  remedy: 'Assign a unique number to each LUN of the array.',
   sources: [{ title: 'targetcli(8), luns' }],
   appliesTo: [Lun],
   check(lun, { index }) {
@@ -16,10 +16,10 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${lun.name} is LUN ${lun.number} of ${formatName(index, lun.arrayId)}, and so is ${formatNames(others)}.`,
+        message: `${lun.name} has the LUN number ${lun.number} on ${formatName(index, lun.arrayId)}, which is also used by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
         fix: {
-          label: `Give ${lun.name} a free number`,
+          label: `Assign an unused LUN number to ${lun.name}`,
           edit: takeFreeNumber({
             type: Lun,
             element: lun,

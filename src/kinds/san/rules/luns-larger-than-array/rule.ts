@@ -5,9 +5,9 @@ import { provisionedBytes } from '../provisionedBytes.ts';
 
 export const rule = defineRule({
   id: 'san/luns-larger-than-array',
-  title: 'LUNs that do not fit into the array',
+  title: 'LUNs exceed the array capacity',
   severity: 'error',
-  remedy: 'Make the LUNs smaller, or the array larger.',
+  remedy: 'Reduce the size of the LUNs, or increase the capacity of the array.',
   sources: [{ title: 'lvmthin(7)', url: 'https://man7.org/linux/man-pages/man7/lvmthin.7.html' }],
   appliesTo: [SanArray],
   check(array, { index }) {
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (array.capacity === undefined || promised <= array.capacity) return [];
     return [
       {
-        message: `The LUNs of ${array.name} take ${printSize(promised)} at once, and it has ${printSize(array.capacity)}.`,
+        message: `The thick-provisioned LUNs of ${array.name} require ${printSize(promised)}, but its capacity is only ${printSize(array.capacity)}.`,
         related: index.by(Lun, 'arrayId', array.id).map(({ id }) => id),
       },
     ];

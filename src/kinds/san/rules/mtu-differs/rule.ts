@@ -4,9 +4,9 @@ import { formatFrames, pathFrames } from '../pathFrames.ts';
 
 export const rule = defineRule({
   id: 'san/mtu-differs',
-  title: 'A path with two MTUs',
+  title: 'MTU mismatch on a path',
   severity: 'info',
-  remedy: 'Set one MTU on servers and portals, and at least that on the switches.',
+  remedy: 'Use the same MTU on servers and portals, and at least that MTU on the switches.',
   sources: [
     { title: 'ip-link(8), mtu' },
     { title: 'RFC 9293, 3.7.1: Maximum Segment Size', url: 'https://www.rfc-editor.org/rfc/rfc9293#section-3.7.1' },
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (!frames?.isUneven || frames.isHeldBack) return [];
     return [
       {
-        message: `Frames on ${path.name} may be ${formatFrames(frames)}.`,
+        message: `The maximum frame size differs along ${path.name}: ${formatFrames(frames)}.`,
         related: [...frames.ends, ...(frames.between ? [frames.between] : [])].map(({ part }) => part.id),
       },
     ];

@@ -13,7 +13,7 @@ ruleCases(rule, {
     'two paths of one server': {
       design: change('san', { 'san-array': { multipath: 'off' }, 'san-path-1-1': null }),
       reports: ['san-array'],
-      message: /^Kolab Server 2 would/,
+      message: /appears on Kolab Server 2 as/,
     },
   },
   good: {

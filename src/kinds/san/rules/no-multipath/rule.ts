@@ -7,9 +7,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/no-multipath',
-  title: 'Several paths without multipathd',
+  title: 'Multiple paths without multipathd',
   severity: 'error',
-  remedy: 'Run multipathd on the servers, or draw one path.',
+  remedy: 'Enable multipath on the servers, or use a single path.',
   sources: [{ title: 'multipathd(8)' }, { title: 'Red Hat, Configuring device mapper multipath' }],
   appliesTo: [SanArray],
   check(array, { index }) {
@@ -18,9 +18,9 @@ export const rule = defineRule({
     if (twice.length === 0) return [];
     return [
       {
-        message: `${formatNames(twice)} would find each LUN of ${array.name} once for every path, as disks that look unrelated.`,
+        message: `Without multipathd, each LUN of ${array.name} appears on ${formatNames(twice)} as a separate disk for every path.`,
         related: twice.flatMap((server) => server?.id ?? []),
-        fix: resetToDefault(array, `Run multipathd for ${array.name}`, ['multipath']),
+        fix: resetToDefault(array, `Enable multipath for ${array.name}`, ['multipath']),
       },
     ];
   },

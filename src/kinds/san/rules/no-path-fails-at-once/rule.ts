@@ -7,9 +7,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/no-path-fails-at-once',
-  title: 'I/O that fails as soon as no path works',
+  title: 'I/O fails immediately when all paths are down',
   severity: 'warning',
-  remedy: 'Wait longer than the array needs to move LUNs to the other controller.',
+  remedy: 'Set the no-path policy to retry for longer than a controller failover takes.',
   sources: [{ title: 'multipath.conf(5), no_path_retry' }, { title: 'xfs(5)' }],
   appliesTo: [SanArray],
   check(array, { index }) {
@@ -20,9 +20,9 @@ export const rule = defineRule({
     if (luns.length === 0) return [];
     return [
       {
-        message: `The filesystem on ${formatNames(luns)} gets errors as soon as no path to ${array.name} works, also while its controllers change places.`,
+        message: `The filesystem on ${formatNames(luns)} gets I/O errors as soon as all paths to ${array.name} are down, even during a controller failover.`,
         related: luns.map(({ id }) => id),
-        fix: resetToDefault(array, `Wait for ${array.name}`, ['whenNoPath', 'noPathRetry']),
+        fix: resetToDefault(array, `Retry I/O when all paths to ${array.name} are down`, ['whenNoPath', 'noPathRetry']),
       },
     ];
   },

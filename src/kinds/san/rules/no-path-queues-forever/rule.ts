@@ -5,20 +5,17 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/no-path-queues-forever',
-  title: 'I/O that waits for ever',
+  title: 'I/O queues indefinitely when all paths are down',
   severity: 'warning',
-  remedy: 'Wait a number of checks.',
+  remedy: 'Set the no-path policy to a limited number of retries.',
   sources: [{ title: 'multipath.conf(5), no_path_retry' }],
   appliesTo: [SanArray],
   check(array) {
     if (!hasMultipath(array) || array.whenNoPath !== 'queue') return [];
     return [
       {
-        message: `Servers of ${array.name} let reads and writes wait without end while no path works; what waits so cannot be killed, stopped or moved.`,
-        fix: resetToDefault(array, `Wait a number of checks on the servers of ${array.name}`, [
-          'whenNoPath',
-          'noPathRetry',
-        ]),
+        message: `The servers of ${array.name} queue I/O indefinitely when all paths are down. Blocked processes cannot be killed, stopped or failed over.`,
+        fix: resetToDefault(array, `Limit the no-path retries for ${array.name}`, ['whenNoPath', 'noPathRetry']),
       },
     ];
   },

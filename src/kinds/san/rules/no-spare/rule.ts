@@ -3,16 +3,16 @@ import { SanArray } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/no-spare',
-  title: 'An array without a hot spare',
+  title: 'Array has no hot spare',
   severity: 'info',
-  remedy: 'Keep one hot spare for each 24 disks.',
+  remedy: 'Provide one hot spare for every 24 disks.',
   sources: [{ title: 'md(4), spare disks' }],
   appliesTo: [SanArray],
   check(array) {
     if (array.spares !== 0 || array.raid === 'none' || array.raid === 'raid-0') return [];
     return [
       {
-        message: `${array.name} has no hot spare; a lost disk is rebuilt when somebody brings a new one.`,
+        message: `${array.name} has no hot spare, so a rebuild cannot start until the failed disk is replaced.`,
       },
     ];
   },

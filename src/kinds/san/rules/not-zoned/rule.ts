@@ -5,9 +5,9 @@ import { arraysUsedBy, portsOf } from '../../model/sanPaths.ts';
 
 export const rule = defineRule({
   id: 'san/not-zoned',
-  title: 'A Fibre Channel path without a zone',
+  title: 'Fibre Channel path cannot be zoned',
   severity: 'error',
-  remedy: 'Lead the path through the switch that a port of the server is plugged into.',
+  remedy: 'Route the path through a switch that a port of the server is connected to.',
   sources: [{ title: 'NetApp ONTAP SAN configuration: zoning' }],
   appliesTo: [SanPath],
   check(path, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (!arraysUsedBy(index, path.serverId).includes(array)) return [];
     return [
       {
-        message: `${path.name} leads through ${formatName(index, path.switchId)}, into which no port of ${formatName(index, path.serverId)} is plugged, so that no zone joins it with ${controller.name}.`,
+        message: `${path.name} passes through ${formatName(index, path.switchId)}, but no port of ${formatName(index, path.serverId)} is connected to that switch, so it cannot be zoned with ${controller.name}.`,
         related: [path.serverId, path.switchId, controller.id],
       },
     ];

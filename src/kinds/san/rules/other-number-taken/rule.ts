@@ -6,9 +6,9 @@ import { numberFor } from '../../model/sanPaths.ts';
 
 export const rule = defineRule({
   id: 'san/other-number-taken',
-  title: 'Two LUNs under one number on one server',
+  title: 'Duplicate LUN number for an initiator',
   severity: 'error',
-  remedy: 'Give each LUN that an initiator sees a number of its own.',
+  remedy: 'Assign a unique number to each LUN that is presented to an initiator.',
   sources: [{ title: 'targetcli(8), mapped LUNs' }],
   appliesTo: [Lun],
   check(lun, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (rivals.length === 0) return [];
     return [
       {
-        message: `${lun.name} and ${formatNames(rivals)} have one number for one initiator; the target takes only the first.`,
+        message: `${lun.name} and ${formatNames(rivals)} are presented to the same initiator under the same LUN number. The target accepts only the first.`,
         related: rivals.map(({ id }) => id),
       },
     ];

@@ -5,9 +5,9 @@ import { SanPath, SanSwitch } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/path-without-address',
-  title: "A path from a server that is not in the fabric's network",
+  title: 'Server has no address on the network of a path',
   severity: 'error',
-  remedy: 'Give the server an address in the network of the switch.',
+  remedy: 'Give the server an address on the network of the switch.',
   sources: [{ title: 'iscsiadm(8), interfaces' }],
   appliesTo: [SanPath],
   check(path, { index }) {
@@ -19,7 +19,7 @@ export const rule = defineRule({
       return [];
     return [
       {
-        message: `${path.name} leads from ${formatName(index, path.serverId)} through ${formatName(index, path.switchId)}, and the server has no address in ${formatName(index, networkId)}.`,
+        message: `${path.name} connects ${formatName(index, path.serverId)} through ${formatName(index, path.switchId)}, but the server has no address on ${formatName(index, networkId)}.`,
         related: [path.serverId, networkId],
       },
     ];

@@ -29,7 +29,7 @@ ruleCases(rule, {
       design: feed(SWITCHES),
       reports: servers,
       fixable: false,
-      message: /2 paths, and all of them hang on Feed A\.$/,
+      message: /2 paths to .*, but all of them depend on Feed A\.$/,
     },
     'one power feed of both networks': {
       design: feed([], { 'network-san-a': { domainIds: ['feed-a'] }, 'network-san-b': { domainIds: ['feed-a'] } }),

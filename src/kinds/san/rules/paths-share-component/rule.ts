@@ -6,10 +6,10 @@ import { sharedParts } from '../sharedParts.ts';
 
 export const rule = defineRule({
   id: 'san/paths-share-component',
-  title: 'Several paths that hang on one part',
+  title: 'Paths share a single point of failure',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Lead the paths over parts that have nothing in common.',
+  remedy: 'Route the paths through separate components.',
   sources: [
     { title: 'Red Hat, Configuring device mapper multipath' },
     { title: 'NetApp ONTAP SAN configuration: two fabrics' },
@@ -23,7 +23,7 @@ export const rule = defineRule({
       if (shared.length === 0) return [];
       return [
         {
-          message: `${server.name} reaches ${array.name} by ${paths.length} paths, and all of them hang on ${formatNames(shared)}.`,
+          message: `${server.name} has ${paths.length} paths to ${array.name}, but all of them depend on ${formatNames(shared)}.`,
           related: [array.id, ...shared.map(({ id }) => id)],
         },
       ];

@@ -9,9 +9,9 @@ import { isWwpn } from '../isWwpn.ts';
 
 export const rule = defineRule({
   id: 'san/port-duplicate',
-  title: 'Two controllers with one port',
+  title: 'Duplicate portal address or WWPN',
   severity: 'error',
-  remedy: 'Write the own address or WWPN of each controller port.',
+  remedy: 'Enter the unique address or WWPN of each controller port.',
   sources: [
     { title: 'iscsiadm(8), portals' },
     { title: 'RFC 5227, address conflicts', url: 'https://www.rfc-editor.org/rfc/rfc5227' },
@@ -26,7 +26,7 @@ export const rule = defineRule({
     const named = rivals.slice(0, 5);
     return [
       {
-        message: `${formatQualifiedName(controller, index)} has the port ${controller.port}, and so has ${named
+        message: `${formatQualifiedName(controller, index)} has the port ${controller.port}, which is also used by ${named
           .map((rival) => formatQualifiedName(rival, index))
           .sort()
           .join(', ')}.`,

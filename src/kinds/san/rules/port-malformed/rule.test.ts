@@ -12,7 +12,7 @@ ruleCases(rule, {
     'an address for Fibre Channel': {
       design: change('san', { 'san-array': { transport: 'fc' } }),
       reports: ['san-controller-a', 'san-controller-b'],
-      message: /WWPN .* sixteen/,
+      message: /WWPN .* 16 hexadecimal/,
     },
   },
   good: {

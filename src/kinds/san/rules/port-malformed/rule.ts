@@ -6,9 +6,9 @@ import { isWwpn } from '../isWwpn.ts';
 
 export const rule = defineRule({
   id: 'san/port-malformed',
-  title: 'A malformed controller port',
+  title: 'Invalid controller port',
   severity: 'error',
-  remedy: 'Write the IP address of the portal, or the WWPN of the port.',
+  remedy: 'Enter the IP address of the portal, or the WWPN of the port.',
   sources: [{ title: 'iscsiadm(8), portals' }, { title: 'multipath.conf(5)' }],
   appliesTo: [SanController],
   check(controller, { index }) {
@@ -19,7 +19,7 @@ export const rule = defineRule({
       field: 'port',
       text: controller.port,
       what: transport === 'fc' ? 'WWPN' : 'portal address',
-      grammar: transport === 'fc' ? 'sixteen hexadecimal digits' : 'an IPv4 or IPv6 address',
+      grammar: transport === 'fc' ? '16 hexadecimal digits' : 'an IPv4 or IPv6 address',
       isGood: transport === 'fc' ? isWwpn : isIpAddress,
     });
   },

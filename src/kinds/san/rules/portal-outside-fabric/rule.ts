@@ -7,9 +7,9 @@ import { isWildcardPortal } from '../isWildcardPortal.ts';
 
 export const rule = defineRule({
   id: 'san/portal-outside-fabric',
-  title: "A portal outside the fabric's subnet",
+  title: 'Portal outside the subnet of the fabric',
   severity: 'error',
-  remedy: 'Lead the path to a controller whose portal is in the network of the switch.',
+  remedy: 'Connect the path to a controller whose portal is on the network of the switch.',
   sources: [{ title: 'iscsiadm(8), portals' }],
   appliesTo: [SanPath],
   check(path, { index }) {
@@ -21,7 +21,7 @@ export const rule = defineRule({
     if (isInSubnet(controller.port, network.cidr)) return [];
     return [
       {
-        message: `${path.name} leads through ${network.name} (${network.cidr}) to ${controller.name}, whose portal is ${controller.port}.`,
+        message: `${path.name} uses ${network.name} (${network.cidr}), but the portal of ${controller.name}, ${controller.port}, is outside that subnet.`,
         related: [controller.id, network.id],
       },
     ];

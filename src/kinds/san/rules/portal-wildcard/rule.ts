@@ -4,9 +4,9 @@ import { isWildcardPortal } from '../isWildcardPortal.ts';
 
 export const rule = defineRule({
   id: 'san/portal-wildcard',
-  title: 'A portal on every address of the target',
+  title: 'Portal uses a wildcard address',
   severity: 'error',
-  remedy: 'Give each portal one storage address.',
+  remedy: 'Assign a specific storage address to each portal.',
   sources: [{ title: 'targetcli(8), portals' }, { title: 'iscsiadm(8), portals' }],
   appliesTo: [SanController],
   check(controller, { index }) {
@@ -14,7 +14,7 @@ export const rule = defineRule({
     if (array?.transport !== 'iscsi' || !isWildcardPortal(controller.port)) return [];
     return [
       {
-        message: `${controller.name} of ${array.name} has the portal ${controller.port}: the target would listen in every network, and no server can log in to that address.`,
+        message: `${controller.name} of ${array.name} has the portal ${controller.port}. The target would listen on all networks, and servers cannot log in to that address.`,
         related: [array.id],
       },
     ];

@@ -9,7 +9,7 @@ ruleCases(rule, {
       design: change('san', { 'san-array': { noPathRetry: 5 } }),
       reports: ['san-array'],
       fixable: true,
-      message: /30 s .* after 25 s \(5 checks, one every 5 s\)/,
+      message: /30 s, .* after 25 s \(5 retries, one every 5 s\)/,
     },
     'fast checks': {
       design: change('san', { 'san-array': { noPathRetry: 29, pollingInterval: 1 } }),

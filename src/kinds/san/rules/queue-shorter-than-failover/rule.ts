@@ -10,9 +10,10 @@ import { serversOf } from '../serversOf.ts';
 
 export const rule = defineRule({
   id: 'san/queue-shorter-than-failover',
-  title: 'I/O fails before the other controller has taken over',
+  title: 'no_path_retry is shorter than a controller failover',
   severity: 'warning',
-  remedy: 'Make the number of checks times the polling interval longer than the controller failover.',
+  remedy:
+    'Increase “No-path retries” so that the retries multiplied by the polling interval exceed the controller failover time.',
   sources: [{ title: 'multipath.conf(5), no_path_retry' }, { title: 'multipath.conf(5), polling_interval' }],
   appliesTo: [SanArray],
   check(array, { index }) {
@@ -23,8 +24,8 @@ export const rule = defineRule({
     if (typeof retries === 'string' || retries * polling >= array.failoverSeconds) return [];
     return [
       {
-        message: `The controllers of ${array.name} may take ${array.failoverSeconds} s to change places, and servers give up after ${retries * polling} s (${retries} checks, one every ${polling} s).`,
-        fix: resetToDefault(array, `Wait for the controllers of ${array.name}`, ['noPathRetry']),
+        message: `A controller failover on ${array.name} can take ${array.failoverSeconds} s, but the servers fail I/O after ${retries * polling} s (${retries} retries, one every ${polling} s).`,
+        fix: resetToDefault(array, `Retry for longer than a controller failover on ${array.name}`, ['noPathRetry']),
       },
     ];
   },
@@ -32,7 +33,7 @@ export const rule = defineRule({
 
 const known = perIndex(() => new Map<ElementId, number>());
 
-/** Seconds between two checks on a server, worked out once for each. */
+/** The polling interval of a server in seconds, computed once per server. */
 function pollingOn(serverId: ElementId, index: DesignIndex): number {
   const polling = known(index).get(serverId) ?? serverSettings(arraysUsedBy(index, serverId)).pollingInterval;
   known(index).set(serverId, polling);

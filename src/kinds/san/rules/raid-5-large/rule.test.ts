@@ -8,7 +8,7 @@ ruleCases(rule, {
       design: change('san', { 'san-array': { raid: 'raid-5', raidDisks: 9 } }),
       reports: ['san-array'],
       fixable: false,
-      message: /RAID 5 with 9 disks;/,
+      message: /RAID 5 with 9 disks\./,
     },
     'more than 2 TB': {
       design: change('san', { 'san-array': { raid: 'raid-5', diskSize: 2e12 + 1 } }),

@@ -4,7 +4,7 @@ import { SanArray } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/raid-5-large',
-  title: 'RAID 5 of many or large disks',
+  title: 'RAID 5 with many or large disks',
   severity: 'warning',
   remedy: 'Use RAID 6 or RAID 10.',
   sources: [
@@ -22,13 +22,13 @@ export const rule = defineRule({
     if (facts.length === 0) return [];
     return [
       {
-        message: `${array.name} has RAID 5 with ${facts.join(' and ')}; while one is rebuilt, no other may fail or have an unreadable sector.`,
+        message: `${array.name} uses RAID 5 with ${facts.join(' and ')}. A second disk failure or an unreadable sector during a rebuild causes data loss.`,
       },
     ];
   },
 });
 
-/** Disks of one group; a rule of thumb. */
+/** Disks per group; a rule of thumb. */
 const MAX_DISKS = 8;
 
 /** Bytes (2 TB); a rule of thumb: reading the others takes most of a day. */

@@ -6,7 +6,7 @@ import { Lun, SanArray } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/raid-none',
-  title: 'An array without RAID',
+  title: 'Array has no RAID redundancy',
   severity: 'warning',
   remedy: 'Use RAID 10 or RAID 6.',
   sources: [{ title: 'md(4)' }, { title: 'Cyrus IMAP, storage considerations' }],
@@ -16,12 +16,12 @@ export const rule = defineRule({
     if (!isBare || array.replication === 'sync' || array.platform === 'linux-pair') return [];
     const luns = index.by(Lun, 'arrayId', array.id);
     if (luns.length > 0 && luns.every((lun) => isBelowCopies(lun, index))) return [];
-    const what = array.raid === 'none' ? 'has no RAID' : 'has RAID 0';
-    return [{ message: `${array.name} ${what}; one disk takes the data of its LUNs along.` }];
+    const what = array.raid === 'none' ? 'has no RAID' : 'uses RAID 0';
+    return [{ message: `${array.name} ${what}, so a single disk failure destroys the data on its LUNs.` }];
   },
 });
 
-/** True if the LUN is used, and by nothing but layers such as DRBD or GlusterFS, whose own rules ask where the copies are. */
+/** True if the LUN is used only by layers such as DRBD or GlusterFS, whose own rules check the placement of copies. */
 function isBelowCopies(lun: Lun, index: DesignIndex): boolean {
   const users = index.referrers(lun.id).map(({ element }) => element);
   return users.length > 0 && !users.some((user) => isA(Filesystem, user) || isA(Mount, user));

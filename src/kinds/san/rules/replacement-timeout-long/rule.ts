@@ -5,9 +5,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/replacement-timeout-long',
-  title: 'A dead iSCSI path keeps its I/O',
+  title: 'iSCSI replacement timeout too long for multipath',
   severity: 'warning',
-  remedy: 'Let multipath hand I/O over early, or keep it for 15 s at most.',
+  remedy: 'Enable “Fast I/O failure”, or set the replacement timeout to at most 15 s.',
   sources: [
     {
       title: 'open-iscsi README, 8.1: replacement_timeout',
@@ -27,12 +27,12 @@ export const rule = defineRule({
       return [];
     return [
       {
-        message: `A dead session to ${array.name} keeps its reads and writes for ${replacementTimeout} s before another path gets them.`,
-        fix: resetToDefault(array, `Hand I/O for ${array.name} over early`, ['failFast']),
+        message: `A failed session to ${array.name} holds I/O for ${replacementTimeout} s before it is retried on another path.`,
+        fix: resetToDefault(array, `Enable fast I/O failure for ${array.name}`, ['failFast']),
       },
     ];
   },
 });
 
-/** Seconds; twice of what the guide of open-iscsi gives for sessions below multipath. */
+/** In seconds; twice the value that the open-iscsi guide recommends with multipath. */
 const LONGEST = 30;

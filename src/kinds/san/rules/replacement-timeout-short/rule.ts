@@ -5,9 +5,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/replacement-timeout-short',
-  title: 'A short network fault is an I/O error',
+  title: 'iSCSI replacement timeout too short without multipath',
   severity: 'warning',
-  remedy: 'Keep the I/O of a dead session for two minutes, or run multipathd over two paths.',
+  remedy: 'Set the replacement timeout to 120 s, or use multipath with two paths.',
   sources: [
     {
       title: 'open-iscsi README, 8.1: replacement_timeout',
@@ -20,12 +20,12 @@ export const rule = defineRule({
     if (array.transport !== 'iscsi' || hasMultipath(array) || replacementTimeout >= SHORTEST) return [];
     return [
       {
-        message: `No other path takes the I/O for ${array.name}, and a session that is silent for ${replacementTimeout} s gives it up as failed.`,
-        fix: resetToDefault(array, `Keep the I/O for ${array.name} for two minutes`, ['replacementTimeout']),
+        message: `${array.name} has no alternative path, and I/O fails if the session is unresponsive for ${replacementTimeout} s.`,
+        fix: resetToDefault(array, `Set the replacement timeout of ${array.name} to 120 s`, ['replacementTimeout']),
       },
     ];
   },
 });
 
-/** Seconds; a switch restarts within them. */
+/** In seconds; long enough for a switch to restart. */
 const SHORTEST = 60;

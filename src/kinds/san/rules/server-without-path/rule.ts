@@ -6,9 +6,9 @@ import { arraysOf } from '../arraysOf.ts';
 
 export const rule = defineRule({
   id: 'san/server-without-path',
-  title: 'A server without a path to the array',
+  title: 'Server has no path to the array',
   severity: 'error',
-  remedy: 'Draw a path from the server through each switch to a controller.',
+  remedy: 'Add a path from the server through each switch to a controller.',
   sources: [{ title: 'iscsiadm(8)' }, { title: 'multipath.conf(5)' }],
   appliesTo: [Initiator],
   check(initiator, { index }) {
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (cutOff.length === 0) return [];
     return [
       {
-        message: `${formatName(index, initiator.serverId)} has LUNs of ${formatNames(cutOff)} and no path to it.`,
+        message: `${formatName(index, initiator.serverId)} has mapped LUNs but no path to ${formatNames(cutOff)}.`,
         related: [initiator.serverId, ...cutOff.map(({ id }) => id)],
       },
     ];

@@ -6,10 +6,10 @@ import { arraysOf } from '../arraysOf.ts';
 
 export const rule = defineRule({
   id: 'san/single-path',
-  title: 'One path to the array',
+  title: 'Single path to the array',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Draw a second path through another switch to another controller.',
+  remedy: 'Add a second path through a different switch to a different controller.',
   sources: [{ title: 'multipath.conf(5)' }, { title: 'Cyrus IMAP, storage considerations' }],
   appliesTo: [Initiator],
   check(initiator, { index }) {
@@ -19,7 +19,7 @@ export const rule = defineRule({
     if (thin.length === 0) return [];
     return [
       {
-        message: `${formatName(index, initiator.serverId)} reaches ${formatNames(thin)} by one path.`,
+        message: `${formatName(index, initiator.serverId)} has only one path to ${formatNames(thin)}. If the path fails, the server loses access to its LUNs.`,
         related: [initiator.serverId, ...thin.map(({ id }) => id)],
       },
     ];

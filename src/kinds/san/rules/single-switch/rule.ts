@@ -4,10 +4,10 @@ import { SanArray, SanController, SanPath } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/single-switch',
-  title: 'One switch to the array',
+  title: 'Single switch to the array',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Add a second switch and lead the second paths through it.',
+  remedy: 'Add a second switch, and route the second path of each server through it.',
   sources: [{ title: 'NetApp ONTAP SAN configuration: two fabrics' }, { title: 'Cyrus IMAP, storage considerations' }],
   appliesTo: [SanArray],
   check(array, { index }) {
@@ -18,7 +18,7 @@ export const rule = defineRule({
     if (switches.length !== 1) return [];
     return [
       {
-        message: `All paths to ${array.name} lead through ${formatNames(switches.map((id) => index.get(id)))}.`,
+        message: `All paths to ${array.name} pass through ${formatNames(switches.map((id) => index.get(id)))}, which is a single point of failure.`,
         related: switches,
       },
     ];

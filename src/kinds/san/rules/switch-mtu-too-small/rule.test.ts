@@ -16,7 +16,7 @@ ruleCases(rule, {
       design: mtu(9000, 9000, 1500),
       reports: paths,
       fixable: false,
-      message: /dropped on the way: 9000 bytes \(san-a\), 9000 bytes \(Controller A\), 1500 bytes \(Switch A\)/,
+      message: /drops large frames on .*: 9000 bytes \(san-a\), 9000 bytes \(Controller A\), 1500 bytes \(Switch A\)/,
     },
     'just less than the smaller end': { design: mtu(9000, 4000, 3999), reports: paths },
   },

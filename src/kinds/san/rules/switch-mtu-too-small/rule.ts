@@ -4,9 +4,9 @@ import { formatFrames, pathFrames } from '../pathFrames.ts';
 
 export const rule = defineRule({
   id: 'san/switch-mtu-too-small',
-  title: 'A switch that passes less than both ends send',
+  title: 'Switch MTU smaller than that of both endpoints',
   severity: 'warning',
-  remedy: 'Let the switch pass the frames that servers and portals send, or set their MTU to what it passes.',
+  remedy: 'Increase the maximum frame size of the switch, or reduce the MTU of the servers and portals to match it.',
   sources: [
     { title: 'ip-link(8), mtu' },
     { title: 'RFC 8899, black holes of path MTU', url: 'https://www.rfc-editor.org/rfc/rfc8899' },
@@ -18,7 +18,7 @@ export const rule = defineRule({
     const parts = [...frames.ends, ...(frames.between ? [frames.between] : [])];
     return [
       {
-        message: `Large frames on ${path.name} are dropped on the way: ${formatFrames(frames)}.`,
+        message: `The switch drops large frames on ${path.name}: ${formatFrames(frames)}.`,
         related: parts.map(({ part }) => part.id),
       },
     ];

@@ -5,9 +5,9 @@ import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/target-device-malformed',
-  title: 'A malformed device on the target',
+  title: 'Invalid backstore device',
   severity: 'error',
-  remedy: 'Write the path of the device below /dev, such as /dev/vg_san/kolab.',
+  remedy: 'Enter a device path under /dev, such as /dev/vg_san/kolab.',
   sources: [{ title: 'targetcli(8), backstores' }],
   appliesTo: [Lun],
   check(lun, { index }) {
@@ -17,8 +17,8 @@ export const rule = defineRule({
       index,
       field: 'targetDevice',
       text: lun.targetDevice,
-      what: 'device on the target',
-      grammar: '/dev/ and plain segments of letters, digits and _ . , : = + @ % -',
+      what: 'backstore device',
+      grammar: 'a path under /dev/ that contains only letters, digits and _ . , : = + @ % -',
       isGood: (text) => isPlainPath(text) && text.startsWith('/dev/'),
     });
   },

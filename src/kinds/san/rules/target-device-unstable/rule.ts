@@ -4,9 +4,9 @@ import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/target-device-unstable',
-  title: 'A device whose name changes',
+  title: 'Backstore device name is not persistent',
   severity: 'error',
-  remedy: 'Write a logical volume or a link below /dev/disk/by-id.',
+  remedy: 'Use a logical volume or a path under /dev/disk/by-id.',
   sources: [{ title: 'udev(7), persistent names' }, { title: 'targetcli(8), backstores' }],
   appliesTo: [Lun],
   check(lun) {
@@ -14,7 +14,7 @@ export const rule = defineRule({
     if (!isKernelName(targetDevice)) return [];
     return [
       {
-        message: `${lun.name} is ${targetDevice} on its target, a name that goes by the order in which disks are found.`,
+        message: `${lun.name} uses the backstore device ${targetDevice}, whose name depends on the order in which disks are detected.`,
       },
     ];
   },

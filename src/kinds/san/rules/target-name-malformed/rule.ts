@@ -5,9 +5,9 @@ import { isIscsiName, isLioName } from '../../model/isIscsiName.ts';
 
 export const rule = defineRule({
   id: 'san/target-name-malformed',
-  title: 'A malformed target name',
+  title: 'Invalid iSCSI target name',
   severity: 'error',
-  remedy: 'Write an iSCSI name such as iqn.2024-05.org.example:array1.',
+  remedy: 'Enter an iSCSI name such as iqn.2024-05.org.example:array1.',
   sources: [{ title: 'RFC 7143, 4.2.7', url: 'https://www.rfc-editor.org/rfc/rfc7143' }],
   appliesTo: [SanArray],
   check(array, { index }) {
@@ -19,7 +19,7 @@ export const rule = defineRule({
       field: 'targetName',
       text: array.targetName,
       what: 'target name',
-      grammar: `the form iqn.yyyy-mm.reversed-domain:name in lower-case letters, digits, dots, hyphens and colons${isLio ? ' with two dots behind the date' : ''}, or eui. or naa. with hexadecimal digits`,
+      grammar: `iqn.yyyy-mm.reversed-domain:name in lowercase letters, digits, dots, hyphens and colons${isLio ? ' with two dots after the date' : ''}, or eui. or naa. followed by hexadecimal digits`,
       isGood: isLio ? isLioName : isIscsiName,
     });
   },

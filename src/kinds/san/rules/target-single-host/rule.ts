@@ -3,10 +3,10 @@ import { SanArray } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/target-single-host',
-  title: 'A SAN that is one Linux host',
+  title: 'iSCSI target is a single Linux host',
   severity: 'warning',
   labSeverity: 'info',
-  remedy: 'Use an array with two controllers, or two hosts with DRBD below the target and a cluster that moves it.',
+  remedy: 'Use an array with two controllers, or two hosts with DRBD and a cluster that fails the target over.',
   sources: [
     { title: 'targetcli(8)' },
     { title: 'ocf_heartbeat_iSCSITarget(7)' },
@@ -17,7 +17,7 @@ export const rule = defineRule({
     if (array.platform !== 'linux-host') return [];
     return [
       {
-        message: `${array.name} is one Linux host; every fault, update and restart of it stops the storage of all servers.`,
+        message: `${array.name} is a single Linux host, so any failure, update or reboot interrupts the storage of all servers.`,
       },
     ];
   },

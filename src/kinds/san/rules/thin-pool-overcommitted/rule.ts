@@ -5,9 +5,9 @@ import { provisionedBytes } from '../provisionedBytes.ts';
 
 export const rule = defineRule({
   id: 'san/thin-pool-overcommitted',
-  title: 'More promised than the pool has',
+  title: 'Thin pool is overcommitted',
   severity: 'warning',
-  remedy: 'Add disks to the pool, or promise less.',
+  remedy: 'Add disks to the pool, or reduce the size of the LUNs.',
   sources: [{ title: 'lvmthin(7)', url: 'https://man7.org/linux/man-pages/man7/lvmthin.7.html' }],
   appliesTo: [SanArray],
   check(array, { index }) {
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (array.capacity === undefined || promised <= array.capacity) return [];
     return [
       {
-        message: `The LUNs of ${array.name} promise ${printSize(promised)}, and its pool has ${printSize(array.capacity)}.`,
+        message: `The LUNs of ${array.name} total ${printSize(promised)}, but its pool has a capacity of only ${printSize(array.capacity)}.`,
         related: index.by(Lun, 'arrayId', array.id).map(({ id }) => id),
       },
     ];

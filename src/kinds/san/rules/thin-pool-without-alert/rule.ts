@@ -5,9 +5,9 @@ import { provisionedBytes } from '../provisionedBytes.ts';
 
 export const rule = defineRule({
   id: 'san/thin-pool-without-alert',
-  title: 'A thin pool that fills unseen',
+  title: 'Overcommitted thin pool has no capacity alerts',
   severity: 'error',
-  remedy: 'Let somebody be told at 70, 80 and 90 % of the pool.',
+  remedy: 'Configure alerts at 70%, 80% and 90% of the pool capacity.',
   sources: [{ title: 'lvmthin(7)', url: 'https://man7.org/linux/man-pages/man7/lvmthin.7.html' }],
   appliesTo: [SanArray],
   check(array, { index }) {
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (array.capacity === undefined || promised <= array.capacity) return [];
     return [
       {
-        message: `The LUNs of ${array.name} promise ${printSize(promised)}, its pool has ${printSize(array.capacity)}, and nobody is told when it fills.`,
+        message: `The LUNs of ${array.name} total ${printSize(promised)}, but its pool has a capacity of only ${printSize(array.capacity)}. No alert is raised when it fills up.`,
         related: index.by(Lun, 'arrayId', array.id).map(({ id }) => id),
       },
     ];

@@ -5,9 +5,9 @@ import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/volume-group-duplicate',
-  title: 'One volume group on two devices',
+  title: 'Duplicate volume group name on a LUN',
   severity: 'error',
-  remedy: 'Give the volume group of each LUN a name of its own.',
+  remedy: 'Use a unique volume group name on each LUN.',
   sources: [{ title: 'vgcreate(8)' }, { title: 'lvmsystemid(7)' }],
   appliesTo: [Lun],
   check(lun, { index }) {
@@ -15,7 +15,7 @@ export const rule = defineRule({
     if (lun.volumeGroup === '' || others.length === 0) return [];
     return [
       {
-        message: `${lun.name} carries the volume group ${lun.volumeGroup}, and so ${others.length > 1 ? 'do' : 'does'} ${formatNames(others)}.`,
+        message: `${lun.name} contains the volume group ${lun.volumeGroup}, as ${others.length > 1 ? 'do' : 'does'} ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];

@@ -5,7 +5,7 @@ import { Lun } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/volume-group-malformed',
-  title: 'A malformed volume group name',
+  title: 'Invalid volume group name on a LUN',
   severity: 'error',
   remedy: 'Choose a name of letters, digits, _ and -, or leave it empty.',
   sources: [{ title: 'lvm(8), valid names' }],

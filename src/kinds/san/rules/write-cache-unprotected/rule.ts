@@ -3,10 +3,10 @@ import { SanArray } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'san/write-cache-unprotected',
-  title: 'A write cache that forgets',
+  title: 'Unprotected write cache',
   severity: 'warning',
   remedy:
-    'Switch the cache to write-through, use one with battery, flash or a mirror, or make sure that it obeys flushes.',
+    'Switch the cache to write-through, use a mirrored, battery-backed or flash-backed cache, or verify that it honors flushes.',
   sources: [
     { title: 'targetcli(8), write_back' },
     { title: 'SBC-4, SYNCHRONIZE CACHE' },
@@ -20,7 +20,7 @@ export const rule = defineRule({
     if (array.cache !== 'unprotected') return [];
     return [
       {
-        message: `${array.name} acknowledges writes that are only in a cache without battery or mirror; unless it obeys flushes, a power cut takes them.`,
+        message: `${array.name} acknowledges writes from a cache that has no battery or mirror. Unless the cache honors flushes, they are lost in a power failure.`,
       },
     ];
   },

@@ -6,9 +6,9 @@ import { wwidOf } from '../../model/wwidOf.ts';
 
 export const rule = defineRule({
   id: 'san/wwid-duplicate',
-  title: 'Two LUNs with one WWID',
+  title: 'Duplicate WWID',
   severity: 'error',
-  remedy: 'Write the WWID of each LUN as multipath -ll shows it.',
+  remedy: 'Enter the WWID of each LUN as shown by multipath -ll.',
   sources: [{ title: 'multipath.conf(5), wwid' }],
   appliesTo: [Lun],
   check(lun, { index }) {
@@ -16,7 +16,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${lun.name} has the WWID ${lun.wwid}, as has ${formatNames(others)}.`,
+        message: `${lun.name} has the WWID ${lun.wwid}, which is also used by ${formatNames(others)}.`,
         related: others.map(({ id }) => id),
       },
     ];

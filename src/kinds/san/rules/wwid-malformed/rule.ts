@@ -5,9 +5,9 @@ import { isWwid } from '../../model/isWwid.ts';
 
 export const rule = defineRule({
   id: 'san/wwid-malformed',
-  title: 'A malformed WWID',
+  title: 'Missing or invalid WWID',
   severity: 'error',
-  remedy: 'Write the WWID as multipath -ll shows it.',
+  remedy: 'Enter the WWID as shown by multipath -ll.',
   sources: [{ title: 'multipath.conf(5), wwid' }],
   appliesTo: [Lun],
   check(lun, { index }) {

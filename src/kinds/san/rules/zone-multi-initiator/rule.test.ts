@@ -11,7 +11,7 @@ ruleCases(rule, {
       design: change('san', { ...fc, ...one }),
       reports: ['san-switch-a'],
       fixable: true,
-      message: /holds 2 initiators: iqn/,
+      message: /contains 2 initiators: iqn/,
     },
   },
   good: {

@@ -6,9 +6,9 @@ import { resetToDefault } from '../resetToDefault.ts';
 
 export const rule = defineRule({
   id: 'san/zone-multi-initiator',
-  title: 'A zone with several initiators',
+  title: 'Zone contains several initiators',
   severity: 'warning',
-  remedy: 'Make one zone for each initiator port, by WWPN.',
+  remedy: 'Create a separate zone for each initiator port, by WWPN.',
   sources: [{ title: 'NetApp ONTAP SAN configuration: one initiator for each zone' }],
   appliesTo: [SanSwitch],
   check(fabric, { index }) {
@@ -20,9 +20,9 @@ export const rule = defineRule({
     if (ports.length < 2) return [];
     return [
       {
-        message: `One zone of ${fabric.name} holds ${ports.length} initiators: ${formatNames(ports)}.`,
+        message: `A zone of ${fabric.name} contains ${ports.length} initiators: ${formatNames(ports)}.`,
         related: ports.map(({ id }) => id),
-        fix: resetToDefault(fabric, `Zone each initiator of ${fabric.name} alone`, ['zoning']),
+        fix: resetToDefault(fabric, `Use single-initiator zoning on ${fabric.name}`, ['zoning']),
       },
     ];
   },

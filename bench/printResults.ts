@@ -24,13 +24,13 @@ const SLOWEST = 8;
 /** The results as a page, figures before words. */
 export function printResults({ machine, checks, rules, bundles, start, canvas, edits }: Results): string {
   return [
-    '# Measured',
+    '# Performance',
     '',
     `One run of \`npm run bench\` on ${machine}. Times in milliseconds; 16.7 ms is one frame.`,
     '',
     '## From an edit to the new diagram',
     '',
-    'From the key or click to the end of the frame that shows the new diagram, in Chromium, p50 / p95. Beside it native',
+    'From the key or click to the end of the frame that shows the new diagram, in Chromium, p50 / p95. For comparison: native',
     '`dot` on the DOT of the whole design: parse, layout and SVG, without its start-up. The designs are DRBD pairs, each',
     'a cluster of its own, with networks, addresses and fence devices hidden as in the templates.',
     '',
@@ -47,7 +47,7 @@ export function printResults({ machine, checks, rules, bundles, start, canvas, e
     '',
     '## On the canvas',
     '',
-    `Work of the main thread for each step of a gesture with ${canvas.elements} elements, from one frame to the next, by Chromium's count of`,
+    `Main-thread time for each step of a gesture with ${canvas.elements} elements, from one frame to the next, by Chromium's count of`,
     'its tasks.',
     '',
     table([
@@ -57,7 +57,7 @@ export function printResults({ machine, checks, rules, bundles, start, canvas, e
     '',
     '## Checking a design',
     '',
-    'Index, world, offers and all rules, in node; medians.',
+    'Index, simulation, offers and all rules, in Node.js; medians.',
     '',
     ...checks.flatMap(({ name, checks: rows }) => [`### ${name}`, '', checkTable(rows), '']),
     'Growth is the exponent of the time over the number of elements, against the row above: 1 is linear.',
@@ -69,12 +69,12 @@ export function printResults({ machine, checks, rules, bundles, start, canvas, e
       ...rules.slice(0, SLOWEST).map(({ ruleId, time, growth: exponent }) => [ruleId, round(time), round(exponent)]),
     ]),
     '',
-    '## Making a bundle',
+    '## Generating a bundle',
     '',
-    'All files of DRBD pairs with findings, runbook, drills replayed for every server, and checksums, in node; medians.',
+    'All files of DRBD pairs with findings, runbook, drills simulated for every server, and checksums, in Node.js; medians.',
     '',
     table([
-      ['servers', 'files', 'print', 'zip', 'bytes', 'bytes of the zip'],
+      ['servers', 'files', 'print', 'zip', 'bytes', 'zipped'],
       ...bundles.map(({ servers, files, print, pack, plain, zip }) => [
         String(servers),
         files.toLocaleString('en'),
@@ -97,8 +97,8 @@ export function printResults({ machine, checks, rules, bundles, start, canvas, e
     table([
       ['from', 'to', 'ms'],
       ['opening the page in a new profile', 'first paint', round(start.firstPaint)],
-      ['opening the page in a new profile', 'the start page takes a click', round(start.usable)],
-      ['click on a template, 0.3 s after the pointer has come to it', 'its diagram', round(start.template)],
+      ['opening the page in a new profile', 'the start page accepts input', round(start.usable)],
+      ['click on a template, 0.3 s after hovering over it', 'its diagram', round(start.template)],
       ['opening the page again', 'diagram of the stored design', round(start.reopened)],
     ]),
     '',

@@ -1,4 +1,4 @@
-// npm run bench: measures edits, checks and start of the built app, and writes bench/results.md.
+// npm run bench: measures edits, checks and start of the built app, and writes docs/reference/performance.md.
 import { build as buildWith } from 'vite';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -22,5 +22,5 @@ async function bundle() {
 
 if ((await installDependencies()) && (await build())) {
   const { main } = await import(await bundle());
-  await main(join(project, 'bench/results.md'));
+  await main(join(project, 'docs/reference/performance.md'));
 } else process.exitCode = 1;

@@ -1,3 +1,5 @@
+import type { Rule } from '../core/rules/rule.ts';
+import { searchRules } from '../core/rules/searchRules.ts';
 import { parseRulePage, type RulePage } from '../formats/rulePage.ts';
 
 /** Pages by the path of their file; each is loaded when it is first asked for. */
@@ -13,4 +15,10 @@ export async function loadRulePage(ruleId: string): Promise<RulePage | undefined
 export async function loadRuleText(ruleId: string): Promise<string | undefined> {
   const path = `../kinds/${ruleId.replace('/', '/rules/')}/README.md`;
   return Object.hasOwn(PAGES, path) ? PAGES[path]?.() : undefined;
+}
+
+/** Searches the rules and their pages. */
+export async function findRules(rules: readonly Rule[], query: string): Promise<readonly Rule[]> {
+  const pages = new Map(await Promise.all(rules.map(async ({ id }) => [id, await loadRuleText(id)] as const)));
+  return searchRules(rules, query, ({ id }) => pages.get(id) ?? '');
 }

@@ -1,3 +1,5 @@
+import { Lexer, type MarkedToken, type Token } from 'marked';
+
 /** A run of words on a page: plain, as code, or a link. */
 export type PageText =
   | { readonly kind: 'words' | 'code'; readonly text: string }
@@ -24,74 +26,38 @@ export interface RulePage {
 /** The sections of every page, in their order. */
 export const PAGE_HEADINGS = ['Description', 'Impact', 'Incorrect', 'Correct', 'Remedy', 'References'] as const;
 
-const FENCE = '```';
-
-/**
- * Reads the page of a rule. It knows the Markdown that these pages use: a title, sections, paragraphs, flat lists, fenced
- * code, inline code and links; everything else stays as it is written.
- */
+/** Reads the page of a rule. Markdown other than paragraphs, flat lists, code and https links is kept as plain text. */
 export function parseRulePage(markdown: string): RulePage {
-  const head: string[] = [];
-  const parts: { readonly heading: string; readonly lines: string[] }[] = [];
-  let isCode = false;
-  for (const line of markdown.split(/\r?\n/)) {
-    if (line.startsWith(FENCE)) isCode = !isCode;
-    if (!isCode && line.startsWith('## ')) parts.push({ heading: line.slice(3).trim(), lines: [] });
-    else (parts.at(-1)?.lines ?? head).push(line);
+  let ruleId = '';
+  const sections: { readonly heading: string; readonly blocks: PageBlock[] }[] = [];
+  for (const token of new Lexer({ gfm: false }).lex(markdown) as MarkedToken[]) {
+    if (token.type === 'heading' && token.depth === 1) ruleId = token.text;
+    else if (token.type === 'heading' && token.depth === 2) sections.push({ heading: token.text, blocks: [] });
+    else if (token.type !== 'space') sections.at(-1)?.blocks.push(blockOf(token));
   }
-  return {
-    ruleId: head
-      .join(' ')
-      .replace(/^\s*# /, '')
-      .trim(),
-    sections: parts.map(({ heading, lines }) => ({ heading, blocks: parseBlocks(lines) })),
-  };
+  return { ruleId, sections };
 }
 
-function parseBlocks(lines: readonly string[]): PageBlock[] {
-  const blocks: PageBlock[] = [];
-  let paragraph: string[] = [];
-  const close = (): void => {
-    if (paragraph.length > 0) blocks.push(readParagraph(paragraph));
-    paragraph = [];
-  };
-  for (let at = 0; at < lines.length; at += 1) {
-    const line = lines[at] ?? '';
-    if (line.startsWith(FENCE)) {
-      close();
-      const end = lines.findIndex((other, later) => later > at && other.startsWith(FENCE));
-      const code = lines.slice(at + 1, end === -1 ? undefined : end);
-      blocks.push({ kind: 'code', language: line.slice(FENCE.length).trim(), text: code.join('\n') });
-      at = end === -1 ? lines.length : end;
-    } else if (line.trim() === '') close();
-    else paragraph.push(line);
-  }
-  close();
-  return blocks;
+function blockOf(token: MarkedToken): PageBlock {
+  if (token.type === 'code') return { kind: 'code', language: token.lang ?? '', text: token.text };
+  if (token.type === 'list') return { kind: 'list', items: token.items.map(({ tokens }) => textOf(tokens)) };
+  return { kind: 'paragraph', text: textOf([token]) };
 }
 
-/** Lines without a blank one between them: a list if they begin so, else running text. */
-function readParagraph(lines: readonly string[]): PageBlock {
-  if (!(lines[0] ?? '').startsWith('- ')) return { kind: 'paragraph', text: parseText(lines.join(' ')) };
-  const items: string[] = [];
-  for (const line of lines) {
-    if (line.startsWith('- ')) items.push(line.slice(2));
-    else items.push(`${items.pop() ?? ''} ${line.trim()}`);
+function textOf(tokens: readonly Token[]): PageText[] {
+  const parts: PageText[] = [];
+  for (const part of (tokens as MarkedToken[]).flatMap(inlineOf)) {
+    const last = parts.at(-1);
+    if (part.kind === 'words' && last?.kind === 'words') parts.splice(-1, 1, { ...last, text: last.text + part.text });
+    else parts.push(part);
   }
-  return { kind: 'list', items: items.map(parseText) };
+  return parts;
 }
 
-const SPAN = /`([^`]+)`|\[([^\]]+)\]\((https:\/\/[^)\s]+)\)/g;
-
-function parseText(line: string): PageText[] {
-  const texts: PageText[] = [];
-  let done = 0;
-  for (const match of line.matchAll(SPAN)) {
-    if (match.index > done) texts.push({ kind: 'words', text: line.slice(done, match.index) });
-    const [whole, code, text = '', url = ''] = match;
-    texts.push(code === undefined ? { kind: 'link', text, url } : { kind: 'code', text: code });
-    done = match.index + whole.length;
-  }
-  if (done < line.length) texts.push({ kind: 'words', text: line.slice(done) });
-  return texts;
+function inlineOf(token: MarkedToken): PageText[] {
+  if (token.type === 'codespan') return [{ kind: 'code', text: token.text }];
+  if (token.type === 'link' && token.href.startsWith('https://'))
+    return [{ kind: 'link', text: token.text, url: token.href }];
+  if ((token.type === 'paragraph' || token.type === 'text') && token.tokens) return textOf(token.tokens);
+  return [{ kind: 'words', text: (token.type === 'escape' ? token.text : token.raw).replace(/\s*\n\s*/g, ' ') }];
 }

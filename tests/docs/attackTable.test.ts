@@ -5,8 +5,8 @@ import { attackRows } from './attackRows.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
-test('docs/attacks.md says which test stands against which attack; npm run docs renews it', async () => {
-  await expect(printAttacks()).toMatchFileSnapshot(join(ROOT, 'docs/attacks.md'));
+test('docs/contributing/bad-input.md says which test stands against which attack; npm run docs renews it', async () => {
+  await expect(printAttacks()).toMatchFileSnapshot(join(ROOT, 'docs/contributing/bad-input.md'));
 });
 
 test('every test of the table exists, and no attack is left out', () => {
@@ -23,20 +23,18 @@ test('every test of the table exists, and no attack is left out', () => {
 
 function printAttacks(): string {
   return [
-    '# Attacks, and the tests against them',
+    '# Bad input',
     '',
-    'What people bring along is foreign: files, drops, pastes and links. Designs and figures are read by `readInput`',
-    '(`src/import/readInput.ts`), which takes over facts and no text of another language. The table of',
-    '`src/app/features/import/attacks.test.ts` sends each attack through each door; `e2e/badInput.spec.ts` shows in a browser that',
-    'the doors are those, and that nothing runs, loads or is lost. Copied elements are read by `readPart`, and forged in',
-    '`tests/engine/hostileParts.property.test.ts`.',
+    'Files, drops, pastes and links are untrusted. `readInput` (`src/import/readInput.ts`) extracts facts from them and passes on no',
+    'markup. `src/app/features/import/attacks.test.ts` sends each hostile input through each entry point. `e2e/badInput.spec.ts` checks',
+    'in a browser that nothing runs, loads or is lost. `tests/engine/hostileParts.property.test.ts` covers forged clipboard content.',
     '',
-    '<!-- Written by the program from tests/docs/attackRows.ts; `npm run docs` renews it. -->',
+    '<!-- Generated from tests/docs/attackRows.ts by `npm run docs`. -->',
     '',
-    '| attack | | tests |',
+    '| Id | Input | Tests |',
     '| --- | --- | --- |',
     ...attackRows.map(({ id, attack, shownBy }) => {
-      const tests = shownBy.map(([file, words]) => `\`${file}\`: ${words.trim().replace(/:$/, '')}`);
+      const tests = [...new Set(shownBy.map(([file]) => `\`${file}\``))];
       return `| ${id} | ${attack} | ${tests.join('<br>')} |`;
     }),
     '',

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import { hasShared, sharedPath } from '../support/shared.ts';
 import { readRows, rulesOf } from './catalogueRows.ts';
-import { printCatalogue, printNotDecidable } from './printRows.ts';
+import { printCatalogue, printManualChecks } from './printRows.ts';
 
 const project = join(import.meta.dirname, '../..');
 const rows = readRows();
@@ -44,10 +44,10 @@ test('few mistakes are beyond a design', () => {
   expect(beyond / rows.length).toBeLessThan(0.25);
 });
 
-test('docs/rules/catalogue.md says what became of every mistake; npm run docs renews it', async () => {
-  await expect(printCatalogue(rows)).toMatchFileSnapshot(join(project, 'docs/rules/catalogue.md'));
+test('docs/reference/rules/catalogue.md says what became of every mistake; npm run docs renews it', async () => {
+  await expect(printCatalogue(rows)).toMatchFileSnapshot(join(project, 'docs/reference/rules/catalogue.md'));
 });
 
-test('docs/rules/not-decidable.md lists what a design cannot show; npm run docs renews it', async () => {
-  await expect(printNotDecidable(rows)).toMatchFileSnapshot(join(project, 'docs/rules/not-decidable.md'));
+test('docs/reference/rules/manual-checks.md lists what a design cannot show; npm run docs renews it', async () => {
+  await expect(printManualChecks(rows)).toMatchFileSnapshot(join(project, 'docs/reference/rules/manual-checks.md'));
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { z } from '../../src/core/schema.ts';
 
 /** Where the answers to the rows stand, one file for each chapter. */
-export const ROWS = join(import.meta.dirname, '../../docs/rules/rows');
+export const ROWS = join(import.meta.dirname, '../../docs/reference/rules/rows');
 
 const sentence = z.string().regex(/\S.*\.$/s, 'a sentence that ends with a full stop');
 const answer = z.union([
@@ -13,10 +13,10 @@ const answer = z.union([
   z.strictObject({ preflight: sentence, because: sentence }),
 ]);
 
-/** What became of one mistake that the domain study names: a rule, a part of one, files that cannot hold it, a preflight check. */
+/** How a known mistake is covered: by a rule, by part of one, by the generated files, or by a manual check. */
 export type Answer = z.output<typeof answer>;
 
-/** A row of the study with its answer. */
+/** A known mistake and how it is covered. */
 export interface Row {
   readonly id: string;
   /** The file that the answer stands in, without its ending. */

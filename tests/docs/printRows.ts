@@ -11,16 +11,16 @@ const TITLES: Readonly<Record<string, string>> = {
   san: 'SAN',
 };
 
-const WRITTEN = '<!-- Written by the program from docs/rules/rows; `npm run docs` renews it. -->';
+const WRITTEN = '<!-- Generated from docs/reference/rules/rows by `npm run docs`. -->';
 
-/** The table that says which rule answers which mistake of the domain study. */
+/** The table of known mistakes and the rules that detect them. */
 export function printCatalogue(rows: readonly Row[]): string {
   const answered = rows.filter(({ answer }) => rulesOf(answer).length > 0).length;
   const head = [
-    '# What became of every known mistake',
+    '# Known mistakes',
     '',
-    `The rules grew out of a study of ${rows.length} mistakes in redundant storage. ${answered} of them are found by a rule; the others cannot be said in a design`,
-    'and stand in [not-decidable.md](not-decidable.md) with the reason.',
+    `This page lists ${rows.length} known mistakes in redundant storage. Rules detect ${answered} of them. The others cannot be expressed in a design;`,
+    'see [Manual checks](manual-checks.md).',
     '',
     WRITTEN,
     '',
@@ -33,33 +33,33 @@ function tableOf(chapter: string, rows: readonly Row[]): string[] {
     const rules = rulesOf(answer).map(linkOf).join(', ');
     if ('rule' in answer) return `| ${id} | ${rules} |`;
     if ('merged' in answer) return `| ${id} | part of ${rules}: ${answer.because} |`;
-    return `| ${id} | [not decidable](not-decidable.md): ${'written' in answer ? 'the files are always right' : 'preflight'} |`;
+    return `| ${id} | [${'written' in answer ? 'prevented by the generated files' : 'manual check'}](manual-checks.md) |`;
   });
-  return [`## ${TITLES[chapter] ?? chapter}`, '', '| mistake | found by |', '| --- | --- |', ...lines, ''];
+  return [`## ${TITLES[chapter] ?? chapter}`, '', '| Mistake | Detected by |', '| --- | --- |', ...lines, ''];
 }
 
 /** The mistakes that no design can show: what the files always say, and what to look at on the machines. */
-export function printNotDecidable(rows: readonly Row[]): string {
+export function printManualChecks(rows: readonly Row[]): string {
   const written = rows.flatMap(({ id, answer }) =>
-    'written' in answer ? [`- **${id}**: ${answer.written} Held by \`${answer.test}\`.`] : [],
+    'written' in answer ? [`- **${id}**: ${answer.written} Tested by \`${answer.test}\`.`] : [],
   );
   const preflight = rows.flatMap(({ id, answer }) =>
-    'preflight' in answer ? [`- **${id}**: ${answer.preflight} *Why not here:* ${answer.because}`] : [],
+    'preflight' in answer ? [`- **${id}**: ${answer.preflight} *Why there is no rule:* ${answer.because}`] : [],
   );
   return [
-    '# What a design cannot show',
+    '# Manual checks',
     '',
     WRITTEN,
     '',
-    '## Look at it on the machines',
+    '## Check on the hosts',
     '',
-    'Only the machines can tell these. They belong to the preflight of every deployment.',
+    'These mistakes are visible only on the real systems. Check for them before each deployment.',
     '',
     ...preflight,
     '',
-    '## Never in the files',
+    '## Prevented by the generated files',
     '',
-    'A design has no words for these mistakes, because the generated files always say the right thing; a test holds each.',
+    'A design cannot contain these mistakes, because the generated files always use the correct setting.',
     '',
     ...written,
     '',
@@ -72,5 +72,5 @@ function chapters(rows: readonly Row[]): [string, Row[]][] {
 }
 
 function linkOf(ruleId: string): string {
-  return `[${ruleId}](../../src/kinds/${ruleId.replace('/', '/rules/')}/README.md)`;
+  return `[${ruleId}](../../../src/kinds/${ruleId.replace('/', '/rules/')}/README.md)`;
 }

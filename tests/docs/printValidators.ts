@@ -6,31 +6,29 @@ import { variantBundle } from '../variants/variantBundle.ts';
 export function printValidators(): string {
   const rows = variants.map((variant) => {
     const files = variantBundle(variant);
-    const marks = offlineValidators.map((judge) => (judge.appliesTo(files) ? '●' : ''));
+    const marks = offlineValidators.map((validator) => (validator.appliesTo(files) ? '●' : ''));
     return `| ${[variant.title, ...marks].join(' | ')} |`;
   });
   const heads = offlineValidators.map(({ id }) => id);
   return [
-    '# Who judges what',
+    '# Validation by real tools',
     '',
-    `Every bundle of ${variants.length} variants is read by the programs that will read it on the hosts, in the versions of Debian 12.`,
-    'A dot says that the program finds files of its own in the bundle of the variant; `tests/integration/variants.test.ts` proves',
-    'that it accepts all of them, and `tests/integration/offline.test.ts` that it would notice a mistake. Random designs and hostile',
-    'texts go through the same judges (`anyDesign.judge.ts`, `injection.judge.ts`; `npm run judges -- --runs N` draws more). By',
-    'default, every tool reads at least one bundle and the fast tools read those of all templates; `npm run test:full` covers the whole table ([testing.md](testing.md)).',
+    `The test suite gives the bundles of ${variants.length} deployment variants to the programs that read them on the hosts, in their Debian 12 versions.`,
+    'A dot means that the bundle has files for that tool. `tests/integration/variants.test.ts` checks that the tool accepts them, and',
+    '`tests/integration/offline.test.ts` that it rejects a planted mistake. Random designs and hostile texts go through the same tools.',
+    '`npm test` runs a sample, and `npm run test:full` the whole table; see [Testing](../contributing/testing.md).',
     '',
-    '<!-- Written by the program from tests/variants and tests/judges/offline; `npm run docs` renews it. -->',
+    '<!-- Generated from tests/variants and tests/integration/offline by `npm run docs`. -->',
     '',
-    '## Judges',
+    '## Tools',
     '',
     ...offlineValidators.map(({ id, title }) => `- **${id}**: ${title}`),
     '',
-    'What has to run to be judged is run for real: GlusterFS daemons and mounts, the scheduler of Pacemaker for each failover,',
-    'NFS servers (`tests/judges`).',
+    'Other tests run the daemons themselves: Corosync, Pacemaker and its scheduler, GlusterFS and NFS-Ganesha.',
     '',
     '## Variants',
     '',
-    `| variant | ${heads.join(' | ')} |`,
+    `| Variant | ${heads.join(' | ')} |`,
     `| --- | ${heads.map(() => ':-:').join(' | ')} |`,
     ...rows,
     '',

@@ -5,8 +5,8 @@ import { variants } from '../variants/index.ts';
 import { variantBundle } from '../variants/variantBundle.ts';
 import { printValidators } from './printValidators.ts';
 
-test('docs/judges.md says who judges what; npm run docs renews it', async () => {
-  await expect(printValidators()).toMatchFileSnapshot(join(import.meta.dirname, '../../docs/judges.md'));
+test('docs/reference/validation.md says who judges what; npm run docs renews it', async () => {
+  await expect(printValidators()).toMatchFileSnapshot(join(import.meta.dirname, '../../docs/reference/validation.md'));
 });
 
 test('every judge has something to judge in some variant', () => {

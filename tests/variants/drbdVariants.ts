@@ -91,15 +91,15 @@ function secondPair(): Design {
 /** Replication by DRBD in all its forms. */
 export const drbdVariants: readonly Variant[] = [
   { id: 'drbd-8.4', title: 'DRBD 8.4, single-primary', design: drbd84Design },
-  { id: 'drbd-tie-breaker', title: 'DRBD, two replicas and a diskless tie-breaker, quorum', design: tieBreakerDesign },
+  { id: 'drbd-tie-breaker', title: 'DRBD, two replicas and a diskless tiebreaker, quorum', design: tieBreakerDesign },
   { id: 'drbd-three-replicas', title: 'DRBD, three replicas', design: threeReplicaDesign },
   { id: 'drbd-two-volumes', title: 'DRBD, two volumes of one resource', design: twoVolumes },
   { id: 'drbd-two-resources', title: 'DRBD, two resources that prefer different servers', design: secondPair },
   { id: 'drbd-ipv6', title: 'DRBD over IPv6', design: ipv6 },
-  { id: 'drbd-metadata-apart', title: 'DRBD, metadata on disks of their own', design: externalMetadataDesign },
+  { id: 'drbd-metadata-apart', title: 'DRBD, metadata on separate disks', design: externalMetadataDesign },
   {
     id: 'drbd-8.4-metadata-apart',
-    title: 'DRBD 8.4, metadata on disks of their own',
+    title: 'DRBD 8.4, metadata on separate disks',
     design: () => externalMetadataDesign('8.4'),
   },
   { id: 'drbd-tuned', title: 'DRBD 9.2 with all settings of links and resync', design: tuned },

@@ -51,7 +51,7 @@ export const glusterVariants: readonly Variant[] = [
   },
   {
     id: 'gluster-options',
-    title: 'GlusterFS with options of volume, bricks and ports told',
+    title: 'GlusterFS with options of volume, bricks and ports specified',
     design: () =>
       glusterDesign({
         form: 'replicate',

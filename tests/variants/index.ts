@@ -18,9 +18,9 @@ const templates: readonly Variant[] = engine.templates.map(({ id, title }) => ({
   design: () => templateDesign(id),
 }));
 
-const ofGallery: readonly Variant[] = productionExamples.map((template) => ({
+const ofExample: readonly Variant[] = productionExamples.map((template) => ({
   id: `gallery-${template.id}`,
-  title: `Gallery: ${template.title}`,
+  title: `Example: ${template.title}`,
   design: () => engine.startFrom(template),
 }));
 

@@ -25,12 +25,12 @@ const everySetting = change('san', {
 export const sanVariants: readonly Variant[] = [
   {
     id: 'san-mutual-chap',
-    title: 'SAN over iSCSI, CHAP both ways, every setting of multipath told',
+    title: 'SAN over iSCSI, CHAP both ways, every setting of multipath specified',
     design: everySetting,
   },
   {
     id: 'san-no-lvm',
-    title: 'SAN over iSCSI, a filesystem right on the LUN',
+    title: 'SAN over iSCSI, a filesystem directly on the LUN',
     design: change('san', { 'lun-0': { volumeGroup: '' } }),
   },
   {

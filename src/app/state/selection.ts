@@ -30,7 +30,7 @@ export function useFocusedElement(): void {
 }
 
 /**
- * What a key acts on, wherever it is pressed (ADR 0028): the selection. An element that the user has reached since is meant
+ * What a key acts on, wherever it is pressed: the selection. An element that the user has reached since is meant
  * instead, and selected first.
  */
 export function selectedElements(): readonly ElementId[] {

@@ -2,6 +2,7 @@ import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import { groupBy } from '../../../core/model/groupBy.ts';
 import type { Finding, Severity } from '../../../core/rules/rule.ts';
+import { queryMatcher, searchable } from '../../../core/rules/searchRules.ts';
 import { countFindings } from './countFindings.ts';
 
 /** How the list is cut into groups; `none` is one list, worst first. */
@@ -14,7 +15,7 @@ const NO_PAGES: RuleTexts = new Map();
 
 /** Which findings are shown. */
 export interface FindingsFilter {
-  /** Every word must occur in title, message, element, rule id, remedy or the page of the rule. */
+  /** Every word, or a synonym of it, must occur in title, message, element, rule id, remedy or the page of the rule. */
   readonly query: string;
   readonly hiddenSeverities: ReadonlySet<Severity>;
   /** The kind that rule ids begin with; undefined for all. */
@@ -75,7 +76,12 @@ export function arrangeFindings(
   }: { readonly filter: FindingsFilter; readonly grouping: Grouping; readonly pages?: RuleTexts },
 ): Arrangement {
   const standing = findings.filter((finding) => finding.waived === undefined);
-  const passing = withKeys(findings).filter(({ finding }) => passes(finding, filter, pages));
+  const matches = queryMatcher(filter.query);
+  const passing = withKeys(findings).filter(
+    ({ finding }) =>
+      passes(finding, filter) &&
+      (filter.query.trim() === '' || matches(searchText(finding) + (pages.get(finding.ruleId) ?? ''))),
+  );
   const shown = passing.filter(({ finding }) => finding.waived === undefined);
   const waived = filter.showsWaived ? passing.filter(({ finding }) => finding.waived !== undefined) : [];
   const groups = groupBy(shown, ({ finding }) =>
@@ -114,17 +120,10 @@ function kindOf({ ruleId }: Finding): string {
   return ruleId.slice(0, ruleId.indexOf('/'));
 }
 
-function passes(finding: Finding, { query, hiddenSeverities, kind, only }: FindingsFilter, pages: RuleTexts): boolean {
+function passes(finding: Finding, { hiddenSeverities, kind, only }: FindingsFilter): boolean {
   if (hiddenSeverities.has(finding.severity)) return false;
   if (kind !== undefined && kindOf(finding) !== kind) return false;
-  if (only && !only.elementIds.has(finding.elementId)) return false;
-  if (query.trim() === '') return true;
-  const text = searchText(finding) + (pages.get(finding.ruleId) ?? '');
-  return query
-    .toLowerCase()
-    .trim()
-    .split(/\s+/)
-    .every((word) => text.includes(word));
+  return !only || only.elementIds.has(finding.elementId);
 }
 
 const texts = new WeakMap<Finding, string>();
@@ -133,7 +132,7 @@ function searchText(finding: Finding): string {
   let text = texts.get(finding);
   if (text === undefined) {
     const { title, message, elementName, ruleId, remedy } = finding;
-    texts.set(finding, (text = [title, message, elementName, ruleId, remedy].join('\n').toLowerCase()));
+    texts.set(finding, (text = searchable(title, message, elementName, ruleId, remedy)));
   }
   return text;
 }

@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { searchable } from '../../../core/rules/searchRules.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
 import {
   arrangeFindings,
@@ -71,7 +72,7 @@ export async function loadPages(ruleIds: readonly string[]): Promise<void> {
   if (missing.length === 0) return;
   const { loadRuleText } = await import('../../../engine/rulePages.ts');
   const loaded = await Promise.all(
-    missing.map(async (id) => [id, (await loadRuleText(id).catch(() => undefined))?.toLowerCase() ?? ''] as const),
+    missing.map(async (id) => [id, searchable((await loadRuleText(id).catch(() => undefined)) ?? '')] as const),
   );
   set(({ pages }) => ({ pages: new Map([...pages, ...loaded]) }));
 }

@@ -1,4 +1,4 @@
-import type { Rule } from '../../core/rules/rule.ts';
+import type { Rule } from '../../src/core/rules/rule.ts';
 
 /** The rules of one kind, for the list of all rules. */
 export interface RuleChapter {

@@ -1,0 +1,49 @@
+import type { Rule } from './rule.ts';
+
+/** Terms that mean the same to an administrator, in lower case. A search for one finds all of its group. */
+const SYNONYMS: readonly (readonly string[])[] = [
+  ['stonith', 'fencing', 'fence'],
+  ['vip', 'virtual ip', 'floating', 'ipaddr2'],
+  ['spof', 'single point of failure', 'single points of failure'],
+  ['hostname', 'host name', 'host-name'],
+  ['master', 'primary', 'promoted'],
+  ['slave', 'secondary', 'unpromoted'],
+  ['master/slave', 'primary/secondary', 'active/passive', 'single-primary', 'primary', 'secondary'],
+  ['active/active', 'multi-master', 'dual-primary'],
+  ['splitbrain', 'split-brain', 'split brain'],
+  ['tiebreaker', 'tie-breaker', 'tie breaker'],
+  ['qdevice', 'qnetd', 'quorum device'],
+  ['mpio', 'multipath'],
+];
+
+/** Makes a test for whether a lower-case text contains every word of the query, or a synonym of it. */
+export function queryMatcher(query: string): (text: string) => boolean {
+  const terms = wordsOf(query).map((word) => {
+    const singular = word.replace(/s$/, '');
+    return SYNONYMS.find((group) => group.includes(word) || group[0] === singular) ?? [word];
+  });
+  return (text) => terms.every((synonyms) => synonyms.some((term) => text.includes(term)));
+}
+
+/** The searchable form of a text: lower case, and without the line breaks that would split a phrase. */
+export function searchable(...texts: readonly string[]): string {
+  return texts.join(' | ').replace(/\s+/g, ' ').toLowerCase();
+}
+
+/**
+ * The rules that match the query: first those that match by id and title, then by remedy, then by their page. A word that names
+ * a severity is not looked up in the pages, where it would match almost any rule.
+ */
+export function searchRules(rules: readonly Rule[], query: string, pageOf: (rule: Rule) => string): readonly Rule[] {
+  const matches = queryMatcher(query);
+  const severities = wordsOf(query).filter((word) => ['error', 'warning', 'info'].includes(word));
+  const heading = ({ id, severity, title }: Rule): string => searchable(id, severity, title);
+  const summary = (rule: Rule): string => searchable(heading(rule), rule.remedy);
+  const candidates = rules.filter((rule) => severities.every((word) => summary(rule).includes(word)));
+  const tiers = [heading, summary, (rule: Rule) => searchable(summary(rule), pageOf(rule))];
+  return [...new Set(tiers.flatMap((textOf) => candidates.filter((rule) => matches(textOf(rule)))))];
+}
+
+function wordsOf(query: string): readonly string[] {
+  return query.toLowerCase().match(/\S+/g) ?? [];
+}

@@ -2,6 +2,7 @@ import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { CONTENT_SECURITY_POLICY } from './src/platform/hostHeaders.ts';
+import { manual } from './vite.manual.ts';
 import { offlineWorker } from './vite.offline.ts';
 
 /** Writes the policy into the built page, so that it holds on any static host. The dev server needs inline scripts. */
@@ -28,7 +29,7 @@ function rulePagesOf(moduleId: string): string | null {
 export default defineConfig({
   appType: 'mpa',
   base: './',
-  plugins: [react(), tailwindcss(), contentSecurityPolicy(), offlineWorker()],
+  plugins: [react(), tailwindcss(), contentSecurityPolicy(), manual(), offlineWorker()],
   worker: { format: 'es' },
   build: {
     modulePreload: { polyfill: false },

@@ -90,14 +90,14 @@ const EDITS: readonly Edit[] = [
     name: 'fail a server',
     perform: async (page, pair) => {
       await selectInDiagram(page, `server-alice${pair}`);
-      await openCommand(page, 'Let it fail');
+      await openCommand(page, 'Simulate failure');
       return timed(page, 'Enter', `server-alice${pair}`, 'different');
     },
   },
   {
     name: 'recover it',
     perform: async (page, pair) => {
-      await openCommand(page, 'End the failure');
+      await openCommand(page, 'Reset simulation');
       const time = await timed(page, 'Enter', `server-alice${pair}`, 'different');
       await openCommand(page, 'Show Inspector');
       await page.keyboard.press('Enter');

@@ -3,7 +3,14 @@ import { everyNth, sample } from '../tests/support/full.ts';
 import { expect, test } from './workbench.ts';
 
 const TABS = ['Findings', 'DOT', 'Files'] as const;
-const TEMPLATES = ['Kolab on all of them', 'DRBD, single-primary', 'DRBD, dual-primary', 'SAN', 'NAS', 'GlusterFS'];
+const TEMPLATES = [
+  'Kolab on DRBD, GlusterFS and NAS',
+  'DRBD, single-primary',
+  'DRBD, dual-primary',
+  'SAN',
+  'NAS',
+  'GlusterFS',
+];
 
 test.describe('axe finds nothing, however the page looks', () => {
   test('on the start page and the empty canvas', async ({ workbench }) => {
@@ -22,8 +29,8 @@ test.describe('axe finds nothing, however the page looks', () => {
       await workbench.openTab(tab);
       await workbench.expectAccessibleInAllLooks('[role="tabpanel"]');
     }
-    await workbench.openTab('Failure');
-    await workbench.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).click();
+    await workbench.openTab('Simulation');
+    await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).click();
     await expect(workbench.failureSteps().first()).toBeVisible();
     await workbench.expectAccessibleInAllLooks();
   });
@@ -54,7 +61,7 @@ test('the narrow page is worked by keys alone, as one enlarged four times @full'
     .part(testIds.start)
     .getByRole('button', { name: /^DRBD, cross-link/ })
     .press('Enter');
-  const tabs = page.getByRole('tablist', { name: 'Parts of the screen' });
+  const tabs = page.getByRole('tablist', { name: 'Panels' });
   await tabs.getByRole('tab', { name: 'Build' }).press('ArrowRight');
   const disk = workbench.drawn(/^Data Disk, 50 GiB, read-write/);
   await disk.focus();

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
-const NAME = 'Name of the design';
+const NAME = 'Design name';
 
 async function restore(workbench: Workbench, bytes: Buffer): Promise<void> {
   await workbench
@@ -19,12 +19,12 @@ test('everything is backed up as one file and restored into an empty browser', a
   const kept = workbench.part(testIds.keptDesigns);
   const titles = kept.getByRole('heading', { level: 4 });
   await expect(titles).toHaveText(['Second', 'First']);
-  const file = await workbench.download(() => kept.getByRole('button', { name: 'Back up everything' }).click());
+  const file = await workbench.download(() => kept.getByRole('button', { name: 'Back up all designs' }).click());
   expect(file.name).toMatch(/^quorate-backup-\d{4}-\d\d-\d\d\.json$/);
 
   // What is here already is not doubled.
   await restore(workbench, file.bytes);
-  await expect(workbench.part(testIds.status)).toContainText('Restored: 0 designs. Already here: 2.');
+  await expect(workbench.part(testIds.status)).toContainText('Restored: 0 designs. Already present: 2.');
 
   await page.evaluate(async () => {
     for (const { name } of await indexedDB.databases()) indexedDB.deleteDatabase(name ?? '');
@@ -46,13 +46,13 @@ test('a hostile or damaged backup is refused with its reason, and what is sound 
 }) => {
   await restore(workbench, Buffer.from('<img src=x onerror="document.title=1">'));
   const dialog = page.getByRole('dialog', { name: /Cannot restore/ });
-  await expect(dialog).toContainText('no backup of Quorate');
+  await expect(dialog).toContainText('not a Quorate backup');
   await page.keyboard.press('Escape');
   const hostile = '{"format":"cluster-design","elements":{"__proto__":{"polluted":1}}}';
   const designs = [{ title: '<b>bad</b>', text: hostile, at: 1, versions: [] }];
   await restore(workbench, Buffer.from(JSON.stringify({ format: 'quorate-backup', version: 1, designs })));
   await expect(dialog).toContainText('<b>bad</b>');
-  await expect(dialog).toContainText('damaged and was left out');
+  await expect(dialog).toContainText('damaged and was skipped');
   expect(await page.evaluate(() => Reflect.get({}, 'polluted'))).toBeUndefined();
   await page.keyboard.press('Escape');
   await expect(workbench.part(testIds.keptDesigns)).toHaveCount(0);

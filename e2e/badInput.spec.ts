@@ -72,8 +72,8 @@ for (const [doorAt, [door, bring]] of Object.entries(DOORS).entries()) {
     });
     await bring(workbench, HOSTILE);
     const dialog = page.getByRole('dialog', { name: /^Import/ });
-    await expect(dialog).toContainText('Recognised');
-    await dialog.getByRole('button', { name: 'Replace the design' }).click();
+    await expect(dialog).toContainText('Recognized');
+    await dialog.getByRole('button', { name: 'Replace design' }).click();
     await expect(workbench.drawn(/^Data Disk/)).toHaveCount(2);
     await expect(workbench.figure()).toContainText('Slave <img src=x onerror=window.marker=1>');
     const svg = await workbench.exportAs('SVG');
@@ -100,7 +100,7 @@ for (const [doorAt, [door, bring]] of Object.entries(DOORS).entries()) {
     [
       'S-19: __proto__ as an element',
       '{"format":"cluster-design","elements":{"__proto__":{"polluted":1}}}',
-      /element id/,
+      /not a valid element ID/,
     ],
     ['S-22: braces nested 5,000 deep', `digraph{${'subgraph{'.repeat(5_000)}${'}'.repeat(5_001)}`, /nested/],
     ['S-22: JSON nested 100,000 deep', '['.repeat(100_000), /JSON/],
@@ -108,7 +108,7 @@ for (const [doorAt, [door, bring]] of Object.entries(DOORS).entries()) {
     [
       'S-34: a foreign picture',
       '<svg xmlns="http://www.w3.org/2000/svg" onload="window.marker=1"/>',
-      /carries no design/,
+      /has no embedded design/,
     ],
   ] as const;
   // By default each door gets one of the inputs; the unit tests send every input through every door.

@@ -49,8 +49,12 @@ test('what is refused says why while it is dragged, and when it is let go, and c
   const free = await restOf(workbench.part(testIds.canvas));
   const drags = [
     [await handleOf(workbench, /^OS Disk, Disk in alice/), disk, /operating system|OS disk/i],
-    [await restOf(workbench.box(/^Data Disk, Disk in alice/)), { x: bob.x, y: bob.top + 8 }, /delete that first/],
-    [await restOf(workbench.palette('disk-data')), { x: free.x, y: free.top + 4 }, /drop it onto one/],
+    [
+      await restOf(workbench.box(/^Data Disk, Disk in alice/)),
+      { x: bob.x, y: bob.top + 8 },
+      /Delete that element first/,
+    ],
+    [await restOf(workbench.palette('disk-data')), { x: free.x, y: free.top + 4 }, /Drop it onto a server/],
   ] as const;
   for (const [from, to, why] of drags) {
     await page.mouse.move(from.x, from.y);
@@ -65,7 +69,7 @@ test('what is refused says why while it is dragged, and when it is let go, and c
 });
 
 test('an architect builds master and slave by keyboard alone @full', async ({ workbench, page }) => {
-  await tabTo(workbench.part(testIds.start).getByRole('button', { name: 'Start empty' }));
+  await tabTo(workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }));
   await page.keyboard.press('Enter');
   for (const item of ['cluster', 'server', 'disk-data', 'server', 'disk-data']) {
     await reachInToolbar(workbench.part(testIds.palette), workbench.palette(item));
@@ -114,7 +118,7 @@ test('two disks are linked by clicks; dual-primary with ext4 is an error there, 
   const handle = await handleOf(workbench, /^Data Disk, Disk in alice/);
   const other = await restOf(workbench.box(/^Data Disk, Disk in bob/));
   await page.mouse.click(handle.x, handle.y);
-  await expect(workbench.part(testIds.gesture)).toContainText('Click or drop on the other end');
+  await expect(workbench.part(testIds.gesture)).toContainText('Click or drop on the target element');
   await page.mouse.move(other.x, other.y);
   await expect(workbench.part(testIds.gesture)).toContainText('Replicate Data Disk on alice to Data Disk on bob');
   await page.mouse.click(other.x, other.y);
@@ -131,7 +135,7 @@ test('two disks are linked by clicks; dual-primary with ext4 is an error there, 
     .click();
   await act('Format with ext4');
   await workbench.drawn(/^One-Way Replication/).click();
-  await act('Make it dual-primary');
+  await act('Switch to dual-primary');
   await expect(workbench.drawn(/^Two-Way Replication/)).toHaveCount(1);
 
   await workbench.openTab('Findings');
@@ -164,15 +168,15 @@ test('menus replicate a server, add a peer and make a volume 2+1, and all of it 
   await expect(volume).toContainText('replica 3 · 3 bricks');
   await page.keyboard.press('Control+z');
   await expect(peers).toHaveCount(2);
-  await choose(/^gv0, /, /^Make it 2\+1/);
+  await choose(/^gv0, /, /^Convert to disperse 2\+1/);
   await expect(peers).toHaveCount(3);
   await expect(volume).toContainText('disperse 2+1 · 3 bricks');
   await page.keyboard.press('Control+z');
   await volume.press('Shift+F10');
   await expect(workbench.part(testIds.menu)).toBeFocused();
-  await page.keyboard.type('make it 2');
+  await page.keyboard.type('convert to d');
   // The menu goes to what was typed a moment later than a machine presses the next key.
-  await expect(workbench.part(testIds.menu).getByRole('menuitem', { name: /^Make it 2\+1/ })).toBeFocused();
+  await expect(workbench.part(testIds.menu).getByRole('menuitem', { name: /^Convert to disperse 2\+1/ })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(volume).toContainText('disperse 2+1 · 3 bricks');
 });
@@ -204,12 +208,12 @@ test('a client of an export is added by clicks, and joins no cluster @full', asy
   await workbench.palette('mount').click();
   await workbench.openTab('Inspector');
   const inspector = workbench.part(testIds.inspector);
-  await inspector.getByLabel('Path', { exact: true }).fill('/srv/archive');
+  await inspector.getByLabel('Mount point', { exact: true }).fill('/srv/archive');
   await expect(inspector.getByLabel('Name', { exact: true })).toHaveValue('/srv/archive');
   const source = inspector.getByLabel('Source', { exact: true });
   const share = await source.locator('option', { hasText: 'export' }).first().textContent();
   await source.selectOption({ label: share ?? '' });
-  await expect(workbench.part(testIds.status)).toContainText('Changed besides:');
+  await expect(workbench.part(testIds.status)).toContainText('Also updated:');
   await expect(workbench.part(testIds.undo)).toHaveAttribute('aria-label', /Mount .* at \/srv\/archive/);
 });
 
@@ -222,7 +226,7 @@ test('a rack names the servers that the canvas shows in their cluster @full', as
   await workbench.openTab('Inspector');
   await workbench
     .part(testIds.inspector)
-    .getByLabel(/^(Place|Site)/)
+    .getByLabel(/^Location/)
     .selectOption({ label: 'rack-1' });
   await expect(workbench.box(/^rack-1, /)).toHaveText(/alice/);
 });
@@ -262,7 +266,7 @@ test('a design grows from element to element with Ctrl and the arrows, in canvas
   await expect(page.getByRole('dialog', { name: 'Add to alice' })).toContainText('Add an OS disk to alice');
   await workbench.expectAccessibleInAllLooks();
   await page.keyboard.type('new server');
-  await expect(page.getByRole('dialog')).toContainText('There is nothing that could be added to it.');
+  await expect(page.getByRole('dialog')).toContainText('No elements can be added here.');
   await page.keyboard.press('Escape');
   await expect(row).toBeFocused();
 });

@@ -13,7 +13,7 @@ test('several disks get one size as one step, by keyboard; what differs is said,
   const inspector = workbench.part(testIds.inspector);
   await expect(inspector).toContainText('4 elements selected');
   const size = inspector.getByLabel('Size', { exact: true });
-  await expect(size).toHaveAttribute('placeholder', 'different values');
+  await expect(size).toHaveAttribute('placeholder', 'multiple values');
   await expect(inspector.getByLabel('Purpose', { exact: true })).toHaveValue('\u0000');
   for (const unshared of ['Device', 'Server']) {
     await expect(inspector.getByLabel(unshared, { exact: true })).toHaveCount(0);
@@ -32,7 +32,9 @@ test('elements of several types are not edited together @full', async ({ workben
   const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.filter({ hasText: 'OS Disk' }).first().press('Space');
   await rows.filter({ hasText: 'NFS Mount' }).first().press('Space');
-  await expect(workbench.part(testIds.inspector)).toContainText('Elements of one type can be edited together.');
+  await expect(workbench.part(testIds.inspector)).toContainText(
+    'To edit elements together, select elements of the same type.',
+  );
 });
 
 test('several elements are moved together by keyboard @full', async ({ workbench, page }) => {

@@ -67,9 +67,9 @@ test('a search goes through all files, from hit to hit @full', async ({ workbenc
   await page.getByRole('button', { name: 'Match case' }).click();
   await expect(hits.filter({ hasText: RESOURCE })).toHaveCount(0);
   await search.fill('no such words');
-  await expect(workbench.part(testIds.files)).toContainText('No file holds these words.');
+  await expect(workbench.part(testIds.files)).toContainText('No files match the search.');
   await search.press('Escape');
-  await expect(page.getByRole('tree', { name: 'Files of the bundle' })).toBeVisible();
+  await expect(page.getByRole('tree', { name: 'Bundle files' })).toBeVisible();
 });
 
 test('a line lights up its element, and an element its lines in all files @full', async ({ workbench, page }) => {
@@ -87,8 +87,8 @@ test('a line lights up its element, and an element its lines in all files @full'
     .click();
   await expect(text.getByRole('option', { selected: true })).toHaveCount(0);
   const row = workbench.bundleRow('cluster/cib.xml');
-  await expect(row).toHaveAccessibleName(/\d+ marked lines/);
-  await page.getByRole('button', { name: 'Next marked line' }).click();
+  await expect(row).toHaveAccessibleName(/\d+ highlighted lines/);
+  await page.getByRole('button', { name: 'Next highlighted line' }).click();
   await expect(text.getByRole('option', { selected: true }).first()).toBeInViewport();
   await expect(workbench.part(testIds.lineOrigin)).toContainText('fence_bob');
   await workbench.part(testIds.lineOrigin).getByRole('button', { name: 'fence_bob' }).click();

@@ -45,7 +45,7 @@ test('a newer design takes the place of one whose bundle is being built @full', 
   await expect(workbench.part(testIds.files).getByRole('progressbar')).toBeVisible();
   await workbench.openDesign(example('nas'));
   await expect(workbench.part(testIds.files).getByRole('progressbar')).toHaveCount(0, { timeout: 120_000 });
-  await expect(page.getByRole('tree', { name: 'Files of the bundle' })).not.toContainText('alice49');
+  await expect(page.getByRole('tree', { name: 'Bundle files' })).not.toContainText('alice49');
 });
 
 test('a newer design does not wait for a bundle that is never finished', async ({ workbench, page }) => {

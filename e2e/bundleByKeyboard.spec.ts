@@ -5,7 +5,7 @@ import { expect, test } from './workbench.ts';
 test('the keyboard alone leads through the bundle @full', async ({ workbench, page }) => {
   await workbench.startFrom('GlusterFS');
   await workbench.openTab('Files');
-  const tree = page.getByRole('tree', { name: 'Files of the bundle' });
+  const tree = page.getByRole('tree', { name: 'Bundle files' });
   await tabTo(tree.locator('[tabindex="0"]'));
   await page.keyboard.press('Home');
   const first = tree.getByRole('treeitem').first();
@@ -60,7 +60,7 @@ test('the tree opens at its top, and M keeps the focus in the text from file to 
 }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.openTab('Files');
-  const tree = page.getByRole('tree', { name: 'Files of the bundle' });
+  const tree = page.getByRole('tree', { name: 'Bundle files' });
   await expect(tree.getByRole('treeitem').first()).toBeInViewport();
   await workbench
     .part(testIds.outline)

@@ -46,7 +46,7 @@ test('after an edit the files that it changes are told, with their lines before 
 
 test('a download of the bundle is no save: what has changed stays listed @full', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
-  await page.getByRole('textbox', { name: 'Name of the design' }).fill('Mail');
+  await page.getByRole('textbox', { name: 'Design name' }).fill('Mail');
   await workbench.openTab('Files');
   const toggle = page.getByRole('button', { name: /changed$/ });
   await expect(toggle).toHaveText(/^[1-9]\d* changed$/);
@@ -54,7 +54,7 @@ test('a download of the bundle is no save: what has changed stays listed @full',
   await toggle.click();
   await expect(page.getByText('Changed since “Start from DRBD, single-primary”')).toBeVisible();
   await workbench.download(() => page.getByRole('button', { name: 'Download bundle' }).click());
-  await expect(page.getByText(/mail\.zip holds/)).toBeVisible();
+  await expect(page.getByText(/Downloaded mail\.zip \(\d+ files\)/)).toBeVisible();
   await expect(toggle).toHaveText(before);
 });
 
@@ -102,10 +102,12 @@ test('a design that had errors when it was opened has nothing to be compared wit
     .getByRole('treeitem', { name: /^alice, Server/ })
     .click();
   await workbench.openTab('Inspector');
-  const name = workbench.part(testIds.inspector).getByLabel('Host name', { exact: true });
+  const name = workbench.part(testIds.inspector).getByLabel('Hostname', { exact: true });
   await name.fill('alice');
   await name.press('Enter');
   await workbench.openTab('Files');
   await page.getByRole('button', { name: 'Changes', exact: true }).click();
-  await expect(workbench.part(testIds.files)).toContainText('the design had no bundle then. An error blocks it.');
+  await expect(workbench.part(testIds.files)).toContainText(
+    'the design had no bundle then. 1 error blocks the bundle.',
+  );
 });

@@ -21,10 +21,10 @@ base('a worker that does not start is told, and tried again', async ({ page }) =
   await workbench.startFrom('NAS');
   await workbench.openTab('Files');
   const alert = workbench.part(testIds.files).getByRole('alert');
-  await expect(alert).toContainText('Building the bundle failed.');
+  await expect(alert).toContainText('Bundle generation failed.');
   await page.unroute('**/bundleWorker*');
   await alert.getByRole('button', { name: 'Try again' }).click();
-  await expect(page.getByRole('tree', { name: 'Files of the bundle' })).toBeVisible();
+  await expect(page.getByRole('tree', { name: 'Bundle files' })).toBeVisible();
 });
 
 function waived(ruleId: string, elementId: string): object {

@@ -12,7 +12,7 @@ test('a failure is played and taken back by keyboard alone', async ({ workbench,
   await workbench.startFrom('DRBD, single-primary');
   await workbench.box(/^alice, Server/).focus();
   await page.keyboard.press('Shift+F10');
-  await page.getByRole('menuitem', { name: 'Let it fail' }).press('Enter');
+  await page.getByRole('menuitem', { name: 'Simulate failure' }).press('Enter');
   await expect(workbench.drawn(/^Data Disk, 500 GiB, read-write, in Master/)).toBeVisible();
   await expect(workbench.box(/^alice, Server/)).toBeFocused();
   await page.keyboard.press('Shift+F10');
@@ -27,7 +27,7 @@ test('one server is exported with a title by keyboard alone @full', async ({ wor
   await page.keyboard.press('Space');
   await run(workbench, 'export figure');
   const dialog = page.getByRole('dialog', { name: 'Export' });
-  await dialog.getByLabel('Part of the design').focus();
+  await dialog.getByLabel('Export scope').focus();
   await page.keyboard.type('Sel');
   await dialog.getByLabel('Title', { exact: true }).press('Space');
   const { bytes } = await workbench.download(() => dialog.getByRole('button', { name: 'Download SVG' }).press('Enter'));
@@ -46,7 +46,7 @@ test('the page is printed, and everything backed up, by keyboard alone @full', a
   await expect(page.locator('html[data-printed]')).toHaveCount(1);
   await workbench.waitUntilSaved();
   await page.getByRole('button', { name: 'Designs' }).press('Enter');
-  const backUp = workbench.part(testIds.keptDesigns).getByRole('button', { name: 'Back up everything' });
+  const backUp = workbench.part(testIds.keptDesigns).getByRole('button', { name: 'Back up all designs' });
   const { bytes } = await workbench.download(() => backUp.press('Enter'));
   expect(bytes.toString('utf8')).toContain('Kolab Server 2');
 });
@@ -65,7 +65,7 @@ test('a key that is held deletes one element, and the next press none that only 
   await expect(neighbour).toBeFocused();
   for (const key of ['Delete', 'Control+d', 'Control+x']) {
     await page.keyboard.press(key);
-    await expect(workbench.part(testIds.status)).toContainText('Select something first.');
+    await expect(workbench.part(testIds.status)).toContainText('Select an element first.');
   }
   await expect(boxes).toHaveCount(before - 1);
   await neighbour.press('Space');
@@ -82,11 +82,11 @@ test('keys act on what is selected, whether it was added, clicked in the figure 
   await page.keyboard.press('s');
   await expect(workbench.box(/^charlie, Server/)).toBeFocused();
   await page.keyboard.press('F2');
-  await expect(page.getByRole('textbox', { name: 'New name of charlie' })).toBeFocused();
+  await expect(page.getByRole('textbox', { name: 'New name for charlie' })).toBeFocused();
   await page.keyboard.press('Escape');
   await workbench.drawn(/^Slave/).click();
   await page.keyboard.press('F2');
-  await expect(page.getByRole('textbox', { name: 'New name of bob' })).toBeFocused();
+  await expect(page.getByRole('textbox', { name: 'New name for bob' })).toBeFocused();
   await page.keyboard.press('Escape');
   await workbench.palette('server').focus();
   await page.keyboard.press('/');
@@ -112,5 +112,5 @@ test('Enter takes the first target, and the menu of a row opens with a right cli
   await row.click({ button: 'right' });
   // The menu stays open after pending focus timers have fired.
   await page.clock.runFor(200);
-  await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions of bob');
+  await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions for bob');
 });

@@ -71,7 +71,7 @@ test('the figure is copied as a PNG, and links are selected, by their keys @full
   ).toHaveCount(0);
   await expect(page.locator('.react-flow__edge.selected')).not.toHaveCount(0);
   await page.keyboard.press('Alt+Shift+C');
-  await expect(page.getByText('The PNG is on the clipboard.').first()).toBeVisible();
+  await expect(page.getByText('Copied the PNG to the clipboard.').first()).toBeVisible();
   const types = await page.evaluate(async () => (await navigator.clipboard.read()).flatMap((item) => item.types));
   expect(types).toEqual(['image/png']);
 });
@@ -94,7 +94,7 @@ test('a double click on a box or a row, or its menu, asks for a new name in its 
   page,
 }) => {
   await workbench.startFrom('NAS');
-  const name = page.getByRole('textbox', { name: /^New name of/ });
+  const name = page.getByRole('textbox', { name: /^New name for/ });
   const ways = [
     () => workbench.box(/^Kolab Server 1, Server/).dblclick({ position: { x: 40, y: 8 } }),
     () =>
@@ -163,7 +163,7 @@ test('a link that is drawn to an empty place offers what could be there @full', 
 test('single keys can be switched off @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.getByRole('button', { name: 'Preferences' }).click();
-  await page.getByRole('menuitemradio', { name: 'Do nothing' }).click();
+  await page.getByRole('menuitemradio', { name: 'Disabled' }).click();
   await workbench.box(/^Kolab Server 1, Server/).focus();
   const undo = (await workbench.part(testIds.undo).getAttribute('aria-label')) ?? '';
   await page.keyboard.type('sdh?/');
@@ -230,7 +230,7 @@ test('a line is the link that it shows: a click selects it, a right click has it
   await page.mouse.click(onLine.x, onLine.y);
   await expect(workbench.part(testIds.inspector).getByLabel('Name', { exact: true })).toHaveValue('kolab');
   await page.mouse.click(onLine.x, onLine.y, { button: 'right' });
-  await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions of kolab');
+  await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions for kolab');
 });
 
 test('a double click on the empty canvas offers what can be added @full', async ({ workbench, page }) => {
@@ -274,8 +274,8 @@ test('Esc gives up what is dragged: a box, a link, an item of the palette @full'
   const handle = await restOf(page.locator('.react-flow__node:hover .link-handle').last());
   const target = await restOf(workbench.box(/^Data Disk, Disk in alice/));
   const drags = [
-    [await restOf(disk), { x: alice.x, y: alice.top + 8 }, 'delete that first'],
-    [handle, target, 'replicates these two disks already'],
+    [await restOf(disk), { x: alice.x, y: alice.top + 8 }, 'Delete that element first'],
+    [handle, target, 'already replicates these two disks'],
     [await restOf(workbench.palette('disk-data')), { x: alice.x, y: alice.top + 8 }, 'Add a data disk to alice'],
   ] as const;
   for (const [from, to, outlook] of drags) {

@@ -21,7 +21,7 @@ test('the hand moves the view wherever it is laid; the wheel does what its user 
   const alice = workbench.box(/^alice, Server/);
   const at = await restOf(alice);
   await page.keyboard.press('h');
-  await expect(page.getByRole('button', { name: 'Hand: dragging moves the view' })).toHaveAttribute(
+  await expect(page.getByRole('button', { name: 'Pan tool: drag to move the view' })).toHaveAttribute(
     'aria-pressed',
     'true',
   );
@@ -30,7 +30,7 @@ test('the hand moves the view wherever it is laid; the wheel does what its user 
   await expect.poll(async () => (await viewOf(workbench)).x - before.x).toBeCloseTo(60, 0);
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Start from/);
   await page.keyboard.press('v');
-  await expect(page.getByRole('button', { name: 'Hand: dragging moves the view' })).toHaveAttribute(
+  await expect(page.getByRole('button', { name: 'Pan tool: drag to move the view' })).toHaveAttribute(
     'aria-pressed',
     'false',
   );
@@ -53,7 +53,7 @@ test('the hand moves the view wherever it is laid; the wheel does what its user 
   }
 
   await page.getByRole('button', { name: 'Preferences' }).click();
-  await page.getByRole('menuitemradio', { name: 'Zooms', exact: true }).click();
+  await page.getByRole('menuitemradio', { name: 'Zoom', exact: true }).click();
   const near = (await viewOf(workbench)).zoom;
   await page.mouse.move(at.x, at.y);
   await page.mouse.wheel(0, 100);
@@ -70,11 +70,11 @@ test('the hand moves the view wherever it is laid; the wheel does what its user 
   const moved = await restOf(workbench.drawn(/^Master/).first());
   expect([Math.round(moved.x - master.x), Math.round(moved.y - master.y)]).toEqual([50, -30]);
   await page.getByRole('button', { name: 'Preferences' }).click();
-  await page.getByRole('menuitemradio', { name: 'Roomy' }).click();
+  await page.getByRole('menuitemradio', { name: 'Comfortable' }).click();
   await page.reload();
   await page.getByRole('button', { name: 'Preferences' }).click();
-  await expect(page.getByRole('menuitemradio', { name: 'Zooms', exact: true })).toBeChecked();
-  await expect(page.getByRole('menuitemradio', { name: 'Roomy' })).toBeChecked();
+  await expect(page.getByRole('menuitemradio', { name: 'Zoom', exact: true })).toBeChecked();
+  await expect(page.getByRole('menuitemradio', { name: 'Comfortable' })).toBeChecked();
   await page.keyboard.press('Escape');
   const item = await workbench.palette('server').boundingBox();
   expect(item?.height).toBeGreaterThan(36);
@@ -101,7 +101,7 @@ test('Space or the middle button moves the view, and nothing else @full', async 
 test('the view follows the pane and the design, and shows all beside its tools', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   const network = workbench.box(/^ring, Network/);
-  const tools = page.getByRole('toolbar', { name: 'View of the canvas' });
+  const tools = page.getByRole('toolbar', { name: 'Canvas controls' });
   const isFree = async (): Promise<boolean> => {
     const [box, bar] = [await network.boundingBox(), await tools.boundingBox()];
     return box !== null && bar !== null && box.y + box.height <= bar.y;

@@ -15,11 +15,11 @@ test('a server is copied by keyboard: the copy has its own names and addresses, 
   await workbench.startFrom('DRBD, single-primary');
   await row(workbench, /^bob, Server/).press('Space');
   await page.keyboard.press('Control+c');
-  await expect(workbench.part(testIds.status)).toContainText('bob is copied.');
+  await expect(workbench.part(testIds.status)).toContainText('Copied bob.');
   await page.keyboard.press('Control+v');
-  await expect(workbench.part(testIds.status)).toContainText('Done: paste bob.');
+  await expect(workbench.part(testIds.status)).toContainText('Pasted bob.');
   await expect(workbench.box(/^bob2, Server in kolab/)).toHaveAttribute('aria-pressed', 'true');
-  await expect(page.getByLabel('Host name')).toHaveValue('bob2');
+  await expect(page.getByLabel('Hostname')).toHaveValue('bob2');
   await page.keyboard.press('Control+z');
   await expect(workbench.box(/^bob2, Server/)).toHaveCount(0);
 });
@@ -53,11 +53,11 @@ test('a pair is pasted into another tab, with what is replicated between its ser
   await row(workbench, /^alice, Server/).click();
   await row(workbench, /^bob, Server/).click({ modifiers: ['ControlOrMeta'] });
   await page.keyboard.press('Control+c');
-  await expect(workbench.part(testIds.status)).toContainText('2 elements are copied.');
+  await expect(workbench.part(testIds.status)).toContainText('Copied 2 elements.');
   const second = new Workbench(await context.newPage());
   await second.open();
   await second.page.getByRole('button', { name: 'Designs' }).click();
-  await second.part(testIds.start).getByRole('button', { name: 'Start empty' }).click();
+  await second.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).click();
   await expect(second.part(testIds.canvas)).toBeVisible();
   await second.page.keyboard.press('Control+v');
   await expect(second.box(/^alice, Server/)).toBeVisible();
@@ -89,7 +89,7 @@ test('the menus copy, paste and duplicate without a key @full', async ({ workben
   await expect(workbench.box(/^Kolab Server 3, Server/)).toHaveAttribute('aria-pressed', 'true');
   await workbench.box(/^Kolab Server 2, Server/).click({ button: 'right', position: { x: 40, y: 10 } });
   await menu.getByRole('menuitem', { name: 'Copy' }).click();
-  await expect(workbench.part(testIds.status)).toContainText('Kolab Server 2 is copied.');
+  await expect(workbench.part(testIds.status)).toContainText('Copied Kolab Server 2.');
   await workbench.box(/^Kolab Server 2, Server/).click({ button: 'right', position: { x: 40, y: 10 } });
   await menu.getByRole('menuitem', { name: 'Paste' }).click();
   await expect(workbench.box(/^Kolab Server 4, Server/)).toBeVisible();
@@ -100,7 +100,7 @@ test('while a person types, copy and paste are about text; text that is no desig
   page,
 }) => {
   await workbench.startFrom('NAS');
-  const name = page.getByLabel('Name of the design');
+  const name = page.getByLabel('Design name');
   await name.fill('Mail');
   await name.selectText();
   await page.keyboard.press('Control+c');
@@ -131,13 +131,13 @@ test('a text that is still selected does not keep a box from being copied; where
   await page.keyboard.press('Escape');
   expect(await selected(), 'an empty place has no text').toBe('');
 
-  await workbench.part(testIds.inspector).getByText('Decides packages').dblclick();
+  await workbench.part(testIds.inspector).getByText('Determines the packages').dblclick();
   await expect.poll(selected).not.toBe('');
   await page.keyboard.press('Control+c');
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(await selected());
   await workbench.box(/^Kolab Server 2, Server/).focus();
   await page.keyboard.press('Control+c');
-  await expect(workbench.part(testIds.status)).toContainText('Kolab Server 2 is copied.');
+  await expect(workbench.part(testIds.status)).toContainText('Copied Kolab Server 2.');
 });
 
 test('DOT from the clipboard is reviewed, hostile parts are refused @full', async ({ workbench, page }) => {
@@ -151,13 +151,13 @@ test('DOT from the clipboard is reviewed, hostile parts are refused @full', asyn
   await paste(
     '{"format":"cluster-design-part","versions":{},"roots":["a"],"outside":{},"elements":{"a":{"type":"bomb"}}}',
   );
-  await expect(page.getByRole('dialog')).toContainText('no element type');
+  await expect(page.getByRole('dialog')).toContainText('Unknown element type');
   await page.keyboard.press('Escape');
   await paste(
     'digraph { subgraph cluster_a { label="alice"; a [label="Data Disk"] } subgraph cluster_b { label="bob"; b [label="Data Disk"] } a -> b }',
   );
   const review = page.getByRole('dialog', { name: 'Import the clipboard' });
-  await expect(review.getByRole('button', { name: 'Replace the design' })).toBeEnabled();
+  await expect(review.getByRole('button', { name: 'Replace design' })).toBeEnabled();
   await page.keyboard.press('Escape');
   await expect(workbench.box(/^Kolab Server 1, Server/)).toBeVisible();
 });

@@ -53,17 +53,21 @@ for (const id of isFull ? TEMPLATES : ['drbd-cross-link']) {
 
 test('an operator asks what happens when servers fail, and which name was meant', () => {
   const design = quorate(['new', 'drbd-single-primary']).out;
-  expect(quorate(['tell', '-'], design).out).toContain('- alice is primary for kolab; bob holds a replica and cannot');
+  expect(quorate(['tell', '-'], design).out).toContain(
+    '- alice is primary for kolab; bob is secondary and cannot read',
+  );
   const failed = quorate(['tell', '-', '--fail', 'alice,disk-bob-kolab'], design);
   expect(failed.status).toBe(0);
-  expect(failed.out).toMatch(/How it stands\n- No server is primary for kolab; alice is down; bob has lost its disk\./);
+  expect(failed.out).toMatch(/Status\n- No server is primary for kolab; alice is down; bob has lost its disk\./);
   expect(failed.out).toContain('- bob is promoted for kolab.');
   expect(quorate(['tell', '-', '--fail', 'Data Disk'], design)).toMatchObject({
     status: 2,
-    err: expect.stringContaining('"Data Disk" may be any of disk-alice-kolab, disk-bob-kolab'),
+    err: expect.stringContaining('"Data Disk" is ambiguous. Use one of these IDs: disk-alice-kolab, disk-bob-kolab'),
   });
-  expect(quorate(['tell', '-', '--fail', 'IMAP'], design).err).toContain('IMAP cannot fail by itself.');
-  expect(quorate(['tell', '-', '--fail', 'zoe'], design).err).toContain('no element with the name or id "zoe"');
+  expect(quorate(['tell', '-', '--fail', 'IMAP'], design).err).toContain(
+    'the failure of IMAP cannot be simulated directly.',
+  );
+  expect(quorate(['tell', '-', '--fail', 'zoe'], design).err).toContain('no element with the name or ID "zoe"');
 });
 
 test('a reviewer reads findings as JSON and SARIF, and the exit code tells of errors', () => {
@@ -113,7 +117,7 @@ test('an engineer reads the catalogue and the page of a rule', () => {
   expect(onFencing.join('\n')).toContain('drbd/no-fencing-no-quorum');
   expect(quorate(['rules', 'xyzzy'])).toMatchObject({
     status: 2,
-    err: expect.stringContaining('no rule has the words'),
+    err: expect.stringContaining('no rule matches'),
   });
   const slip = quorate(['explain', 'drbd/no-primry']);
   expect(slip.status).toBe(2);
@@ -127,9 +131,9 @@ test('an engineer lets safe mistakes be mended, after a look at what would be do
   expect(quorate(['check', file]).status).toBe(1);
   const trial = quorate(['check', file, '--fix', '--dry-run']);
   expect(trial.status).toBe(1);
-  expect(trial.err).toMatch(/^would mend drbd\/dual-primary-needs-protocol-c: .*C\.$/m);
+  expect(trial.err).toMatch(/^would fix drbd\/dual-primary-needs-protocol-c: .*C\.$/m);
   expect(trial.out).not.toContain('dual-primary-needs-protocol-c');
-  expect(trial.out).toContain(`${file} would then have: 0 errors`);
+  expect(trial.out).toContain(`${file} (after fixes): 0 errors`);
   expect(readFileSync(file, 'utf8')).toBe(careless);
   const other = join(folder, 'mended.json');
   const mended = quorate(['check', file, '--fix', '-o', other, '--format', 'json']);
@@ -138,37 +142,42 @@ test('an engineer lets safe mistakes be mended, after a look at what would be do
   expect(readFileSync(file, 'utf8')).toBe(careless);
   expect(quorate(['check', file, '--fix']).status).toBe(0);
   expect(readFileSync(file, 'utf8')).toBe(readFileSync(other, 'utf8'));
-  expect(quorate(['check', file, '--fix']).err).toContain('Nothing was found');
+  expect(quorate(['check', file, '--fix']).err).toContain('No safe fixes are available');
 });
 
 test.describe('bad input ends with 2 and a message that names the place', () => {
   const good = quorate(['new', 'nas']).out;
   const cases: readonly (readonly [string, readonly string[], string, RegExp])[] = [
-    ['no command', [], '', /which command/],
-    ['an unknown command', ['draw'], '', /no command "draw"/],
-    ['an unknown template', ['new', 'ceph'], '', /no template "ceph"/],
-    ['a target without a fix', ['check', '-', '-o', 'x.json'], good, /needs --fix/],
-    ['a fix of standard input', ['check', '-', '--fix'], good, /name a file/],
-    ['an unknown rule', ['explain', 'x/y'], '', /no rule "x\/y"/],
+    ['no command', [], '', /no command specified/],
+    ['an unknown command', ['draw'], '', /unknown command "draw"/],
+    ['an unknown template', ['new', 'ceph'], '', /Unknown template "ceph"/],
+    ['a target without a fix', ['check', '-', '-o', 'x.json'], good, /requires --fix/],
+    ['a fix of standard input', ['check', '-', '--fix'], good, /specify a file/],
+    ['an unknown rule', ['explain', 'x/y'], '', /unknown rule "x\/y"/],
     ['an unknown option', ['render', '-', '--colour', 'red'], good, /colour/],
-    ['a background of DOT', ['render', '-', '--background', 'transparent'], good, /for SVG/],
-    ['a legend of DOT', ['render', '-', '--legend'], good, /for SVG/],
+    ['a background of DOT', ['render', '-', '--background', 'transparent'], good, /applies only to SVG/],
+    ['a legend of DOT', ['render', '-', '--legend'], good, /applies only to SVG/],
     ['a part that is not there', ['render', '-', '--only', 'mallory'], good, /"mallory"/],
     ['an unknown format', ['render', '-', '--format', 'gif'], good, /dot, svg/],
-    ['a missing file', ['check', 'missing.json'], '', /missing\.json: there is no such file/],
+    ['a missing file', ['check', 'missing.json'], '', /missing\.json: no such file/],
     ['a file that is no JSON', ['check', '-'], 'hello', /standard input: Unknown file format/],
     ['broken JSON', ['check', '-'], '{"a" 1}', /standard input: line 1, column 6: .*not valid JSON/],
     ['a truncated file', ['check', '-'], good.slice(0, 500), /truncated/],
-    ['a newer version', ['check', '-'], good.replace('"nas": 1', '"nas": 9'), /\/versions\/nas: .*newer Quorate/],
+    [
+      'a newer version',
+      ['check', '-'],
+      good.replace('"nas": 1', '"nas": 9'),
+      /\/versions\/nas: .*newer version of Quorate/,
+    ],
     [
       'a dangling reference',
       ['check', '-'],
       good.replaceAll('"serverId": "server-kolab1"', '"serverId": "server-gone"'),
-      /server-gone.*not in the design/,
+      /server-gone.*does not exist in the design/,
     ],
     ['DOT of somebody else', ['import', '-'], 'digraph { a -> b }', /./],
     ['DOT where a design is wanted', ['check', '-'], 'digraph { a -> b }', /quorate import/],
-    ['a design where DOT is wanted', ['import', '-'], good, /design already/],
+    ['a design where DOT is wanted', ['import', '-'], good, /already a Quorate design/],
     ['text that is no DOT', ['import', '-'], 'digraph { a -> ', /./],
   ];
   for (const [what, args, input, message] of cases) {
@@ -185,7 +194,7 @@ test('50 MB of noise are refused quickly and clearly', () => {
   const file = join(folder, 'noise.json');
   writeFileSync(file, 'x'.repeat(50_000_000));
   expect(statSync(file).size).toBe(50_000_000);
-  expect(quorate(['check', file])).toMatchObject({ status: 2, err: expect.stringContaining('at most') });
+  expect(quorate(['check', file])).toMatchObject({ status: 2, err: expect.stringContaining('The limit is') });
 });
 
 test('a bundle never mixes with files that are there', () => {

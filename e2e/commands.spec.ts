@@ -26,14 +26,14 @@ test('Ctrl+K shows a tab with the focus in it, adds elements, and finds the bund
   const exporting = page.getByRole('dialog', { name: 'Export' });
   const bundle = exporting.getByRole('button', { name: 'Download bundle' });
   await expect(bundle).toBeFocused();
-  await expect(exporting.getByRole('img', { name: 'Figure as it will be saved' })).toBeAttached();
+  await expect(exporting.getByRole('img', { name: 'Preview of the exported diagram' })).toBeAttached();
   await expect(bundle, 'the picture that comes later does not push it away').toBeInViewport();
   await page.keyboard.press('Escape');
   await run('copy link', 'Copy link…');
   await expect(exporting.getByRole('button', { name: 'Copy link' })).toBeFocused();
   await page.keyboard.press('Escape');
-  await run('earlier', 'Earlier versions…');
-  await expect(page.getByRole('dialog', { name: 'Earlier versions' })).toBeVisible();
+  await run('earlier', 'Version history…');
+  await expect(page.getByRole('dialog', { name: 'Version history' })).toBeVisible();
   await page.keyboard.press('Escape');
   await run('two fabrics', 'SAN with two fabrics');
   await expect(workbench.drawn('Switch B', true)).toBeVisible();
@@ -160,7 +160,7 @@ test('commands are found by the words of the menus, and nothing is deleted by pa
   await bob.click({ position: { x: 40, y: 10 } });
   await bob.press('m');
   const entries = workbench.part(testIds.menu).getByRole('menuitem');
-  await expect(entries.filter({ hasText: 'Let it fail' })).toBeVisible();
+  await expect(entries.filter({ hasText: 'Simulate failure' })).toBeVisible();
   const labels = await entries.locator('> span > span').allTextContents();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+k');
@@ -175,7 +175,12 @@ test('commands are found by the words of the menus, and nothing is deleted by pa
   await search.fill('let');
   await expect(found.filter({ hasText: 'Delete selection' })).toHaveCount(0);
   await page.keyboard.press('Enter');
-  await expect(bob).toHaveAccessibleName(/failed|switched off/);
+  await expect(dialog).toBeHidden();
+  await expect(bob).toBeVisible();
+  await page.keyboard.press('Control+k');
+  await search.fill('simulate');
+  await page.keyboard.press('Enter');
+  await expect(bob).toHaveAccessibleName(/failed|fenced/);
 });
 
 test.describe('on a phone', () => {

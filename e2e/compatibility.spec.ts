@@ -4,7 +4,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { contentOf, LINKED_DESIGN, releases } from './releases.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
-const NAME = 'Name of the design';
+const NAME = 'Design name';
 
 type StorageState = Exclude<BrowserContextOptions['storageState'], string | undefined>;
 
@@ -31,7 +31,7 @@ async function expectOpen(workbench: Workbench, text: string): Promise<void> {
 async function expectSaved(workbench: Workbench, designs: readonly SavedDesign[]): Promise<void> {
   const list = workbench.part(testIds.keptDesigns);
   await expect(list.getByRole('heading', { level: 4 })).toHaveCount(designs.length);
-  const { bytes } = await workbench.download(() => list.getByRole('button', { name: 'Back up everything' }).click());
+  const { bytes } = await workbench.download(() => list.getByRole('button', { name: 'Back up all designs' }).click());
   const contents = (saved: readonly SavedDesign[]): unknown =>
     Object.fromEntries(
       saved.map(({ title, text, versions }) => [
@@ -69,7 +69,7 @@ for (const { name, folder, read } of releases) {
       for (const address of new Set([`./${fragment}`, `./${new URL(target ?? '', page.url()).hash}`])) {
         await page.goto('about:blank');
         await page.goto(address);
-        await expect(page.getByRole('dialog', { name: 'A design from a link' })).toBeVisible();
+        await expect(page.getByRole('dialog', { name: 'Open a shared design' })).toBeVisible();
         await page.keyboard.press('Enter');
         await expectOpen(workbench, linked);
       }

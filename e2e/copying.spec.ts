@@ -9,18 +9,18 @@ test('an author chooses what the figure shows, and copies it for any text: by mo
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const layers = workbench.part(testIds.inspector).getByRole('group', { name: 'Shown in the figure' });
+  const layers = workbench.part(testIds.inspector).getByRole('group', { name: 'Diagram layers' });
   await layers.getByLabel('OS disks').click();
   await tabTo(layers.getByLabel('Fence devices'));
   await page.keyboard.press('Space');
-  await layers.getByLabel('Floating addresses').tap();
+  await layers.getByLabel('Virtual IP addresses').tap();
   await expect(workbench.drawn(/^fence_alice/).first()).toBeVisible();
 
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Export' });
-  await dialog.getByLabel('Paper of the figure').selectOption('On dark paper');
+  await dialog.getByLabel('Diagram background').selectOption('Dark background');
   const copied = async (what: string): Promise<string> => {
-    await expect(dialog.getByRole('status')).toContainText(`The ${what} is on the clipboard.`);
+    await expect(dialog.getByRole('status')).toContainText(`Copied the ${what} to the clipboard.`);
     return page.evaluate(() => navigator.clipboard.readText());
   };
 
@@ -41,9 +41,9 @@ test('an author chooses what the figure shows, and copies it for any text: by mo
   expect(picture.words).toEqual(expect.arrayContaining(['fence_alice', '192.0.2.10']));
   expect(picture.words).not.toContain('OS Disk');
 
-  await dialog.getByLabel('Size of the PNG').selectOption('1×');
+  await dialog.getByLabel('PNG size').selectOption('1×');
   await dialog.getByRole('button', { name: 'Copy PNG' }).click();
-  await expect(dialog.getByRole('status')).toContainText('The PNG is on the clipboard.');
+  await expect(dialog.getByRole('status')).toContainText('Copied the PNG to the clipboard.');
   const painted = await page.evaluate(async () => {
     const [item] = await navigator.clipboard.read();
     const { width } = await createImageBitmap(await item!.getType('image/png'));

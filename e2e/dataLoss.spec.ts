@@ -2,7 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { damageSaved, fillStore, makeRoom } from './browserStore.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
-const NAME = 'Name of the design';
+const NAME = 'Design name';
 
 test.beforeEach(async ({ workbench }) => {
   await workbench.startFrom('DRBD, single-primary');
@@ -13,16 +13,16 @@ test.describe('S-31: an edit for which there was no room', () => {
   test.beforeEach(async ({ workbench, page }) => {
     await fillStore(page);
     await page.getByLabel(NAME).fill('Precious');
-    await expect(workbench.part(testIds.banners)).toContainText('no room left');
+    await expect(workbench.part(testIds.banners)).toContainText('Browser storage is full');
   });
 
   test('goes on by itself when another tab takes the design over @full', async ({ workbench, page, context }) => {
     const second = new Workbench(await context.newPage());
     await second.open();
-    await second.page.getByRole('button', { name: 'Edit here instead' }).click();
+    await second.page.getByRole('button', { name: 'Edit in this tab' }).click();
     await expect(second.part(testIds.banners)).toBeEmpty();
     await second.page.getByLabel(NAME).fill('By another');
-    await expect(workbench.part(testIds.status)).toContainText('goes on as “Precious (this tab)”');
+    await expect(workbench.part(testIds.status)).toContainText('continue as “Precious (this tab)”');
     await makeRoom(page);
     await page.getByRole('button', { name: 'Designs' }).click();
     const titles = workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 });
@@ -40,7 +40,7 @@ test.describe('S-31: an edit for which there was no room', () => {
       .first()
       .click();
     await expect(page.getByLabel(NAME)).toHaveValue('Precious');
-    await expect(workbench.part(testIds.banners)).toContainText('no room left');
+    await expect(workbench.part(testIds.banners)).toContainText('Browser storage is full');
   });
 
   test('makes the browser ask before the page is left, and is in the backup @full', async ({ workbench, page }) => {
@@ -48,7 +48,7 @@ test.describe('S-31: an edit for which there was no room', () => {
     expect(question.type()).toBe('beforeunload');
     await question.dismiss();
     await page.getByRole('button', { name: 'Designs' }).click();
-    const { bytes } = await workbench.download(() => page.getByRole('button', { name: 'Back up everything' }).click());
+    const { bytes } = await workbench.download(() => page.getByRole('button', { name: 'Back up all designs' }).click());
     expect(bytes.toString()).toContain('Precious');
   });
 });
@@ -67,7 +67,7 @@ test('a name that is being typed is kept when the page is hidden and then killed
   context,
 }) => {
   await workbench.box(/^bob, Server/).press('F2');
-  await page.getByLabel('New name of bob').fill('precious');
+  await page.getByLabel('New name for bob').fill('precious');
   await page.evaluate(() => {
     Object.defineProperty(document, 'visibilityState', { value: 'hidden' });
     document.dispatchEvent(new Event('visibilitychange'));
@@ -80,7 +80,7 @@ test('a name that is being typed is kept when the page is hidden and then killed
 
 test('a tablet that is turned keeps what is being typed, and a focus @full', async ({ workbench, page }) => {
   await workbench.box(/^bob, Server/).press('F2');
-  await page.getByLabel('New name of bob').fill('precious');
+  await page.getByLabel('New name for bob').fill('precious');
   await page.setViewportSize({ width: 820, height: 1180 });
   await expect(page.getByRole('tab', { name: 'Build' })).toBeVisible();
   await expect(workbench.box(/^precious, Server/)).toBeVisible();

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
-const NAME = 'Name of the design';
+const NAME = 'Design name';
 
 test('opening a template or a file never overwrites what is kept', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
@@ -13,7 +13,7 @@ test('opening a template or a file never overwrites what is kept', async ({ work
   await page.getByRole('button', { name: 'Designs' }).click();
   const kept = workbench.part(testIds.keptDesigns);
   await expect(kept.getByRole('heading', { level: 4 })).toHaveText(['Second', 'First']);
-  await expect(kept).toContainText('Open now');
+  await expect(kept).toContainText('Currently open');
   // Each has its own picture: here two clients, the filer below them, and the storage in it.
   const picture = kept.getByRole('button', { name: 'Open First' }).locator('svg');
   await expect(picture.locator('rect')).toHaveCount(3);
@@ -63,7 +63,7 @@ test('kept designs are renamed, copied, deleted and brought back, by keyboard @f
   const kept = workbench.part(testIds.keptDesigns);
   const titles = kept.getByRole('heading', { level: 4 });
   const choose = async (of: string, item: string): Promise<void> => {
-    await kept.getByRole('button', { name: `More for ${of}`, exact: true }).press('Enter');
+    await kept.getByRole('button', { name: `More actions for ${of}`, exact: true }).press('Enter');
     await page.getByRole('menuitem', { name: item }).press('Enter');
   };
   const title = (await titles.first().textContent()) ?? '';
@@ -82,9 +82,9 @@ test('kept designs are renamed, copied, deleted and brought back, by keyboard @f
   await expect(titles).toHaveText(['Archive', 'Mail']);
   await choose('Mail', 'Delete');
   await expect(titles).toHaveText(['Archive']);
-  await expect(kept).toContainText('“Mail” is deleted');
+  await expect(kept).toContainText('Deleted “Mail”');
   await workbench.expectAccessible(testIds.keptDesigns);
-  await kept.getByRole('button', { name: 'Bring it back' }).press('Enter');
+  await kept.getByRole('button', { name: 'Undo delete' }).press('Enter');
   await expect(titles).toHaveText(['Archive', 'Mail']);
   await kept.getByRole('button', { name: 'Open Mail', exact: true }).press('Enter');
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
@@ -97,7 +97,7 @@ test('a design that another tab edits is not deleted or renamed @full', async ({
   await second.open();
   await second.page.getByRole('button', { name: 'Designs' }).click();
   const kept = second.part(testIds.keptDesigns);
-  await kept.getByRole('button', { name: /^More for/ }).click();
+  await kept.getByRole('button', { name: /^More actions for/ }).click();
   await second.page.getByRole('menuitem', { name: 'Delete' }).click();
   await expect(second.part(testIds.status)).toContainText('being edited in another tab');
   await expect(kept.getByRole('heading', { level: 4 })).toHaveCount(1);

@@ -14,17 +14,17 @@ test('an engineer gives a long file the height of the figure, and takes it back 
   await expect(figure).toBeVisible();
   const small = await height();
 
-  await page.getByRole('button', { name: 'Give the details the height of the figure' }).click();
+  await page.getByRole('button', { name: 'Maximize panel' }).click();
   await expect(figure).toBeHidden();
   await expect.poll(height).toBeGreaterThan(2 * small);
 
   await page.reload();
-  await expect(page.getByRole('button', { name: 'Show the figure again' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Restore panel' })).toBeVisible();
   await expect(figure).toBeHidden();
 
   await page.keyboard.press('Control+k');
-  await page.keyboard.type('hide the figure');
+  await page.keyboard.type('hide the diagram');
   await page.keyboard.press('Enter');
   await expect(figure).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Give the details the height of the figure' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Maximize panel' })).toBeVisible();
 });

@@ -32,9 +32,9 @@ test('lines and frames of the figure are chosen for the design, and go into what
     .last();
   await expect(frame).not.toHaveAttribute('fill', PAPER);
   expect(await workbench.bow()).toBeGreaterThan(2);
-  await workbench.part(testIds.inspector).getByLabel('Lines').selectOption('Straight');
+  await workbench.part(testIds.inspector).getByLabel('Line style').selectOption('Straight');
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
-  await workbench.part(testIds.inspector).getByLabel('Frames').selectOption('Outlined');
+  await workbench.part(testIds.inspector).getByLabel('Frame style').selectOption('Outlined');
   await expect(frame).toHaveAttribute('fill', PAPER);
   const { bytes } = await workbench.exportAs('DOT');
   expect(bytes.toString()).toContain('splines=line');
@@ -43,7 +43,7 @@ test('lines and frames of the figure are chosen for the design, and go into what
   await page.keyboard.press('Control+z');
   await expect(frame).not.toHaveAttribute('fill', PAPER);
   await expect.poll(() => workbench.bow()).toBeGreaterThan(2);
-  await workbench.part(testIds.inspector).getByLabel('Lines').focus();
+  await workbench.part(testIds.inspector).getByLabel('Line style').focus();
   await page.keyboard.type('Straight');
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
 });
@@ -70,7 +70,7 @@ test('a new layout glides into place, briefly, and not for those who want no mot
 
 test('an element of the figure has the menu that it has on the canvas @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
-  const menu = page.getByRole('menu', { name: 'Actions of NFS Mount' });
+  const menu = page.getByRole('menu', { name: 'Actions for NFS Mount' });
   await workbench
     .drawn(/^NFS Mount,/)
     .first()

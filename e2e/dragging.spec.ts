@@ -48,12 +48,12 @@ test('a server that is let go beside the canvas stays where it was, in sight @fu
 test('another button does not let go of what is carried @full', async ({ workbench, page }) => {
   const { x, y } = await pickUp(page, workbench.box(BOB));
   await page.mouse.move(x + 260, y, { steps: 5 });
-  await expect(workbench.part(testIds.gesture)).toContainText('out of kolab');
+  await expect(workbench.part(testIds.gesture)).toContainText('from kolab');
   for (const button of ['right', 'middle'] as const) {
     await page.mouse.down({ button });
     await page.mouse.up({ button });
   }
-  await expect(workbench.part(testIds.gesture)).toContainText('out of kolab');
+  await expect(workbench.part(testIds.gesture)).toContainText('from kolab');
   await expect(page.getByRole('menu')).toHaveCount(0);
   await page.keyboard.press('Escape');
   await page.mouse.up();
@@ -132,7 +132,7 @@ test('several services that are dragged above the first one stand there together
   const { x, top } = await restOf(workbench.box(/^LDAP/));
   await page.mouse.move(x, top + 4, { steps: 5 });
   await page.mouse.up();
-  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Reorder SMTP, with 1 more/);
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Reorder SMTP \(and 1 more\)/);
   const tops = await Promise.all(
     [/^SMTP/, /^Web/, /^LDAP/].map(async (name) => (await restOf(workbench.box(name))).top),
   );

@@ -8,8 +8,8 @@ test('every width has a top bar of one or two rows, with room for the name of th
 }) => {
   await workbench.startFrom('DRBD, cross-link');
   const bar = page.getByRole('banner');
-  const name = bar.getByLabel('Name of the design');
-  const help = bar.getByRole('button', { name: 'Keys and help' });
+  const name = bar.getByLabel('Design name');
+  const help = bar.getByRole('button', { name: 'Help and shortcuts' });
   for (const [width, height] of [
     [1440, 50],
     [1024, 50],
@@ -73,7 +73,7 @@ function sizes(page: Page): Promise<{ text: number; icon: number; box: number }>
       document.querySelector(selector)?.getBoundingClientRect().height ?? Number.NaN;
     return {
       text: Number.parseFloat(getComputedStyle(document.body).fontSize),
-      icon: heightOf('header button[aria-label="Keys and help"] svg'),
+      icon: heightOf('header button[aria-label="Help and shortcuts"] svg'),
       box: heightOf('.react-flow__node'),
     };
   });

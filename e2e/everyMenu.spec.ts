@@ -45,10 +45,10 @@ function command(words: string): Open {
 
 const OPENINGS: Readonly<Record<string, readonly Opening[]>> = {
   'an element': [
-    ['menu', 'Actions of bob', keys(bob, 'm')],
-    ['menu', 'Actions of kolab', keys((workbench) => workbench.box(/^kolab .*DRBD resource/), 'm')],
-    ['textbox', 'New name of bob', keys(bob, 'F2')],
-    ['textbox', 'New name of bob', keys((workbench) => row(workbench, /^bob, Server/), 'F2')],
+    ['menu', 'Actions for bob', keys(bob, 'm')],
+    ['menu', 'Actions for kolab', keys((workbench) => workbench.box(/^kolab .*DRBD resource/), 'm')],
+    ['textbox', 'New name for bob', keys(bob, 'F2')],
+    ['textbox', 'New name for bob', keys((workbench) => row(workbench, /^bob, Server/), 'F2')],
     ['dialog', 'Link Data Disk to', keys((workbench) => workbench.box(/^Data Disk, Disk in bob/), 'l')],
     ['dialog', 'Move bob to', keys(bob, 'Shift+M')],
     ['dialog', 'Add to bob', keys(bob, 'Insert')],
@@ -67,7 +67,7 @@ const OPENINGS: Readonly<Record<string, readonly Opening[]>> = {
     ['menu', 'Preferences', button('Preferences')],
     ['dialog', 'Commands', keys(bob, 'Control+k')],
     ['dialog', 'Commands', keys(bob, 'Control+k', ...'zzz')],
-    ['dialog', 'Keys and help', keys(bob, '?')],
+    ['dialog', 'Help and shortcuts', keys(bob, '?')],
     ['dialog', 'Export', button('Export')],
     ['dialog', 'Insert into this design', command('Insert a deployment')],
     ['dialog', 'Paste DOT or a design', command('Paste DOT or a design')],
@@ -82,7 +82,7 @@ const OPENINGS: Readonly<Record<string, readonly Opening[]>> = {
         return before;
       },
     ],
-    ['dialog', 'Earlier versions', command('Earlier versions')],
+    ['dialog', 'Version history', command('Version history')],
     [
       'dialog',
       /^Cannot open /,

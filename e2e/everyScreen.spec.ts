@@ -28,12 +28,12 @@ test('axe finds nothing, however the page looks and whatever is on the screen @f
   await expect(workbench.part(testIds.targets)).toBeVisible();
   await workbench.expectAccessibleInAllLooks(at(testIds.targets));
   await page.keyboard.press('Escape');
-  await workbench.openTab('Failure');
-  await workbench.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).click();
+  await workbench.openTab('Simulation');
+  await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).click();
   await expect(workbench.failureSteps().first()).toBeVisible();
   await page.getByRole('button', { name: 'Legend' }).click();
   await workbench.expectAccessibleInAllLooks();
-  await page.getByRole('button', { name: 'In words' }).click();
+  await page.getByRole('button', { name: 'Describe' }).click();
   await expect(dialog.getByRole('listitem').first()).toBeVisible();
   await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('Escape');
@@ -46,11 +46,11 @@ test('axe finds nothing, however the page looks and whatever is on the screen @f
 
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
   await dialog.getByRole('button', { name: 'Copy view-only link' }).click();
-  await expect(dialog.getByRole('status')).toContainText('on the clipboard');
+  await expect(dialog.getByRole('status')).toContainText('to the clipboard');
   await page.keyboard.press('Escape');
   const viewer = await page.evaluate(() => navigator.clipboard.readText());
   await page.evaluate((hash) => location.assign(hash), new URL(viewer).hash);
-  await expect(dialog).toHaveAccessibleName('A design from a link');
+  await expect(dialog).toHaveAccessibleName('Open a shared design');
   await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Designs' }).click();
@@ -69,8 +69,8 @@ test('axe finds nothing, however the page looks and whatever is on the screen @f
 
   await damageSaved(page);
   await page.reload();
-  await expect(dialog).toHaveAccessibleName('The kept design cannot be opened');
-  await expect(dialog).toContainText('is whole');
+  await expect(dialog).toHaveAccessibleName('Cannot open the saved design');
+  await expect(dialog).toContainText('is intact');
   await workbench.expectAccessibleInAllLooks();
 });
 

@@ -25,7 +25,7 @@ test('an architect exports the figure as DOT, SVG and PNG', async ({ workbench, 
   expect(root.texts.filter((text) => text === 'One-Way Replication')).toHaveLength(2);
 
   const dialog = page.getByRole('dialog', { name: 'Export' });
-  const preview = dialog.getByRole('img', { name: 'Figure as it will be saved' });
+  const preview = dialog.getByRole('img', { name: 'Preview of the exported diagram' });
   const shown = await preview.evaluate(async (image: HTMLImageElement) => {
     await image.decode();
     const painted = document.createElement('canvas').getContext('2d');
@@ -39,7 +39,7 @@ test('an architect exports the figure as DOT, SVG and PNG', async ({ workbench, 
   await dialog.getByLabel('Transparent background').uncheck();
 
   const width = (bytes: Buffer): number => bytes.readUInt32BE(16);
-  const png = dialog.getByLabel('Size of the PNG');
+  const png = dialog.getByLabel('PNG size');
   await png.selectOption({ label: '1×' });
   const single = await workbench.exportAs('PNG');
   expect(single.bytes.subarray(0, 8).toString('hex')).toBe('89504e470d0a1a0a');
@@ -86,20 +86,20 @@ test('an exported figure opens again over another design @full', async ({ workbe
   await workbench
     .part(testIds.fileInput)
     .setInputFiles({ name: 'nas.svg', mimeType: 'image/svg+xml', buffer: svg.bytes });
-  await expect(page.getByRole('status').filter({ hasText: 'nas.svg is open' })).toBeAttached();
-  await expect(page.getByLabel('Name of the design')).toHaveValue('NAS');
+  await expect(page.getByRole('status').filter({ hasText: 'Opened nas.svg' })).toBeAttached();
+  await expect(page.getByLabel('Design name')).toHaveValue('NAS');
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
   await expect(workbench.drawn('Switch A', true)).toHaveCount(0);
 });
 
 test('an exported PNG carries the design, and opens again by a drop @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
-  await page.getByLabel('Name of the design').fill('Köln 雪');
+  await page.getByLabel('Design name').fill('Köln 雪');
   const png = await workbench.exportAs('PNG');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Templates' }).click();
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
   await dropFile(workbench.part(testIds.canvas), 'figure.png', png.bytes);
-  await expect(page.getByLabel('Name of the design')).toHaveValue('Köln 雪');
+  await expect(page.getByLabel('Design name')).toHaveValue('Köln 雪');
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
 });

@@ -7,10 +7,10 @@ test('an author exports one server, and the failure or good health, with a title
   await workbench.startFrom('DRBD, single-primary');
   await workbench.drawn(/^Master/).click();
   // Exports take the style of the screen; the docs style writes no states into the figure, only into its legend.
-  await page.getByRole('radiogroup', { name: 'Style of the figure' }).getByText('Docs').click();
-  await workbench.openTab('Failure');
-  await page.getByLabel('Element that fails').selectOption({ label: 'alice' });
-  await page.getByRole('button', { name: 'Fail', exact: true }).click();
+  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').click();
+  await workbench.openTab('Simulation');
+  await page.getByLabel('Element to fail').selectOption({ label: 'alice' });
+  await page.getByRole('button', { name: 'Simulate failure', exact: true }).click();
   const text = async (name: string): Promise<string> => (await workbench.exportAs(name)).bytes.toString('utf8');
 
   const failing = await text('SVG');
@@ -21,14 +21,14 @@ test('an author exports one server, and the failure or good health, with a title
   await expect(dialog.getByRole('button', { name: 'Download SVG' })).toBeEnabled();
   expect(await text('SVG')).toMatch(/>DRBD, single-primary<\/text>[^]*>failed<\/text>/);
 
-  await dialog.getByLabel('State of the design').selectOption('In good health');
-  await expect(dialog.getByText('The figure shows the failure scenario')).toHaveCount(0);
+  await dialog.getByLabel('Simulation state').selectOption('Normal operation');
+  await expect(dialog.getByText('The diagram shows the current failure scenario')).toHaveCount(0);
   const healthy = await text('SVG');
   expect(healthy).toContain('>active server</text>');
   expect(healthy).not.toContain('>failed</text>');
   expect(healthy).toContain('<metadata>');
 
-  await dialog.getByLabel('Part of the design').selectOption('Selected element');
+  await dialog.getByLabel('Export scope').selectOption('Selected element');
   const part = await workbench.exportAs('SVG');
   expect(part.name).toBe('drbd-single-primary-part.svg');
   expect(part.bytes.toString('utf8')).toContain('>Master<');

@@ -8,10 +8,10 @@ test('the master of a cross-link fails: the other server takes its volume, and t
   await expect(workbench.drawn(/^Data Disk, 50 GiB, read-write, in Master/)).toBeVisible();
   await expect(workbench.drawn(/^Data Disk, 50 GiB, no access, in Slave/)).toBeVisible();
 
-  await workbench.openTab('Failure');
+  await workbench.openTab('Simulation');
   const panel = workbench.part(testIds.failure);
-  await panel.getByLabel('Element that fails').selectOption({ label: 'alice' });
-  await panel.getByRole('button', { name: 'Fail', exact: true }).click();
+  await panel.getByLabel('Element to fail').selectOption({ label: 'alice' });
+  await panel.getByRole('button', { name: 'Simulate failure', exact: true }).click();
 
   await expect(workbench.failureSteps().filter({ hasText: 'bob fences alice' })).not.toHaveCount(0);
   await expect(workbench.failureSteps().filter({ hasText: 'bob is promoted for ldap' })).toHaveCount(1);
@@ -21,7 +21,7 @@ test('the master of a cross-link fails: the other server takes its volume, and t
   await expect(workbench.drawn(/^Data Disk, 50 GiB, no access, in Slave/)).toBeVisible();
 
   await panel
-    .getByRole('button', { name: /^Take back/ })
+    .getByRole('button', { name: /^Remove event/ })
     .first()
     .click();
   await expect(workbench.drawn(/^Data Disk, 50 GiB, no access, in Slave/)).toBeVisible();
@@ -30,10 +30,10 @@ test('the master of a cross-link fails: the other server takes its volume, and t
 
 test('the slave of a pair fails: the master goes on, and the list says why @full', async ({ workbench }) => {
   await workbench.startFrom('DRBD, single-primary');
-  await workbench.openTab('Failure');
+  await workbench.openTab('Simulation');
   const panel = workbench.part(testIds.failure);
-  await panel.getByLabel('Element that fails').selectOption({ label: 'bob' });
-  await panel.getByRole('button', { name: 'Fail', exact: true }).click();
+  await panel.getByLabel('Element to fail').selectOption({ label: 'bob' });
+  await panel.getByRole('button', { name: 'Simulate failure', exact: true }).click();
   await expect(workbench.failureSteps().filter({ hasText: 'alice fences bob' })).not.toHaveCount(0);
   await expect(workbench.drawn(/^Data Disk, 500 GiB, read-write, in Master/)).toBeVisible();
 });

@@ -8,7 +8,7 @@ test('undo takes back a whole value where each letter is stored at once, and lea
   await workbench.startFrom('NAS');
   await workbench.box(/^Kolab Server 2, Server/).click({ position: { x: 30, y: 8 } });
   const inspector = workbench.part(testIds.inspector);
-  const title = page.getByLabel('Name of the design');
+  const title = page.getByLabel('Design name');
   for (const [field, old] of [
     [inspector.getByLabel('Name', { exact: true }), 'Kolab Server 2'],
     [title, 'NAS'],
@@ -33,7 +33,7 @@ test('undo takes back a whole value where each letter is stored at once, and lea
 
   const size = inspector.getByLabel('Name', { exact: true });
   await size.fill('');
-  await expect(inspector.getByRole('alert')).toContainText('Not stored.');
+  await expect(inspector.getByRole('alert')).toContainText('The value was not saved.');
   await size.press('Control+z');
   await expect(size, 'what is not stored goes first').toHaveValue('post10');
   const place = inspector.getByRole('combobox').first();
@@ -52,10 +52,10 @@ test('another path of a mount takes the data of its services along, and another 
   const inspector = workbench.part(testIds.inspector);
   const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.filter({ hasText: '/srv/kolab' }).first().click();
-  await inspector.getByLabel('Path', { exact: true }).fill('/var/mail');
-  await expect(page.getByRole('status').filter({ hasText: 'Changed besides' })).toBeVisible();
+  await inspector.getByLabel('Mount point', { exact: true }).fill('/var/mail');
+  await expect(page.getByRole('status').filter({ hasText: 'Also updated' })).toBeVisible();
   await rows.filter({ hasText: 'IMAP' }).first().click();
-  await expect(inspector.getByLabel('Data path', { exact: true })).toHaveValue('/var/mail/imap');
+  await expect(inspector.getByLabel('Data directory', { exact: true })).toHaveValue('/var/mail/imap');
   await workbench.box(/^client, Network/).click();
   await inspector.getByLabel('Subnet', { exact: true }).fill('10.20.30.0/24');
   await expect(rows.filter({ hasText: /^10\.20\.30\./ })).not.toHaveCount(0);

@@ -17,7 +17,7 @@ test('designs and backups are chosen in the dialog of the browser: by a click, b
   };
   // Other browsers have no such dialog; the one of Chromium is played in the stories of files that are saved.
   await page.evaluate(() => Object.defineProperty(window, 'showOpenFilePicker', { value: undefined }));
-  const name = page.getByLabel('Name of the design');
+  const name = page.getByLabel('Design name');
   await choose(example('nas'), () => page.getByRole('button', { name: 'Open a file' }).click());
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
   await choose(example('san'), () => page.keyboard.press('Control+o'));

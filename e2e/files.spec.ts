@@ -8,11 +8,11 @@ test('an engineer saves into one file again and again, and sees when it is behin
   await page.keyboard.press('Control+s');
   const mark = workbench.part(testIds.fileState);
   await expect(mark).toHaveText('kolab.json');
-  await expect(page.getByRole('status').filter({ hasText: 'Saved into kolab.json.' })).toBeAttached();
+  await expect(page.getByRole('status').filter({ hasText: 'Saved to kolab.json.' })).toBeAttached();
   expect(await page.title()).not.toContain('•');
 
-  await page.getByLabel('Name of the design').fill('Mail');
-  await expect(mark).toContainText('changed');
+  await page.getByLabel('Design name').fill('Mail');
+  await expect(mark).toContainText('modified');
   expect(await page.title()).toBe('• Mail – Quorate');
   await workbench.expectAccessibleInAllLooks();
 
@@ -26,7 +26,7 @@ test('an engineer saves into one file again and again, and sees when it is behin
   await page.keyboard.press('Control+Shift+s');
   await expect(mark).toHaveText('copy.json');
   expect(await page.evaluate(READ, 'copy.json')).toMatchObject({ title: 'Mail' });
-  await page.getByLabel('Name of the design').fill('Mail, second site');
+  await page.getByLabel('Design name').fill('Mail, second site');
   await page.keyboard.press('Control+s');
   await expect(mark).toHaveText('copy.json');
   expect(await page.evaluate(READ, 'copy.json')).toMatchObject({ title: 'Mail, second site' });
@@ -43,7 +43,7 @@ test('a question that is put aside saves nothing, and a refusal is told @full', 
   await page.keyboard.press('Control+Shift+s');
   await page.evaluate(CHOOSE, 'refuse' as const);
   await page.keyboard.press('Control+Shift+s');
-  await expect(page.getByRole('status').filter({ hasText: 'could not be written' })).toBeAttached();
+  await expect(page.getByRole('status').filter({ hasText: 'Could not write' })).toBeAttached();
   await expect(workbench.part(testIds.fileState)).toHaveCount(0);
 });
 
@@ -52,7 +52,7 @@ test('a browser without such files downloads the design @full', async ({ workben
   await page.evaluate(() => Object.defineProperty(window, 'showSaveFilePicker', { value: undefined }));
   const file = await workbench.download(() => page.keyboard.press('Control+s'));
   expect(file.name).toBe('nas.quorate.json');
-  await expect(page.getByRole('status').filter({ hasText: 'nas.quorate.json is in your downloads' })).toBeAttached();
+  await expect(page.getByRole('status').filter({ hasText: 'Downloaded nas.quorate.json' })).toBeAttached();
 });
 
 test('a file that was opened is saved into, and is found again among the recent ones @full', async ({
@@ -67,10 +67,10 @@ test('a file that was opened is saved into, and is found again among the recent 
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
   await page.evaluate(PICK);
   await page.keyboard.press('Control+o');
-  await expect(page.getByLabel('Name of the design')).toHaveValue('NAS');
-  await page.getByLabel('Name of the design').fill('Mail');
+  await expect(page.getByLabel('Design name')).toHaveValue('NAS');
+  await page.getByLabel('Design name').fill('Mail');
   await page.keyboard.press('Control+s');
-  await expect(page.getByRole('status').filter({ hasText: 'Saved into kolab.json.' })).toBeAttached();
+  await expect(page.getByRole('status').filter({ hasText: 'Saved to kolab.json.' })).toBeAttached();
   expect(await page.evaluate(READ, 'kolab.json')).toMatchObject({ title: 'Mail' });
 
   await page.getByRole('button', { name: 'Templates' }).click();
@@ -82,12 +82,12 @@ test('a file that was opened is saved into, and is found again among the recent 
   await expect(recent).toHaveCount(1);
   await workbench.expectAccessibleInAllLooks();
   await recent.click();
-  await expect(page.getByLabel('Name of the design')).toHaveValue('Mail');
+  await expect(page.getByLabel('Design name')).toHaveValue('Mail');
 
   await page.evaluate(async () => (await navigator.storage.getDirectory()).removeEntry('kolab.json'));
   await page.getByRole('button', { name: 'File', exact: true }).click();
   await recent.click();
-  await expect(page.getByRole('status').filter({ hasText: 'kolab.json is not where it was' })).toBeAttached();
+  await expect(page.getByRole('status').filter({ hasText: 'kolab.json was moved or deleted' })).toBeAttached();
   await page.getByRole('button', { name: 'File', exact: true }).click();
   await expect(page.getByRole('menuitem', { name: 'New design' })).toBeVisible();
   await expect(recent).toHaveCount(0);

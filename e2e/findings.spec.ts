@@ -5,17 +5,17 @@ import { expect, test } from './workbench.ts';
 test('a finding is found, explained and fixed, and the fix is undone', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
   const finding = workbench.finding(PROTOCOL);
-  await finding.getByRole('button', { name: 'Why' }).click();
+  await finding.getByRole('button', { name: 'Explain' }).click();
   const page1 = finding.locator(`[data-test="${testIds.explanation}"]`);
-  for (const heading of ['What', 'Why it hurts', 'Bad', 'Good', 'Sources'])
+  for (const heading of ['Description', 'Impact', 'Incorrect', 'Correct', 'References'])
     await expect(page1.getByRole('heading', { name: heading, exact: true })).toBeVisible();
   await expect(page1.getByRole('link').first()).toHaveAttribute('href', /^https:/);
-  await finding.getByRole('button', { name: 'Why' }).click();
+  await finding.getByRole('button', { name: 'Explain' }).click();
   await expect(page1).toHaveCount(0);
 
   await finding.getByRole('button', { name: /to protocol C/ }).click();
   const preview = dialog(page);
-  await expect(preview).toContainText('What would change');
+  await expect(preview).toContainText('Preview changes');
   await expect(preview.locator('dl')).toContainText(/Protocol.*A \(asynchronous\).*C \(synchronous\)/s);
   await expect(preview).toContainText(/findings? goe?s?/);
   await preview.getByRole('button', { name: 'Cancel' }).click();
@@ -23,7 +23,7 @@ test('a finding is found, explained and fixed, and the fix is undone', async ({ 
   await finding.getByRole('button', { name: /to protocol C/ }).click();
   await dialog(page).getByRole('button', { name: 'Apply' }).click();
   await expect(finding).toHaveCount(0);
-  await expect(workbench.part(testIds.status)).toContainText('Done: set');
+  await expect(workbench.part(testIds.status)).toContainText('Set ');
   await workbench.part(testIds.undo).click();
   await expect(finding).toBeVisible();
 });
@@ -42,7 +42,7 @@ test('a finding is waived, its waiver is taken back, and an unused one is remove
   expect(await workbench.countFindings()).toBe(before - 1);
   await group(workbench, 'Waived').getByRole('button').click();
   await expect(finding).toContainText('Waived: A lab without data.');
-  await finding.getByRole('button', { name: 'Take waiver back' }).click();
+  await finding.getByRole('button', { name: 'Remove waiver' }).click();
   expect(await workbench.countFindings()).toBe(before);
   await waive();
   await page
@@ -89,7 +89,7 @@ test('all that can be fixed is shown first and fixed as one step @full', async (
   await openFindings(workbench, SAME_PORT);
   const all = page.getByRole('search', { name: 'Findings' }).getByRole('button', { name: /^Fix all \d+…$/ });
   await all.click();
-  await expect(dialog(page)).toContainText('2 findings go');
+  await expect(dialog(page)).toContainText('Resolves 2 findings');
   await dialog(page).getByRole('button', { name: 'Apply' }).click();
   await expect(workbench.finding(PORT)).toHaveCount(0);
   await workbench.part(testIds.undo).click();

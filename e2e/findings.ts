@@ -34,5 +34,5 @@ export function group(workbench: Workbench, name: string | RegExp): Locator {
 }
 
 export async function groupBy(page: Page, order: 'Worst first' | 'By element' | 'By rule'): Promise<void> {
-  await page.getByLabel('Order and groups').selectOption({ label: order });
+  await page.getByLabel('Sort and group').selectOption({ label: order });
 }

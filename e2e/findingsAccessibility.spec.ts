@@ -7,7 +7,7 @@ test.describe('axe finds nothing, however the page looks', () => {
   test('without design, without findings @full', async ({ workbench }) => {
     await workbench.startEmpty();
     await workbench.openTab('Findings');
-    await expect(workbench.part(testIds.findings)).toContainText('An empty design');
+    await expect(workbench.part(testIds.findings)).toContainText('The design is empty');
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
     await workbench.palette('site').click();
     await expect(workbench.part(testIds.findings)).toContainText('No findings.');
@@ -18,7 +18,7 @@ test.describe('axe finds nothing, however the page looks', () => {
     await openFindings(workbench, SAME_PORT);
     await page.keyboard.press('F8');
     await page.keyboard.press('e');
-    await expect(page.getByRole('heading', { name: 'Why it hurts' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Impact' })).toBeVisible();
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
     await page.keyboard.press('f');
     await workbench.expectAccessibleInAllLooks(at(testIds.fixPreview));
@@ -55,10 +55,10 @@ test.describe('axe finds nothing, however the page looks', () => {
     await page.getByRole('tab', { name: 'Details' }).click();
     await page.getByRole('tab', { name: 'Findings' }).click();
     const finding = workbench.finding(PROTOCOL);
-    await finding.getByRole('button', { name: 'Why' }).click();
-    await expect(finding.getByRole('heading', { name: 'Why it hurts' })).toBeVisible();
+    await finding.getByRole('button', { name: 'Explain' }).click();
+    await expect(finding.getByRole('heading', { name: 'Impact' })).toBeVisible();
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
-    for (const order of ['By rule', 'Worst first'] as const) {
+    for (const order of ['By rule', 'By severity'] as const) {
       await groupBy(page, order);
       const width = await workbench.part(testIds.findings).evaluate((panel) => panel.getBoundingClientRect().width);
       expect(width, 'nothing makes the page wider than the screen').toBeLessThanOrEqual(390);
@@ -66,7 +66,7 @@ test.describe('axe finds nothing, however the page looks', () => {
     await finding.getByRole('button', { name: /to protocol C/ }).click();
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
     await dialog(page).getByRole('button', { name: 'Cancel' }).click();
-    await finding.getByRole('button', { name: 'Go to it' }).click();
+    await finding.getByRole('button', { name: 'Go to element' }).click();
     await expect(page.getByRole('tab', { name: 'Build' })).toHaveAttribute('aria-selected', 'true');
     await expect(page.locator(`[data-test="${canvasTestId('drbd-data')}"]`).first()).toBeFocused();
   });

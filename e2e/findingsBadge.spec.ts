@@ -24,7 +24,7 @@ test('a badge leads to the findings of its element', async ({ workbench, page })
     expect(await rows(workbench).count()).toBeLessThan(total);
     await expect(rows(workbench).first().getByRole('button').first()).toBeFocused();
   }
-  await page.getByRole('button', { name: /Show findings on other elements/ }).click();
+  await page.getByRole('button', { name: /Remove the filter for/ }).click();
   await expect(workbench.part(testIds.findingsShown)).toHaveText(`${total} of ${total} shown`);
 });
 
@@ -49,9 +49,9 @@ test('a badge tells errors from what is milder, and a warning from an info @full
   const inFigure = workbench.part(testIds.diagram).locator(`[data-test="${testIds.findingsBadge}"]`).first();
   const expectBadges = async (outline: readonly [string, string], figure: readonly [string, string]): Promise<void> => {
     await expect(inOutline).toHaveText(outline[0]);
-    await expect(inOutline).toHaveAttribute('title', `${outline[1]}; click to read`);
+    await expect(inOutline).toHaveAttribute('title', `${outline[1]}; click for details`);
     await expect(inFigure.locator('text')).toHaveText(figure[0]);
-    await expect(inFigure.locator('title')).toHaveText(`${figure[1]}; click to read`);
+    await expect(inFigure.locator('title')).toHaveText(`${figure[1]}; click for details`);
   };
   await expectBadges(['2+2', '2 errors, 1 warning, 1 info'], ['× 2 +4', '2 errors, 1 warning, 3 infos']);
   await workbench

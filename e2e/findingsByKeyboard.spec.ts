@@ -7,11 +7,11 @@ import { expect, test } from './workbench.ts';
 test('F on a finding that nothing mends by itself says so @full', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
   const stubborn = rows(workbench)
-    .filter({ hasNot: page.getByTitle('Shows what would change first (f)') })
+    .filter({ hasNot: page.getByTitle('Preview the fix before applying it (F)') })
     .first();
   await stubborn.getByRole('button').first().focus();
   await page.keyboard.press('f');
-  await expect(workbench.part(testIds.status)).toContainText('Nothing mends this by itself.');
+  await expect(workbench.part(testIds.status)).toContainText('No automatic fix is available.');
   await expect(dialog(page)).toHaveCount(0);
 });
 
@@ -27,9 +27,9 @@ test('F8 finds, E explains, F fixes with a preview, W waives and takes back @ful
   const finding = workbench.finding(PROTOCOL);
   await expect(finding.getByRole('button').first()).toBeFocused();
   await page.keyboard.press('e');
-  await expect(finding.getByRole('heading', { name: 'Why it hurts' })).toBeVisible();
+  await expect(finding.getByRole('heading', { name: 'Impact' })).toBeVisible();
   await page.keyboard.press('f');
-  await expect(dialog(page)).toContainText('What would change');
+  await expect(dialog(page)).toContainText('Preview changes');
   await page.keyboard.press('Escape');
   await expect(finding.getByRole('button').first()).toBeFocused();
   await page.keyboard.press('f');
@@ -118,7 +118,7 @@ test('Enter goes to the element, F8 comes back to the next finding @full', async
 
 test('typing is not interrupted by F8 @full', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
-  const name = page.getByLabel('Name of the design');
+  const name = page.getByLabel('Design name');
   await name.focus();
   await page.keyboard.press('F8');
   await expect(name).toBeFocused();
@@ -141,7 +141,7 @@ test('the panel is a handful of tab stops, however long the list @full', async (
 });
 
 test('after Start empty the focus is where one goes on @full', async ({ workbench, page }) => {
-  await tabTo(workbench.part(testIds.start).getByRole('button', { name: 'Start empty' }));
+  await tabTo(workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }));
   await page.keyboard.press('Enter');
   await expect(workbench.part(testIds.palette)).toBeFocused();
   await page.keyboard.press('Tab');
@@ -178,7 +178,7 @@ test('F8 shows the finding over the figure that has the full screen @full', asyn
   await page.keyboard.press('F8');
   await expect(strip).not.toHaveText(first ?? '');
   await page.keyboard.press('Control+c');
-  const notice = workbench.part(testIds.diagram).getByRole('status').filter({ hasText: 'copied' });
+  const notice = workbench.part(testIds.diagram).getByRole('status').filter({ hasText: 'Copied' });
   await expect(notice, 'what the page says is seen there, too').toBeInViewport();
   await page.keyboard.press('f');
   await expect(strip).toHaveCount(0);
@@ -194,11 +194,11 @@ test('the menu of an element opens over the figure that has the full screen; a n
   await page.keyboard.press('f');
   await expect.poll(isFull).toBe(true);
   await workbench.figure().locator(':focus').press('m');
-  await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Let it fail' }).click();
+  await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Simulate failure' }).click();
   await expect(workbench.drawn(/^Slave, .*failed/)).toBeVisible();
   expect(await isFull()).toBe(true);
   await workbench.figure().locator(':focus').press('F2');
-  await expect(page.getByRole('textbox', { name: 'New name of bob' })).toBeFocused();
+  await expect(page.getByRole('textbox', { name: 'New name for bob' })).toBeFocused();
   await page.keyboard.type('mail2');
   await page.keyboard.press('Enter');
   await expect(workbench.box(/^mail2, Server/)).toBeFocused();

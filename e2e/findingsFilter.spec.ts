@@ -16,7 +16,7 @@ test('severity, kind and words filter the list, and the filter is cleared', asyn
     await expect(shown).toHaveText(`${total - count} of ${total} shown`);
     await page.getByRole('button', { name: 'Clear filter' }).click();
   }
-  await page.getByLabel('Kind').selectOption('drbd');
+  await page.getByLabel('Category').selectOption('drbd');
   await expect(rows(workbench).first()).toBeVisible();
   for (const row of await rows(workbench).all()) await expect(row).toHaveAttribute('data-rule', /^drbd\//);
   await page.getByRole('searchbox', { name: 'Search findings' }).fill('protocol-c');

@@ -66,7 +66,7 @@ test('a dialog that a menu has opened gives the focus back to the button of the 
 }) => {
   await workbench.startFrom('NAS');
   const file = page.getByRole('button', { name: 'File', exact: true });
-  for (const entry of ['Paste DOT or a design…', 'Earlier versions…', 'Paste DOT or a design…']) {
+  for (const entry of ['Paste DOT or a design…', 'Version history…', 'Paste DOT or a design…']) {
     await file.focus();
     await page.keyboard.press('Enter');
     await page.getByRole('menuitem', { name: entry }).focus();
@@ -111,7 +111,7 @@ test('the focus stays with the designs of the start page @full', async ({ workbe
   const designs = workbench.part(testIds.keptDesigns);
   const choose = async (entry: string): Promise<void> => {
     await designs
-      .getByRole('button', { name: /^More for NAS/ })
+      .getByRole('button', { name: /^More actions for NAS/ })
       .first()
       .focus();
     await page.keyboard.press('Enter');
@@ -119,7 +119,7 @@ test('the focus stays with the designs of the start page @full', async ({ workbe
   };
   await choose('Duplicate');
   await expect(designs.getByRole('listitem')).toHaveCount(2);
-  await expect(designs.getByRole('button', { name: /^More for NAS/ }).nth(1)).toBeFocused();
+  await expect(designs.getByRole('button', { name: /^More actions for NAS/ }).nth(1)).toBeFocused();
   await choose('Rename');
   await page.keyboard.type('Storage');
   await page.keyboard.press('Enter');
@@ -197,7 +197,7 @@ test('who leaves the box of a new name for another field or menu stays there, an
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const title = page.getByLabel('Name of the design');
+  const title = page.getByLabel('Design name');
   const servers = workbench.part(testIds.outline).getByRole('treeitem', { name: /, Server/ });
   for (const [place, name] of [
     [workbench.box(/^bob, Server/), 'robert'],
@@ -232,7 +232,7 @@ test('who leaves the box of a new name for another field or menu stays there, an
   await workbench.openTab('Inspector');
   const field = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });
   await field.fill('  ');
-  await expect(workbench.part(testIds.inspector)).toContainText('Every element has a name.');
+  await expect(workbench.part(testIds.inspector)).toContainText('A name is required.');
   await field.press('Escape');
   await expect(workbench.box(/^ruth, Server/)).toBeVisible();
 });
@@ -243,7 +243,7 @@ test('a notice makes way for what has the focus @full', async ({ workbench, page
   await restOf(rack);
   await rack.focus();
   await page.keyboard.press('Alt+Shift+ArrowLeft');
-  const notice = page.getByRole('status').filter({ hasText: 'Rack 1 stands on the canvas itself.' });
+  const notice = page.getByRole('status').filter({ hasText: 'Rack 1 is already at the top level.' });
   await expect(notice).toBeVisible();
   await expect(rack).toBeFocused();
   const { y } = await restOf(notice);
@@ -276,7 +276,7 @@ test('what is cut leaves the focus on its neighbour, and the figure has the keys
   await page.keyboard.press('Enter');
   await expect(lun).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('textbox', { name: 'New name of LUN 0' })).toBeFocused();
+  await expect(page.getByRole('textbox', { name: 'New name for LUN 0' })).toBeFocused();
   await page.keyboard.press('Escape');
   await lun.focus();
   await page.keyboard.press('Alt+Enter');

@@ -6,14 +6,14 @@ const KEYS: Readonly<Record<string, string>> = {
   'Select all links': 'Ctrl+Shift+E',
   'Save as…': 'Ctrl+Shift+S',
   'Next finding': 'F8',
-  'Put into a new…': 'Ctrl+G',
+  'Group into…': 'Ctrl+G',
 };
 
 test('the help says which keys do what, and the list of commands names the same ones', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
-  await page.getByRole('button', { name: 'Keys and help' }).click();
-  const help = page.getByRole('dialog', { name: 'Keys and help' });
-  await expect(help).toContainText('Everything stays in this browser.');
+  await page.getByRole('button', { name: 'Help and shortcuts' }).click();
+  const help = page.getByRole('dialog', { name: 'Help and shortcuts' });
+  await expect(help).toContainText('All data stays in this browser.');
   const keysOf = (what: string) =>
     help
       .getByRole('term')
@@ -21,8 +21,8 @@ test('the help says which keys do what, and the list of commands names the same 
       .locator('xpath=following-sibling::dd[1]');
   for (const [what, keys] of Object.entries(KEYS)) await expect(keysOf(what)).toHaveText(keys);
   await expect(keysOf('Replicate a data disk')).toHaveText('Drag a data disk onto another');
-  await expect(keysOf('Explain: why it hurts, with sources')).toHaveText('E');
-  await expect(keysOf('Next and previous hit')).toHaveText('F3, Shift+F3');
+  await expect(keysOf('Explain the impact, with references')).toHaveText('E');
+  await expect(keysOf('Go to the next or previous match')).toHaveText('F3, Shift+F3');
   await page.keyboard.press('Escape');
 
   await page.keyboard.press('Control+k');

@@ -47,7 +47,7 @@ test('the page offers each graph of a document, and all of them', async ({ workb
   await workbench.expectAccessible();
   await dialog.getByRole('radio', { name: 'Only graph 3 (line 62): pool' }).check();
   await expect(dialog).toContainText(/4\s×\sServer/);
-  await dialog.getByRole('button', { name: 'Replace the design' }).click();
+  await dialog.getByRole('button', { name: 'Replace design' }).click();
   await expect(workbench.drawn(/^Shared files,/)).toHaveCount(2);
 });
 
@@ -97,7 +97,7 @@ test('check takes several files, goes on after an unreadable one, and ends with 
   folder.write('good.json', utf16(template('nas')));
   folder.write('bad one.json', fixable());
   const text = folder.sh('quorate check good.json missing.json "bad one.json"');
-  expect(text).toMatchObject({ status: 2, err: 'quorate: missing.json: there is no such file or folder.\n' });
+  expect(text).toMatchObject({ status: 2, err: 'quorate: missing.json: no such file or folder.\n' });
   expect(text.out).toMatch(/good\.json: 0 errors[^]*bad one\.json: 2 errors/);
   const json = folder.sh('quorate check *.json --format json');
   expect(json.status).toBe(1);
@@ -120,5 +120,5 @@ test('check takes several files, goes on after an unreadable one, and ends with 
 test('input past the size limit is refused, also from a device that never ends', ({ folder }) => {
   const run = folder.sh('truncate -s 10G huge; quorate check huge /dev/zero - < /dev/zero');
   expect(run.status).toBe(2);
-  expect(run.err.match(/at most 64 MB/g)).toHaveLength(3);
+  expect(run.err.match(/The limit is 64 MB/g)).toHaveLength(3);
 });

@@ -150,8 +150,8 @@ test('keys of the browser stay its own, and single keys mean nothing to those wh
 
   await tabTo(page.getByRole('button', { name: 'Preferences' }));
   await page.keyboard.press('Enter');
-  await page.keyboard.type('do n');
-  await expect(page.getByRole('menuitemradio', { name: 'Do nothing' })).toBeFocused();
+  await page.keyboard.type('disa');
+  await expect(page.getByRole('menuitemradio', { name: 'Disabled' })).toBeFocused();
   await page.keyboard.press('Enter');
   const undo = (await workbench.part(testIds.undo).getAttribute('aria-label')) ?? '';
   const box = await goToBox(workbench, /^Kolab Server 1, Server/);
@@ -163,7 +163,7 @@ test('keys of the browser stay its own, and single keys mean nothing to those wh
   await page.keyboard.press('l');
   await expect(workbench.part(testIds.outline).getByRole('treeitem', { name: /^LDAP/ })).toBeFocused();
   await page.keyboard.press('Shift+F10');
-  await expect(page.getByRole('menu', { name: 'Actions of LDAP' })).toBeVisible();
+  await expect(page.getByRole('menu', { name: 'Actions for LDAP' })).toBeVisible();
 });
 
 test('a link is followed; servers move out, in, and into a new rack, which is taken apart again @full', async ({
@@ -175,7 +175,7 @@ test('a link is followed; servers move out, in, and into a new rack, which is ta
   await page.keyboard.press('Shift+L');
   await expect(workbench.box(/^Data Disk, Disk in alice/)).toBeFocused();
   await page.keyboard.press('Shift+L');
-  await expect(page.getByRole('dialog', { name: 'Data Disk is linked to' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Elements linked to Data Disk' })).toBeVisible();
   await page.keyboard.type('srv');
   await page.keyboard.press('Enter');
   await expect(workbench.box(/^\/srv\/kolab, Mount/)).toBeFocused();
@@ -188,7 +188,7 @@ test('a link is followed; servers move out, in, and into a new rack, which is ta
   await expect(workbench.box(/^bob, Server in kolab/)).toBeFocused();
 
   await page.keyboard.press('Control+g');
-  await expect(page.getByRole('dialog', { name: 'Put bob into a new' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Group bob into a new' })).toBeVisible();
   await page.keyboard.type('rack');
   await page.keyboard.press('Enter');
   await expect(workbench.box(/^rack-1, /)).toBeFocused();
@@ -204,7 +204,7 @@ test('what is put around an element is asked for, even where there is only one t
   await start(workbench, 'SAN');
   await goToBox(workbench, /^LUN 0, /);
   await page.keyboard.press('Control+g');
-  await expect(page.getByRole('dialog', { name: 'Put LUN 0 into a new' })).toContainText('SAN array');
+  await expect(page.getByRole('dialog', { name: 'Group LUN 0 into a new' })).toContainText('SAN array');
   await page.keyboard.press('Escape');
   await expect(workbench.box(/^LUN 0, /)).toHaveAccessibleName(/ in SAN Array$/);
 });
@@ -213,15 +213,15 @@ test('a name that cannot be is refused in its box, with the reason @full', async
   await start(workbench, 'DRBD, single-primary');
   await goToBox(workbench, /^bob, Server/);
   await page.keyboard.press('F2');
-  const name = page.getByRole('textbox', { name: 'New name of bob' });
+  const name = page.getByRole('textbox', { name: 'New name for bob' });
   await page.keyboard.press('Backspace');
-  await expect(name).toHaveAccessibleDescription('Every element has a name.');
+  await expect(name).toHaveAccessibleDescription('A name is required.');
   await page.keyboard.press('Enter');
   await expect(name).toBeFocused();
   await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('Tab');
   await expect(name).toHaveCount(0);
-  await expect(workbench.part(testIds.status)).toContainText('This one is still called bob.');
+  await expect(workbench.part(testIds.status)).toContainText('The name is still bob.');
   await expect(workbench.box(/^bob, Server/)).toBeVisible();
 });
 
@@ -249,7 +249,7 @@ test('the next key acts on what has the focus: a server just added, and what und
   await page.keyboard.press('End');
   await walkTo(row(/^fence_bob, /), 'ArrowUp');
   await page.keyboard.press('Delete');
-  await expect(row(/^bob, Member/)).toBeFocused();
+  await expect(row(/^bob, Cluster node/)).toBeFocused();
   await page.keyboard.press('Control+z');
   await expect(row(/^fence_bob, /)).toBeFocused();
   await expect(row(/^fence_bob, /)).toHaveAttribute('aria-selected', 'true');
@@ -299,9 +299,9 @@ test('a long text has the focus when it opens, so that keys scroll it @full', as
   await start(workbench, 'DRBD, single-primary');
   await goToBox(workbench, /^bob, Server/);
   await page.keyboard.press('?');
-  const text = page.getByRole('region', { name: 'Keys and help' });
+  const text = page.getByRole('region', { name: 'Help and shortcuts' });
   await expect(text).toBeFocused();
-  await expect(text).toContainText('Select several elements');
+  await expect(text).toContainText('Extend the selection');
   await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('PageDown');
   await expect.poll(() => text.evaluate((element) => element.scrollTop)).toBeGreaterThan(100);

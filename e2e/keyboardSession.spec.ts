@@ -44,7 +44,7 @@ test('an architect selects, renames, replicates, adds a peer and makes room by k
   await expect(disk).toBeFocused();
   await page.keyboard.press('l');
   await page.keyboard.type('os disk (mail)');
-  await expect(workbench.part(testIds.targets).getByText('would be lost together')).toBeVisible();
+  await expect(workbench.part(testIds.targets).getByText('would fail together')).toBeVisible();
   await page.keyboard.press('Escape');
   await choose(workbench, mail, 'replicate mail');
   await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(1);
@@ -62,8 +62,8 @@ test('an architect selects, renames, replicates, adds a peer and makes room by k
   await expect(last, 'the view follows the focus').toBeInViewport({ ratio: 1 });
 
   for (const [name, mark] of [
-    ['Width of the palette', testIds.palette],
-    ['Width of the figure', testIds.diagram],
+    ['Palette width', testIds.palette],
+    ['Diagram width', testIds.diagram],
   ] as const) {
     const width = async (): Promise<number> => (await workbench.part(mark).boundingBox())?.width ?? 0;
     const before = await width();
@@ -84,9 +84,9 @@ test('an author sets the figure up and gives it away by keys alone @full', async
   };
   const settings = workbench.part(testIds.inspector);
   const server = workbench.drawn(/^alice/).first();
-  await pick(settings.getByLabel('Server titles'), 'Names');
+  await pick(settings.getByLabel('Server labels'), 'Names');
   const filled = await server.locator('rect').first().getAttribute('fill');
-  await pick(settings.getByLabel('Frames'), 'Outlined');
+  await pick(settings.getByLabel('Frame style'), 'Outlined');
   await expect(server.locator('rect').first()).not.toHaveAttribute('fill', filled ?? '');
   const arrow = workbench
     .drawn(/^One-Way/)
@@ -96,11 +96,11 @@ test('an author sets the figure up and gives it away by keys alone @full', async
   await pick(settings.getByLabel('Direction'), 'Top');
   await expect(arrow).not.toHaveAttribute('d', curved ?? '');
   await page.getByRole('button', { name: 'Legend' }).press('Enter');
-  await expect(page.getByRole('list', { name: 'Legend' })).toContainText('no access, or stopped');
+  await expect(page.getByRole('list', { name: 'Legend' })).toContainText('no access or stopped');
   const fitted = await restOf(server);
   await page.getByRole('button', { name: 'Zoom in', exact: true }).last().press('Enter');
   expect(await restOf(server)).not.toEqual(fitted);
-  await page.getByRole('button', { name: 'Fit the figure' }).press('Enter');
+  await page.getByRole('button', { name: 'Fit diagram' }).press('Enter');
   expect(await restOf(server)).toEqual(fitted);
 
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).press('Enter');
@@ -115,15 +115,15 @@ test('an author sets the figure up and gives it away by keys alone @full', async
   ];
   const plain = (await save('SVG')).toString();
   expect(dressed.filter((mark) => mark.test(plain))).toEqual([]);
-  await pick(dialog.getByLabel('Style of the figure'), 'Docs');
-  await pick(dialog.getByLabel('Paper of the figure'), 'On dark');
+  await pick(dialog.getByLabel('Diagram style'), 'Docs');
+  await pick(dialog.getByLabel('Diagram background'), 'Dark background');
   await dialog.getByLabel('Title', { exact: true }).press('Space');
   await dialog.getByLabel('Legend').press('Space');
   const picture = (await save('SVG')).toString();
   expect(dressed.filter((mark) => mark.test(picture))).toEqual(dressed);
   await dialog.getByLabel('Transparent background').press('Space');
   expect((await save('SVG')).includes('fill="#14181d"')).toBe(false);
-  await pick(dialog.getByLabel('Size of the PNG'), '1');
+  await pick(dialog.getByLabel('PNG size'), '1');
   expect((await save('PNG')).readUInt32BE(16)).toBe(Math.ceil(Number(/ width="([\d.]+)"/.exec(picture)?.[1])));
 
   for (const [what, copied] of [
@@ -148,20 +148,20 @@ test('a writer chooses the look, opens a recent file and takes the design over b
   await workbench.startFrom('NAS');
   const height = async (): Promise<number> => (await workbench.palette('server').boundingBox())?.height ?? 0;
   const dense = await height();
-  await entry('Preferences', 'roomy');
+  await entry('Preferences', 'comfortable');
   await expect.poll(height).toBeGreaterThan(dense + 4);
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await entry('File', 'save');
   await expect(workbench.part(testIds.fileState)).toHaveText('kolab.json');
   await entry('Templates', 'san');
-  await expect(page.getByLabel('Name of the design')).toHaveValue(/^SAN/);
+  await expect(page.getByLabel('Design name')).toHaveValue(/^SAN/);
   await entry('File', 'kolab.json');
-  await expect(page.getByLabel('Name of the design')).toHaveValue('NAS');
+  await expect(page.getByLabel('Design name')).toHaveValue('NAS');
   await workbench.waitUntilSaved();
 
   const second = new Workbench(await context.newPage());
   await second.open();
-  await second.page.getByRole('button', { name: 'Edit here instead' }).press('Enter');
+  await second.page.getByRole('button', { name: 'Edit in this tab' }).press('Enter');
   await expect(second.part(testIds.banners)).toBeEmpty();
   await second.box(/^IMAP, /).press('Space');
   await second.page.keyboard.press('Delete');

@@ -18,8 +18,8 @@ test.describe('DOT figures of the seed become designs', () => {
         .part(testIds.fileInput)
         .setInputFiles({ name: file, mimeType: 'text/plain', buffer: readFileSync(path) });
       const dialog = page.getByRole('dialog');
-      await expect(dialog).toContainText('Recognised');
-      await dialog.getByRole('button', { name: 'Replace the design' }).click();
+      await expect(dialog).toContainText('Recognized');
+      await dialog.getByRole('button', { name: 'Replace design' }).click();
       await expect(workbench.drawn(label)).toHaveCount(count);
     });
   }

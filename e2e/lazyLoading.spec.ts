@@ -9,7 +9,7 @@ test('a dialog that cannot be fetched says so and is closed by Esc; the keys wor
   await tab.page.route('**/*.js', (route) => route.abort());
   await tab.page.getByRole('banner').getByRole('button', { name: 'Export' }).click();
   const dialog = tab.page.getByRole('dialog');
-  await expect(dialog).toContainText('could not be fetched');
+  await expect(dialog).toContainText('could not be loaded');
   await tab.expectAccessibleInAllLooks();
   await tab.page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);

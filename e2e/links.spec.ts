@@ -2,7 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { everyNth, sample } from '../tests/support/full.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
-const NAME = 'Name of the design';
+const NAME = 'Design name';
 
 test('an architect sends a link, and a colleague opens it beside her own design', async ({
   workbench,
@@ -16,7 +16,7 @@ test('an architect sends a link, and a colleague opens it beside her own design'
   const exporting = page.getByRole('dialog', { name: 'Export' });
   await expect(exporting).toContainText(/[\d,.]+ characters/);
   await exporting.getByRole('button', { name: 'Copy link' }).click();
-  await expect(exporting.getByRole('status')).toContainText('The link is on the clipboard');
+  await expect(exporting.getByRole('status')).toContainText('Copied the link to the clipboard');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Templates' }).click();
@@ -28,7 +28,7 @@ test('an architect sends a link, and a colleague opens it beside her own design'
   page.on('download', (download) => downloads.push(download.suggestedFilename()));
   await page.goto('about:blank');
   await page.goto(link);
-  const dialog = page.getByRole('dialog', { name: 'A design from a link' });
+  const dialog = page.getByRole('dialog', { name: 'Open a shared design' });
   await expect(dialog).toContainText('Mail </script> for Köln');
   await expect(dialog).toContainText('2 × Server');
   await workbench.expectAccessibleInAllLooks();
@@ -54,11 +54,11 @@ test('S-30: a link that is put aside changes nothing, and is not asked about aga
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
   await page.getByRole('button', { name: 'Copy link' }).click();
-  await expect(page.getByRole('dialog').getByRole('status')).toContainText('on the clipboard');
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');
   await page.keyboard.press('Escape');
   const hash = await page.evaluate(async () => new URL(await navigator.clipboard.readText()).hash);
   await page.evaluate((fragment) => location.assign(fragment), hash);
-  const dialog = page.getByRole('dialog', { name: 'A design from a link' });
+  const dialog = page.getByRole('dialog', { name: 'Open a shared design' });
   await expect(dialog).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);
@@ -71,8 +71,8 @@ test('S-30: a link that is put aside changes nothing, and is not asked about aga
 
 test.describe('S-25: a link that cannot be opened says why and what to do', () => {
   const cases = [
-    ['cut off', 'design=1.00000000.q1YqVrJSqgUA', /cut off.*Copy it again/],
-    ['newer', 'design=7.00000000.q1YqVrJSqgUA', /newer Quorate.*Update/],
+    ['cut off', 'design=1.00000000.q1YqVrJSqgUA', /truncated.*Copy the complete link again/],
+    ['newer', 'design=7.00000000.q1YqVrJSqgUA', /newer version of Quorate.*Update/],
     ['markup', 'design=<img src=x onerror="document.title=1">', /damaged/],
   ] as const;
   for (const [what, fragment, message] of sample(cases, everyNth(3))) {
@@ -94,7 +94,7 @@ test('a link opens in a browser that has kept nothing yet @full', async ({ workb
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.getByRole('button', { name: 'Copy link' }).click();
-  await expect(page.getByRole('dialog').getByRole('status')).toContainText('on the clipboard');
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const elsewhere = new Workbench(await (await browser.newContext({ serviceWorkers: 'block' })).newPage());
   await elsewhere.page.goto(link);

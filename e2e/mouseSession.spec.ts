@@ -54,15 +54,15 @@ test('a reader makes room, chooses what the figure tells and saves it, without a
   const widthOf = async (mark: string): Promise<number> =>
     Math.round((await workbench.part(mark).boundingBox())?.width ?? 0);
   const palette = await widthOf(testIds.palette);
-  const divider = await restOf(page.getByRole('separator', { name: 'Width of the palette' }));
+  const divider = await restOf(page.getByRole('separator', { name: 'Palette width' }));
   await dragTo(page, divider, { x: divider.x + 70, y: divider.y });
   await expect.poll(() => widthOf(testIds.palette)).toBe(palette + 70);
   await page.mouse.dblclick(divider.x + 70, divider.y);
   await expect.poll(() => widthOf(testIds.palette)).toBe(palette);
   const figure = await widthOf(testIds.diagram);
   await page.getByRole('button', { name: /^Commands/ }).click();
-  await page.getByRole('dialog').getByRole('combobox').fill('wider');
-  await page.getByRole('option', { name: 'Wider figure' }).click();
+  await page.getByRole('dialog').getByRole('combobox').fill('widen');
+  await page.getByRole('option', { name: 'Widen diagram' }).click();
   await expect.poll(() => widthOf(testIds.diagram)).toBe(figure + 80);
   await workbench.waitUntilSaved();
   await page.reload();
@@ -72,19 +72,19 @@ test('a reader makes room, chooses what the figure tells and saves it, without a
   const fitted = await restOf(master);
   await page.getByRole('button', { name: 'Zoom in', exact: true }).last().click();
   expect((await restOf(master)).x).not.toBe(fitted.x);
-  await page.getByRole('button', { name: 'Fit the figure' }).click();
+  await page.getByRole('button', { name: 'Fit diagram' }).click();
   expect(await restOf(master)).toEqual(fitted);
 
   const settings = workbench.part(testIds.inspector);
-  await settings.getByLabel('Server titles').selectOption({ label: 'Names' });
+  await settings.getByLabel('Server labels').selectOption({ label: 'Names' });
   await expect(workbench.drawn(/^alice/).first()).toBeVisible();
   await expect(master).toHaveCount(0);
   for (const [about, shown, hidden] of [
-    ['Replication: copies and roles', /^kolab/, /^OS Disk/],
-    ['Storage: where data lie and who mounts them', /^OS Disk/, /^kolab/],
-    ['Services and what they stand on', /^LDAP, running/, /^OS Disk/],
+    ['Replication: replicas and roles', /^kolab/, /^OS Disk/],
+    ['Storage: data locations and mounts', /^OS Disk/, /^kolab/],
+    ['Services and dependencies', /^LDAP, running/, /^OS Disk/],
   ] as const) {
-    await settings.getByLabel('It is about').selectOption({ label: about });
+    await settings.getByLabel('View', { exact: true }).selectOption({ label: about });
     await expect(workbench.drawn(shown).first()).toBeVisible();
     await expect(workbench.drawn(hidden)).toHaveCount(0);
   }
@@ -96,7 +96,7 @@ test('a reader makes room, chooses what the figure tells and saves it, without a
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await save('Save Ctrl+S');
   await expect(workbench.part(testIds.fileState)).toHaveText('kolab.json');
-  await page.getByLabel('Name of the design').fill('Mail');
+  await page.getByLabel('Design name').fill('Mail');
   await page.evaluate(CHOOSE, 'copy.json' as const);
   await save('Save as…');
   await expect(workbench.part(testIds.fileState)).toHaveText('copy.json');

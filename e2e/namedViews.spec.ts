@@ -6,20 +6,20 @@ test('the figure is about one thing at a time: by the settings, by a command, an
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const about = workbench.part(testIds.inspector).getByLabel('It is about');
-  await expect(about.locator('option:checked')).toHaveText('My own choice');
+  const about = workbench.part(testIds.inspector).getByLabel('View', { exact: true });
+  await expect(about.locator('option:checked')).toHaveText('Custom');
   await expect(workbench.drawn(/^192\.0\.2\.10/)).toHaveCount(0);
   await about.focus();
-  await about.selectOption({ label: 'Network: who talks where' });
+  await about.selectOption({ label: 'Network: networks and addresses' });
   await expect(workbench.drawn(/192\.0\.2\.10/).first()).toBeVisible();
   await expect(workbench.drawn(/^fence_alice/)).toHaveCount(0);
   await page.keyboard.press('Control+k');
-  await page.keyboard.type('figure places');
+  await page.keyboard.type('diagram locations');
   await page.keyboard.press('Enter');
   await expect(workbench.drawn(/^fence_alice/).first()).toBeVisible();
-  await expect(about.locator('option:checked')).toHaveText('Places, power and fencing');
+  await expect(about.locator('option:checked')).toHaveText('Locations, power and fencing');
   await workbench.expectAccessible(testIds.inspector);
-  await page.getByRole('button', { name: /^Undo: Show places, power and fencing/ }).click();
+  await page.getByRole('button', { name: /^Undo: Show locations, power and fencing/ }).click();
   await page.getByRole('button', { name: /^Undo: Show network/ }).click();
-  await expect(about.locator('option:checked')).toHaveText('My own choice');
+  await expect(about.locator('option:checked')).toHaveText('Custom');
 });

@@ -10,7 +10,7 @@ test('sizes are typed and shown as in the country of the reader, and figures kee
   const size = inspector.getByLabel('Size', { exact: true });
   await expect(size).toHaveAccessibleDescription('≈ 537 GB');
   await size.fill('1.500 GiB');
-  await expect(inspector.getByRole('alert')).toContainText('"1.500" may mean 1,5 or 1500; write one of these.');
+  await expect(inspector.getByRole('alert')).toContainText('"1.500" is ambiguous. Enter either 1,5 or 1500.');
   await expect(workbench.drawn(/^Data Disk, 500 GiB/)).toHaveCount(2);
   await size.fill('1\u202f536 GiB');
   await size.blur();
@@ -28,12 +28,14 @@ test('a deployment is inserted with a plan of sizes and addresses, once the plan
   await page.getByRole('menuitem', { name: /^Insert into this design/ }).click();
   const dialog = page.getByRole('dialog', { name: 'Insert into this design' });
   await dialog.getByText('GlusterFS volume', { exact: true }).click();
-  await dialog.getByLabel('Data disks').fill('1,5 TiB');
+  await dialog.getByLabel('Data disk size').fill('1,5 TiB');
   const subnet = dialog.getByLabel('Storage subnet');
   await subnet.fill('10.77.1.0/30');
   await dialog.getByRole('button', { name: 'Insert' }).click();
   await expect(subnet).toBeFocused();
-  await expect(subnet).toHaveAccessibleDescription(/^3 addresses are needed, and 10\.77\.1\.0\/30 has 2 for hosts\./);
+  await expect(subnet).toHaveAccessibleDescription(
+    /^3 addresses are required, but 10\.77\.1\.0\/30 has only 2 for hosts\./,
+  );
   await subnet.fill('10.77.1.0/29');
   await page.keyboard.press('Enter');
   await expect(workbench.box(/^storage, Network/)).toContainText('10.77.1.0/29');

@@ -81,11 +81,11 @@ test('a newer build waits until the user asks for it, and nothing is lost @full'
   site.build = 'newer-';
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
   const banners = kept.part(testIds.banners);
-  await expect(banners).toContainText('A new version of Quorate is ready');
+  await expect(banners).toContainText('A new version of Quorate is available');
   await kept.expectAccessible(testIds.banners);
-  await page.getByLabel('Name of the design').fill('Typed before the update');
+  await page.getByLabel('Design name').fill('Typed before the update');
   await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
-  await expect(page.getByLabel('Name of the design')).toHaveValue('Typed before the update');
+  await expect(page.getByLabel('Design name')).toHaveValue('Typed before the update');
   await expect(banners).toBeEmpty();
   const builds = await page.evaluate(async () => (await caches.keys()).filter((name) => name.includes('newer-')));
   expect(builds).toHaveLength(1);
@@ -94,13 +94,13 @@ test('a newer build waits until the user asks for it, and nothing is lost @full'
 test('a newer build is not loaded over changes that are kept nowhere @full', async ({ kept, site, page }) => {
   await kept.startFrom('NAS');
   await fillStore(page);
-  await page.getByLabel('Name of the design').fill('Precious');
+  await page.getByLabel('Design name').fill('Precious');
   site.build = 'newer-';
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
   const banners = kept.part(testIds.banners);
   await banners.getByRole('button', { name: 'Update now' }).click();
-  await expect(kept.part(testIds.status)).toContainText('Your last changes would be lost');
-  await expect(banners).not.toContainText('Your design is kept');
+  await expect(kept.part(testIds.status)).toContainText('Your latest changes are not saved');
+  await expect(banners).not.toContainText('Your design is saved');
   await kept.download(() => banners.getByRole('button', { name: 'Save design file' }).click());
   await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
 });
@@ -124,7 +124,7 @@ test('a newer build can wait, and a tab that is left on the old one is told @ful
     second.page.waitForEvent('load'),
     second.part(testIds.banners).getByRole('button', { name: 'Update now' }).tap(),
   ]);
-  await expect(kept.part(testIds.banners)).toContainText('Quorate was updated from another tab');
+  await expect(kept.part(testIds.banners)).toContainText('Quorate was updated in another tab');
   await Promise.all([
     page.waitForEvent('load'),
     kept.part(testIds.banners).getByRole('button', { name: 'Reload' }).click(),

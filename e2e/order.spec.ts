@@ -54,7 +54,7 @@ test('Alt and the arrows change the order, on the canvas and in the outline; at 
   await expect.poll(() => shown(workbench)).toEqual(['alice', 'bob']);
   await expect(row).toBeFocused();
   await page.keyboard.press('Alt+ArrowUp');
-  await expect(workbench.part(testIds.status)).toContainText('alice is the first one here.');
+  await expect(workbench.part(testIds.status)).toContainText('alice is already first.');
 });
 
 test.describe('on a touch screen', () => {
@@ -66,10 +66,10 @@ test.describe('on a touch screen', () => {
     const menu = workbench.part(testIds.menu);
     const at = await restOf(workbench.box(/^alice, Server/));
     await fingers.hold({ x: at.x, y: at.top + 8 });
-    await expect(menu.getByRole('menuitem', { name: /^Move forward/ })).toBeDisabled();
-    await menu.getByRole('menuitem', { name: /^Move back/ }).tap();
+    await expect(menu.getByRole('menuitem', { name: /^Move earlier/ })).toBeDisabled();
+    await menu.getByRole('menuitem', { name: /^Move later/ }).tap();
     await expect.poll(() => shown(workbench)).toEqual(['bob', 'alice']);
-    await page.getByRole('button', { name: /^Undo: Move alice back/ }).tap();
+    await page.getByRole('button', { name: /^Undo: Move alice later/ }).tap();
     await expect.poll(() => shown(workbench)).toEqual(['alice', 'bob']);
 
     const { x, top } = await restOf(workbench.box(/^alice, Server/));

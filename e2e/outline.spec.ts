@@ -38,5 +38,5 @@ test('what is typed in one go leads to the name that begins so, though letters i
   // Past the pause that ends a typed word.
   await page.clock.runFor(800);
   await page.keyboard.press('m');
-  await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions of SMTP');
+  await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions for SMTP');
 });

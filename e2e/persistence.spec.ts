@@ -5,18 +5,18 @@ import { expect, test } from './workbench.ts';
 
 test('a design survives the reload', async ({ workbench, page }) => {
   await workbench.startFrom('GlusterFS');
-  await page.getByLabel('Name of the design').fill('Mail for Example Ltd');
-  await page.getByLabel('Name of the design').press('Enter');
+  await page.getByLabel('Design name').fill('Mail for Example Ltd');
+  await page.getByLabel('Design name').press('Enter');
   await workbench.waitUntilSaved();
   await page.reload();
-  await expect(page.getByLabel('Name of the design')).toHaveValue('Mail for Example Ltd');
+  await expect(page.getByLabel('Design name')).toHaveValue('Mail for Example Ltd');
   await expect(workbench.drawn(/^GFS Mount,/)).toHaveCount(2);
 });
 
 test('undo goes all the way back to the empty page @full', async ({ workbench, page }) => {
   await workbench.startFrom('SAN');
-  await page.getByLabel('Name of the design').fill('Renamed');
-  await page.getByLabel('Name of the design').press('Enter');
+  await page.getByLabel('Design name').fill('Renamed');
+  await page.getByLabel('Design name').press('Enter');
   const undo = workbench.part(testIds.undo);
   while (await undo.isEnabled()) await undo.click();
   await expect(workbench.part(testIds.start)).toBeVisible();
@@ -47,9 +47,9 @@ test.describe('a bad file is refused with its place, and the open design stays',
     [
       'a newer design',
       '{"format":"cluster-design","versions":{"drbd":99},"title":"x","targetOs":"debian-12","profile":"lab","view":{"hiddenLayers":[],"direction":"LR","titles":"names"},"elements":{},"waivers":{}}',
-      /newer Quorate/,
+      /newer version of Quorate/,
     ],
-    ['a graph of something else', 'digraph { a -> b }', /not recognised/],
+    ['a graph of something else', 'digraph { a -> b }', /not recognized/],
     ['markup', '<img src=x onerror="document.title=1">', /HTML or XML/],
   ] as const;
   for (const [what, text, message] of sample(cases, everyNth(6, 1))) {

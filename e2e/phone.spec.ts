@@ -19,12 +19,12 @@ test('the tour is taken by taps: it shows on the way what a phone shows one at a
   await card.getByRole('button', { name: 'Next' }).tap();
   await expect(workbench.part(testIds.diagram)).toBeInViewport();
   await expectToFit(workbench);
-  for (const title of ['Judge', 'Let it fail', 'Generate']) {
+  for (const title of ['Check', 'Simulate', 'Generate']) {
     await card.getByRole('button', { name: 'Next' }).tap();
     await expect(card.getByRole('heading')).toHaveText(title);
     await expect(card).toBeInViewport({ ratio: 1 });
   }
-  await card.getByRole('button', { name: 'Begin' }).tap();
+  await card.getByRole('button', { name: 'Get started' }).tap();
   await expect(card).toHaveCount(0);
 });
 
@@ -51,7 +51,7 @@ test('a SAN is inserted to measure and undone, and an element renamed, by taps @
   const fingers = await Fingers.on(page);
   await fingers.hold(await restOf(workbench.box(/^OS Disk, Disk in Kolab Server 1/)));
   await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Rename' }).tap();
-  const name = page.getByRole('textbox', { name: 'New name of OS Disk' });
+  const name = page.getByRole('textbox', { name: 'New name for OS Disk' });
   const box = await name.boundingBox();
   expect(box?.height, 'what is typed is read, however small the box is').toBeGreaterThanOrEqual(40);
   expect((box?.x ?? -1) >= 0 && (box?.x ?? 0) + (box?.width ?? 0) <= 390).toBe(true);
@@ -63,8 +63,8 @@ test('a SAN is inserted to measure and undone, and an element renamed, by taps @
 test('a failure is played and the picture saved by taps', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   await show(workbench, 'Details');
-  await page.getByRole('tab', { name: 'Failure' }).tap();
-  await workbench.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).tap();
+  await page.getByRole('tab', { name: 'Simulation' }).tap();
+  await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).tap();
   await expect(workbench.failureSteps().first()).toContainText('alice');
   await show(workbench, 'Diagram');
   await expect(workbench.drawn(/^Slave, .*failed|^Master, .*failed/)).toBeVisible();
@@ -89,7 +89,7 @@ test('a finger moves the figure under it, and a tap there shows the fields of wh
   const before = await restOf(master);
   await fingers.drag(before, { x: before.x + 40, y: before.y + 50 });
   await expect.poll(async () => Math.round((await restOf(master)).y - before.y)).toBe(50);
-  await page.getByRole('button', { name: 'Fit the figure' }).tap();
+  await page.getByRole('button', { name: 'Fit diagram' }).tap();
   await expect.poll(async () => Math.round((await restOf(master)).y - before.y)).toBe(0);
   await master.tap();
   await show(workbench, 'Details');
@@ -97,11 +97,11 @@ test('a finger moves the figure under it, and a tap there shows the fields of wh
   await show(workbench, 'Diagram');
   const menu = workbench.part(testIds.menu);
   await fingers.hold(await restOf(master));
-  await menu.getByRole('menuitem', { name: 'Let it fail' }).tap();
+  await menu.getByRole('menuitem', { name: 'Simulate failure' }).tap();
   await expect(workbench.drawn(/^Data Disk, .*failed/)).toBeVisible();
   await fingers.hold(await restOf(workbench.drawn(/^Data Disk, .*failed/)));
   await menu.getByRole('menuitem', { name: 'Rename' }).tap();
-  await page.getByRole('textbox', { name: 'New name of Data Disk' }).fill('Mail');
+  await page.getByRole('textbox', { name: 'New name for Data Disk' }).fill('Mail');
   await page.keyboard.press('Enter');
   await expect(workbench.box(/^Mail, Disk/)).toBeVisible();
 });

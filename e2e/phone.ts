@@ -8,7 +8,7 @@ export const PHONE = { hasTouch: true, isMobile: true, viewport: { width: 390, h
 /** Taps one of the three parts that a phone shows in turn. */
 export async function show({ page }: Workbench, part: 'Build' | 'Diagram' | 'Details'): Promise<void> {
   await page
-    .getByRole('tablist', { name: 'Parts of the screen' })
+    .getByRole('tablist', { name: 'Panels' })
     .getByRole('tab', { name: new RegExp(`^${part}`) })
     .tap();
 }

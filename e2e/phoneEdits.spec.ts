@@ -23,7 +23,7 @@ test('a server is renamed, duplicated and deleted from its menu by taps @full', 
   await startFrom(workbench, 'DRBD, single-primary');
   await tapOutline(workbench);
   await choose(workbench, /^alice, Server/, 'Rename');
-  await page.getByRole('textbox', { name: 'New name of alice' }).fill('mail1');
+  await page.getByRole('textbox', { name: 'New name for alice' }).fill('mail1');
   await page.keyboard.press('Enter');
   await expect(row(workbench, /^mail1, Server/)).toBeVisible();
   await choose(workbench, /^mail1, Server/, 'Duplicate');
@@ -35,7 +35,7 @@ test('a server is renamed, duplicated and deleted from its menu by taps @full', 
 });
 
 test('a server is replicated to its peer by taps @full', async ({ workbench }) => {
-  await workbench.part(testIds.start).getByRole('button', { name: 'Start empty' }).tap();
+  await workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).tap();
   await workbench.palette('cluster').tap();
   await tapOutline(workbench);
   for (const host of ['alice', 'bob']) {
@@ -71,7 +71,7 @@ test('a service is cut here and pasted in another tab by taps @full', async ({ w
 test('two disks get one size by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   const fingers = await Fingers.on(page);
-  await page.getByRole('button', { name: 'Select several: each click or tap adds' }).tap();
+  await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();
   for (const host of ['alice', 'bob']) {
     await fingers.tap(await restOf(workbench.box(new RegExp(`^Data Disk, Disk in ${host}`))));
   }
@@ -92,12 +92,12 @@ test('a value that cannot be is refused beside its field on a phone @full', asyn
     .tap();
   await show(workbench, 'Details');
   await workbench.part(testIds.inspector).getByLabel('Size', { exact: true }).fill('a lot');
-  await expect(workbench.part(testIds.inspector).getByRole('alert')).toContainText('Not stored.');
+  await expect(workbench.part(testIds.inspector).getByRole('alert')).toContainText('The value was not saved.');
   await workbench.expectAccessible(testIds.inspector);
 });
 
 test('a held finger on the empty canvas offers what can be added there @full', async ({ workbench, page }) => {
-  await workbench.part(testIds.start).getByRole('button', { name: 'Start empty' }).tap();
+  await workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).tap();
   const fingers = await Fingers.on(page);
   await fingers.hold(await restOf(workbench.part(testIds.canvas)));
   await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Cluster' }).tap();
@@ -108,7 +108,7 @@ test('the row of items is pushed sideways, and an item is taken up to the canvas
   workbench,
   page,
 }) => {
-  await workbench.part(testIds.start).getByRole('button', { name: 'Start empty' }).tap();
+  await workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).tap();
   const fingers = await Fingers.on(page);
   const disk = await restOf(workbench.palette('disk-data'));
   await fingers.drag(disk, { x: disk.x - 220, y: disk.y });
@@ -138,8 +138,8 @@ test('a finding is waived with its reason, and an earlier version restored, by t
   await workbench.waitUntilSaved();
 
   await page.getByRole('button', { name: 'File', exact: true }).tap();
-  await page.getByRole('menuitem', { name: 'Earlier versions' }).tap();
-  const versions = page.getByRole('dialog', { name: 'Earlier versions' });
+  await page.getByRole('menuitem', { name: 'Version history' }).tap();
+  const versions = page.getByRole('dialog', { name: 'Version history' });
   await versions.getByRole('list', { name: 'Versions' }).getByRole('button').nth(1).tap();
   await expectToFit(workbench);
   await versions.getByRole('button', { name: 'Restore this version' }).tap();
@@ -150,12 +150,12 @@ test('the figure is laid out anew, and shows one view, by taps @full', async ({ 
   await startFrom(workbench, 'DRBD, single-primary');
   await show(workbench, 'Details');
   const settings = workbench.part(testIds.inspector);
-  await settings.getByLabel('It is about').selectOption({ label: 'Network: who talks where' });
-  await settings.getByLabel('Lines').selectOption('Straight');
+  await settings.getByLabel('View', { exact: true }).selectOption({ label: 'Network: networks and addresses' });
+  await settings.getByLabel('Line style').selectOption('Straight');
   await show(workbench, 'Diagram');
   await expect(workbench.drawn(/192\.0\.2\.10/).first()).toBeVisible();
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
-  await page.getByRole('button', { name: /^Undo: Draw straight lines/ }).tap();
+  await page.getByRole('button', { name: /^Undo: Set line style to straight/ }).tap();
   await expect.poll(() => workbench.bow()).toBeGreaterThan(2);
   await page.getByRole('button', { name: /^Undo: Show network/ }).tap();
   await expect(workbench.drawn(/192\.0\.2\.10/)).toHaveCount(0);
@@ -167,8 +167,8 @@ test('a larger deployment is printed and given away as a page by taps @full', as
   });
   await workbench
     .part(testIds.start)
-    .getByRole('region', { name: 'Larger deployments' })
-    .getByRole('button', { name: /^Kolab on all of them/ })
+    .getByRole('region', { name: 'Production examples' })
+    .getByRole('button', { name: /^Kolab on DRBD, GlusterFS and NAS/ })
     .tap();
   await expect(workbench.part(testIds.canvas)).toBeVisible();
   await page.getByRole('button', { name: 'File', exact: true }).tap();
@@ -177,7 +177,7 @@ test('a larger deployment is printed and given away as a page by taps @full', as
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).tap();
   const exporting = page.getByRole('dialog', { name: 'Export' });
   const { bytes } = await workbench.download(() => exporting.getByRole('button', { name: 'Download HTML page' }).tap());
-  expect(bytes.toString('utf8')).toContain('Kolab on all of them');
+  expect(bytes.toString('utf8')).toContain('Kolab on DRBD, GlusterFS and NAS');
 });
 
 test('DOT is pasted, looked at and taken over by taps @full', async ({ workbench, page }) => {
@@ -191,7 +191,7 @@ test('DOT is pasted, looked at and taken over by taps @full', async ({ workbench
       'digraph { subgraph cluster_m { label="Master"; a [label="Data Disk", color=green] } subgraph cluster_s { label="Slave"; b [label="Data Disk", color=red] } a -> b [label="One-Way Replication"] }',
     );
   await paste.getByRole('button', { name: 'Open' }).tap();
-  await page.getByRole('button', { name: 'Replace the design' }).tap();
+  await page.getByRole('button', { name: 'Replace design' }).tap();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await tapOutline(workbench);
   await expect(row(workbench, /^server-1, Server, Master/)).toBeVisible();
@@ -202,7 +202,7 @@ test('a tab that reads along takes the design over by a tap @full', async ({ wor
   await workbench.waitUntilSaved();
   const second = new Workbench(await context.newPage());
   await second.open();
-  await second.page.getByRole('button', { name: 'Edit here instead' }).tap();
+  await second.page.getByRole('button', { name: 'Edit in this tab' }).tap();
   await expect(second.part(testIds.banners)).toBeEmpty();
   await page.bringToFront();
   await expect(workbench.part(testIds.banners)).toContainText('being edited in another tab');

@@ -4,7 +4,7 @@ import { expect, test } from './workbench.ts';
 
 test.use(PHONE);
 
-const NAME = 'Name of the design';
+const NAME = 'Design name';
 
 test('designs are kept, copied, deleted, brought back and backed up by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'NAS');
@@ -12,15 +12,15 @@ test('designs are kept, copied, deleted, brought back and backed up by taps @ful
   await page.getByRole('button', { name: 'Designs' }).tap();
   const kept = workbench.part(testIds.keptDesigns);
   const titles = kept.getByRole('heading', { level: 4 });
-  await kept.getByRole('button', { name: 'More for Mail', exact: true }).tap();
+  await kept.getByRole('button', { name: 'More actions for Mail', exact: true }).tap();
   await page.getByRole('menuitem', { name: 'Duplicate' }).tap();
   await expect(titles).toHaveText(['Mail (copy)', 'Mail']);
-  await kept.getByRole('button', { name: 'More for Mail (copy)', exact: true }).tap();
+  await kept.getByRole('button', { name: 'More actions for Mail (copy)', exact: true }).tap();
   await page.getByRole('menuitem', { name: 'Delete' }).tap();
   await expect(titles).toHaveText(['Mail']);
-  await kept.getByRole('button', { name: 'Bring it back' }).tap();
+  await kept.getByRole('button', { name: 'Undo delete' }).tap();
   await expect(titles).toHaveText(['Mail (copy)', 'Mail']);
-  const file = await workbench.download(() => kept.getByRole('button', { name: 'Back up everything' }).tap());
+  const file = await workbench.download(() => kept.getByRole('button', { name: 'Back up all designs' }).tap());
   const backup: unknown = JSON.parse(file.bytes.toString());
   expect(JSON.stringify(backup)).toContain('Mail (copy)');
   await kept.getByRole('button', { name: 'Open Mail', exact: true }).tap();
@@ -50,11 +50,11 @@ test('a view-only link is looked at on a phone: a server fails by a tap @full', 
   await startFrom(workbench, 'DRBD, single-primary');
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).tap();
   await page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Copy view-only link' }).tap();
-  await expect(page.getByRole('dialog').getByRole('status')).toContainText('on the clipboard');
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
   await expect(workbench.figure()).toBeVisible();
-  await page.getByRole('tab', { name: 'Failure' }).tap();
-  await workbench.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).tap();
+  await page.getByRole('tab', { name: 'Simulation' }).tap();
+  await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).tap();
   await expect(workbench.failureSteps().first()).toContainText('alice');
   await expectToFit(workbench);
   await workbench.expectAccessibleInAllLooks();
@@ -68,7 +68,7 @@ test('the look is chosen by taps @full', async ({ page }) => {
   };
   await choose('Dark');
   await choose('High contrast');
-  await choose('Roomy');
+  await choose('Comfortable');
   const look = await page.evaluate(() => ({ ...document.documentElement.dataset }));
   expect(look).toMatchObject({ theme: 'dark', contrast: 'more', density: 'roomy' });
 });

@@ -6,9 +6,9 @@ test('an architect prints the figure, the failure being played and the findings,
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  await workbench.openTab('Failure');
-  await page.getByLabel('Element that fails').selectOption({ label: 'alice' });
-  await page.getByRole('button', { name: 'Fail', exact: true }).click();
+  await workbench.openTab('Simulation');
+  await page.getByLabel('Element to fail').selectOption({ label: 'alice' });
+  await page.getByRole('button', { name: 'Simulate failure', exact: true }).click();
   await expect(workbench.drawn(/^Data Disk, 500 GiB, read-write, in Master/)).toBeVisible();
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
 
@@ -25,7 +25,9 @@ test('an architect prints the figure, the failure being played and the findings,
   // Vectors with text, and no picture of pixels.
   expect(pdf.toString('latin1')).not.toContain('/Subtype /Image');
   await expect.poll(() => sheets.length).toBe(1);
-  expect(sheets[0]).toMatch(/^DRBD, single-primary\s+Debian 12, \d+ elements; the figure shows the failures below/);
+  expect(sheets[0]).toMatch(
+    /^DRBD, single-primary\s+Debian 12, \d+ elements; the diagram shows the failures listed below/,
+  );
   for (const words of ['active server', 'alice fails', 'bob fences alice', 'Findings', 'Add a quorum device'])
     expect(sheets[0]).toContain(words);
   await expect(workbench.part(testIds.printSheet)).toHaveCount(0);
@@ -38,7 +40,7 @@ test('an author gives away a page that stands alone, and no name in it runs @ful
 }) => {
   await workbench.startFrom('DRBD, single-primary');
   const hostile = '</title><script>document.title = "run"</script><img src=x onerror="document.title=1">';
-  await page.getByLabel('Name of the design').fill(hostile);
+  await page.getByLabel('Design name').fill(hostile);
   const saved = await workbench.exportAs('HTML page');
   expect(saved.name).toMatch(/\.html$/);
 
@@ -49,7 +51,7 @@ test('an author gives away a page that stands alone, and no name in it runs @ful
   await expect(other.getByRole('heading', { level: 1 })).toHaveText(hostile);
   await expect(
     other.getByRole('img', {
-      name: /^Master \(alice, active\) holds .* from Data Disk of alice to Data Disk of bob\./,
+      name: /^Master \(alice, active\) contains .* from Data Disk on alice to Data Disk on bob\./,
     }),
   ).toBeVisible();
   await expect(other.getByRole('heading', { name: 'Findings' })).toBeVisible();

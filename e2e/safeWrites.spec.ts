@@ -63,7 +63,7 @@ test('--fix with nothing to fix writes nothing, except to a separate output file
   folder.write('d.json', compact);
   const { ino, mtimeMs } = statSync(folder.path('d.json'));
   expect(folder.sh('quorate check d.json --fix -o ./d.json && quorate check d.json --fix -o copy.json').status).toBe(0);
-  expect(folder.sh('quorate check d.json --fix').err).toContain('Nothing was found');
+  expect(folder.sh('quorate check d.json --fix').err).toContain('No safe fixes are available');
   expect(statSync(folder.path('d.json'))).toMatchObject({ ino, mtimeMs, size: compact.length });
   expect(folder.read('copy.json')).toBe(template('nas'));
 });

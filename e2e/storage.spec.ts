@@ -3,7 +3,7 @@ import { everyNth, sample } from '../tests/support/full.ts';
 import { damageSaved, fillStore, makeRoom, waitUntilRefused } from './browserStore.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
-const NAME = 'Name of the design';
+const NAME = 'Design name';
 
 for (const name of sample(['QuotaExceededError', 'NS_ERROR_DOM_QUOTA_REACHED'], everyNth(2))) {
   test(`S-31: a browser without room says so, and the design can still be saved: ${name}`, async ({
@@ -15,8 +15,8 @@ for (const name of sample(['QuotaExceededError', 'NS_ERROR_DOM_QUOTA_REACHED'], 
     await fillStore(page, name);
     await page.getByLabel(NAME).fill('Too much');
     const banners = workbench.part(testIds.banners);
-    await expect(banners).toContainText('no room left');
-    await expect(workbench.part(testIds.saveState)).toHaveText(/not kept in this browser/);
+    await expect(banners).toContainText('Browser storage is full');
+    await expect(workbench.part(testIds.saveState)).toHaveText(/not saved in this browser/);
     await workbench.expectAccessible(testIds.banners);
     const file = await workbench.download(() => banners.getByRole('button', { name: 'Save design file' }).click());
     expect(file.name).toBe('too-much.quorate.json');
@@ -39,14 +39,14 @@ test('what could not be written is told of and tried again, also after another d
   await fillStore(page);
   await page.getByLabel(NAME).fill('Precious');
   const banners = workbench.part(testIds.banners);
-  await expect(banners).toContainText('no room left');
+  await expect(banners).toContainText('Browser storage is full');
   await page.getByRole('button', { name: 'Templates' }).click();
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
   await expect(workbench.drawn('Switch A', true)).toBeVisible();
   // The next design is refused as well.
   await waitUntilRefused(page, 'Switch A');
   await makeRoom(page);
-  await expect(banners).toContainText('no room left');
+  await expect(banners).toContainText('Browser storage is full');
   await banners.getByRole('button', { name: 'Try again' }).click();
   await expect(banners).toBeEmpty();
   await page.reload();
@@ -65,7 +65,7 @@ test('a browser that refuses storage says so, and the design can still be saved 
   await page.reload();
   await workbench.startFrom('NAS');
   const banners = workbench.part(testIds.banners);
-  await expect(banners).toContainText('keeps nothing for this page');
+  await expect(banners).toContainText('Browser storage is unavailable');
   const file = await workbench.download(() => banners.getByRole('button', { name: 'Save design file' }).click());
   expect(file.bytes.toString()).toContain('"format": "cluster-design"');
 });
@@ -82,11 +82,11 @@ test.describe('S-32: a kept copy that cannot be opened is shown, can be saved an
       await workbench.waitUntilSaved();
       await damageSaved(page, value);
       await page.reload();
-      const dialog = page.getByRole('dialog', { name: 'The kept design cannot be opened' });
+      const dialog = page.getByRole('dialog', { name: 'Cannot open the saved design' });
       await expect(dialog).toBeVisible();
-      const file = await workbench.download(() => dialog.getByRole('button', { name: 'Save the kept copy' }).click());
+      const file = await workbench.download(() => dialog.getByRole('button', { name: 'Download saved copy' }).click());
       expect(file.bytes.toString()).toBe(saved);
-      await dialog.getByRole('button', { name: 'Start empty' }).click();
+      await dialog.getByRole('button', { name: 'Start with an empty design' }).click();
       await workbench.startFrom('SAN');
       await workbench.waitUntilSaved();
       const kept = await page.evaluate(
@@ -113,7 +113,7 @@ test('what had no room and was overtaken by another tab is kept as a design of i
   await workbench.waitUntilSaved();
   await fillStore(page);
   await page.getByLabel(NAME).fill('Precious');
-  await expect(workbench.part(testIds.banners)).toContainText('no room left');
+  await expect(workbench.part(testIds.banners)).toContainText('Browser storage is full');
   await page.getByRole('button', { name: 'Templates' }).click();
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
   await expect(page.getByLabel(NAME)).toHaveValue(/^SAN/);
@@ -123,7 +123,7 @@ test('what had no room and was overtaken by another tab is kept as a design of i
   await second.waitUntilSaved();
   await makeRoom(page);
   await workbench.part(testIds.banners).getByRole('button', { name: 'Try again' }).click();
-  await expect(workbench.part(testIds.status)).toContainText('is kept as “Precious (this tab)”');
+  await expect(workbench.part(testIds.status)).toContainText('were saved as “Precious (this tab)”');
   await expect(workbench.part(testIds.banners)).toBeEmpty();
   await page.getByRole('button', { name: 'Designs' }).click();
   const titles = workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 });
@@ -144,7 +144,7 @@ test('a design for which there was no room but in the small store is listed afte
   });
   await workbench.startFrom('NAS');
   await page.getByLabel(NAME).fill('Only put aside');
-  await expect(workbench.part(testIds.banners)).toContainText('no room left');
+  await expect(workbench.part(testIds.banners)).toContainText('Browser storage is full');
   const session = await context.newCDPSession(page);
   void session.send('Page.crash').catch(() => undefined);
   const second = new Workbench(await context.newPage());
@@ -165,13 +165,13 @@ test('a part of the page that cannot be fetched says so in its place, and is tri
   await tab.page.route('**/*.js', (route) => route.abort());
   await tab.openTab('Files');
   const panel = tab.page.getByRole('tabpanel');
-  await expect(panel.getByRole('alert')).toContainText('could not be fetched');
+  await expect(panel.getByRole('alert')).toContainText('could not be loaded');
   await expect(tab.box(/^Kolab Server 1, Server/)).toBeVisible();
   await tab.expectAccessibleInAllLooks();
   await tab.page.unroute('**/*.js');
   await panel.getByRole('button', { name: 'Try again' }).click();
   const tree = tab.part(testIds.fileTree);
-  await expect(tree.or(panel.getByText('still cannot be fetched'))).toBeVisible();
+  await expect(tree.or(panel.getByText('Loading failed again'))).toBeVisible();
   // Chromium has forgotten the first failure since one of its versions between 150 and 156.
   if (!(await tree.isVisible())) {
     await panel.getByRole('button', { name: 'Reload the page' }).click();
@@ -207,7 +207,7 @@ test('a page that has failed saves the design, and is whole again without the la
     };
   });
   await tab.page.getByLabel(NAME).fill('The last step');
-  const crash = tab.page.getByRole('alert').filter({ hasText: 'Quorate has made a mistake' });
+  const crash = tab.page.getByRole('alert').filter({ hasText: 'An unexpected error occurred' });
   await expect(crash).toContainText('no such clock');
   await tab.expectAccessibleInAllLooks();
   const file = await tab.download(() => crash.getByRole('button', { name: 'Save design file' }).click());

@@ -2,7 +2,7 @@ import type { Route } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
-const NAME = 'Name of the design';
+const NAME = 'Design name';
 
 test('S-33: a second tab reads along, takes over, and nothing is lost @full', async ({ workbench, page, context }) => {
   await workbench.startFrom('NAS');
@@ -10,10 +10,10 @@ test('S-33: a second tab reads along, takes over, and nothing is lost @full', as
   const second = new Workbench(await context.newPage());
   await second.open();
   await expect(second.part(testIds.banners)).toContainText('being edited in another tab');
-  await expect(second.part(testIds.saveState)).toHaveText('read only');
+  await expect(second.part(testIds.saveState)).toHaveText('read-only');
   await second.drawn(/^Kolab Server 1/).click();
   await second.page.keyboard.press('Delete');
-  await expect(second.part(testIds.status)).toContainText('Take it over');
+  await expect(second.part(testIds.status)).toContainText('Select “Edit in this tab”');
   await expect(second.drawn(/^Kolab Server 1/)).toBeVisible();
   await second.expectAccessible(testIds.banners);
 
@@ -32,11 +32,11 @@ test('S-33: a second tab reads along, takes over, and nothing is lost @full', as
     .part(testIds.keptDesigns)
     .getByRole('button', { name: /^Open Seen/ })
     .click();
-  await expect(second.part(testIds.saveState)).toHaveText('read only');
+  await expect(second.part(testIds.saveState)).toHaveText('read-only');
 
   // Not yet written when the other tab takes over.
   await page.getByLabel(NAME).fill('Typed last');
-  await second.page.getByRole('button', { name: 'Edit here instead' }).click();
+  await second.page.getByRole('button', { name: 'Edit in this tab' }).click();
   await expect(second.part(testIds.banners)).toBeEmpty();
   await expect(second.page.getByLabel(NAME)).toHaveValue('Typed last');
   await expect(workbench.part(testIds.banners)).toContainText('being edited in another tab');
@@ -51,7 +51,7 @@ test('the tab that reads along may edit when the other is closed @full', async (
   await second.open();
   await expect(second.part(testIds.banners)).toContainText('being edited in another tab');
   await page.close();
-  await expect(second.part(testIds.status)).toContainText('You can edit this design here now');
+  await expect(second.part(testIds.status)).toContainText('You can now edit this design in this tab');
   await expect(second.part(testIds.banners)).toBeEmpty();
 });
 
@@ -75,13 +75,13 @@ test('a tab that does not answer is passed over, and keeps what it did as a desi
       request.open('GET', 'block', false);
       request.send();
     }, 0);
-    const box = document.querySelector<HTMLInputElement>('input[aria-label="Name of the design"]');
+    const box = document.querySelector<HTMLInputElement>('input[aria-label="Design name"]');
     const setValue = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set;
     setValue?.call(box, 'Typed before the sleep');
     box?.dispatchEvent(new Event('input', { bubbles: true }));
   });
   const request = await blocked;
-  await second.page.getByRole('button', { name: 'Edit here instead' }).click();
+  await second.page.getByRole('button', { name: 'Edit in this tab' }).click();
   await expect(second.part(testIds.banners)).toBeEmpty();
   await second.page.getByLabel(NAME).fill('By the second');
   await expect(second.part(testIds.saveState)).toHaveText(/saved \d/);

@@ -40,7 +40,7 @@ test('a finger meets 44 pixels on the start page, in each menu of the bar and in
     (shown) => shown.getByRole('textbox'),
   );
   await dialog(
-    () => menu('File', /^Earlier versions/),
+    () => menu('File', /^Version history/),
     (shown) => shown.getByRole('list', { name: 'Versions' }),
   );
   await dialog(
@@ -48,11 +48,11 @@ test('a finger meets 44 pixels on the start page, in each menu of the bar and in
     (shown) => shown.getByRole('option'),
   );
   await dialog(
-    () => bar.getByRole('button', { name: 'Keys and help' }).tap(),
+    () => bar.getByRole('button', { name: 'Help and shortcuts' }).tap(),
     (shown) => shown.getByRole('term'),
   );
   await show(workbench, 'Details');
-  for (const tab of ['Findings', 'Failure', 'DOT', 'Files'] as const) {
+  for (const tab of ['Findings', 'Simulation', 'DOT', 'Files'] as const) {
     await page.getByRole('tab', { name: new RegExp(`^${tab}`) }).tap();
     await measure(tab);
   }

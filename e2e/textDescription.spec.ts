@@ -3,19 +3,21 @@ import { expect, test } from './workbench.ts';
 
 test('the topology is told in words, by keyboard, as it stands after a failure', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const dialog = page.getByRole('dialog', { name: 'The topology in words' });
+  const dialog = page.getByRole('dialog', { name: 'Topology description' });
   const sentences = dialog.getByRole('listitem');
   const open = async (): Promise<void> => {
     await page.keyboard.press('Control+k');
-    await page.keyboard.type('in words');
+    await page.keyboard.type('describe');
     await page.keyboard.press('Enter');
   };
   await open();
-  await expect(sentences.first()).toHaveText('alice is primary for kolab; bob holds a replica and cannot read it.');
+  await expect(sentences.first()).toHaveText(
+    'alice is primary for kolab; bob is secondary and cannot read its replica.',
+  );
   await workbench.expectAccessibleInAllLooks();
   await page.keyboard.press('Escape');
-  await workbench.openTab('Failure');
-  await workbench.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).click();
+  await workbench.openTab('Simulation');
+  await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).click();
   await open();
   await expect(sentences.first()).toHaveText('bob is primary for kolab; alice is down.');
   await expect(dialog).toContainText('bob is promoted for kolab.');
@@ -25,12 +27,12 @@ test('the legend says what is in the figure now, and leads to the words @full', 
   await workbench.startFrom('DRBD, single-primary');
   await page.getByRole('button', { name: 'Legend' }).click();
   const legend = page.getByRole('list', { name: 'Legend' });
-  await expect(legend).toContainText('no access, or stopped');
+  await expect(legend).toContainText('no access or stopped');
   await expect(legend).not.toContainText('failed');
-  await workbench.openTab('Failure');
-  await workbench.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).click();
+  await workbench.openTab('Simulation');
+  await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).click();
   await expect(legend).toContainText('failed');
   await workbench.expectAccessible(testIds.diagram);
-  await page.getByRole('button', { name: 'In words' }).click();
-  await expect(page.getByRole('dialog', { name: 'The topology in words' })).toContainText('alice is down.');
+  await page.getByRole('button', { name: 'Describe' }).click();
+  await expect(page.getByRole('dialog', { name: 'Topology description' })).toContainText('alice is down.');
 });

@@ -38,13 +38,13 @@ test('one finger selects, moves the view, and drags an element to another place'
   await fingers.tap(replicated);
   await fingers.carry(replicated, { x: bob.x, y: bob.top + 8 });
   await expect(workbench.part(testIds.gesture), 'why not is said before it is let go').toContainText(
-    'delete that first',
+    'Delete that element first',
   );
   await fingers.lift();
   await expect(workbench.box(/^Data Disk, Disk in alice/)).toBeVisible();
 
   await fingers.hold(await restOf(workbench.box(/^kolab .*DRBD resource/)));
-  await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions of kolab');
+  await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions for kolab');
 });
 
 test('two fingers zoom canvas and figure where they lie, and move them along @full', async ({ workbench, page }) => {
@@ -60,7 +60,7 @@ test('two fingers zoom canvas and figure where they lie, and move them along @fu
     expect(Math.hypot(after.x - to.x, after.y - to.y), 'what was between the fingers still is').toBeLessThan(4);
   }
 
-  await page.getByRole('button', { name: 'Fit all' }).tap();
+  await page.getByRole('button', { name: 'Zoom to fit' }).tap();
   const service = await restOf(workbench.box(/^IMAP, /));
   const other = await restOf(workbench.box(/^Kolab Server 2, Server/));
   await fingers.tap(service);
@@ -86,7 +86,7 @@ test('two fingers on boxes edit nothing, whichever is lifted first, and the next
   await fingers.lift();
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Start from NAS');
 
-  await page.getByRole('button', { name: 'Fit all' }).tap();
+  await page.getByRole('button', { name: 'Zoom to fit' }).tap();
   const other = await restOf(workbench.box(/^Kolab Server 2, Server/));
   await fingers.tap(await restOf(workbench.box(/^IMAP, /)));
   await fingers.drag(await restOf(workbench.box(/^IMAP, /)), { x: other.x, y: other.top + 8 });
@@ -108,20 +108,22 @@ test('two fingers give up a line that is drawn, and leave a link that waits for 
   const handle = page.locator('.react-flow__node.selected > .link-handle');
   const at = await other();
   await fingers.carry(await restOf(handle), at);
-  await expect(hint).toContainText('Let NFS Mount move to Kolab Server 2');
+  await expect(hint).toContainText('Allow NFS Mount to fail over to Kolab Server 2');
   await fingers.join(at, { x: at.x + 60, y: at.y });
   await expect(hint).toBeEmpty();
   await fingers.lift();
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Start from NAS');
 
-  await page.getByRole('button', { name: 'Fit all' }).tap();
+  await page.getByRole('button', { name: 'Zoom to fit' }).tap();
   await fingers.tap(await restOf(handle));
-  await expect(hint).toContainText('Tap or drop on the other end');
+  await expect(hint).toContainText('Tap or drop on the target element');
   const free = await freePlace(workbench);
   await fingers.pinch({ x: free.x - 40, y: free.y }, { x: free.x - 40, y: free.y }, [60, 80]);
-  await expect(hint).toContainText('Tap or drop on the other end');
+  await expect(hint).toContainText('Tap or drop on the target element');
   await fingers.tap(await other());
-  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Let NFS Mount move to Kolab Server 2');
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(
+    'Undo: Allow NFS Mount to fail over to Kolab Server 2',
+  );
 });
 
 test('a thumb that rests on the canvas zooms nothing while a finger drags from the palette @full', async ({
@@ -187,7 +189,7 @@ test('a finger links from the handle of a box: to another box, and to what it ad
   await workbench.startFrom('NAS');
   const server = await restOf(workbench.box(/^Kolab Server 2, Server/));
   await fingers.hold({ x: server.x, y: server.top + 8 });
-  await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Add to it…' }).tap();
+  await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Add element…' }).tap();
   await page
     .getByRole('dialog', { name: 'Add to Kolab Server 2' })
     .getByRole('button', { name: /^Data disk/ })
@@ -199,12 +201,12 @@ test('a finger links from the handle of a box: to another box, and to what it ad
   const dot = await restOf(handle);
   const other = await restOf(workbench.box(/^OS Disk, Disk in Kolab Server 2/));
   await fingers.carry(dot, other);
-  await expect(hint).toContainText('would be lost together');
+  await expect(hint).toContainText('would fail together');
   await fingers.lift();
   await expect(workbench.drawn(/Replication/)).toHaveCount(0);
   // A finger meets 44 pixels, of which the dot is the middle of the left half.
   await fingers.tap({ x: dot.x + 24, y: dot.y + 16 });
-  await expect(hint).toContainText('Tap or drop on the other end');
+  await expect(hint).toContainText('Tap or drop on the target element');
   const first = await restOf(workbench.box(/^Kolab Server 1, Server/));
   await fingers.tap({ x: first.x, y: first.top + 8 });
   await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(1);
@@ -230,7 +232,7 @@ test('a finger scrolls the palette, and drags an item from it onto a server @ful
   await fingers.drag(item, { x: first.x, y: first.top + 8 });
   await expect(workbench.box(/^Data Disk, Disk in Kolab Server 1/)).toBeVisible();
   await fingers.carry(item, await freePlace(workbench));
-  await expect(workbench.part(testIds.gesture)).toContainText('A disk lives in a server; drop it onto one.');
+  await expect(workbench.part(testIds.gesture)).toContainText('A disk must belong to a server. Drop it onto a server.');
   await fingers.lift();
   await expect(workbench.box(/^Data Disk, /)).toHaveCount(2);
   await fingers.drag(item, { x: item.x, y: item.y - 90 });
@@ -240,7 +242,7 @@ test('a finger scrolls the palette, and drags an item from it onto a server @ful
 test('several elements are selected by taps, and by a frame that a finger draws @full', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startFrom('DRBD, single-primary');
-  await page.getByRole('button', { name: 'Select several: each click or tap adds' }).tap();
+  await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();
   const chips = ['fence_alice', 'fence_bob'].map((name) => workbench.box(new RegExp(`^${name}, `)));
   for (const chip of chips) await fingers.tap(await restOf(chip));
   await expect(page.locator('.react-flow__node.selected')).toHaveCount(2);
@@ -257,13 +259,13 @@ test('several elements are selected by taps, and by a frame that a finger draws 
   for (const at of [0, 1]) await rows.nth(at).tap();
   await expect(workbench.part(testIds.inspector)).toContainText('4 elements selected');
 
-  await page.getByRole('button', { name: 'Select several: each click or tap adds' }).tap();
+  await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();
   await fingers.tap(await restOf(workbench.box(/^bob, Server/)));
   await expect(page.locator('.react-flow__node.selected')).toHaveCount(1);
 
   const palette = workbench.part(testIds.palette);
   const { width } = (await palette.boundingBox())!;
-  const divider = await restOf(page.getByRole('separator', { name: 'Width of the palette' }));
+  const divider = await restOf(page.getByRole('separator', { name: 'Palette width' }));
   await fingers.drag(divider, { x: divider.x + 50, y: divider.y });
   await expect.poll(async () => (await palette.boundingBox())?.width).toBeCloseTo(width + 50, 0);
 });
@@ -271,7 +273,7 @@ test('several elements are selected by taps, and by a frame that a finger draws 
 test('several elements are dragged together with a finger @full', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startFrom('NAS');
-  await page.getByRole('button', { name: 'Select several: each click or tap adds' }).tap();
+  await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();
   const services = ['IMAP', 'SMTP'].map((name) => workbench.box(new RegExp(`^${name}, `)));
   for (const service of services) await fingers.tap(await restOf(service));
   await expect(page.locator('.react-flow__node.selected')).toHaveCount(2);

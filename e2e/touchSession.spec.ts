@@ -24,9 +24,9 @@ test.describe('on a tablet', () => {
     await expect(workbench.box(/^IMAP, /)).toHaveAccessibleName(/ in Kolab Server 2/);
 
     await choose(/^Kolab Server 1, Server/, 'Rename');
-    const name = page.getByRole('textbox', { name: 'New name of Kolab Server 1' });
+    const name = page.getByRole('textbox', { name: 'New name for Kolab Server 1' });
     await name.fill('');
-    await expect(page.getByRole('alert')).toHaveText('Every element has a name.');
+    await expect(page.getByRole('alert')).toHaveText('A name is required.');
     await name.fill('mail');
     await page.keyboard.press('Enter');
 
@@ -43,7 +43,7 @@ test.describe('on a tablet', () => {
     await expect(volume).toContainText('replica 3 · 3 bricks');
     await page.getByRole('button', { name: /^Undo:/ }).tap();
     await expect(volume).toContainText('replica 2 · 2 bricks');
-    await choose(/^gv0, /, /^Make it 2\+1/);
+    await choose(/^gv0, /, /^Convert to disperse 2\+1/);
     await expect(volume).toContainText('disperse 2+1 · 3 bricks');
   });
 });
@@ -66,14 +66,14 @@ test.describe('on a phone', () => {
       await fingers.drag({ x: middle.x, y: middle.y + 100 }, { x: middle.x, y: middle.y - 120 });
     await expect(last, 'a finger scrolls the outline').toBeInViewport();
     await show(workbench, 'Details');
-    await workbench.part(testIds.inspector).getByLabel('Server titles').selectOption({ label: 'Names' });
-    await page.getByRole('tab', { name: 'Failure' }).tap();
-    await workbench.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).tap();
+    await workbench.part(testIds.inspector).getByLabel('Server labels').selectOption({ label: 'Names' });
+    await page.getByRole('tab', { name: 'Simulation' }).tap();
+    await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).tap();
     await show(workbench, 'Diagram');
     await page.getByRole('button', { name: 'Legend' }).tap();
     await expect(page.getByRole('list', { name: 'Legend' })).toContainText('failed');
-    await page.getByRole('button', { name: 'In words' }).tap();
-    const words = page.getByRole('dialog', { name: 'The topology in words' });
+    await page.getByRole('button', { name: 'Describe' }).tap();
+    const words = page.getByRole('dialog', { name: 'Topology description' });
     await expect(words.getByRole('listitem').first()).toHaveText('bob is primary for kolab; alice is down.');
     await expectToFit(workbench);
     await words.getByRole('button', { name: 'Close' }).tap();
@@ -92,11 +92,11 @@ test.describe('on a phone', () => {
       );
     };
     expect(await saved()).toEqual(['alice', 'bob', 'active', 'failed']);
-    await dialog.getByLabel('Part of the design').selectOption('Selected element');
+    await dialog.getByLabel('Export scope').selectOption('Selected element');
     expect(await saved()).toEqual(['alice', 'failed']);
-    await dialog.getByLabel('State of the design').selectOption('In good health');
+    await dialog.getByLabel('Simulation state').selectOption('Normal operation');
     expect(await saved()).toEqual(['alice', 'active']);
-    await dialog.getByLabel('Style of the figure').selectOption('Docs (plain)');
+    await dialog.getByLabel('Diagram style').selectOption('Docs (plain)');
     await dialog.getByLabel('Title', { exact: true }).tap();
     await dialog.getByLabel('Legend').tap();
     expect(await saved()).toEqual(['alice', 'DRBD, single-primary', 'active server']);
@@ -109,7 +109,7 @@ test.describe('on a phone', () => {
     }
     await dialog.getByRole('button', { name: 'Close' }).tap();
 
-    const name = page.getByLabel('Name of the design');
+    const name = page.getByLabel('Design name');
     await name.fill('My own');
     await page.evaluate(CHOOSE, 'copy.json' as const);
     await page.getByRole('button', { name: 'File', exact: true }).tap();

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
-const TITLES = ['Build', 'Connect', 'See', 'Judge', 'Let it fail', 'Generate'];
+const TITLES = ['Build', 'Connect', 'View', 'Check', 'Simulate', 'Generate'];
 
 test('a newcomer takes the tour by keyboard; it is offered once', async ({ workbench, page }) => {
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Take the tour' }).focus();
@@ -11,7 +11,7 @@ test('a newcomer takes the tour by keyboard; it is offered once', async ({ workb
     await expect(card.getByRole('heading')).toHaveText(title);
     await expect(card).toBeFocused();
     if (at === 0) await workbench.expectAccessibleInAllLooks();
-    await card.getByRole('button', { name: at === TITLES.length - 1 ? 'Begin' : 'Next' }).focus();
+    await card.getByRole('button', { name: at === TITLES.length - 1 ? 'Get started' : 'Next' }).focus();
     await page.keyboard.press('Enter');
   }
   await expect(card).toHaveCount(0);
@@ -39,5 +39,5 @@ test('the tour can be skipped at any stop, and taken again on the design that is
   await page.keyboard.press('Escape');
   await expect(card).toHaveCount(0);
   await expect(workbench.part(testIds.palette)).toBeFocused();
-  await expect(page.getByLabel('Name of the design')).toHaveValue('NAS');
+  await expect(page.getByLabel('Design name')).toHaveValue('NAS');
 });

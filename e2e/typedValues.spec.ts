@@ -22,9 +22,9 @@ test('the inspector stores typed values in their standard notation, and keeps a 
   };
 
   await select(/, Mount/);
-  await type('Path', '/srv//mail/', '/srv/mail');
+  await type('Mount point', '/srv//mail/', '/srv/mail');
   await select(/, NAS filer/);
-  await type('Host name', ' nas.example.org.', 'nas.example.org');
+  await type('Hostname', ' nas.example.org.', 'nas.example.org');
   const ip = await inspector.getByLabel('IP address', { exact: true }).inputValue();
   await type('IP address', `${ip}/24`, ip);
   await type('IP address', `${ip}/16`, `${ip}/16`);

@@ -2,7 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { tabTo } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
-const NAME = 'Name of the design';
+const NAME = 'Design name';
 
 test('an earlier version is looked at, restored as one step, and undone: by mouse, then by keyboard', async ({
   workbench,
@@ -19,12 +19,12 @@ test('an earlier version is looked at, restored as one step, and undone: by mous
   await workbench.waitUntilSaved();
 
   await page.getByRole('button', { name: 'File', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Earlier versions' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Earlier versions' });
+  await page.getByRole('menuitem', { name: 'Version history' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Version history' });
   const versions = dialog.getByRole('list', { name: 'Versions' }).getByRole('button');
   await expect(versions).toHaveCount(2);
   await expect(versions.first()).toContainText('Delete Kolab Server 1');
-  await expect(dialog).toContainText('Nothing differs from the design on the screen');
+  await expect(dialog).toContainText('This version is identical to the current design');
   await expect(dialog.getByRole('button', { name: 'Restore this version' })).toBeDisabled();
   await versions.nth(1).click();
   await expect(dialog).toContainText('Kolab Server 1 Server, added');
@@ -60,7 +60,7 @@ test('thirty versions of a design are kept, each design has its own, and none tw
   }
   const open = async (): Promise<void> => {
     await page.getByRole('button', { name: 'File', exact: true }).click();
-    await page.getByRole('menuitem', { name: 'Earlier versions' }).click();
+    await page.getByRole('menuitem', { name: 'Version history' }).click();
   };
   await open();
   const versions = page.getByRole('list', { name: 'Versions' }).getByRole('button');

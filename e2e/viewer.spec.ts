@@ -12,7 +12,7 @@ async function copyFromExport(workbench: Workbench, name: string): Promise<strin
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.getByRole('button', { name: `Copy ${name}` }).click();
-  await expect(dialog.getByRole('status')).toContainText('on the clipboard');
+  await expect(dialog.getByRole('status')).toContainText('to the clipboard');
   await page.keyboard.press('Escape');
   return page.evaluate(() => navigator.clipboard.readText());
 }
@@ -23,7 +23,7 @@ test('a colleague looks at a design by a view-only link: findings and failures, 
   browser,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  await page.getByLabel('Name of the design').fill('Mail </script> for Köln');
+  await page.getByLabel('Design name').fill('Mail </script> for Köln');
   const link = await copyFromExport(workbench, 'view-only link');
   const context = await browser.newContext({ serviceWorkers: 'block', viewport: { width: 1280, height: 800 } });
   const viewer = new Workbench(await context.newPage());
@@ -39,7 +39,7 @@ test('a colleague looks at a design by a view-only link: findings and failures, 
   await expect(viewer.page.getByRole('dialog')).toHaveCount(0);
   await viewer.page.getByRole('tab', { name: 'Findings' }).focus();
   await viewer.page.keyboard.press('ArrowRight');
-  await viewer.part(testIds.failure).getByRole('button', { name: 'Fail', exact: true }).click();
+  await viewer.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).click();
   await expect(viewer.failureSteps().first()).toContainText('alice');
   await expect(viewer.drawn('Slave, failed')).toBeVisible();
   await viewer.expectAccessibleInAllLooks();
@@ -49,7 +49,7 @@ test('a colleague looks at a design by a view-only link: findings and failures, 
     context.waitForEvent('page'),
     viewer.page.getByRole('link', { name: 'Open in Quorate' }).click(),
   ]);
-  await expect(opened.getByRole('dialog', { name: 'A design from a link' })).toContainText('2 × Server');
+  await expect(opened.getByRole('dialog', { name: 'Open a shared design' })).toContainText('2 × Server');
   await context.close();
 });
 
@@ -79,10 +79,10 @@ test('S-25: the viewer says what is wrong with a link, and shows the next one @f
   await workbench.startFrom('NAS');
   const link = await copyFromExport(workbench, 'view-only link');
   await page.goto(link.replace(/#.*/, ''));
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('There is no design to show');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('No design to display');
   await workbench.expectAccessibleInAllLooks();
   await page.evaluate((hash) => location.assign(hash), new URL(link).hash.slice(0, -9));
-  await expect(page.getByRole('list', { name: 'Problems' })).toContainText('damaged or was cut off');
+  await expect(page.getByRole('list', { name: 'Problems' })).toContainText('damaged or truncated');
   await page.evaluate((hash) => location.assign(hash), new URL(link).hash);
   await expect(workbench.figure()).toBeVisible();
 });

@@ -50,7 +50,7 @@ export class Workbench {
   }
 
   async startEmpty(): Promise<void> {
-    await this.part(testIds.start).getByRole('button', { name: 'Start empty' }).click();
+    await this.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).click();
     await expect(this.part(testIds.canvas)).toBeVisible();
   }
 
@@ -60,7 +60,7 @@ export class Workbench {
     await this.part(testIds.fileInput).setInputFiles({ name: 'x.quorate.json', mimeType: 'application/json', buffer });
     await expect(this.part(testIds.start)).toHaveCount(0);
     // Its keys come with it.
-    await expect(this.page.getByRole('img', { name: 'The workbench is being loaded' })).toHaveCount(0);
+    await expect(this.page.getByRole('img', { name: 'Loading the editor' })).toHaveCount(0);
   }
 
   figure(): Locator {

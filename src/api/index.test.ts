@@ -31,7 +31,7 @@ test('a changed copy is validated, and checked as it is at each call', () => {
   copy.elements['server-bob'].hostName = 'alice';
   expect(check(copy).map(({ ruleId }) => ruleId)).toContain('common/host-name-duplicate');
   delete copy.elements['server-bob'];
-  expect(() => check(copy)).toThrow(/server-bob.*not in the design/);
+  expect(() => check(copy)).toThrow(/server-bob.*does not exist in the design/);
   expect(() => check(TEXT as never)).toThrow(/load\(\)/);
 });
 
@@ -50,7 +50,7 @@ test('render gives DOT, and images that carry the design unless they show a part
   expect(load(await render(design))).toEqual(design);
   expect(load(await render(design, { format: 'png', scale: 1 }))).toEqual(design);
   const part = await render(design, { format: 'png', scale: 1, only: ['alice'] });
-  expect(() => load(part)).toThrow(/carries no design/);
+  expect(() => load(part)).toThrow(/has no embedded design/);
   await expect(render(design, { theme: 'sepia' as never })).rejects.toThrow('theme: expected one of light, dark');
   await expect(render(design, { format: 'png', scale: Number.NaN })).rejects.toThrow(/^scale: /);
 });

@@ -18,12 +18,12 @@ export function oneOf<const W extends string>(option: string, value: unknown, ch
 
 /** The elements for each name or id in an option. Several elements may have the same name. */
 export function elementsNamed({ elements }: Design, option: string, names: readonly string[]): ElementBase[][] {
-  if (!Array.isArray(names)) throw invalidOption(option, 'expected an array of names or ids.');
+  if (!Array.isArray(names)) throw invalidOption(option, 'expected an array of names or IDs.');
   const named = (word: string): ElementBase[] =>
     Object.values(elements).filter(({ id, name }) => id === word || name === word);
   return names.map((word: string) => {
     const found = named(word).length > 0 ? named(word) : named(String(word).trim());
-    if (found.length === 0) throw invalidOption(option, `the design has no element with the name or id "${word}".`);
+    if (found.length === 0) throw invalidOption(option, `the design has no element with the name or ID "${word}".`);
     return found;
   });
 }

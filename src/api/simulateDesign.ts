@@ -22,8 +22,8 @@ function failuresOf(design: Design, names: readonly string[]): readonly Scenario
     const ids = elements.filter(({ type }) => engine.catalog.get(type)?.canFail).map(({ id }) => id);
     const [elementId] = ids;
     const name = elements[0]?.name;
-    if (elementId === undefined) throw invalidOption('fail', `${name} cannot fail by itself.`);
-    if (ids.length > 1) throw invalidOption('fail', `"${name}" may be any of ${ids.join(', ')}; use one of these ids.`);
+    if (elementId === undefined) throw invalidOption('fail', `the failure of ${name} cannot be simulated directly.`);
+    if (ids.length > 1) throw invalidOption('fail', `"${name}" is ambiguous. Use one of these IDs: ${ids.join(', ')}.`);
     return { type: 'fail', elementId };
   });
 }

@@ -32,7 +32,7 @@ export function choose<const W extends string>(args: Arguments, option: string, 
 export function singleArgument(args: Arguments, name: string): string {
   const [word, ...more] = args.words;
   if (word === undefined) throw new UsageError(`${name} is missing.`);
-  if (more.length > 0) throw new UsageError(`There is one ${name}, not ${args.words.length}.`);
+  if (more.length > 0) throw new UsageError(`Expected one ${name}, got ${args.words.length}.`);
   return word;
 }
 

@@ -38,11 +38,11 @@ function help(): string {
     '',
   ]);
   return [
-    'Quorate draws, judges and generates redundant storage deployments.',
+    'Quorate designs, checks and generates configuration for redundant storage.',
     '',
     ...lines,
-    'FILE "-" is standard input; without -o the result goes to standard output.',
-    'Exit codes: 0 fine, 1 the design has errors, 2 misuse or unreadable input.',
+    'Use "-" as FILE to read standard input. Without -o, output goes to standard output.',
+    'Exit codes: 0 success, 1 the design has errors, 2 invalid usage or unreadable input.',
     '',
   ].join('\n');
 }
@@ -58,7 +58,7 @@ async function main([name, ...args]: readonly string[]): Promise<number> {
   }
   const command = commands.find((candidate) => candidate.name === name);
   if (!command) {
-    printError(name === undefined ? 'which command? Try --help.' : `there is no command "${name}". Try --help.`);
+    printError(name === undefined ? 'no command specified. Try --help.' : `unknown command "${name}". Try --help.`);
     return EXIT.misuse;
   }
   if (args.includes('--help') || args.includes('-h')) {

@@ -8,30 +8,30 @@ export { z };
 
 /** What belongs into a place of a file, in words of those who write one by hand. */
 const WANTED: Readonly<Record<string, string>> = {
-  string: 'a text',
+  string: 'a string',
   number: 'a number',
-  int: 'a whole number',
+  int: 'an integer',
   boolean: 'true or false',
-  record: 'an object in { }',
-  object: 'an object in { }',
-  array: 'a list in [ ]',
+  record: 'an object',
+  object: 'an object',
+  array: 'an array',
 };
 const COUNTED: Readonly<Record<string, string>> = { string: ' characters', array: ' entries' };
 
 /** Says what is wrong with a value that a schema refuses, without a final stop; undefined leaves it to the schema library. */
 function formatIssue(issue: z.core.$ZodRawIssue): string | undefined {
-  const missing = issue.input === undefined ? 'It is missing: ' : '';
+  const missing = issue.input === undefined ? 'Missing value: ' : '';
   switch (issue.code) {
     case 'invalid_type':
-      return begin(`${missing}${WANTED[issue.expected] ?? issue.expected} belongs here`);
+      return begin(`${missing}expected ${WANTED[issue.expected] ?? issue.expected}`);
     case 'invalid_value':
-      return begin(`${missing}${issue.values.length > 1 ? 'one of ' : ''}${issue.values.join(', ')} belongs here`);
+      return begin(`${missing}expected ${issue.values.length > 1 ? 'one of ' : ''}${issue.values.join(', ')}`);
     case 'too_small':
-      return `At least ${issue.minimum}${COUNTED[issue.origin] ?? ''}`;
+      return `Minimum is ${issue.minimum}${COUNTED[issue.origin] ?? ''}`;
     case 'too_big':
-      return `At most ${issue.maximum}${COUNTED[issue.origin] ?? ''}`;
+      return `Maximum is ${issue.maximum}${COUNTED[issue.origin] ?? ''}`;
     case 'unrecognized_keys':
-      return `Nothing here is called ${issue.keys.join(', ')} in this version; a newer program may know it`;
+      return `Unknown key ${issue.keys.join(', ')}. It may require a newer version of Quorate`;
     default:
       return undefined;
   }

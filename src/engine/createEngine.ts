@@ -66,10 +66,10 @@ export interface Engine extends Clipboard, DesignEditor {
 }
 
 /** The refusal when no kind had anything to say about a drop; other refusals have a reason of their own. */
-export const DROP_NOT_SUPPORTED = 'It does not go there.';
+export const DROP_NOT_SUPPORTED = 'This element cannot be placed here.';
 
 /** The same for a link. */
-export const LINK_NOT_SUPPORTED = 'These two have nothing to say to each other.';
+export const LINK_NOT_SUPPORTED = 'These two elements cannot be linked.';
 
 /** Assembles the engine. Kinds earlier in the list are asked first. */
 export function createEngine(kinds: readonly Kind[], templates: readonly Template[]): Engine {
@@ -238,7 +238,7 @@ function importDot(
   const readers = kinds.filter((kind) => kind.importDot).map((kind) => kind.title);
   const size = `${graph.nodes.length} nodes, ${graph.edges.length} edges`;
   return fail(
-    `The graph (${size}) is not recognised as a storage deployment. Figures of ${readers.join(' and ')} are: ` +
-      'one cluster for each server with its disks as nodes, and replication as edges between disks of different servers.',
+    `The graph (${size}) is not recognized as a storage deployment. Quorate imports diagrams of ${readers.join(' and ')}: ` +
+      'one cluster subgraph per server, with disks as nodes and replication as edges between disks on different servers.',
   );
 }

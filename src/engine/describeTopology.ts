@@ -18,12 +18,9 @@ export function describeTopology(
   // Storage is told before who has quorum, and both before servers and services, which stand on them.
   const standings = kinds.toReversed().flatMap((kind) => kind.describeState(view));
   return [
-    { title: 'How it stands', sentences: standings },
-    {
-      title: 'What happened',
-      sentences: simulation.steps.map(({ text, why }) => [text, why].filter(Boolean).join(' ')),
-    },
-    { title: 'What is where', sentences: describeDiagram(diagram) },
+    { title: 'Status', sentences: standings },
+    { title: 'Events', sentences: simulation.steps.map(({ text, why }) => [text, why].filter(Boolean).join(' ')) },
+    { title: 'Topology', sentences: describeDiagram(diagram) },
   ].filter(({ sentences }) => sentences.length > 0);
 }
 

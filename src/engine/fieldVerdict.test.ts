@@ -84,6 +84,6 @@ test('a place does not go into what stands in it, nor into itself', () => {
     const verdict = engine.fieldVerdict(hand.design, site, 'siteId', value);
     return verdict.ok ? verdict.label : verdict.why;
   };
-  expect(why(rack)).toBe('site-1 cannot stand in rack-1, which stands in site-1.');
-  expect(why(site)).toBe('site-1 cannot stand in itself.');
+  expect(why(rack)).toBe('site-1 cannot be located in rack-1, which is located in site-1.');
+  expect(why(site)).toBe('site-1 cannot be located in itself.');
 });

@@ -24,19 +24,21 @@ export function fieldVerdict(
 ): Verdict {
   const element = index.get(elementId);
   const type = element && index.catalog.get(element.type);
-  if (!element || !type) return refuse('It is gone.');
+  if (!element || !type) return refuse('The element no longer exists.');
   const schema = type.fields[field];
   const { label, options } = (schema && metadataOf(schema)) ?? { label: field };
   const target = typeof value === 'string' ? index.get(value) : undefined;
   if (target && type.parents.includes(field) && ancestorsOf(index, target.id).some(({ id }) => id === elementId)) {
-    const where = target.id === elementId ? 'itself' : `${target.name}, which stands in ${element.name}`;
-    return refuse(`${element.name} cannot stand in ${where}.`);
+    const where = target.id === elementId ? 'itself' : `${target.name}, which is located in ${element.name}`;
+    return refuse(`${element.name} cannot be located in ${where}.`);
   }
-  const change = allow(`Change ${label.toLowerCase()} of ${element.name}`, (design) =>
-    patchNamed(index.catalog, design, elementId, {
-      [field]: value,
-      ...followName(design.elements[elementId] ?? element, field, value, options),
-    }),
+  const change = allow(
+    `Change ${label.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())} of ${element.name}`,
+    (design) =>
+      patchNamed(index.catalog, design, elementId, {
+        [field]: value,
+        ...followName(design.elements[elementId] ?? element, field, value, options),
+      }),
   );
   const isLink = target !== undefined && type.references.some(({ path }) => path.length === 1 && path[0] === field);
   const link = isLink ? connect(target.id) : change;

@@ -28,7 +28,7 @@ test.each([
   ['nodes', 10_000, (count: number) => `node [shape=box]; rankdir=LR; ${names('n', count)}`],
   ['subgraphs', 10_000, (count: number) => '{}'.repeat(count)],
   ['different attribute names', 300, (count: number) => `a [${names('x', count, '=1,')}=1]`],
-  ['deep', 32, (count: number) => `${'{'.repeat(count - 1)}${'}'.repeat(count - 1)}`],
+  ['levels deep', 32, (count: number) => `${'{'.repeat(count - 1)}${'}'.repeat(count - 1)}`],
 ])('the limit on "%s" is exactly %i', (what, limit, body) => {
   expect(checkDotLimits(`digraph g { ${body(limit)} }`)).toBeUndefined();
   expect(checkDotLimits(`digraph g { ${body(limit + 1)} }`)).toContain(

@@ -87,7 +87,7 @@ function createCounter(): Counter {
       else if (isMark(token, '}') && open.length > 1) addOperand(open.pop()?.nodes.size ?? 0, openers.pop());
     },
     excess: () => {
-      if (open.length - 1 > MAX_DOT_DEPTH) return `Braces are nested more than ${MAX_DOT_DEPTH} deep.`;
+      if (open.length - 1 > MAX_DOT_DEPTH) return `Braces are nested more than ${MAX_DOT_DEPTH} levels deep.`;
       return (
         over(edges, MAX_DOT_EDGES, 'edges') ??
         over(root.nodes.size, MAX_DOT_NODES, 'nodes') ??

@@ -13,7 +13,7 @@ export const MAX_DOT_SUBGRAPHS = 10_000;
 export const MAX_DOT_ATTRIBUTES = 300;
 
 /** The error for a file past the size limit. */
-export const FILE_TOO_LARGE = `The file is too large: at most ${MAX_FILE_BYTES / 1_000_000} MB are read.`;
+export const FILE_TOO_LARGE = `The file is too large. The limit is ${MAX_FILE_BYTES / 1_000_000} MB.`;
 
 /** A count with thousands separators: 20,000. */
 export function formatCount(count: number): string {

@@ -100,7 +100,7 @@ describe('an error names its cause and its line', () => {
       `"profile": it is on line ${line} and again on line ${line + 1}`,
     ],
     ['a duplicate key with an escape', '{"a": 1, "\\u0061": 2}', /Duplicate key "a"/],
-    ['an ambiguous number', DESIGN.replace(/"port": \d+/, '"port": "7.789"'), /\/port: A number/],
+    ['an ambiguous number', DESIGN.replace(/"port": \d+/, '"port": "7.789"'), /\/port: Expected a number/],
     ['deep nesting', '{"a":'.repeat(65), /nested more than 64 levels/],
     ['a backup', '{"format":"quorate-backup"}', /backup, not a design/],
   ])('%s', (_what, text, message) => {
@@ -116,7 +116,7 @@ describe('an error names its cause and its line', () => {
     ['a DRBD resource', 'resource r0 {\n}', /Unknown file format/],
     ['a Mermaid graph', 'graph TD\n A --> B', /Unknown file format/],
     ['HTML', '<!doctype html><p>x', /HTML or XML/],
-    ['a foreign SVG', '<svg><metadata><rdf:RDF/></metadata></svg>', /carries no design/],
+    ['a foreign SVG', '<svg><metadata><rdf:RDF/></metadata></svg>', /has no embedded design/],
     ['a design after a shell prompt', `$ cat design.json\n${DESIGN}`, /^line 3: .*other text comes first/],
   ])('%s is not called invalid JSON', (_what, text, message) => {
     expect(errorOf(text)).toMatch(message);
@@ -146,7 +146,7 @@ describe('a graph gives the same design', () => {
 test.each([
   ['a string', `digraph{"${'x'.repeat(15_000_000)}"}`, /longer than 2,000,000 characters/],
   ['a run of comments', `digraph{${'# c\n'.repeat(3_000_000)}}`, /longer than 2,000,000 characters/],
-  ['a text', 'x'.repeat(16_000_001), /at most 16,000,000/],
+  ['a text', 'x'.repeat(16_000_001), /The limit is 16,000,000/],
 ])('%s past the limit is refused', (_what, text, message) => {
   expect(errorOf(text)).toMatch(message);
 });
@@ -172,7 +172,7 @@ describe('several graphs', () => {
     const draft = await draftOf(`digraph calls { a -> b }\ndigraph open { a ->\n${GRAPH}`);
     expect(draft.elements).toEqual((await draftOf(GRAPH)).elements);
     expect(draft.problems.slice(0, 2)).toEqual([
-      { place: 'graph 1 (line 1)', message: expect.stringMatching(/^Not imported.*not recognised/) },
+      { place: 'graph 1 (line 1)', message: expect.stringMatching(/^Not imported.*not recognized/) },
       { place: 'graph 2 (line 2)', message: expect.stringMatching(/^Not imported.*syntax error/) },
     ]);
   });
@@ -213,7 +213,7 @@ test.each([
   ['a syntax error', 'Text\n\n\ndigraph g {\n a -> -> b\n}', /syntax error in line 5/],
   ['a malformed name', 'Text\ndigraph my-graph {\n}', /line 2/i],
   ['typographic quotes', 'Text\ndigraph g {\n “OS Disk” -> b\n}', /Line 3 has typographic quotes/],
-  ['an unclosed string', 'Text\ndigraph g {\n "a -> b\n}', /Line 3/],
+  ['an unclosed string', 'Text\ndigraph g {\n "a -> b\n}', /on line 3/],
 ])('%s in a graph is reported with its line in the file', async (_what, text, message) => {
   expect(await imported(text)).toMatchObject({ ok: false, error: [{ message: expect.stringMatching(message) }] });
 });

@@ -16,7 +16,8 @@ export type Input =
 /** Loads design JSON: `Workbench.load`. */
 export type DesignLoader = (json: string) => Result<Design, readonly LoadProblem[]>;
 
-const FORMATS = 'Quorate reads design files, its own SVG and PNG exports, and DOT graphs, also inside a document.';
+const FORMATS =
+  'Quorate reads design files, its own SVG and PNG exports, and DOT graphs, including graphs embedded in a document.';
 
 /**
  * Detects the format of a text by its content and reads it. Every file, paste and link goes through here, in the web
@@ -36,11 +37,14 @@ export function readInput(text: string, load: DesignLoader): Result<Input, reado
   if (isSvg(text)) {
     const json = designInSvg(text);
     if (json?.startsWith('{')) return readDesign('svg', json);
-    return failAt('', 'The SVG image carries no design. Only an image of a whole design, exported by Quorate, does.');
+    return failAt(
+      '',
+      'The SVG image has no embedded design. Only images of a complete design exported by Quorate include one.',
+    );
   }
   if (text.length > MAX_DESIGN_LENGTH) {
     const [length, limit] = [formatCount(text.length), formatCount(MAX_DESIGN_LENGTH)];
-    return failAt('', `The text has ${length} characters; at most ${limit} are read.`);
+    return failAt('', `The text has ${length} characters. The limit is ${limit}.`);
   }
   if (/^\s*\{\s*(?:["}]|$)/.test(text)) return readDesign('json', text);
   const graphs = findGraphs(text);

@@ -15,11 +15,14 @@ export interface DecodedFile {
 const REFUSED: readonly (readonly [string, string])[] = [
   [
     'PK\x03\x04',
-    'The file is a zip archive or an office document. If it is a bundle, unpack it and open design.quorate.json.',
+    'The file is a ZIP archive or an office document. If it is a bundle, extract it and open design.quorate.json.',
   ],
-  ['\x1f\x8b', 'The file is compressed with gzip. Unpack it first.'],
+  ['\x1f\x8b', 'The file is compressed with gzip. Decompress it first.'],
   ['%PDF-', 'The file is a PDF document. Open the design file, or an SVG or PNG image exported by Quorate.'],
-  ['\xff\xd8\xff', 'The file is a JPEG image, which carries no design. Open the SVG or PNG image exported by Quorate.'],
+  [
+    '\xff\xd8\xff',
+    'The file is a JPEG image, which has no embedded design. Open the SVG or PNG image exported by Quorate.',
+  ],
   ['\xff\xfe\x00\x00', 'The file is UTF-32 text. Save it as UTF-8.'],
   ['\x00\x00\xfe\xff', 'The file is UTF-32 text. Save it as UTF-8.'],
 ];
@@ -30,7 +33,9 @@ export function decodeFile(bytes: Uint8Array): Result<DecodedFile, string> {
   if (isPng(bytes)) {
     const text = designInPng(bytes);
     if (text !== undefined) return succeed({ text, encoding: 'png', hasByteOrderMark: false });
-    return fail('The PNG image carries no design. It is damaged, was saved by another program, or shows only a part.');
+    return fail(
+      'The PNG image has no embedded design. It is damaged, was saved by another program, or shows only part of a design.',
+    );
   }
   const start = String.fromCharCode(...bytes.subarray(0, 8));
   const refused = REFUSED.find(([signature]) => start.startsWith(signature));

@@ -21,9 +21,9 @@ export async function paintPng(
     canvas.height = rows;
     canvas.getContext('2d')?.drawImage(image, 0, 0, columns, rows);
     const blob = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
-    return blob ? succeed(blob) : fail('The browser made no PNG of the picture.');
+    return blob ? succeed(blob) : fail('The browser could not create the PNG.');
   } catch {
-    return fail('The browser could not paint the picture.');
+    return fail('The browser could not render the image.');
   } finally {
     URL.revokeObjectURL(url);
   }

@@ -16,8 +16,8 @@ export function printRuleList(chapters: readonly RuleChapter[], pageOf: (rule: R
   return [
     '# Rules',
     '',
-    `Quorate checks a design by ${count} rules. An error blocks the bundle, a warning fails under a foreseeable fault, an info is better practice.`,
-    'Where the `lab` profile is more lenient, its severity stands in brackets.',
+    `Quorate checks a design against ${count} rules. An error blocks the bundle. A warning means that the design fails under a foreseeable fault. An info finding recommends a best practice.`,
+    'If the `lab` profile lowers the severity of a rule, the lab severity is shown in parentheses.',
     '',
     '<!-- Written by the program; `npm run docs` renews it. -->',
     '',
@@ -33,7 +33,7 @@ function printChapter({ kindId, title, rules }: RuleChapter, pageOf: (rule: Rule
   return [
     `## ${title} (${kindId})`,
     '',
-    '| rule | severity | what is wrong | remedy |',
+    '| Rule | Severity | Problem | Remedy |',
     '| --- | --- | --- | --- |',
     ...rows,
     '',

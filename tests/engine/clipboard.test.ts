@@ -229,7 +229,7 @@ test('a disk goes into the server that is selected, and is refused where there i
   const empty = engine.newDesign('x');
   expect(engine.pasteVerdict(empty, part, 'beside')).toEqual({
     ok: false,
-    why: 'Data Disk cannot stand alone. Select what it belongs in, and paste again.',
+    why: 'Data Disk requires a parent element. Select the parent and paste again.',
   });
 });
 
@@ -252,22 +252,22 @@ test.each([
   [
     'an id that is none',
     '{"format":"cluster-design-part","versions":{},"roots":["a"],"outside":{},"elements":{"__proto__x":{}}}',
-    /no element id/,
+    /not a valid element ID/,
   ],
   [
     'an unknown type',
     '{"format":"cluster-design-part","versions":{},"roots":["a"],"outside":{},"elements":{"a":{"type":"bomb"}}}',
-    /no element type/,
+    /Unknown element type/,
   ],
   [
     'a root that is not there',
     '{"format":"cluster-design-part","versions":{},"roots":["a"],"outside":{},"elements":{}}',
-    /not among the elements/,
+    /element "a" is missing/,
   ],
   [
     'a newer program',
     '{"format":"cluster-design-part","versions":{"drbd":99},"roots":["a"],"outside":{},"elements":{}}',
-    /newer Quorate/,
+    /newer version of Quorate/,
   ],
 ])('a part is refused with %s', (_, text, message) => {
   const read = engine.readPart(text);

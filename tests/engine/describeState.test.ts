@@ -16,32 +16,32 @@ function designOf(id: string): Design {
 }
 
 const standings = (design: Design, events?: readonly ScenarioEvent[]): readonly string[] =>
-  engine.tell(engine.analyze(design, events)).find(({ title }) => title === 'How it stands')?.sentences ?? [];
+  engine.tell(engine.analyze(design, events)).find(({ title }) => title === 'Status')?.sentences ?? [];
 
 const tell = (id: string, ...events: readonly ScenarioEvent[]): readonly string[] => standings(designOf(id), events);
 
 describe('who has which part of the data', () => {
   test.each([
-    ['drbd-single-primary', 'alice is primary for kolab; bob holds a replica and cannot read it.'],
-    ['drbd-cross-link', 'bob is primary for imap; alice holds a replica and cannot read it.'],
-    ['drbd-dual-primary', 'alice and bob are primary for data at once.'],
+    ['drbd-single-primary', 'alice is primary for kolab; bob is secondary and cannot read its replica.'],
+    ['drbd-cross-link', 'bob is primary for imap; alice is secondary and cannot read its replica.'],
+    ['drbd-dual-primary', 'alice and bob are primary for data simultaneously.'],
     [
       'drbd-tie-breaker',
-      'alice is primary for mail; bob holds a replica and cannot read it; charlie votes and holds no data.',
+      'alice is primary for mail; bob is secondary and cannot read its replica; charlie is a diskless tiebreaker.',
     ],
     ['san', 'Kolab Server 1 reaches LUN 0 over 2 of 2 paths.'],
-    ['nas', 'Kolab Server 2 is served /export/kolab.'],
-    ['glusterfs', 'gv0 keeps a copy of its files on each of GlusterFS Node 1 and GlusterFS Node 2.'],
+    ['nas', 'Kolab Server 2 can access /export/kolab.'],
+    ['glusterfs', 'gv0 stores a copy of its files on each of GlusterFS Node 1 and GlusterFS Node 2.'],
     [
       'gluster-arbiters',
-      'files keeps a copy of a share of its files on each of GlusterFS Node 1 and GlusterFS Node 2, and only names on GlusterFS Node 3.',
+      'files stores a copy of a subset of its files on each of GlusterFS Node 1 and GlusterFS Node 2, and metadata only on GlusterFS Node 3.',
     ],
   ])('%s: %s', (id, sentence) => expect(tell(id)).toContain(sentence));
 });
 
 test('a healthy pair is told from the data to the services', () => {
   expect(tell('drbd-single-primary')).toEqual([
-    'alice is primary for kolab; bob holds a replica and cannot read it.',
+    'alice is primary for kolab; bob is secondary and cannot read its replica.',
     'alice and bob have quorum in kolab.',
     'alice and bob are up.',
     'XFS of kolab/0 is mounted at /srv/kolab on alice; bob takes over if alice fails.',
@@ -64,18 +64,18 @@ test('when nobody is left, it says so', () => {
   expect(tell('drbd-single-primary', ...fail('server-alice', 'server-bob'))).toEqual([
     'No server is primary for kolab; alice and bob are down.',
     'alice and bob are down.',
-    'XFS of kolab/0 is mounted nowhere.',
+    'XFS of kolab/0 is not mounted.',
     'LDAP, Database, IMAP, SMTP and Web are stopped.',
   ]);
 });
 
 test.each<[string, ScenarioEvent[], string]>([
   ['lost its disk', fail('disk-bob-kolab'), 'bob has lost its disk.'],
-  ['misses writes', fail('network-replication'), 'bob holds an outdated replica.'],
+  ['is missing writes', fail('network-replication'), 'bob has an outdated replica.'],
   [
     'caught up',
     [...fail('disk-bob-kolab'), { type: 'recover', elementId: 'disk-bob-kolab' }],
-    'bob holds a replica and cannot read it.',
+    'bob is secondary and cannot read its replica.',
   ],
 ])('a replica that %s is told as such', (_title, events, words) => {
   expect(tell('drbd-single-primary', ...events)[0]).toBe(`alice is primary for kolab; ${words}`);
@@ -91,39 +91,39 @@ describe('where the data is, after failures', () => {
       'a primary that has lost its disk',
       variant('reactor-tie-breaker'),
       ['disk-alice-r0'],
-      "alice is primary for r0 but has lost its disk and works on bob's data; bob holds a replica and cannot read it; charlie votes and holds no data.",
+      'alice is primary for r0 but has lost its disk and uses the data on bob; bob is secondary and cannot read its replica; charlie is a diskless tiebreaker.',
     ],
     [
       'one of two primaries that has lost its disk',
       designOf('drbd-dual-primary'),
       ['disk-bob-data'],
-      "alice and bob are primary for data at once; bob has lost its disk and works on alice's data.",
+      'alice and bob are primary for data simultaneously; bob has lost its disk and uses the data on alice.',
     ],
     [
       'a secondary that nobody told that it is behind',
       unfenced,
       ['network-replication'],
-      'alice is primary for kolab; bob holds a replica and misses writes that reached alice.',
+      'alice is primary for kolab; bob has a replica that is missing writes present on alice.',
     ],
     [
       'a primary on old data',
       unfenced,
       ['network-replication', 'server-alice'],
-      'bob is primary for kolab but misses writes that reached alice; alice is down.',
+      'bob is primary for kolab but is missing writes present on alice; alice is down.',
     ],
     [
       'the only brick that is left, while nobody writes',
       designOf('glusterfs'),
       ['server-kolab1', 'server-kolab2', 'disk-gluster2-vdb'],
-      'gv0 keeps a copy of its files on GlusterFS Node 1 alone; the brick on GlusterFS Node 2 is down.',
+      'gv0 stores a copy of its files on GlusterFS Node 1 only; the brick on GlusterFS Node 2 is down.',
     ],
     [
       'bricks that are all down',
       designOf('glusterfs'),
       ['server-gluster1', 'server-gluster2'],
-      'gv0 has no copy of its files that is up and complete; the brick on GlusterFS Node 1 is down and misses writes; the brick on GlusterFS Node 2 is down.',
+      'gv0 has no complete copy of its files online; the brick on GlusterFS Node 1 is down and is missing writes; the brick on GlusterFS Node 2 is down.',
     ],
-    ['a volume without bricks', brickless, [], 'Kolab Server 1 cannot use gv0.'],
+    ['a volume without bricks', brickless, [], 'Kolab Server 1 cannot access gv0.'],
     [
       'a filer that is down',
       designOf('nas'),
@@ -149,7 +149,7 @@ test('a secondary that received writes is not told as their author', () => {
   const { design } = variants.find(({ id }) => id === 'reactor-three-replicas')!;
   const back: ScenarioEvent = { type: 'recover', elementId: 'server-charlie' };
   expect(standings(design(), [...fail('server-charlie', 'network-replication'), back])).toContain(
-    'No server is primary for r0; alice and bob hold replicas and cannot read them; charlie holds a replica and misses writes that reached alice and bob.',
+    'No server is primary for r0; alice and bob are secondary and cannot read their replicas; charlie has a replica that is missing writes present on alice and bob.',
   );
 });
 
@@ -158,7 +158,7 @@ test('two that wrote apart from each other are told as a split brain', () => {
   const unfenced = patchElement(designOf('drbd-single-primary'), 'cluster-kolab', { fencing: 'off' });
   const healed = rings.map((elementId): ScenarioEvent => ({ type: 'recover', elementId }));
   const told = standings(unfenced, [...fail(...rings), ...healed]);
-  expect(told).toContain("alice and bob have each written to kolab alone and refuse each other's data.");
+  expect(told).toContain('alice and bob have written to kolab independently and refuse to reconnect (split brain).');
 });
 
 test.each(variants.map((variant) => [variant.title, variant] as const))(

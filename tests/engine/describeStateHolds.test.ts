@@ -23,7 +23,7 @@ function brokenPromises(analysis: Analysis): readonly string[] {
     if (what === undefined) return false;
     const elementId = analysis.index.all(Server).find(({ name }) => name === host)?.id ?? '';
     const later = engine.analyze(analysis.design, [...analysis.events, { type: 'fail', elementId }]);
-    return !standings(later).some((one) => one.startsWith(`${what} on ${next}`) && !one.includes('cannot use it'));
+    return !standings(later).some((one) => one.startsWith(`${what} on ${next}`) && !one.includes('cannot access it'));
   });
 }
 
@@ -38,7 +38,7 @@ function falseClaims(analysis: Analysis): readonly string[] {
     const source = index.get(mount.sourceId);
     if (!runs || !source || !isDenied(source.id, serverId)) return [];
     const place = `${formatQualifiedName(source, index)} is mounted at ${mount.path} on `;
-    const refusal = new RegExp(`; [^;]*${formatName(index, serverId)}[^;]* cannot use it`);
+    const refusal = new RegExp(`; [^;]*${formatName(index, serverId)}[^;]* cannot access it`);
     return sentences.filter((one) => one.startsWith(place) && !refusal.test(one));
   });
   const services = index.all(Service).flatMap((service) => {
@@ -63,7 +63,7 @@ function falseClaims(analysis: Analysis): readonly string[] {
   return [...mounts, ...services, ...sentences.filter(isClaimed)];
 }
 
-const DOES = ['reaches', 'uses', 'uses all of', 'is served'];
+const DOES = ['reaches', 'accesses', 'has full access to', 'can access'];
 
 test.each(variants.map((variant) => [variant.title, variant] as const))(
   '%s: the words hold after any one failure, and after that of the host',

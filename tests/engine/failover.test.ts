@@ -61,9 +61,9 @@ describe('the primary crashes', () => {
 
   test('it is fenced, the secondary is promoted, everything follows in order', () => {
     expect(crashed.simulation.steps.map((step) => step.text)).toEqual([
-      'alice does not answer.',
+      'alice stops responding.',
       'bob has quorum.',
-      'bob fences alice by fence_alice.',
+      'bob fences alice using fence_alice.',
       'bob is promoted for kolab.',
       '/srv/kolab is mounted on bob.',
       'Address 192.0.2.10 starts on bob.',
@@ -72,8 +72,8 @@ describe('the primary crashes', () => {
       'IMAP starts on bob.',
       'SMTP starts on bob.',
       'Web starts on bob.',
-      'bob writes to kolab alone.',
-      'The data of kolab on alice is outdated.',
+      'bob writes to kolab without replication.',
+      'The replica of kolab on alice is outdated.',
     ]);
     expect(crashed.offers.offerOf('drbd-kolab-volume-0', 'server-bob').access).toBe('read-write');
   });
@@ -97,7 +97,7 @@ describe('the primary crashes', () => {
     const rack = { id: 'rack', type: 'site', name: 'Rack 1', order: 0, scale: 'rack' };
     const design = patchElement(putElement(single, rack), 'server-alice', { siteId: 'rack' });
     const stuck = play(design, ...events);
-    expect(told(stuck)).toContain('alice cannot be fenced, so nothing is taken over from it.');
+    expect(told(stuck)).toContain('alice cannot be fenced, so its resources do not fail over.');
     expect(runsOn(stuck, 'p_imap')).toBe('');
     expect(stuck.offers.offerOf('drbd-kolab-volume-0', 'server-bob').access).toBe('none');
   });
@@ -135,12 +135,12 @@ describe('only the replication is cut', () => {
     const careless = patchElement(apart, 'drbd-kolab', { fencing: 'dont-care' });
     const late = play(careless, ...fail('network-replication', 'server-alice'));
     expect(primaries(late, 'p_drbd_kolab')).toBe('bob');
-    expect(told(late)).toContain('bob writes to old data of kolab.');
+    expect(told(late)).toContain('bob writes to a stale replica of kolab.');
     const healed = [...fail('network-replication', 'server-alice'), ...recover('server-alice', 'network-replication')];
     const split = play(careless, ...healed);
-    expect(told(split)).toContain('Split brain of kolab: alice and bob drop the connection.');
+    expect(told(split)).toContain('Split brain on kolab: alice and bob disconnect.');
     const chosen = play(careless, ...healed, ...recover('drbd-kolab'));
-    expect(told(chosen)).toContain('alice discards its own writes to kolab.');
+    expect(told(chosen)).toContain('alice discards its changes to kolab.');
     expect(diskOf(chosen, 'drbd-kolab', 'server-alice')).toBe('UpToDate');
   });
 });
@@ -155,7 +155,7 @@ describe('all links between two members are cut', () => {
 
   test('with equal delays either may win', () => {
     const race = patchElement(single, 'fence-alice', { delay: 0 });
-    expect(told(play(race, ...fail(...rings)))).toContain('Both sides fire at the same moment.');
+    expect(told(play(race, ...fail(...rings)))).toContain('Both partitions attempt fencing at the same time.');
   });
 
   test('without fencing both run everything, and the data goes two ways', () => {
@@ -163,7 +163,7 @@ describe('all links between two members are cut', () => {
     const cut = play(unfenced, ...fail(...rings));
     expect(primaries(cut, 'p_drbd_kolab')).toBe('alice bob');
     expect(runsOn(cut, 'p_imap')).toBe('alice bob');
-    expect(told(play(unfenced, ...fail(...rings), ...recover(...rings)))).toContain('Split brain of kolab');
+    expect(told(play(unfenced, ...fail(...rings), ...recover(...rings)))).toContain('Split brain on kolab');
   });
 
   test('one ring is enough', () => {
@@ -246,7 +246,7 @@ describe('a backing disk fails', () => {
   test('Pacemaker moves the primary to the server with the good disk', () => {
     const lost = play(single, ...fail('disk-alice-kolab'));
     expect(primaries(lost, 'p_drbd_kolab')).toBe('bob');
-    expect(told(lost)).toContain('alice has lost its disk for kolab.');
+    expect(told(lost)).toContain('alice has lost its backing disk for kolab.');
   });
 
   test('without a cluster the primary goes on through its peer', () => {
@@ -299,7 +299,7 @@ describe('without a cluster manager', () => {
 
   test('isolate, promote, heal is split brain', () => {
     const events = [...fail('network-replication'), promote('server-bob'), ...recover('network-replication')];
-    expect(told(play(design, ...events))).toContain('Split brain of kolab');
+    expect(told(play(design, ...events))).toContain('Split brain on kolab');
   });
 });
 

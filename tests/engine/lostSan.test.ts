@@ -33,8 +33,8 @@ describe('when a server has lost its SAN', () => {
   test.each<[string, Design, string, string]>([
     ['it is fenced if LVM cannot let go', onVolumeGroup, 'server-kolab2', 'Kolab Server 2 fences Kolab Server 1'],
     ['it is fenced if nothing ends the wait', endless, 'server-kolab2', '/srv/kolab cannot be unmounted from'],
-    ['O2CB resets it', sanO2cbDesign(), 'server-kolab2', 'Kolab Server 1 resets itself'],
-    ['O2CB needs no fencing for that', unfenced(sanO2cbDesign()), 'server-kolab2', 'Kolab Server 1 resets itself'],
+    ['O2CB resets it', sanO2cbDesign(), 'server-kolab2', 'Kolab Server 1 self-fences'],
+    ['O2CB needs no fencing for that', unfenced(sanO2cbDesign()), 'server-kolab2', 'Kolab Server 1 self-fences'],
     ['services move without fencing where there is no volume group', onLun, 'server-kolab2', 'is unmounted from'],
     // Its agent does not look that closely: GFS2 waits as well while the members agree on a lost one.
     ['those on a cluster filesystem wait where they are', sanSharedGfs2Design(), 'server-kolab1', 'have lost'],
@@ -49,7 +49,7 @@ describe('when a server has lost its SAN', () => {
     expect(placements.get('p_lvm_vg_kolab')?.startedOn).toEqual(['server-kolab1']);
     expect(placements.get('p_ldap')?.startedOn).not.toContain('server-kolab2');
     expect(steps.filter(({ text }) => text.includes('cannot be stopped')).map(({ why }) => why)).toEqual([
-      'No path to LUN 0 works (2 drawn). Fencing is off, so it starts nowhere else.',
+      'All paths to LUN 0 are down (2 configured). Fencing is disabled, so the resource is not started on another node.',
     ]);
   });
 
@@ -87,7 +87,7 @@ describe('servers reset themselves', () => {
     ['not while they are a majority', fabrics, ['lun-sbd', 'server-mail3'], []],
   ])('%s', (_what, design, failed, names) => {
     const texts = after(design, fail(...failed)).steps.map(({ text }) => text);
-    expect(texts.filter((text) => text.includes('resets'))).toEqual(names.map((name) => `${name} resets itself.`));
+    expect(texts.filter((text) => text.includes('self-fences'))).toEqual(names.map((name) => `${name} self-fences.`));
     expect(texts.filter((text) => /IMAP.* are down/.test(text))).toHaveLength(names.length > 0 ? 1 : 0);
   });
 });

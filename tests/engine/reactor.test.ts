@@ -89,21 +89,21 @@ describe('two replicas and a diskless tie-breaker', () => {
 
   test('the steps tell the timeouts of DRBD and who promotes when', () => {
     expect(told(play(tieBreaker, 'alice'))).toEqual([
-      'alice does not answer. DRBD misses it after 6 seconds while it writes, after 10.5 at rest.',
-      'bob is promoted for r0. It waits 1 second, so that servers that are preferred to it come first.',
+      'alice stops responding. DRBD detects the failure after 6 seconds during writes, or after 10.5 seconds when idle.',
+      'bob is promoted for r0. It waits 1 second to give preferred nodes priority.',
       '/srv/r0 is mounted on bob.',
       'Address 192.0.2.10 starts on bob.',
       'LDAP starts on bob.',
       'IMAP starts on bob.',
-      'bob writes to r0 alone. DRBD remembers the changed blocks for a later resync.',
+      'bob writes to r0 without replication. DRBD tracks the changed blocks for a later resync.',
     ]);
   });
 
   test('a primary that loses quorum stops its services, last one first', () => {
     const steps = told(play(tieBreaker, 'charlie bob'));
-    expect(steps.slice(steps.indexOf('alice has lost DRBD quorum for r0. Its writes end with errors.'))).toEqual([
-      'alice has lost DRBD quorum for r0. Its writes end with errors.',
-      'bob does not answer. DRBD misses it after 6 seconds while it writes, after 10.5 at rest.',
+    expect(steps.slice(steps.indexOf('alice has lost DRBD quorum for r0. Writes fail with I/O errors.'))).toEqual([
+      'alice has lost DRBD quorum for r0. Writes fail with I/O errors.',
+      'bob stops responding. DRBD detects the failure after 6 seconds during writes, or after 10.5 seconds when idle.',
       'IMAP stops on alice.',
       'LDAP stops on alice.',
       'Address 192.0.2.10 stops on alice.',
@@ -122,14 +122,14 @@ describe('two replicas and a diskless tie-breaker', () => {
   test('without DRBD quorum drbd-reactor does nothing', () => {
     const loose = play(patchElement(tieBreaker, 'drbd-r0', { quorum: 'off' }), '');
     expectTogether(loose, '');
-    expect(told(loose).join()).toContain('r0 has no DRBD quorum, and without it drbd-reactor leaves it alone.');
+    expect(told(loose).join()).toContain('r0 has no DRBD quorum, so drbd-reactor does not promote it.');
   });
 
   test('what does not lie on DRBD is not started', () => {
     const moved = patchElement(tieBreaker, 'mount-alice-srv-r0', { sourceId: undefined });
     const lost = play(moved, '');
     expect(on(lost, 'p_imap')).toBe('');
-    expect(told(lost).join()).toContain('drbd-reactor starts nothing that does not lie on one DRBD resource.');
+    expect(told(lost).join()).toContain('drbd-reactor starts only services that depend on a single DRBD resource.');
   });
 });
 

@@ -147,8 +147,8 @@ test('the scenario tells where cluster filesystems stand still and go on', () =>
     .analyze(drbdGfs2Design(), events)
     .simulation.steps.filter(({ text }) => text.startsWith('Cluster filesystems'));
   expect(told.map(({ event, text }) => [event, text])).toEqual([
-    [1, 'Cluster filesystems on alice stand still.'],
-    [2, 'Cluster filesystems on alice go on.'],
+    [1, 'Cluster filesystems on alice are blocked.'],
+    [2, 'Cluster filesystems on alice resume.'],
   ]);
 });
 

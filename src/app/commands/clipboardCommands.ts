@@ -7,8 +7,8 @@ import { openText } from './openText.ts';
 /** Puts what is selected into the clipboard, for menus; keys come through the browser's own events. */
 export async function copyToClipboard(word: 'copied' | 'cut'): Promise<void> {
   const text = copySelected();
-  if (text === undefined) return notify('Select something first.', 'bad');
-  if (!(await copyText(text))) return notify('The browser does not let this page write into the clipboard.', 'bad');
+  if (text === undefined) return notify('Select an element first.', 'bad');
+  if (!(await copyText(text))) return notify('The browser denied write access to the clipboard.', 'bad');
   if (word === 'cut') cutSelected(text);
   else notifyCopied('copied');
 }
@@ -19,8 +19,8 @@ export async function pasteFromClipboard(): Promise<void> {
   try {
     text = await navigator.clipboard.readText();
   } catch {
-    return notify('The browser does not let this page read the clipboard. Press Ctrl+V instead.', 'bad');
+    return notify('The browser denied read access to the clipboard. Press Ctrl+V instead.', 'bad');
   }
-  if (text.trim() === '') return notify('There is no text in the clipboard.', 'bad');
+  if (text.trim() === '') return notify('The clipboard contains no text.', 'bad');
   await openText(text, 'the clipboard');
 }

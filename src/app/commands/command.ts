@@ -1,7 +1,7 @@
 /** Something the user can do from anywhere; the key handler, the command list and the help sheet read the same list. */
 export interface Command {
   readonly id: string;
-  readonly group: 'Edit' | 'Selected element' | 'File' | 'Add' | 'Start from' | 'View' | 'Failure' | 'Help';
+  readonly group: 'Edit' | 'Selected element' | 'File' | 'Add' | 'Start from' | 'View' | 'Simulation' | 'Help';
   readonly label: string;
   /** More words by which the command list finds it. */
   readonly words?: string;

@@ -4,5 +4,8 @@ import { notify } from '../state/store.ts';
 /** Copies text and says whether it worked; `what` begins the sentence. */
 export async function copyAndNotify(text: string, what: string): Promise<void> {
   const copied = await copyText(text);
-  notify(copied ? `${what} is on the clipboard.` : 'The browser did not allow copying.', copied ? 'good' : 'bad');
+  notify(
+    copied ? `Copied ${what} to the clipboard.` : 'The browser denied access to the clipboard.',
+    copied ? 'good' : 'bad',
+  );
 }

@@ -19,7 +19,8 @@ export function copySelected(): string | undefined {
 /** Tells what the clipboard holds now. */
 export function notifyCopied(word: 'copied' | 'cut'): void {
   const names = useEditor.getState().selection.map((id) => currentDesign().elements[id]?.name ?? id);
-  notify(names.length === 1 ? `${names[0]} is ${word}.` : `${names.length} elements are ${word}.`);
+  const verb = word === 'cut' ? 'Cut' : 'Copied';
+  notify(names.length === 1 ? `${verb} ${names[0]}.` : `${verb} ${names.length} elements.`);
 }
 
 /**
@@ -44,7 +45,7 @@ export function pasteElements(text: string): boolean {
 export function duplicateSelected(): void {
   const ids = selectedElements();
   if (ids.length > 0) duplicate(ids, 'beside');
-  else notify('Select something first.', 'bad');
+  else notify('Select an element first.', 'bad');
 }
 
 /** Makes a second one of these. */

@@ -26,7 +26,7 @@ const COMMANDS: readonly ElementCommand[] = [
   { id: 'rename', label: 'Rename', keys: ['F2', 'Enter'], act: startRenaming },
   {
     id: 'add-to',
-    label: 'Add to it…',
+    label: 'Add element…',
     words: 'create connected',
     keys: ['Ctrl+arrow', 'Insert'],
     act: (id, place) => openTargets(id, 'add', place),
@@ -40,7 +40,7 @@ const COMMANDS: readonly ElementCommand[] = [
   },
   {
     id: 'follow-link',
-    label: 'Go to what it is linked to',
+    label: 'Go to linked element',
     words: 'follow walk',
     keys: ['Shift+L'],
     act: followLink,
@@ -48,40 +48,51 @@ const COMMANDS: readonly ElementCommand[] = [
   { id: 'move-to', label: 'Move to…', keys: ['Shift+M'], act: (id, place) => openTargets(id, 'move', place) },
   {
     id: 'surround',
-    label: 'Put into a new…',
+    label: 'Group into…',
     words: 'group surround',
     keys: ['Ctrl+G'],
     act: (id, place) => openTargets(id, 'surround', place),
   },
-  { id: 'take-apart', label: 'Take apart', words: 'ungroup', takesAway: true, keys: ['Ctrl+Shift+G'], act: ungroup },
+  { id: 'take-apart', label: 'Ungroup', words: 'ungroup', takesAway: true, keys: ['Ctrl+Shift+G'], act: ungroup },
   {
     id: 'move-forward',
-    label: 'Move forward',
+    label: 'Move earlier',
     keys: ['Alt+↑'],
     act: (id) => move(id, shiftElement(currentDesign(), id, -1)),
   },
-  { id: 'move-back', label: 'Move back', keys: ['Alt+↓'], act: (id) => move(id, shiftElement(currentDesign(), id, 1)) },
+  {
+    id: 'move-back',
+    label: 'Move later',
+    keys: ['Alt+↓'],
+    act: (id) => move(id, shiftElement(currentDesign(), id, 1)),
+  },
   {
     id: 'move-out',
-    label: 'Move out of what is around it',
+    label: 'Move out of parent',
     keys: ['Alt+Shift+←'],
     act: (id) => move(id, moveOutOfParent(currentDesign(), id)),
   },
   {
     id: 'move-in',
-    label: 'Move into its neighbour',
+    label: 'Move into adjacent element',
     keys: ['Alt+Shift+→'],
     act: (id) => move(id, moveIntoSibling(currentDesign(), id)),
   },
   {
     id: 'findings-of',
-    label: 'Show its findings',
+    label: 'Show findings for the selection',
     words: 'problems',
     keys: ['Ctrl+.'],
     act: (id) => showFindingsOf(id),
   },
-  { id: 'fail', label: 'Let it fail, or recover it', words: 'failure break', keys: [], act: failOrRecover },
-  { id: 'menu-of', label: 'Show its menu', keys: ['M', 'Shift+F10', 'Menu'], act: openMenuOf },
+  {
+    id: 'fail',
+    label: 'Simulate failure or recovery',
+    words: 'fail break recover',
+    keys: [],
+    act: failOrRecover,
+  },
+  { id: 'menu-of', label: 'Show context menu', keys: ['M', 'Shift+F10', 'Menu'], act: openMenuOf },
 ];
 
 /** What is done with the selected element; canvas, outline and figure share the keys, which mean nothing elsewhere. */
@@ -91,7 +102,7 @@ export const elementCommands: readonly Command[] = COMMANDS.map(({ act, ...about
   run: () => {
     const place = placeOf(document.activeElement);
     const id = selectedElement();
-    if (id === undefined) notify('Select something first.', 'bad');
+    if (id === undefined) notify('Select an element first.', 'bad');
     else act(id, place);
   },
 }));
@@ -123,7 +134,7 @@ export function failOrRecover(id: ElementId): void {
   const element = currentDesign().elements[id];
   if (!element) return;
   if (engine.catalog.get(element.type)?.canFail !== true) {
-    notify(`${element.name} does not fail by itself.`, 'bad');
+    notify(`The failure of ${element.name} cannot be simulated directly.`, 'bad');
     return;
   }
   toggleFailure(id);

@@ -12,7 +12,7 @@ const MAX_FRAMES = 60;
 export function jumpToElement(id: ElementId): void {
   const design = currentDesign();
   if (!design.elements[id]) {
-    notify('The element is not in the design any more.', 'bad');
+    notify('The element is no longer in the design.', 'bad');
     return;
   }
   select([id]);

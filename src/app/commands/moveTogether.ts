@@ -21,5 +21,5 @@ export function moveTogether(
       },
       verdict.edit(current, newId),
     );
-  return allow(`${verdict.label}, with ${taken.length} more`, edit);
+  return allow(`${verdict.label} (and ${taken.length} more)`, edit);
 }

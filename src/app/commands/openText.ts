@@ -34,11 +34,11 @@ export async function openText(text: string, source: string): Promise<Input['for
   }
   const design = withoutSchemaLink(value.design);
   if (await openDuplicate(design)) {
-    notify(`${source} is open, as it is kept in this browser.`);
+    notify(`Opened ${source} as saved in this browser.`);
     return value.format;
   }
   replaceDesign(`Open ${source}`, design);
-  notify(`${source} is open. Undo brings the previous design back.`);
+  notify(`Opened ${source}. Use Undo to restore the previous design.`);
   return value.format;
 }
 

@@ -11,5 +11,5 @@ export function saveDesignFile(): void {
   const name = `${slugOf(design.title)}.quorate.json`;
   downloadFile(name, printDesign(withSchemaLink(design)), 'application/json');
   rememberSave(design, `${name} was saved`);
-  notify(`${name} is in your downloads.`);
+  notify(`Downloaded ${name}.`);
 }

@@ -29,9 +29,9 @@ async function saveInto(known: FileSystemFileHandle | undefined): Promise<void> 
     rememberFile(designId, { handle, design });
     void saveRecent(handle);
     if (useEditor.getState().designId === designId) rememberSave(design, `${handle.name} was saved`);
-    notify(`Saved into ${handle.name}.`);
+    notify(`Saved to ${handle.name}.`);
   } catch {
     const name = known?.name ?? 'the file';
-    notify(`${name} could not be written. “Save as…” takes another place; the file is as it was.`, 'bad');
+    notify(`Could not write ${name}. The file is unchanged. Use “Save as…” to choose another location.`, 'bad');
   }
 }

@@ -17,20 +17,20 @@ function room() {
 
 test('siblings move forward and back until the end', () => {
   const hand = room();
-  expect(words(shiftElement(hand.design, hand.find('vdb on bob').id, -1))).toBe('Move Data Disk forward');
-  expect(words(shiftElement(hand.design, hand.find('vdb on bob').id, 1))).toBe('Data Disk is the last one here.');
+  expect(words(shiftElement(hand.design, hand.find('vdb on bob').id, -1))).toBe('Move Data Disk earlier');
+  expect(words(shiftElement(hand.design, hand.find('vdb on bob').id, 1))).toBe('Data Disk is already last.');
 });
 
 test('a server is lifted out of its rack, a disk not out of its server', () => {
   const hand = room();
-  expect(words(moveOutOfParent(hand.design, hand.find('alice').id))).toBe('Put alice into site-1');
+  expect(words(moveOutOfParent(hand.design, hand.find('alice').id))).toBe('Move alice to site-1');
   expect(words(moveOutOfParent(hand.design, hand.find('vdb on bob').id))).toBe(
-    'A disk lives in a server; drop it onto one.',
+    'A disk must belong to a server. Drop it onto a server.',
   );
-  expect(words(moveOutOfParent(hand.design, hand.find('bob').id))).toBe('bob stands on the canvas itself.');
+  expect(words(moveOutOfParent(hand.design, hand.find('bob').id))).toBe('bob is already at the top level.');
 });
 
 test('a server sinks into the site beside it', () => {
   const hand = room();
-  expect(words(moveIntoSibling(hand.design, hand.find('bob').id))).toBe('Put bob into site-1');
+  expect(words(moveIntoSibling(hand.design, hand.find('bob').id))).toBe('Move bob to site-1');
 });

@@ -14,9 +14,9 @@ export function shiftElement(design: Design, id: ElementId, by: -1 | 1): Verdict
   const from = siblings.indexOf(id);
   const to = from + by;
   const other = siblings[to];
-  if (from === -1 || other === undefined) return refuse(`${name} is the ${by === -1 ? 'first' : 'last'} one here.`);
+  if (from === -1 || other === undefined) return refuse(`${name} is already ${by === -1 ? 'first' : 'last'}.`);
   const swapped = siblings.map((sibling, at) => (at === from ? other : at === to ? id : sibling));
-  return allow(`Move ${name} ${by === -1 ? 'forward' : 'back'}`, orderSiblings(swapped));
+  return allow(`Move ${name} ${by === -1 ? 'earlier' : 'later'}`, orderSiblings(swapped));
 }
 
 /**
@@ -27,7 +27,7 @@ export function moveOutOfParent(design: Design, id: ElementId): Verdict {
   const tree = engine.canvas(design);
   let refusal: Verdict | undefined;
   const home = tree.containerOf(id);
-  if (home === undefined) return refuse(`${design.elements[id]?.name ?? ''} stands on the canvas itself.`);
+  if (home === undefined) return refuse(`${design.elements[id]?.name ?? ''} is already at the top level.`);
   for (let at = tree.containerOf(home); ; at = tree.containerOf(at)) {
     const verdict = engine.dropVerdict(design, { move: id }, at);
     if (verdict.ok && leavesBox(design, id, verdict)) return verdict;
@@ -47,5 +47,5 @@ export function moveIntoSibling(design: Design, id: ElementId): Verdict {
   const told =
     verdicts.find((verdict) => verdict.ok) ??
     verdicts.find((verdict) => !verdict.ok && verdict.why !== DROP_NOT_SUPPORTED);
-  return told ?? refuse(`Nothing beside ${design.elements[id]?.name ?? 'it'} can hold it.`);
+  return told ?? refuse(`No element next to ${design.elements[id]?.name ?? 'it'} can contain it.`);
 }

@@ -27,7 +27,7 @@ export function showFindingsOf(id: ElementId, elementIds?: readonly ElementId[])
   const [first] = activeEntries(arrangementOf(analysis, useFindingsView.getState()));
   if (!first) {
     filterFindings(before);
-    notify(`There are no findings on ${label}.`);
+    notify(`There are no findings for ${label}.`);
     return;
   }
   showTab('findings');

@@ -8,7 +8,7 @@ export const LAYERS = engine.kinds.flatMap((kind) => kind.layers);
 
 /** Has the figure of the design show what the view is about, as one undo step. */
 export function showView(view: NamedView): void {
-  commit(`Show ${NAMED_VIEWS[view].title.toLowerCase()} in the figure`, (design) => ({
+  commit(`Show ${NAMED_VIEWS[view].title.toLowerCase()} in the diagram`, (design) => ({
     ...design,
     view: { ...design.view, hiddenLayers: hiddenIn(view, LAYERS) },
   }));

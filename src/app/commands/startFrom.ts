@@ -38,6 +38,6 @@ async function startFrom(make: (engine: Engine) => Promise<Design | undefined>):
     const design = await make(engine);
     if (design) replaceDesign(`Start from ${design.title}`, design);
   } catch {
-    notify('The workbench could not be loaded. Look at your connection and try again.', 'bad');
+    notify('The editor could not be loaded. Check your connection and try again.', 'bad');
   }
 }

@@ -22,7 +22,7 @@ export function ungroup(id: ElementId, place: Place): void {
 export function ungroupVerdict(design: Design, id: ElementId): Verdict {
   const name = design.elements[id]?.name ?? '';
   const inside = insideOf(design, id);
-  if (inside.length === 0) return refuse(`Nothing stands in ${name}.`);
+  if (inside.length === 0) return refuse(`${name} is empty.`);
   const around = engine.canvas(design).containerOf(id);
   let emptied = design;
   for (const inner of inside) {
@@ -32,7 +32,7 @@ export function ungroupVerdict(design: Design, id: ElementId): Verdict {
     }
     const lift = moveOutOfParent(emptied, inner);
     if (!lift.ok) {
-      const stays = `${design.elements[inner]?.name ?? ''} belongs to ${name} and cannot leave it.`;
+      const stays = `${design.elements[inner]?.name ?? ''} belongs to ${name} and cannot be moved out of it.`;
       return lift.why === DROP_NOT_SUPPORTED ? refuse(stays) : lift;
     }
     emptied = lift.edit(emptied, newId);
@@ -40,8 +40,10 @@ export function ungroupVerdict(design: Design, id: ElementId): Verdict {
   const after = engine.remove(emptied, [id]);
   const lost = Object.values(emptied.elements).filter((element) => element.id !== id && !after.elements[element.id]);
   return lost.length > 0
-    ? refuse(`${name} is more than a frame: ${lost.map((element) => element.name).join(', ')} would go with it.`)
-    : allow(`Take ${name} apart`, () => after);
+    ? refuse(
+        `${name} cannot be ungrouped because ${lost.map((element) => element.name).join(', ')} would be deleted with it.`,
+      )
+    : allow(`Ungroup ${name}`, () => after);
 }
 
 /** What belongs to the frame but is shown elsewhere stays there, and belongs to what is around the frame. */

@@ -114,9 +114,9 @@ test.each(['Rack', 'Cluster'])('a new %s is taken apart again, and the servers s
 });
 
 test.each([
-  ['alice', 'A disk lives in a server; drop it onto one.'],
-  ['kolab', '192.0.2.10 belongs to kolab and cannot leave it.'],
-  ['gv0', 'Nothing stands in gv0.'],
+  ['alice', 'A disk must belong to a server. Drop it onto a server.'],
+  ['kolab', '192.0.2.10 belongs to kolab and cannot be moved out of it.'],
+  ['gv0', 'gv0 is empty.'],
 ])('%s cannot be taken apart', (name, why) => {
   const { design, find } = startHand(engine.fromTemplate(name === 'gv0' ? 'glusterfs' : 'drbd-single-primary'));
   expect(ungroupVerdict(design, find(name).id)).toEqual({ ok: false, why });

@@ -44,7 +44,7 @@ export function ElementMenu({ at }: { readonly at: MenuAt }) {
         <DropdownMenu.Content
           ref={content}
           data-test={testIds.menu}
-          aria-label={element ? `Actions of ${element.name}` : 'Add'}
+          aria-label={element ? `Actions for ${element.name}` : 'Add'}
           // Beside the point, a long menu may use the whole height of the page.
           side="right"
           align="start"
@@ -102,30 +102,22 @@ function ElementItems({
       ))}
       {actions.length > 0 && <MenuLine />}
       <MenuItem label="Rename" keys="F2" onSelect={closed(() => startRenaming(elementId, place))} />
-      <MenuItem label="Add to it…" keys="Ctrl+arrow" onSelect={closed(() => openTargets(elementId, 'add', place))} />
+      <MenuItem label="Add element…" keys="Ctrl+arrow" onSelect={closed(() => openTargets(elementId, 'add', place))} />
       <MenuItem label="Link to…" keys="L" onSelect={closed(() => openTargets(elementId, 'link'))} />
-      <MenuItem
-        label="Go to what it is linked to"
-        keys="Shift+L"
-        onSelect={closed(() => followLink(elementId, place))}
-      />
+      <MenuItem label="Go to linked element" keys="Shift+L" onSelect={closed(() => followLink(elementId, place))} />
       <MenuItem label="Move to…" keys="Shift+M" onSelect={closed(() => openTargets(elementId, 'move'))} />
-      <MenuItem
-        label="Put into a new…"
-        keys="Ctrl+G"
-        onSelect={closed(() => openTargets(elementId, 'surround', place))}
-      />
-      <ShiftItem elementId={elementId} label="Move forward" keys="Alt+↑" by={-1} />
-      <ShiftItem elementId={elementId} label="Move back" keys="Alt+↓" by={1} />
+      <MenuItem label="Group into…" keys="Ctrl+G" onSelect={closed(() => openTargets(elementId, 'surround', place))} />
+      <ShiftItem elementId={elementId} label="Move earlier" keys="Alt+↑" by={-1} />
+      <ShiftItem elementId={elementId} label="Move later" keys="Alt+↓" by={1} />
       {findings > 0 && (
         <MenuItem
-          label={findings === 1 ? 'Show its finding' : `Show its ${findings} findings`}
+          label={findings === 1 ? 'Show finding' : `Show ${findings} findings`}
           keys="Ctrl+."
           onSelect={closed(() => showFindingsOf(elementId))}
         />
       )}
       {engine.catalog.get(type)?.canFail === true && (
-        <MenuItem label={broken ? 'Recover' : 'Let it fail'} onSelect={() => failOrRecover(elementId)} />
+        <MenuItem label={broken ? 'Recover' : 'Simulate failure'} onSelect={() => failOrRecover(elementId)} />
       )}
       <MenuLine />
       <MenuItem label="Cut" keys="Ctrl+X" onSelect={() => void copyToClipboard('cut')} />

@@ -43,7 +43,7 @@ export function CopyButton({
       ref={button}
       aria-label={`Copy ${name}`}
       disabled={disabled}
-      onClick={() => void copyAndNotify(text, `The ${name}`)}
+      onClick={() => void copyAndNotify(text, `the ${name}`)}
     >
       <Copy aria-hidden="true" size={14} /> Copy
     </Button>

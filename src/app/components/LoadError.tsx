@@ -22,7 +22,7 @@ export function LoadError({
 }) {
   if (onClose) {
     return (
-      <Dialog title="Cannot open this" onClose={onClose}>
+      <Dialog title="Cannot load this feature" onClose={onClose}>
         <Trouble {...trouble} />
       </Dialog>
     );
@@ -44,8 +44,8 @@ function Trouble({ isRetried, onRetry }: TroubleToldOf) {
       <p className="flex items-start gap-2">
         <CloudOff aria-hidden="true" size={16} className="mt-0.5 shrink-0 text-bad" />
         {isRetried
-          ? 'It still cannot be fetched. Reloading the page helps once there is a connection; your design is kept.'
-          : 'This part of the page could not be fetched: there is no connection, or Quorate was updated meanwhile. Your design is not touched.'}
+          ? 'Loading failed again. Reload the page when you are back online. Your design is saved.'
+          : 'This part of the app could not be loaded. You are offline, or Quorate has been updated. Your design is not affected.'}
       </p>
       <div className="flex flex-wrap gap-2">
         <Button onClick={onRetry}>

@@ -75,7 +75,7 @@ export function RenameBox({ element, onDone }: { readonly element: ElementBase; 
     <>
       <input
         ref={box}
-        aria-label={`New name of ${element.name}`}
+        aria-label={`New name for ${element.name}`}
         aria-invalid={refused !== undefined || undefined}
         aria-describedby={refused && refusalId}
         defaultValue={element.name}

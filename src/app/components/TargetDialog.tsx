@@ -14,13 +14,13 @@ const FIRST = 'first-target';
 const WORDS: Readonly<
   Record<TargetList['purpose'], (name: string) => { readonly title: string; readonly nothing: string }>
 > = {
-  link: (name) => ({ title: `Link ${name} to`, nothing: 'There is nothing that it can be linked to.' }),
-  move: (name) => ({ title: `Move ${name} to`, nothing: 'There is no other place for it.' }),
-  add: (name) => ({ title: `Add to ${name}`, nothing: 'There is nothing that could be added to it.' }),
-  follow: (name) => ({ title: `${name} is linked to`, nothing: 'It is linked to nothing.' }),
+  link: (name) => ({ title: `Link ${name} to`, nothing: 'There are no elements to link to.' }),
+  move: (name) => ({ title: `Move ${name} to`, nothing: 'There is no other valid location.' }),
+  add: (name) => ({ title: `Add to ${name}`, nothing: 'No elements can be added here.' }),
+  follow: (name) => ({ title: `Elements linked to ${name}`, nothing: 'There are no linked elements.' }),
   surround: (name) => ({
-    title: `Put ${name} into a new place or group`,
-    nothing: 'There is nothing that could be put around that.',
+    title: `Group ${name} into a new location or group`,
+    nothing: 'No location or group can contain this selection.',
   }),
 };
 
@@ -104,7 +104,7 @@ function Refused({ targets, isOpen }: { readonly targets: readonly Target[]; rea
   if (targets.length === 0) return null;
   return (
     <details open={isOpen} className="mt-3 border-t border-line pt-2">
-      <summary className="px-2.5 py-1 text-xs text-muted">Not possible ({targets.length})</summary>
+      <summary className="px-2.5 py-1 text-xs text-muted">Unavailable ({targets.length})</summary>
       <ul>
         {targets.map((target) => (
           <li key={target.key} className="px-2.5 py-1.5 text-sm">

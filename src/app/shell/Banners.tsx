@@ -36,9 +36,9 @@ function Banner({
 }
 
 const TROUBLES = {
-  full: 'This browser has no room left: your last changes are on this page only. Save the design to a file, or make room and try again.',
+  full: 'Browser storage is full, and your latest changes are not saved. Save the design to a file, or free up space and try again.',
   refused:
-    'This browser keeps nothing for this page: your changes are lost when you leave it. Save the design to a file.',
+    'Browser storage is unavailable, so your changes will be lost when you leave this page. Save the design to a file.',
 } as const;
 
 /** What stands between the user and a safely kept design; screen readers are told when it appears. */
@@ -51,10 +51,10 @@ export function Banners() {
         <Banner
           icon={Eye}
           mood="info"
-          text="This design is being edited in another tab. You see here what is changed there."
+          text="This design is being edited in another tab. Changes made there are shown here."
         >
           <Button look="accent" onClick={takeOver}>
-            <Pencil aria-hidden="true" size={14} /> Edit here instead
+            <Pencil aria-hidden="true" size={14} /> Edit in this tab
           </Button>
         </Banner>
       )}
@@ -77,8 +77,8 @@ function UpdateBanner({ isKept }: { readonly isKept: boolean }) {
   const { activate, isReplaced, isPutOff } = useUpdate();
   if (isPutOff || (!activate && !isReplaced)) return null;
   const text = isReplaced
-    ? 'Quorate was updated from another tab; this page is still the old one.'
-    : `A new version of Quorate is ready.${isKept ? ' Your design is kept.' : ''}`;
+    ? 'Quorate was updated in another tab. This tab is still running the previous version.'
+    : `A new version of Quorate is available.${isKept ? ' Your design is saved.' : ''}`;
   return (
     <Banner icon={RefreshCw} mood="info" text={text}>
       <Button look="accent" onClick={() => void updateNow()}>

@@ -53,7 +53,7 @@ function FindingsCount({ findings }: { readonly findings: readonly Finding[] }) 
           );
         })}
       {waived > 0 && (
-        <span className="flex items-center gap-1 text-muted" title="Accepted for a reason">
+        <span className="flex items-center gap-1 text-muted" title="Accepted with a reason">
           <BadgeMinus aria-hidden="true" size={13} /> {waived} <span className="max-sm:sr-only">waived</span>
         </span>
       )}

@@ -13,7 +13,7 @@ import { Details, type DetailPanel } from './Details.tsx';
 const PANELS: readonly DetailPanel[] = [
   { id: 'inspector', label: 'Inspector', panel: Inspector },
   { id: 'findings', label: 'Findings', panel: FindingsPanel },
-  { id: 'failure', label: 'Failure', panel: FailurePanel },
+  { id: 'failure', label: 'Simulation', panel: FailurePanel },
   { id: 'dot', label: 'DOT', panel: DotPanel },
   { id: 'files', label: 'Files', panel: FilesPanel },
 ];
@@ -29,7 +29,7 @@ function HeightButton() {
   return (
     <IconButton
       icon={isHidden ? Minimize2 : Maximize2}
-      label={isHidden ? 'Show the figure again' : 'Give the details the height of the figure'}
+      label={isHidden ? 'Restore panel' : 'Maximize panel'}
       onClick={toggleDiagram}
     />
   );

@@ -30,9 +30,9 @@ function CrashPage({ error }: { readonly error: unknown }) {
         role="alert"
         className="flex w-full max-w-md flex-col gap-4 rounded-xl border border-line bg-surface p-6 shadow-raised"
       >
-        <h1 className="text-base font-semibold">Quorate has made a mistake</h1>
+        <h1 className="text-base font-semibold">An unexpected error occurred</h1>
         <p className="text-sm text-muted">
-          The page could not be drawn. Your design is unharmed: save it to a file, then take back the last step or
+          The page could not be displayed. Your design is intact. Save it to a file, then undo the last change or
           reload.
         </p>
         <pre className="max-h-32 overflow-auto rounded-md bg-sunken p-3 font-mono text-xs whitespace-pre-wrap">

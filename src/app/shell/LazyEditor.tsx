@@ -9,7 +9,7 @@ export const Editor = lazyWithPreload(
     const [{ Editor: editor }] = await Promise.all([import('./Editor.tsx'), preloadShortcutDialogs()]);
     return editor;
   },
-  <Skeleton label="The workbench is being loaded" />,
+  <Skeleton label="Loading the editor" />,
 );
 
 /** Fetches what comes after the start page, so that it is there when it is wanted. */

@@ -24,7 +24,7 @@ export function NarrowWorkspace() {
         }}
         className="flex h-full flex-col"
       >
-        <Tabs.List aria-label="Parts of the screen" className="flex shrink-0 border-b border-line bg-surface">
+        <Tabs.List aria-label="Panels" className="flex shrink-0 border-b border-line bg-surface">
           {TABS.map((tab) => (
             <Tabs.Trigger
               key={tab.id}

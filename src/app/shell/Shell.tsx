@@ -52,7 +52,7 @@ function Middle() {
   const isStartPage = useIsStartPage();
   const [hasStarted, setHasStarted] = useState(false);
   if (!restoring && isStartPage && !hasStarted) setHasStarted(true);
-  if (restoring) return <Skeleton label="Your design is being opened" />;
+  if (restoring) return <Skeleton label="Opening your design" />;
   return isStartPage ? <StartPanel /> : <Editor afterStart={hasStarted} />;
 }
 

@@ -40,11 +40,11 @@ function FileState() {
     <span
       data-test={testIds.fileState}
       className="flex min-w-0 items-center gap-1"
-      title="File that the design is saved into"
+      title="The file that the design is saved to"
     >
       <Icon aria-hidden="true" size={13} className={`shrink-0 ${file.isBehind ? 'text-warn' : 'text-good'}`} />
       <bdi className="max-w-48 truncate max-sm:max-w-24">{file.name}</bdi>
-      {file.isBehind && <span className="max-sm:sr-only">· changed</span>}
+      {file.isBehind && <span className="max-sm:sr-only">· modified</span>}
     </span>
   );
 }
@@ -58,19 +58,19 @@ function SaveState() {
     word,
     text,
   } = readOnly
-    ? { icon: Eye, word: 'read only', text: '' }
+    ? { icon: Eye, word: 'read-only', text: '' }
     : {
         restoring: { icon: LoaderCircle, word: 'opening', text: '' },
         pending: { icon: LoaderCircle, word: 'saving', text: '' },
         saved: { icon: Check, word: saved, text: 'text-good' },
-        failed: { icon: CloudOff, word: 'not kept in this browser', text: 'text-bad' },
+        failed: { icon: CloudOff, word: 'not saved in this browser', text: 'text-bad' },
       }[phase];
   return (
     <span
       data-test={testIds.saveState}
       data-phase={phase}
       className="flex items-center gap-1"
-      title="Kept in this browser"
+      title="Saved in this browser"
     >
       <Icon aria-hidden="true" size={13} className={text} /> {word}
     </span>

@@ -45,26 +45,26 @@ import { pageCommands } from './commands/pageCommands.ts';
 import { TopologyThumbnail } from './start/TopologyThumbnail.tsx';
 
 const THEMES = [
-  ['system', 'As the system'],
+  ['system', 'System default'],
   ['light', 'Light'],
   ['dark', 'Dark'],
 ] as const;
 const CONTRASTS = [
-  ['system', 'As the system'],
+  ['system', 'System default'],
   ['normal', 'Normal contrast'],
   ['more', 'High contrast'],
 ] as const;
 const DENSITIES = [
-  ['dense', 'Dense'],
-  ['roomy', 'Roomy'],
+  ['dense', 'Compact'],
+  ['roomy', 'Comfortable'],
 ] as const;
 const SINGLE_KEYS = [
-  ['on', 'Are commands: S, D, F, H, 1 …'],
-  ['off', 'Do nothing'],
+  ['on', 'Enabled (S, D, F, H, 1, …)'],
+  ['off', 'Disabled'],
 ] as const;
 const WHEEL = [
-  ['scrolls', 'Scrolls; with Ctrl it zooms'],
-  ['zooms', 'Zooms'],
+  ['scrolls', 'Scroll (Ctrl to zoom)'],
+  ['zooms', 'Zoom'],
 ] as const;
 
 /** Light or dark, how strong, how dense, and what the wheel does; the command list offers the same. */
@@ -74,8 +74,13 @@ function PreferencesMenu() {
       <MenuChoice label="Theme" choices={THEMES} chosen={useThemeChoice()} onChoose={chooseTheme} />
       <MenuChoice label="Contrast" choices={CONTRASTS} chosen={useContrastChoice()} onChoose={chooseContrast} />
       <MenuChoice label="Density" choices={DENSITIES} chosen={useDensity()} onChoose={chooseDensity} />
-      <MenuChoice label="Wheel" choices={WHEEL} chosen={useWheelChoice()} onChoose={chooseWheel} />
-      <MenuChoice label="Single keys" choices={SINGLE_KEYS} chosen={useSingleKeys()} onChoose={chooseSingleKeys} />
+      <MenuChoice label="Mouse wheel" choices={WHEEL} chosen={useWheelChoice()} onChoose={chooseWheel} />
+      <MenuChoice
+        label="Single-key shortcuts"
+        choices={SINGLE_KEYS}
+        chosen={useSingleKeys()}
+        onChoose={chooseSingleKeys}
+      />
     </Menu>
   );
 }
@@ -107,7 +112,7 @@ export function TopBar() {
         onClick={() => openDialog({ name: 'commands' })}
       />
       <PreferencesMenu />
-      <IconButton icon={CircleHelp} label="Keys and help" onClick={() => openDialog({ name: 'help' })} />
+      <IconButton icon={CircleHelp} label="Help and shortcuts" onClick={() => openDialog({ name: 'help' })} />
     </header>
   );
 }
@@ -175,7 +180,7 @@ function TemplatesMenu() {
       <MenuItem
         icon={<Stamp size={15} />}
         label="Insert into this design…"
-        hint="A cluster or volume made to measure, beside what is there"
+        hint="Add a customized cluster or volume to the current design"
         onSelect={() => openDialog({ name: 'insert' })}
       />
     </Menu>
@@ -196,7 +201,7 @@ function FileMenu() {
       <MenuItem
         icon={<FolderOpen size={15} />}
         label="Open a file…"
-        hint="A design, or a DOT graph"
+        hint="A design or a DOT graph"
         keys="Ctrl+O"
         onSelect={openFilePicker}
       />
@@ -207,11 +212,11 @@ function FileMenu() {
         label="Paste DOT or a design…"
         onSelect={() => openDialog({ name: 'paste' })}
       />
-      <MenuItem icon={<Printer size={15} />} label="Print…" hint="Figure and findings" onSelect={() => run('print')} />
+      <MenuItem icon={<Printer size={15} />} label="Print…" hint="Diagram and findings" onSelect={() => run('print')} />
       <MenuItem
         icon={<History size={15} />}
-        label="Earlier versions…"
-        hint="Kept in this browser as you work"
+        label="Version history…"
+        hint="Saved automatically in this browser"
         onSelect={() => openDialog({ name: 'versions' })}
       />
       <RecentFiles />
@@ -223,13 +228,13 @@ function FileMenu() {
 function DesignName() {
   const title = useEditor((state) => state.history.present.title);
   const draft = useDraft(title, (text) => {
-    if (text.length > MAX_NAME_LENGTH) return fail(`At most ${MAX_NAME_LENGTH} characters.`);
-    commit('Rename the design', (design) => ({ ...design, title: text }), 'title');
+    if (text.length > MAX_NAME_LENGTH) return fail(`Enter at most ${MAX_NAME_LENGTH} characters.`);
+    commit('Rename design', (design) => ({ ...design, title: text }), 'title');
     return succeed(text);
   });
   return (
     <input
-      aria-label="Name of the design"
+      aria-label="Design name"
       value={draft.text}
       placeholder="Untitled design"
       autoComplete="off"

@@ -29,11 +29,11 @@ export function Workspace() {
         >
           <LeftColumn />
         </Panel>
-        <Divider label="Width of the palette" />
+        <Divider label="Palette width" />
         <Panel id="canvas" minSize="22%">
           <CanvasArea />
         </Panel>
-        <Divider label="Width of the figure" />
+        <Divider label="Diagram width" />
         <Panel id="right" panelRef={panes.figureWidth} defaultSize="40%" minSize="340px">
           <Group orientation="vertical" {...rows} className="h-full">
             <Panel
@@ -46,7 +46,7 @@ export function Workspace() {
             >
               <DiagramArea />
             </Panel>
-            <Divider label="Height of the figure" flat />
+            <Divider label="Diagram height" flat />
             <Panel id="details" minSize="160px">
               <DetailTabs />
             </Panel>

@@ -69,7 +69,7 @@ export async function openSaved(id: string): Promise<void> {
     }
     await refreshDesignList();
     const isThere = useDesignList.getState().listed.some((item) => item.id === id);
-    if (!isThere) notify('This design is no longer kept in this browser.', 'bad');
+    if (!isThere) notify('This design is no longer saved in this browser.', 'bad');
   });
 }
 
@@ -103,11 +103,11 @@ export async function renameSaved(item: ListedDesign, title: string): Promise<vo
   if (!design || named === '' || named === design.title || (await isBusy(item.id))) return;
   await trying(async () => {
     if (useEditor.getState().designId === item.id) {
-      commit('Rename the design', (current) => ({ ...current, title: named }));
+      commit('Rename design', (current) => ({ ...current, title: named }));
     } else {
       const text = printDesign({ ...design, title: named });
       const written = await writeSaved({ id: item.id, title: named, text, at: Date.now() }, item.revision);
-      if (!written) notify('The design has changed meanwhile; it is listed anew.', 'bad');
+      if (!written) notify('The design has changed in the meantime. The list was refreshed.', 'bad');
     }
     await refreshDesignList();
   });
@@ -120,7 +120,7 @@ export async function copySaved({ design }: ListedDesign): Promise<void> {
   await trying(async () => {
     await writeSaved({ id: newId('design'), title, text: printDesign({ ...design, title }), at: Date.now() }, 0);
     await refreshDesignList();
-    notify(`“${title}” is kept in this browser.`);
+    notify(`Saved “${title}” in this browser.`);
   });
 }
 
@@ -152,7 +152,7 @@ export async function restoreDeleted(): Promise<void> {
     if (written) expectCopy(written);
     useDesignList.setState({ deleted: undefined });
     await refreshDesignList();
-    notify(`“${title}” is back.`);
+    notify(`Restored “${title}”.`);
   });
 }
 
@@ -166,6 +166,6 @@ async function trying(act: () => Promise<void>): Promise<void> {
   try {
     await act();
   } catch {
-    notify('The storage of this browser refused it.', 'bad');
+    notify('Could not write to browser storage.', 'bad');
   }
 }

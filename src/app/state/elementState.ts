@@ -41,9 +41,9 @@ export function stateOf(analysis: Analysis, element: ElementBase): ElementState 
 export function stateLabels(state: ElementState): string[] {
   return [
     ...(state.role === undefined ? [] : [state.role]),
-    ...(state.failed ? [state.fenced ? 'switched off' : 'failed'] : []),
+    ...(state.failed ? [state.fenced ? 'fenced' : 'failed'] : []),
     ...(state.access === undefined || state.failed ? [] : [ACCESS_WORDS[state.access]]),
-    ...(state.runsOn === undefined ? [] : [state.runsOn === 'nowhere' ? 'stopped' : `runs on ${state.runsOn}`]),
+    ...(state.runsOn === undefined ? [] : [state.runsOn === 'nowhere' ? 'stopped' : `running on ${state.runsOn}`]),
     ...(state.findingCount === 0 ? [] : [`${state.findingCount} ${state.findingCount === 1 ? 'finding' : 'findings'}`]),
   ];
 }

@@ -75,7 +75,7 @@ export function endRenaming(elementId: ElementId, name: string | undefined): voi
   if (!before || old === undefined || wanted === undefined || wanted === old) return;
   const why = validateName(wanted);
   if (why !== undefined) {
-    notify(`${why} This one is still called ${old}.`, 'bad');
+    notify(`${why} The name is still ${old}.`, 'bad');
     return;
   }
   commit(`Rename ${old} to ${wanted}`, engine.rename(elementId, wanted));
@@ -83,7 +83,7 @@ export function endRenaming(elementId: ElementId, name: string | undefined): voi
   const hostName = after && fieldValue(after, 'hostName');
   // Scripts look for the machine by it: who only wanted another label has to see it.
   if (typeof hostName === 'string' && hostName !== fieldValue(before, 'hostName') && hostName !== wanted)
-    notify(`The host name of ${wanted} is ${hostName} now.`);
+    notify(`Changed the hostname of ${wanted} to ${hostName}.`);
 }
 
 /** Where elements are worked on with the keyboard. */

@@ -39,7 +39,7 @@ export function targetsOf(index: DesignIndex, elements: readonly ElementBase[]):
     seen.set(label, count);
     return {
       id,
-      label: isRepeated(label) ? `${label}, no. ${count}` : label,
+      label: isRepeated(label) ? `${label} (${count})` : label,
       group: engine.catalog.get(type)?.label ?? type,
     };
   });

@@ -27,7 +27,7 @@ interface SavingState {
 
 const PAUSE_MS = 300;
 /** What led to a version if no step did. */
-const OPENED = 'As it was opened';
+const OPENED = 'When opened';
 /** Larger designs are put aside only when the page closes: writing them on the spot would be felt. */
 const MAX_PARKED = 4_000;
 
@@ -230,11 +230,14 @@ function standAside(id: string, design: Design): void {
   // Going on under another id must not write this one again.
   copies.set(id, { revision: copies.get(id)?.revision ?? 0, design: newest });
   if (designId === id) {
-    continueAs('Keep as a design of its own', aside);
-    notify(`Another tab has changed the design meanwhile. What you did here goes on as “${title}”.`, 'bad');
+    continueAs('Save as a separate design', aside);
+    notify(`The design was changed in another tab. Your changes in this tab continue as “${title}”.`, 'bad');
   } else {
     void keep(newId('design'), aside);
-    notify(`Another tab has changed “${shownTitle(design)}”. What you did here is kept as “${title}”.`, 'bad');
+    notify(
+      `“${shownTitle(design)}” was changed in another tab. Your changes in this tab were saved as “${title}”.`,
+      'bad',
+    );
   }
   dropParked(id, Date.now());
 }

@@ -52,7 +52,7 @@ export function selectedForRemoval(): readonly ElementId[] {
   if (first !== undefined && chosen === before) return chosen;
   const name = first === undefined ? undefined : currentDesign().elements[first]?.name;
   notify(
-    name === undefined ? 'Select something first.' : `${name} is selected now; the same key again takes it away.`,
+    name === undefined ? 'Select an element first.' : `Selected ${name}. Press the key again to delete it.`,
     'bad',
   );
   return [];

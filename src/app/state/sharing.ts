@@ -84,7 +84,7 @@ async function handOver(id: string): Promise<void> {
   if (useEditor.getState().designId !== id) return;
   setReadOnly('other tab');
   lockDesign(id);
-  notify('Another tab has taken this design over.');
+  notify('This design is now being edited in another tab.');
 }
 
 async function resume(id: string): Promise<void> {
@@ -92,5 +92,5 @@ async function resume(id: string): Promise<void> {
   // Another design may have come on the screen, which has a lock of its own.
   if (useEditor.getState().designId !== id) return;
   setReadOnly(false);
-  notify('You can edit this design here now.');
+  notify('You can now edit this design in this tab.');
 }

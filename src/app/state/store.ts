@@ -63,8 +63,8 @@ export function commit(label: string, edit: Edit, coalesceKey?: string): void {
 }
 
 const REFUSALS = {
-  'other tab': 'This design is being edited in another tab. Take it over to change it here.',
-  viewer: 'This page only shows the design. Open it in Quorate to change it.',
+  'other tab': 'This design is being edited in another tab. Select “Edit in this tab” to change it here.',
+  viewer: 'This page is read-only. Open the design in Quorate to edit it.',
 } as const;
 
 /** Refuses, with the reason, what would change a design that is only shown. */

@@ -33,7 +33,7 @@ export function startUpdating(): void {
 export async function updateNow(): Promise<void> {
   const { activate, isReplaced } = useUpdate.getState();
   await saveNow();
-  if (isAnyAtRisk()) return notify('Your last changes would be lost. Save the design to a file first.', 'bad');
+  if (isAnyAtRisk()) return notify('Your latest changes are not saved. Save the design to a file first.', 'bad');
   isAskedFor = true;
   if (isReplaced) location.reload();
   else activate?.();

@@ -1,4 +1,32 @@
-/** What is said after a step with a label such as "Set r0 to protocol C": the same as done, not as a command. */
+const REGULAR_VERBS =
+  `add align allow assign attach change clear colocate configure connect convert correct create decrease
+  delete detach disable duplicate enable enlarge export fix group grow increase insert join limit lower manage mount
+  move paste raise reduce remove rename renumber reorder replace replicate require resize restrict start store switch turn
+  ungroup unmount use waive`.split(/\s+/);
+
+const PAST_TENSE = new Map([
+  ...REGULAR_VERBS.map((verb) => [verb, `${verb.replace(/e$/, '')}ed`] as const),
+  ...Object.entries({
+    apply: 'applied',
+    cut: 'cut',
+    format: 'formatted',
+    give: 'gave',
+    leave: 'left',
+    make: 'made',
+    map: 'mapped',
+    put: 'put',
+    reset: 'reset',
+    set: 'set',
+  }),
+]);
+
+/** The toast for an undo label: "Remove bob from Cluster 1" becomes "Removed bob from Cluster 1." */
 export function toPastTense(label: string): string {
-  return `Done: ${label.charAt(0).toLowerCase()}${label.slice(1)}.`;
+  const [verb = ''] = label.split(' ');
+  const past = PAST_TENSE.get(verb.toLowerCase());
+  if (past === undefined) return `Applied “${label}”.`;
+  const rest = label
+    .slice(verb.length)
+    .replace(/(?<= and )(?:add|delete|disable|enable|move|remove|use)(?= )/g, (next) => PAST_TENSE.get(next) ?? next);
+  return `${past.charAt(0).toUpperCase()}${past.slice(1)}${rest}.`;
 }

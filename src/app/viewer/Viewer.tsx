@@ -14,7 +14,7 @@ import { testIds } from '../ui/testIds.ts';
 
 const PANELS: readonly DetailPanel[] = [
   { id: 'findings', label: 'Findings', panel: FindingsPanel },
-  { id: 'failure', label: 'Failure', panel: FailurePanel },
+  { id: 'failure', label: 'Simulation', panel: FailurePanel },
 ];
 
 /** A design to look at: its figure, its findings, and failures to play. Nothing of it can be changed or is kept. */

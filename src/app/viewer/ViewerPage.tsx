@@ -38,10 +38,10 @@ function NoDesign({ problems }: { readonly problems: readonly LoadProblem[] }) {
   return (
     <main className="grid h-full place-items-center p-4">
       <div className="w-full max-w-md rounded-xl border border-line bg-surface p-6 shadow-raised">
-        <h1 className="text-base font-semibold">There is no design to show</h1>
+        <h1 className="text-base font-semibold">No design to display</h1>
         {problems.length === 0 ? (
           <p className="mt-2 text-sm text-muted">
-            The address holds none: what stands after “#” is missing. Copy the whole link once more.
+            The URL contains no design because the part after “#” is missing. Copy the complete link again.
           </p>
         ) : (
           <div className="mt-3">

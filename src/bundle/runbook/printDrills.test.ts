@@ -25,7 +25,7 @@ test('what is expected after a crash is what the replay tells', () => {
 
 test('bringing it back is expected too', () => {
   const section = text.slice(text.indexOf('Wait until `alice`'), text.indexOf('## 2. '));
-  expect(section).toContain('1. alice is back in the cluster.');
+  expect(section).toContain('1. alice rejoins the cluster.');
   expect(section).toContain('1. alice resyncs kolab from bob.');
 });
 
@@ -33,10 +33,10 @@ test('who is cut off with the network of the clients', () => {
   const section = text.slice(text.indexOf('client fails'), text.indexOf('## 4. '));
   expect(section).not.toContain('Nothing moves');
   expect(section).toContain(
-    '**Nobody reaches LDAP, Database, IMAP, SMTP and Web by 192.0.2.10 while client is down.**',
+    '**Clients cannot reach LDAP, Database, IMAP, SMTP and Web at 192.0.2.10 while client is down.**',
   );
   expect(section).toContain('- alice: /srv/kolab, LDAP');
-  expect(section).toContain('are reached by 192.0.2.10 again.');
+  expect(section).toContain('are reachable at 192.0.2.10 again.');
 });
 
 test('a name cannot become Markdown', () => {

@@ -9,11 +9,12 @@ import { isStandardOutput, refuseToReplaceInput, writeFolder, writeOutput } from
 export const bundle: Command = {
   name: 'bundle',
   usage: 'bundle FILE -o FOLDER|FILE.zip',
-  summary: 'Write the configuration of all hosts ("-": a zip). Errors in the design block it.',
+  summary:
+    'Generate the configuration for all hosts. "-o -" writes a ZIP archive to standard output. Errors in the design block the bundle.',
   run: async (args) => {
     const read = readArguments(args, { output: { type: 'string', short: 'o' } });
     const output = textOption(read, 'output');
-    if (output === undefined) throw new UsageError('-o FOLDER, -o FILE.zip or -o - is missing.');
+    if (output === undefined) throw new UsageError('An output is required: -o FOLDER, -o FILE.zip or -o -.');
     const path = singleArgument(read, 'FILE');
     const { design } = await readDesignFile(path);
     refuseToReplaceInput([path], output, 'a bundle');

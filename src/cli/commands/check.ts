@@ -38,7 +38,7 @@ export const check: Command = {
   name: 'check',
   usage: 'check FILE… [--format text|json|sarif] [--fix [--dry-run] [-o FILE]]',
   summary:
-    'Report the problems in one or more designs, each with its remedy. --fix applies the safe fixes; with --dry-run it writes nothing and reports what would be left.',
+    'Check one or more designs and report each finding with its remedy. --fix applies the safe fixes. With --dry-run, it writes nothing and reports the findings that would remain.',
   run: async (args) => {
     const read = readArguments(args, {
       format: { type: 'string' },
@@ -71,11 +71,12 @@ function optionsOf(read: Arguments): Options {
   const output = textOption(read, 'output');
   const hasSeveralFiles = read.words.length > 1;
   if (read.words.length === 0) throw new UsageError('FILE is missing.');
-  if (isDryRun && !isFix) throw new UsageError('--dry-run needs --fix.');
-  if (output !== undefined && !isFix) throw new UsageError('-o names the file for the fixed design; it needs --fix.');
+  if (isDryRun && !isFix) throw new UsageError('--dry-run requires --fix.');
+  if (output !== undefined && !isFix)
+    throw new UsageError('-o specifies the file for the fixed design and requires --fix.');
   if (output !== undefined && hasSeveralFiles) throw new UsageError('-o takes a single FILE.');
   if (isFix && (output === undefined ? !isDryRun && read.words.includes('-') : output === '-')) {
-    throw new UsageError('The findings go to standard output; name a file for the fixed design with -o.');
+    throw new UsageError('Findings are written to standard output. Use -o to specify a file for the fixed design.');
   }
   return { format, isFix, isDryRun, output, hasSeveralFiles };
 }
@@ -104,15 +105,15 @@ async function checkFile(path: string, options: Options): Promise<CheckedFile> {
   // A separate output file is written even without a fix, because the next step of a script expects it.
   const isWritten = !options.isDryRun && (done.length > 0 || !isInPlace);
   if (isWritten && isInPlace && input.format !== 'json') {
-    throw new Failure(`${path}: refusing to replace an image with the fixed design. Name a design file with -o.`);
+    throw new Failure(`${path}: refusing to replace an image with the fixed design. Specify a design file with -o.`);
   }
   if (!isInPlace) requireDesignFileName(target);
   const text = printDesign(design);
   if (isWritten) await writeOutput(target, isInPlace ? encodeLike(input.file, text) : text);
 
-  const verb = options.isDryRun ? 'would mend' : 'mended';
+  const verb = options.isDryRun ? 'would fix' : 'fixed';
   const lines = done.map(({ ruleId, fix }) => `${verb} ${ruleId}: ${fix.label}.`);
-  for (const line of lines.length > 0 ? lines : ['Nothing was found that can be fixed safely.']) {
+  for (const line of lines.length > 0 ? lines : ['No safe fixes are available.']) {
     process.stderr.write(`${`${options.hasSeveralFiles ? `${path}: ` : ''}${line}`.replace(/\p{Cc}+/gu, ' ')}\n`);
   }
   return result(target, design, isWritten ? text : original);
@@ -131,7 +132,7 @@ function printReport(
   if (format === 'text') {
     const print = ({ findings, fileName }: CheckedFile): string =>
       (hasSeveralFiles && findings.length > 0 ? `== ${fileName.replace(/\p{Cc}+/gu, ' ')}\n` : '') +
-      findingsAsText(findings, { fileName: isDryRun ? `${fileName} would then have` : fileName });
+      findingsAsText(findings, { fileName: isDryRun ? `${fileName} (after fixes)` : fileName });
     return files.map(print).join('\n');
   }
   if (!hasSeveralFiles) return findingsAsJson(files.flatMap(({ findings }) => findings));

@@ -8,7 +8,7 @@ export const tell: Command = {
   name: 'tell',
   usage: 'tell FILE [--fail NAME[,NAME]]',
   summary:
-    'Describe a design in words: where the data is and where each service runs. With --fail, simulate the failure of these elements, one after the other.',
+    'Describe the status of a design: where the data is stored and where each service runs. With --fail, simulate the failure of the specified elements in order.',
   run: async (args) => {
     const read = readArguments(args, { fail: { type: 'string' } });
     const { design } = await readDesignFile(singleArgument(read, 'FILE'));

@@ -12,11 +12,11 @@ const BEGINNING = 4;
 export const explain: Command = {
   name: 'explain',
   usage: 'explain RULE',
-  summary: 'Print the page of a rule: what, why it hurts, examples, remedy, sources.',
+  summary: 'Show the documentation for a rule: description, impact, examples, remedy and references.',
   run: async (args) => {
     const ruleId = singleArgument(readArguments(args, {}), 'RULE');
     const page = await loadRuleText(ruleId);
-    if (page === undefined) throw new Failure(`there is no rule "${ruleId}". ${offer(ruleId)}`);
+    if (page === undefined) throw new Failure(`unknown rule "${ruleId}". ${offer(ruleId)}`);
     await writeOutput(undefined, page);
     return EXIT.fine;
   },
@@ -32,5 +32,5 @@ function offer(wanted: string): string {
   const ids = engine.rules.map(({ id }) => id);
   const best = Math.max(...ids.map(likeness));
   const near = best === 0 ? [] : ids.filter((id) => likeness(id) === best).slice(0, MAX_OFFERS);
-  return near.length === 0 ? '"quorate rules" lists them.' : `Near it are: ${near.join(', ')}.`;
+  return near.length === 0 ? 'Run "quorate rules" to list all rules.' : `Similar rules: ${near.join(', ')}.`;
 }

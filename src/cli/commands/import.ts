@@ -16,7 +16,7 @@ export const importFiles: Command = {
   name: 'import',
   usage: 'import FILE… [--graph N] [-o FILE]',
   summary:
-    'Convert DOT graphs, also inside reST, Markdown or plain text, into one design, and list what was assumed or left out. --graph imports only the Nth graph of a file. From an SVG or PNG image exported by Quorate, extract the design.',
+    'Convert DOT graphs, including graphs embedded in reST, Markdown or plain text, into one design, and list what was assumed or skipped. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design.',
   run: async (args) => {
     const read = readArguments(args, { graph: { type: 'string' }, output: { type: 'string', short: 'o' } });
     if (read.words.length === 0) throw new UsageError('FILE is missing.');
@@ -42,8 +42,8 @@ async function importDesign(paths: readonly string[], number: number | undefined
       const isImage = input.value.format === 'svg' || file.encoding === 'png';
       if (isImage && paths.length === 1 && number === undefined) return input.value.design;
       const message = isImage
-        ? 'this image carries a whole design. Import it alone and without --graph.'
-        : 'this is a Quorate design already; it needs no import.';
+        ? 'this image contains a complete design. Import it on its own, without --graph.'
+        : 'this file is already a Quorate design and does not need to be imported.';
       throw unreadable(path, [{ place: '', message }]);
     }
     const graphs = await parseGraphs(select(input.value.graphs, number), readDot);
@@ -53,7 +53,7 @@ async function importDesign(paths: readonly string[], number: number | undefined
     for (const problem of draft.problems) printError(formatProblem(path, problem));
     if (graphs.length > 1) {
       const list = graphs.map(({ label, graph }) => (graph.ok ? `${label} "${graph.value.name}"` : label)).join(', ');
-      const message = `the file has ${graphs.length} graphs: ${list}. They go into one design; --graph N imports only one.`;
+      const message = `the file has ${graphs.length} graphs: ${list}. They are merged into one design. Use --graph N to import only one.`;
       printError(formatProblem(path, { place: '', message }));
     }
   }

@@ -8,7 +8,7 @@ import { requireDesignFileName, writeOutput } from '../io/output.ts';
 export const newDesign: Command = {
   name: 'new',
   usage: 'new TEMPLATE [-o FILE]',
-  summary: 'Write the design of a template or of the gallery.',
+  summary: 'Create a design from a template or a production example.',
   run: async (args) => {
     const read = readArguments(args, { output: { type: 'string', short: 'o' } });
     const id = singleArgument(read, 'TEMPLATE');
@@ -16,7 +16,7 @@ export const newDesign: Command = {
     const template = ready.find((candidate) => candidate.id === id);
     if (!template) {
       const known = ready.map((candidate) => candidate.id).join(', ');
-      throw new UsageError(`There is no template "${id}"; there are ${known}.`);
+      throw new UsageError(`Unknown template "${id}". Available templates: ${known}.`);
     }
     const output = textOption(read, 'output');
     requireDesignFileName(output);

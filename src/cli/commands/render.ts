@@ -25,7 +25,7 @@ export const render: Command = {
   usage:
     'render FILE [--format dot|svg|png] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view everything|storage|replication|services|network|power] [--background theme|transparent] [--title] [--legend] [--scale N] [--font FILE] [-o FILE]',
   summary:
-    'Draw a design or some of its elements. The format is DOT unless the output file ends in .svg or .png. --background, --title and --legend are for SVG and PNG; --scale (default 2) and --font (an extra font file) are for PNG.',
+    'Render a diagram of a design or of selected elements. The format is DOT unless the output file ends in .svg or .png. --background, --title and --legend apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
   run: async (args) => {
     const read = readArguments(args, {
       format: { type: 'string' },
@@ -47,9 +47,9 @@ export const render: Command = {
     const only = listOption(read, 'only');
     // An image may be drawn again in place, as long as it still carries the design.
     if (input.format !== format) refuseToReplaceInput([path], output, `a diagram in ${format.toUpperCase()} format`);
-    if (only) refuseToReplaceInput([path], output, 'an image that does not carry the design');
+    if (only) refuseToReplaceInput([path], output, 'an image without an embedded design');
     if (read.options['view'] !== undefined)
-      refuseToReplaceInput([path], output, 'an image whose design has other layers');
+      refuseToReplaceInput([path], output, 'an image whose embedded design has different layers');
     const font = textOption(read, 'font');
     if (font !== undefined) refuseToReplaceInput([font], output, 'an image');
     const diagram = await renderDesign(input.design, {
@@ -82,8 +82,8 @@ function formatOf(read: Arguments, output = ''): Format {
   const given = (...options: readonly string[]): string | undefined =>
     options.find((option) => read.options[option] !== undefined);
   const [forImages, forPng] = [given('background', 'title', 'legend'), given('scale', 'font')];
-  if (format === 'dot' && forImages !== undefined) throw new UsageError(`--${forImages} is for SVG and PNG.`);
-  if (format !== 'png' && forPng !== undefined) throw new UsageError(`--${forPng} is for PNG.`);
+  if (format === 'dot' && forImages !== undefined) throw new UsageError(`--${forImages} applies only to SVG and PNG.`);
+  if (format !== 'png' && forPng !== undefined) throw new UsageError(`--${forPng} applies only to PNG.`);
   return format;
 }
 

@@ -7,7 +7,8 @@ import { writeOutput } from '../io/output.ts';
 export const rules: Command = {
   name: 'rules',
   usage: 'rules [WORD...] [--format text|json]',
-  summary: 'List the rules, or those with all the words in id, severity, title or remedy: id, severity, what is wrong.',
+  summary:
+    'List the ID, severity and title of each rule. With WORD, list only the rules that contain every word in their ID, severity, title or remedy.',
   run: async (args) => {
     const read = readArguments(args, { format: { type: 'string' } });
     const isJson = choose(read, 'format', ['text', 'json']) === 'json';
@@ -17,7 +18,7 @@ export const rules: Command = {
       return words.every((word) => text.includes(word));
     });
     if (found.length === 0) {
-      printError(`no rule has the words "${read.words.join(' ')}"; "quorate rules" lists all.`);
+      printError(`no rule matches "${read.words.join(' ')}". Run "quorate rules" to list all rules.`);
       return EXIT.misuse;
     }
     await writeOutput(undefined, isJson ? describeRules(found) : listRules(found));

@@ -17,14 +17,14 @@ const LOOPBACK = '127.0.0.1';
 
 const LISTEN_ERRORS: Readonly<Record<string, string>> = {
   EADDRINUSE: 'the port is in use. Choose another one with --port.',
-  EADDRNOTAVAIL: 'this machine does not have that address.',
-  ENOTFOUND: 'the host name is unknown.',
+  EADDRNOTAVAIL: 'the address is not available on this machine.',
+  ENOTFOUND: 'the hostname is unknown.',
 };
 
 export const serve: Command = {
   name: 'serve',
   usage: 'serve [--port N] [--host H]',
-  summary: `Serve the web app until Ctrl+C. The default is port ${DEFAULT_PORT} on ${LOOPBACK}, which only this machine can reach. Port 0 picks a free port.`,
+  summary: `Serve the web app until you press Ctrl+C. The default is port ${DEFAULT_PORT} on ${LOOPBACK}, which is reachable only from this machine. Port 0 selects a free port.`,
   run: async (args) => {
     const read = readArguments(args, { port: { type: 'string' }, host: { type: 'string' } });
     if (read.words.length > 0) throw new UsageError(`Unexpected argument "${read.words[0]}".`);
@@ -40,7 +40,7 @@ export const serve: Command = {
     }
     const name = host === undefined ? 'localhost' : isIPv6(host) ? `[${host}]` : host;
     const url = `http://${name}:${(server.address() as AddressInfo).port}`;
-    await writeOutput(undefined, `Quorate is ready at ${url} (Ctrl+C stops it).\n`);
+    await writeOutput(undefined, `Quorate is ready at ${url} (press Ctrl+C to stop).\n`);
     await once(server, 'close');
     return EXIT.fine;
   },

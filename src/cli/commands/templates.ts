@@ -7,7 +7,7 @@ import { writeOutput } from '../io/output.ts';
 export const templates: Command = {
   name: 'templates',
   usage: 'templates',
-  summary: 'List the templates, then the gallery, one id a line.',
+  summary: 'List the IDs of the templates and production examples, one per line.',
   run: async (args) => {
     readArguments(args, {});
     await writeOutput(

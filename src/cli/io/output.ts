@@ -44,7 +44,7 @@ export function isSameFile(input: string, output: string | undefined): boolean {
 /** @throws Failure if writing the output would replace one of the inputs with something else. */
 export function refuseToReplaceInput(inputs: readonly string[], output: string | undefined, content: string): void {
   if (!inputs.some((input) => isSameFile(input, output))) return;
-  throw new Failure(`${output}: refusing to replace the input file with ${content}. Name another file with -o.`);
+  throw new Failure(`${output}: refusing to replace the input file with ${content}. Specify another file with -o.`);
 }
 
 /** @throws Failure if a design file would be written under the name of an image, a graph or an archive. */

@@ -6,12 +6,12 @@ const REASONS: Readonly<Record<string, string>> = {
   EISDIR: 'it is a folder.',
   ELOOP: 'too many levels of symbolic links.',
   ENAMETOOLONG: 'the name is too long.',
-  ENOENT: 'there is no such file or folder.',
+  ENOENT: 'no such file or folder.',
   ENOSPC: 'the disk is full.',
   ENOTDIR: 'a part of the path is not a folder.',
   ENOTEMPTY: 'the folder is not empty.',
   EPERM: 'permission denied.',
-  EROFS: 'the file system is read-only.',
+  EROFS: 'the filesystem is read-only.',
 };
 
 /** The errno name of a failed system call, such as `ENOENT`; empty for other errors. */

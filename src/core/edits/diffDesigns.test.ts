@@ -75,10 +75,7 @@ test('waivers are told at the element that they belong to', () => {
 
 test('settings of the design stand first', () => {
   const after = { ...patchElement(base, 'drbd-kolab', { port: 7799 }), profile: 'lab' as const };
-  expect(lines(after)).toEqual([
-    'changed The design: Profile: Production > Lab',
-    'changed kolab: TCP port: 7788 > 7799',
-  ]);
+  expect(lines(after)).toEqual(['changed Design: Profile: Production > Lab', 'changed kolab: TCP port: 7788 > 7799']);
 });
 
 test('a design does not differ from itself', () => {
@@ -93,7 +90,7 @@ test('of a new order only what was moved is told, also where ranks have gaps', (
     base,
   );
   const after = orderSiblings(['d', 'a', 'b', 'c'])(four, newId);
-  expect(lines(after, four)).toEqual([expect.stringMatching(/^changed d: Place among its siblings: \d+ > \d+$/)]);
+  expect(lines(after, four)).toEqual([expect.stringMatching(/^changed d: Order: \d+ > \d+$/)]);
 });
 
 test('what the figure shows is a setting of the design', () => {
@@ -104,9 +101,9 @@ test('what the figure shows is a setting of the design', () => {
     hiddenLayers: [...base.view.hiddenLayers.slice(1), 'new-layer'],
   } as const;
   expect(lines({ ...base, view })).toEqual([
-    'changed The design: Direction: Left to right > Top to bottom',
-    'changed The design: Lines: Curved > With corners',
-    'changed The design: Left out of the figure: - > new layer',
-    expect.stringMatching(/^changed The design: Shown in the figure again: - > \w+/),
+    'changed Design: Direction: Left to right > Top to bottom',
+    'changed Design: Line style: Curved > Orthogonal',
+    'changed Design: Hidden layers: - > new layer',
+    expect.stringMatching(/^changed Design: Restored layers: - > \w+/),
   ]);
 });

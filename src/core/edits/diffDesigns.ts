@@ -7,22 +7,22 @@ import { formatFieldValue } from './formatFieldValue.ts';
 
 const DIRECTIONS = { LR: 'Left to right', TB: 'Top to bottom' } as const;
 const TITLES = { names: 'Names', roles: 'Roles (Master, Slave)' } as const;
-const LINES = { curved: 'Curved', straight: 'Straight', angular: 'With corners' } as const;
+const LINES = { curved: 'Curved', straight: 'Straight', angular: 'Orthogonal' } as const;
 const FRAMES = { filled: 'Filled', outlined: 'Outlined' } as const;
 
 /** What differs in the settings of the figure, in the words of the inspector. */
 function viewChanges(before: ViewSettings, after: ViewSettings): FieldChange[] {
   const told = (view: ViewSettings): readonly (readonly [string, string])[] => [
     ['Direction', DIRECTIONS[view.direction]],
-    ['Server titles', TITLES[view.titles]],
-    ['Lines', LINES[view.lines ?? 'curved']],
-    ['Frames', FRAMES[view.frames ?? 'filled']],
+    ['Server labels', TITLES[view.titles]],
+    ['Line style', LINES[view.lines ?? 'curved']],
+    ['Frame style', FRAMES[view.frames ?? 'filled']],
   ];
   const now = new Map(told(after));
   return [
     ...told(before).map(([label, value]) => ({ label, before: value, after: now.get(label) })),
-    { label: 'Left out of the figure', before: undefined, after: addedLayers(before, after) },
-    { label: 'Shown in the figure again', before: undefined, after: addedLayers(after, before) },
+    { label: 'Hidden layers', before: undefined, after: addedLayers(before, after) },
+    { label: 'Restored layers', before: undefined, after: addedLayers(after, before) },
   ].filter((change) => change.before !== change.after);
 }
 
@@ -54,7 +54,7 @@ export function diffDesigns(before: DesignIndex, after: DesignIndex): ElementCha
   return [
     ...(settings.length === 0
       ? []
-      : [{ kind: 'changed', elementId: undefined, name: 'The design', typeLabel: '', fields: settings } as const]),
+      : [{ kind: 'changed', elementId: undefined, name: 'Design', typeLabel: '', fields: settings } as const]),
     ...elements.toSorted((a, b) => RANK[a.kind] - RANK[b.kind]),
   ];
 }
@@ -114,7 +114,7 @@ function placeChange(before: DesignIndex, after: DesignIndex, id: ElementId): Fi
     const element = index.get(id);
     return String(index.children(element && index.parentOf(element)?.id).findIndex((child) => child.id === id) + 1);
   };
-  return { label: 'Place among its siblings', before: placeIn(before), after: placeIn(after) };
+  return { label: 'Order', before: placeIn(before), after: placeIn(after) };
 }
 
 function fieldsOf(element: ElementBase | undefined): Readonly<Record<string, unknown>> | undefined {
@@ -137,9 +137,9 @@ const PROFILES = { production: 'Production', lab: 'Lab' } as const;
 function settingChanges(before: Design, after: Design): FieldChange[] {
   const settings = [
     { label: 'Title', before: before.title, after: after.title },
-    { label: 'Target system', before: TARGET_OS[before.targetOs], after: TARGET_OS[after.targetOs] },
+    { label: 'Target OS', before: TARGET_OS[before.targetOs], after: TARGET_OS[after.targetOs] },
     { label: 'Profile', before: PROFILES[before.profile], after: PROFILES[after.profile] },
-    { label: 'Copies stand in different', before: SEPARATION[before.separation], after: SEPARATION[after.separation] },
+    { label: 'Failure domain level', before: SEPARATION[before.separation], after: SEPARATION[after.separation] },
   ];
   return [...settings.filter((setting) => setting.before !== setting.after), ...viewChanges(before.view, after.view)];
 }

@@ -52,7 +52,7 @@ function formatRow(row: unknown, columns: Readonly<Record<string, z.ZodType>>, i
 /** Name and place of an element: disks of one name are told apart by their servers. */
 function formatPlace(id: string, index: DesignIndex): string {
   const element = index.get(id);
-  if (!element) return 'something that is gone';
+  if (!element) return 'a deleted element';
   const parent = index.parentOf(element);
   const name = element.name || 'unnamed';
   return parent && parent.name !== '' ? `${name} in ${parent.name}` : name;

@@ -38,7 +38,7 @@ export const PALETTE_SECTIONS = [
   'Shared storage',
   'Services',
   'Network and power',
-  'Places',
+  'Failure domains',
 ] as const;
 
 /** Something that can be dragged from the palette, or added with a click to the best place. */

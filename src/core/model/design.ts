@@ -19,7 +19,7 @@ export type TargetOs = keyof typeof TARGET_OS;
 export type Profile = 'production' | 'lab';
 
 /** Places that nest, smallest first: copies of the same data have to stand in different ones of the chosen scale. */
-export const SEPARATION = { rack: 'Racks', room: 'Rooms', site: 'Sites' } as const;
+export const SEPARATION = { rack: 'Rack', room: 'Room', site: 'Site' } as const;
 export type Separation = keyof typeof SEPARATION;
 
 /** What a figure shows; kept with the design so that a figure stays the figure its author chose. */

@@ -17,7 +17,7 @@ export function checkIntegrity(
   const elements = Object.entries(design.elements).flatMap(([key, element]) => [
     ...(key === element.id
       ? []
-      : [{ place: `/elements/${key}/id`, message: `The id "${element.id}" differs from its key "${key}".` }]),
+      : [{ place: `/elements/${key}/id`, message: `The ID "${element.id}" does not match its key "${key}".` }]),
     ...danglingReferences(design, element, catalog, isStorage),
   ]);
   return [...elements, ...misplacedWaivers(design)];
@@ -29,7 +29,7 @@ function misplacedWaivers(design: Design): LoadProblem[] {
     .filter(([key, waiver]) => key !== waiverKey(waiver.ruleId, waiver.elementId))
     .map(([key, { ruleId, elementId }]) => ({
       place: `/waivers/${key}`,
-      message: `The waiver is for ${ruleId} on "${elementId}", which differs from its key.`,
+      message: `The waiver for ${ruleId} on "${elementId}" does not match its key.`,
     }));
 }
 
@@ -43,7 +43,7 @@ function danglingReferences(
   return referencesIn(element, paths).flatMap(({ path, targetId, spec }) => {
     const place = `/elements/${element.id}/${path.join('/')}`;
     const target = Object.hasOwn(design.elements, targetId) ? design.elements[targetId] : undefined;
-    if (!target) return [{ place, message: `It refers to "${targetId}", which is not in the design.` }];
+    if (!target) return [{ place, message: `The referenced element "${targetId}" does not exist in the design.` }];
     return wrongTarget(element, { path, targetId, spec }, target, isStorage);
   });
 }
@@ -56,7 +56,7 @@ export function wrongTarget(
   isStorage: (type: string) => boolean,
 ): LoadProblem[] {
   if (spec.to === 'storage' ? isStorage(target.type) : spec.to.includes(target.type)) return [];
-  const wanted = spec.to === 'storage' ? 'something that offers storage' : `a ${spec.to.join(' or ')}`;
-  const message = `It refers to "${target.id}", which is a ${target.type}, not ${wanted}.`;
+  const wanted = spec.to === 'storage' ? 'a storage element' : `a ${spec.to.join(' or ')}`;
+  const message = `The referenced element "${target.id}" is a ${target.type}. Expected ${wanted}.`;
   return [{ place: `/elements/${element.id}/${path.join('/')}`, message }];
 }

@@ -14,7 +14,7 @@ export interface JsonError {
   readonly message: string;
 }
 
-const TRUNCATED = 'It ends too early; the file may be truncated.';
+const TRUNCATED = 'Unexpected end of input. The file may be truncated.';
 
 const CAUSES: Readonly<Record<string, string>> = {
   InvalidCommentToken: 'JSON does not allow comments. Remove the comment.',

@@ -30,17 +30,17 @@ describe('a file that is not a design is refused with a sentence and a place', (
   test.each([
     ['no JSON', 'hello', 'not valid JSON'],
     ['a truncated file', good.slice(0, good.length / 2), 'truncated'],
-    ['a JSON number', '42', 'holds no JSON object'],
-    ['an array', '[]', 'holds no JSON object'],
+    ['a JSON number', '42', 'does not contain a JSON object'],
+    ['an array', '[]', 'does not contain a JSON object'],
     ['another format', '{"format":"drawio"}', 'is not "cluster-design"'],
-    ['50 MB of noise', 'x'.repeat(MAX_DESIGN_LENGTH + 1), 'at most'],
-    ['a newer version', altered((json) => (json.versions['drbd'] = 99)), 'newer Quorate (drbd 99'],
-    ['an unknown kind', altered((json) => (json.versions['ceph'] = 1)), 'does not know the kind "ceph"'],
-    ['an unknown element type', altered((json) => put(json, 'type', 'toaster')), '"toaster" is no element type'],
+    ['50 MB of noise', 'x'.repeat(MAX_DESIGN_LENGTH + 1), 'The limit for a design is'],
+    ['a newer version', altered((json) => (json.versions['drbd'] = 99)), 'newer version of Quorate (drbd 99'],
+    ['an unknown kind', altered((json) => (json.versions['ceph'] = 1)), 'does not support the kind "ceph"'],
+    ['an unknown element type', altered((json) => put(json, 'type', 'toaster')), 'Unknown element type "toaster"'],
     ['an unknown field', altered((json) => put(json, 'colour', 'red')), 'colour'],
-    ['a field of a wrong type', altered((json) => put(json, 'hostName', 7)), 'A text belongs here.'],
-    ['a field that is missing', altered((json) => delete json['title']), 'It is missing: a text belongs here.'],
-    ['an unknown choice', altered((json) => (json['profile'] = 'home')), 'One of production, lab belongs here.'],
+    ['a field of a wrong type', altered((json) => put(json, 'hostName', 7)), 'Expected a string.'],
+    ['a field that is missing', altered((json) => delete json['title']), 'Missing value: expected a string.'],
+    ['an unknown choice', altered((json) => (json['profile'] = 'home')), 'Expected one of production, lab.'],
     ['an unknown top-level key', altered((json) => (json['extra'] = 1)), 'extra'],
     [
       'an element that is no object',
@@ -48,13 +48,13 @@ describe('a file that is not a design is refused with a sentence and a place', (
       'JSON object',
     ],
     ['a name of 301 characters', altered((json) => put(json, 'name', 'x'.repeat(301))), '300'],
-    ['a key that is not the id', altered((json) => put(json, 'id', 'server-eve')), 'differs from its key'],
+    ['a key that is not the id', altered((json) => put(json, 'id', 'server-eve')), 'does not match its key'],
     [
       'a waiver under the key of another',
       altered(
         (json) => (json['waivers'] = { 'a/b server-bob': { ruleId: 'a/c', elementId: 'server-bob', reason: 'x' } }),
       ),
-      'differs from its key',
+      'does not match its key',
     ],
   ])('%s', (_what, text, message) => {
     const problems = problemsOf(text);
@@ -64,13 +64,13 @@ describe('a file that is not a design is refused with a sentence and a place', (
   test('dangling and mistyped references name the field', () => {
     expect(problemsOf(altered((json) => delete json.elements['server-bob']))).toContainEqual({
       place: '/elements/disk-bob-os/serverId',
-      message: 'It refers to "server-bob", which is not in the design.',
+      message: 'The referenced element "server-bob" does not exist in the design.',
     });
     expect(
       problemsOf(altered((json) => Object.assign(json.elements['disk-bob-os'] ?? {}, { serverId: 'network-client' }))),
     ).toContainEqual({
       place: '/elements/disk-bob-os/serverId',
-      message: 'It refers to "network-client", which is a network, not a server.',
+      message: 'The referenced element "network-client" is a network. Expected a server.',
     });
   });
 
@@ -80,7 +80,7 @@ describe('a file that is not a design is refused with a sentence and a place', (
 
   test('__proto__ is refused and pollutes nothing', () => {
     const text = good.replace('"elements": {', '"elements": { "__proto__": { "polluted": true },');
-    expect(problemsOf(text)[0]?.message).toContain('no element id');
+    expect(problemsOf(text)[0]?.message).toContain('not a valid element ID');
     expect(({} as Record<string, unknown>)['polluted']).toBeUndefined();
   });
 

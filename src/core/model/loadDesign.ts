@@ -44,12 +44,12 @@ export const designEnvelope = z.strictObject({
  */
 export function loadDesign(text: string, context: LoadContext): Result<Design, LoadProblem[]> {
   if (text.length > MAX_DESIGN_LENGTH) {
-    return failAt('', `The file has ${text.length} characters; a design has at most ${MAX_DESIGN_LENGTH}.`);
+    return failAt('', `The file has ${text.length} characters. The limit for a design is ${MAX_DESIGN_LENGTH}.`);
   }
   const json = parseJson(text);
   if (!json.ok) return fail([json.error]);
   if (json.value === null || typeof json.value !== 'object' || Array.isArray(json.value)) {
-    return failAt('', 'The file is not a Quorate design: it holds no JSON object.');
+    return failAt('', 'The file is not a Quorate design: it does not contain a JSON object.');
   }
   const { format } = json.value as { format?: unknown };
   if (format === 'quorate-backup') {

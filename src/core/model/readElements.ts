@@ -41,7 +41,7 @@ export function readElements(
   const raw: Record<string, Record<string, unknown>> = {};
   for (const [id, element] of Object.entries(elements)) {
     if (element === null || typeof element !== 'object' || Array.isArray(element)) {
-      return failAt(`/elements/${id}`, 'An element is a JSON object.');
+      return failAt(`/elements/${id}`, 'An element must be a JSON object.');
     }
     raw[id] = element as Record<string, unknown>;
   }
@@ -57,7 +57,7 @@ export function readElements(
 
 /** The complaint about a key that can be no element id. */
 export function formatBadId(key: string): string {
-  return `"${key.slice(0, 80)}" is no element id: lower-case letters, digits and "-".`;
+  return `"${key.slice(0, 80)}" is not a valid element ID. Use lowercase letters, digits and "-".`;
 }
 
 function readElement(
@@ -70,7 +70,7 @@ function readElement(
   if (!type) {
     return failAt(
       `/elements/${id}/type`,
-      `"${typeName.slice(0, 80)}" is no element type of this version; a newer program may know it.`,
+      `Unknown element type "${typeName.slice(0, 80)}". It may require a newer version of Quorate.`,
     );
   }
   const read = parseLeniently(type.schema, element);
@@ -83,11 +83,12 @@ function checkVersions(
 ): LoadProblem | undefined {
   for (const [id, version] of Object.entries(versions)) {
     const kind = kinds.find((candidate) => candidate.id === id);
-    if (!kind) return { place: `/versions/${id}`, message: `This version of Quorate does not know the kind "${id}".` };
+    if (!kind)
+      return { place: `/versions/${id}`, message: `This version of Quorate does not support the kind "${id}".` };
     if (version > kind.version) {
       return {
         place: `/versions/${id}`,
-        message: `The design was made with a newer Quorate (${id} ${version}, this one knows ${kind.version}). Update Quorate to open it.`,
+        message: `The design was created with a newer version of Quorate (${id} ${version}; this version supports ${kind.version}). Update Quorate to open it.`,
       };
     }
   }

@@ -23,9 +23,9 @@ test.each([
 });
 
 test.each([
-  ['1.500', '.', '"1.500" may mean 1.5 or 1500; write one of these.'],
-  ['1.500', ',', '"1.500" may mean 1,5 or 1500; write one of these.'],
-  ['12,345', ',', '"12,345" may mean 12,3450 or 12345; write one of these.'],
+  ['1.500', '.', '"1.500" is ambiguous. Enter either 1.5 or 1500.'],
+  ['1.500', ',', '"1.500" is ambiguous. Enter either 1,5 or 1500.'],
+  ['12,345', ',', '"12,345" is ambiguous. Enter either 12,3450 or 12345.'],
 ] as const)('%s is not guessed, whatever the mark (%s)', (text, mark, error) => {
   expect(readNumber(text, mark)).toEqual({ ok: false, error });
 });
@@ -33,6 +33,6 @@ test.each([
 test.each(['', 'many', '1e9', '1 50', '1,2,3', '1,500,5', '1.500.000.5', '1 500.000 000', '.5', '5.', '0 500'])(
   'refuses %j',
   (text) => {
-    expect(readNumber(text)).toEqual({ ok: false, error: 'Write the number in digits, such as 1500.' });
+    expect(readNumber(text)).toEqual({ ok: false, error: 'Enter the number in digits, such as 1500.' });
   },
 );

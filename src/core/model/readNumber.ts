@@ -14,12 +14,12 @@ export function readNumber(text: string, mark: DecimalSeparator = '.'): Result<n
   const [, whole = '', thousands = ''] = /^-?([1-9]\d{0,2})[.,](\d{3})$/.exec(plain) ?? [];
   if (whole !== '') {
     const fraction = clearFraction(`${whole}.${thousands}`).replace('.', mark);
-    return fail(`"${text.trim()}" may mean ${fraction} or ${whole}${thousands}; write one of these.`);
+    return fail(`"${text.trim()}" is ambiguous. Enter either ${fraction} or ${whole}${thousands}.`);
   }
   const found = /^(-?\d+)(?:[.,](\d+))?$/.exec(plain);
   if (found) return succeed(Number(`${found[1]}.${found[2] ?? '0'}`));
   const parted = /^(-?[1-9]\d{0,2}(?:([ '.,])\d{3})(?:\2\d{3})*)(?:(?!\2)[.,](\d+))?$/.exec(plain);
-  if (!parted) return fail('Write the number in digits, such as 1500.');
+  if (!parted) return fail('Enter the number in digits, such as 1500.');
   return succeed(Number(`${parted[1]?.replace(/[ '.,]/g, '')}.${parted[3] ?? '0'}`));
 }
 

@@ -22,9 +22,9 @@ test.each([
 });
 
 test.each([
-  ['1,500 GB', '"1,500" may mean 1.5 or 1500; write one of these.'],
-  ['1.500 GiB', '"1.500" may mean 1.5 or 1500; write one of these.'],
-  ['1.465 TiB', '"1.465" may mean 1.4650 or 1465; write one of these.'],
+  ['1,500 GB', '"1,500" is ambiguous. Enter either 1.5 or 1500.'],
+  ['1.500 GiB', '"1.500" is ambiguous. Enter either 1.5 or 1500.'],
+  ['1.465 TiB', '"1.465" is ambiguous. Enter either 1.4650 or 1465.'],
 ])('%s, which may hold thousands, is refused, not guessed', (text, error) => {
   expect(parseSize(text)).toEqual({ ok: false, error });
 });
@@ -32,7 +32,7 @@ test.each([
 test('whoever writes fractions with a comma is asked with commas', () => {
   expect(parseSize('1.500 GiB', ',')).toEqual({
     ok: false,
-    error: '"1.500" may mean 1,5 or 1500; write one of these.',
+    error: '"1.500" is ambiguous. Enter either 1,5 or 1500.',
   });
 });
 

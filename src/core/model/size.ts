@@ -22,16 +22,16 @@ const BY_LOWER_CASE = new Map(Object.entries(UNITS).map(([unit, bytes]) => [unit
  */
 export function parseSize(text: string, mark: DecimalSeparator = '.'): Result<number, string> {
   const [, digits, unit = ''] = /^([^\p{L}-]*\p{Nd})\s*([a-zA-Z]*)\s*$/u.exec(text) ?? [];
-  if (digits === undefined) return fail('Write a number and a unit, such as 500 GiB or 2 TB.');
+  if (digits === undefined) return fail('Enter a number and a unit, such as 500 GiB or 2 TB.');
   const amount = readNumber(digits, mark);
   if (!amount.ok) return amount;
-  if (unit === '') return fail(`Write the unit, too: ${digits} GiB, or ${digits} B for bytes.`);
-  if (/^[A-Z]i?b$/.test(unit)) return fail(`"${unit}" counts bits; bytes are written with a capital B.`);
+  if (unit === '') return fail(`Include a unit: ${digits} GiB, or ${digits} B for bytes.`);
+  if (/^[A-Z]i?b$/.test(unit)) return fail(`"${unit}" is a unit of bits. Use a capital B for bytes.`);
   const factor = BY_LOWER_CASE.get(unit.toLowerCase());
-  if (factor === undefined) return fail(`"${unit}" is no unit of size; GiB, TiB, GB and TB are.`);
+  if (factor === undefined) return fail(`"${unit}" is not a valid size unit. Use GiB, TiB, GB or TB.`);
   const bytes = amount.value * factor;
-  if (bytes > Number.MAX_SAFE_INTEGER) return fail('That is more than this program can count.');
-  if (Math.abs(bytes - Math.round(bytes)) > 1e-6 * factor) return fail('That is no whole number of bytes.');
+  if (bytes > Number.MAX_SAFE_INTEGER) return fail('The size is too large.');
+  if (Math.abs(bytes - Math.round(bytes)) > 1e-6 * factor) return fail('The size must be a whole number of bytes.');
   return succeed(Math.round(bytes));
 }
 

@@ -23,7 +23,7 @@ export type ValueFormat = (text: string, context: ValueContext) => Normalized;
 export function normalizeValue(text: string, format: ValueFormat | undefined, context: ValueContext): Normalized {
   const trimmed = text.trim();
   const result = format?.(trimmed, context) ?? { text: trimmed, causes: [] };
-  return trimmed === text ? result : { ...result, causes: ['leading or trailing white space', ...result.causes] };
+  return trimmed === text ? result : { ...result, causes: ['leading or trailing whitespace', ...result.causes] };
 }
 
 /** Applies rewrites in order, and collects the cause of each one that changes the text. */

@@ -62,7 +62,7 @@ function blameWaiver(key: string, { ruleId, elementId }: Waiver, elementName: st
     sources,
     elementId,
     elementName,
-    message: `The waiver of ${ruleId} on ${elementName} matches no finding any more.`,
+    message: `The waiver for ${ruleId} on ${elementName} no longer matches a finding.`,
     related: [],
     fix: {
       label: `Remove the unused waiver on ${elementName}`,

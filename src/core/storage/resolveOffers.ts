@@ -21,8 +21,8 @@ export function resolveOffers(index: DesignIndex, layers: StorageLayers, simulat
   const offerOf = (elementId: ElementId | undefined, serverId: ElementId): Offer => {
     const element = index.get(elementId);
     const layer = element && layerOf(layers, element);
-    if (!element || !layer) return noOffer('block', 'Nothing is connected here.');
-    if (onCycle.has(element.id)) return noOffer('block', `${element.name} stands on itself.`);
+    if (!element || !layer) return noOffer('block', 'No storage is connected.');
+    if (onCycle.has(element.id)) return noOffer('block', `${element.name} has a circular storage dependency.`);
     const key = `${element.id} ${serverId}`;
     let offer = known.get(key);
     if (!offer) known.set(key, (offer = layer.offer(element, serverId, { index, simulation, offerOf })));

@@ -4,10 +4,10 @@ import { engine } from '../../engine/engine.ts';
 import { describeDiagram } from './describeDiagram.ts';
 
 test.each<[string, string, readonly string[]]>([
-  ['a switch that has failed', 'Switch A (failed) and Switch B stand apart.', ['san', 'san-switch-a']],
+  ['a switch that has failed', 'Switch A (failed) and Switch B are not in any group.', ['san', 'san-switch-a']],
   [
     'a copy that is not written any more',
-    'One-Way Replication from Data Disk of bob to Data Disk of alice is interrupted.',
+    'One-Way Replication from Data Disk on bob to Data Disk on alice is interrupted.',
     ['drbd-single-primary', 'server-alice'],
   ],
 ])('%s is told', (_what, sentence, [id = '', elementId = '']) => {
@@ -16,8 +16,8 @@ test.each<[string, string, readonly string[]]>([
 });
 
 test.each([
-  ['drbd-single-primary', 'One-Way Replication from Data Disk of alice to Data Disk of bob.'],
-  ['drbd-dual-primary', 'Two-Way Replication between Data Disk of alice and Data Disk of bob.'],
+  ['drbd-single-primary', 'One-Way Replication from Data Disk on alice to Data Disk on bob.'],
+  ['drbd-dual-primary', 'Two-Way Replication between Data Disk on alice and Data Disk on bob.'],
 ] as const)('the copies of %s are told with their direction', (id, sentence) => {
   expect(describeDiagram(engine.draw(engine.analyze(templateDesign(id))))).toContain(sentence);
 });

@@ -18,14 +18,14 @@ export function describeDiagram(diagram: Diagram): readonly string[] {
     const name = title === group.label ? '' : group.label;
     const who = withWord(title, [name, roleLabel(status.get(group.elementId) ?? {})].filter(Boolean).join(', '));
     const content = [...inner, ...held];
-    return content.length === 0 ? `${who} is empty.` : `${who} holds ${content.join(', ')}.`;
+    return content.length === 0 ? `${who} is empty.` : `${who} contains ${content.join(', ')}.`;
   });
   const apart = boxes
     .filter((box) => box.parentId === undefined && box.home === undefined)
     .map((box) => withWord(box.label, accessLabel(box, status.get(box.elementId) ?? {})));
-  if (apart.length > 0) sentences.push(`${joinNames(apart)} ${apart.length === 1 ? 'stands' : 'stand'} apart.`);
+  if (apart.length > 0) sentences.push(`${joinNames(apart)} ${apart.length === 1 ? 'is' : 'are'} not in any group.`);
   const homes = new Map(boxes.map((box) => [box.elementId, names.get(box.parentId ?? '')]));
-  const place = (id: string): string => [names.get(id), homes.get(id)].filter(Boolean).join(' of ');
+  const place = (id: string): string => [names.get(id), homes.get(id)].filter(Boolean).join(' on ');
   const interrupted = findInterrupted(diagram);
   const lines = arrows
     .filter((arrow) => arrow.meaning === 'replication')

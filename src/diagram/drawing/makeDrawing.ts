@@ -140,5 +140,7 @@ function phrase(...words: readonly string[]): string {
 }
 
 function worry({ worst }: DiagramStatus): string {
-  return worst === undefined ? '' : `has ${{ error: 'an error', warning: 'a warning', info: 'a note' }[worst]}`;
+  return worst === undefined
+    ? ''
+    : `has ${{ error: 'an error', warning: 'a warning', info: 'an info finding' }[worst]}`;
 }

@@ -25,17 +25,17 @@ test('a layout with everything in it is sound', () => {
 describe('a layout is refused', () => {
   test.each<[string, Layout, RegExp]>([
     ['8 by 8 points', { ...good, width: 8, height: 8 }, /empty/],
-    ['without a box', { ...good, boxes: {} }, /lost 1 boxes/],
+    ['without a box', { ...good, boxes: {} }, /is missing 1 boxes/],
     ['without a group', { ...good, groups: {} }, /1 groups/],
     ['without an arrow', { ...good, arrows: {} }, /1 arrows/],
     ['with an arrow of no length', { ...good, arrows: { line: { curve: [], heads: [], lines: [] } } }, /1 arrows/],
-    ['with a box nowhere', { ...good, boxes: { disk: { ...box, x: Number.NaN } } }, /lost 1 boxes/],
+    ['with a box nowhere', { ...good, boxes: { disk: { ...box, x: Number.NaN } } }, /is missing 1 boxes/],
   ])('%s', (_what, layout, message) => {
     expect(checkLayout(layout, needs)).toMatch(message);
   });
 
   test('ids of the host language are not found by accident', () => {
-    expect(checkLayout(good, { boxes: ['constructor'], groups: [], arrows: [] })).toMatch(/lost 1 boxes/);
+    expect(checkLayout(good, { boxes: ['constructor'], groups: [], arrows: [] })).toMatch(/is missing 1 boxes/);
   });
 });
 

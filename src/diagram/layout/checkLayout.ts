@@ -14,7 +14,7 @@ export function checkLayout(layout: Layout, needs: LayoutNeeds): string | undefi
   const groups = needs.groups.filter((id) => !isSound(own(layout.groups, id))).length;
   const arrows = needs.arrows.filter((id) => (own(layout.arrows, id)?.curve.length ?? 0) < 4).length;
   if (boxes + groups + arrows === 0) return undefined;
-  return `The layout lost ${boxes} boxes, ${groups} groups and ${arrows} arrows.`;
+  return `The layout is missing ${boxes} boxes, ${groups} groups and ${arrows} arrows.`;
 }
 
 function isSound(box: LayoutBox | undefined): boolean {

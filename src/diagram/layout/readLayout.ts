@@ -41,7 +41,7 @@ const INCH = 72;
 export function readLayout(json: string): Result<Layout, string> {
   const parsed = parseJson(json);
   const read = graph.safeParse(parsed);
-  if (!read.success) return fail('Graphviz gave no layout.');
+  if (!read.success) return fail('Graphviz returned no layout.');
   const { bb, objects = [], edges = [] } = read.data;
   const [left = 0, bottom = 0, right = 0, top = 0] = numbers(bb);
   const flip = ([x, y]: readonly number[]): Point => [round((x ?? 0) - left), round(top - (y ?? 0))];

@@ -30,8 +30,8 @@ describe('the legend explains what the figure shows, and nothing else', () => {
   test('of a DRBD pair in the docs style', () => {
     expect(wordsOf('drbd-single-primary', 'docs')).toEqual([
       'active server',
-      'read-write, or running',
-      'no access, or stopped',
+      'read-write or running',
+      'no access or stopped',
     ]);
   });
 

@@ -20,23 +20,23 @@ export interface LegendEntry {
 
 const STATES: readonly (readonly [LegendEntry['sample'], string, (status: DiagramStatus) => boolean])[] = [
   ['active', 'active server', ({ role, failed }) => role === 'active' && failed !== true],
-  ['read-write', 'read-write, or running', ({ access, failed }) => access === 'read-write' && failed !== true],
+  ['read-write', 'read-write or running', ({ access, failed }) => access === 'read-write' && failed !== true],
   ['read-only', 'read-only', ({ access, failed }) => access === 'read-only' && failed !== true],
-  ['none', 'no access, or stopped', ({ access, failed }) => access === 'none' && failed !== true],
+  ['none', 'no access or stopped', ({ access, failed }) => access === 'none' && failed !== true],
   ['failed', 'failed', ({ failed }) => failed === true],
 ];
 
 const FINDINGS: readonly (readonly ['error' | 'warning' | 'info', string])[] = [
   ['error', 'has an error'],
   ['warning', 'has a warning'],
-  ['info', 'has a note'],
+  ['info', 'has an info finding'],
 ];
 
 const LINES: readonly (readonly [DrawnArrow['meaning'], string])[] = [
   ['replication', 'replication'],
   ['use', 'uses'],
   ['path', 'path'],
-  ['access', 'access over the network'],
+  ['access', 'network access'],
 ];
 
 const INTERRUPTED: LegendEntry = { sample: 'interrupted', words: 'interrupted' };

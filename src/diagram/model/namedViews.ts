@@ -1,11 +1,11 @@
 /** What a figure can be about, with the words for it. Servers, disks and replication are in each of them. */
 export const NAMED_VIEWS = {
   everything: { title: 'Everything', about: '' },
-  storage: { title: 'Storage', about: 'where data lie and who mounts them' },
-  replication: { title: 'Replication', about: 'copies and roles' },
-  services: { title: 'Services and what they stand on', about: '' },
-  network: { title: 'Network', about: 'who talks where' },
-  power: { title: 'Places, power and fencing', about: '' },
+  storage: { title: 'Storage', about: 'data locations and mounts' },
+  replication: { title: 'Replication', about: 'replicas and roles' },
+  services: { title: 'Services and dependencies', about: '' },
+  network: { title: 'Network', about: 'networks and addresses' },
+  power: { title: 'Locations, power and fencing', about: '' },
 } as const;
 
 export type NamedView = keyof typeof NAMED_VIEWS;

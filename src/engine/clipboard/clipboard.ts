@@ -67,7 +67,7 @@ export function createClipboard(surroundings: Surroundings): Clipboard {
     if (first === undefined) return refuse('There is nothing to copy.');
     const ties = part.roots.filter((id) => catalog.get(part.elements[id]?.type ?? '')?.namedAfter !== undefined);
     if (ties.length === part.roots.length && ties.every((id) => Object.hasOwn(design.elements, id))) {
-      return refuse(`${what} would belong to the same twice. Duplicate the server instead.`);
+      return refuse(`${what} would be a duplicate membership. Duplicate the server instead.`);
     }
     const chainIn = (current: Design): readonly ElementId[] => around(current, part, place);
     const move = (current: Design, newId: NewId): Design | undefined =>
@@ -76,7 +76,7 @@ export function createClipboard(surroundings: Surroundings): Clipboard {
       return allow(`${word} ${what}`, (current, newId) => move(current, newId) ?? edit(current, newId));
     const trial = pastePart({ catalog, isStorage }, design, { part, chain: chainIn(design), newId: sequentialIds() });
     if (trial.roots.length > 0) return allow(`${word} ${what}`, edit);
-    return refuse(`${what} cannot stand alone. Select what it belongs in, and paste again.`);
+    return refuse(`${what} requires a parent element. Select the parent and paste again.`);
   };
   return {
     copy,

@@ -30,7 +30,7 @@ export function looksLikePart(text: string): boolean {
 
 /** Reads a part that somebody pasted; as strict as a design file, but for references, which may lead out of it. */
 export function readPart(text: string, context: LoadContext): Result<Part, readonly LoadProblem[]> {
-  if (text.length > MAX_DESIGN_LENGTH) return failAt('', 'It is too long for a design.');
+  if (text.length > MAX_DESIGN_LENGTH) return failAt('', 'The text exceeds the size limit for a design.');
   const json = parseJson(text);
   if (!json.ok) return fail([json.error]);
   const outer = envelope.safeParse(json.value);
@@ -42,11 +42,11 @@ export function readPart(text: string, context: LoadContext): Result<Part, reado
   if (!readNeeded.ok) return readNeeded;
   const [elements, needed] = [read.value, readNeeded.value];
   const strange = [...Object.entries(elements), ...Object.entries(needed)].find(([key, element]) => key !== element.id);
-  if (strange) return failAt(`/elements/${strange[0]}/id`, `The id "${strange[1].id}" differs from its key.`);
+  if (strange) return failAt(`/elements/${strange[0]}/id`, `The ID "${strange[1].id}" does not match its key.`);
   const lost = roots.find((root) => !Object.hasOwn(elements, root));
-  if (lost !== undefined) return failAt('/roots', `"${lost}" is not among the elements.`);
+  if (lost !== undefined) return failAt('/roots', `The element "${lost}" is missing.`);
   const twice = Object.keys(needed).find((key) => Object.hasOwn(elements, key));
-  if (twice !== undefined) return failAt(`/needed/${twice}`, 'It is among the elements as well.');
+  if (twice !== undefined) return failAt(`/needed/${twice}`, 'This ID is also listed under "elements".');
   const problems = wrongTargets({ ...elements, ...needed }, context);
   return problems.length > 0
     ? fail(problems.slice(0, MAX_PROBLEMS))

@@ -20,7 +20,7 @@ export function readDotTokens(text: string): Result<DotToken[], string> {
   for (let at = skipDotSpace(text, 0); at < text.length;) {
     for (; counted < at; counted += 1) if (text[counted] === '\n') line += 1;
     const end = endOfDotToken(text, at);
-    if (end === undefined) return fail(`Line ${line} cannot be read as DOT: ${whyUnreadable(text, at)}.`);
+    if (end === undefined) return fail(`DOT syntax error on line ${line}: ${whyUnreadable(text, at)}.`);
     tokens.push(tokenOf(text.slice(at, end), line));
     at = skipDotSpace(text, end);
   }

@@ -90,10 +90,10 @@ describe('spellings of other people', () => {
 test.each([
   ['nothing', '', /begin with "digraph"/],
   ['prose', 'hello world', /begin with "digraph"/],
-  ['an open brace', 'digraph g { a', /ends too early/],
-  ['an open string', 'digraph g { "a }', /Line 1 cannot be read/],
-  ['a missing name', 'digraph g {\n -> b }', /Line 2: a name is expected/],
-  ['edges of subgraphs', 'digraph g { {a b} -> c }', /subgraph is not understood/],
+  ['an open brace', 'digraph g { a', /Unexpected end of graph/],
+  ['an open string', 'digraph g { "a }', /DOT syntax error on line 1/],
+  ['a missing name', 'digraph g {\n -> b }', /Line 2: expected a name/],
+  ['edges of subgraphs', 'digraph g { {a b} -> c }', /subgraph are not supported/],
   ['deep braces', `digraph g { ${'{'.repeat(MAX_DOT_DEPTH + 2)}`, /nested more than/],
 ])('%s is refused with a sentence', (_what, text, message) => {
   expect(parseDot(text)).toMatchObject({ ok: false, error: expect.stringMatching(message) });

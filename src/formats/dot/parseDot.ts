@@ -37,7 +37,7 @@ function createReader(tokens: readonly DotToken[]): Reader {
     peek: (ahead = 0) => tokens[at + ahead],
     next: () => {
       const token = tokens[at];
-      if (!token) throw new DotProblem('The graph ends too early: a brace or bracket is not closed.');
+      if (!token) throw new DotProblem('Unexpected end of graph: a brace or bracket is not closed.');
       at += 1;
       return token;
     },
@@ -50,7 +50,7 @@ function createReader(tokens: readonly DotToken[]): Reader {
     expect: (mark) => {
       if (reader.takes(mark)) return;
       const token = reader.next();
-      throw new DotProblem(`Line ${token.line}: "${mark}" is expected, not "${token.text}".`);
+      throw new DotProblem(`Line ${token.line}: expected "${mark}", found "${token.text}".`);
     },
     isWord: (word) => {
       const token = tokens[at];
@@ -58,7 +58,7 @@ function createReader(tokens: readonly DotToken[]): Reader {
     },
     name: () => {
       const token = reader.next();
-      if (token.kind === 'mark') throw new DotProblem(`Line ${token.line}: a name is expected, not "${token.text}".`);
+      if (token.kind === 'mark') throw new DotProblem(`Line ${token.line}: expected a name, found "${token.text}".`);
       let text = token.kind === 'html' ? '' : token.text;
       while (token.quoted && reader.takes('+')) text += reader.next().text;
       return text;
@@ -80,7 +80,7 @@ function parseGraph(tokens: readonly DotToken[]): DotAst {
 }
 
 function parseStatements(reader: Reader, depth: number): DotStatement[] {
-  if (depth > MAX_DOT_DEPTH) throw new DotProblem(`Braces are nested more than ${MAX_DOT_DEPTH} deep.`);
+  if (depth > MAX_DOT_DEPTH) throw new DotProblem(`Braces are nested more than ${MAX_DOT_DEPTH} levels deep.`);
   const statements: DotStatement[] = [];
   while (!reader.takes('}')) {
     if (!reader.takes(';')) statements.push(...parseStatement(reader, depth));
@@ -114,7 +114,7 @@ function parseSubgraph(reader: Reader, depth: number): DotStatement {
   const statements = parseStatements(reader, depth + 1);
   const after = reader.peek();
   if (after?.kind === 'mark' && (after.text === '->' || after.text === '--')) {
-    throw new DotProblem(`Line ${after.line}: an edge from a subgraph is not understood.`);
+    throw new DotProblem(`Line ${after.line}: edges from a subgraph are not supported.`);
   }
   return name === undefined ? { statement: 'subgraph', statements } : { statement: 'subgraph', name, statements };
 }

@@ -36,7 +36,7 @@ describe('text', () => {
   test('shows what is waived, and why', () => {
     const text = findingsAsText(findingsOf(waived), { fileName: '-' });
     expect(text).toMatch(/^waived {3}gluster\/replica-2-without-arbiter$/m);
-    expect(text).toContain('Reason: Drawn with two nodes, as in the Kolab documentation.');
+    expect(text).toContain('Reason: Uses two nodes to match the Kolab documentation.');
     expect(text).toMatch(/0 errors.*, 3 waived\.\n$/);
   });
 });
@@ -102,7 +102,7 @@ describe('SARIF', () => {
     expect(results.length + properties.waivedResults.length).toBe(findingsOf(waived).length);
     const result = properties.waivedResults.find(({ ruleId }) => ruleId === 'gluster/replica-2-without-arbiter');
     expect(result?.suppressions).toEqual([
-      { kind: 'inSource', status: 'accepted', justification: 'Drawn with two nodes, as in the Kolab documentation.' },
+      { kind: 'inSource', status: 'accepted', justification: 'Uses two nodes to match the Kolab documentation.' },
     ]);
   });
 

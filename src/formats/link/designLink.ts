@@ -26,12 +26,11 @@ export interface LinkError {
 
 const DAMAGED: LinkError = {
   what: 'damaged',
-  message:
-    'The link is damaged or was cut off on its way. Copy it again as a whole, or ask for the design as a file instead.',
+  message: 'The link is damaged or truncated. Copy the complete link again, or ask for the design file.',
 };
 const TOO_LARGE: LinkError = {
   what: 'too large',
-  message: 'The link holds more than a design can have, so it was not unpacked. Ask for the design as a file instead.',
+  message: 'The link exceeds the size limit for a design and was not opened. Ask for the design file instead.',
 };
 
 /**
@@ -60,7 +59,8 @@ export function readDesignLink(fragment: string): Result<string, LinkError> {
   if (Number(form) > FORM) {
     return fail({
       what: 'newer',
-      message: 'The link was made with a newer Quorate. Update Quorate to open it, or ask for the design as a file.',
+      message:
+        'The link was created with a newer version of Quorate. Update Quorate to open it, or ask for the design file.',
     });
   }
   const deflated = more.length === 0 && packed !== '' ? fromBase64url(packed) : undefined;

@@ -22,7 +22,7 @@ import { noStorage, storage } from './simulation/storage.ts';
 
 export const common = defineKind({
   id: 'common',
-  title: 'Places, servers, disks, services',
+  title: 'Locations, servers, disks, services',
   version,
   elements: [Address, Disk, FailureDomain, Filesystem, FloatingAddress, Mount, Network, Server, Service, Site],
   storage,

@@ -52,7 +52,7 @@ describe('Graphviz is not trusted', () => {
   test('what stays incomplete is told', async () => {
     expect(await layoutJob(job('digraph { a [id=a] }', { boxes: ['a', 'b'] }))).toEqual({
       ok: false,
-      error: 'The picture cannot be laid out. The layout lost 1 boxes, 0 groups and 0 arrows.',
+      error: 'Diagram layout failed. The layout is missing 1 boxes, 0 groups and 0 arrows.',
     });
   });
 });

@@ -53,7 +53,7 @@ async function loadListening(): Promise<Graphviz> {
  */
 export async function layoutJob(job: LayoutJob): Promise<Result<Layout, string>> {
   let graphviz = await loadGraphviz();
-  let problem = 'Graphviz did not answer.';
+  let problem = 'Graphviz did not respond.';
   for (const dot of waysToWrite(job.dot)) {
     const layout = tryLayout(graphviz, dot);
     const lack = layout.ok ? checkLayout(layout.value, job.needs) : layout.error;
@@ -61,7 +61,7 @@ export async function layoutJob(job: LayoutJob): Promise<Result<Layout, string>>
     problem = lack;
     graphviz = await freshGraphviz();
   }
-  return fail(`The picture cannot be laid out. ${problem}`);
+  return fail(`Diagram layout failed. ${problem}`);
 }
 
 function tryLayout(graphviz: Graphviz, dot: string): Result<Layout, string> {

@@ -36,7 +36,7 @@ export function createLayoutCache(): LayoutCache {
       jobs.forEach((job, at) => {
         const layout = layouts[at];
         if (layout?.ok) known.set(job.dot, layout.value);
-        else failure ??= layout?.error ?? 'A part of the picture was not answered.';
+        else failure ??= layout?.error ?? 'The layout engine returned no result for part of the diagram.';
       });
       for (const oldest of known.keys()) {
         if (known.size <= MAX_LAYOUTS) break;

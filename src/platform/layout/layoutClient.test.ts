@@ -98,7 +98,7 @@ test('a hung layout is stopped after five seconds, told, and a spare worker goes
   await vi.advanceTimersByTimeAsync(300);
   expect(workers).toHaveLength(2);
   await vi.advanceTimersByTimeAsync(LAYOUT_TIMEOUT_MS);
-  expect(await hung).toEqual(fail('The layout took too long and was stopped.'));
+  expect(await hung).toEqual(fail('Diagram layout timed out.'));
   expect(worker(0).isDead).toBe(true);
   const next = client.layout([job('b')]);
   worker(1).answer(succeed(layout(2)));

@@ -35,7 +35,7 @@ export function createLayoutClient(spawn: () => LayoutPort): LayoutClient {
   const pool = createWorkerPool(spawn, { spareAfter: SLOW_LAYOUT });
   const queue = createLatestQueue(pool, {
     longest: LAYOUT_TIMEOUT_MS,
-    tooLong: 'The layout took too long and was stopped.',
+    tooLong: 'Diagram layout timed out.',
     crashed: 'The layout engine crashed.',
   });
   return {
@@ -55,7 +55,7 @@ export function createLayoutClient(spawn: () => LayoutPort): LayoutClient {
     },
     readDot: async (dot) => {
       const { answer, problem } = await queue.submit({ ask: 'read', dot });
-      return answer?.ask === 'read' ? answer.graph : fail(problem ?? 'The layout engine gave no answer.');
+      return answer?.ask === 'read' ? answer.graph : fail(problem ?? 'The layout engine did not respond.');
     },
   };
 }

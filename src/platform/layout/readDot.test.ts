@@ -5,9 +5,9 @@ import { readDot } from './readDot.ts';
 describe('what cannot be read is refused with one sentence', () => {
   test.each([
     ['an empty file', '', /empty/],
-    ['prose', 'hello world', /cannot read the text. syntax error in line 1 near 'hello'/],
-    ['an unclosed brace', 'digraph g { a -> b', /cannot read|no graph/],
-    ['a missing head', 'digraph { <img src=x onerror=alert(1)> ->', /cannot read|no graph/],
+    ['prose', 'hello world', /cannot parse the text. syntax error in line 1 near 'hello'/],
+    ['an unclosed brace', 'digraph g { a -> b', /cannot parse|no graph/],
+    ['a missing head', 'digraph { <img src=x onerror=alert(1)> ->', /cannot parse|no graph/],
     ['deep nesting', `digraph g {${'{'.repeat(400)}a${'}'.repeat(400)}}`, /nested/],
     ['two million characters', `digraph g { a [label="${'x'.repeat(2_000_001)}"] }`, /longer than/],
     ['too many nodes', `digraph g { ${Array.from({ length: 10_001 }, (_, at) => `n${at}`).join(';')} }`, /more than/],
@@ -52,7 +52,7 @@ describe('other graphs are not taken for deployments', () => {
     const graph = await readDot(dot);
     if (!graph.ok) throw new Error(graph.error);
     const draft = engine.importDot(graph.value, (type) => `${type}-1`);
-    expect(draft).toMatchObject({ ok: false, error: expect.stringMatching(/not recognised as a storage deployment/) });
+    expect(draft).toMatchObject({ ok: false, error: expect.stringMatching(/not recognized as a storage deployment/) });
   });
 });
 

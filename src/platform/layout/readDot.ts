@@ -31,9 +31,9 @@ function rewrite(graphviz: Graphviz, text: string): Result<string, string> {
   const refuse = (message: string): Result<string, string> => fail([message, ...drainErrors()].join(' ').slice(0, 400));
   try {
     const plain = graph.read(text).toDot();
-    return plain.trim() === '' ? refuse('Graphviz finds no graph in the text.') : succeed(plain);
+    return plain.trim() === '' ? refuse('Graphviz found no graph in the text.') : succeed(plain);
   } catch {
-    return refuse('Graphviz cannot read the text.');
+    return refuse('Graphviz cannot parse the text.');
   } finally {
     graph.delete();
   }

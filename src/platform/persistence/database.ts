@@ -31,7 +31,7 @@ function open(): Promise<IDBPDatabase> {
         if (from < 2) for (const table of Object.values(TABLES)) database.createObjectStore(table);
         if (from === 1) void moveFirst(database, transaction);
       },
-      blocked: () => reject(new Error('A page of an older version is open in another tab.')),
+      blocked: () => reject(new Error('An older version of Quorate is open in another tab.')),
       blocking: () => {
         // A newer page in another tab waits for this one to let go; the next write here opens anew, or fails visibly.
         void opening.then((database) => database.close());

@@ -11,12 +11,12 @@ export const glusterfs: Template = {
     {
       ruleId: 'gluster/replica-2-without-arbiter',
       elementId: 'gluster-volume-gv0',
-      reason: 'Drawn with two nodes, as in the Kolab documentation.',
+      reason: 'Uses two nodes to match the Kolab documentation.',
     },
     ...['gluster/volume-under-mail', 'gluster/volume-under-database'].map((ruleId) => ({
       ruleId,
       elementId: 'gluster-volume-gv0',
-      reason: 'All data of Kolab is drawn on the volume, as in the Kolab documentation.',
+      reason: 'All Kolab data is stored on the volume to match the Kolab documentation.',
     })),
   ],
   build: (builder) => {

@@ -5,32 +5,32 @@ export const about = {
   drbdSinglePrimary: {
     id: 'drbd-single-primary',
     title: 'DRBD, single-primary',
-    summary: 'One-way replication: the master runs all services, the slave stands by and takes over.',
+    summary: 'One-way replication. The primary runs all services, and the secondary takes over if it fails.',
   },
   drbdCrossLink: {
     id: 'drbd-cross-link',
     title: 'DRBD, cross-link',
-    summary: 'Two volumes replicated in opposite directions, so that both servers work.',
+    summary: 'Two volumes replicated in opposite directions, so that both servers are active.',
   },
   drbdDualPrimary: {
     id: 'drbd-dual-primary',
     title: 'DRBD, dual-primary with GFS2',
-    summary: 'Both servers write to the same device; GFS2 and DLM keep them apart. Each data set still has one owner.',
+    summary: 'Both servers write to the same device, coordinated by GFS2 and DLM. Each data set still has one owner.',
   },
   san: {
     id: 'san',
     title: 'SAN with two fabrics',
-    summary: 'A LUN of a dual-controller array, reached over two switches; one server mounts it at a time.',
+    summary: 'A LUN on a dual-controller array, connected through two switches. One server mounts it at a time.',
   },
   nas: {
     id: 'nas',
     title: 'NAS',
-    summary: 'Both servers mount an export of a two-headed filer; the services run on one of them.',
+    summary: 'Both servers mount an export from a filer with two NAS heads. The services run on one server.',
   },
   glusterfs: {
     id: 'glusterfs',
     title: 'GlusterFS',
-    summary: 'Two GlusterFS nodes keep a volume; both Kolab servers mount it, the services run on one of them.',
+    summary: 'Two GlusterFS nodes provide a volume that both Kolab servers mount. The services run on one server.',
   },
 } as const satisfies Record<string, TemplateInfo>;
 

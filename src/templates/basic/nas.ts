@@ -11,7 +11,7 @@ export const nas: Template = {
   waivers: ['nas/export-under-mail', 'nas/export-under-database'].map((ruleId) => ({
     ruleId,
     elementId: 'export-kolab',
-    reason: 'All data of Kolab is drawn on the export, as in the Kolab documentation.',
+    reason: 'All Kolab data is stored on the export to match the Kolab documentation.',
   })),
   build: (builder) => {
     const storage = builder.network('storage', '10.10.1.0/24', 'storage');

@@ -9,42 +9,43 @@ export interface ExampleInfo extends TemplateInfo {
 export const about = {
   quorumThreeNodes: {
     id: 'drbd-tie-breaker',
-    title: 'Three nodes with a tie-breaker',
+    title: 'Three nodes with a tiebreaker',
     summary:
-      'Two replicas and a diskless third node, in three racks: DRBD and Pacemaker both go on with two votes of three.',
+      'Two replicas and a diskless third node in three racks. DRBD and Pacemaker both retain quorum with two of three votes.',
     servers: 3,
   },
   twoSites: {
     id: 'drbd-two-sites',
     title: 'Two sites and a quorum device',
     summary:
-      'A replica at each site; a third site that holds no data says which of them goes on when they lose each other.',
+      'One replica at each of two sites. If they lose contact, a quorum device at a third site without data decides which one continues.',
     servers: 3,
   },
   glusterArbiters: {
     id: 'gluster-arbiters',
     title: 'Distributed GlusterFS, 2 × (2 + 1)',
     summary:
-      'Three nodes in three racks keep each file twice and its names three times; web servers share the attachments.',
+      'Three nodes in three racks store two copies of each file and three of its metadata. Web servers share the attachments.',
     servers: 5,
   },
   haNfs: {
     id: 'ha-nfs',
     title: 'HA-NFS on DRBD',
     summary:
-      'A pair serves NFS from a replicated volume, one server at a time; three web servers mount it and never notice which.',
+      'An active/passive pair exports a replicated volume over NFS. Failover is transparent to the three web servers that mount it.',
     servers: 5,
   },
   sanFabrics: {
     id: 'san-fabrics',
     title: 'Fibre Channel SAN, two fabrics',
-    summary: 'Three servers reach LUNs for mail and database by four paths each; SBD on a small LUN fences.',
+    summary: 'Three servers access mail and database LUNs over four paths each. SBD on a small LUN provides fencing.',
     servers: 3,
   },
   groupware: {
     id: 'groupware',
-    title: 'Kolab on all of them',
-    summary: 'Mail and database cross-linked on DRBD, attachments on three GlusterFS nodes, the archive on a filer.',
+    title: 'Kolab on DRBD, GlusterFS and NAS',
+    summary:
+      'Mail and database on cross-linked DRBD, attachments on three GlusterFS nodes, and the archive on a NAS filer.',
     servers: 5,
   },
 } as const satisfies Record<string, ExampleInfo>;

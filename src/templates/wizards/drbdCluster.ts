@@ -8,17 +8,17 @@ import { defineWizard } from './wizard.ts';
 export const drbdCluster = defineWizard({
   id: 'drbd-cluster',
   title: 'DRBD cluster',
-  summary: 'Servers with replicated disks, mounted where their resource is primary, under Pacemaker with fencing.',
+  summary: 'A Pacemaker cluster with fencing and replicated disks. Each resource is mounted on its primary.',
   parameters: z.object({
     servers: serverCount(2, 4),
     hostNames,
     resources: field(z.int().min(1).max(4).default(1), {
       label: 'Resources',
-      help: 'Replicated disks of each server.',
+      help: 'The number of replicated disks per server.',
     }),
     tieBreaker: field(z.boolean().default(false), {
-      label: 'Tie-breaker',
-      help: 'One more server without data, so that one of two can go on alone.',
+      label: 'Tiebreaker',
+      help: 'Adds a diskless server so that either of two servers can retain quorum if the other fails.',
     }),
     size: diskSize,
     clientSubnet: subnet('Client subnet', '192.0.2.0/24'),

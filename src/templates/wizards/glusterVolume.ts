@@ -16,15 +16,15 @@ const BRICKS_OF_A_SET = 3;
 export const glusterVolume = defineWizard({
   id: 'gluster-volume',
   title: 'GlusterFS volume',
-  summary: 'Three servers of a pool, with a brick of each set on every one of them.',
+  summary: 'A pool of three servers, each with one brick from every set.',
   parameters: z.object({
     form: field(z.enum(['make-replica-3', 'add-arbiter', 'make-2-plus-1']).default('make-replica-3'), {
-      label: 'Form',
+      label: 'Volume type',
       options: FORMS,
     }),
     sets: field(z.int().min(1).max(8).default(1), {
       label: 'Sets',
-      help: 'Bricks on each server; files are spread over the sets.',
+      help: 'The number of bricks per server. Files are distributed across the sets.',
     }),
     hostNames,
     size: diskSize,

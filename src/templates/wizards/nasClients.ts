@@ -8,14 +8,14 @@ import { defineWizard } from './wizard.ts';
 export const nasClients = defineWizard({
   id: 'nas-clients',
   title: 'NAS with clients',
-  summary: 'A filer with two heads, and servers that mount its exports over NFS.',
+  summary: 'A filer with two NAS heads, and servers that mount its exports over NFS.',
   parameters: z.object({
     servers: serverCount(1, 8, 2),
     hostNames,
     exports: field(z.int().min(1).max(8).default(1), { label: 'Exports' }),
     cluster: field(z.boolean().default(true), {
-      label: 'In a cluster',
-      help: 'So that services move between the servers.',
+      label: 'Create a cluster',
+      help: 'Allows services to fail over between the servers.',
     }),
     clientSubnet: subnet('Client subnet', '192.0.2.0/24'),
     storageSubnet: subnet('Storage subnet', '10.10.1.0/24'),

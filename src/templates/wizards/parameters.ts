@@ -12,10 +12,16 @@ export function serverCount(least: number, most: number, usual = least) {
 /** Names for the first servers; the others get names by themselves. */
 export const hostNames = field(
   z
-    .array(z.string().regex(HOST_NAME, 'A host name has letters, digits and hyphens'))
-    .refine((names) => new Set(names.map((name) => name.toLowerCase())).size === names.length, 'Names differ')
+    .array(z.string().regex(HOST_NAME, 'A hostname can contain only letters, digits and hyphens'))
+    .refine(
+      (names) => new Set(names.map((name) => name.toLowerCase())).size === names.length,
+      'Hostnames must be unique',
+    )
     .default([]),
-  { label: 'Host names', help: 'For the first of them; the others go on counting, or get names by themselves.' },
+  {
+    label: 'Hostnames',
+    help: 'Names for the first servers. The remaining servers continue the numbering or are named automatically.',
+  },
 );
 
 function isSubnet(text: string): boolean {
@@ -24,9 +30,9 @@ function isSubnet(text: string): boolean {
 
 /** The subnet of a network that the design does not have yet. */
 export function subnet(label: string, cidr: string) {
-  return field(z.string().refine(isSubnet, 'A subnet such as 10.1.1.0/24 is wanted').default(cidr), {
+  return field(z.string().refine(isSubnet, 'Enter a subnet such as 10.1.1.0/24').default(cidr), {
     label,
-    help: 'Only used where the design has no such network yet.',
+    help: 'Used only if the design does not have such a network yet.',
   });
 }
 
@@ -37,5 +43,5 @@ export const diskSize = field(
     .min(1024 ** 3)
     .max(2 ** 50)
     .default(500 * 1024 ** 3),
-  { label: 'Data disks', unit: 'bytes' },
+  { label: 'Data disk size', unit: 'bytes' },
 );

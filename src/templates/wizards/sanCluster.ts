@@ -8,8 +8,7 @@ import { defineWizard } from './wizard.ts';
 export const sanCluster = defineWizard({
   id: 'san-cluster',
   title: 'SAN with a cluster',
-  summary:
-    'An array with two controllers and LUNs, each mounted by one member of a cluster at a time, over two fabrics.',
+  summary: 'A dual-controller array connected over two fabrics. Each LUN is mounted by one cluster node at a time.',
   parameters: z.object({
     servers: serverCount(2, 8),
     hostNames,

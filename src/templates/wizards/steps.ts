@@ -28,14 +28,15 @@ export function ensureNetwork(builder: Builder, parameter: keyof typeof NETWORKS
     if (free >= hosts) return;
     // No parameter is to blame: the network of the design is used, whatever subnet was chosen.
     throw new BuildError(
-      `${hosts} addresses are needed, and ${known.name} has ${free} left; give it a larger subnet first.`,
+      `${hosts} addresses are required, but ${known.name} has only ${free} free. Enlarge its subnet first.`,
     );
   }
   const taken = networks.find((network) => fieldValue(network, 'cidr') === cidr);
-  if (taken) throw new BuildError(`The subnet ${cidr} is that of ${taken.name}; choose another one.`, parameter);
+  if (taken)
+    throw new BuildError(`The subnet ${cidr} is already used by ${taken.name}. Choose another subnet.`, parameter);
   const room = countHosts(cidr);
   if (room < hosts)
-    throw new BuildError(`${hosts} addresses are needed, and ${cidr} has ${room} for hosts.`, parameter);
+    throw new BuildError(`${hosts} addresses are required, but ${cidr} has only ${room} for hosts.`, parameter);
   const id = builder.drop('network');
   builder.set(id, 'purpose', purpose);
   builder.set(id, 'cidr', cidr);
@@ -46,13 +47,16 @@ export function ensureNetwork(builder: Builder, parameter: keyof typeof NETWORKS
 export function addServers(builder: Builder, count: number, names: readonly string[]): readonly ElementId[] {
   const surplus = names.slice(count).join(', ');
   if (surplus !== '')
-    throw new BuildError(`There is no server for ${surplus}: ${count} of them are wanted.`, 'hostNames');
+    throw new BuildError(
+      `Too many hostnames: the number of servers is ${count}, which leaves none for ${surplus}.`,
+      'hostNames',
+    );
   return Array.from({ length: count }, (_, at) => {
     const name = names[at] ?? nextInRow(names, builder);
     const isTaken = elementsOf(builder).some(
       (element) => String(fieldValue(element, 'hostName')).toLowerCase() === name?.toLowerCase(),
     );
-    if (isTaken) throw new BuildError(`There is a server called ${name} already; choose another name.`, 'hostNames');
+    if (isTaken) throw new BuildError(`A server named ${name} already exists. Choose another name.`, 'hostNames');
     const id = builder.drop('server');
     if (name !== undefined) builder.set(id, 'hostName', name);
     return id;

@@ -28,7 +28,7 @@ export function wizardVerdict(editor: DesignEditor, design: Design, { wizard, va
   const read = wizard.parameters.safeParse(values);
   if (!read.success) {
     const [issue] = read.error.issues;
-    return refuse(`${issue?.path.join(', ') ?? 'A value'}: ${issue?.message ?? 'it does not fit'}.`);
+    return refuse(`${issue?.path.join(', ') ?? 'Value'}: ${issue?.message ?? 'invalid value'}.`);
   }
   const build = (start: Design, newId: NewId): Design => {
     const builder = createBuilder(editor, start, newId);

@@ -120,10 +120,14 @@ test('clients of a NAS mount each export', () => {
 
 test.each([
   [drbdCluster, { servers: 9 }, 'servers'],
-  [drbdCluster, { hostNames: ['a b'] }, 'A host name has letters, digits and hyphens'],
-  [drbdCluster, { hostNames: ['mail', 'MAIL'] }, 'Names differ'],
-  [drbdCluster, { clientSubnet: 'x"; rm -rf /' }, 'A subnet such as'],
-  [drbdCluster, { clientSubnet: '10.1.1.0/24' }, 'The subnet 10.1.1.0/24 is that of client; choose another one.'],
+  [drbdCluster, { hostNames: ['a b'] }, 'A hostname can contain only letters, digits and hyphens'],
+  [drbdCluster, { hostNames: ['mail', 'MAIL'] }, 'Hostnames must be unique'],
+  [drbdCluster, { clientSubnet: 'x"; rm -rf /' }, 'Enter a subnet such as'],
+  [
+    drbdCluster,
+    { clientSubnet: '10.1.1.0/24' },
+    'The subnet 10.1.1.0/24 is already used by client. Choose another subnet.',
+  ],
   [glusterVolume, { form: '__proto__' }, 'form'],
 ])('%# is refused with the reason', (wizard, values, why) => {
   expect(whyNot(wizard, values)).toContain(why);
@@ -131,7 +135,7 @@ test.each([
 
 test('more names than servers are refused, not dropped', () => {
   expect(whyNot(drbdCluster, { servers: 2, hostNames: ['a', 'b', 'c', 'd'] })).toBe(
-    'There is no server for c, d: 2 of them are wanted.',
+    'Too many hostnames: the number of servers is 2, which leaves none for c, d.',
   );
   expect(whyNot(drbdCluster, { servers: 2, tieBreaker: true, hostNames: ['a', 'b', 'c'] })).toMatch(/^allowed/);
 });
@@ -139,7 +143,7 @@ test('more names than servers are refused, not dropped', () => {
 test('a name that is taken is refused', () => {
   const before = engine.fromTemplate('drbd-single-primary') ?? empty;
   expect(whyNot(drbdCluster, { hostNames: ['Alice'] }, before)).toBe(
-    'There is a server called Alice already; choose another name.',
+    'A server named Alice already exists. Choose another name.',
   );
 });
 
@@ -170,7 +174,7 @@ describe('a subnet', () => {
     const wanted = { wizard: nasClients, values: { servers: 6, storageSubnet: '10.10.1.0/29' } };
     expect(wizardVerdict(engine, empty, wanted)).toEqual({
       ok: false,
-      why: '7 addresses are needed, and 10.10.1.0/29 has 6 for hosts.',
+      why: '7 addresses are required, but 10.10.1.0/29 has only 6 for hosts.',
       parameter: 'storageSubnet',
     });
   });
@@ -179,7 +183,7 @@ describe('a subnet', () => {
     const wanted = { wizard: drbdCluster, values: { clientSubnet: '192.0.2.0/30' } };
     expect(wizardVerdict(engine, insert(wanted.wizard, wanted.values), wanted)).toEqual({
       ok: false,
-      why: '2 addresses are needed, and client has 0 left; give it a larger subnet first.',
+      why: '2 addresses are required, but client has only 0 free. Enlarge its subnet first.',
       parameter: undefined,
     });
   });

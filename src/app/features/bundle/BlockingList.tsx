@@ -18,9 +18,9 @@ export function BlockingList({
     <div role="region" aria-label="Errors that block the bundle" className="flex flex-col gap-2 p-3">
       <p className="text-sm">
         <strong className="font-semibold">
-          {blocking.length === 1 ? 'One error blocks' : `${blocking.length} errors block`} the bundle.
+          {blocking.length === 1 ? '1 error blocks' : `${blocking.length} errors block`} the bundle.
         </strong>{' '}
-        DOT, SVG and PNG can be exported all the same.
+        You can still export DOT, SVG and PNG.
       </p>
       <ul className="flex flex-col gap-1">
         {blocking.map((finding, at) => (

@@ -32,13 +32,13 @@ export function BundleHeader({
           role="status"
           className="min-w-0 basis-full truncate text-sm text-muted tabular-nums @sm:flex-1 @sm:basis-0"
         >
-          {count === 1 ? '1 file' : `${count} files`}, and the pictures
+          {count === 1 ? '1 file' : `${count} files`}, plus images
         </span>
       )}
       <Button
         aria-pressed={showsChanges}
         disabled={!changes && !showsChanges}
-        title={changes ? `Changed since ${changes.since}` : 'Compares with the bundle of the last save'}
+        title={changes ? `Changed since ${changes.since}` : 'Compare with the bundle at the last save'}
         className="aria-pressed:border-accent aria-pressed:bg-accent-soft"
         onClick={() => showChanges(!showsChanges)}
       >
@@ -51,7 +51,7 @@ export function BundleHeader({
         look="accent"
         disabled={state.phase !== 'ready'}
         onClick={() => void downloadBundle(design)}
-        title="All files, with pictures of the figure, as a zip"
+        title="Download all files and diagram images as a ZIP archive"
       >
         <PackageCheck aria-hidden="true" size={14} /> Download bundle
       </Button>

@@ -56,8 +56,8 @@ export function ChangedLines({
 }) {
   const scroller = useRef<HTMLDivElement>(null);
   const rows = useMemo(() => diffRows(before ?? '', now ?? ''), [before, now]);
-  if (!rows) return <EmptyPanel icon={FileDiff}>The file is wholly different.</EmptyPanel>;
-  if (rows.length === 0) return <EmptyPanel icon={FileDiff}>Nothing has changed in this file.</EmptyPanel>;
+  if (!rows) return <EmptyPanel icon={FileDiff}>The entire file has changed.</EmptyPanel>;
+  if (rows.length === 0) return <EmptyPanel icon={FileDiff}>This file has not changed.</EmptyPanel>;
   const chunks = chunksOf(rows, CHUNK);
   return (
     <div

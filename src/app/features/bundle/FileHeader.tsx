@@ -35,10 +35,10 @@ export function FileHeader({
         <Button
           look="quiet"
           className="text-xs"
-          title="Lines that come from the selected elements, in all files (m, Shift+M)"
+          title="Go to the next line generated from the selected elements, in any file (M, Shift+M)"
           onClick={() => goToMarked(marked, path, 1)}
         >
-          <ArrowDownToLine aria-hidden="true" size={13} /> Next marked line
+          <ArrowDownToLine aria-hidden="true" size={13} /> Next highlighted line
         </Button>
       )}
       {file && (
@@ -49,7 +49,7 @@ export function FileHeader({
             onClick={() =>
               void (selected === ''
                 ? copyAndNotify(file.text, nameOf(path))
-                : copyAndNotify(selected, 'The selected text'))
+                : copyAndNotify(selected, 'the selected text'))
             }
           />
           <IconButton icon={Download} label="Download file" onClick={() => downloadFile(nameOf(path), file.text)} />

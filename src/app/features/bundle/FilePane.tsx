@@ -48,10 +48,10 @@ function NothingChanged({ changes }: { readonly changes: Changes | undefined }) 
   const why =
     changes?.problem === undefined
       ? changes && `Nothing has changed since ${since}.`
-      : `Nothing can be compared since ${since}: the design had no bundle then. ${changes.problem}`;
+      : `Cannot show changes since ${since}: the design had no bundle at that time. ${changes.problem}`;
   return (
     <div role="status" className="min-w-0 flex-1">
-      <EmptyPanel icon={FileCheck2}>{why ?? 'Comparing with the bundle of the last save …'}</EmptyPanel>
+      <EmptyPanel icon={FileCheck2}>{why ?? 'Comparing with the bundle at the last save…'}</EmptyPanel>
     </div>
   );
 }

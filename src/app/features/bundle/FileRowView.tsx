@@ -32,7 +32,7 @@ export const FileRowView = memo(function FileRowView({ row, isShown, isTabStop, 
     name,
     ...(isFolder ? [files === 1 ? '1 file' : `${files} files`] : []),
     ...(look ? [isFolder ? 'with changes' : look.word] : []),
-    ...(marked > 0 ? [marked === 1 ? '1 marked line' : `${marked} marked lines`] : []),
+    ...(marked > 0 ? [marked === 1 ? '1 highlighted line' : `${marked} highlighted lines`] : []),
   ];
   return (
     <div

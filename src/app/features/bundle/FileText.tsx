@@ -139,7 +139,7 @@ function LineOrigin({ file, line }: { readonly file: ReadFile; readonly line: nu
     >
       <span className="tabular-nums">
         Line {Math.min(line + 1, file.count)} of {file.count}
-        {owners.length > 0 ? ', from' : ''}
+        {owners.length > 0 ? ', generated from' : ''}
       </span>
       {owners.map(({ id, name }) => (
         <button

@@ -47,12 +47,12 @@ export function FileTree({
     if (next === undefined) return;
     requestAnimationFrame(() => rowOf(tree.current, next)?.focus());
   }, []);
-  if (rows.length === 0) return <p className="p-3 text-sm text-muted">No file has changed.</p>;
+  if (rows.length === 0) return <p className="p-3 text-sm text-muted">No files have changed.</p>;
   return (
     <div
       ref={tree}
       role="tree"
-      aria-label="Files of the bundle"
+      aria-label="Bundle files"
       tabIndex={-1}
       data-test={testIds.fileTree}
       onFocus={({ target }) => setFocused(target.closest<HTMLElement>('[data-path]')?.dataset['path'])}

@@ -10,7 +10,7 @@ import { BlockingList } from './BlockingList.tsx';
 
 const BundleView = lazyWithPreload(
   () => import('./BundleView.tsx').then((module) => module.BundleView),
-  <Skeleton label="The view of the bundle is being loaded" />,
+  <Skeleton label="Loading the bundle" />,
 );
 
 /** The files that the bundle will hold, as long as no error stands in the way. */
@@ -19,7 +19,7 @@ export function FilesPanel() {
   // The bundle is for the deployment in good health, whatever scenario is being played.
   const blocking = engine.analyze(design, NO_EVENTS).findings.filter(isBlocking);
   if (Object.keys(design.elements).length === 0) {
-    return <EmptyPanel icon={FolderTree}>The configuration files of the design appear here.</EmptyPanel>;
+    return <EmptyPanel icon={FolderTree}>Generated configuration files appear here.</EmptyPanel>;
   }
   if (blocking.length > 0) return <BlockingList blocking={blocking} />;
   return <BundleView design={design} />;

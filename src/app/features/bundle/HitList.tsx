@@ -36,13 +36,13 @@ export function HitList({
     goToHit(hits, at);
     requestAnimationFrame(() => rowOf(scroller.current, at)?.focus());
   };
-  if (hits.length === 0) return <p className="p-3 text-sm text-muted">No file holds these words.</p>;
+  if (hits.length === 0) return <p className="p-3 text-sm text-muted">No files match the search.</p>;
   const chunks = Array.from({ length: Math.ceil(hits.length / CHUNK) }, (_, at) => at * CHUNK);
   return (
     <div ref={scroller} className="min-h-0 flex-1 overflow-y-auto p-1" data-test={testIds.fileHits}>
       {/* The keys come from the buttons in it. */}
       {/* eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
-      <div role="list" aria-label="Hits" onKeyDown={walk}>
+      <div role="list" aria-label="Search results" onKeyDown={walk}>
         {chunks.map((from) => {
           const some = hits.slice(from, from + CHUNK);
           const isAlways = hits.length <= CHUNK || (stop >= from && stop < from + CHUNK);
@@ -65,7 +65,9 @@ export function HitList({
           );
         })}
       </div>
-      {isCut && <p className="p-2 text-xs text-muted">There are more; another word narrows it down.</p>}
+      {isCut && (
+        <p className="p-2 text-xs text-muted">More results are available. Add a search term to narrow them down.</p>
+      )}
     </div>
   );
 }

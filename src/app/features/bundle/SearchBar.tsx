@@ -64,14 +64,14 @@ export function SearchBar({ found }: { readonly found: Hits }) {
       />
       <IconButton
         icon={ChevronUp}
-        label="Previous hit"
+        label="Previous match"
         className={TOGGLE}
         disabled={hits.length === 0}
         onClick={() => found.step(-1)}
       />
       <IconButton
         icon={ChevronDown}
-        label="Next hit"
+        label="Next match"
         className={TOGGLE}
         disabled={hits.length === 0}
         onClick={() => found.step(1)}
@@ -81,7 +81,7 @@ export function SearchBar({ found }: { readonly found: Hits }) {
 }
 
 function formatHits(count: number, isCut: boolean, hit: number | undefined): string {
-  if (count === 0) return 'No hit';
+  if (count === 0) return 'No matches';
   const all = isCut ? `${count}+` : `${count}`;
   return hit === undefined ? `${all} ${count === 1 ? 'hit' : 'hits'}` : `${hit + 1} of ${all}`;
 }

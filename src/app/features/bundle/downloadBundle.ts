@@ -23,7 +23,7 @@ export async function downloadBundle(design: Design): Promise<void> {
   if (wanted.length > 1) return;
   try {
     for (let next = wanted[0]; next; next = wanted[0]) {
-      setPackingProgress({ doing: 'Drawing the figure', done: 0 });
+      setPackingProgress({ doing: 'Rendering the diagram', done: 0 });
       await packAndDownload(next);
       wanted.shift();
     }
@@ -43,8 +43,8 @@ async function packAndDownload(design: Design): Promise<void> {
     ...(png.ok ? { png: png.value } : {}),
   };
   const zip = await bundleService.zip(design, pictures, setPackingProgress);
-  if (!zip.ok) return notify(zip.error?.message ?? 'The bundle could not be packed.', 'bad');
+  if (!zip.ok) return notify(zip.error?.message ?? 'The bundle archive could not be created.', 'bad');
   downloadFile(`${folder}.zip`, zip.value.bytes, 'application/zip');
-  if (svg.ok) notify(`${folder}.zip holds ${zip.value.count} files.`);
-  else notify(`${folder}.zip has no picture: ${svg.error}`, 'bad');
+  if (svg.ok) notify(`Downloaded ${folder}.zip (${zip.value.count} files).`);
+  else notify(`Downloaded ${folder}.zip without images: ${svg.error}`, 'bad');
 }

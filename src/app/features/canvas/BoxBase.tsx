@@ -24,7 +24,7 @@ function LinkHandle({ id, isSelected }: { readonly id: ElementId; readonly isSel
       id="link"
       type="source"
       position={Position.Right}
-      title="Drag to link, or click and then click the other end"
+      title="Drag to link, or click here and then click the target element"
       onClick={(event) => {
         event.stopPropagation();
         armLink(id);

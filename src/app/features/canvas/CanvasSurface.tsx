@@ -45,10 +45,10 @@ import { ZoomTools } from './ZoomTools.tsx';
 const NODE_TYPES: NodeTypes = { container: ContainerNode, leaf: LeafNode, chip: ChipNode };
 const EDGE_TYPES: EdgeTypes = { link: LinkEdge };
 const WORDS = {
-  'node.a11yDescription.default': 'Arrow keys walk, Enter renames, L links, M opens the menu.',
-  'edge.a11yDescription.default': 'A relation between two elements.',
-  'controls.ariaLabel': 'View of the canvas',
-  'handle.ariaLabel': 'Link to something',
+  'node.a11yDescription.default': 'Use the arrow keys to navigate, Enter to rename, L to link and M to open the menu.',
+  'edge.a11yDescription.default': 'A link between two elements.',
+  'controls.ariaLabel': 'Canvas controls',
+  'handle.ariaLabel': 'Link to another element',
 };
 /** Below this zoom boxes show their names alone, which grow; below the other one, only what is around others has a name. */
 const FAR = 0.55;
@@ -117,7 +117,7 @@ export function CanvasSurface() {
       }}
     >
       <ReactFlow<BoxNode, LinkEdgeType>
-        aria-label="Canvas. Arrow keys walk, Enter renames, L links, Shift+M moves, M opens the menu."
+        aria-label="Canvas. Use the arrow keys to navigate, Enter to rename, L to link, Shift+M to move and M to open the menu."
         onKeyDown={handleCanvasKey}
         onKeyUp={handleCanvasKeyUp}
         nodes={nodes}
@@ -231,8 +231,8 @@ function GestureHint() {
 /** A tablet has no Esc. */
 function askForEnd(): string {
   return hasCoarsePointer()
-    ? 'Tap or drop on the other end. A tap beside it cancels.'
-    : 'Click or drop on the other end. Esc cancels.';
+    ? 'Tap or drop on the target element. Tap elsewhere to cancel.'
+    : 'Click or drop on the target element. Press Esc to cancel.';
 }
 
 /** The line between two boxes where the dragged one would stand if it were let go. */

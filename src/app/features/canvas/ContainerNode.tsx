@@ -43,7 +43,7 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, dragg
       </div>
       {data.isEmpty && (
         <p className="box-detail mx-3 grid h-14 place-items-center rounded-md border border-dashed border-line-strong px-2 text-center text-[12px] text-muted">
-          {EMPTY_HINTS[box.icon] ?? 'Drop things here'}
+          {EMPTY_HINTS[box.icon] ?? 'Drop elements here'}
         </p>
       )}
     </BoxBase>

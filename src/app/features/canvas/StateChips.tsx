@@ -29,7 +29,7 @@ function Access({ access }: { readonly access: ElementState['access'] }) {
   if (access === undefined) return null;
   if (access === 'none') {
     return (
-      <span title="Not accessible here" className={`${CHIP} text-bad`}>
+      <span title="Not accessible on this server" className={`${CHIP} text-bad`}>
         <Lock size={11} />
         no access
       </span>
@@ -38,7 +38,7 @@ function Access({ access }: { readonly access: ElementState['access'] }) {
   const isWritable = access === 'read-write';
   return (
     <span
-      title={isWritable ? 'Readable and writable here' : 'Read-only here'}
+      title={isWritable ? 'Read-write on this server' : 'Read-only on this server'}
       className={`${CHIP} ${isWritable ? 'text-good' : 'text-warn'}`}
     >
       {isWritable ? <LockOpen size={11} /> : <Ban size={11} />}

@@ -22,16 +22,16 @@ export function ZoomTools() {
   }, [zoomIn, zoomOut, zoomTo, fit]);
   return (
     <Panel position="bottom-left">
-      <div
-        role="toolbar"
-        aria-label="View of the canvas"
-        className="flex rounded-lg border border-line bg-raised p-0.5"
-      >
+      <div role="toolbar" aria-label="Canvas controls" className="flex rounded-lg border border-line bg-raised p-0.5">
         <IconButton icon={Plus} label="Zoom in" onClick={() => void zoomIn()} />
         <IconButton icon={Minus} label="Zoom out" onClick={() => void zoomOut()} />
-        <IconButton icon={Maximize} label="Fit all" onClick={() => fit()} />
-        <ToolButton tool="several" icon={SquareDashedMousePointer} label="Select several: each click or tap adds" />
-        <ToolButton tool="hand" icon={Hand} label="Hand: dragging moves the view" />
+        <IconButton icon={Maximize} label="Zoom to fit" onClick={() => fit()} />
+        <ToolButton
+          tool="several"
+          icon={SquareDashedMousePointer}
+          label="Multi-select tool: click or tap to add elements"
+        />
+        <ToolButton tool="hand" icon={Hand} label="Pan tool: drag to move the view" />
       </div>
     </Panel>
   );

@@ -8,7 +8,7 @@ import { useAnalysis } from '../../state/useAnalysis.ts';
 export function DescriptionDialog({ onClose }: { readonly onClose: () => void }) {
   const told = engine.tell(useAnalysis());
   return (
-    <Dialog title="The topology in words" isText onClose={onClose}>
+    <Dialog title="Topology description" isText onClose={onClose}>
       <div className="flex flex-col gap-3 text-sm">
         {told.length === 0 && <p>The design is empty.</p>}
         {told.map(({ title, sentences }) => (

@@ -60,7 +60,7 @@ export function DiagramBadges({
             data-test={testIds.findingsBadge}
             data-badge={item.key}
           >
-            <title>{`${formatSeverities(findings.bySeverity)}; click to read`}</title>
+            <title>{`${formatSeverities(findings.bySeverity)}; click for details`}</title>
             <rect
               x={-width / 2}
               y={-HEIGHT / 2}

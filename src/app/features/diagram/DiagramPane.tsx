@@ -55,7 +55,7 @@ function DiagramLegend({ look }: { readonly look: DiagramAppearance }) {
         ))}
       </ul>
       <Button look="quiet" className="shrink-0 whitespace-nowrap" onClick={() => openDialog({ name: 'words' })}>
-        <ScrollText aria-hidden="true" size={14} /> In words…
+        <ScrollText aria-hidden="true" size={14} /> Describe…
       </Button>
     </div>
   );
@@ -114,10 +114,10 @@ export function DiagramPane({
             </DiagramView>
           </div>
         ) : null}
-        {!drawing && problem === undefined ? <Skeleton label="The figure is being laid out" /> : null}
+        {!drawing && problem === undefined ? <Skeleton label="Laying out the diagram" /> : null}
         {isEmpty ? (
           <div className="grid h-full place-items-center">
-            <EmptyPanel icon={ShapesIcon}>The figure appears here as soon as the design holds a server.</EmptyPanel>
+            <EmptyPanel icon={ShapesIcon}>The diagram appears here after you add a server.</EmptyPanel>
           </div>
         ) : null}
         {isFull && <FullScreenNotices />}

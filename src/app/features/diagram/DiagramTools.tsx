@@ -24,7 +24,7 @@ export function DiagramTools({
   const hasLegend = useDiagramStyle((state) => state.hasLegend);
   return (
     <div className="flex min-h-10 shrink-0 items-center gap-1 border-b border-line bg-surface px-2">
-      <div role="radiogroup" aria-label="Style of the figure" className="flex rounded-md bg-sunken p-0.5 text-xs">
+      <div role="radiogroup" aria-label="Diagram style" className="flex rounded-md bg-sunken p-0.5 text-xs">
         {STYLES.map(([value, label]) => (
           <label
             key={value}
@@ -55,11 +55,11 @@ export function DiagramTools({
         {Math.round(controls.viewport.scale * 100)}%
       </output>
       <IconButton icon={ZoomIn} label="Zoom in" onClick={() => controls.zoomBy(ZOOM_STEP)} />
-      <IconButton icon={Maximize} label="Fit the figure" onClick={() => controls.fit()} />
+      <IconButton icon={Maximize} label="Fit diagram" onClick={() => controls.fit()} />
       {document.fullscreenEnabled && (
         <IconButton
           icon={isFull ? Shrink : Expand}
-          label={isFull ? 'Leave the full screen' : 'Figure on the full screen'}
+          label={isFull ? 'Exit full screen' : 'Show diagram in full screen'}
           className="max-sm:hidden"
           onClick={() => void toggleFullScreen()}
         />

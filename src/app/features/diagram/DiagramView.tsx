@@ -37,7 +37,7 @@ export function DiagramView({ drawing, controls: { viewport, show }, selection, 
   return (
     <svg
       role="group"
-      aria-label={`Figure of ${drawing.title}`}
+      aria-label={`Diagram of ${drawing.title}`}
       className="block h-full w-full select-none"
       fontFamily={FONT_FAMILY}
     >

@@ -9,7 +9,7 @@ export async function toggleFullScreen(): Promise<void> {
     if (document.fullscreenElement) await document.exitFullscreen();
     else await showFull(document.querySelector<HTMLElement>(`[data-test="${testIds.diagram}"]`));
   } catch {
-    notify('The browser does not give away the full screen.', 'bad');
+    notify('The browser denied full-screen mode.', 'bad');
   }
 }
 

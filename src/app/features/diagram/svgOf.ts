@@ -24,9 +24,9 @@ export async function svgOf(
   asker?: string,
 ): Promise<Result<SvgImage, string>> {
   const diagram = only === undefined ? engine.draw(analysis) : engine.drawPart(analysis, only);
-  if (!diagram) return fail('Nothing of the selection is in the figure.');
+  if (!diagram) return fail('None of the selected elements is shown in the diagram.');
   const layout = await layoutService.layout(layoutJobs(diagram, style), asker);
-  if (!layout.ok) return fail(layout.error ?? 'Another figure took the place of this one.');
+  if (!layout.ok) return fail(layout.error ?? 'Rendering was superseded by a newer diagram.');
   const metadata = only === undefined ? { metadata: printDesign(analysis.design) } : {};
   return succeed(printImage(layout.value, diagram, { style, theme }, { ...extras, ...metadata }));
 }

@@ -21,7 +21,7 @@ export function DesignRows({ design, at }: { readonly design: Design; readonly a
   const blocking = findings.filter(isBlocking);
   return (
     <>
-      <Row label="Design file" hint="Opens again here and on the command line">
+      <Row label="Design file" hint="Can be opened in the app and on the command line">
         <DownloadButton name="design file" onClick={saveDesignFile} />
       </Row>
       <LinkRows design={design} isWanted={at === 'link'} />
@@ -31,7 +31,7 @@ export function DesignRows({ design, at }: { readonly design: Design; readonly a
           packing ? (
             <BuildProgress progress={packing} isFirst={false} />
           ) : (
-            'Configuration of all hosts, figure, findings (zip)'
+            'Configuration for all hosts, diagram and findings (ZIP)'
           )
         }
       >
@@ -45,7 +45,7 @@ export function DesignRows({ design, at }: { readonly design: Design; readonly a
       {waived.length > 0 && (
         <div className="border-t border-line pt-2">
           <p className="mb-1 text-sm">
-            Waived, so that they do not block the bundle; its report names them with their reasons.
+            Waived errors do not block the bundle. Its report lists them with their reasons.
           </p>
           <WaivedFindings findings={waived} />
         </div>

@@ -15,7 +15,7 @@ export function DotPanel() {
   const analysis = useAnalysis();
   const choice = useDiagramOptions();
   if (Object.keys(analysis.design.elements).length === 0) {
-    return <EmptyPanel icon={FileCode2}>The DOT text of the figure appears here.</EmptyPanel>;
+    return <EmptyPanel icon={FileCode2}>The DOT source of the diagram appears here.</EmptyPanel>;
   }
   const dot = dotOf(analysis, choice);
   return (
@@ -23,7 +23,7 @@ export function DotPanel() {
       <div className="flex flex-wrap items-center gap-1.5 border-b border-line px-3 py-2">
         <StyleChoice choice={choice} onChoose={useDiagramOptions.setState} />
         <span className="flex-1" />
-        <Button onClick={() => void copyAndNotify(dot, 'The DOT text')}>
+        <Button onClick={() => void copyAndNotify(dot, 'the DOT source')}>
           <Copy aria-hidden="true" size={14} /> Copy
         </Button>
         <Button onClick={() => downloadFile(`${slugOf(analysis.design.title)}.dot`, dot, 'text/vnd.graphviz')}>
@@ -32,7 +32,7 @@ export function DotPanel() {
       </div>
       <pre
         tabIndex={0}
-        aria-label="DOT text"
+        aria-label="DOT source"
         data-test={testIds.dotText}
         className="min-h-0 flex-1 overflow-auto p-3 font-mono text-xs leading-relaxed"
       >

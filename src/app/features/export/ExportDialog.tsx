@@ -35,13 +35,13 @@ export function ExportDialog({
   const rest = printRest(dot, analysis.design.title);
   const markdown = printMarkdownImage(`${name}.svg`, analysis.design.title);
   const figure = (
-    <Section key="figure" title="Figure">
+    <Section key="figure" title="Diagram">
       <div className="flex flex-wrap gap-1.5 pb-2">
         <StyleChoice choice={choice} onChoose={useDiagramOptions.setState} />
         <ScopeChoice scope={scope} />
       </div>
       {analysis.events.length > 0 && (
-        <p className="pb-2 text-sm text-warn">The figure shows the failure scenario that is being played.</p>
+        <p className="pb-2 text-sm text-warn">The diagram shows the current failure scenario.</p>
       )}
       <ImageRows analysis={analysis} choice={choice} only={only} />
       <PageRow analysis={analysis} style={choice.style} only={only} />
@@ -53,10 +53,10 @@ export function ExportDialog({
         <CopyButton name="reST block" text={rest} />
         <DownloadButton name="reST block" onClick={() => downloadFile(`${name}.rst`, rest, 'text/x-rst')} />
       </Row>
-      <Row label="Markdown image" hint="Refers to the SVG file">
+      <Row label="Markdown image" hint="References the SVG file">
         <CopyButton name="Markdown image" text={markdown} />
       </Row>
-      <Row label="AsciiDoc block" hint="For Asciidoctor with its diagrams">
+      <Row label="AsciiDoc block" hint="For Asciidoctor Diagram">
         <CopyButton name="AsciiDoc block" text={printAsciidoc(dot, name, analysis.design.title)} />
       </Row>
     </Section>
@@ -97,7 +97,7 @@ function PageRow({
     const diagram = only === undefined ? engine.draw(analysis) : engine.drawPart(analysis, only);
     // The page takes the layout that a picture has.
     const drawn = await svgOf(analysis, { style, theme: 'light', only });
-    if (!diagram || !drawn.ok) return notify(drawn.ok ? 'There is no figure.' : drawn.error, 'bad');
+    if (!diagram || !drawn.ok) return notify(drawn.ok ? 'There is no diagram.' : drawn.error, 'bad');
     const { pageOf } = await import('../print/pageOf.tsx');
     const page = pageOf({ analysis, diagram, isPart: only !== undefined, style });
     downloadFile(`${fileStem(analysis.design, only)}.html`, page, 'text/html');
@@ -105,7 +105,9 @@ function PageRow({
   return (
     <Row
       label="HTML page"
-      hint={only === undefined ? 'Figure, failures and findings; stands alone, without a network' : 'The figure alone'}
+      hint={
+        only === undefined ? 'Diagram, scenario and findings in a standalone page that works offline' : 'Diagram only'
+      }
     >
       <DownloadButton name="HTML page" onClick={() => void save()} />
     </Row>

@@ -47,7 +47,7 @@ function ImagePreview({
   const surface = (isTransparent ? SQUARES : PAPER)[look.theme];
   return (
     <div className={`mb-2 flex h-52 items-center justify-center rounded-md border border-line p-2 ${surface}`}>
-      <img ref={image} alt="Figure as it will be saved" className="max-h-full max-w-full" />
+      <img ref={image} alt="Preview of the exported diagram" className="max-h-full max-w-full" />
     </div>
   );
 }
@@ -68,7 +68,7 @@ export function ImageRows({
   const [hasLegend, setLegend] = useState(false);
   const background = isTransparent ? 'transparent' : 'theme';
   const latest = useSvgImage(analysis, { ...choice, background, only, hasTitle, hasLegend });
-  if (!latest) return <p className="pb-2 text-sm text-muted">The picture is being drawn.</p>;
+  if (!latest) return <p className="pb-2 text-sm text-muted">Rendering the image…</p>;
   const { drawn, isOld } = latest;
   if (!drawn.ok) return <p className="pb-2 text-sm text-bad">{drawn.error}</p>;
   const picture = drawn.value;
@@ -88,7 +88,10 @@ export function ImageRows({
         <Tick label="Legend" checked={hasLegend} onChange={setLegend} />
         <Tick label="Transparent background" checked={isTransparent} onChange={setTransparent} />
       </div>
-      <Row label="SVG" hint={`Vector picture, ${formatKilobytes(picture.text)}${held ? '; opens again here' : ''}`}>
+      <Row
+        label="SVG"
+        hint={`Vector image, ${formatKilobytes(picture.text)}${held ? '; can be reopened in Quorate' : ''}`}
+      >
         <CopyButton name="SVG" disabled={isOld} text={picture.text} />
         <DownloadButton
           name="SVG"
@@ -98,10 +101,10 @@ export function ImageRows({
       </Row>
       <Row
         label="PNG"
-        hint={`${Math.ceil(picture.width * scale)} × ${Math.ceil(picture.height * scale)} pixels${held ? '; the file opens again here' : ''}`}
+        hint={`${Math.ceil(picture.width * scale)} × ${Math.ceil(picture.height * scale)} pixels${held ? '; the file can be reopened in Quorate' : ''}`}
       >
         <select
-          aria-label="Size of the PNG"
+          aria-label="PNG size"
           className={`${BOX} max-w-20`}
           value={scale}
           onChange={(event) => setScale(Number(event.target.value))}

@@ -16,21 +16,21 @@ export function LinkRows({ design, isWanted }: { readonly design: Design; readon
   const isTooLarge = link.length > MAX_LINK_LENGTH || Object.keys(design.elements).length > MAX_LINKED_ELEMENTS;
   return (
     <>
-      <Row label="Link" hint="Holds the whole design; whoever gets it can read the design, and no server does">
+      <Row label="Link" hint="Contains the entire design. Anyone with the link can read it. It is not sent to a server">
         <span className="text-xs text-muted">{link.length.toLocaleString()} characters</span>
         <CopyButton name="link" text={link} disabled={isTooLarge} isWanted={isWanted} />
         {link.length > SAFE_LENGTH && (
           <p className="basis-full text-xs text-warn">
             {isTooLarge
-              ? `A link of more than ${MAX_LINK_LENGTH.toLocaleString()} characters, or ${MAX_LINKED_ELEMENTS.toLocaleString()} elements, is not opened. Send the design file instead.`
-              : 'Some mail and chat programs cut off links of this length. The design file always arrives whole.'}
+              ? `Links with more than ${MAX_LINK_LENGTH.toLocaleString()} characters or ${MAX_LINKED_ELEMENTS.toLocaleString()} elements cannot be opened. Send the design file instead.`
+              : 'Some email and chat applications truncate links of this length. To avoid this, send the design file.'}
           </p>
         )}
       </Row>
-      <Row label="View-only link" hint="Figure, findings and failures to look at; nothing is changed or kept">
+      <Row label="View-only link" hint="Shows the diagram, findings and simulation. Nothing is changed or saved">
         <CopyButton name="view-only link" text={viewer} disabled={isTooLarge} />
       </Row>
-      <Row label="Embed" hint="The live figure as a frame in a page of yours (HTML)">
+      <Row label="Embed" hint="HTML code that embeds the interactive diagram in your own page">
         <CopyButton name="embed code" text={embed} disabled={isTooLarge} />
       </Row>
     </>

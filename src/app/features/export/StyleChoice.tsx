@@ -6,8 +6,8 @@ const STYLES: readonly (readonly [DrawingStyle, string])[] = [
   ['docs', 'Docs (plain)'],
 ];
 const THEMES: readonly (readonly [DrawingTheme, string])[] = [
-  ['light', 'On light paper'],
-  ['dark', 'On dark paper'],
+  ['light', 'Light background'],
+  ['dark', 'Dark background'],
 ];
 
 /** Chooses style and paper of a figure. */
@@ -21,7 +21,7 @@ export function StyleChoice({
   return (
     <>
       <select
-        aria-label="Style of the figure"
+        aria-label="Diagram style"
         className={`${BOX} max-w-40`}
         value={choice.style}
         onChange={(event) => {
@@ -36,7 +36,7 @@ export function StyleChoice({
         ))}
       </select>
       <select
-        aria-label="Paper of the figure"
+        aria-label="Diagram background"
         className={`${BOX} max-w-40`}
         value={choice.theme}
         onChange={(event) => {

@@ -21,5 +21,5 @@ export async function copyAsPng(painting: Promise<Result<Uint8Array, string>>): 
     return new Blob([new Uint8Array(painted.value)], { type: 'image/png' });
   });
   const isCopied = await copyPng(png);
-  notify(isCopied ? 'The PNG is on the clipboard.' : 'The PNG could not be copied.', isCopied ? 'good' : 'bad');
+  notify(isCopied ? 'Copied the PNG to the clipboard.' : 'The PNG could not be copied.', isCopied ? 'good' : 'bad');
 }

@@ -46,24 +46,24 @@ export function ScopeChoice({ scope }: { readonly scope: DiagramScope }) {
     <>
       {selected > 0 && (
         <select
-          aria-label="Part of the design"
+          aria-label="Export scope"
           className={`${BOX} max-w-44`}
           value={only === undefined ? 'whole' : 'selection'}
           onChange={(event) => choosePart(event.target.value === 'selection' ? 'selection' : 'whole')}
         >
-          <option value="whole">Whole design</option>
+          <option value="whole">Entire design</option>
           <option value="selection">{selected === 1 ? 'Selected element' : `${selected} selected elements`}</option>
         </select>
       )}
       {hasFailure && (
         <select
-          aria-label="State of the design"
+          aria-label="Simulation state"
           className={`${BOX} max-w-44`}
           value={analysis.events.length > 0 ? 'shown' : 'healthy'}
           onChange={(event) => chooseState(event.target.value === 'healthy' ? 'healthy' : 'shown')}
         >
-          <option value="shown">As it fails now</option>
-          <option value="healthy">In good health</option>
+          <option value="shown">Current scenario</option>
+          <option value="healthy">Normal operation</option>
         </select>
       )}
     </>

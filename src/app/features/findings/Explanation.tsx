@@ -31,7 +31,7 @@ export function Explanation({
       aria-busy={page === undefined}
       className="@container mr-3 mb-2 ml-9 rounded-lg border border-line bg-sunken px-3.5 py-3 text-sm"
     >
-      {page === undefined && <p className="text-muted">The page of the rule is being loaded.</p>}
+      {page === undefined && <p className="text-muted">Loading the rule description…</p>}
       {page === 'none' && (
         <>
           <p>{finding.remedy}</p>

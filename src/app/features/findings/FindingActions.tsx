@@ -42,7 +42,7 @@ export function FindingActions({
         look="word"
         size="small"
         tabIndex={tabIndex}
-        title="Explains the rule (e)"
+        title="Explain this rule (E)"
         aria-expanded={isExplained}
         aria-controls={isExplained ? explanationId : undefined}
         onClick={act(entry, () => toggleExplanation(key))}
@@ -52,14 +52,14 @@ export function FindingActions({
           size={12}
           className={`-mx-0.5 transition-transform ${isExplained ? 'rotate-90' : ''}`}
         />{' '}
-        Why
+        Explain
       </Button>
       {!isViewer && isWaivable(entry) && (
         <Button
           look="word"
           size="small"
           tabIndex={tabIndex}
-          title="Accepts it for a reason (w)"
+          title="Waive this finding with a reason (W)"
           onClick={act(entry, () => openDialog({ name: 'waive', finding }))}
         >
           Waive…
@@ -70,23 +70,23 @@ export function FindingActions({
           look="word"
           size="small"
           tabIndex={tabIndex}
-          title="Lets it stand again (w)"
+          title="Reactivate this finding (W)"
           onClick={act(entry, () => removeWaiver(finding))}
         >
-          Take waiver back
+          Remove waiver
         </Button>
       )}
       <Button
         look="word"
         size="small"
         tabIndex={tabIndex}
-        title="Goes to the element (Enter)"
+        title="Go to the element (Enter)"
         onClick={() => {
           selectFinding(entry);
           jumpToElement(finding.elementId);
         }}
       >
-        Go to it
+        Go to element
       </Button>
     </>
   );
@@ -102,7 +102,7 @@ export function FixButton({ entry, isTabStop }: { readonly entry: FindingEntry; 
       look="accent"
       size="small"
       tabIndex={isTabStop ? 0 : -1}
-      title="Shows what would change first (f)"
+      title="Preview the fix before applying it (F)"
       onClick={act(entry, () => previewFix(finding))}
       className="relative -my-0.5"
     >

@@ -47,7 +47,7 @@ export const FindingItem = memo(function FindingItem({
           ref={button}
           type="button"
           tabIndex={isTabStop ? 0 : -1}
-          title="Enter goes to the element"
+          title="Press Enter to go to the element"
           aria-describedby={messageId}
           onClick={(event) => {
             selectFinding(entry);

@@ -18,7 +18,7 @@ import { previewAllFixes } from './resolveFinding.ts';
 import { SeverityChips } from './SeverityChips.tsx';
 
 const GROUPINGS: Readonly<Record<Grouping, string>> = {
-  none: 'Worst first',
+  none: 'By severity',
   element: 'By element',
   rule: 'By rule',
 };
@@ -43,7 +43,7 @@ export function FindingsFilterBar({
       <div className="flex flex-wrap gap-1.5">
         <SearchBox query={filter.query} />
         <select
-          aria-label="Order and groups"
+          aria-label="Sort and group"
           className={SELECT}
           value={grouping}
           onChange={(event) => {
@@ -58,12 +58,12 @@ export function FindingsFilterBar({
           ))}
         </select>
         <select
-          aria-label="Kind"
+          aria-label="Category"
           className={SELECT}
           value={filter.kind ?? ''}
           onChange={({ target: { value } }) => filterFindings({ kind: value === '' ? undefined : value })}
         >
-          <option value="">All kinds</option>
+          <option value="">All categories</option>
           {kindsOf(arrangement, filter.kind).map(({ id, count }) => (
             <option key={id} value={id}>
               {id} ({count})
@@ -78,7 +78,7 @@ export function FindingsFilterBar({
             <span className="truncate">Only {filter.only.label}</span>
             <IconButton
               icon={X}
-              label={`Show findings on other elements than ${filter.only.label} too`}
+              label={`Remove the filter for ${filter.only.label}`}
               className="size-6! text-accent! max-lg:size-8!"
               onClick={() => filterFindings({ only: undefined })}
             />
@@ -88,7 +88,11 @@ export function FindingsFilterBar({
           {arrangement.shown} of {arrangement.standing} shown
         </span>
         {!isViewer && fixable > 1 && (
-          <Button size="small" title="Shows what would change first" onClick={() => previewAllFixes(arrangement)}>
+          <Button
+            size="small"
+            title="Preview the fixes before applying them"
+            onClick={() => previewAllFixes(arrangement)}
+          >
             <Wrench aria-hidden="true" size={12} /> Fix all {fixable}…
           </Button>
         )}

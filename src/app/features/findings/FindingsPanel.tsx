@@ -47,13 +47,13 @@ function EmptyState({
   readonly arrangement: Arrangement;
   readonly isEmptyDesign: boolean;
 }) {
-  if (isEmptyDesign) return <EmptyPanel icon={BadgeCheck}>An empty design has nothing to complain about.</EmptyPanel>;
+  if (isEmptyDesign) return <EmptyPanel icon={BadgeCheck}>The design is empty. There is nothing to check.</EmptyPanel>;
   if (standing === 0) {
     return (
       <EmptyPanel icon={BadgeCheck}>
         {waived === 0
-          ? 'No findings. Nothing is known that would lose data or service.'
-          : 'No findings stand. What is known to hurt has been waived.'}
+          ? 'No findings. The checks detected no risk of data loss or downtime.'
+          : 'No active findings. All findings have been waived.'}
       </EmptyPanel>
     );
   }
@@ -61,7 +61,7 @@ function EmptyState({
   return (
     <div className="pb-3 text-center">
       <EmptyPanel icon={ListFilter}>
-        {standing === 1 ? 'The filter hides the one finding.' : `The filter hides all ${standing} findings.`}
+        {standing === 1 ? 'The filter hides 1 finding.' : `The filter hides all ${standing} findings.`}
       </EmptyPanel>
       <Button onClick={clearFilter}>Clear filter</Button>
     </div>

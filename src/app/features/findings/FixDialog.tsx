@@ -12,26 +12,29 @@ import { applyFix } from './resolveFinding.ts';
 export function FixDialog({ plan, onClose }: { readonly plan: FixPlan; readonly onClose: () => void }) {
   const { changes, gone, come } = plan;
   return (
-    <Dialog title="What would change" onClose={onClose}>
+    <Dialog title="Preview changes" onClose={onClose}>
       <div data-test={testIds.fixPreview} className="flex flex-col gap-4">
         <p className="text-sm">{plan.label}.</p>
         <section>
-          <Heading>In the design</Heading>
-          {changes.length === 0 && <p className="text-sm text-muted">Nothing.</p>}
+          <Heading>Design changes</Heading>
+          {changes.length === 0 && <p className="text-sm text-muted">None.</p>}
           <ul className="flex flex-col gap-2">
             {changes.map((change) => (
               <ChangeItem key={change.elementId ?? ''} change={change} />
             ))}
           </ul>
         </section>
-        <FindingNames title={gone.length === 1 ? '1 finding goes' : `${gone.length} findings go`} findings={gone} />
+        <FindingNames
+          title={gone.length === 1 ? 'Resolves 1 finding' : `Resolves ${gone.length} findings`}
+          findings={gone}
+        />
         {come.length > 0 && (
           <FindingNames
-            title={come.length === 1 ? '1 finding comes' : `${come.length} findings come`}
+            title={come.length === 1 ? 'Introduces 1 finding' : `Introduces ${come.length} findings`}
             findings={come}
           />
         )}
-        {come.length === 0 && <p className="text-sm text-muted">No new finding comes of it.</p>}
+        {come.length === 0 && <p className="text-sm text-muted">Introduces no new findings.</p>}
         <DialogActions>
           <Button onClick={onClose}>Cancel</Button>
           <Button

@@ -59,7 +59,7 @@ export function GroupHeader({
       {!isViewer && fixable > 1 && (
         <Button
           tabIndex={isTabStop ? 0 : -1}
-          title="Shows what would change first (f)"
+          title="Preview the fix before applying it (F)"
           size="small"
           onClick={() => previewFixes(group)}
           className="shrink-0"

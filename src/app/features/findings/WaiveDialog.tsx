@@ -24,7 +24,7 @@ export function WaiveDialog({ finding, onClose }: { readonly finding: Finding; r
       >
         <p className="text-sm">{finding.message}</p>
         <label htmlFor={id} className="text-sm text-muted">
-          Why is this acceptable? The reason is kept in the design and printed in the report.
+          Why is this acceptable? The reason is saved with the design and included in the report.
         </label>
         <textarea
           id={id}

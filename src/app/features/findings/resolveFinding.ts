@@ -12,8 +12,8 @@ import { toPastTense } from '../../ui/toPastTense.ts';
 
 /** Shows what the fix of a finding would change, or says why there is none. */
 export function previewFix(finding: Finding): void {
-  if (finding.waived !== undefined) notify('It is waived; take the waiver back to fix it.', 'bad');
-  else if (!finding.fix) notify(`Nothing mends this by itself. ${finding.remedy}`, 'bad');
+  if (finding.waived !== undefined) notify('This finding is waived. Remove the waiver before fixing it.', 'bad');
+  else if (!finding.fix) notify(`No automatic fix is available. ${finding.remedy}`, 'bad');
   else offer(planFix(currentDesign(), finding));
 }
 
@@ -25,12 +25,12 @@ export function previewFixes(group: FindingGroup): void {
 /** Shows what the fixes of all findings in the list would change. */
 export function previewAllFixes({ groups }: Arrangement): void {
   const entries = activeEntries({ groups });
-  offer(planFixes(currentDesign(), { title: 'all that can be fixed safely', entries }));
+  offer(planFixes(currentDesign(), { title: 'all safe fixes', entries }));
 }
 
 function offer(plan: FixPlan | undefined): void {
   if (plan) openDialog({ name: 'fix', plan });
-  else notify('Nothing here can be fixed at once.', 'bad');
+  else notify('No automatic fixes are available for these findings.', 'bad');
 }
 
 /** Makes a planned fix, as one undo step, and goes on to the next finding. */
@@ -48,7 +48,7 @@ export function waive(finding: Finding, reason: string): void {
 
 /** Takes a waiver back. */
 export function removeWaiver(finding: Finding): void {
-  goOn(() => commit(`Take back the waiver on ${finding.elementName}`, unwaiveFinding(finding)));
+  goOn(() => commit(`Remove the waiver on ${finding.elementName}`, unwaiveFinding(finding)));
 }
 
 /** Carries out what takes the current row away, and gives the focus to the finding that follows it, else to one before. */

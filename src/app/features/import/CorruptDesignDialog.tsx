@@ -17,15 +17,16 @@ interface Lost {
 export function CorruptDesignDialog({ id, text, onClose }: Lost) {
   const earlier = useLastValidVersion(id);
   return (
-    <Dialog title="The kept design cannot be opened" onClose={onClose}>
+    <Dialog title="Cannot open the saved design" onClose={onClose}>
       <div className="flex flex-col gap-4">
         <p className="text-sm text-muted">
-          What this browser had kept is damaged or was made by a newer Quorate. It stays where it is, and you go on with
-          an empty design. Save it as a file to look into it or to open it with a newer Quorate.
+          The design saved in this browser is damaged or was created by a newer version of Quorate. It remains in
+          browser storage, and you continue with an empty design. Download it to inspect it or to open it in a newer
+          version.
         </p>
         {earlier && (
           <p className="flex flex-wrap items-center justify-between gap-2 rounded-lg border border-line px-3 py-2 text-sm">
-            The version of {formatDateTime(earlier.at)} is whole.
+            The version from {formatDateTime(earlier.at)} is intact.
             <Button
               onClick={() => {
                 onClose();
@@ -38,10 +39,10 @@ export function CorruptDesignDialog({ id, text, onClose }: Lost) {
         )}
         <DialogActions>
           <Button onClick={() => downloadFile('kept-design.json', text, 'application/json')}>
-            <Download aria-hidden="true" size={14} /> Save the kept copy
+            <Download aria-hidden="true" size={14} /> Download saved copy
           </Button>
           <Button look="accent" onClick={onClose}>
-            Start empty
+            Start with an empty design
           </Button>
         </DialogActions>
       </div>

@@ -41,15 +41,15 @@ export function ImportDialog({
           </fieldset>
         )}
         <p className="text-sm">
-          Recognised as “{draft.title}”: {formatTypes(draft.elements)}.
+          Recognized as “{draft.title}”: {formatTypes(draft.elements)}.
         </p>
         {draft.problems.length > 0 && (
           <>
-            <h3 className="text-sm font-semibold">To be reviewed</h3>
+            <h3 className="text-sm font-semibold">Items to review</h3>
             <ProblemList problems={draft.problems} mild />
           </>
         )}
-        <p className="text-sm text-muted">The import replaces the open design. Undo brings it back.</p>
+        <p className="text-sm text-muted">Importing replaces the open design. Use Undo to restore it.</p>
         <DialogActions>
           <Button onClick={onClose}>Cancel</Button>
           <Button
@@ -57,10 +57,10 @@ export function ImportDialog({
             onClick={() => {
               onClose();
               replaceDesign(`Import ${source}`, engine.openDraft(draft));
-              notify(`${source} is imported.`);
+              notify(`Imported ${source}.`);
             }}
           >
-            Replace the design
+            Replace design
           </Button>
         </DialogActions>
       </div>

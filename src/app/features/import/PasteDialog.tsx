@@ -29,8 +29,8 @@ export function PasteDialog({ onClose }: { readonly onClose: () => void }) {
         }}
       >
         <label htmlFor={id} className="text-sm text-muted">
-          A DOT graph is turned into servers, disks and replication as far as they are recognised; what is not is listed
-          before anything is replaced.
+          Recognized parts of a DOT graph are converted to servers, disks and replication links. Anything unrecognized
+          is listed before your design is replaced.
         </label>
         <textarea
           id={id}

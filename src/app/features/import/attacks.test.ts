@@ -261,8 +261,8 @@ describe.each(Object.entries(DOORS))('a figure that harms the layout by %s', (_d
 test.each([
   ['S-20 UTF-16 with half a character', [0xff, 0xfe, 0x7b, 0x00, 0x00, 0xd8], /UTF-16/],
   ['S-20 bytes that are no UTF-8', [0x7b, 0xc3, 0x28, 0x7d], /UTF-8/],
-  ['S-26 a zip, whatever is in it', [0x50, 0x4b, 0x03, 0x04, 0x00], /zip archive/],
-  ['S-34 a foreign PNG', [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0], /carries no design/],
+  ['S-26 a zip, whatever is in it', [0x50, 0x4b, 0x03, 0x04, 0x00], /ZIP archive/],
+  ['S-34 a foreign PNG', [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0], /has no embedded design/],
   ['S-34 a program', [0x7f, 0x45, 0x4c, 0x46, 0x80, 0xff], /UTF-8/],
 ])('%s: refused as a file', async (_what, bytes, message) => {
   const text = await decodeBlob(new Blob([Uint8Array.from(bytes)]));
@@ -271,7 +271,7 @@ test.each([
 
 test('S-34 a huge file: refused unread', async () => {
   const unread: Blob = Object.defineProperty(new Blob(['x']), 'size', { value: 65_000_000 });
-  expect(await decodeBlob(unread)).toMatchObject({ ok: false, error: expect.stringMatching(/at most 64 MB/) });
+  expect(await decodeBlob(unread)).toMatchObject({ ok: false, error: expect.stringMatching(/The limit is 64 MB/) });
 });
 
 test('S-24 a short link that holds thousands of elements: refused, and the same number as a file is not', async () => {
@@ -287,7 +287,7 @@ test('S-24 a short link that holds thousands of elements: refused, and the same 
   expect(fragment.length).toBeLessThan(MAX_LINK_LENGTH);
   expect(readLink(fragment)).toMatchObject({
     ok: false,
-    error: [{ message: expect.stringMatching(/holds 4001 elements; 4000 is the most/) }],
+    error: [{ message: expect.stringMatching(/contains 4001 elements, but the limit for links is 4000/) }],
   });
   expect((await byText(designWith({ elements }))).ok).toBe(true);
   const fewer = Object.fromEntries(Object.entries(elements).slice(1));

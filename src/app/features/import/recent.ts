@@ -16,9 +16,9 @@ export async function openRecent(handle: FileSystemFileHandle): Promise<void> {
   try {
     const file = await readAgain(handle);
     if (file) openFileLazily(file, handle);
-    else notify(`The browser was not allowed to read ${handle.name}.`, 'bad');
+    else notify(`The browser was denied permission to read ${handle.name}.`, 'bad');
   } catch {
     await forgetRecent(handle);
-    notify(`${handle.name} is not where it was. “Open a file…” finds it elsewhere.`, 'bad');
+    notify(`${handle.name} was moved or deleted. Use “Open a file…” to locate it.`, 'bad');
   }
 }

@@ -19,7 +19,7 @@ import { BOX, TextBox } from './TextBox.tsx';
 /** The named views, and what one's own choice of layers is called. */
 const VIEWS = {
   ...(Object.fromEntries(VIEW_NAMES.map((view) => [view, describeView(view)])) as Record<NamedView, string>),
-  own: 'My own choice',
+  own: 'Custom',
 };
 
 /** Settings of the design itself, and what its figure shows. */
@@ -32,7 +32,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
     <div className="flex flex-col gap-4">
       <header>
         <h2 className="text-sm font-semibold">Design</h2>
-        <p className="text-xs text-muted">Select an element to see its fields here.</p>
+        <p className="text-xs text-muted">Select an element to edit its properties.</p>
       </header>
       <div className="flex flex-col gap-2.5">
         <FieldRow id="design-title" label="Title" note={undefined}>
@@ -40,65 +40,67 @@ export function DesignSettings({ design }: { readonly design: Design }) {
             id="design-title"
             stored={design.title}
             accept={(text) => {
-              if (text.length > MAX_NAME_LENGTH) return fail(`At most ${MAX_NAME_LENGTH} characters.`);
-              change('Rename the design', { title: text }, 'title');
+              if (text.length > MAX_NAME_LENGTH) return fail(`Enter at most ${MAX_NAME_LENGTH} characters.`);
+              change('Rename design', { title: text }, 'title');
               return succeed(text);
             }}
           />
         </FieldRow>
         <LabeledSelect
-          label="Target system"
-          help="Decides packages, paths and service names in the bundle."
+          label="Target OS"
+          help="Determines the packages, paths and service names in the bundle."
           value={design.targetOs}
           options={TARGET_OS}
-          onChoose={(targetOs: TargetOs) => change(`Target ${TARGET_OS[targetOs]}`, { targetOs })}
+          onChoose={(targetOs: TargetOs) => change(`Set target OS to ${TARGET_OS[targetOs]}`, { targetOs })}
         />
         <LabeledSelect
           label="Profile"
-          help="Lab is lenient where only redundancy suffers."
+          help="The Lab profile lowers the severity of findings that affect only redundancy."
           value={design.profile}
           options={{ production: 'Production', lab: 'Lab' }}
-          onChoose={(profile: Profile) => change(`Profile ${profile}`, { profile })}
+          onChoose={(profile: Profile) => change(`Set profile to ${profile}`, { profile })}
         />
         <LabeledSelect
-          label="Copies apart by"
-          help="Copies, votes and heads that share a place of this scale are found."
+          label="Failure domain level"
+          help="Warn when redundant components (replicas, votes, controllers) share a failure domain at this level."
           value={design.separation}
           options={SEPARATION}
           onChoose={(separation: Separation) =>
-            change(`Keep copies apart by ${SEPARATION[separation].toLowerCase()}`, { separation })
+            change(`Set failure domain level to ${SEPARATION[separation].toLowerCase()}`, { separation })
           }
         />
       </div>
       <section className="flex flex-col gap-2.5 border-t border-line pt-3">
-        <h3 className="text-xs font-semibold text-muted">Figure</h3>
+        <h3 className="text-xs font-semibold text-muted">Diagram</h3>
         <LabeledSelect
           label="Direction"
           value={design.view.direction}
           options={{ LR: 'Left to right', TB: 'Top to bottom' }}
-          onChoose={(direction: ViewSettings['direction']) => changeView('Turn the figure', { direction })}
+          onChoose={(direction: ViewSettings['direction']) => changeView('Change diagram direction', { direction })}
         />
         <LabeledSelect
-          label="Server titles"
+          label="Server labels"
           value={design.view.titles}
           options={{ names: 'Names', roles: 'Roles (Master, Slave)' }}
-          onChoose={(titles: ViewSettings['titles']) => changeView(`Title servers by ${titles}`, { titles })}
+          onChoose={(titles: ViewSettings['titles']) => changeView(`Label servers with ${titles}`, { titles })}
         />
         <LabeledSelect
-          label="Lines"
+          label="Line style"
           value={design.view.lines ?? 'curved'}
-          options={{ curved: 'Curved', straight: 'Straight', angular: 'With corners' }}
-          onChoose={(lines: NonNullable<ViewSettings['lines']>) => changeView(`Draw ${lines} lines`, { lines })}
+          options={{ curved: 'Curved', straight: 'Straight', angular: 'Orthogonal' }}
+          onChoose={(lines: NonNullable<ViewSettings['lines']>) => changeView(`Set line style to ${lines}`, { lines })}
         />
         <LabeledSelect
-          label="Frames"
+          label="Frame style"
           value={design.view.frames ?? 'filled'}
           options={{ filled: 'Filled', outlined: 'Outlined' }}
-          onChoose={(frames: NonNullable<ViewSettings['frames']>) => changeView(`Draw ${frames} frames`, { frames })}
+          onChoose={(frames: NonNullable<ViewSettings['frames']>) =>
+            changeView(`Set frame style to ${frames}`, { frames })
+          }
         />
         <LabeledSelect
-          label="It is about"
-          help="Or choose below what is shown."
+          label="View"
+          help="Select a preset, or select individual layers below."
           value={viewOf(design) ?? 'own'}
           options={VIEWS}
           onChoose={(view: NamedView | 'own') => {
@@ -123,7 +125,7 @@ function LayerChoice({
 }) {
   return (
     <fieldset>
-      <legend className="mb-1 text-sm text-muted">Shown in the figure</legend>
+      <legend className="mb-1 text-sm text-muted">Diagram layers</legend>
       <div className="grid grid-cols-2 gap-x-3">
         {LAYERS.map((layer) => {
           const shown = !hidden.includes(layer.id);
@@ -134,7 +136,7 @@ function LayerChoice({
                 checked={shown}
                 onChange={() =>
                   onChange(
-                    `${shown ? 'Hide' : 'Show'} ${layer.label.toLowerCase()} in the figure`,
+                    `${shown ? 'Hide' : 'Show'} ${layer.label.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())} in the diagram`,
                     shown ? [...hidden, layer.id] : hidden.filter((id) => id !== layer.id),
                   )
                 }

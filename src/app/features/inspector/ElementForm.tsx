@@ -82,8 +82,8 @@ function NameField({ element }: { readonly element: ElementBase }) {
         id={id}
         stored={element.name}
         accept={(text) => {
-          if (text.length > MAX_NAME_LENGTH) return fail(`At most ${MAX_NAME_LENGTH} characters.`);
-          if (text.trim() === '') return fail('Every element has a name.');
+          if (text.length > MAX_NAME_LENGTH) return fail(`Enter at most ${MAX_NAME_LENGTH} characters.`);
+          if (text.trim() === '') return fail('A name is required.');
           commit(`Rename ${element.name}`, engine.rename(element.id, text), `name:${element.id}`);
           return succeed(text);
         }}

@@ -26,7 +26,7 @@ export function ElementPage({ element, analysis }: { readonly element: ElementBa
         <p className="text-xs text-muted">{type.summary}</p>
       </header>
       {findings.length > 0 && (
-        <ul className="flex flex-col gap-1" aria-label="Findings of this element">
+        <ul className="flex flex-col gap-1" aria-label="Findings for this element">
           {findings.map((finding) => {
             const { icon: Icon, one, text, soft } = SEVERITY[finding.severity];
             return (
@@ -66,7 +66,7 @@ function ElementActions({ element, canFail }: { readonly element: ElementBase; r
       {canFail && (
         <Button onClick={() => toggleFailure(element.id)}>
           {broken ? <HeartPulse aria-hidden="true" size={14} /> : <Zap aria-hidden="true" size={14} />}
-          {broken ? 'Recover' : 'Fail'}
+          {broken ? 'Recover' : 'Simulate failure'}
         </Button>
       )}
       <Button look="danger" onClick={deleteSelected}>

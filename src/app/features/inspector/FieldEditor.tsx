@@ -89,7 +89,7 @@ function TypedBox({ kind, ...field }: EditedField & { readonly kind: 'number' | 
     if (kind === 'text list') return succeed((text.match(/[^\s,]+/g) ?? []).map(normalize));
     if (unit === 'bytes') return parseSize(text, MARK);
     const number = readNumber(text, MARK);
-    return !number.ok || Number.isInteger(number.value) ? number : fail('A whole number is wanted.');
+    return !number.ok || Number.isInteger(number.value) ? number : fail('Enter a whole number.');
   };
   const accept = (text: string): Result<string, string> => {
     const raw = read(text);
@@ -168,7 +168,7 @@ function ReferenceListField({ spec, ...field }: EditedField & { readonly spec: R
   const targets = referenceTargets(field.index, spec, field.selfId).filter(
     ({ id }) => id !== other || chosen.includes(id),
   );
-  if (targets.length === 0) return <p className="py-1 text-sm text-muted">There is nothing to choose yet.</p>;
+  if (targets.length === 0) return <p className="py-1 text-sm text-muted">No options are available yet.</p>;
   return (
     <div
       id={field.id}

@@ -46,12 +46,12 @@ export function MultiSelection({
         <Button onClick={duplicateSelected}>
           <Copy aria-hidden="true" size={14} /> Duplicate
         </Button>
-        <Button onClick={() => select([])}>Select none</Button>
+        <Button onClick={() => select([])}>Clear selection</Button>
       </div>
       {type && isOneType ? (
         <SharedForm key={type.type} elements={elements} type={type} index={index} />
       ) : (
-        <p className="text-xs text-muted">Elements of one type can be edited together.</p>
+        <p className="text-xs text-muted">To edit elements together, select elements of the same type.</p>
       )}
     </div>
   );

@@ -56,7 +56,7 @@ export function RowsField({
       </Button>
       {problem !== undefined && (
         <p role="alert" className="text-xs font-medium text-bad">
-          {problem} Not stored.
+          {problem} The value was not saved.
         </p>
       )}
     </div>

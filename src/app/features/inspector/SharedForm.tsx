@@ -43,7 +43,7 @@ export function SharedForm({
           schema={schema}
           note={note}
           value={isSame ? value : undefined}
-          placeholder={isSame ? undefined : 'different values'}
+          placeholder={isSame ? undefined : 'multiple values'}
           index={index}
           selfId={first.id}
           describedBy={hasNote ? `${id}-note` : undefined}
@@ -55,7 +55,7 @@ export function SharedForm({
   const rare = fields.filter(isRare);
   return (
     <section
-      aria-label={`Fields of ${elements.length} elements`}
+      aria-label={`Properties of ${elements.length} elements`}
       className="flex flex-col gap-2.5 border-t border-line pt-3"
     >
       {fields.filter((field) => !isRare(field)).map(row)}

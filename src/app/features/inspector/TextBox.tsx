@@ -32,7 +32,7 @@ export function TextBox({
   const draft = useDraft(stored, accept);
   const errorId = `${id}-error`;
   const suffixId = `${id}-suffix`;
-  const wrong = draft.error === undefined ? problem : `${draft.error} Not stored.`;
+  const wrong = draft.error === undefined ? problem : `${draft.error} The value was not saved.`;
   const beside = suffix ?? (draft.error === undefined ? understood : undefined);
   const describedByAll = [wrong && errorId, beside && suffixId, describedBy].filter(Boolean).join(' ');
   return (

@@ -25,7 +25,7 @@ export function storeField(elementId: ElementId, field: string, value: unknown, 
       (element) => element.id !== elementId && isChanged(before.elements[element.id], element),
     );
     if (others.length > 0 && currentDesign() === after)
-      notify(`${toPastTense(verdict.label)} Changed besides: ${formatNames(others)}.`);
+      notify(`${toPastTense(verdict.label)} Also updated: ${formatNames(others)}.`);
   };
   if (coalesceKey === undefined) tell();
   else telling = setTimeout(tell, TYPING);

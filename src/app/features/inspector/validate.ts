@@ -13,7 +13,7 @@ export function validate(
 }
 
 function sentenceOf(issue: z.core.$ZodIssue, say: (limit: number) => string): string {
-  if (issue.code === 'too_small' && issue.origin !== 'string') return `At least ${say(Number(issue.minimum))}.`;
-  if (issue.code === 'too_big' && issue.origin !== 'string') return `At most ${say(Number(issue.maximum))}.`;
+  if (issue.code === 'too_small' && issue.origin !== 'string') return `Minimum is ${say(Number(issue.minimum))}.`;
+  if (issue.code === 'too_big' && issue.origin !== 'string') return `Maximum is ${say(Number(issue.maximum))}.`;
   return `${issue.message}.`;
 }

@@ -15,7 +15,7 @@ export function LinkDialog({ fragment }: { readonly fragment: string }) {
   if (!read.ok) return <ProblemsDialog title="Cannot open the link" problems={read.error} onClose={dropLink} />;
   const design = read.value;
   return (
-    <Dialog title="A design from a link" onClose={dropLink}>
+    <Dialog title="Open a shared design" onClose={dropLink}>
       <div className="flex flex-col gap-3">
         <div>
           <h3 className="text-base font-semibold break-words">
@@ -24,7 +24,8 @@ export function LinkDialog({ fragment }: { readonly fragment: string }) {
           <p className="mt-1 text-sm">{formatTypes(Object.values(design.elements)) || 'No elements yet.'}</p>
         </div>
         <p className="text-sm text-muted">
-          It opens as a design of its own, which is then kept in this browser. What you have here stays under “Designs”.
+          The design opens separately and is saved in this browser. Your existing designs remain available under
+          “Designs”.
         </p>
         <DialogActions>
           <Button onClick={dropLink}>Not now</Button>
@@ -33,8 +34,8 @@ export function LinkDialog({ fragment }: { readonly fragment: string }) {
             data-autofocus
             onClick={() => {
               dropLink();
-              replaceDesign('Open the link', design);
-              notify(`“${shownTitle(design)}” from the link is open. Undo brings the previous design back.`);
+              replaceDesign('Open link', design);
+              notify(`Opened “${shownTitle(design)}” from the link. Use Undo to restore the previous design.`);
             }}
           >
             Open as a new design

@@ -9,10 +9,10 @@ import { readDesignInput } from '../../../import/readInput.ts';
 export function readLink(fragment: string): Result<Design, readonly LoadProblem[]> {
   const text = readDesignLink(fragment);
   if (!text.ok) return fail([{ place: '', message: text.error.message }]);
-  const read = readDesignInput(text.value, engine.load, 'A link can hold only a design.');
+  const read = readDesignInput(text.value, engine.load, 'A link can contain only a design.');
   if (!read.ok) return read;
   const count = Object.keys(read.value.design.elements).length;
   if (count <= MAX_LINKED_ELEMENTS) return succeed(read.value.design);
-  const message = `The link holds ${count} elements; ${MAX_LINKED_ELEMENTS} is the most that is opened from a link. Ask for the design as a file instead.`;
+  const message = `The link contains ${count} elements, but the limit for links is ${MAX_LINKED_ELEMENTS}. Ask for the design file instead.`;
   return fail([{ place: '', message }]);
 }

@@ -70,15 +70,9 @@ export function Outline() {
       className="flex flex-col p-2.5"
     >
       <h2 className="px-1.5 pb-1 text-xs font-semibold text-muted">Outline</h2>
-      {rows.length === 0 && <EmptyPanel icon={ListTree}>What you add is listed here.</EmptyPanel>}
+      {rows.length === 0 && <EmptyPanel icon={ListTree}>Elements that you add are listed here.</EmptyPanel>}
       {rows.length > 0 && (
-        <div
-          role="tree"
-          aria-label="Elements of the design"
-          aria-multiselectable="true"
-          tabIndex={-1}
-          className="select-none"
-        >
+        <div role="tree" aria-label="Design elements" aria-multiselectable="true" tabIndex={-1} className="select-none">
           {chunksOf(rows, CHUNK).map((chunk, at) => (
             <RowChunk
               key={at}

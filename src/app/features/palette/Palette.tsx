@@ -21,7 +21,7 @@ export function Palette() {
     <Tooltip.Provider delayDuration={600} skipDelayDuration={200}>
       <div
         role="toolbar"
-        aria-label="What can be added"
+        aria-label="Available elements"
         aria-orientation="vertical"
         className="flex flex-col gap-3 p-2.5 pb-4"
         {...roving.group}

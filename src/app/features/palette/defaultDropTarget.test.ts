@@ -54,7 +54,7 @@ test('disks go to the selected server, else to the emptiest', () => {
 
 test('what finds no place says why', () => {
   expect(labelOf(defaultDropTarget(startHand().design, 'disk-data', []))).toBe(
-    'A disk lives in a server; drop it onto one.',
+    'A disk must belong to a server. Drop it onto a server.',
   );
 });
 
@@ -62,5 +62,5 @@ test('where no server takes a service, their reason is told', () => {
   const hand = startHand();
   hand.drop('server');
   hand.drop('service-imap', 'alice');
-  expect(labelOf(defaultDropTarget(hand.design, 'service-imap', []))).toMatch(/^IMAP runs on alice already/);
+  expect(labelOf(defaultDropTarget(hand.design, 'service-imap', []))).toMatch(/^IMAP already runs on alice/);
 });

@@ -94,7 +94,7 @@ export function usePaletteDrag(item: PaletteItem): {
         stop();
         if (!dragged.current) return;
         const isDone = dropZone()?.drop(payload, { x: event.clientX, y: event.clientY });
-        if (isDone !== true) notify(`${item.label}: let it go over the canvas to add it.`, 'bad');
+        if (isDone !== true) notify(`To add ${item.label}, drop it onto the canvas.`, 'bad');
       },
       onPointerCancel: stop,
       onContextMenu: (event) => {

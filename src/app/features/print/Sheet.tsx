@@ -30,10 +30,9 @@ export function Sheet({ analysis, diagram, isPart = false, style }: SheetProps) 
     <>
       <h1>{shownTitle(design)}</h1>
       <p>
-        {isPart
-          ? 'A part of the design'
-          : `${TARGET_OS[design.targetOs]}, ${size === 1 ? '1 element' : `${size} elements`}`}
-        {events.length > 0 && (isPart ? ', while something has failed' : '; the figure shows the failures below')}
+        {isPart ? 'Partial design' : `${TARGET_OS[design.targetOs]}, ${size === 1 ? '1 element' : `${size} elements`}`}
+        {events.length > 0 &&
+          (isPart ? ', during a failure scenario' : '; the diagram shows the failures listed below')}
       </p>
       <SheetDiagram diagram={diagram} style={style} />
       {events.length > 0 && !isPart && <SheetScenario analysis={analysis} />}
@@ -46,7 +45,7 @@ export function Sheet({ analysis, diagram, isPart = false, style }: SheetProps) 
 function SheetDiagram({ diagram, style }: { readonly diagram: Diagram; readonly style: DrawingStyle }) {
   const look = { style, theme: 'light' } as const;
   const layout = layoutService.known(layoutJobs(diagram, style));
-  if (!layout) return <p>The figure was not laid out yet. Open the diagram, wait until it shows, and print again.</p>;
+  if (!layout) return <p>The diagram is not ready. Open the diagram, wait until it appears, and print again.</p>;
   const around = { title: '', legend: legendOf(diagram, style) };
   const drawing = addTitleAndLegend(makeDrawing(layout, diagram, look), around, look);
   const { x, y, width, height } = drawing.view;
@@ -100,14 +99,14 @@ function SheetFindings({ findings }: { readonly findings: readonly Finding[] }) 
 function SheetScenario({ analysis: { events, simulation, index } }: { readonly analysis: Analysis }) {
   return (
     <section>
-      <h2>What happens</h2>
+      <h2>Events</h2>
       <ol>
         {events.map((event, at) => {
           const steps = simulation.steps.filter((step) => step.event === at);
           return (
             <li key={at}>
               <p>{titleOfEvent(event, index)}</p>
-              {steps.length === 0 && <p>Nothing else changes.</p>}
+              {steps.length === 0 && <p>No further effects.</p>}
               <ul>
                 {steps.map((step, position) => (
                   <li key={position}>

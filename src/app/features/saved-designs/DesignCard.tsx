@@ -38,11 +38,11 @@ export function DesignCard({ item, isOpen }: { readonly item: ListedDesign; read
             </h4>
           )}
           <p className="truncate text-xs text-muted">
-            {isOpen && 'Open now · '}
-            {item.design ? formatRelativeTime(item.at) : 'Cannot be opened; open it to save what is left'}
+            {isOpen && 'Currently open · '}
+            {item.design ? formatRelativeTime(item.at) : 'Cannot be loaded. Open it to download the remaining data'}
           </p>
         </div>
-        <Menu trigger={<IconButton icon={Ellipsis} label={`More for ${title}`} />}>
+        <Menu trigger={<IconButton icon={Ellipsis} label={`More actions for ${title}`} />}>
           {item.design && (
             <>
               <MenuItem icon={<PenLine size={15} />} label="Rename" onSelect={() => setRenaming(true)} />

@@ -23,17 +23,17 @@ export function SavedDesigns() {
   return (
     <section aria-label="Your designs" data-test={testIds.keptDesigns} className="flex flex-col gap-3">
       <div className="flex flex-wrap items-center gap-3">
-        <h3 className="flex-1 text-sm font-semibold">Your designs in this browser</h3>
+        <h3 className="flex-1 text-sm font-semibold">Designs saved in this browser</h3>
         <Button onClick={() => void backUpEverything()}>
-          <Archive aria-hidden="true" size={14} /> Back up everything
+          <Archive aria-hidden="true" size={14} /> Back up all designs
         </Button>
       </div>
       <div role="status" className={deleted ? '' : 'sr-only'}>
         {deleted && (
           <p className="flex items-center gap-3 rounded-lg border border-line bg-surface py-1.5 pr-1.5 pl-3.5 text-sm">
-            <span className="min-w-0 flex-1 truncate">“{deleted.title || 'Damaged design'}” is deleted.</span>
+            <span className="min-w-0 flex-1 truncate">Deleted “{deleted.title || 'Damaged design'}”.</span>
             <Button onClick={() => void restoreDeleted()}>
-              <Undo2 aria-hidden="true" size={14} /> Bring it back
+              <Undo2 aria-hidden="true" size={14} /> Undo delete
             </Button>
           </p>
         )}
@@ -41,7 +41,7 @@ export function SavedDesigns() {
       {state === 'failed' ? (
         <p className="flex flex-wrap items-center gap-3 rounded-lg border border-line bg-bad-soft px-3.5 py-2 text-sm">
           <HardDrive aria-hidden="true" size={16} className="text-bad" />
-          <span className="flex-1">The storage of this browser cannot be read.</span>
+          <span className="flex-1">Cannot read browser storage.</span>
           <Button onClick={() => void refreshDesignList()}>
             <RotateCw aria-hidden="true" size={14} /> Try again
           </Button>

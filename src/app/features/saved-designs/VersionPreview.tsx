@@ -35,9 +35,11 @@ export function VersionPreview({
         </div>
       </div>
       <h3 className="text-sm font-semibold">{shownTitle(loaded.value)}</h3>
-      {changes.length > 0 && <p className="text-sm text-muted">Restoring it changes the design on the screen:</p>}
+      {changes.length > 0 && (
+        <p className="text-sm text-muted">Restoring this version makes these changes to the current design:</p>
+      )}
       {changes.length === 0 ? (
-        <p className="text-sm text-muted">Nothing differs from the design on the screen.</p>
+        <p className="text-sm text-muted">This version is identical to the current design.</p>
       ) : (
         <ul className="flex flex-col gap-2">
           {changes.slice(0, MAX_CHANGES).map((change) => (

@@ -27,12 +27,12 @@ export function VersionsDialog({ onClose }: { readonly onClose: () => void }) {
   }, [designId]);
   const chosen = Array.isArray(versions) ? (versions.find(({ at }) => at === chosenAt) ?? versions[0]) : undefined;
   return (
-    <Dialog title="Earlier versions" wide isSteady onClose={onClose}>
-      {versions === 'loading' && <EmptyPanel icon={History}>The versions are being read.</EmptyPanel>}
-      {versions === 'failed' && <EmptyPanel icon={HardDrive}>The storage of this browser cannot be read.</EmptyPanel>}
+    <Dialog title="Version history" wide isSteady onClose={onClose}>
+      {versions === 'loading' && <EmptyPanel icon={History}>Loading versions…</EmptyPanel>}
+      {versions === 'failed' && <EmptyPanel icon={HardDrive}>Cannot read browser storage.</EmptyPanel>}
       {Array.isArray(versions) && !chosen && (
         <EmptyPanel icon={History}>
-          There is none yet. While you work, a version is kept each minute; the last {MAX_VERSIONS} stay.
+          No versions yet. A version is saved every minute while you work, and the last {MAX_VERSIONS} are retained.
         </EmptyPanel>
       )}
       {Array.isArray(versions) && chosen && (
@@ -75,8 +75,8 @@ export function VersionsDialog({ onClose }: { readonly onClose: () => void }) {
 /** Brings a version back as one undo step; the design as it stands becomes a version itself. */
 async function restoreVersion(design: Design, when: string): Promise<void> {
   const { designId, history } = useEditor.getState();
-  const label = history.past.at(-1)?.label ?? 'Before a version was restored';
+  const label = history.past.at(-1)?.label ?? 'Before restoring a version';
   await saveVersion(designId, { text: printDesign(currentDesign()), at: Date.now(), label }, 'at once');
-  commit(`Restore the version of ${when}`, () => design);
-  if (currentDesign() === design) notify(`The version of ${when} is back. Undo returns to where you were.`);
+  commit(`Restore the version from ${when}`, () => design);
+  if (currentDesign() === design) notify(`Restored the version from ${when}. Use Undo to revert.`);
 }

@@ -32,14 +32,14 @@ export async function backUpEverything(): Promise<void> {
     );
     const file = printBackup(designs, MAX_FILE_BYTES);
     if (file === undefined) {
-      notify('The designs are too large for one file. Save them one by one.', 'bad');
+      notify('The designs are too large for one backup file. Save them individually.', 'bad');
       return;
     }
     const name = `quorate-backup-${new Date().toISOString().slice(0, 10)}.json`;
     downloadFile(name, file, 'application/json');
-    notify(`${name} is saved: ${countOf(designs.length)}.`);
+    notify(`Saved ${name} (${countOf(designs.length)}).`);
   } catch {
-    notify('The storage of this browser cannot be read.', 'bad');
+    notify('Cannot read browser storage.', 'bad');
   }
 }
 
@@ -61,12 +61,12 @@ export async function restoreBackup(file: File): Promise<void> {
     const good = wanted.filter((design) => !broken.includes(design));
     for (const design of good) await addDesign(design);
     await refreshDesignList();
-    notify(`Restored: ${countOf(good.length)}. Already here: ${read.value.length - wanted.length}.`);
+    notify(`Restored: ${countOf(good.length)}. Already present: ${read.value.length - wanted.length}.`);
     if (broken.length > 0) {
-      refuse(broken.map(({ title }) => ({ place: title, message: 'This design is damaged and was left out.' })));
+      refuse(broken.map(({ title }) => ({ place: title, message: 'This design is damaged and was skipped.' })));
     }
   } catch {
-    notify('The storage of this browser refused some of it. Make room and restore the file again.', 'bad');
+    notify('Some designs could not be written to browser storage. Free up space and restore the file again.', 'bad');
   }
 }
 

@@ -55,6 +55,6 @@ test.each([
   ],
 ])('%s is refused', (_what, file) => {
   const read = readBackup(file);
-  expect(read).toMatchObject({ ok: false, error: expect.stringContaining('no backup of Quorate') as unknown });
+  expect(read).toMatchObject({ ok: false, error: expect.stringContaining('not a Quorate backup') as unknown });
   expect(({} as Record<string, unknown>)['polluted']).toBeUndefined();
 });

@@ -51,13 +51,13 @@ export function readBackup(file: string): Result<BackupEntry[], string> {
   const json = parseJson(file);
   if (!json.ok) {
     const cause = /^\s*\{/.test(file) ? `, at ${json.error.place}. ${json.error.message}` : '.';
-    return fail(`The file is no backup of Quorate, or it is damaged${cause}`);
+    return fail(`The file is not a Quorate backup, or it is damaged${cause}`);
   }
   const read = backup.safeParse(json.value);
   if (read.success) return succeed(read.data.designs);
   const [issue] = read.error.issues;
   const place = issue ? ` (${issue.path.map(String).join('/') || 'whole file'}: ${issue.message})` : '';
-  return fail(`The file is no backup of Quorate, or it is damaged${place}.`);
+  return fail(`The file is not a Quorate backup, or it is damaged${place}.`);
 }
 
 function print(designs: readonly BackupEntry[]): string {

@@ -27,7 +27,7 @@ export function FailurePanel() {
     failable[0]?.id,
   ].find(has);
   if (chosen === undefined) {
-    return <EmptyPanel icon={Zap}>Nothing here can fail yet. Add a server first.</EmptyPanel>;
+    return <EmptyPanel icon={Zap}>There is nothing to simulate yet. Add a server first.</EmptyPanel>;
   }
   const isServer = ({ type }: ElementBase): boolean => type === 'server';
   // What is let fail most often comes first.
@@ -37,7 +37,7 @@ export function FailurePanel() {
     <div data-test={testIds.failure} className="flex flex-col gap-3 p-3">
       <div className="flex items-center gap-1.5">
         <select
-          aria-label="Element that fails"
+          aria-label="Element to fail"
           className={`${BOX} flex-1`}
           value={chosen}
           onChange={(event) => setPicked(event.target.value)}
@@ -46,7 +46,7 @@ export function FailurePanel() {
         </select>
         <Button look={broken ? 'plain' : 'accent'} onClick={() => toggleFailure(chosen)}>
           <Zap aria-hidden="true" size={14} />
-          {broken ? 'Recover' : 'Fail'}
+          {broken ? 'Recover' : 'Simulate failure'}
         </Button>
         <Button look="quiet" disabled={events.length === 0} onClick={() => setScenario([])}>
           <RotateCcw aria-hidden="true" size={14} /> Reset
@@ -54,7 +54,7 @@ export function FailurePanel() {
       </div>
       {events.length === 0 && (
         <EmptyPanel icon={ShieldCheck}>
-          All is well. Let something fail, and see which server takes over, what stops, and why.
+          No failures. Simulate a failure to see which server takes over, which services stop, and why.
         </EmptyPanel>
       )}
       <ScenarioList index={index} simulation={simulation} events={events} />

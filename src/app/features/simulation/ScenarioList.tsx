@@ -24,7 +24,7 @@ export function ScenarioList({
   readonly events: readonly ScenarioEvent[];
 }) {
   return (
-    <ol className="flex flex-col gap-3" aria-label="What happens">
+    <ol className="flex flex-col gap-3" aria-label="Events">
       {events.map((event, at) => {
         const steps = simulation.steps.filter((step) => step.event === at);
         const title = titleOfEvent(event, index);
@@ -35,9 +35,9 @@ export function ScenarioList({
                 {at + 1}
               </span>
               <h2 className="flex-1 text-sm font-semibold">{title}</h2>
-              <IconButton icon={X} label={`Take back: ${title}`} onClick={() => removeEvent(at)} />
+              <IconButton icon={X} label={`Remove event: ${title}`} onClick={() => removeEvent(at)} />
             </header>
-            {steps.length === 0 && <p className="px-3 py-2 text-sm text-muted">Nothing else changes.</p>}
+            {steps.length === 0 && <p className="px-3 py-2 text-sm text-muted">No further effects.</p>}
             <ol className="flex flex-col">
               {steps.map((step, position) => (
                 <Step key={position} step={step} />

@@ -37,7 +37,7 @@ export function Tour({ at }: { readonly at: number }) {
         className="fixed inset-x-3 bottom-12 z-50 mx-auto flex max-w-md flex-col gap-2 rounded-xl border border-line bg-raised p-4 shadow-raised lg:right-auto lg:left-68 lg:w-md"
       >
         <p className="text-xs text-muted">
-          Stop {at + 1} of {STEPS.length}
+          Step {at + 1} of {STEPS.length}
         </p>
         <h2 id="tour-title" className="text-base font-semibold">
           {step.title}
@@ -47,12 +47,12 @@ export function Tour({ at }: { readonly at: number }) {
         </p>
         <div className="mt-1 flex items-center gap-2">
           <Button look="quiet" className="-ml-2.5 text-muted" onClick={endTour}>
-            {isLast ? 'Close' : 'Skip the tour'}
+            {isLast ? 'Close' : 'Skip tour'}
           </Button>
           <span className="flex-1" />
           {at > 0 && <Button onClick={() => showStep(at - 1)}>Back</Button>}
           <Button look="accent" onClick={() => (isLast ? endTour() : showStep(at + 1))}>
-            {isLast ? 'Begin' : 'Next'}
+            {isLast ? 'Get started' : 'Next'}
           </Button>
         </div>
       </div>

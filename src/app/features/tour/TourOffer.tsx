@@ -15,7 +15,7 @@ export function TourOffer() {
       className="mx-auto flex flex-wrap items-center justify-center gap-x-3 gap-y-1.5 rounded-xl border border-line bg-surface px-4 py-2 text-sm"
     >
       <Compass aria-hidden="true" size={16} className="text-accent" />
-      <span>New here? Six stops, one minute.</span>
+      <span>New to Quorate? Take a one-minute tour in six steps.</span>
       <span className="flex gap-1.5">
         <Button look="accent" onClick={() => void startTour()}>
           Take the tour

@@ -30,7 +30,7 @@ export function InsertDialog({ onClose }: { readonly onClose: () => void }) {
       <form ref={form} onSubmit={submit} data-test={testIds.insert} className="@container flex flex-col gap-4">
         <div className="grid gap-4 @xl:grid-cols-[15rem_minmax(0,1fr)]">
           <fieldset className="flex flex-col gap-1">
-            <legend className="sr-only">What to insert</legend>
+            <legend className="sr-only">Deployment type</legend>
             {wizards.map((each) => (
               <WizardChoice
                 key={each.id}

@@ -36,6 +36,6 @@ function previewOf(design: Design, wanted: WizardRequest): Preview {
   return {
     ok: true,
     text: `Adds ${formatTypes(added)}.`,
-    findings: words.length === 0 ? 'No new finding comes of it.' : `What comes of it: ${words.join(', ')}.`,
+    findings: words.length === 0 ? 'Introduces no new findings.' : `Introduces ${words.join(', ')}.`,
   };
 }

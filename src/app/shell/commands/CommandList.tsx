@@ -61,7 +61,7 @@ export function CommandList({
           ))}
         </List.List>
         <p role="status" className="px-2 text-center text-sm text-muted">
-          {groups.length === 0 && <span className="block py-5">Nothing is called that.</span>}
+          {groups.length === 0 && <span className="block py-5">No matching commands or elements.</span>}
         </p>
       </List>
     </Dialog>
@@ -82,7 +82,7 @@ function Group({ group, onPick }: { readonly group: EntryGroup; readonly onPick:
           {detail !== undefined && <span className="shrink-0 text-xs text-muted">{detail}</span>}
         </List.Item>
       ))}
-      {group.more > 0 && <p className="px-2 py-1.5 text-xs text-muted">And {group.more} more: type to find them.</p>}
+      {group.more > 0 && <p className="px-2 py-1.5 text-xs text-muted">{group.more} more. Type to search.</p>}
     </List.Group>
   );
 }

@@ -6,58 +6,61 @@ import { commands } from './commands.ts';
 
 /** Keys and gestures that belong to the canvas, the outline and the diagram rather than to a command. */
 const GESTURES: readonly (readonly [string, string])[] = [
-  ['Click a palette item', 'Add an element in the best place; dragging chooses the place (a finger rests first)'],
+  [
+    'Click a palette item',
+    'Add an element at the default location, or drag it to a location (touch and hold first on a touchscreen)',
+  ],
   ['Drag a data disk onto another', 'Replicate a data disk'],
-  ['Esc while dragging', 'Put everything back'],
-  ['Double click on the empty canvas', 'See what can be added there'],
-  ['Alt + drag', 'Leave a copy behind'],
-  ['Arrow keys', 'Walk through canvas and outline; in the outline letters but L and M go to names'],
-  ['Shift + arrow keys', 'Select several elements, one more with each step'],
-  ['Right click, finger held', 'Menu of an element'],
+  ['Esc while dragging', 'Cancel the drag'],
+  ['Double-click the empty canvas', 'Show the elements that can be added there'],
+  ['Alt + drag', 'Drag a copy'],
+  ['Arrow keys', 'Navigate the canvas and the outline. In the outline, letters other than L and M jump to names'],
+  ['Shift + arrow keys', 'Extend the selection by one element'],
+  ['Right-click, touch and hold', 'Open the context menu'],
   ['Space + drag, middle button', 'Pan'],
-  ['One finger', 'Pan; an element that is selected moves along'],
+  ['One finger', 'Pan, or move a selected element'],
   ['Ctrl + wheel, pinch', 'Zoom'],
-  ['Arrow keys on a divider', 'Change the size of the panes beside it; a double click puts it back'],
+  ['Arrow keys on a divider', 'Resize the adjacent panes. Double-click to reset'],
   ['Drop a file anywhere', 'Open a design or a DOT graph'],
 ];
 
 /** Keys of the list of findings. */
 const FINDINGS: readonly (readonly [string, string])[] = [
-  ['F8, Shift+F8', 'Next and previous of those shown, from anywhere'],
-  ['Up, Down, Home, End', 'Walk through the list'],
-  ['Left, Right', 'Close and open a group'],
+  ['F8, Shift+F8', 'Go to the next or previous visible finding, from anywhere'],
+  ['Up, Down, Home, End', 'Navigate the list'],
+  ['Left, Right', 'Collapse or expand a group'],
   ['Enter', 'Go to the element'],
-  ['F', 'Fix: shows what would change first'],
-  ['W', 'Waive with a reason, or take the waiver back'],
-  ['E', 'Explain: why it hurts, with sources'],
-  ['Click a badge', 'Findings of that element'],
+  ['F', 'Preview and apply the fix'],
+  ['W', 'Waive with a reason, or remove the waiver'],
+  ['E', 'Explain the impact, with references'],
+  ['Click a badge', 'Show the findings for that element'],
 ];
 
 /** Keys of the files of the bundle. */
 const FILES: readonly (readonly [string, string])[] = [
-  ['Arrow keys', 'Walk through the tree, or from line to line'],
-  ['Enter', 'Open a file; in its text, select what the line comes from'],
-  ['M, Shift+M', 'Next and previous line of the selected elements, in all files'],
+  ['Arrow keys', 'Navigate the file tree or the lines of a file'],
+  ['Enter', 'Open a file, or select the element that generated the current line'],
+  ['M, Shift+M', 'Go to the next or previous line generated from the selected elements, in any file'],
   ['/', 'Search all files'],
-  ['F3, Shift+F3', 'Next and previous hit'],
+  ['F3, Shift+F3', 'Go to the next or previous match'],
 ];
 
 /** Lists what can be done, and with which keys. */
 export function HelpSheet({ onClose }: { readonly onClose: () => void }) {
   const groups = ['Edit', 'Selected element', 'Add', 'File', 'View', 'Help'] as const;
   return (
-    <Dialog title="Keys and help" wide isText onClose={onClose}>
+    <Dialog title="Help and shortcuts" wide isText onClose={onClose}>
       <p className="mb-4 text-sm text-muted">
-        Build the deployment on the left; the figure, the findings and the files on the right follow at once. Everything
+        Build the deployment on the left. The diagram, findings and files on the right update immediately. All data
         stays in this browser.
       </p>
       <div className="gap-x-8 sm:columns-2">
         {groups.map((group) => (
           <KeyTable key={group} title={group} rows={rowsOf(commands.filter((command) => command.group === group))} />
         ))}
-        <KeyTable title="Canvas, outline, figure" rows={GESTURES} />
-        <KeyTable title="List of findings" rows={FINDINGS} />
-        <KeyTable title="Files of the bundle" rows={FILES} />
+        <KeyTable title="Canvas, outline and diagram" rows={GESTURES} />
+        <KeyTable title="Findings list" rows={FINDINGS} />
+        <KeyTable title="Bundle files" rows={FILES} />
       </div>
     </Dialog>
   );

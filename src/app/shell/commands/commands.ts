@@ -6,7 +6,7 @@ import { pageCommands } from './pageCommands.ts';
 import { viewCommands } from './viewCommands.ts';
 
 const FAILURE: readonly Command[] = [
-  { id: 'heal', group: 'Failure', label: 'End the failure scenario', keys: [], run: () => setScenario([]) },
+  { id: 'heal', group: 'Simulation', label: 'Reset simulation', keys: [], run: () => setScenario([]) },
 ];
 
 /** What can be done with the design on the screen, with keys that are listened for everywhere. */
@@ -19,7 +19,7 @@ const GROUPS: readonly Command['group'][] = [
   'Add',
   'Start from',
   'View',
-  'Failure',
+  'Simulation',
   'Help',
 ];
 

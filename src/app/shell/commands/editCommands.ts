@@ -31,7 +31,7 @@ export const editCommands: readonly Command[] = [
   {
     id: 'copy-png',
     group: 'Edit',
-    label: 'Copy the figure as PNG',
+    label: 'Copy diagram as PNG',
     words: 'picture clipboard image',
     keys: ['Alt+Shift+C'],
     run: () => void copyPng(),
@@ -69,7 +69,13 @@ export const editCommands: readonly Command[] = [
     keys: ['Ctrl+Shift+E'],
     run: () => select([...new Set(engine.canvas(currentDesign()).links.map((link) => link.elementId))]),
   },
-  { id: 'select-none', group: 'Edit', label: 'Select none', keys: ['Escape', 'Ctrl+Shift+A'], run: () => select([]) },
+  {
+    id: 'select-none',
+    group: 'Edit',
+    label: 'Clear selection',
+    keys: ['Escape', 'Ctrl+Shift+A'],
+    run: () => select([]),
+  },
 ];
 
 /** What is added most often has a letter on the canvas. */

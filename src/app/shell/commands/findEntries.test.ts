@@ -7,7 +7,7 @@ function entry(group: string, label: string, words?: string): ListEntry {
 
 const ENTRIES = [
   entry('Edit', 'Paste', 'clipboard elements DOT'),
-  entry('Edit', 'Select none'),
+  entry('Edit', 'Clear selection'),
   entry('File', 'Open a file…'),
   entry('File', 'Paste DOT or a design…'),
 ];
@@ -22,7 +22,7 @@ test('without a search everything stands where it was put', () => {
   expect(found(' ')).toEqual([
     'Edit',
     '- Paste',
-    '- Select none',
+    '- Clear selection',
     'File',
     '- Open a file…',
     '- Paste DOT or a design…',

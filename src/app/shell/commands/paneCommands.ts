@@ -14,9 +14,9 @@ export const panes = {
 const STEP = 80;
 
 const WORDS: readonly (readonly [keyof typeof panes, larger: string, smaller: string])[] = [
-  ['paletteWidth', 'Wider palette', 'Narrower palette'],
-  ['figureWidth', 'Wider figure', 'Narrower figure'],
-  ['figureHeight', 'Taller figure', 'Lower figure'],
+  ['paletteWidth', 'Widen palette', 'Narrow palette'],
+  ['figureWidth', 'Widen diagram', 'Narrow diagram'],
+  ['figureHeight', 'Increase diagram height', 'Decrease diagram height'],
 ];
 
 /** The way to move the dividers for those who cannot drag them. */
@@ -29,7 +29,7 @@ function resizeCommand(label: string, pane: keyof typeof panes, by: number): Com
   const run = (): void => {
     const panel = panes[pane].current;
     if (panel) panel.resize(panel.getSize().inPixels + by);
-    else notify('On a screen as narrow as this one the parts have no dividers.', 'bad');
+    else notify('Panes cannot be resized on a narrow screen.', 'bad');
   };
   const id = label.toLowerCase().replace(' ', '-');
   return { id, group: 'View', label, words: 'column pane divider size resize', keys: [], run };

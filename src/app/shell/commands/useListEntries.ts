@@ -47,7 +47,7 @@ export function useListEntries(): readonly ListEntry[] {
     ...recent.map(({ handle, at }) => ({
       group: 'Recent files',
       id: `recent-${at}-${handle.name}`,
-      label: `Open ${handle.name} again`,
+      label: `Reopen ${handle.name}`,
       detail: formatDateTime(at),
       run: () => void openRecent(handle),
     })),

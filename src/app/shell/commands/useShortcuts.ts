@@ -31,7 +31,11 @@ function runCommand(commands: readonly Command[], event: KeyboardEvent): void {
   event.preventDefault();
   if (isOver) return;
   if (isPlaceOf(command, event.target)) command.run();
-  else notify(`“${command.label}” has no key here: press ${command.keys[0]} on the canvas or the figure.`, 'bad');
+  else
+    notify(
+      `The shortcut for “${command.label}” does not work here. Press ${command.keys[0]} on the canvas or the diagram.`,
+      'bad',
+    );
 }
 
 /** A dialog that is still being fetched has the keys already: what is typed is kept for the list of commands, up to Enter. */

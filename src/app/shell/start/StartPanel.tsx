@@ -24,17 +24,16 @@ export function StartPanel() {
       <div className="mx-auto flex min-h-full max-w-5xl flex-col gap-5 px-5 py-7">
         <BackButton />
         <header className="text-center">
-          <h2 className="text-2xl font-semibold tracking-tight text-balance">Which storage shall survive a failure?</h2>
+          <h2 className="text-2xl font-semibold tracking-tight text-balance">Design highly available storage</h2>
           <p className="mt-1.5 text-sm text-balance text-muted">
-            Start from a deployment, change what differs, and watch the figure, the verdict and the configuration
-            follow.
+            Start from a template and adapt it. The diagram, findings and configuration update as you edit.
           </p>
         </header>
         <OtherWays />
         <TourOffer />
         <LazySavedDesigns />
-        <h3 className="-mb-2 text-sm font-semibold">Deployments to start from</h3>
-        <ul aria-label="Deployments to start from" className="grid gap-3.5 sm:grid-cols-2 lg:grid-cols-3">
+        <h3 className="-mb-2 text-sm font-semibold">Templates</h3>
+        <ul aria-label="Templates" className="grid gap-3.5 sm:grid-cols-2 lg:grid-cols-3">
           {templateList.map((template) => (
             <li key={template.id}>
               <button
@@ -78,7 +77,7 @@ function OtherWays() {
     <div className="flex flex-col gap-2">
       <div className="flex flex-wrap justify-center gap-2">
         <Button onClick={startOver}>
-          <SquareDashed aria-hidden="true" size={15} /> Start empty
+          <SquareDashed aria-hidden="true" size={15} /> Start with an empty design
         </Button>
         <Button onClick={openFilePicker}>
           <FolderOpen aria-hidden="true" size={15} /> Open a file
@@ -89,7 +88,7 @@ function OtherWays() {
         <RestoreButton />
       </div>
       <p className="text-center text-xs text-faint">
-        Or drop a design or a DOT graph anywhere on this page. Nothing leaves your browser.
+        You can also drop a design or a DOT graph anywhere on this page. No data leaves your browser.
       </p>
     </div>
   );
@@ -98,8 +97,8 @@ function OtherWays() {
 /** Larger deployments to start from, without pictures of their own. */
 function ProductionExamples() {
   return (
-    <section aria-label="Larger deployments" className="flex flex-col gap-3">
-      <h3 className="text-sm font-semibold">Larger ones, as they stand in production</h3>
+    <section aria-label="Production examples" className="flex flex-col gap-3">
+      <h3 className="text-sm font-semibold">Production examples</h3>
       <ul className="grid gap-3.5 sm:grid-cols-2 lg:grid-cols-3">
         {productionExampleList.map((template) => (
           <li key={template.id}>

@@ -162,5 +162,5 @@ function makeGroup(
 
 function waivedGroup(entries: readonly FindingEntry[]): FindingGroup {
   const counts = { error: 0, warning: 0, info: 0 };
-  return { key: 'waived', kind: 'waived', title: 'Waived', detail: 'accepted for a reason', entries, counts };
+  return { key: 'waived', kind: 'waived', title: 'Waived', detail: 'accepted with a reason', entries, counts };
 }

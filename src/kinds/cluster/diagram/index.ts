@@ -11,7 +11,7 @@ import { frameCluster } from './frameCluster.ts';
 /** Layers of the figure that the author may hide. */
 export const layers: readonly DiagramLayer[] = [
   { id: 'clusters', label: 'Clusters', views: ['replication', 'services', 'power'] },
-  { id: 'floating-addresses', label: 'Floating addresses', views: ['network', 'services'] },
+  { id: 'floating-addresses', label: 'Virtual IP addresses', views: ['network', 'services'] },
   { id: 'fence-devices', label: 'Fence devices', views: ['power'] },
   { id: 'quorum-devices', label: 'Quorum devices', views: ['replication', 'network'] },
 ];
@@ -75,7 +75,7 @@ function drawFenceDevice(device: FenceDevice): DiagramPart[] {
       key: serverId,
       from: device.id,
       to: serverId,
-      label: 'switches off',
+      label: 'fences',
       heads: 'forward',
       meaning: 'access',
       layer: 'fence-devices',

@@ -15,7 +15,7 @@ export function actions(element: ElementBase, context: EditContext): readonly Ac
   if (isA(Server, element)) return serverActions(element, context);
   if (isA(Member, element)) return addFence(element, context);
   if (isA(Mount, element) || isA(Service, element)) {
-    return actionOf('add-floating-address', dropNew('floating-address', element, context), 'Add a floating address');
+    return actionOf('add-floating-address', dropNew('floating-address', element, context), 'Add a virtual IP address');
   }
   return [];
 }
@@ -28,11 +28,11 @@ function clusterActions(cluster: Cluster, context: EditContext): Action[] {
     ...outsiders
       .slice(0, MAX_TARGETS)
       .flatMap((server) =>
-        actionOf(`take-${server.id}`, dropMoved(server, cluster, context), `Take in ${server.name}`),
+        actionOf(`take-${server.id}`, dropMoved(server, cluster, context), `Add ${server.name} to the cluster`),
       ),
     ...actionOf('add-fence-device', dropNew('fence-device', cluster, context)),
     ...actionOf('add-quorum-device', dropNew('quorum-device', cluster, context)),
-    ...actionOf('add-floating-address', dropNew('floating-address', cluster, context), 'Add a floating address'),
+    ...actionOf('add-floating-address', dropNew('floating-address', cluster, context), 'Add a virtual IP address'),
     ...actionOf(
       'change-manager',
       changeManager(cluster, context),
@@ -72,7 +72,7 @@ function changeManager(cluster: Cluster, { index, paths }: EditContext): Verdict
         candidateServersOf(mount).some((id) => memberIds.has(id)) &&
         paths.needs(mount.sourceId).some(({ action }) => action === 'promote'),
     );
-  if (!back && !onDrbd) return refuse(`drbd-reactor moves what lies on DRBD, and ${cluster.name} has no such mount.`);
+  if (!back && !onDrbd) return refuse(`drbd-reactor manages only mounts on DRBD, and ${cluster.name} has none.`);
   return allow(
     `Manage ${cluster.name} with ${back ? 'Pacemaker' : 'drbd-reactor'}`,
     buildEdit(index.catalog, (sketch) =>

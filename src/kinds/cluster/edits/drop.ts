@@ -44,11 +44,13 @@ function dropFenceDevice(target: ElementBase | undefined, context: EditContext):
   const only = onlyCluster(context);
   if (isA(Cluster, target)) return addClusterFencing(target, context);
   if (!target)
-    return only ? addClusterFencing(only, context) : refuse('A fence device belongs to a cluster; drop it onto one.');
+    return only
+      ? addClusterFencing(only, context)
+      : refuse('A fence device must belong to a cluster. Drop it onto a cluster.');
   const server = isA(Member, target) ? index.find(Server, target.serverId) : target;
   if (!isA(Server, server)) return undefined;
   const cluster = clusterOf(index, server.id);
-  if (!cluster) return refuse(`${server.name} is in no cluster; only a cluster fences its members.`);
+  if (!cluster) return refuse(`${server.name} is not in a cluster. Only cluster nodes can be fenced.`);
   return addServerFencing(cluster, server, index);
 }
 
@@ -57,7 +59,7 @@ function dropQuorumDevice(target: ElementBase | undefined, context: EditContext)
   if (target && !isA(Server, target) && !isA(Site, target)) return undefined;
   const own = isA(Server, target) ? clusterOf(context.index, target.id) : undefined;
   const cluster = own ?? onlyCluster(context);
-  if (!cluster) return refuse('A quorum device votes in a cluster; drop it onto one.');
+  if (!cluster) return refuse('A quorum device must belong to a cluster. Drop it onto a cluster.');
   const place = isA(Server, target) ? { host: target } : isA(Site, target) ? { site: target } : {};
   return addQuorumDevice(cluster, place, context);
 }
@@ -68,14 +70,15 @@ function dropFloatingAddress(target: ElementBase | undefined, context: EditConte
   if (isA(Mount, target) || isA(Service, target) || isA(Server, target)) {
     const server = isA(Server, target) ? target : index.find(Server, target.serverId);
     const cluster = server && clusterOf(index, server.id);
-    if (!cluster) return refuse(`${server?.name ?? 'The server'} is in no cluster; only a cluster moves addresses.`);
+    if (!cluster)
+      return refuse(`${server?.name ?? 'The server'} is not in a cluster. A virtual IP address requires a cluster.`);
     return addFloatingAddress(cluster, isA(Server, target) ? undefined : target, context);
   }
   if (target) return undefined;
   const only = onlyCluster(context);
   return only
     ? addFloatingAddress(only, undefined, context)
-    : refuse('A floating address belongs to a cluster; drop it onto one.');
+    : refuse('A virtual IP address must belong to a cluster. Drop it onto a cluster.');
 }
 
 function onlyCluster({ index }: EditContext): Cluster | undefined {
@@ -105,12 +108,12 @@ function moveServer(
     if (!own || containerOf(server.id) !== own.id) return undefined;
     const lost = ownFenceDevices(index, own.id, server.id).map(({ name }) => name);
     return allow(
-      `Take ${server.name} out of ${own.name}${lost.length > 0 ? `, and delete ${joinNames(lost)}` : ''}`,
+      `Remove ${server.name} from ${own.name}${lost.length > 0 ? ` and delete ${joinNames(lost)}` : ''}`,
       buildEdit(index.catalog, (sketch) => leaveCluster(sketch, own.id, server.id)),
     );
   }
   if (!isA(Cluster, target)) return undefined;
-  if (own?.id === target.id) return refuse(`${server.name} is a member of ${target.name} already.`);
+  if (own?.id === target.id) return refuse(`${server.name} is already a node of ${target.name}.`);
   return allow(
     own ? `Move ${server.name} from ${own.name} to ${target.name}` : `Add ${server.name} to ${target.name}`,
     buildEdit(index.catalog, (sketch) => joinCluster(sketch, target.id, server.id)),
@@ -123,21 +126,21 @@ function follow(
   { index }: EditContext,
 ): Verdict | undefined {
   if (!isA(Mount, target) && !isA(Service, target)) return undefined;
-  if (address.followsId === target.id) return refuse(`${address.name} moves with ${target.name} already.`);
+  if (address.followsId === target.id) return refuse(`${address.name} is already colocated with ${target.name}.`);
   const cluster = clusterOf(index, target.serverId);
-  if (cluster?.id !== address.clusterId) return refuse(`${target.name} is not in the cluster of ${address.name}.`);
+  if (cluster?.id !== address.clusterId) return refuse(`${target.name} is not in the same cluster as ${address.name}.`);
   return allow(
-    `Let ${address.name} move with ${target.name}`,
+    `Colocate ${address.name} with ${target.name}`,
     buildEdit(index.catalog, (sketch) => sketch.patch(address, { followsId: target.id })),
   );
 }
 
 function aim(device: FenceDevice, server: Server, { index }: EditContext): Verdict {
-  if (device.targetIds.includes(server.id)) return refuse(`${device.name} switches ${server.name} off already.`);
+  if (device.targetIds.includes(server.id)) return refuse(`${device.name} already fences ${server.name}.`);
   if (clusterOf(index, server.id)?.id !== device.clusterId)
-    return refuse(`${server.name} is not in the cluster of ${device.name}.`);
+    return refuse(`${server.name} is not in the same cluster as ${device.name}.`);
   return allow(
-    `Let ${device.name} switch ${server.name} off`,
+    `Use ${device.name} to fence ${server.name}`,
     buildEdit(index.catalog, (sketch) => sketch.patch(device, { targetIds: [...device.targetIds, server.id] })),
   );
 }

@@ -28,15 +28,17 @@ export const FIRST_FLOATING = 10;
 export function addClusterFencing(cluster: Cluster, { index }: EditContext): Verdict {
   const members = memberServers(index, cluster.id);
   const bare = members.find((server) => fenceDevicesOf(index, cluster.id, server.id).length === 0);
-  if (members.length === 0) return refuse(`${cluster.name} has no members yet; a fence device switches a member off.`);
+  if (members.length === 0) return refuse(`${cluster.name} has no nodes to fence. Add a server first.`);
   if (!bare)
-    return refuse(`Every member of ${cluster.name} has a fence device; drop a second one onto the member itself.`);
+    return refuse(
+      `Every node of ${cluster.name} already has a fence device. To add a second one, drop it onto the node.`,
+    );
   return addServerFencing(cluster, bare, index);
 }
 
 /** Adds a fence device, or a further one, for a member. */
 export function addServerFencing(cluster: Cluster, server: Server, index: DesignIndex): Verdict {
-  if (isReactor(cluster)) return refuse(`drbd-reactor manages ${cluster.name}; it fences nobody.`);
+  if (isReactor(cluster)) return refuse(`${cluster.name} is managed by drbd-reactor, which does not use fencing.`);
   return allow(
     `Add a fence device for ${server.name}`,
     buildEdit(index.catalog, (sketch) => {
@@ -53,12 +55,13 @@ export interface QuorumDeviceHost {
 
 /** Adds a quorum device on a server outside the cluster; on a new one if there is none. */
 export function addQuorumDevice(cluster: Cluster, { host, site }: QuorumDeviceHost, { index }: EditContext): Verdict {
-  if (isReactor(cluster)) return refuse(`drbd-reactor manages ${cluster.name}; the servers of DRBD vote.`);
+  if (isReactor(cluster))
+    return refuse(`${cluster.name} is managed by drbd-reactor, which uses DRBD quorum instead of a quorum device.`);
   const [known] = index.by(QuorumDevice, 'clusterId', cluster.id);
-  if (known) return refuse(`${cluster.name} has a quorum device already.`);
+  if (known) return refuse(`${cluster.name} already has a quorum device.`);
   const members = memberServers(index, cluster.id);
   if (host && members.some((member) => member.id === host.id)) {
-    return refuse(`${host.name} is a member of ${cluster.name}; the third vote lives outside the cluster.`);
+    return refuse(`${host.name} is a node of ${cluster.name}. The quorum device must run outside the cluster.`);
   }
   return allow(
     host
@@ -96,13 +99,13 @@ export function addFloatingAddress(
 ): Verdict {
   const mover = followed ?? moverWithoutAddress(index, cluster);
   return allow(
-    mover ? `Add a floating address for ${mover.name}` : `Add a floating address to ${cluster.name}`,
+    mover ? `Add a virtual IP address for ${mover.name}` : `Add a virtual IP address to ${cluster.name}`,
     buildEdit(index.catalog, (sketch) => {
       const memberIds = memberServers(sketch.index, cluster.id).map((server) => server.id);
       const network = joinNetwork(sketch, 'client', memberIds);
       const ip = spareAddress(sketch.index, network, FIRST_FLOATING) ?? '';
       const follows = mover ? { followsId: mover.id } : {};
-      sketch.add(FloatingAddress, ip || 'Floating address', {
+      sketch.add(FloatingAddress, ip || 'Virtual IP address', {
         clusterId: cluster.id,
         networkId: network.id,
         ip,

@@ -74,16 +74,16 @@ test('a quorum device that is dropped onto a place stands there, with its server
 
 describe('refusals say why', () => {
   test.each<[string, (hand: Hand) => string, string]>([
-    ['a member again', (hand) => hand.whyNotMove('alice', 'Cluster 1'), 'alice is a member of Cluster 1 already.'],
+    ['a member again', (hand) => hand.whyNotMove('alice', 'Cluster 1'), 'alice is already a node of Cluster 1.'],
     [
       'a third fence device',
       (hand) => hand.whyNotDrop('fence-device', 'Cluster 1'),
-      'Every member of Cluster 1 has a fence device; drop a second one onto the member itself.',
+      'Every node of Cluster 1 already has a fence device. To add a second one, drop it onto the node.',
     ],
     [
       'a quorum device on a member',
       (hand) => hand.whyNotDrop('quorum-device', 'alice'),
-      'alice is a member of Cluster 1; the third vote lives outside the cluster.',
+      'alice is a node of Cluster 1. The quorum device must run outside the cluster.',
     ],
     [
       'a quorum device in a place, for one of two clusters',
@@ -91,7 +91,7 @@ describe('refusals say why', () => {
         hand.drop('cluster');
         return hand.whyNotDrop('quorum-device', hand.drop('site').name);
       },
-      'A quorum device votes in a cluster; drop it onto one.',
+      'A quorum device must belong to a cluster. Drop it onto a cluster.',
     ],
     [
       'a fence device outside',
@@ -99,7 +99,7 @@ describe('refusals say why', () => {
         hand.drop('server');
         return hand.whyNotDrop('fence-device', 'charlie');
       },
-      'charlie is in no cluster; only a cluster fences its members.',
+      'charlie is not in a cluster. Only cluster nodes can be fenced.',
     ],
     [
       'an address without a cluster',
@@ -107,7 +107,7 @@ describe('refusals say why', () => {
         hand.drop('server');
         return hand.whyNotDrop('floating-address', 'charlie');
       },
-      'charlie is in no cluster; only a cluster moves addresses.',
+      'charlie is not in a cluster. A virtual IP address requires a cluster.',
     ],
   ])('%s', (_, ask, why) => {
     expect(ask(pair())).toBe(why);
@@ -129,14 +129,18 @@ describe('drbd-reactor manages', () => {
     hand.drop('server', 'kolab');
     expect(hand.all('member')).toHaveLength(3);
     expect(hand.all('fence-device')).toEqual([]);
-    expect(hand.whyNotDrop('fence-device', 'kolab')).toBe('drbd-reactor manages kolab; it fences nobody.');
-    expect(hand.whyNotDrop('quorum-device', 'kolab')).toBe('drbd-reactor manages kolab; the servers of DRBD vote.');
+    expect(hand.whyNotDrop('fence-device', 'kolab')).toBe(
+      'kolab is managed by drbd-reactor, which does not use fencing.',
+    );
+    expect(hand.whyNotDrop('quorum-device', 'kolab')).toBe(
+      'kolab is managed by drbd-reactor, which uses DRBD quorum instead of a quorum device.',
+    );
   });
 
   test('fence devices that are left over are not in the figure', () => {
     const idle = patchElement(tieBreakerDesign(), 'cluster-kolab', { manager: 'drbd-reactor' });
     const titles = (design: Design): string => JSON.stringify(engine.draw(engine.analyze(design)));
-    expect(titles(tieBreakerDesign())).toContain('switches off');
-    expect(titles(idle)).not.toContain('switches off');
+    expect(titles(tieBreakerDesign())).toContain('"label":"fences"');
+    expect(titles(idle)).not.toContain('"label":"fences"');
   });
 });

@@ -30,7 +30,10 @@ export function completeDraft(draft: Draft, builder: DraftBuilder): Draft {
         delay: at === 0 ? 5 : 0,
       });
     });
-    builder.report(`the servers of ${name}`, 'It names no cluster manager: Pacemaker with IPMI fencing was put in.');
+    builder.report(
+      `the servers of ${name}`,
+      'The graph specifies no cluster manager. Pacemaker with IPMI fencing was assumed.',
+    );
   }
   return {
     ...draft,

@@ -34,5 +34,5 @@ test('SBD works on where its old address is out of reach', () => {
     { type: 'fail', elementId: 'network-ring' },
     { type: 'fail', elementId: 'server-alice' },
   ]);
-  expect(simulation.steps.map(({ text }) => text).join('\n')).toContain('fences alice by sbd.');
+  expect(simulation.steps.map(({ text }) => text).join('\n')).toContain('fences alice using sbd.');
 });

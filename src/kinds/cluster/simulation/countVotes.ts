@@ -38,16 +38,21 @@ export function countVotes(ballot: VoteInput): Count {
   const expected = ballot.memberVotes + deviceVotes;
   const needed = options.twoNode ? 1 : Math.floor(expected / 2) + 1;
   if (options.waitForAll && !ballot.seenAll) {
-    const others = options.twoNode ? 'the other' : 'all others';
-    return { quorate: false, votes, needed, why: `After a start it waits until it has seen ${others} (wait_for_all).` };
+    const others = options.twoNode ? 'the other node' : 'all other nodes';
+    return {
+      quorate: false,
+      votes,
+      needed,
+      why: `After startup, it waits until it has seen ${others} (wait_for_all).`,
+    };
   }
   if (options.twoNode) {
-    return { quorate: votes >= 1, votes, needed, why: 'One vote of two is enough (two_node).' };
+    return { quorate: votes >= 1, votes, needed, why: 'One of two votes is sufficient (two_node).' };
   }
   const breaksTie = ballot.holdsTieBreaker && votes === Math.floor(expected / 2) && ballot.left < needed;
-  const device = holdsDevice ? ', with the quorum device' : '';
+  const device = holdsDevice ? ', including the quorum device' : '';
   const why = breaksTie
-    ? `${votes} of ${expected} votes, and the node id that breaks ties (auto_tie_breaker).`
-    : `${votes} of ${expected} votes${device}; ${needed} are needed.`;
+    ? `${votes} of ${expected} votes, including the tiebreaker node (auto_tie_breaker).`
+    : `${votes} of ${expected} votes${device}; ${needed} required.`;
   return { quorate: votes >= needed || breaksTie, votes, needed, why };
 }

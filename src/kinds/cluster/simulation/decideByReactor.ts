@@ -109,17 +109,17 @@ const HANDICAP = { syncing: 3, remote: 6 } as const;
 /** Why drbd-reactor places things as it does. */
 function reactorReasons(lists: readonly StartList[]): PlacementReasons {
   return {
-    staying: 'Moving back would be a second outage (preferred-nodes-policy).',
+    staying: 'Failing back would cause a second outage (preferred-nodes-policy).',
     whyPromoted(resource, serverId) {
       const list = lists.find(({ data }) => data.id === resource.id);
       return list?.prefersFirst ? formatWait(list.serverIds.indexOf(serverId)) : '';
     },
     whyDown(unit) {
       const list = lists.find(({ units }) => units.includes(unit));
-      if (!list) return 'drbd-reactor starts nothing that does not lie on one DRBD resource.';
+      if (!list) return 'drbd-reactor starts only services that depend on a single DRBD resource.';
       return list.data.ownQuorum?.isOn === true
         ? ''
-        : `${list.data.title} has no DRBD quorum, and without it drbd-reactor leaves it alone.`;
+        : `${list.data.title} has no DRBD quorum, so drbd-reactor does not promote it.`;
     },
   };
 }
@@ -127,7 +127,7 @@ function reactorReasons(lists: readonly StartList[]): PlacementReasons {
 /** Each server waits a second for every one that is preferred to it (drbd-reactor.promoter(5), preferred-nodes). */
 function formatWait(seconds: number): string {
   if (seconds <= 0) return '';
-  return `It waits ${seconds} ${seconds > 1 ? 'seconds' : 'second'}, so that servers that are preferred to it come first.`;
+  return `It waits ${seconds} ${seconds > 1 ? 'seconds' : 'second'} to give preferred nodes priority.`;
 }
 
 /** When DRBD misses a silent peer, by the resource that waits longest (drbd.conf(5), timeout, ping-int, ping-timeout). */
@@ -136,5 +136,5 @@ function formatPeerTimeout(lists: readonly StartList[]): string {
   if (patiences.length === 0) return '';
   const busy = Math.max(...patiences.map((patience) => patience.busy));
   const idle = Math.max(...patiences.map((patience) => patience.idle));
-  return `DRBD misses it after ${busy} seconds while it writes, after ${idle} at rest.`;
+  return `DRBD detects the failure after ${busy} seconds during writes, or after ${idle} seconds when idle.`;
 }

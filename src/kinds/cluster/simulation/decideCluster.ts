@@ -173,11 +173,11 @@ function describeStall(
   const waits = stalledOn.filter((id) => !before.includes(id));
   const goesOn = before.filter((id) => startedOn.includes(id) && !stalledOn.includes(id));
   return [
-    ...say(waits, 'stand still', {
-      why: 'The lock manager waits until lost servers are fenced and there is quorum.',
+    ...say(waits, 'are blocked', {
+      why: 'The lock manager waits until the failed nodes are fenced and the cluster has quorum.',
       mood: 'bad',
     }),
-    ...say(goesOn, 'go on', { why: 'The lock manager waits for nobody any more.', mood: 'good' }),
+    ...say(goesOn, 'resume', { why: 'The lock manager is no longer waiting for any node.', mood: 'good' }),
   ];
 }
 
@@ -195,9 +195,9 @@ function describeVote(
     ? {
         elementIds,
         text: `${cluster.name} has lost the vote of ${device.name}.`,
-        why: 'Until it is back, the members need a majority without it.',
+        why: 'Until it recovers, the nodes need a majority without its vote.',
         mood: 'bad',
       }
-    : { elementIds, text: `${device.name} votes in ${cluster.name} again.`, why: '', mood: 'good' };
+    : { elementIds, text: `${device.name} resumes voting in ${cluster.name}.`, why: '', mood: 'good' };
   return { lacksVote, steps: [step] };
 }

@@ -30,17 +30,17 @@ export function describeMembership(
   const back = state.running.filter((id) => !before.running.includes(id));
   const told: EventDescription[] = lost.map((id) => ({
     elementIds: [id],
-    text: `${nameOf(id)} does not answer.`,
+    text: `${nameOf(id)} stops responding.`,
     why: change.whyLost ?? '',
     mood: 'bad',
   }));
   if (state.partitions.length > 1 && state.partitions.length > before.partitions.length) {
-    const text = `The cluster falls apart: ${state.partitions.map(names).join(' / ')}.`;
-    const why = 'They do not hear each other over any ring.';
+    const text = `The cluster splits into partitions: ${state.partitions.map(names).join(' / ')}.`;
+    const why = 'The partitions cannot communicate over any Corosync link.';
     told.push({ elementIds: [change.cluster.id, ...state.running], text, why, mood: 'bad' });
   }
   for (const id of back) {
-    told.push({ elementIds: [id], text: `${nameOf(id)} is back in the cluster.`, why: '', mood: 'good' });
+    told.push({ elementIds: [id], text: `${nameOf(id)} rejoins the cluster.`, why: '', mood: 'good' });
   }
   return [...told, ...describeQuorum(change, before, names)];
 }
@@ -61,7 +61,8 @@ function describeQuorum(
     if (count.quorate) {
       return [{ elementIds: here, text: `${names(here)} ${plural} quorum.`, why: count.why, mood: 'good' }];
     }
-    const policy = cluster.noQuorumPolicy === 'ignore' ? ' The policy "ignore" goes on regardless.' : '';
+    const policy =
+      cluster.noQuorumPolicy === 'ignore' ? ' Resources continue to run because no-quorum-policy is "ignore".' : '';
     return [
       { elementIds: here, text: `${names(here)} ${plural} no quorum.`, why: `${count.why}${policy}`, mood: 'bad' },
     ];

@@ -125,8 +125,8 @@ function describeStaying(
     const titles = joinNames(unit.resources.map((resource) => resource.title));
     return {
       elementIds: unit.resources.flatMap((resource) => resource.elementIds),
-      text: `${titles} stay on ${index.get(on)?.name ?? on}.`,
-      why: reasons?.staying ?? 'Moving back would be a second outage (resource-stickiness).',
+      text: `${titles} remain on ${index.get(on)?.name ?? on}.`,
+      why: reasons?.staying ?? 'Failing back would cause a second outage (resource-stickiness).',
       mood: 'neutral',
     };
   });
@@ -166,7 +166,7 @@ function whyDown(
 ): string {
   const names = (ids: readonly ElementId[]): string => joinNames(ids.map((id) => index.get(id)?.name ?? id));
   const alive = unit.serverIds.filter((id) => state.running.includes(id));
-  if (alive.length === 0) return 'None of its servers is up.';
+  if (alive.length === 0) return 'None of its servers is online.';
   const ready = alive.filter((id) => state.quorate.includes(id));
   if (ready.length === 0) return `${names(alive)} ${alive.length > 1 ? 'have' : 'has'} no quorum.`;
   if (state.unclean.length > 0) return `${names(state.unclean)} may still be running and writing.`;

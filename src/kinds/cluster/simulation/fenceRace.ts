@@ -50,8 +50,8 @@ export function resolveFenceRace(contest: FenceRace): Outcome {
       ? [
           {
             elementIds: [cluster.id],
-            text: 'Both sides fire at the same moment.',
-            why: 'No fence device waits, so either side may win, or both lose.',
+            text: 'Both partitions attempt fencing at the same time.',
+            why: 'No fence device has a delay, so either partition can win, or both can be fenced.',
             mood: 'bad',
           },
         ]
@@ -109,15 +109,15 @@ export function describeFencing(
   const name = index.get(target)?.name ?? target;
   if (!way.ok) {
     if (unclean.includes(target)) return [];
-    const text = `${name} cannot be fenced, so nothing is taken over from it.`;
+    const text = `${name} cannot be fenced, so its resources do not fail over.`;
     return [{ elementIds: [target, cluster.id], text, why: way.why, mood: 'bad' }];
   }
   const runner = index.get(way.runner)?.name ?? way.runner;
   return [
     {
       elementIds: [target, ...way.devices.map(({ id }) => id), way.runner],
-      text: `${runner} fences ${name} by ${joinNames(way.devices.map((device) => device.name))}.`,
-      why: `Nothing that ran on ${name} may start elsewhere before it is off.`,
+      text: `${runner} fences ${name} using ${joinNames(way.devices.map((device) => device.name))}.`,
+      why: `Resources from ${name} cannot start elsewhere until it is powered off.`,
       mood: 'neutral',
     },
   ];

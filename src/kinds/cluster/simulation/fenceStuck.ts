@@ -42,7 +42,10 @@ export function blockStuck(
     blocked: stuck.map(({ serverId }) => serverId),
     steps: stuck
       .filter(({ serverId }) => !known.includes(serverId))
-      .map(({ told }) => ({ ...told, why: `${told.why} Fencing is off, so it starts nowhere else.` })),
+      .map(({ told }) => ({
+        ...told,
+        why: `${told.why} Fencing is disabled, so the resource is not started on another node.`,
+      })),
   };
 }
 

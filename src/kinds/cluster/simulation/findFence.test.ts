@@ -37,10 +37,10 @@ function sbdOn(arrays: number): ReturnType<typeof sbdOnLunDesign> {
 
 test.each([
   ['its only disk', 1, ['san-array'], /cannot be fenced/],
-  ['neither of two disks', 2, [], /fences Kolab Server 1 by sbd/],
+  ['neither of two disks', 2, [], /fences Kolab Server 1 using sbd/],
   // It "will not fence the other side while only one mirror leg is available" (sbd(8), number of devices).
   ['one of two disks', 2, ['array-2'], /cannot be fenced/],
-  ['one of three disks', 3, ['array-2'], /fences Kolab Server 1 by sbd/],
+  ['one of three disks', 3, ['array-2'], /fences Kolab Server 1 using sbd/],
   ['two of three disks', 3, ['array-2', 'array-3'], /cannot be fenced/],
   ['the ways to its disk', 1, ['san-switch-a', 'san-switch-b'], /cannot be fenced/],
 ] as const)('SBD that has lost %s', (_what, arrays, lost, told) => {
@@ -59,5 +59,5 @@ test('a member that does not reach the disk of SBD leaves fencing to one that do
     Object.values(design.elements).flatMap(({ id, name }) => (pattern.test(name) ? [id] : []));
   const events = [...idsOf(/^Path 2/), ...idsOf(/^Mail 1$/)].map((elementId) => ({ type: 'fail', elementId }) as const);
   const { steps } = engine.analyze(design, events).simulation;
-  expect(steps.map(({ text }) => text)).toContain('Mail 3 fences Mail 1 by sbd.');
+  expect(steps.map(({ text }) => text)).toContain('Mail 3 fences Mail 1 using sbd.');
 });

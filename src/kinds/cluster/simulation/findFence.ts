@@ -37,7 +37,7 @@ export function findFence(
   const { index } = state;
   const name = index.get(target)?.name ?? target;
   const alternatives = fenceAlternatives(cluster.id, target, index);
-  if (alternatives.length === 0) return { ok: false, why: `No fence device switches ${name} off.` };
+  if (alternatives.length === 0) return { ok: false, why: `No fence device is configured for ${name}.` };
   const runners = survivors.filter((serverId) => serverId !== target);
   const reasons: string[] = [];
   for (const devices of alternatives) {
@@ -49,7 +49,7 @@ export function findFence(
     if (able) return { ok: true, devices, runner: able.runner };
     const troubles = tries[0]?.troubles ?? [];
     reasons.push(
-      ...(troubles.length > 0 ? troubles : devices.map((device) => `Nobody is left to run ${device.name}.`)),
+      ...(troubles.length > 0 ? troubles : devices.map((device) => `No node is available to run ${device.name}.`)),
     );
   }
   return { ok: false, why: reasons.join(' ') };
@@ -57,20 +57,22 @@ export function findFence(
 
 function troubleOf(device: FenceDevice, target: ElementId, runner: ElementId, state: FenceState): string | undefined {
   const { index, simulation } = state;
-  if (simulation.failed.has(device.id)) return `${device.name} does not work.`;
+  if (simulation.failed.has(device.id)) return `${device.name} has failed.`;
   const address = fenceAddress(device);
   const leadsThere = (network: Network): boolean => isInSubnet(address, network.cidr);
   // Few have failed, and a design may have hundreds of networks.
   const isAnyLost = [...simulation.failed].flatMap((id) => index.find(Network, id) ?? []).some(leadsThere);
   if (isAnyLost && index.all(Network).every((network) => simulation.failed.has(network.id) || !leadsThere(network))) {
-    return `${device.name} cannot be reached.`;
+    return `${device.name} is unreachable.`;
   }
   const { disks, lost } = sbdDisks(device, runner, state);
   // With one of two disks SBD goes on, and switches nobody off: it takes more than half (sbd(8), number of devices).
-  if (lost.length > 0 && lost.length * 2 >= disks.length) return `${device.name} has lost ${formatEach(index, lost)}.`;
-  if (NEEDS_TARGET.has(device.agent)) return `${device.name} needs the system of the server that it is to switch off.`;
+  if (lost.length > 0 && lost.length * 2 >= disks.length)
+    return `${device.name} has lost access to ${formatEach(index, lost)}.`;
+  if (NEEDS_TARGET.has(device.agent))
+    return `${device.name} depends on the operating system of the node that it must fence.`;
   if (device.agent === 'fence_ipmilan' && hasLostPower(device, target, index, simulation)) {
-    return `${device.name} has lost its power together with its server.`;
+    return `${device.name} has lost power together with its server.`;
   }
   return undefined;
 }

@@ -26,7 +26,7 @@ export function findResets(standing: Status, context: SimulationContext): readon
   return standing.running.flatMap((serverId) => {
     const why = whyByResource(serverId, context) ?? whyBySbd(serverId, standing, context);
     if (why === undefined) return [];
-    const text = `${context.index.get(serverId)?.name ?? serverId} resets itself.`;
+    const text = `${context.index.get(serverId)?.name ?? serverId} self-fences.`;
     return [{ serverId, told: { elementIds: [serverId], text, why, mood: 'bad' } }];
   });
 }
@@ -51,6 +51,6 @@ function whyBySbd(
   const loss = fenceDevicesFor(clusterId, serverId, context.index)
     .map((device) => sbdDisks(device, serverId, context))
     .find(({ disks, lost }) => lost.length * 2 > disks.length);
-  const trouble = isBacked ? 'the server is to be fenced' : 'without that it asks for more than half of the votes';
-  return loss && `SBD has lost ${formatEach(context.index, loss.lost)}, and ${trouble}.`;
+  const trouble = isBacked ? 'the node is due to be fenced' : 'without disk access it requires a majority of the votes';
+  return loss && `SBD has lost access to ${formatEach(context.index, loss.lost)}, and ${trouble}.`;
 }

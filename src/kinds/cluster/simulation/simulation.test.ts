@@ -162,18 +162,18 @@ describe('fencing levels', () => {
   const strips = withDevice(two, 'pdu-b', { level: 2 });
 
   test('the first level fences while it works', () => {
-    expect(told(engine.analyze(two, fail('server-alice')))).toContain('bob fences alice by fence_alice.');
+    expect(told(engine.analyze(two, fail('server-alice')))).toContain('bob fences alice using fence_alice.');
   });
 
   test('the second level fences when the first does not work', () => {
     const stuck = engine.analyze(two, fail('fence-alice', 'server-alice'));
-    expect(told(stuck)).toContain('bob fences alice by pdu-a.');
+    expect(told(stuck)).toContain('bob fences alice using pdu-a.');
     expect(imapOn(stuck)).toBe('server-bob');
   });
 
   test('both power strips of a level have to work', () => {
     const both = engine.analyze(strips, fail('fence-alice', 'server-alice'));
-    expect(told(both)).toContain('bob fences alice by pdu-a and pdu-b.');
+    expect(told(both)).toContain('bob fences alice using pdu-a and pdu-b.');
     const one = engine.analyze(strips, fail('fence-alice', 'pdu-b', 'server-alice'));
     expect(told(one)).toContain('alice cannot be fenced');
   });
@@ -185,7 +185,7 @@ describe('fencing levels', () => {
 
   test('a crash dump is no level to rely on', () => {
     const dump = patchElement(two, 'fence-alice', { agent: 'fence_kdump' });
-    expect(told(engine.analyze(dump, fail('server-alice')))).toContain('bob fences alice by pdu-a.');
+    expect(told(engine.analyze(dump, fail('server-alice')))).toContain('bob fences alice using pdu-a.');
   });
 
   test('IPMI dies with the only power feed of its server, not with one of two', () => {
@@ -205,7 +205,7 @@ describe('the head start of the busier server', () => {
   test('the primary with the services wins the race', () => {
     const cut = engine.analyze(patchElement(even, 'cluster-kolab', { priorityDelay: 15 }), fail(...rings));
     expect([...cut.simulation.fenced]).toEqual(['server-bob']);
-    expect(told(cut)).not.toContain('Both sides fire');
+    expect(told(cut)).not.toContain('Both partitions attempt fencing');
   });
 
   test('wherever they run by then', () => {
@@ -225,7 +225,7 @@ describe('the head start of the busier server', () => {
     const twins = engine.fromTemplate('drbd-dual-primary') ?? single;
     const balanced = engine.remove(twins, ['service-web', 'fence-alice']);
     const design = withDevice(patchElement(balanced, 'cluster-kolab', { priorityDelay: 15 }), 'pdu-a', {});
-    expect(told(engine.analyze(design, fail(...rings)))).toContain('Both sides fire at the same moment.');
+    expect(told(engine.analyze(design, fail(...rings)))).toContain('Both partitions attempt fencing at the same time.');
   });
 });
 
@@ -233,6 +233,6 @@ test('the loss of the quorum device is told at once, though nothing moves yet', 
   const told = (...events: readonly ScenarioEvent[]): string[] =>
     engine.analyze(ringOf(2, {}, 'ffsplit'), events).simulation.steps.map(({ text }) => text);
   expect(told(...fail('server-witness'))).toEqual(['kolab has lost the vote of qnetd.']);
-  expect(told(...fail('server-witness'), ...recover('server-witness')).at(-1)).toBe('qnetd votes in kolab again.');
+  expect(told(...fail('server-witness'), ...recover('server-witness')).at(-1)).toBe('qnetd resumes voting in kolab.');
   expect(told(...fail('server-bob')).join()).not.toContain('qnetd');
 });

@@ -5,8 +5,8 @@ export const storage: StorageLayers = {};
 
 /** Elements that hold no data, and why. */
 export const noStorage: Readonly<Record<string, string>> = {
-  cluster: 'A cluster manager moves services, it keeps no data of theirs.',
-  member: 'A membership is a bond between a server and a cluster.',
-  'quorum-device': 'A quorum device gives a vote, it keeps no data.',
-  'fence-device': 'A fence device switches servers off, it keeps no data.',
+  cluster: 'A cluster manages services and does not provide storage.',
+  member: 'A cluster membership does not provide storage.',
+  'quorum-device': 'A quorum device provides a vote, not storage.',
+  'fence-device': 'A fence device powers off nodes and does not provide storage.',
 };

@@ -45,7 +45,7 @@ function serviceActions(service: Service, context: EditContext): Action[] {
   const mounts = index.by(Mount, 'serverId', service.serverId);
   return [
     ...mounts.flatMap((mount) =>
-      actionOf(`into-${mount.id}`, dropMoved(service, mount, context), `Keep its data in ${mount.path}`),
+      actionOf(`into-${mount.id}`, dropMoved(service, mount, context), `Store data in ${mount.path}`),
     ),
     ...index
       .all(Server)
@@ -83,7 +83,7 @@ function leaveSite(server: Server, { index }: EditContext): Action[] {
   const site = index.find(Site, server.siteId);
   if (!site) return [];
   const edit = buildEdit(index.catalog, (sketch) => sketch.patch(server, { siteId: undefined }));
-  return [{ id: 'leave-site', label: `Take ${server.name} out of ${site.name}`, edit }];
+  return [{ id: 'leave-site', label: `Remove ${server.name} from ${site.name}`, edit }];
 }
 
 function mountActions(mount: Mount, context: EditContext): Action[] {
@@ -99,8 +99,8 @@ function mountActions(mount: Mount, context: EditContext): Action[] {
     ...others
       .slice(0, MAX_TARGETS)
       .flatMap((server) =>
-        actionOf(`home-${server.id}`, dropMoved(mount, server, context), `Make ${server.name} its home`),
+        actionOf(`home-${server.id}`, dropMoved(mount, server, context), `Make ${server.name} the preferred server`),
       ),
-    ...(mount.standbyIds.length > 0 ? [{ id: 'stay', label: `Keep ${mount.name} on its server`, edit: stay }] : []),
+    ...(mount.standbyIds.length > 0 ? [{ id: 'stay', label: `Disable failover for ${mount.name}`, edit: stay }] : []),
   ];
 }

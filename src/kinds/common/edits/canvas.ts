@@ -68,7 +68,7 @@ function mountParts(index: DesignIndex, mount: Mount): CanvasPart[] {
   const standbys = mount.standbyIds.map((id) => index.find(Server, id)?.name ?? id);
   const fsType = index.find(Filesystem, mount.sourceId)?.fsType;
   const words = [...(mount.name === mount.path ? [] : [mount.path]), ...(fsType === undefined ? [] : [fsType])];
-  const moves = standbys.length > 0 ? [`may move to ${standbys.join(', ')}`] : [];
+  const moves = standbys.length > 0 ? [`can fail over to ${standbys.join(', ')}`] : [];
   const detail = [...words, ...moves].join(' · ');
   return [
     leaf(mount, 'mount', detail),

@@ -13,7 +13,7 @@ import { refuseSecondService } from './refuseSecondService.ts';
 
 /** What linking two elements makes, whichever end the link was begun at; undefined where another kind may know. */
 export function connectPair(a: ElementBase, b: ElementBase, context: EditContext): Verdict | undefined {
-  if (a.id === b.id) return refuse('Link it to something else than itself.');
+  if (a.id === b.id) return refuse('An element cannot be linked to itself.');
   return connectOneWay(a, b, context) ?? connectOneWay(b, a, context);
 }
 
@@ -37,7 +37,7 @@ function mountSource(mount: Mount, disk: Disk, context: EditContext): Verdict {
   const why = whyDiskIsTaken(index, disk);
   if (why !== undefined) return refuse(why);
   if (disk.serverId !== mount.serverId)
-    return refuse(`${nameWithServer(index, disk)} is in another server than ${mount.name}.`);
+    return refuse(`${nameWithServer(index, disk)} and ${mount.name} are on different servers.`);
   return allow(
     `Mount ${nameWithServer(index, disk)} at ${mount.path}`,
     buildEdit(index.catalog, (sketch) => sketch.patch(mount, { sourceId: formatWith(sketch, disk.id, 'xfs').id })),
@@ -45,10 +45,10 @@ function mountSource(mount: Mount, disk: Disk, context: EditContext): Verdict {
 }
 
 function linkSource(mount: Mount, filesystem: Filesystem, { index, paths }: EditContext): Verdict {
-  if (mount.sourceId === filesystem.id) return refuse(`${mount.name} mounts ${filesystem.name} already.`);
+  if (mount.sourceId === filesystem.id) return refuse(`${mount.name} already mounts ${filesystem.name}.`);
   const reach = paths.reaches(filesystem.id);
   if (reach.length > 0 && !reach.includes(mount.serverId)) {
-    return refuse(`${index.get(mount.serverId)?.name ?? 'The server'} does not reach ${filesystem.name}.`);
+    return refuse(`${index.get(mount.serverId)?.name ?? 'The server'} cannot access ${filesystem.name}.`);
   }
   return allow(
     `Mount ${filesystem.name} at ${mount.path}`,
@@ -58,15 +58,15 @@ function linkSource(mount: Mount, filesystem: Filesystem, { index, paths }: Edit
 
 /** Linking a mount to a further server lets it move there. */
 function letMove(mount: Mount, server: Server, { index, paths }: EditContext): Verdict {
-  if (mount.serverId === server.id) return refuse(`${mount.name} has its home on ${server.name}.`);
-  if (mount.standbyIds.includes(server.id)) return refuse(`${mount.name} may move to ${server.name} already.`);
+  if (mount.serverId === server.id) return refuse(`${server.name} is already the preferred server of ${mount.name}.`);
+  if (mount.standbyIds.includes(server.id)) return refuse(`${mount.name} can already fail over to ${server.name}.`);
   const reach = mount.sourceId === undefined ? [] : paths.reaches(mount.sourceId);
   if (reach.length > 0 && !reach.includes(server.id)) {
     const source = index.get(mount.sourceId)?.name ?? 'its source';
-    return refuse(`${server.name} does not reach ${source}, which ${mount.name} mounts.`);
+    return refuse(`${server.name} cannot access ${source}, the source of ${mount.name}.`);
   }
   return allow(
-    `Let ${mount.name} move to ${server.name}`,
+    `Allow ${mount.name} to fail over to ${server.name}`,
     buildEdit(index.catalog, (sketch) => addMountStandby(sketch, mount, server.id)),
   );
 }
@@ -79,22 +79,22 @@ export function addServiceStandby(service: Service, server: Server, { index }: E
     .by(Mount, 'sourceId', holder.sourceId)
     .some((twin) => twin.path === holder.path && twin.serverId === server.id);
   if (!isThere) return undefined;
-  if (service.standbyIds.includes(server.id)) return refuse(`${service.name} may move to ${server.name} already.`);
+  if (service.standbyIds.includes(server.id)) return refuse(`${service.name} can already fail over to ${server.name}.`);
   const second = refuseSecondService(service.role, [server.id], index);
   if (second) return second;
   return allow(
-    `Let ${service.name} move to ${server.name}`,
+    `Allow ${service.name} to fail over to ${server.name}`,
     buildEdit(index.catalog, (sketch) => sketch.patch(service, { standbyIds: [...service.standbyIds, server.id] })),
   );
 }
 
 function joinSubnet(server: Server, network: Network, { index }: EditContext): Verdict {
   if (hasAddress(index, server.id, network.id))
-    return refuse(`${server.name} has an address in ${network.name} already.`);
+    return refuse(`${server.name} already has an address in ${network.name}.`);
   if (spareAddress(index, network) === undefined)
     return refuse(`${network.name} (${network.cidr}) has no free address.`);
   return allow(
-    `Give ${server.name} an address in ${network.name}`,
+    `Assign ${server.name} an address in ${network.name}`,
     buildEdit(index.catalog, (sketch) => assignAddress(sketch, server.id, network.id)),
   );
 }

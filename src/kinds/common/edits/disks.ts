@@ -62,7 +62,7 @@ export function diskLike(sketch: EditBuilder, model: Disk | undefined, serverId:
 
 /** Why data may not be put on the disk, as a sentence; undefined if it may. */
 export function whyDiskIsTaken(index: DesignIndex, disk: Disk): string | undefined {
-  if (disk.purpose === 'os') return `${nameWithServer(index, disk)} holds the operating system; take a data disk.`;
+  if (disk.purpose === 'os') return `${nameWithServer(index, disk)} contains the operating system. Use a data disk.`;
   const user = userOf(index, disk.id);
-  return user && `${nameWithServer(index, disk)} is used by ${describeUser(index, user)}; delete that first.`;
+  return user && `${nameWithServer(index, disk)} is in use by ${describeUser(index, user)}. Delete that element first.`;
 }

@@ -33,17 +33,17 @@ function moveToSite(moved: Server | Site, target: ElementBase | undefined, conte
     return (
       site &&
       allow(
-        `Take ${moved.name} out of ${site.name}`,
+        `Remove ${moved.name} from ${site.name}`,
         buildEdit(index.catalog, (sketch) => sketch.patch<Server | Site>(moved, { siteId: undefined })),
       )
     );
   }
   if (!isA(Site, target)) return undefined;
   if (target.id === moved.id || isInside(target, moved.id, context))
-    return refuse(`${target.name} stands in ${moved.name} itself.`);
-  if (moved.siteId === target.id) return refuse(`${moved.name} stands in ${target.name} already.`);
+    return refuse(`${target.name} is located inside ${moved.name}.`);
+  if (moved.siteId === target.id) return refuse(`${moved.name} is already in ${target.name}.`);
   return allow(
-    `Put ${moved.name} into ${target.name}`,
+    `Move ${moved.name} to ${target.name}`,
     buildEdit(index.catalog, (sketch) => sketch.patch<Server | Site>(moved, { siteId: target.id })),
   );
 }
@@ -58,11 +58,14 @@ function isInside(site: Site, outerId: ElementId, { index }: EditContext): boole
 }
 
 function moveDisk(disk: Disk, target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
-  if (!target) return refuse('A disk lives in a server; drop it onto one.');
+  if (!target) return refuse('A disk must belong to a server. Drop it onto a server.');
   if (!isA(Server, target)) return undefined;
-  if (target.id === disk.serverId) return refuse(`${disk.name} is in ${target.name} already.`);
+  if (target.id === disk.serverId) return refuse(`${disk.name} is already in ${target.name}.`);
   const user = userOf(index, disk.id);
-  if (user) return refuse(`${nameWithServer(index, disk)} holds ${describeUser(index, user)}; delete that first.`);
+  if (user)
+    return refuse(
+      `${nameWithServer(index, disk)} is in use by ${describeUser(index, user)}. Delete that element first.`,
+    );
   return allow(
     `Move ${disk.name} to ${target.name}`,
     buildEdit(index.catalog, (sketch) => {
@@ -86,13 +89,13 @@ function nextFree(device: string, taken: readonly string[]): string {
 
 function moveMount(mount: Mount, target: ElementBase | undefined, context: EditContext): Verdict | undefined {
   const { index, paths } = context;
-  if (!target) return refuse('A mount lives in a server; drop it onto one.');
+  if (!target) return refuse('A mount must belong to a server. Drop it onto a server.');
   if (!isA(Server, target)) return undefined;
-  if (target.id === mount.serverId) return refuse(`${mount.name} is on ${target.name} already.`);
+  if (target.id === mount.serverId) return refuse(`${mount.name} is already on ${target.name}.`);
   const reach = mount.sourceId === undefined ? [] : paths.reaches(mount.sourceId);
   if (reach.length > 0 && !reach.includes(target.id)) {
     const source = index.get(mount.sourceId)?.name ?? 'its source';
-    return refuse(`${target.name} does not reach ${source}, which ${mount.name} mounts.`);
+    return refuse(`${target.name} cannot access ${source}, the source of ${mount.name}.`);
   }
   return allow(
     `Move ${mount.name} to ${target.name}`,
@@ -108,19 +111,21 @@ function moveMount(mount: Mount, target: ElementBase | undefined, context: EditC
 }
 
 function moveService(service: Service, target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
-  if (!target) return refuse('A service runs on a server; drop it onto one, or onto a mount.');
+  if (!target) return refuse('A service must run on a server. Drop it onto a server or a mount.');
   const holder = dataMountOf(service, service.serverId, index);
   if (isA(Mount, target)) {
-    if (target.id === holder?.id) return refuse(`${service.name} keeps its data in ${target.name} already.`);
+    if (target.id === holder?.id) return refuse(`${service.name} already stores its data in ${target.name}.`);
     return allow(
-      `Move ${service.name} into ${nameWithServer(index, target)}`,
+      `Move ${service.name} to ${nameWithServer(index, target)}`,
       buildEdit(index.catalog, (sketch) => putIntoMount(sketch, service, target)),
     );
   }
   if (!isA(Server, target)) return undefined;
-  if (target.id === service.serverId) return refuse(`${service.name} runs on ${target.name} already.`);
+  if (target.id === service.serverId) return refuse(`${service.name} already runs on ${target.name}.`);
   if (holder && holder.standbyIds.length > 0) {
-    return refuse(`${service.name} moves with ${holder.name}, which holds its data; move the mount to ${target.name}.`);
+    return refuse(
+      `${service.name} is colocated with ${holder.name}, which contains its data. Move the mount to ${target.name} instead.`,
+    );
   }
   return allow(
     `Move ${service.name} to ${target.name}`,

@@ -44,7 +44,8 @@ export function dropNew(item: string, target: ElementBase | undefined, context: 
 function dropSite(item: 'site' | 'rack', target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
   if (target && !isA(Site, target)) return undefined;
   const scale = item === 'rack' ? 'rack' : target ? 'room' : 'site';
-  if (target?.scale === 'rack' && scale !== 'rack') return refuse('A rack holds servers; rooms and sites hold racks.');
+  if (target?.scale === 'rack' && scale !== 'rack')
+    return refuse('A rack can contain only servers. Add racks to a room or a site.');
   // A second rack stands beside the first, not in it.
   const around = target?.scale === 'rack' ? index.find(Site, target.siteId) : target;
   const inside = around ? { siteId: around.id } : {};
@@ -74,7 +75,7 @@ function dropDisk(
   target: ElementBase | undefined,
   { index }: EditContext,
 ): Verdict | undefined {
-  if (!target) return refuse('A disk lives in a server; drop it onto one.');
+  if (!target) return refuse('A disk must belong to a server. Drop it onto a server.');
   if (!isA(Server, target)) return undefined;
   const words = purpose === 'os' ? 'an OS disk' : 'a data disk';
   return allow(
@@ -87,7 +88,7 @@ function dropDisk(
 
 function dropMount(target: ElementBase | undefined, context: EditContext): Verdict | undefined {
   const { index } = context;
-  if (!target) return refuse('A mount lives in a server; drop it onto one, or onto the storage to be mounted.');
+  if (!target) return refuse('A mount must belong to a server. Drop it onto a server, or onto the storage to mount.');
   if (isA(Disk, target)) return mountDisk(target, context);
   if (isA(Filesystem, target)) return mountFilesystem(target, context);
   if (!isA(Server, target)) return undefined;
@@ -117,7 +118,7 @@ export function mountDisk(disk: Disk, { index }: EditContext): Verdict {
 function mountFilesystem(filesystem: Filesystem, { index, paths }: EditContext): Verdict {
   const serverId = paths.reaches(filesystem.id)[0];
   const server = index.find(Server, serverId);
-  if (!server) return refuse(`No server reaches ${filesystem.name}.`);
+  if (!server) return refuse(`No server can access ${filesystem.name}.`);
   return allow(
     `Mount ${filesystem.name} on ${server.name}`,
     buildEdit(index.catalog, (sketch) => {
@@ -128,7 +129,7 @@ function mountFilesystem(filesystem: Filesystem, { index, paths }: EditContext):
 
 function dropService(role: Role, target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
   const { name } = SERVICE_LABELS[role];
-  if (!target) return refuse(`${name} runs on a server; drop it onto one, or onto a mount.`);
+  if (!target) return refuse(`${name} must run on a server. Drop it onto a server or a mount.`);
   if (isA(Mount, target)) {
     return (
       refuseSecondService(role, candidateServersOf(target), index) ??

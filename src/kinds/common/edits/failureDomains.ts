@@ -38,7 +38,7 @@ export function dropDomain(sort: Sort, target: ElementBase | undefined, { index 
   const { label } = NEW_NAMES[sort];
   if (canDependOnDomain(target, index)) {
     return allow(
-      `Hang ${target.name} on a new ${label}`,
+      `Attach ${target.name} to a new ${label}`,
       buildEdit(index.catalog, (sketch) => hang(sketch, target, addDomain(sketch, sort))),
     );
   }
@@ -58,21 +58,21 @@ export function moveDomain(
   const { index, containerOf } = context;
   if (target === undefined) {
     const site = index.find(Site, containerOf(domain.id));
-    return site && allow(`Take ${domain.name} out of ${site.name}`, settleIn(domain, undefined, index));
+    return site && allow(`Remove ${domain.name} from ${site.name}`, settleIn(domain, undefined, index));
   }
   if (canDependOnDomain(target, index)) return addDomainDependency(target, domain, context);
   if (!isA(Site, target)) return undefined;
-  if (domain.siteId === target.id) return refuse(`${domain.name} stands in ${target.name} already.`);
-  return allow(`Put ${domain.name} into ${target.name}`, settleIn(domain, target.id, index));
+  if (domain.siteId === target.id) return refuse(`${domain.name} is already in ${target.name}.`);
+  return allow(`Move ${domain.name} to ${target.name}`, settleIn(domain, target.id, index));
 }
 
 /** Hangs an element on a domain that is there. */
 export function addDomainDependency(element: DomainDependent, domain: FailureDomain, { index }: EditContext): Verdict {
   if (element.domainIds?.includes(domain.id) === true) {
-    return refuse(`${element.name} hangs on ${domain.name} already.`);
+    return refuse(`${element.name} already depends on ${domain.name}.`);
   }
   return allow(
-    `Hang ${element.name} on ${domain.name}`,
+    `Attach ${element.name} to ${domain.name}`,
     buildEdit(index.catalog, (sketch) => hang(sketch, element, domain)),
   );
 }
@@ -90,7 +90,7 @@ export function domainActions(element: ElementBase, context: EditContext, most: 
     }),
     ...named.map((domain): Action => ({
       id: `unhang-${domain.id}`,
-      label: `Take ${element.name} off ${domain.name}`,
+      label: `Detach ${element.name} from ${domain.name}`,
       edit: buildEdit(index.catalog, (sketch) => {
         const rest = (element.domainIds ?? []).filter((id) => id !== domain.id);
         sketch.patch<DomainDependent>(element, { domainIds: rest.length > 0 ? rest : undefined });

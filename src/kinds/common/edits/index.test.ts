@@ -46,25 +46,29 @@ describe('new things have names of their own', () => {
 
 describe('refusals say why', () => {
   test.each<[string, (hand: Hand) => string, string]>([
-    ['a disk on the canvas', (hand) => hand.whyNotDrop('disk-data'), 'A disk lives in a server; drop it onto one.'],
+    [
+      'a disk on the canvas',
+      (hand) => hand.whyNotDrop('disk-data'),
+      'A disk must belong to a server. Drop it onto a server.',
+    ],
     [
       'a service on the canvas',
       (hand) => hand.whyNotDrop('service-imap'),
-      'IMAP runs on a server; drop it onto one, or onto a mount.',
+      'IMAP must run on a server. Drop it onto a server or a mount.',
     ],
     [
       'mounting the OS disk',
       (hand) => hand.whyNotDrop('mount', 'vda on alice'),
-      'OS Disk on alice holds the operating system; take a data disk.',
+      'OS Disk on alice contains the operating system. Use a data disk.',
     ],
-    ['a thing linked to itself', (hand) => hand.whyNotLink('alice', 'alice'), 'Link it to something else than itself.'],
+    ['a thing linked to itself', (hand) => hand.whyNotLink('alice', 'alice'), 'An element cannot be linked to itself.'],
     [
       'a disk of another server',
       (hand) => {
         hand.drop('mount', 'bob');
         return hand.whyNotLink('/srv/volume', 'vdb on alice');
       },
-      'Data Disk on alice is in another server than /srv/volume.',
+      'Data Disk on alice and /srv/volume are on different servers.',
     ],
     [
       'a used disk is moved',
@@ -72,7 +76,7 @@ describe('refusals say why', () => {
         hand.drop('mount', 'vdb on alice');
         return hand.whyNotMove('vdb on alice', 'bob');
       },
-      'Data Disk on alice holds the filesystem "XFS"; delete that first.',
+      'Data Disk on alice is in use by the filesystem "XFS". Delete that element first.',
     ],
     [
       'a mount leaves its disk',
@@ -80,7 +84,7 @@ describe('refusals say why', () => {
         hand.drop('mount', 'vdb on alice');
         return hand.whyNotMove('/srv/vdb', 'bob');
       },
-      'bob does not reach XFS, which /srv/vdb mounts.',
+      'bob cannot access XFS, the source of /srv/vdb.',
     ],
     [
       'a site goes into itself',
@@ -89,7 +93,7 @@ describe('refusals say why', () => {
         hand.drop('rack', 'site-1');
         return hand.whyNotMove('site-1', 'rack-1');
       },
-      'rack-1 stands in site-1 itself.',
+      'rack-1 is located inside site-1.',
     ],
   ])('%s', (_, ask, why) => {
     expect(ask(twoServers())).toBe(why);
@@ -142,7 +146,7 @@ describe('failure domains', () => {
     hand.link('Feed A', 'bob');
     const feed = hand.find('Feed A').id;
     expect(hand.all('server').map((server) => server['domainIds'])).toEqual([[feed], [feed]]);
-    expect(hand.whyNotLink('bob', 'Feed A')).toBe('bob hangs on Feed A already.');
+    expect(hand.whyNotLink('bob', 'Feed A')).toBe('bob already depends on Feed A.');
     hand.act('bob', `unhang-${feed}`);
     expect(hand.find('bob')).not.toHaveProperty('domainIds');
     hand.move('bob', 'Feed A');
@@ -170,7 +174,7 @@ describe('failure domains', () => {
     hand.drop('rack');
     hand.drop('switch', 'rack-1');
     expect(hand.find('Switch 1')).toMatchObject({ siteId: hand.find('rack-1').id });
-    expect(hand.whyNotMove('Switch 1', 'rack-1')).toBe('Switch 1 stands in rack-1 already.');
+    expect(hand.whyNotMove('Switch 1', 'rack-1')).toBe('Switch 1 is already in rack-1.');
     hand.move('Switch 1');
     expect(hand.find('Switch 1')).not.toHaveProperty('siteId');
     hand.drop('hypervisor');

@@ -14,9 +14,9 @@ export function refuseSecondService(
   for (const serverId of serverIds) {
     const [first] = servicesOfRole(role, serverId, index);
     if (!first) continue;
-    const how = first.serverId === serverId ? 'runs on' : 'may move to';
+    const how = first.serverId === serverId ? 'already runs on' : 'can already fail over to';
     return refuse(
-      `${first.name} ${how} ${formatName(index, serverId)} already; a server has one service of each kind.`,
+      `${first.name} ${how} ${formatName(index, serverId)}. A server can run only one service of each type.`,
     );
   }
   return undefined;

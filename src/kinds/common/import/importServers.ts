@@ -76,7 +76,10 @@ export function importNetwork(
 export function reportAssumptions(draft: DraftBuilder): void {
   draft.report(
     'the whole graph',
-    'Where it names no sizes, 20 GiB and 500 GiB were put in; devices are /dev/sda and /dev/vg0/….',
+    'Unspecified disk sizes default to 20 GiB and 500 GiB. Devices default to /dev/sda and /dev/vg0/….',
   );
-  draft.report('the whole graph', 'It names no networks and addresses: private and documentation ranges were put in.');
+  draft.report(
+    'the whole graph',
+    'The graph specifies no networks or addresses. Private and documentation address ranges were assigned.',
+  );
 }

@@ -17,7 +17,7 @@ export function subnetFormat(text: string): Normalized {
   const [, address = '', mask = ''] = /^([^/]+)\/([^/]+)$/.exec(text) ?? [];
   const prefix = isIpv4(address) && isIpv4(mask) ? readPrefix(mask) : undefined;
   if (prefix === undefined) return { text, causes: [] };
-  return { text: `${address}/${prefix}`, causes: ['a netmask in place of a prefix length'] };
+  return { text: `${address}/${prefix}`, causes: ['a netmask instead of a prefix length'] };
 }
 
 /**

@@ -9,12 +9,16 @@ import { groupOf, type ServiceGroup } from './serviceGroups.ts';
 
 export const FloatingAddress = defineElement(
   'floating-address',
-  { label: 'Floating address', summary: 'An address that moves with a mount or a service.', parents: ['clusterId'] },
+  {
+    label: 'Virtual IP address',
+    summary: 'An IP address that fails over with a mount or a service.',
+    parents: ['clusterId'],
+  },
   {
     clusterId: field(ref('cluster', 'cascade'), { label: 'Cluster' }),
     networkId: field(ref('network', 'cascade'), { label: 'Network' }),
     ip: field(z.string().max(60), { label: 'IP address', format: addressFormat, own: 'design' }),
-    followsId: field(ref(['mount', 'service'], 'clear').optional(), { label: 'Moves with' }),
+    followsId: field(ref(['mount', 'service'], 'clear').optional(), { label: 'Colocated with' }),
   },
 );
 export type FloatingAddress = ElementOf<typeof FloatingAddress>;

@@ -61,16 +61,16 @@ const SOURCES = {
     url: 'https://packages.ubuntu.com/noble/glusterfs-server',
   },
   glusterRedHat: {
-    title: 'Gluster, packages for RHEL and its relatives',
+    title: 'Gluster, packages for RHEL and derivatives',
     url: 'https://github.com/gluster/glusterfs/issues/4646',
   },
 } as const satisfies Readonly<Record<string, Source>>;
 
 const inKernel: SupportStatus = { have: 'included', where: 'with the kernel', source: SOURCES.inTree };
-const fromLinbit: SupportStatus = { have: 'elsewhere', where: 'as packages of LINBIT', source: SOURCES.linbit };
+const fromLinbit: SupportStatus = { have: 'elsewhere', where: 'as packages from LINBIT', source: SOURCES.linbit };
 const redHatDrbd: SupportStatus = {
   have: 'elsewhere',
-  where: 'as packages of LINBIT or ELRepo',
+  where: 'as packages from LINBIT or ELRepo',
   source: SOURCES.linbit,
 };
 const resilient: SupportStatus = {
@@ -80,7 +80,7 @@ const resilient: SupportStatus = {
 };
 const noOcfs2: SupportStatus = {
   have: 'absent',
-  where: 'found in the kernel of Oracle Linux, not in that of Red Hat',
+  where: 'included in the Oracle Linux kernel, but not in the Red Hat kernel',
   source: SOURCES.ocfs2Oracle,
 };
 const gluster = (version: string, source: Source): SupportStatus => ({
@@ -90,7 +90,7 @@ const gluster = (version: string, source: Source): SupportStatus => ({
 });
 const storageSig: SupportStatus = {
   have: 'elsewhere',
-  where: "as packages of CentOS' storage group",
+  where: 'as packages from the CentOS Storage SIG',
   source: SOURCES.glusterRedHat,
 };
 
@@ -104,7 +104,7 @@ export const STACKS: Readonly<Record<Stack, Statuses>> = {
     'debian-13': inKernel,
     'ubuntu-22.04': inKernel,
     'ubuntu-24.04': inKernel,
-    'el-9': { have: 'elsewhere', where: 'as packages of ELRepo', source: SOURCES.elrepo },
+    'el-9': { have: 'elsewhere', where: 'as packages from ELRepo', source: SOURCES.elrepo },
   },
   'drbd-9': {
     'debian-12': { ...fromLinbit, source: SOURCES.linbitDebian },
@@ -124,7 +124,8 @@ export const STACKS: Readonly<Record<Stack, Statuses>> = {
     'el-9': resilient,
     'el-10': {
       have: 'absent',
-      where: 'gone, as is the lock manager that it needs; RHEL 9 was the last with the Resilient Storage add-on',
+      where:
+        'discontinued, along with the lock manager that it requires; RHEL 9 was the last release with the Resilient Storage add-on',
       source: SOURCES.gfs2Gone,
     },
     'sles-15': { have: 'included', where: 'with the High Availability extension', source: SOURCES.suse },
@@ -148,7 +149,7 @@ export const STACKS: Readonly<Record<Stack, Statuses>> = {
     'el-9': storageSig,
     'el-10': {
       have: 'absent',
-      where: 'neither part of the system nor built by the CentOS storage group for it',
+      where: 'neither included in the distribution nor built by the CentOS Storage SIG',
       source: SOURCES.glusterRedHat,
     },
   },

@@ -5,7 +5,7 @@ export function pathFormat(text: string): Normalized {
   if (!text.startsWith('/')) return { text, causes: [] };
   return rewrite(
     text,
-    ['a doubled slash', (path) => path.replace(/\/{2,}/g, '/')],
+    ['a double slash', (path) => path.replace(/\/{2,}/g, '/')],
     ['a "." segment', (path) => path.replace(/\/\.(?=\/|$)/g, '') || '/'],
     ['a trailing slash', (path) => path.replace(/(?<=.)\/$/, '')],
   );

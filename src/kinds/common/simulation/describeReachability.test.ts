@@ -13,7 +13,9 @@ function toldOf(design: MakeDesign, ...steps: readonly string[]): readonly strin
     return { type: step.startsWith('+') ? 'recover' : 'fail', elementId };
   });
   const { simulation } = engine.analyze(design(), events);
-  return simulation.steps.flatMap(({ event, text }) => (/ reache[sd] /.test(text) ? [`${event} ${text}`] : []));
+  return simulation.steps.flatMap(({ event, text }) =>
+    / (cannot reach|reachable at) /.test(text) ? [`${event} ${text}`] : [],
+  );
 }
 
 const onOneServer = (networks: Readonly<Record<string, 'client' | 'cluster' | 'storage'>>): MakeDesign =>
@@ -30,26 +32,29 @@ test.each<[string, MakeDesign, string[], string[]]>([
     'the network of the floating address',
     pair,
     ['network-client'],
-    [`0 Nobody reaches ${ALL} by 192.0.2.10 while client is down.`],
+    [`0 Clients cannot reach ${ALL} at 192.0.2.10 while client is down.`],
   ],
   [
     'it comes back',
     pair,
     ['network-client', '+network-client'],
-    [`0 Nobody reaches ${ALL} by 192.0.2.10 while client is down.`, `1 ${ALL} are reached by 192.0.2.10 again.`],
+    [
+      `0 Clients cannot reach ${ALL} at 192.0.2.10 while client is down.`,
+      `1 ${ALL} are reachable at 192.0.2.10 again.`,
+    ],
   ],
   ['a network that nobody comes by', pair, ['network-ring', '+network-ring'], []],
   [
     'a failover does not help, and is no news',
     pair,
     ['network-client', 'server-alice'],
-    [`0 Nobody reaches ${ALL} by 192.0.2.10 while client is down.`],
+    [`0 Clients cannot reach ${ALL} at 192.0.2.10 while client is down.`],
   ],
   [
     'one server loses its own address there',
     pair,
     ['address-alice-client'],
-    [`0 Nobody reaches ${ALL} by 192.0.2.10 while alice is cut off from client.`],
+    [`0 Clients cannot reach ${ALL} at 192.0.2.10 while alice is disconnected from client.`],
   ],
   ['the other server loses its own address', pair, ['address-bob-client'], []],
   [
@@ -57,21 +62,21 @@ test.each<[string, MakeDesign, string[], string[]]>([
     template('drbd-dual-primary'),
     ['network-client'],
     [
-      '0 Nobody reaches LDAP and Database by 192.0.2.21 while client is down.',
-      '0 Nobody reaches IMAP, SMTP and Web by 192.0.2.22 while client is down.',
+      '0 Clients cannot reach LDAP and Database at 192.0.2.21 while client is down.',
+      '0 Clients cannot reach IMAP, SMTP and Web at 192.0.2.22 while client is down.',
     ],
   ],
   [
     'without a floating address, the one of the server',
     change(pair, { 'floating-address-192-0-2-10': null }),
     ['network-client'],
-    [`0 Nobody reaches ${ALL} by 192.0.2.31 while client is down.`],
+    [`0 Clients cannot reach ${ALL} at 192.0.2.31 while client is down.`],
   ],
   [
     'a server with one address, whatever its network is for',
     onOneServer({ lan: 'cluster' }),
     ['network-lan', '+network-lan'],
-    ['0 Nobody reaches IMAP by 10.0.1.5 while lan is down.', '1 IMAP is reached by 10.0.1.5 again.'],
+    ['0 Clients cannot reach IMAP at 10.0.1.5 while lan is down.', '1 IMAP is reachable at 10.0.1.5 again.'],
   ],
   ['no word for clients on any network', onOneServer({ lan: 'cluster', san: 'storage' }), ['network-lan'], []],
   [
@@ -88,5 +93,5 @@ test('the services go on where they are, and the words for the figure say who is
   const analysis = engine.analyze(pair(), [{ type: 'fail', elementId: 'network-client' }]);
   const sentences = engine.tell(analysis)[0]?.sentences ?? [];
   expect(sentences).toContain(`${ALL} are running on alice; bob takes over if alice fails.`);
-  expect(sentences.at(-1)).toBe(`Nobody reaches ${ALL} by 192.0.2.10 while client is down.`);
+  expect(sentences.at(-1)).toBe(`Clients cannot reach ${ALL} at 192.0.2.10 while client is down.`);
 });

@@ -16,7 +16,7 @@ export function describeReachability(before: readonly string[], context: Simulat
     steps: [
       ...describeUnreachable(closed.filter(({ key }) => !before.includes(key))),
       ...describeByAddress(reopened, (services, ip, { length }) => ({
-        text: `${services} ${length === 1 ? 'is' : 'are'} reached by ${ip} again.`,
+        text: `${services} ${length === 1 ? 'is' : 'are'} reachable at ${ip} again.`,
         why: '',
         mood: 'good',
       })),
@@ -32,8 +32,8 @@ function hasLostAddresses({ index, simulation }: SimulationContext): boolean {
 export function describeUnreachable(ways: readonly ServiceEndpoint[]): readonly EventDescription[] {
   const closed = ways.filter(({ closedWhile }) => closedWhile !== undefined);
   return describeByAddress(closed, (services, ip, [first]) => ({
-    text: `Nobody reaches ${services} by ${ip} while ${first.closedWhile}.`,
-    why: first === closed[0] ? 'By itself that stops and moves no service, unless something watches the link.' : '',
+    text: `Clients cannot reach ${services} at ${ip} while ${first.closedWhile}.`,
+    why: first === closed[0] ? 'This does not stop or move any service unless the link is monitored.' : '',
     mood: 'bad',
   }));
 }

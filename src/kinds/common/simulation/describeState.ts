@@ -16,7 +16,7 @@ export function describeState(context: ViewContext): readonly string[] {
 
 function describeServers({ index, simulation }: ViewContext): readonly string[] {
   const stateOf = ({ id }: Server): string =>
-    simulation.fenced.has(id) ? 'switched off by the cluster' : simulation.failed.has(id) ? 'down' : 'up';
+    simulation.fenced.has(id) ? 'fenced' : simulation.failed.has(id) ? 'down' : 'up';
   return describeTogether(index.all(Server), stateOf, ({ name }) => name);
 }
 
@@ -28,12 +28,12 @@ function describeMounts(context: ViewContext): readonly string[] {
     const source = index.get(alike[0].sourceId);
     const what = source ? formatQualifiedName(source, index) : alike[0].name;
     const places = alike.map((mount) => ({ mount, ...currentHost(mount, context) })).filter(({ runs }) => runs);
-    if (places.length === 0) return `${what} is mounted nowhere.`;
+    if (places.length === 0) return `${what} is not mounted.`;
     const hosts = [...new Set(places.map(({ serverId }) => serverId))];
     const cutOff = hosts.filter((id) => context.offerOf(alike[0].sourceId, id).access === 'none');
     const clauses = [
       `${what} is mounted at ${alike[0].path} on ${formatEach(index, hosts)}`,
-      ...(cutOff.length > 0 ? [`${formatEach(index, cutOff)} cannot use it`] : []),
+      ...(cutOff.length > 0 ? [`${formatEach(index, cutOff)} cannot access it`] : []),
       ...new Set(places.flatMap(({ mount }) => formatStandIn(mount, hosts, context))),
     ];
     return `${clauses.join('; ')}.`;

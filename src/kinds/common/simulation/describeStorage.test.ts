@@ -16,11 +16,11 @@ const fail = (elementId = ''): ScenarioEvent => ({ type: 'fail', elementId });
 
 test('a filer that fails leaves all services waiting, until it is back', () => {
   const [filer] = ids('nas', 'filer');
-  const waiting = 'LDAP, Database, IMAP, SMTP and Web have lost their storage on Kolab Server 1.';
+  const waiting = 'LDAP, Database, IMAP, SMTP and Web have lost access to their storage on Kolab Server 1.';
   expect(toldOf('nas', fail(filer))).toEqual([waiting]);
   expect(toldOf('nas', fail(filer), { type: 'recover', elementId: filer ?? '' })).toEqual([
     waiting,
-    'LDAP, Database, IMAP, SMTP and Web can use their storage on Kolab Server 1 again.',
+    'LDAP, Database, IMAP, SMTP and Web can access their storage on Kolab Server 1 again.',
   ]);
 });
 

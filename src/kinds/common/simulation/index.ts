@@ -77,12 +77,12 @@ function describeStorage(before: readonly ElementId[], context: SimulationContex
         ? []
         : [
             ...tell(fresh, (names, isOne, server) => ({
-              text: `${names} ${isOne ? 'has lost its' : 'have lost their'} storage on ${server}.`,
+              text: `${names} ${isOne ? 'has lost access to its' : 'have lost access to their'} storage on ${server}.`,
               why: '',
               mood: 'bad',
             })),
             ...tell(again, (names, isOne, server) => ({
-              text: `${names} can use ${isOne ? 'its' : 'their'} storage on ${server} again.`,
+              text: `${names} can access ${isOne ? 'its' : 'their'} storage on ${server} again.`,
               why: '',
               mood: 'good',
             })),

@@ -28,7 +28,7 @@ export function needStorage(
     failureTimeout: TRY_AGAIN,
     eligible: (serverId, simulation) => {
       const loss = lossOn(serverId);
-      const why = loss ? loss.whyLost(simulation) : 'It does not reach the storage.';
+      const why = loss ? loss.whyLost(simulation) : 'It cannot access the storage.';
       const stays = stayingId !== undefined && placementOf(simulation, stayingId).startedOn.includes(serverId);
       return why === undefined || stays ? { score: 0, why: '' } : { score: null, why };
     },

@@ -49,5 +49,5 @@ function whyClosed(
   if (simulation.failed.has(networkId)) return `${formatName(index, networkId)} is down`;
   const own = index.by(Address, 'serverId', serverId).filter((address) => address.networkId === networkId);
   const isCutOff = own.length > 0 && own.every(({ id }) => simulation.failed.has(id));
-  return isCutOff ? `${formatName(index, serverId)} is cut off from ${formatName(index, networkId)}` : undefined;
+  return isCutOff ? `${formatName(index, serverId)} is disconnected from ${formatName(index, networkId)}` : undefined;
 }

@@ -28,9 +28,9 @@ const filesystemLayer: StorageLayer<Filesystem> = {
   offer: (filesystem, serverId, { simulation, offerOf }) => {
     if (simulation.failed.has(filesystem.id)) return noOffer('file', `${filesystem.name} is damaged.`);
     const below = offerOf(filesystem.backingId, serverId);
-    if (below.medium !== 'block') return noOffer('file', 'A filesystem needs a block device.');
+    if (below.medium !== 'block') return noOffer('file', 'A filesystem requires a block device.');
     if (usesDlm(filesystem) && placementOf(simulation, DLM_ID).stalledOn?.includes(serverId)) {
-      return noOffer('file', 'The lock manager waits until a lost server is fenced and there is quorum.');
+      return noOffer('file', 'The lock manager waits until the failed node is fenced and the cluster has quorum.');
     }
     return { ...below, medium: 'file', concurrent: below.concurrent && isClusterFilesystem(filesystem) };
   },
@@ -50,12 +50,12 @@ export const storage: StorageLayers = {
 
 /** Elements that hold no data, and why. */
 export const noStorage: Readonly<Record<string, string>> = {
-  address: 'An address carries data, it keeps none.',
-  'failure-domain': 'A power feed or a switch keeps no data.',
-  'floating-address': 'An address carries data, it keeps none.',
-  mount: 'A mount is the use of storage by one server; its source holds the data.',
-  network: 'A network carries data, it keeps none.',
-  server: 'A server holds disks, which hold the data.',
-  service: 'A service keeps its data under a mount.',
-  site: 'A site holds servers.',
+  address: 'An address does not provide storage.',
+  'failure-domain': 'A power feed or switch does not provide storage.',
+  'floating-address': 'An address does not provide storage.',
+  mount: 'A mount uses storage on one server. Its source provides the storage.',
+  network: 'A network does not provide storage.',
+  server: 'A server provides storage only through its disks.',
+  service: 'A service stores its data on a mount and does not provide storage.',
+  site: 'A site contains servers and does not provide storage.',
 };

@@ -89,7 +89,7 @@ function drawTieBreaker(
     key: volume.id,
     from: source.backingId,
     to: replica.serverId,
-    label: 'Tie-Breaker',
+    label: 'Tiebreaker',
     heads: 'none',
     meaning: 'access',
     ...(isCut && { isCut }),

@@ -70,7 +70,7 @@ function tieBreakerActions(resource: Resource, index: DesignIndex, isNamed = fal
   const taken = new Set(replicas.map((replica) => replica.serverId));
   const offer = (server: Server | undefined): Action => ({
     id: `add-tie-breaker-${isNamed ? `${resource.id}-` : ''}${server?.id ?? 'new'}`,
-    label: `Add a diskless tie-breaker${isNamed ? ` for ${resource.name}` : ''} on ${server?.name ?? 'a new server'}`,
+    label: `Add a diskless tiebreaker${isNamed ? ` for ${resource.name}` : ''} on ${server?.name ?? 'a new server'}`,
     edit: buildEdit(index.catalog, (sketch) => {
       addTieBreaker(sketch, resource, server?.id ?? addServer(sketch).id);
     }),

@@ -59,7 +59,7 @@ function tieBreakers(index: DesignIndex, resource: Resource): CanvasPart[] {
       form: 'leaf',
       insideIds: [replica.serverId],
       icon: 'tie-breaker',
-      detail: 'diskless tie-breaker',
+      detail: 'diskless tiebreaker',
     }));
 }
 

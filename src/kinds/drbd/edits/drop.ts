@@ -16,7 +16,7 @@ export function dropNew(item: string, target: ElementBase | undefined, { index }
   if (isA(Disk, target)) return replicateSomewhere(target, index);
   if (isA(Server, target)) {
     const [free] = freeDataDisks(index, target.id);
-    return free ? replicateSomewhere(free, index) : refuse(`${target.name} has no free data disk; add one first.`);
+    return free ? replicateSomewhere(free, index) : refuse(`${target.name} has no free data disk. Add one first.`);
   }
   return pairAmong(serversIn(target, index), target?.name ?? 'the design', index);
 }
@@ -64,7 +64,7 @@ function replicateSomewhere(disk: Disk, index: DesignIndex): Verdict {
   if (why !== undefined) return refuse(why);
   const others = index.all(Server).filter((server) => server.id !== disk.serverId);
   const ready = others.find((server) => fittingDisk(index, disk, server.id)) ?? others[0];
-  if (!ready) return refuse(`${nameWithServer(index, disk)} needs a second server to be replicated to; add one first.`);
+  if (!ready) return refuse(`Replicating ${nameWithServer(index, disk)} requires a second server. Add one first.`);
   return replicateToServer(disk, ready, index);
 }
 
@@ -73,7 +73,8 @@ function pairAmong(servers: readonly Server[], place: string, index: DesignIndex
     servers.flatMap(({ id }) => (id === disk.serverId ? [] : (fittingDisk(index, disk, id) ?? [])))[0];
   const from = servers.flatMap(({ id }) => freeDataDisks(index, id)).find(partnerOf);
   const to = from && partnerOf(from);
-  if (!from || !to) return refuse(`DRBD joins free data disks of two servers; ${place} has no two such servers.`);
+  if (!from || !to)
+    return refuse(`DRBD requires two servers that each have a free data disk, and ${place} has fewer than two.`);
   return allow(
     `Replicate ${nameWithServer(index, from)} to ${nameWithServer(index, to)}`,
     buildEdit(index.catalog, (sketch) => {

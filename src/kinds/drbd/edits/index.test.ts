@@ -197,17 +197,17 @@ describe('refusals say why', () => {
         hand.drop('disk-data', 'charlie');
         return hand.whyNotLink('vdb on charlie', 'vdc on charlie');
       },
-      'Both disks are in charlie and would be lost together; replicate to a disk of another server.',
+      'Both disks are in charlie and would fail together. Replicate to a disk on another server.',
     ],
     [
       'the OS disk',
       (hand) => hand.whyNotLink('vda on charlie', 'vdb on alice'),
-      'OS Disk on charlie holds the operating system; take a data disk.',
+      'OS Disk on charlie contains the operating system. Use a data disk.',
     ],
     [
       'the same pair again',
       (hand) => hand.whyNotLink('vdb on alice', 'vdb on bob'),
-      'r0 replicates these two disks already.',
+      'r0 already replicates these two disks.',
     ],
     [
       'a disk with a filesystem',
@@ -215,12 +215,12 @@ describe('refusals say why', () => {
         hand.act('vdb on charlie', 'mount');
         return hand.whyNotLink('vdb on alice', 'vdb on charlie');
       },
-      'Data Disk on charlie is used by the filesystem "XFS"; delete that first.',
+      'Data Disk on charlie is in use by the filesystem "XFS". Delete that element first.',
     ],
     [
       'the disk of a replica moved',
       (hand) => hand.whyNotMove('vdb on alice', 'charlie'),
-      'Data Disk on alice holds the DRBD replica "r0 on alice" of r0; delete that first.',
+      'Data Disk on alice is in use by the DRBD replica "r0 on alice" of r0. Delete that element first.',
     ],
     [
       'a mount on the secondary',
@@ -233,7 +233,7 @@ describe('refusals say why', () => {
     [
       'a resource without a pair',
       () => startHand().whyNotDrop('drbd-resource'),
-      'DRBD joins free data disks of two servers; the design has no two such servers.',
+      'DRBD requires two servers that each have a free data disk, and the design has fewer than two.',
     ],
     [
       '8.4 with a third server',
@@ -248,7 +248,7 @@ describe('refusals say why', () => {
         });
         return old.whyNotLink('vdb on charlie', 'vdb on alice');
       },
-      'DRBD 8.4 replicates to one other server; change r0 to DRBD 9 first.',
+      'DRBD 8.4 supports only one peer. Change r0 to DRBD 9 first.',
     ],
   ])('%s', (_, ask, why) => {
     expect(ask(replicated())).toBe(why);

@@ -22,24 +22,24 @@ export function mountVolume(volume: Volume, resource: Resource, index: DesignInd
   const homes = candidateServersOf(volume, resource, index);
   const wanted = wantedId === undefined ? undefined : index.find(Server, wantedId);
   if (wanted && !diskfulReplicas(resource.id, index).some((replica) => replica.serverId === wanted.id)) {
-    return refuse(`${wanted.name} has no replica of ${resource.resourceName}; replicate to one of its disks first.`);
+    return refuse(`${wanted.name} has no replica of ${resource.resourceName}. Replicate to one of its disks first.`);
   }
   const mounts = mountsOf(index, volume.id);
   if (wanted) {
     const there = mounts.find((mount) => mount.serverId === wanted.id || mount.standbyIds.includes(wanted.id));
-    if (there) return refuse(`${there.name} on ${wanted.name} mounts ${resource.resourceName} already.`);
+    if (there) return refuse(`${there.name} on ${wanted.name} already mounts ${resource.resourceName}.`);
     const primary = homes.find((id) => id === wanted.id);
     if (primary === undefined) {
       return refuse(
-        `${wanted.name} is secondary for ${resource.resourceName} and cannot open it; mount it on the primary, and it may move.`,
+        `${wanted.name} is secondary for ${resource.resourceName} and cannot open it. Mount it on the primary, from where it can fail over.`,
       );
     }
   }
   const serverIds = (wanted ? [wanted.id] : homes).filter((id) => !mounts.some((mount) => mount.serverId === id));
   const first = serverIds[0];
-  if (first === undefined) return refuse(`${resource.resourceName} is mounted wherever it is primary.`);
+  if (first === undefined) return refuse(`${resource.resourceName} is already mounted on every primary.`);
   if (mounts.length > 0 && !isShared(volume, index))
-    return refuse(`${resource.resourceName} is mounted already; only a cluster filesystem is mounted twice.`);
+    return refuse(`${resource.resourceName} is already mounted. Only a cluster filesystem can be mounted twice.`);
   const standbys = standbysOf(volume, resource, index, first);
   return allow(
     describe(index, resource, serverIds, standbys),
@@ -81,7 +81,7 @@ function describe(
 ): string {
   const names = (ids: readonly ElementId[]): string =>
     ids.map((id) => index.find(Server, id)?.name ?? id).join(' and ');
-  const moving = standbyIds.length > 0 ? `, may move to ${names(standbyIds)}` : '';
+  const moving = standbyIds.length > 0 ? ` with failover to ${names(standbyIds)}` : '';
   return `Mount ${resource.resourceName} on ${names(homeIds)}${moving}`;
 }
 
@@ -110,13 +110,13 @@ export function linkMount(mount: Mount, volume: Volume, resource: Resource, inde
   const replicas = diskfulReplicas(resource.id, index);
   const server = index.find(Server, mount.serverId)?.name ?? 'The server';
   if (mountsOf(index, volume.id).some((other) => other.id === mount.id)) {
-    return refuse(`${mount.name} mounts ${resource.resourceName} already.`);
+    return refuse(`${mount.name} already mounts ${resource.resourceName}.`);
   }
   const own = replicas.find((replica) => replica.serverId === mount.serverId);
   if (!own) return refuse(`${server} has no replica of ${resource.resourceName}.`);
   if (own.role !== 'primary') return refuse(`${server} is secondary for ${resource.resourceName} and cannot open it.`);
   return allow(
-    `Mount ${resource.resourceName} at ${mount.path} of ${server}`,
+    `Mount ${resource.resourceName} at ${mount.path} on ${server}`,
     buildEdit(index.catalog, (sketch) => {
       const standbyIds = standbysOf(volume, resource, sketch.index, mount.serverId);
       const filesystem = formatWith(sketch, volume.id, resource.mode === 'dual-primary' ? 'gfs2' : 'xfs');

@@ -7,6 +7,6 @@ export const palette: readonly PaletteItem[] = [
     label: 'DRBD resource',
     icon: 'drbd-resource',
     section: 'Replication',
-    hint: 'Keeps a data disk equal on two servers. Drop it onto a data disk; or drag one data disk to another.',
+    hint: 'Replicates a data disk between two servers. Drop it onto a data disk, or drag one data disk to another.',
   },
 ];

@@ -8,12 +8,12 @@ import { addReplica, addResource, replicasOf, resourceOn } from './resources.ts'
 
 /** Replicates one data disk to another: a new resource, or a further replica of the one that either belongs to. */
 export function replicate(from: Disk, to: Disk, index: DesignIndex): Verdict {
-  if (from.id === to.id) return refuse('A disk is not replicated to itself.');
+  if (from.id === to.id) return refuse('A disk cannot be replicated to itself.');
   const server = index.find(Server, from.serverId)?.name ?? 'one server';
   const [ours, theirs] = [resourceOn(index, from.id), resourceOn(index, to.id)];
-  if (ours && ours.id === theirs?.id) return refuse(`${ours.resourceName} replicates these two disks already.`);
+  if (ours && ours.id === theirs?.id) return refuse(`${ours.resourceName} already replicates these two disks.`);
   if (from.serverId === to.serverId) {
-    return refuse(`Both disks are in ${server} and would be lost together; replicate to a disk of another server.`);
+    return refuse(`Both disks are in ${server} and would fail together. Replicate to a disk on another server.`);
   }
   if (ours && !theirs) return extend(ours, to, index);
   if (theirs && !ours) return extend(theirs, from, index);
@@ -33,7 +33,7 @@ function extend(resource: Resource, disk: Disk, index: DesignIndex): Verdict {
   const server = index.find(Server, disk.serverId)?.name ?? 'The server';
   const known = replicasOf(index, resource.id);
   if (known.some((replica) => replica.serverId === disk.serverId)) {
-    return refuse(`${server} has a replica of ${resource.resourceName} already.`);
+    return refuse(`${server} already has a replica of ${resource.resourceName}.`);
   }
   const full = whyNoMoreReplicas(resource, index);
   if (full !== undefined) return refuse(full);
@@ -48,10 +48,10 @@ function extend(resource: Resource, disk: Disk, index: DesignIndex): Verdict {
 /** Why a resource cannot have one more replica with a disk, as a sentence; undefined if it can. */
 export function whyNoMoreReplicas(resource: Resource, index: DesignIndex): string | undefined {
   if (resource.generation === '8.4' && replicasOf(index, resource.id).length >= 2) {
-    return `DRBD 8.4 replicates to one other server; change ${resource.resourceName} to DRBD 9 first.`;
+    return `DRBD 8.4 supports only one peer. Change ${resource.resourceName} to DRBD 9 first.`;
   }
   if (resource.mode === 'dual-primary' && diskfulReplicas(resource.id, index).length >= 2) {
-    return `${resource.resourceName} is dual-primary, which is for two servers; make it single-primary first.`;
+    return `${resource.resourceName} is dual-primary, which supports only two servers. Switch it to single-primary first.`;
   }
   return undefined;
 }
@@ -62,9 +62,9 @@ export function replicateToServer(disk: Disk, server: Server, index: DesignIndex
   if (fitting) return replicate(disk, fitting, index);
   const why = whyDiskIsTaken(index, disk);
   if (why !== undefined) return refuse(why);
-  if (server.id === disk.serverId) return refuse(`${disk.name} is in ${server.name} itself.`);
+  if (server.id === disk.serverId) return refuse(`${disk.name} is already in ${server.name}.`);
   return allow(
-    `Replicate ${disk.name} to a new disk of ${server.name}`,
+    `Replicate ${disk.name} to a new disk on ${server.name}`,
     buildEdit(index.catalog, (sketch) => {
       addResource(sketch, [disk, diskLike(sketch, disk, server.id)]);
     }),

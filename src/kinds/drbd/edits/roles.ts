@@ -21,7 +21,7 @@ export function modeAction(resource: Resource, index: DesignIndex): Action[] {
   return [
     {
       id: toDual ? 'make-dual-primary' : 'make-single-primary',
-      label: toDual ? 'Make it dual-primary' : 'Make it single-primary',
+      label: toDual ? 'Switch to dual-primary' : 'Switch to single-primary',
       edit,
     },
   ];
@@ -33,7 +33,7 @@ export function primaryAction(replica: Replica, resource: Resource, index: Desig
   const server = index.find(Server, replica.serverId)?.name ?? 'it';
   const edit = buildEdit(index.catalog, (sketch) => swapPrimary(sketch, replica, resource));
   return [
-    { id: `make-primary-${replica.serverId}`, label: `Make ${server} the primary of ${resource.resourceName}`, edit },
+    { id: `make-primary-${replica.serverId}`, label: `Make ${server} the primary for ${resource.resourceName}`, edit },
   ];
 }
 

@@ -33,7 +33,7 @@ export function importServices(
     if (role === undefined || !resource || !server || disk === undefined) continue;
     taken.add(box.name);
     if (!resource.set.primaries.includes(disk)) {
-      draft.report(`node "${box.name}"`, 'It is drawn on a disk that is only a copy; it was put beside the primary.');
+      draft.report(`node "${box.name}"`, 'The service is drawn on a secondary disk. It was placed on the primary.');
     }
     const home = resource.set.primaries.includes(disk) ? server.serverId : (resource.serverIds[0] ?? server.serverId);
     draft.add(Service, box.label, {

@@ -89,16 +89,17 @@ function reportLeftovers(
 ): void {
   const used = new Set(taken.sets.flatMap((set) => set.lines));
   for (const box of facts.loose) {
-    if (!taken.services.has(box.name)) draft.report(`node "${box.name}"`, 'It is neither a disk nor a known service.');
+    if (!taken.services.has(box.name))
+      draft.report(`node "${box.name}"`, 'Not recognized as a disk or a known service.');
   }
   for (const line of facts.lines) {
     const isService = taken.services.has(line.from) || taken.services.has(line.to);
     if (!used.has(line) && !isService) {
-      draft.report(`edge "${line.from}" -> "${line.to}"`, 'It is neither replication nor the use of a disk.');
+      draft.report(`edge "${line.from}" -> "${line.to}"`, 'Not recognized as replication or disk access.');
     }
   }
   for (const frame of facts.frames) {
-    if (frame.boxes.length === 0) draft.report(`subgraph "${frame.name}"`, 'It holds no disk.');
+    if (frame.boxes.length === 0) draft.report(`subgraph "${frame.name}"`, 'The subgraph contains no disk.');
   }
   const colours = new Map(facts.frames.flatMap((frame) => frame.boxes.map((box) => [box.name, box.colour] as const)));
   for (const set of taken.sets) {
@@ -106,7 +107,10 @@ function reportLeftovers(
       const shown = accessByColor(colours.get(disk) ?? '');
       const told = set.primaries.includes(disk) ? 'read-write' : 'none';
       if (shown !== undefined && shown !== told) {
-        draft.report(`node "${disk}"`, 'Its colour contradicts the direction of its replication, which was believed.');
+        draft.report(
+          `node "${disk}"`,
+          'The color of the disk contradicts the replication direction. The direction was used.',
+        );
       }
     }
   }

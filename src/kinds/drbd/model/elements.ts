@@ -6,7 +6,7 @@ import { linkSettings } from './linkSettings.ts';
 
 export const Resource = defineElement(
   'drbd-resource',
-  { label: 'DRBD resource', summary: 'A block device that is kept equal on several servers.' },
+  { label: 'DRBD resource', summary: 'A block device that is replicated across several servers.' },
   {
     resourceName: field(z.string().max(300), {
       label: 'Resource name',
@@ -16,13 +16,13 @@ export const Resource = defineElement(
     generation: field(z.enum(['8.4', '9']), { label: 'DRBD version', options: { '8.4': 'DRBD 8.4', '9': 'DRBD 9' } }),
     mode: field(z.enum(['single-primary', 'dual-primary']), {
       label: 'Mode',
-      help: 'Dual-primary lets two servers write at once and needs a cluster filesystem.',
+      help: 'Dual-primary allows two servers to write simultaneously and requires a cluster filesystem.',
       source: 'drbd.conf(5), allow-two-primaries',
       options: { 'single-primary': 'Single-primary', 'dual-primary': 'Dual-primary' },
     }),
     protocol: field(z.enum(['A', 'B', 'C']), {
       label: 'Protocol',
-      help: 'C: a write is done when it is on both disks. A and B may lose writes.',
+      help: 'With protocol C, a write completes when it is on both disks. Protocols A and B can lose writes.',
       source: 'drbd.conf(5), protocol',
       options: { A: 'A (asynchronous)', B: 'B (memory synchronous)', C: 'C (synchronous)' },
     }),
@@ -32,56 +32,56 @@ export const Resource = defineElement(
     }),
     quorum: field(z.enum(['off', 'majority', 'all', 'number']), {
       label: 'Quorum',
-      help: 'DRBD 9: with three servers, a server that has lost the majority stops writing.',
+      help: 'DRBD 9 only. With three servers, a server that loses the majority stops writing.',
       source: 'drbd.conf(5), quorum',
-      options: { off: 'Off', majority: 'Majority', all: 'All', number: 'A number of servers' },
+      options: { off: 'Off', majority: 'Majority', all: 'All', number: 'Fixed number of servers' },
       when: { field: 'generation', is: ['9'] },
     }),
     onNoQuorum: field(z.enum(['io-error', 'suspend-io']), {
-      label: 'Without quorum',
+      label: 'No-quorum policy',
       source: 'drbd.conf(5), on-no-quorum',
       when: { field: 'generation', is: ['9'] },
     }),
     port: field(z.int().min(1).max(65_535), { label: 'TCP port', own: 'design', source: 'drbd.conf(5), address' }),
     networkIds: field(z.array(ref('network', 'drop')), {
       label: 'Replication networks',
-      help: 'One path for each network; DRBD 8.4 uses the first.',
+      help: 'DRBD uses one path per network. DRBD 8.4 uses only the first.',
       source: 'drbd.conf(5), path',
     }),
     release: field(z.enum(['9.0', '9.1', '9.2']).optional(), {
-      label: 'Kernel module',
+      label: 'Kernel module version',
       fact: true,
-      help: 'As cat /proc/drbd or modinfo drbd tells.',
+      help: 'As reported by cat /proc/drbd or modinfo drbd.',
       options: { '9.0': 'DRBD 9.0', '9.1': 'DRBD 9.1', '9.2': 'DRBD 9.2 or newer' },
       when: { field: 'generation', is: ['9'] },
       advanced: true,
     }),
     onIoError: field(z.enum(['detach', 'pass_on', 'call-local-io-error']).optional(), {
-      label: 'When a disk fails',
-      help: 'Empty: detach it and go on over the network.',
+      label: 'I/O error policy',
+      help: 'Default: detach the disk and continue over the network.',
       source: 'drbd.conf(5), on-io-error',
       options: {
-        detach: 'Detach it',
-        pass_on: 'Keep it and ask the peer (pass_on)',
+        detach: 'Detach the disk',
+        pass_on: 'Stay attached and use the peer (pass_on)',
         'call-local-io-error': 'Halt the server (call-local-io-error)',
       },
       advanced: true,
     }),
     diskFlushes: field(z.enum(['yes', 'no']).optional(), {
-      label: 'Flushes to the backing disk',
-      help: 'Empty: yes.',
+      label: 'Disk flushes',
+      help: 'Default: yes.',
       source: 'drbd.conf(5), disk-flushes',
       advanced: true,
     }),
     mdFlushes: field(z.enum(['yes', 'no']).optional(), {
-      label: 'Flushes to the metadata',
-      help: 'Empty: yes.',
+      label: 'Metadata flushes',
+      help: 'Default: yes.',
       source: 'drbd.conf(5), md-flushes',
       advanced: true,
     }),
     diskTimeout: field(z.int().min(0).max(6_000).optional(), {
       label: 'Disk timeout',
-      help: 'In tenths of a second. Empty or 0: none.',
+      help: 'In tenths of a second. Default: 0 (no timeout).',
       source: 'drbd.conf(5), disk-timeout',
       advanced: true,
     }),
@@ -92,19 +92,19 @@ export type Resource = ElementOf<typeof Resource>;
 
 export const Volume = defineElement(
   'drbd-volume',
-  { label: 'DRBD volume', summary: 'One device of a resource.', parents: ['resourceId'] },
+  { label: 'DRBD volume', summary: 'A replicated block device within a resource.', parents: ['resourceId'] },
   {
     resourceId: field(ref('drbd-resource', 'cascade'), { label: 'Resource' }),
     number: field(z.int().min(0).max(65_534), { label: 'Volume number', own: 'parent' }),
     minor: field(z.int().min(0).max(9_999_999), {
-      label: 'Minor',
+      label: 'Minor number',
       own: 'design',
-      help: 'The N of /dev/drbdN.',
+      help: 'The N in /dev/drbdN.',
       source: 'drbd.conf(5), device',
     }),
     volumeGroup: field(z.string().max(100).optional(), {
       label: 'Volume group',
-      help: 'LVM on the device, shared by both primaries under GFS2 or OCFS2. Empty: the filesystem lies on the device itself.',
+      help: 'An LVM volume group on the device, shared by both primaries with GFS2 or OCFS2. Default: none; the filesystem is created directly on the device.',
       source: "DRBD user's guide, LVM with DRBD",
       advanced: true,
     }),
@@ -114,20 +114,20 @@ export type Volume = ElementOf<typeof Volume>;
 
 export const Replica = defineElement(
   'drbd-replica',
-  { label: 'DRBD replica', summary: 'The share of one server in a resource.', parents: ['resourceId'] },
+  { label: 'DRBD replica', summary: 'The instance of a resource on one server.', parents: ['resourceId'] },
   {
     resourceId: field(ref('drbd-resource', 'cascade'), { label: 'Resource' }),
     serverId: field(ref('server', 'cascade'), { label: 'Server' }),
     nodeId: field(z.int().min(0).max(1_000), {
-      label: 'Node id',
+      label: 'Node ID',
       own: 'parent',
-      help: 'Never change it once data is on the disks.',
+      help: 'Do not change the node ID after the disks contain data.',
       source: 'drbd.conf(5), node-id',
     }),
     role: field(z.enum(['primary', 'secondary', 'tie-breaker']), {
       label: 'Role',
-      help: 'What it is meant to be when all is well. A tie-breaker has no disk.',
-      options: { primary: 'Primary', secondary: 'Secondary', 'tie-breaker': 'Diskless tie-breaker' },
+      help: 'The role in normal operation. A tiebreaker has no disk.',
+      options: { primary: 'Primary', secondary: 'Secondary', 'tie-breaker': 'Diskless tiebreaker' },
     }),
     disks: field(
       z.array(
@@ -135,13 +135,13 @@ export const Replica = defineElement(
           volumeId: field(ref('drbd-volume', 'drop'), { label: 'Volume' }),
           backingId: field(storageRef('drop'), { label: 'Backing disk' }),
           metaId: field(storageRef('clear', 'shared').optional(), {
-            label: 'Metadata on',
-            help: 'Empty: internal, at the end of the backing disk.',
+            label: 'Metadata device',
+            help: 'Default: internal, at the end of the backing disk.',
             source: 'drbd.conf(5), meta-disk',
           }),
           metaIndex: field(z.int().min(0).max(255).optional(), {
-            label: 'Index in the metadata',
-            help: 'Only where several volumes share one metadata device.',
+            label: 'Metadata index',
+            help: 'Required only if several volumes share one metadata device.',
             source: 'drbd.conf(5), meta-disk',
           }),
         }),

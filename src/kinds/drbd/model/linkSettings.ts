@@ -6,27 +6,27 @@ const WITH_QUORUM = { field: 'quorum', is: ['majority', 'all', 'number'] } as co
 
 const quorumSettings = {
   quorumNumber: field(z.int().min(1).max(32).optional(), {
-    label: 'Servers for quorum',
-    help: 'Servers with a disk. Empty: more than half of them.',
+    label: 'Quorum count',
+    help: 'The number of servers with a disk required for quorum. Default: more than half.',
     source: 'drbd.conf(5), quorum',
     when: { field: 'quorum', is: ['number'] },
   }),
   minimumRedundancy: field(z.int().min(1).max(32).optional(), {
-    label: 'Least up-to-date copies',
-    help: 'Fewer stop the writing. Empty: one is enough.',
+    label: 'Minimum redundancy',
+    help: 'Writes stop if fewer replicas are up to date. Default: one replica is sufficient.',
     source: 'drbd.conf(5), quorum-minimum-redundancy',
     when: WITH_QUORUM,
     advanced: true,
   }),
   onNoData: field(z.enum(['io-error', 'suspend-io']).optional(), {
-    label: 'Without any data',
-    help: 'When no disk is left, here or elsewhere. Empty: the same as without quorum.',
+    label: 'No-data policy',
+    help: 'Applies when no local or remote disk is accessible. Default: same as the no-quorum policy.',
     source: 'drbd.conf(5), on-no-data-accessible',
     advanced: true,
   }),
   autoPromote: field(z.enum(['yes', 'no']).optional(), {
-    label: 'Promote whoever opens it',
-    help: 'Empty: no, the cluster manager promotes.',
+    label: 'Auto-promote',
+    help: 'Promotes the resource when the device is opened. Default: no; the cluster manager promotes it.',
     source: 'drbd.conf(5), auto-promote',
     when: OF_9,
     advanced: true,
@@ -45,8 +45,8 @@ const splitBrainSettings = {
       ])
       .optional(),
     {
-      label: 'After split brain, no primary',
-      help: 'Empty: discard-zero-changes, which throws nothing away.',
+      label: 'Split-brain policy (no primary)',
+      help: 'Default: discard-zero-changes, which discards no data.',
       source: 'drbd.conf(5), after-sb-0pri',
       advanced: true,
     },
@@ -54,21 +54,21 @@ const splitBrainSettings = {
   afterSb1pri: field(
     z.enum(['disconnect', 'consensus', 'discard-secondary', 'call-pri-lost-after-sb', 'violently-as0p']).optional(),
     {
-      label: 'After split brain, one primary',
-      help: 'Empty: consensus; in dual-primary mode discard-secondary.',
+      label: 'Split-brain policy (one primary)',
+      help: 'Default: consensus, or discard-secondary in dual-primary mode.',
       source: 'drbd.conf(5), after-sb-1pri',
       advanced: true,
     },
   ),
   afterSb2pri: field(z.enum(['disconnect', 'call-pri-lost-after-sb', 'violently-as0p']).optional(), {
-    label: 'After split brain, two primaries',
-    help: 'Empty: disconnect.',
+    label: 'Split-brain policy (two primaries)',
+    help: 'Default: disconnect.',
     source: 'drbd.conf(5), after-sb-2pri',
     advanced: true,
   }),
   rrConflict: field(z.enum(['disconnect', 'call-pri-lost', 'violently', 'retry-connect', 'auto-discard']).optional(), {
-    label: 'Resync onto a primary',
-    help: 'Empty: disconnect. The last two are new in DRBD 9.',
+    label: 'Resync role conflict policy',
+    help: 'Applies when a primary would be the resync target. Default: disconnect. The last two options require DRBD 9.',
     source: 'drbd.conf(5), rr-conflict',
     advanced: true,
   }),
@@ -76,34 +76,34 @@ const splitBrainSettings = {
 
 const timings = {
   timeout: field(z.int().min(1).max(600).optional(), {
-    label: 'Reply timeout',
+    label: 'Network timeout',
     unit: '0.1 s',
-    help: 'Empty: 60.',
+    help: 'Default: 60.',
     source: 'drbd.conf(5), timeout',
     advanced: true,
   }),
   pingInt: field(z.int().min(1).max(120).optional(), {
     label: 'Ping interval',
     unit: 'seconds',
-    help: 'Empty: 10.',
+    help: 'Default: 10.',
     source: 'drbd.conf(5), ping-int',
     advanced: true,
   }),
   connectInt: field(z.int().min(1).max(120).optional(), {
     label: 'Reconnect interval',
     unit: 'seconds',
-    help: 'Empty: 10.',
+    help: 'Default: 10.',
     source: 'drbd.conf(5), connect-int',
     advanced: true,
   }),
   onCongestion: field(z.enum(['block', 'pull-ahead', 'disconnect']).optional(), {
-    label: 'When the link is congested',
-    help: 'Empty: block.',
+    label: 'Congestion policy',
+    help: 'Default: block.',
     source: 'drbd.conf(5), on-congestion',
     options: {
-      block: 'Writers wait (block)',
-      'pull-ahead': 'The primary runs ahead (pull-ahead)',
-      disconnect: 'Part (disconnect)',
+      block: 'Block writes (block)',
+      'pull-ahead': 'Let the primary run ahead (pull-ahead)',
+      disconnect: 'Disconnect (disconnect)',
     },
     advanced: true,
   }),
@@ -111,23 +111,23 @@ const timings = {
 
 const resyncSettings = {
   cPlanAhead: field(z.int().min(0).max(300).optional(), {
-    label: 'Resync controller plans ahead',
+    label: 'Resync plan-ahead time',
     unit: '0.1 s',
-    help: '0 switches the controller off. Empty: 20.',
+    help: '0 disables the dynamic resync controller. Default: 20.',
     source: 'drbd.conf(5), c-plan-ahead',
     advanced: true,
   }),
   cMaxRate: field(z.int().min(0).max(4_194_304).optional(), {
-    label: 'Fastest resync',
+    label: 'Maximum resync rate',
     unit: 'KiB/s',
-    help: 'With the controller; 0 is no limit. Empty: 102400.',
+    help: 'Applies with the dynamic resync controller. 0 means unlimited. Default: 102400.',
     source: 'drbd.conf(5), c-max-rate',
     advanced: true,
   }),
   resyncRate: field(z.int().min(1).max(4_194_304).optional(), {
     label: 'Fixed resync rate',
     unit: 'KiB/s',
-    help: 'Without the controller. Empty: 250.',
+    help: 'Applies without the dynamic resync controller. Default: 250.',
     source: 'drbd.conf(5), resync-rate',
     advanced: true,
   }),
@@ -135,24 +135,24 @@ const resyncSettings = {
 
 const checks = {
   cramHmacAlg: field(z.enum(['sha1', 'sha256', 'sha512', 'none']).optional(), {
-    label: 'Peers prove who they are by',
-    help: 'Empty: sha256. The secret is filled in on the servers.',
+    label: 'Peer authentication',
+    help: 'Default: sha256. The shared secret is entered on the servers.',
     source: 'drbd.conf(5), cram-hmac-alg',
-    options: { sha1: 'SHA-1', sha256: 'SHA-256', sha512: 'SHA-512', none: 'Nothing' },
+    options: { sha1: 'SHA-1', sha256: 'SHA-256', sha512: 'SHA-512', none: 'None' },
     advanced: true,
   }),
   verifyAlg: field(z.enum(['crc32c', 'sha1', 'sha256', 'none']).optional(), {
-    label: 'Copies are compared by',
-    help: 'Empty: sha256.',
+    label: 'Verification algorithm',
+    help: 'Default: sha256.',
     source: 'drbd.conf(5), verify-alg',
-    options: { crc32c: 'CRC-32C', sha1: 'SHA-1', sha256: 'SHA-256', none: 'Nothing' },
+    options: { crc32c: 'CRC-32C', sha1: 'SHA-1', sha256: 'SHA-256', none: 'None' },
     advanced: true,
   }),
   verifySchedule: field(z.enum(['weekly', 'monthly', 'never']).optional(), {
-    label: 'Copies are compared',
-    help: 'Empty: whenever somebody runs drbdadm verify.',
+    label: 'Online verification schedule',
+    help: 'Default: only when drbdadm verify is run manually.',
     source: 'drbdadm(8), verify',
-    options: { weekly: 'Every week', monthly: 'Every month', never: 'Never' },
+    options: { weekly: 'Weekly', monthly: 'Monthly', never: 'Never' },
     advanced: true,
   }),
 };

@@ -17,8 +17,8 @@ export function connectReplicas(scene: ResourceContext): void {
   for (const [a, b] of pairs) {
     const key = pairOf(a, b);
     if (connected.includes(key) || !before.includes(key) || !isUp(scene, a) || !isUp(scene, b)) continue;
-    const text = `${serverName(scene, a)} and ${serverName(scene, b)} no longer replicate ${scene.resource.resourceName}.`;
-    logEvent(scene, { text, why: 'The replication link is cut.', mood: 'bad' }, [a, b]);
+    const text = `${serverName(scene, a)} and ${serverName(scene, b)} stop replicating ${scene.resource.resourceName}.`;
+    logEvent(scene, { text, why: 'The replication link is down.', mood: 'bad' }, [a, b]);
   }
 }
 
@@ -50,8 +50,8 @@ function checkDisks(scene: ResourceContext): void {
     const name = serverName(scene, serverId);
     if (!works && disk !== 'Diskless') {
       updateReplica(scene, serverId, { disk: 'Diskless' });
-      const text = `${name} has lost its disk for ${scene.resource.resourceName}.`;
-      logEvent(scene, { text, why: 'DRBD detaches a disk that fails (on-io-error).', mood: 'bad' }, [serverId]);
+      const text = `${name} has lost its backing disk for ${scene.resource.resourceName}.`;
+      logEvent(scene, { text, why: 'DRBD detaches a failed disk (on-io-error).', mood: 'bad' }, [serverId]);
     }
     // The kernel refuses to attach data older than what the peers have seen (drbd_nl.c, exposed data generation).
     if (works && disk === 'Diskless') {

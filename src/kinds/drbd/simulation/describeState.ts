@@ -34,7 +34,7 @@ function describePrimaries(resource: Resource, now: ResourceStatus): readonly st
   }
   const flawed = primaries.filter(({ flaws }) => flaws.length > 0);
   return [
-    `${joinNames(primaries.map(({ name }) => name))} are primary for ${resourceName} at once`,
+    `${joinNames(primaries.map(({ name }) => name))} are primary for ${resourceName} simultaneously`,
     ...flawed.map(({ name, flaws }) => `${name} ${joinNames(flaws)}`),
   ];
 }
@@ -53,6 +53,6 @@ function describeOthers(resource: Resource, now: ResourceStatus): readonly strin
 function describeSplits({ resourceName }: Resource, { facts, index }: ResourceStatus): readonly string[] {
   return facts.splitBrain.map((pair) => {
     const names = formatEach(index, pair.split(' '));
-    return `${names} have each written to ${resourceName} alone and refuse each other's data.`;
+    return `${names} have written to ${resourceName} independently and refuse to reconnect (split brain).`;
   });
 }

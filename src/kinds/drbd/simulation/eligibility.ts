@@ -23,7 +23,7 @@ export function promotionEligibility(
   const facts = resourceFacts(simulation, resource.id);
   const own = facts?.replicas[serverId];
   if (!replica || !facts || !own) return { score: null, why: `${server} has no replica of ${name}.` };
-  if (replica.role === 'tie-breaker') return { score: null, why: `${server} has no disk for ${name}.` };
+  if (replica.role === 'tie-breaker') return { score: null, why: `${server} has no backing disk for ${name}.` };
   if (!own.quorate) return { score: null, why: `${server} has no DRBD quorum for ${name}.` };
   if (own.disk === 'UpToDate') {
     const rating = rateUpToDate(resource, replica, facts, simulation);
@@ -33,8 +33,13 @@ export function promotionEligibility(
   const reaches = Object.keys(facts.replicas).some(
     (peerId) => facts.connected.includes(pairOf(serverId, peerId)) && facts.replicas[peerId]?.disk === 'UpToDate',
   );
-  if (reaches) return { score: 10, data: 'remote', why: `${server} has good data of ${name} only over the network.` };
-  return { score: null, why: `The data of ${name} on ${server} is ${own.disk}.` };
+  if (reaches)
+    return {
+      score: 10,
+      data: 'remote',
+      why: `${server} can access up-to-date data for ${name} only over the network.`,
+    };
+  return { score: null, why: `The replica of ${name} on ${server} is ${own.disk}.` };
 }
 
 function rateUpToDate(

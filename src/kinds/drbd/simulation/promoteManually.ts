@@ -24,15 +24,15 @@ export function promoteManually(scene: ResourceContext): void {
   }
   scene.facts = { ...scene.facts, primaries: [...primaries, event.serverId] };
   const text = `${name} is promoted for ${scene.resource.resourceName}.`;
-  logEvent(scene, { text, why: 'An operator promoted it.', mood: 'neutral' }, [event.serverId]);
+  logEvent(scene, { text, why: 'An administrator promoted it manually.', mood: 'neutral' }, [event.serverId]);
 }
 
 function refusalOf(scene: ResourceContext, serverId: string): string | undefined {
   const { resource, context, facts } = scene;
   const name = serverName(scene, serverId);
   const replica = scene.replicas.find((candidate) => candidate.serverId === serverId);
-  if (!replica) return `${name} has no replica of it.`;
-  if (isManaged(resource, context.simulation)) return 'The cluster manager decides who is primary.';
+  if (!replica) return `${name} has no replica of this resource.`;
+  if (isManaged(resource, context.simulation)) return 'Promotion is controlled by the cluster manager.';
   if (!isUp(scene, serverId)) return `${name} is down.`;
   const rival = facts.primaries.find((other) => isConnectedTo(scene, serverId, other));
   if (rival !== undefined && resource.mode !== 'dual-primary') return `${serverName(scene, rival)} is primary.`;
@@ -42,5 +42,5 @@ function refusalOf(scene: ResourceContext, serverId: string): string | undefined
       replicaOn(scene, other.serverId).disk === 'UpToDate' &&
       (other.serverId === serverId || isConnectedTo(scene, serverId, other.serverId)),
   );
-  return good ? undefined : `${name} reaches no up-to-date data.`;
+  return good ? undefined : `${name} has no access to up-to-date data.`;
 }

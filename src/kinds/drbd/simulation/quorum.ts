@@ -24,7 +24,7 @@ export function countQuorum(scene: ResourceContext): void {
 function describeQuorum(scene: ResourceContext, serverId: ElementId, quorate: boolean): void {
   const verb = quorate ? 'has' : 'has lost';
   const text = `${serverName(scene, serverId)} ${verb} DRBD quorum for ${scene.resource.resourceName}.`;
-  const effect = scene.resource.onNoQuorum === 'suspend-io' ? 'Its writes are frozen.' : 'Its writes end with errors.';
+  const effect = scene.resource.onNoQuorum === 'suspend-io' ? 'Writes are suspended.' : 'Writes fail with I/O errors.';
   logEvent(scene, { text, why: quorate ? '' : effect, mood: quorate ? 'good' : 'bad' }, [serverId]);
 }
 

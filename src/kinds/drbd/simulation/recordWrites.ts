@@ -42,12 +42,12 @@ function beginGeneration(
   for (const id of receivers) updateReplica(scene, id, { generations: [...current, generation] });
   const name = serverName(scene, primary);
   if (missed && ahead.length > 0) {
-    const text = `${name} writes to old data of ${scene.resource.resourceName}.`;
-    const why = `What ${ahead.map((id) => serverName(scene, id)).join(' and ')} wrote last is missing here.`;
+    const text = `${name} writes to a stale replica of ${scene.resource.resourceName}.`;
+    const why = `The latest writes from ${ahead.map((id) => serverName(scene, id)).join(' and ')} are missing on this replica.`;
     logEvent(scene, { text, why, mood: 'bad' }, [primary, ...ahead]);
   } else {
-    const text = `${name} writes to ${scene.resource.resourceName} alone.`;
-    logEvent(scene, { text, why: 'DRBD remembers the changed blocks for a later resync.', mood: 'neutral' }, [primary]);
+    const text = `${name} writes to ${scene.resource.resourceName} without replication.`;
+    logEvent(scene, { text, why: 'DRBD tracks the changed blocks for a later resync.', mood: 'neutral' }, [primary]);
   }
 }
 
@@ -79,6 +79,6 @@ function holdBackRival(scene: ResourceContext): void {
 function outdate(scene: ResourceContext, serverId: ElementId): void {
   if (replicaOn(scene, serverId).disk !== 'UpToDate') return;
   updateReplica(scene, serverId, { disk: 'Outdated' });
-  const text = `The data of ${scene.resource.resourceName} on ${serverName(scene, serverId)} is outdated.`;
-  logEvent(scene, { text, why: 'It will not be promoted before it has resynced.', mood: 'neutral' }, [serverId]);
+  const text = `The replica of ${scene.resource.resourceName} on ${serverName(scene, serverId)} is outdated.`;
+  logEvent(scene, { text, why: 'It cannot be promoted until it has resynced.', mood: 'neutral' }, [serverId]);
 }

@@ -17,13 +17,13 @@ export interface ResourceStatus {
 export type ReplicaActivity = readonly [one: string, several: string];
 
 const DOWN: ReplicaActivity = ['is down', 'are down'];
-const VOTES: ReplicaActivity = ['votes and holds no data', 'vote and hold no data'];
+const VOTES: ReplicaActivity = ['is a diskless tiebreaker', 'are diskless tiebreakers'];
 
 /** What a secondary has of the data; it refuses even reading (DRBD user's guide, resource roles). */
 const HOLDS: Readonly<Record<DiskState, ReplicaActivity>> = {
-  UpToDate: ['holds a replica and cannot read it', 'hold replicas and cannot read them'],
-  Outdated: ['holds an outdated replica', 'hold outdated replicas'],
-  Inconsistent: ['holds an unfinished replica', 'hold unfinished replicas'],
+  UpToDate: ['is secondary and cannot read its replica', 'are secondary and cannot read their replicas'],
+  Outdated: ['has an outdated replica', 'have outdated replicas'],
+  Inconsistent: ['has an inconsistent replica', 'have inconsistent replicas'],
   Diskless: ['has lost its disk', 'have lost their disks'],
 };
 
@@ -34,8 +34,8 @@ export function activityOf({ serverId, role }: Replica, now: ResourceStatus): Re
   const { disk } = replicaOn(now, serverId);
   const missed = missedBy(serverId, now);
   if (disk !== 'UpToDate' || missed === '') return HOLDS[disk];
-  const writes = `writes that reached ${missed}`;
-  return [`holds a replica and misses ${writes}`, `hold replicas and miss ${writes}`];
+  const writes = `writes present on ${missed}`;
+  return [`has a replica that is missing ${writes}`, `have replicas that are missing ${writes}`];
 }
 
 /** What is wrong with the data that a primary works on; nothing while it is its own and complete. */
@@ -44,13 +44,14 @@ export function replicaProblemsOf(serverId: ElementId, now: ResourceStatus): rea
   const quorum = quorate ? [] : ['has no DRBD quorum and cannot write'];
   if (disk === 'UpToDate') {
     const missed = missedBy(serverId, now);
-    return missed === '' ? quorum : [...quorum, `misses writes that reached ${missed}`];
+    return missed === '' ? quorum : [...quorum, `is missing writes present on ${missed}`];
   }
   const own = disk === 'Diskless' ? 'has lost its disk' : 'has outdated data';
   const sources = Object.keys(now.facts.replicas).filter(
     (id) => now.facts.connected.includes(pairOf(id, serverId)) && replicaOn(now, id).disk === 'UpToDate',
   );
-  const others = sources.length > 0 ? `works on ${formatEach(now.index, sources)}'s data` : 'reaches no good data';
+  const others =
+    sources.length > 0 ? `uses the data on ${formatEach(now.index, sources)}` : 'has no access to up-to-date data';
   return [...quorum, own, others];
 }
 

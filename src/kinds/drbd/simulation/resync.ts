@@ -26,8 +26,8 @@ export function discardVictims(scene: ResourceContext): void {
     if (!scene.facts.splitBrain.includes(pairOf(a, b))) continue;
     const [survivor, victim] = primaries.includes(b) && !primaries.includes(a) ? [b, a] : [a, b];
     updateReplica(scene, victim, { generations: [], disk: 'Inconsistent' });
-    const text = `${serverName(scene, victim)} discards its own writes to ${scene.resource.resourceName}.`;
-    const why = `${serverName(scene, survivor)} was chosen to keep its data (discard-my-data).`;
+    const text = `${serverName(scene, victim)} discards its changes to ${scene.resource.resourceName}.`;
+    const why = `${serverName(scene, survivor)} was selected as the split-brain survivor (discard-my-data).`;
     logEvent(scene, { text, why, mood: 'bad' }, [survivor, victim]);
   }
   scene.facts = { ...scene.facts, splitBrain: [] };
@@ -63,7 +63,7 @@ function copy(scene: ResourceContext, source: ElementId, target: ElementId): boo
   if (disk !== 'UpToDate') return false;
   updateReplica(scene, target, { disk: 'UpToDate', generations, syncedAt: scene.context.at });
   const text = `${serverName(scene, target)} resyncs ${scene.resource.resourceName} from ${serverName(scene, source)}.`;
-  logEvent(scene, { text, why: 'It missed writes and gets them now.', mood: 'good' }, [target, source]);
+  logEvent(scene, { text, why: 'It receives the writes that it missed.', mood: 'good' }, [target, source]);
   return true;
 }
 
@@ -75,8 +75,8 @@ function part(scene: ResourceContext, a: ElementId, b: ElementId): boolean {
     connected: scene.facts.connected.filter((pair) => pair !== key),
   };
   const names = `${serverName(scene, a)} and ${serverName(scene, b)}`;
-  const text = `Split brain of ${scene.resource.resourceName}: ${names} drop the connection.`;
-  const why = 'Both have written without the other, and one of them has to discard its writes.';
+  const text = `Split brain on ${scene.resource.resourceName}: ${names} disconnect.`;
+  const why = 'Both servers have written independently. One of them must discard its changes.';
   logEvent(scene, { text, why, mood: 'bad' }, [a, b]);
   return true;
 }

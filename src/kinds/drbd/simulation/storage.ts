@@ -39,7 +39,7 @@ const volumeLayer: StorageLayer<Volume> = {
 
 function offerDevice(volume: Volume, serverId: ElementId, context: StorageContext): Offer {
   const resource = context.index.find(Resource, volume.resourceId);
-  if (!resource) return noOffer('block', `${volume.name} belongs to no resource.`);
+  if (!resource) return noOffer('block', `${volume.name} does not belong to a resource.`);
   const refusal = refusalOf(volume, resource, serverId, context);
   if (refusal !== undefined) return noOffer('block', refusal);
   return { medium: 'block', access: 'read-write', concurrent: resource.mode === 'dual-primary' };
@@ -56,14 +56,14 @@ function refusalOf(
   if (simulation.failed.has(serverId)) return `${server} is down.`;
   if (!replica) return `${server} has no replica of ${resource.resourceName}.`;
   if (simulation.failed.has(resource.id) || simulation.failed.has(volume.id))
-    return `${resource.resourceName} does not work.`;
+    return `${resource.resourceName} has failed.`;
   if (!primariesOf(resource, simulation).includes(serverId)) {
     return `${server} is secondary for ${resource.resourceName} and cannot open the device.`;
   }
   const facts = resourceFacts(simulation, resource.id);
   if (facts?.replicas[serverId]?.quorate === false) {
-    const effect = resource.onNoQuorum === 'suspend-io' ? 'writes are frozen' : 'writes end with errors';
-    return `${server} has lost the DRBD quorum of ${resource.resourceName}: ${effect}.`;
+    const effect = resource.onNoQuorum === 'suspend-io' ? 'writes are suspended' : 'writes fail with I/O errors';
+    return `${server} has lost DRBD quorum for ${resource.resourceName}: ${effect}.`;
   }
   const usable = backingsOf(volume, index).filter(
     ({ serverId: holder, storageIds }) =>
@@ -71,7 +71,9 @@ function refusalOf(
       isUpToDate(facts, holder) &&
       storageIds.every((id) => offerOf(id, holder).access === 'read-write'),
   );
-  return usable.length > 0 ? undefined : `${server} reaches no up-to-date disk of ${resource.resourceName}.`;
+  return usable.length > 0
+    ? undefined
+    : `${server} has no access to an up-to-date replica of ${resource.resourceName}.`;
 }
 
 function isUpToDate(facts: ResourceFacts | undefined, serverId: ElementId): boolean {
@@ -100,6 +102,6 @@ export const storage: StorageLayers = { 'drbd-volume': volumeLayer };
 
 /** Elements that hold no data, and why. */
 export const noStorage: Readonly<Record<string, string>> = {
-  'drbd-resource': 'The volumes of a resource are its devices.',
-  'drbd-replica': 'A replica is a share of a resource; the backing disks and the volume hold the data.',
+  'drbd-resource': 'A resource provides storage through its volumes.',
+  'drbd-replica': 'A replica does not provide storage directly. The backing disks and the volume contain the data.',
 };

@@ -47,7 +47,7 @@ function drawPeers(volume: GlusterVolume, { index, simulation: { failed } }: Vie
 function markArbiter(brick: Brick | undefined): DiagramPart[] {
   return brick?.backingId === undefined
     ? []
-    : [{ part: 'mark', elementId: brick.backingId, partial: 'arbiter, names only' }];
+    : [{ part: 'mark', elementId: brick.backingId, partial: 'arbiter, metadata only' }];
 }
 
 /** Without server quorum nobody is served from the disk, though its server still has it. */

@@ -66,14 +66,14 @@ function formActions(volume: GlusterVolume, index: DesignIndex): Action[] {
   return [
     ...(isReplica3
       ? []
-      : [{ id: 'make-replica-3', label: 'Make it replica 3', edit: become({ form: 'replicate', setSize: 3 }) }]),
+      : [{ id: 'make-replica-3', label: 'Convert to replica 3', edit: become({ form: 'replicate', setSize: 3 }) }]),
     ...arbiterActions(volume, index),
     ...(is2plus1
       ? []
       : [
           {
             id: 'make-2-plus-1',
-            label: 'Make it 2+1 (disperse)',
+            label: 'Convert to disperse 2+1',
             edit: become({ form: 'disperse', setSize: 3, redundancy: 1 }),
           },
         ]),
@@ -119,7 +119,7 @@ function brickActions(brick: Brick, index: DesignIndex): Action[] {
         ]
       : [];
   return [
-    ...swap(bricks[at - 1], 'move-earlier', 'Move it forward in the order of bricks'),
-    ...swap(bricks[at + 1], 'move-later', 'Move it back in the order of bricks'),
+    ...swap(bricks[at - 1], 'move-earlier', 'Move earlier in the brick order'),
+    ...swap(bricks[at + 1], 'move-later', 'Move later in the brick order'),
   ];
 }

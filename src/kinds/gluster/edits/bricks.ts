@@ -23,7 +23,7 @@ export function brickVerdict(disk: Disk, volume: GlusterVolume, index: DesignInd
     volume.form !== 'distribute' &&
     bricksInSameSet(index, volume).some((brick) => brick.serverId === disk.serverId)
   ) {
-    return refuse(`${server} has a brick of this set of ${volume.name} already; both would be lost together.`);
+    return refuse(`${server} already has a brick in this set of ${volume.name}. Both bricks would fail together.`);
   }
   return allow(
     `Add ${nameWithServer(index, disk)} to ${volume.name} as a brick`,
@@ -34,7 +34,7 @@ export function brickVerdict(disk: Disk, volume: GlusterVolume, index: DesignInd
 /** Mounts a volume on a server, at the path where others have it. */
 export function mountGluster(volume: GlusterVolume, server: Server, index: DesignIndex): Verdict {
   if (mountsOf(index, volume.id).some((mount) => mount.serverId === server.id)) {
-    return refuse(`${volume.name} is mounted on ${server.name} already.`);
+    return refuse(`${volume.name} is already mounted on ${server.name}.`);
   }
   return allow(
     `Mount ${volume.name} on ${server.name}`,
@@ -48,9 +48,9 @@ export function mountGluster(volume: GlusterVolume, server: Server, index: Desig
 
 /** Lets a mount that exists use the volume. */
 export function linkMount(mount: Mount, volume: GlusterVolume, index: DesignIndex): Verdict {
-  if (mount.sourceId === volume.id) return refuse(`${mount.name} mounts ${volume.name} already.`);
+  if (mount.sourceId === volume.id) return refuse(`${mount.name} already mounts ${volume.name}.`);
   return allow(
-    `Mount ${volume.name} at ${mount.path} of ${index.find(Server, mount.serverId)?.name ?? 'its server'}`,
+    `Mount ${volume.name} at ${mount.path} on ${index.find(Server, mount.serverId)?.name ?? 'its server'}`,
     buildEdit(index.catalog, (sketch) => {
       const networkId = sketch.index.find(Pool, volume.poolId)?.networkId;
       for (const serverId of [mount.serverId, ...mount.standbyIds]) {

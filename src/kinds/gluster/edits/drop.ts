@@ -70,7 +70,7 @@ function mountSomewhere(volume: GlusterVolume, index: DesignIndex): Verdict {
     ...servers.filter((server) => peers.has(server.id)),
   ];
   const verdicts = clientsFirst.map((server) => mountGluster(volume, server, index));
-  return firstAllowed(verdicts, `No further server can mount ${volume.name}.`);
+  return firstAllowed(verdicts, `No other server can mount ${volume.name}.`);
 }
 
 /** What moving an element onto the target makes. */
@@ -84,11 +84,13 @@ export function dropMoved(
   if (isA(Disk, moved) && isA(GlusterVolume, target)) return brickVerdict(moved, target, index);
   if (isA(GlusterVolume, moved)) {
     if (isA(Server, target)) return mountGluster(moved, target, index);
-    return target ? undefined : refuse(`${moved.name} belongs to its pool; drop it onto a server to mount it there.`);
+    return target
+      ? undefined
+      : refuse(`${moved.name} cannot be moved out of its pool. Drop it onto a server to mount it there.`);
   }
   if (!isA(Brick, moved)) return undefined;
   const volume = index.find(GlusterVolume, moved.volumeId)?.name ?? 'a volume';
-  return refuse(`A brick belongs to ${volume}; take it out of the volume first.`);
+  return refuse(`This brick belongs to ${volume}. Remove it from the volume first.`);
 }
 
 function moveServer(
@@ -98,15 +100,15 @@ function moveServer(
 ): Verdict | undefined {
   const [peer] = index.by(Peer, 'serverId', server.id);
   const own = index.find(Pool, peer?.poolId);
-  if (isA(Pool, target) && own?.id === target.id) return refuse(`${server.name} is a peer of ${target.name} already.`);
+  if (isA(Pool, target) && own?.id === target.id) return refuse(`${server.name} is already a peer in ${target.name}.`);
   const brick = own && index.by(Brick, 'serverId', server.id)[0];
   const volume = brick && index.find(GlusterVolume, brick.volumeId);
   const isLeaving = own !== undefined && (isA(Pool, target) || (!target && containerOf(server.id) === own.id));
-  if (isLeaving && volume) return refuse(`${server.name} holds a brick of ${volume.name}; delete the brick first.`);
+  if (isLeaving && volume) return refuse(`${server.name} has a brick of ${volume.name}. Delete the brick first.`);
   if (isA(Pool, target)) return takeIn(server, target, index);
   if (!isLeaving) return undefined;
   return allow(
-    `Take ${server.name} out of ${own.name}`,
+    `Remove ${server.name} from ${own.name}`,
     buildEdit(index.catalog, (sketch) => leavePool(sketch, own.id, server.id)),
   );
 }

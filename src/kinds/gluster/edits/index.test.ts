@@ -64,12 +64,12 @@ describe('refusals say why', () => {
     [
       'a brick is moved',
       (hand) => hand.whyNotMove('Brick 1', 'gluster2'),
-      'A brick belongs to gv0; take it out of the volume first.',
+      'This brick belongs to gv0. Remove it from the volume first.',
     ],
     [
       'a peer with a brick leaves',
       (hand) => hand.whyNotMove('gluster1'),
-      'gluster1 holds a brick of gv0; delete the brick first.',
+      'gluster1 has a brick of gv0. Delete the brick first.',
     ],
     [
       'a second brick of the set on one server',
@@ -77,7 +77,7 @@ describe('refusals say why', () => {
         hand.drop('disk-data', 'gluster1');
         return hand.whyNotLink('vdc on gluster1', 'gv0');
       },
-      'gluster1 has a brick of this set of gv0 already; both would be lost together.',
+      'gluster1 already has a brick in this set of gv0. Both bricks would fail together.',
     ],
     [
       'mounted twice',
@@ -86,7 +86,7 @@ describe('refusals say why', () => {
         hand.move('gv0', 'alice');
         return hand.whyNotLink('gv0', 'alice');
       },
-      'gv0 is mounted on alice already.',
+      'gv0 is already mounted on alice.',
     ],
     [
       'a disk dropped onto a volume',

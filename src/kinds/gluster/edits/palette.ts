@@ -7,6 +7,6 @@ export const palette: readonly PaletteItem[] = [
     label: 'GlusterFS volume',
     icon: 'gluster-volume',
     section: 'Replication',
-    hint: 'A filesystem made of bricks on several servers. Drag servers into its pool, then the volume to the servers that mount it.',
+    hint: 'A filesystem built from bricks on several servers. Drag servers into its pool, then drag the volume to the servers that mount it.',
   },
 ];

@@ -149,13 +149,15 @@ function reportUnknown(
     ...frames.flatMap((frame) => frame.boxes).filter((candidate) => !isOsDisk(candidate)),
     ...facts.loose,
   ]) {
-    if (!known.has(box.name)) builder.report(`node "${box.name}"`, 'It is neither a brick nor a mount of the volume.');
+    if (!known.has(box.name))
+      builder.report(`node "${box.name}"`, 'Not recognized as a brick or a mount of the volume.');
   }
-  for (const box of poolFrame.boxes) builder.report(`node "${box.name}"`, 'It belongs to no server of the pool.');
+  for (const box of poolFrame.boxes)
+    builder.report(`node "${box.name}"`, 'The node does not belong to a server in the pool.');
   for (const line of facts.lines) {
     const isPeer = bricks.includes(line.from) && bricks.includes(line.to);
     if (!isPeer && !mounts.has(line.from)) {
-      builder.report(`edge "${line.from}" -> "${line.to}"`, 'It is neither replication nor the use of the volume.');
+      builder.report(`edge "${line.from}" -> "${line.to}"`, 'Not recognized as replication or volume access.');
     }
   }
 }

@@ -16,22 +16,22 @@ export interface Quorum {
 export function clientQuorum(volume: GlusterVolume, set: BrickSet, up: readonly Brick[]): Quorum {
   const total = set.bricks.length;
   const count = up.length;
-  const answer = `${count} of ${total} bricks answer`;
-  if (total === 0) return { held: false, why: 'It has no bricks.' };
+  const answer = `${count} of ${total} bricks are online`;
+  if (total === 0) return { held: false, why: 'The volume has no bricks.' };
   if (volume.form === 'disperse') {
     const needed = Math.max(1, total - volume.redundancy);
-    return { held: count >= needed, why: `${answer}, ${needed} are needed.` };
+    return { held: count >= needed, why: `${answer}; ${needed} required.` };
   }
-  if (!up.some((brick) => brick !== set.arbiter)) return { held: false, why: 'No brick with data answers.' };
+  if (!up.some((brick) => brick !== set.arbiter)) return { held: false, why: 'No data brick is online.' };
   const type = quorumTypeOf(volume, total);
-  if (type === 'none') return { held: true, why: `${answer}; client quorum is none.` };
+  if (type === 'none') return { held: true, why: `${answer}; client quorum is disabled.` };
   if (type === 'fixed') {
     const needed = volume.quorumCount ?? total;
-    return { held: count >= needed, why: `${answer}, ${needed} are needed (client quorum fixed).` };
+    return { held: count >= needed, why: `${answer}; ${needed} required (client quorum fixed).` };
   }
   if (2 * count === total) return tieBreak(set, up, answer);
   const needed = Math.floor(total / 2) + 1;
-  return { held: count >= needed, why: `${answer}, ${needed} are needed (client quorum auto).` };
+  return { held: count >= needed, why: `${answer}; ${needed} required (client quorum auto).` };
 }
 
 /** The quorum type in force for a set of `total` bricks. */
@@ -45,5 +45,5 @@ function tieBreak(set: BrickSet, up: readonly Brick[], answer: string): Quorum {
   const [first] = set.bricks;
   const held = first !== undefined && up.includes(first);
   const name = first?.name ?? 'the first brick';
-  return { held, why: `${answer}; half is enough only with ${name}, the first of the set.` };
+  return { held, why: `${answer}; half is sufficient only if it includes ${name}, the first brick in the set.` };
 }

@@ -20,16 +20,16 @@ export function describeState(context: ViewContext): readonly string[] {
 function describeSets(volume: GlusterVolume, context: ViewContext): readonly string[] {
   const sets = brickSetsOf(context.index, volume);
   if (sets.length === 0) return [`${volume.name} has no bricks.`];
-  const files = sets.length > 1 ? 'a share of its files' : 'its files';
+  const files = sets.length > 1 ? 'a subset of its files' : 'its files';
   if (volume.form === 'distribute') {
     const bricks = sets.flatMap((set) => set.bricks);
-    const keeps = `${volume.name} keeps one copy of each file, spread over ${namesOf(bricks, context)}`;
+    const keeps = `${volume.name} stores one copy of each file, distributed across ${namesOf(bricks, context)}`;
     return [sentence(keeps, ...sets.flatMap((set) => describeFlaws(set, context)))];
   }
   return sets.map((set) => {
     const keeps =
       volume.form === 'disperse'
-        ? `${volume.name} spreads ${files} over ${namesOf(set.bricks, context)}, of which ${volume.redundancy} may be missing`
+        ? `${volume.name} disperses ${files} across ${namesOf(set.bricks, context)}, of which ${volume.redundancy} can fail`
         : `${volume.name} ${describeCopies(files, set, context)}`;
     return sentence(keeps, ...describeFlaws(set, context));
   });
@@ -39,10 +39,10 @@ function describeSets(volume: GlusterVolume, context: ViewContext): readonly str
 function describeCopies(files: string, set: BrickSet, context: ViewContext): string {
   const good = set.bricks.filter((brick) => replicaProblemsOf(brick, set, context).length === 0);
   const full = good.filter((brick) => brick !== set.arbiter);
-  if (full.length === 0) return `has no copy of ${files} that is up and complete`;
-  const on = full.length === 1 ? `${namesOf(full, context)} alone` : `each of ${namesOf(full, context)}`;
-  const names = good.length > full.length ? `, and only names on ${namesOf(good.slice(full.length), context)}` : '';
-  return `keeps a copy of ${files} on ${on}${names}`;
+  if (full.length === 0) return `has no complete copy of ${files} online`;
+  const on = full.length === 1 ? `${namesOf(full, context)} only` : `each of ${namesOf(full, context)}`;
+  const names = good.length > full.length ? `, and metadata only on ${namesOf(good.slice(full.length), context)}` : '';
+  return `stores a copy of ${files} on ${on}${names}`;
 }
 
 function describeFlaws(set: BrickSet, context: ViewContext): readonly string[] {
@@ -56,7 +56,7 @@ function replicaProblemsOf(brick: Brick, set: BrickSet, { simulation, offerOf }:
   const blame = blameIn(simulation);
   const isDown = offerOf(brick.id, brick.serverId).access !== 'read-write';
   const isBlamed = set.bricks.some(({ id }) => blame[id]?.includes(brick.id));
-  return [...(isDown ? ['is down'] : []), ...(isBlamed ? ['misses writes'] : [])];
+  return [...(isDown ? ['is down'] : []), ...(isBlamed ? ['is missing writes'] : [])];
 }
 
 function namesOf(bricks: readonly Brick[], { index }: ViewContext): string {

@@ -42,7 +42,12 @@ export function healBricks(before: Blame, returned: Returned, context: StorageCo
         const isHealing = healsItself(volume);
         if (isHealing && returned.stale.includes(brick.id)) {
           blame = withoutBlameOf(blame, brick, sources);
-          steps.push({ elementIds, text: `${brick.name} is healed.`, why: `It equals ${from} again.`, mood: 'good' });
+          steps.push({
+            elementIds,
+            text: `${brick.name} is healed.`,
+            why: `It is in sync with ${from} again.`,
+            mood: 'good',
+          });
         } else {
           healing.push(brick.id);
           if (returned.told.includes(brick.id)) continue;
@@ -61,11 +66,11 @@ function healsItself({ form, selfHeal }: GlusterVolume): boolean {
 
 function describeReturn(brick: Brick, from: string | undefined): Pick<EventDescription, 'text' | 'why' | 'mood'> {
   if (from === undefined) {
-    const why = 'It missed writes, and the self-heal daemon is off.';
-    return { text: `${brick.name} is back and stays stale.`, why, mood: 'bad' };
+    const why = 'It missed writes, and the self-heal daemon is disabled.';
+    return { text: `${brick.name} is back online but remains stale.`, why, mood: 'bad' };
   }
-  const why = 'It missed writes; until the heal has ended its copy is stale.';
-  return { text: `${brick.name} is back and heals from ${from}.`, why, mood: 'neutral' };
+  const why = 'It missed writes. Its copy is stale until healing completes.';
+  return { text: `${brick.name} is back online and is healing from ${from}.`, why, mood: 'neutral' };
 }
 
 /** True if the copies differ and the volume's own policy makes them alike again. */
@@ -82,8 +87,8 @@ function isSettled(
 function describeLoss(volume: GlusterVolume, set: BrickSet): EventDescription {
   return {
     elementIds: [volume.id, ...set.bricks.map(({ id }) => id)],
-    text: `${volume.name} settles its split brain by ${volume.favoriteChild}.`,
-    why: 'Of each file that changed on both sides one version is kept; what was written to the others is lost.',
+    text: `${volume.name} resolves the split brain by ${volume.favoriteChild}.`,
+    why: 'For each file that changed on both sides, one version is retained. Writes to the other versions are lost.',
     mood: 'bad',
   };
 }

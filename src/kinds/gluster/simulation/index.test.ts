@@ -36,7 +36,7 @@ describe('a data brick is lost right after the other one came back', () => {
   test('with two copies the stale one serves old data', () => {
     const { offer, texts } = after(REPLICA_2, events);
     expect(offer.access).toBe('read-write');
-    expect(texts).toContain('k1 reads old data from gv0.');
+    expect(texts).toContain('k1 reads stale data from gv0.');
   });
 
   test('with an arbiter the return of the good brick ends it', () => {
@@ -47,7 +47,7 @@ describe('a data brick is lost right after the other one came back', () => {
     const { offer, texts } = after(REPLICA_2, [...events, recover('brick-2')]);
     expect(offer.access).toBe('none');
     expect(offer.why).toContain('Split brain');
-    expect(texts).toContain('k1 cannot use gv0.');
+    expect(texts).toContain('k1 cannot access gv0.');
   });
 });
 
@@ -61,7 +61,7 @@ describe('the heal ends with the next event that leaves a source', () => {
     expect(after(options, healed).texts).toEqual(['Brick 1 is healed.']);
     const next = after(options, [...healed, fail('brick-2')]);
     expect(next.offer.access).toBe('read-write');
-    expect(next.texts).not.toContain('k1 reads old data from gv0.');
+    expect(next.texts).not.toContain('k1 reads stale data from gv0.');
   });
 });
 
@@ -83,14 +83,14 @@ test('two clients that are cut apart with one copy each split the volume', () =>
 });
 
 test('a silent loss stalls for the ping timeout, a dead process does not', () => {
-  expect(after(REPLICA_3, [fail('server-n1')]).whys).toContain('stalled 20 s (network.ping-timeout)');
-  expect(after(REPLICA_3, [fail('brick-1')]).whys).toContain('nothing stalled');
+  expect(after(REPLICA_3, [fail('server-n1')]).whys).toContain('stalled for 20 s (network.ping-timeout)');
+  expect(after(REPLICA_3, [fail('brick-1')]).whys).toContain('I/O did not stall');
 });
 
 test('quorum is told with its arithmetic', () => {
   const { texts, whys } = after(REPLICA_3, [fail('server-n1'), fail('server-n2')]);
-  expect(texts).toContain('k1 cannot use gv0.');
-  expect(whys).toContain('1 of 3 bricks answer, 2 are needed (client quorum auto).');
+  expect(texts).toContain('k1 cannot access gv0.');
+  expect(whys).toContain('1 of 3 bricks are online; 2 required (client quorum auto).');
 });
 
 test('server quorum is told by the server that acts', () => {
@@ -112,7 +112,7 @@ test('dispersed files that too few up-to-date fragments hold cannot be used', ()
 test('without the self-heal daemon a brick stays stale, however long it is back', () => {
   const options: GlusterDesign = { ...ARBITER, volume: { selfHeal: 'off' } };
   const events = [fail('brick-1'), recover('brick-1')];
-  expect(after(options, events).texts).toContain('Brick 1 is back and stays stale.');
+  expect(after(options, events).texts).toContain('Brick 1 is back online but remains stale.');
   const later = [...events, recover('gv0')];
   expect(after(options, later).texts).toEqual([]);
   expect(after(options, [...later, fail('brick-2')]).offer.access).toBe('none');
@@ -126,8 +126,8 @@ describe('a favorite child ends a split brain by losing data', () => {
   test.each(['size', 'ctime', 'mtime'] as const)('%s', (favoriteChild) => {
     const { offer, texts, whys } = after({ ...REPLICA_2, volume: { favoriteChild } }, events);
     expect(offer.access).toBe('read-write');
-    expect(texts).toContain(`gv0 settles its split brain by ${favoriteChild}.`);
-    expect(whys).toContain('is lost');
+    expect(texts).toContain(`gv0 resolves the split brain by ${favoriteChild}.`);
+    expect(whys).toContain('are lost');
     expect(after({ ...REPLICA_2, volume: { favoriteChild } }, [...events, recover('gv0')]).texts).toEqual([]);
   });
 

@@ -50,14 +50,14 @@ export function setAccess(
   if (sources >= needed) return { usable: true, why: quorum.why, up };
   const split = isSplit(volume, set, { up, blame: blameIn(context.simulation) });
   if (split && resolvesSplitBrain(volume)) {
-    const why = `Split brain: favorite-child-policy ${volume.favoriteChild} keeps one version of each file that changed.`;
+    const why = `Split brain: favorite-child-policy ${volume.favoriteChild} retains one version of each changed file.`;
     return { usable: true, why, up };
   }
   return {
     usable: false,
     why: split
-      ? 'Split brain: every copy missed writes of another one, files that changed give errors.'
-      : 'The bricks that answer missed writes: files that changed meanwhile cannot be used.',
+      ? 'Split brain: every copy is missing writes from another copy. Access to changed files fails.'
+      : 'The online bricks missed writes. Files that changed in the meantime are inaccessible.',
     up,
   };
 }

@@ -37,8 +37,8 @@ export const storage: StorageLayers = { brick, 'gluster-volume': volume };
 
 /** Elements that hold no data, and why. */
 export const noStorage: Readonly<Record<string, string>> = {
-  'gluster-pool': 'Its volumes hold the data.',
-  'gluster-peer': 'It is a membership.',
+  'gluster-pool': 'A pool provides storage through its volumes.',
+  'gluster-peer': 'A pool membership does not provide storage.',
 };
 
 function offerBrick(element: Brick, serverId: ElementId, { index, simulation, offerOf }: StorageContext): Offer {
@@ -48,7 +48,7 @@ function offerBrick(element: Brick, serverId: ElementId, { index, simulation, of
   if (serverId !== element.serverId) return noOffer('file', `${element.name} belongs to another server.`);
   if (element.backingId === undefined) return noOffer('file', `${element.name} has no disk.`);
   const below = offerOf(element.backingId, serverId);
-  if (below.access !== 'read-write') return noOffer('file', below.why ?? 'Its disk is not usable.');
+  if (below.access !== 'read-write') return noOffer('file', below.why ?? 'Its disk is unavailable.');
   const owner = index.find(GlusterVolume, element.volumeId);
   if (owner && stopsBricks(owner, serverId, { index, failed })) {
     return noOffer('file', 'Server quorum is lost: glusterd stopped the brick.');
@@ -67,7 +67,7 @@ function offerVolume(element: GlusterVolume, serverId: ElementId, context: Stora
   if (!lost) return { medium: 'file', access: 'read-write', concurrent: true, why: access[0]?.why ?? '' };
   const lostSets = access.filter((set) => !set.usable).length;
   // A volume that has lost a set shows its files as missing and refuses some new ones: no service can live on that.
-  const scope = sets.length > 1 ? `${lostSets} of ${sets.length} sets cannot be used. ` : '';
+  const scope = sets.length > 1 ? `${lostSets} of ${sets.length} sets are unavailable. ` : '';
   return noOffer('file', scope + lost.why);
 }
 

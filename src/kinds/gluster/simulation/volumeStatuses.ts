@@ -34,8 +34,8 @@ export function serverStatuses(volume: GlusterVolume, { index, simulation }: Sto
       key: `server-quorum ${volume.id} ${serverId}`,
       isUsual: !stops,
       elementIds: [serverId, volume.id],
-      text: stops ? `${name} stops its bricks of ${volume.name}.` : `${name} lets its bricks of ${volume.name} run.`,
-      why: `It reaches ${reached} of ${total} peers, server quorum wants ${peersNeeded(index.find(Pool, volume.poolId), total)}.`,
+      text: stops ? `${name} stops its bricks of ${volume.name}.` : `${name} runs its bricks of ${volume.name}.`,
+      why: `It can reach ${reached} of ${total} peers; server quorum requires ${peersNeeded(index.find(Pool, volume.poolId), total)}.`,
       mood: stops ? 'bad' : 'good',
     };
   });
@@ -48,20 +48,20 @@ function clientStatus(volume: GlusterVolume, clientId: ElementId, context: Stora
   const standing = { key: `access ${volume.id} ${clientId}`, isUsual: false, elementIds: [clientId, volume.id] };
   const refusal = whyNotServed(volume, context) ?? access.find((set) => !set.usable)?.why;
   if (refusal !== undefined) {
-    return { ...standing, text: `${client} cannot use ${volume.name}.`, why: refusal, mood: 'bad' };
+    return { ...standing, text: `${client} cannot access ${volume.name}.`, why: refusal, mood: 'bad' };
   }
   const stale = sets.find((set, at) => servesOldData(set, access[at]?.up ?? [], context));
   if (stale) {
-    const why = 'The bricks that answer missed writes which only others have; what is written now splits the copies.';
-    return { ...standing, text: `${client} reads old data from ${volume.name}.`, why, mood: 'bad' };
+    const why = 'The online bricks are missing writes that exist only on other bricks. New writes cause a split brain.';
+    return { ...standing, text: `${client} reads stale data from ${volume.name}.`, why, mood: 'bad' };
   }
   const missing = sets.flatMap((set, at) => set.bricks.filter((brick) => !access[at]?.up.includes(brick)));
   if (missing.length === 0) {
-    return { ...standing, isUsual: true, text: `${client} uses all of ${volume.name}.`, why: '', mood: 'good' };
+    return { ...standing, isUsual: true, text: `${client} has full access to ${volume.name}.`, why: '', mood: 'good' };
   }
   const names = missing.map((brick) => brick.name).join(', ');
   const why = `${whyNoStop(access)} ${stallOf(volume, missing, clientId, context)}`;
-  return { ...standing, text: `${client} uses ${volume.name} without ${names}.`, why, mood: 'neutral' };
+  return { ...standing, text: `${client} accesses ${volume.name} without ${names}.`, why, mood: 'neutral' };
 }
 
 /** True if each data brick that answers is blamed by one that does not. */
@@ -87,9 +87,9 @@ function stallOf(
   const wiring = { index, failed: simulation.failed };
   const networkId = index.find(Pool, volume.poolId)?.networkId;
   const isSilent = missing.some((brick) => !isConnected(wiring, clientId, brick.serverId, networkId));
-  if (!isSilent) return 'The connection was closed at once, nothing stalled.';
-  if (volume.pingTimeout === 0) return 'All reads and writes stall, because network.ping-timeout is off.';
-  return `All reads and writes stalled ${volume.pingTimeout} s (network.ping-timeout).`;
+  if (!isSilent) return 'The connection closed immediately, so I/O did not stall.';
+  if (volume.pingTimeout === 0) return 'All I/O stalls because network.ping-timeout is disabled.';
+  return `All I/O stalled for ${volume.pingTimeout} s (network.ping-timeout).`;
 }
 
 function nameOf(index: DesignIndex, id: ElementId): string {

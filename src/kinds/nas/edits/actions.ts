@@ -11,7 +11,7 @@ import { serveMount } from './nfsServers.ts';
 export function actions(element: ElementBase, context: EditContext): readonly Action[] {
   const { index } = context;
   if (isA(Mount, element))
-    return isFloating(element) ? actionOf('add-nfs-server', serveMount(element, index), 'Serve by NFS') : [];
+    return isFloating(element) ? actionOf('add-nfs-server', serveMount(element, index), 'Export over NFS') : [];
   if (isA(Filer, element) || isA(NfsServer, element))
     return actionOf('add-export', dropNew('export', element, context), 'Add an export');
   if (!isA(Export, element)) return [];

@@ -33,8 +33,8 @@ function dropExport(target: ElementBase | undefined, { index }: EditContext): Ve
     if (target && !isA(Server, target)) return undefined;
     return refuse(
       first
-        ? 'An export lies on a NAS filer or NFS server; drop it onto one.'
-        : 'An export lies on a NAS filer or NFS server; add one first.',
+        ? 'An export must belong to a NAS filer or an NFS server. Drop it onto one.'
+        : 'An export requires a NAS filer or an NFS server. Add one first.',
     );
   }
   return allow(
@@ -56,7 +56,7 @@ function isNfsHost(element: ElementBase | undefined): element is NfsHost {
 
 function mountSomewhere(share: Export, { index }: EditContext): Verdict {
   const verdicts = index.all(Server).map((server) => mountExport(share, server, index));
-  return firstAllowed(verdicts, `No further server can mount ${share.name}.`);
+  return firstAllowed(verdicts, `No other server can mount ${share.name}.`);
 }
 
 /** What moving an element onto the target makes: an export on a server is mounted there. */
@@ -70,12 +70,12 @@ export function dropMoved(
     if (isNfsHost(target)) return moveExport(moved, target, index);
     return target
       ? undefined
-      : refuse('An export lies on a NAS filer or NFS server; drop it onto one, or onto a server.');
+      : refuse('An export must belong to a NAS filer or an NFS server. Drop it onto one, or onto a server.');
   }
   if (!isA(Filer, moved)) return undefined;
   if (isA(Site, target) && moved.siteId !== target.id) {
     return allow(
-      `Put ${moved.name} into ${target.name}`,
+      `Move ${moved.name} to ${target.name}`,
       buildEdit(index.catalog, (sketch) => sketch.patch(moved, { siteId: target.id })),
     );
   }
@@ -83,14 +83,14 @@ export function dropMoved(
   return (
     site &&
     allow(
-      `Take ${moved.name} out of ${site.name}`,
+      `Remove ${moved.name} from ${site.name}`,
       buildEdit(index.catalog, (sketch) => sketch.patch(moved, { siteId: undefined })),
     )
   );
 }
 
 function moveExport(share: Export, host: NfsHost, index: EditContext['index']): Verdict {
-  if (share.filerId === host.id) return refuse(`${share.name} lies on ${host.name} already.`);
+  if (share.filerId === host.id) return refuse(`${share.name} is already on ${host.name}.`);
   const fsids = index.by(Export, 'filerId', host.id).map((other) => other.fsid);
   const fsid = fsids.includes(share.fsid) ? unusedNumber(fsids, 1) : share.fsid;
   return allow(

@@ -67,10 +67,10 @@ export function allowClient(sketch: EditBuilder, exportId: ElementId, serverId: 
 /** Mounts an export on a server, at the path where others have it. */
 export function mountExport(share: Export, server: Server, index: DesignIndex): Verdict {
   if (mountsOf(index, share.id).some((mount) => mount.serverId === server.id)) {
-    return refuse(`${share.name} is mounted on ${server.name} already.`);
+    return refuse(`${share.name} is already mounted on ${server.name}.`);
   }
   const own = ownServersOn(server.id, index).find(({ id }) => id === share.filerId);
-  if (own) return refuse(`${server.name} serves ${share.name} itself, or may have to.`);
+  if (own) return refuse(`${server.name} serves ${share.name}, now or after a failover, and cannot also mount it.`);
   return allow(
     `Mount ${share.name} on ${server.name}`,
     buildEdit(index.catalog, (sketch) => {
@@ -82,10 +82,10 @@ export function mountExport(share: Export, server: Server, index: DesignIndex): 
 
 /** Lets a mount that exists use the export. */
 export function linkMount(mount: Mount, share: Export, index: DesignIndex): Verdict {
-  if (mount.sourceId === share.id) return refuse(`${mount.name} mounts ${share.name} already.`);
+  if (mount.sourceId === share.id) return refuse(`${mount.name} already mounts ${share.name}.`);
   const server = index.find(Server, mount.serverId);
   return allow(
-    `Mount ${share.name} at ${mount.path}${server ? ` of ${server.name}` : ''}`,
+    `Mount ${share.name} at ${mount.path}${server ? ` on ${server.name}` : ''}`,
     buildEdit(index.catalog, (sketch) => {
       for (const serverId of [mount.serverId, ...mount.standbyIds]) allowClient(sketch, share.id, serverId);
       sketch.patch(mount, { sourceId: share.id });

@@ -11,7 +11,7 @@ test('an export on a server makes it a client with an address in the storage net
   expect(hand.all('export')).toMatchObject([{ clientIds: [hand.find('alice').id], fsid: 1 }]);
   expect(hand.all('address')).toMatchObject([{ ip: '10.10.1.31' }]);
   expect(hand.all('mount')).toMatchObject([{ path: '/srv/data' }]);
-  expect(hand.whyNotLink('alice', '/export/data')).toBe('/export/data is mounted on alice already.');
+  expect(hand.whyNotLink('alice', '/export/data')).toBe('/export/data is already mounted on alice.');
 });
 
 test('an export that moves to another filer gets an fsid that is free there', () => {
@@ -27,5 +27,5 @@ test('an export that moves to another filer gets an fsid that is free there', ()
 });
 
 test('an export needs somebody who serves it', () => {
-  expect(startHand().whyNotDrop('export')).toBe('An export lies on a NAS filer or NFS server; add one first.');
+  expect(startHand().whyNotDrop('export')).toBe('An export requires a NAS filer or an NFS server. Add one first.');
 });

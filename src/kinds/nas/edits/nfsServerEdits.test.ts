@@ -14,7 +14,7 @@ test('a mount that moves is served by NFS, with a first export in it', () => {
     implementation: 'kernel',
   });
   expect(hand.all('export')).toMatchObject([{ path: '/srv/kolab/data', filerId: hand.find('NFS').id, clientIds: [] }]);
-  expect(hand.whyNotDrop('nfs-server', '/srv/kolab')).toBe('alice has NFS already.');
+  expect(hand.whyNotDrop('nfs-server', '/srv/kolab')).toBe('alice already has NFS.');
 });
 
 test('a server mounts an export of our own through the floating address', () => {
@@ -25,19 +25,21 @@ test('a server mounts an export of our own through the floating address', () => 
   expect(hand.find('/srv/kolab/data')).toMatchObject({ clientIds: [hand.find('charlie').id] });
   const networks = hand.all<{ serverId: string; networkId: string }>('address');
   expect(networks.find(({ serverId }) => serverId === hand.find('charlie').id)?.networkId).toBe('network-client');
-  expect(hand.whyNotLink('/srv/kolab/data', 'bob')).toBe('bob serves /srv/kolab/data itself, or may have to.');
+  expect(hand.whyNotLink('/srv/kolab/data', 'bob')).toBe(
+    'bob serves /srv/kolab/data, now or after a failover, and cannot also mount it.',
+  );
 });
 
 test('an NFS server needs a mount that moves', () => {
   const hand = startHand();
   hand.drop('server');
-  const why = 'An NFS server serves a mount that may move to another server; make one first.';
+  const why = 'An NFS server requires a mount that can fail over. Create one first.';
   expect(hand.whyNotDrop('nfs-server')).toBe(why);
   expect(hand.whyNotDrop('nfs-server', 'alice')).toBe(why);
   const nas = startHand(templateDesign('nas'));
   expect(nas.actionIds('NFS Mount')).not.toContain('add-nfs-server');
   expect(nas.whyNotDrop('nfs-server', 'NFS Mount')).toBe(
-    'NFS Mount stays on its server; let it move to another one first.',
+    'NFS Mount cannot fail over. Add a standby server to it first.',
   );
 });
 
@@ -48,7 +50,7 @@ test('dropped on nothing or on the server, it serves the only mount that moves',
     expect(hand.find('NFS')).toMatchObject({ mountId: 'mount-alice-srv-kolab' });
   }
   expect(startHand(templateDesign('drbd-cross-link')).whyNotDrop('nfs-server')).toBe(
-    'Drop the NFS server onto the mount that it is to serve.',
+    'Drop the NFS server onto the mount to export.',
   );
 });
 

@@ -13,7 +13,7 @@ export function serveMount(mount: Mount, index: DesignIndex): Verdict {
   const why = whyNotServed(mount, index);
   if (why !== undefined) return refuse(why);
   return allow(
-    `Serve ${mount.name} by NFS`,
+    `Export ${mount.name} over NFS`,
     buildEdit(index.catalog, (sketch) => {
       const server = addNfsServer(sketch, mount);
       addExport(sketch, server.id, rootOf(server, sketch.index));
@@ -26,16 +26,16 @@ export function addNfsService(server: Server | undefined, index: DesignIndex): V
   const mounts = server ? index.by(Mount, 'serverId', server.id) : index.all(Mount);
   const floating = mounts.filter(isFloating);
   const [first, second] = floating;
-  if (!first) return refuse('An NFS server serves a mount that may move to another server; make one first.');
-  if (second) return refuse('Drop the NFS server onto the mount that it is to serve.');
+  if (!first) return refuse('An NFS server requires a mount that can fail over. Create one first.');
+  if (second) return refuse('Drop the NFS server onto the mount to export.');
   return firstAllowed([serveMount(first, index)], '');
 }
 
 function whyNotServed(mount: Mount, index: DesignIndex): string | undefined {
-  if (!isFloating(mount)) return `${mount.name} stays on its server; let it move to another one first.`;
+  if (!isFloating(mount)) return `${mount.name} cannot fail over. Add a standby server to it first.`;
   for (const serverId of [mount.serverId, ...mount.standbyIds]) {
     const [other] = ownServersOn(serverId, index);
-    if (other) return `${index.find(Server, serverId)?.name ?? 'The server'} has ${other.name} already.`;
+    if (other) return `${index.find(Server, serverId)?.name ?? 'The server'} already has ${other.name}.`;
   }
   return undefined;
 }

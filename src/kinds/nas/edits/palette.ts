@@ -7,20 +7,20 @@ export const palette: readonly PaletteItem[] = [
     label: 'NAS filer',
     icon: 'filer',
     section: 'Shared storage',
-    hint: 'Shared file storage outside the servers, with two heads and one floating address.',
+    hint: 'External shared file storage with two NAS heads and one virtual IP address.',
   },
   {
     id: 'nfs-server',
     label: 'NFS server',
     icon: 'filer',
     section: 'Shared storage',
-    hint: 'NFS that servers of the design serve: drop it onto a mount that may move, then add exports to it.',
+    hint: 'An NFS server that runs on servers in the design. Drop it onto a mount that can fail over, then add exports.',
   },
   {
     id: 'export',
     label: 'Export',
     icon: 'export',
     section: 'Shared storage',
-    hint: 'A directory that a filer or an NFS server serves. Drop it onto one, then drag it to the servers that mount it.',
+    hint: 'A directory exported by a filer or an NFS server. Drop it onto one, then drag it to the servers that mount it.',
   },
 ];

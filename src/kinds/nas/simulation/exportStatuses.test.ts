@@ -3,8 +3,8 @@ import { patchElement } from '../../../core/edits/edit.ts';
 import { engine } from '../../../engine/engine.ts';
 
 test.each([
-  [undefined, 'the grace period, 90 s by default.'],
-  [45, 'the grace period, 45 s.'],
+  [undefined, 'the grace period (90 s by default).'],
+  [45, 'the grace period (45 s).'],
 ])('a filer with a grace period of %s says how long its clients wait', (graceSeconds, words) => {
   const design = engine.fromTemplate('nas');
   if (!design) throw new Error('no NAS template');
@@ -12,7 +12,9 @@ test.each([
     { type: 'fail', elementId: 'filer-nas1' },
     { type: 'recover', elementId: 'filer-nas1' },
   ]);
-  const back = simulation.steps.filter(({ text }) => text.endsWith('is served /export/kolab.'));
-  expect(back.map(({ why }) => why)).toEqual(back.map(() => `After its return new opens and locks wait for ${words}`));
+  const back = simulation.steps.filter(({ text }) => text.endsWith('can access /export/kolab.'));
+  expect(back.map(({ why }) => why)).toEqual(
+    back.map(() => `After the server recovers, new opens and locks wait for ${words}`),
+  );
   expect(back.length).toBeGreaterThan(0);
 });

@@ -4,8 +4,8 @@ import type { StorageContext } from '../../../core/storage/offer.ts';
 import { Export, NfsServer } from '../model/elements.ts';
 import { nfsHostOf, type NfsHost } from '../model/nfsHosts.ts';
 
-const WAITS = 'The mount is hard: processes hang until the server answers, and nothing is lost.';
-const GIVES_UP = 'The mount is soft: after 180 s (timeo 600, retrans 2) reads and writes fail, and writes are dropped.';
+const WAITS = 'On a hard mount, processes block until the server responds. No data is lost.';
+const GIVES_UP = 'On a soft mount, I/O fails after 180 s (timeo 600, retrans 2) and writes are discarded.';
 
 /** Whether each running client is served: of all exports, or only of those that nobody has to start first. */
 export function exportStatuses(context: StorageContext, which: 'all' | 'given'): readonly Status[] {
@@ -28,18 +28,23 @@ function clientStatus(served: Export, serverId: ElementId, { index, offerOf }: S
   if (isServed)
     return {
       ...standing,
-      text: `${client} is served ${served.name}.`,
+      text: `${client} can access ${served.name}.`,
       why: formatGrace(nfsHostOf(served, index)),
       mood: 'good',
     };
   if (offer.access === 'read-only')
-    return { ...standing, text: `${client} may only read ${served.name}.`, why: offer.why ?? '', mood: 'bad' };
-  const text = `${client} waits for ${served.name}.`;
+    return {
+      ...standing,
+      text: `${client} has read-only access to ${served.name}.`,
+      why: offer.why ?? '',
+      mood: 'bad',
+    };
+  const text = `${client} is waiting for ${served.name}.`;
   const why = `${offer.why ?? ''} ${served.recovery === 'hard' ? WAITS : GIVES_UP}`.trim();
   return { ...standing, text, why, mood: 'bad' };
 }
 
 function formatGrace(host: NfsHost | undefined): string {
   const period = host?.graceSeconds === undefined ? '90 s by default' : `${host.graceSeconds} s`;
-  return `After its return new opens and locks wait for the grace period, ${period}.`;
+  return `After the server recovers, new opens and locks wait for the grace period (${period}).`;
 }

@@ -114,6 +114,6 @@ function manageNotice(
       { name: 'monitor', interval: '30s', timeout: '90s' },
     ],
     elementIds: [server.id],
-    title: `Notice to the clients of ${server.name}`,
+    title: `Client notification for ${server.name}`,
   };
 }

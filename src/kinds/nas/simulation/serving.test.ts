@@ -15,12 +15,12 @@ function offerTo(design: Design, serverId: string, events: readonly ScenarioEven
 }
 
 test.each<[string, readonly ScenarioEvent[], string]>([
-  ['all is well', [], 'NFS serves it from alice.'],
-  ['alice is lost', [fail(ALICE)], 'NFS serves it from bob.'],
-  ['alice is back, and the NFS server stays', [fail(ALICE), recover(ALICE)], 'NFS serves it from bob.'],
-  ['bob is lost after that', [fail(ALICE), recover(ALICE), fail(BOB)], 'NFS serves it from alice.'],
-  ['the standby is lost', [fail(BOB)], 'NFS serves it from alice.'],
-  ['the other client is lost', [fail('server-web2')], 'NFS serves it from alice.'],
+  ['all is well', [], 'Exported by NFS on alice.'],
+  ['alice is lost', [fail(ALICE)], 'Exported by NFS on bob.'],
+  ['alice is back, and the NFS server stays', [fail(ALICE), recover(ALICE)], 'Exported by NFS on bob.'],
+  ['bob is lost after that', [fail(ALICE), recover(ALICE), fail(BOB)], 'Exported by NFS on alice.'],
+  ['the standby is lost', [fail(BOB)], 'Exported by NFS on alice.'],
+  ['the other client is lost', [fail('server-web2')], 'Exported by NFS on alice.'],
 ])('when %s the client reads and writes', (_what, events, why) => {
   for (const design of [kernelNfsOnDrbd(), ganeshaOnDrbd(), kernelNfsOnLun()]) {
     expect(offerTo(design, 'server-web1', events)).toEqual({
@@ -33,10 +33,10 @@ test.each<[string, readonly ScenarioEvent[], string]>([
 });
 
 test.each<[string, readonly ScenarioEvent[], RegExp]>([
-  ['both servers are lost', [fail(ALICE), fail(BOB)], /NFS runs nowhere|NFS is lost with/],
-  ['the network of the address is lost', [fail('network-storage')], /No network leads from the server to NFS/],
-  ['the client’s port is lost', [fail('address-web1-storage')], /No network leads/],
-  ['the export is broken', [fail('export-www')], /is not served/],
+  ['both servers are lost', [fail(ALICE), fail(BOB)], /NFS is not running|NFS is unavailable because/],
+  ['the network of the address is lost', [fail('network-storage')], /The server has no network connection to NFS/],
+  ['the client’s port is lost', [fail('address-web1-storage')], /has no network connection/],
+  ['the export is broken', [fail('export-www')], /is not being exported/],
   ['the client is down', [fail('server-web1')], /The server is down/],
 ])('when %s the client has nothing', (_what, events, why) => {
   const offer = offerTo(kernelNfsOnDrbd(), 'server-web1', events);
@@ -45,13 +45,17 @@ test.each<[string, readonly ScenarioEvent[], RegExp]>([
 });
 
 test.each<[string, (design: Design) => Design, RegExp]>([
-  ['moves with no address', (design) => engine.remove(design, ['floating-address-10-20-1-10']), /No floating address/],
+  [
+    'moves with no address',
+    (design) => engine.remove(design, ['floating-address-10-20-1-10']),
+    /has no virtual IP address/,
+  ],
   [
     'serves a mount that stays',
     (design) => patchElement(design, 'mount-alice-srv-nfs', { standbyIds: [] }),
-    /No cluster/,
+    /is not managed by a cluster/,
   ],
-  ['is in no cluster', (design) => engine.remove(design, ['cluster-nfs']), /No floating address|runs nowhere/],
+  ['is in no cluster', (design) => engine.remove(design, ['cluster-nfs']), /has no virtual IP address|is not running/],
 ])('a server that %s serves nobody', (_what, change, why) => {
   const offer = offerTo(change(kernelNfsOnDrbd()), 'server-web1', []);
   expect(offer.access).toBe('none');
@@ -62,7 +66,7 @@ test('what is mounted to be read only is exported so', () => {
   const design = patchElement(kernelNfsOnDrbd(), 'mount-alice-srv-nfs', { options: ['ro'] });
   expect(offerTo(design, 'server-web1', []).access).toBe('read-only');
   const { steps } = engine.analyze(design).simulation;
-  expect(steps.map(({ text }) => text)).toContain('web1 may only read /srv/nfs/www.');
+  expect(steps.map(({ text }) => text)).toContain('web1 has read-only access to /srv/nfs/www.');
 });
 
 test('clients mount by the name of the floating address', () => {
@@ -82,10 +86,10 @@ test('a failover tells that clients wait, and then that they are served, and not
       );
   expect(about([])).toEqual([]);
   const told = about([fail(ALICE)]);
-  expect(told.map(({ text }) => text)).toEqual(['web1 waits for /srv/nfs/www.', 'web1 is served /srv/nfs/www.']);
+  expect(told.map(({ text }) => text)).toEqual(['web1 is waiting for /srv/nfs/www.', 'web1 can access /srv/nfs/www.']);
   expect(told.map(({ why }) => why)).toEqual([
-    'NFS is lost with alice. The mount is hard: processes hang until the server answers, and nothing is lost.',
-    'After its return new opens and locks wait for the grace period, 25 s.',
+    'NFS is unavailable because alice is down. On a hard mount, processes block until the server responds. No data is lost.',
+    'After the server recovers, new opens and locks wait for the grace period (25 s).',
   ]);
   expect(about([fail(BOB)])).toEqual([]);
 });

@@ -47,9 +47,9 @@ export function placesOfServing(
   const managedId = nfsManagedId(server, index);
   const mount = index.find(Mount, server.mountId);
   if (managedId === undefined || mount?.sourceId === undefined) {
-    return { places: [], why: `No cluster manager moves what ${server.name} serves.` };
+    return { places: [], why: `The mount that ${server.name} exports is not managed by a cluster.` };
   }
-  if (!floatingAddressOf(server, index)) return { places: [], why: `No floating address moves with ${server.name}.` };
+  if (!floatingAddressOf(server, index)) return { places: [], why: `${server.name} has no virtual IP address.` };
   const { sourceId } = mount;
   const { startedOn } = placementOf(simulation, managedId);
   const running = startedOn.filter((serverId) => !simulation.failed.has(serverId));
@@ -57,7 +57,8 @@ export function placesOfServing(
   const offers = running.map((serverId) => ({ serverId, offer: narrow(offerOf(sourceId, serverId), isReadOnly) }));
   const places = offers.filter(({ offer }) => offer.access !== 'none');
   const [first] = startedOn;
-  const lost = first === undefined ? 'runs nowhere' : `is lost with ${index.get(first)?.name ?? first}`;
+  const lost =
+    first === undefined ? 'is not running' : `is unavailable because ${index.get(first)?.name ?? first} is down`;
   return { places, why: offers[0]?.offer.why ?? `${server.name} ${lost}.` };
 }
 

@@ -59,8 +59,8 @@ export const storage: StorageLayers = { export: nfsExport };
 
 /** Elements that hold no data, and why. */
 export const noStorage: Readonly<Record<string, string>> = {
-  filer: 'Its exports hold the data.',
-  'nfs-server': 'The mount below holds the data, and its exports give it to clients.',
+  filer: 'A filer provides storage through its exports.',
+  'nfs-server': 'An NFS server provides storage through its exports. The underlying mount contains the data.',
 };
 
 function clientsOf(element: Export, { index }: PathContext): readonly ElementId[] {
@@ -72,7 +72,7 @@ function offerExport(element: Export, serverId: ElementId, context: StorageConte
   const { failed } = context.simulation;
   const host = nfsHostOf(element, context.index);
   if (!host || failed.has(host.id)) return noOffer('file', `${host?.name ?? 'The filer'} is down.`);
-  if (failed.has(element.id)) return noOffer('file', `${element.name} is not served.`);
+  if (failed.has(element.id)) return noOffer('file', `${element.name} is not being exported.`);
   if (failed.has(serverId)) return noOffer('file', 'The server is down.');
   if (!element.clientIds.includes(serverId)) return noOffer('file', `${element.name} is not exported to the server.`);
   return isA(NfsServer, host) ? offerOwn(host, serverId, context) : offerGiven(host, serverId, context);
@@ -80,9 +80,9 @@ function offerExport(element: Export, serverId: ElementId, context: StorageConte
 
 function offerGiven(filer: Filer, serverId: ElementId, { index, simulation }: StorageContext): Offer {
   if (!isOnNetwork({ index, failed: simulation.failed }, serverId, filer.networkId)) {
-    return noOffer('file', `No network leads from the server to ${filer.name}.`);
+    return noOffer('file', `The server has no network connection to ${filer.name}.`);
   }
-  return { medium: 'file', access: 'read-write', concurrent: true, why: `${filer.name} serves it.` };
+  return { medium: 'file', access: 'read-write', concurrent: true, why: `Exported by ${filer.name}.` };
 }
 
 /** The client finds the address on a server that it reaches; what that server has mounted decides the access. */
@@ -93,8 +93,8 @@ function offerOwn(server: NfsServer, serverId: ElementId, context: StorageContex
   const networkId = networkIdOf(server, index);
   const wiring = { index, failed: simulation.failed };
   const place = places.find((candidate) => isConnected(wiring, serverId, candidate.serverId, networkId));
-  if (!place) return noOffer('file', `No network leads from the server to ${server.name}.`);
+  if (!place) return noOffer('file', `The server has no network connection to ${server.name}.`);
   const { access } = place.offer;
   const at = index.get(place.serverId)?.name ?? place.serverId;
-  return { medium: 'file', access, concurrent: true, why: `${server.name} serves it from ${at}.` };
+  return { medium: 'file', access, concurrent: true, why: `Exported by ${server.name} on ${at}.` };
 }

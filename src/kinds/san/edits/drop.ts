@@ -41,8 +41,8 @@ function dropLun(target: ElementBase | undefined, { index }: Pick<EditContext, '
     if (target && !isA(Server, target)) return undefined;
     return refuse(
       first
-        ? 'A LUN is cut out of a SAN array; drop it onto one.'
-        : 'A LUN is cut out of a SAN array; add an array first.',
+        ? 'A LUN must belong to a SAN array. Drop it onto an array.'
+        : 'A LUN requires a SAN array. Add an array first.',
     );
   }
   return allow(
@@ -55,7 +55,7 @@ function dropLun(target: ElementBase | undefined, { index }: Pick<EditContext, '
 
 function mountSomewhere(lun: Lun, { index }: Pick<EditContext, 'index'>): Verdict {
   const verdicts = index.all(Server).map((server) => mountLun(lun, server, index));
-  return firstAllowed(verdicts, `No further server can mount ${lun.name}.`);
+  return firstAllowed(verdicts, `No other server can mount ${lun.name}.`);
 }
 
 /** What moving an element onto the target makes: a LUN on a server is mounted there. */
@@ -67,11 +67,11 @@ export function dropMoved(
   const { index } = context;
   if (isA(Lun, moved) && isA(Server, target)) return mountLun(moved, target, index);
   if (isA(Lun, moved) && isA(SanArray, target)) return moveLun(moved, target, context);
-  if (isA(Lun, moved) && !target) return refuse('A LUN is cut out of a SAN array; drop it onto an array or a server.');
+  if (isA(Lun, moved) && !target) return refuse('A LUN must belong to a SAN array. Drop it onto an array or a server.');
   if (!isA(SanArray, moved) && !isA(SanSwitch, moved)) return undefined;
   if (isA(Site, target) && moved.siteId !== target.id) {
     return allow(
-      `Put ${moved.name} into ${target.name}`,
+      `Move ${moved.name} to ${target.name}`,
       buildEdit(index.catalog, (sketch) => sketch.patch<SanArray | SanSwitch>(moved, { siteId: target.id })),
     );
   }
@@ -79,14 +79,14 @@ export function dropMoved(
   return (
     site &&
     allow(
-      `Take ${moved.name} out of ${site.name}`,
+      `Remove ${moved.name} from ${site.name}`,
       buildEdit(index.catalog, (sketch) => sketch.patch<SanArray | SanSwitch>(moved, { siteId: undefined })),
     )
   );
 }
 
 function moveLun(lun: Lun, array: SanArray, { index }: EditContext): Verdict {
-  if (lun.arrayId === array.id) return refuse(`${lun.name} is cut out of ${array.name} already.`);
+  if (lun.arrayId === array.id) return refuse(`${lun.name} already belongs to ${array.name}.`);
   return allow(
     `Move ${lun.name} to ${array.name}`,
     buildEdit(index.catalog, (sketch) => {
@@ -109,7 +109,7 @@ function connectOneWay(from: ElementBase, to: ElementBase, { index }: EditContex
   if (isA(Mount, from) && isA(Lun, to)) return linkMount(from, to, index);
   if (isA(Server, from) && isA(SanArray, to)) {
     return allow(
-      `Connect ${from.name} to ${to.name} over every switch`,
+      `Connect ${from.name} to ${to.name} through every switch`,
       buildEdit(index.catalog, (sketch) => addPaths(sketch, to, from.id)),
     );
   }

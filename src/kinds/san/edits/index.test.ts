@@ -39,7 +39,7 @@ test('a LUN on a server is mapped over every switch and mounted', () => {
   expect(hand.all('mount')).toMatchObject([{ path: '/srv/data0', standbyIds: [] }]);
   hand.link('bob', 'LUN 0');
   expect(hand.all('mount')).toMatchObject([{ path: '/srv/data0', standbyIds: [hand.find('bob').id] }]);
-  expect(hand.whyNotMove('LUN 0', 'bob')).toBe('LUN 0 may move to bob already.');
+  expect(hand.whyNotMove('LUN 0', 'bob')).toBe('LUN 0 can already fail over to bob.');
 });
 
 test('a LUN with a cluster filesystem is mounted on each server', () => {
@@ -51,5 +51,5 @@ test('a LUN with a cluster filesystem is mounted on each server', () => {
 });
 
 test('a LUN needs an array', () => {
-  expect(startHand().whyNotDrop('lun')).toBe('A LUN is cut out of a SAN array; add an array first.');
+  expect(startHand().whyNotDrop('lun')).toBe('A LUN requires a SAN array. Add an array first.');
 });

@@ -86,7 +86,7 @@ export function mappedServers(index: DesignIndex, lun: Lun): ElementId[] {
 
 /** Makes the LUN visible to a server without mounting it. */
 export function mapVerdict(lun: Lun, server: Server, index: DesignIndex): Verdict {
-  if (isMapped(index, lun, server.id)) return refuse(`${lun.name} is mapped to ${server.name} already.`);
+  if (isMapped(index, lun, server.id)) return refuse(`${lun.name} is already mapped to ${server.name}.`);
   return allow(
     `Map ${lun.name} to ${server.name}`,
     buildEdit(index.catalog, (sketch) => mapLun(sketch, lun.id, server.id)),
@@ -101,14 +101,14 @@ export function mountLun(lun: Lun, server: Server, index: DesignIndex): Verdict 
   const mounts = mountsOf(index, lun.id);
   const there = mounts.find((mount) => mount.serverId === server.id || mount.standbyIds.includes(server.id));
   if (there) {
-    const words = there.serverId === server.id ? 'is mounted on' : 'may move to';
-    return refuse(`${lun.name} ${words} ${server.name} already.`);
+    const words = there.serverId === server.id ? 'is already mounted on' : 'can already fail over to';
+    return refuse(`${lun.name} ${words} ${server.name}.`);
   }
   const [filesystem] = index.by(Filesystem, 'backingId', lun.id);
   const [mount] = mounts;
   if (mount && !(filesystem && isClusterFilesystem(filesystem))) {
     return allow(
-      `Let the mount of ${lun.name} move to ${server.name}`,
+      `Allow the mount of ${lun.name} to fail over to ${server.name}`,
       buildEdit(index.catalog, (sketch) => {
         mapLun(sketch, lun.id, server.id);
         addMountStandby(sketch, mount, server.id);
@@ -142,12 +142,14 @@ export function linkMount(mount: Mount, lun: Lun, index: DesignIndex): Verdict {
   const known = mountsOf(index, lun.id);
   const [filesystem] = index.by(Filesystem, 'backingId', lun.id);
   const server = index.find(Server, mount.serverId);
-  if (known.some((other) => other.id === mount.id)) return refuse(`${mount.name} mounts ${lun.name} already.`);
+  if (known.some((other) => other.id === mount.id)) return refuse(`${mount.name} already mounts ${lun.name}.`);
   if (known.length > 0 && !(filesystem && isClusterFilesystem(filesystem))) {
-    return refuse(`${lun.name} is mounted already; only a cluster filesystem is mounted on several servers at once.`);
+    return refuse(
+      `${lun.name} is already mounted. Only a cluster filesystem can be mounted on several servers simultaneously.`,
+    );
   }
   return allow(
-    `Mount ${lun.name} at ${mount.path}${server ? ` of ${server.name}` : ''}`,
+    `Mount ${lun.name} at ${mount.path}${server ? ` on ${server.name}` : ''}`,
     buildEdit(index.catalog, (sketch) => {
       for (const serverId of [mount.serverId, ...mount.standbyIds]) mapLun(sketch, lun.id, serverId);
       sketch.patch(mount, { sourceId: formatWith(sketch, lun.id, 'xfs').id });

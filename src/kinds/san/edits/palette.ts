@@ -7,20 +7,20 @@ export const palette: readonly PaletteItem[] = [
     label: 'SAN array',
     icon: 'san-array',
     section: 'Shared storage',
-    hint: 'Shared block storage with two controllers, reached over two switches.',
+    hint: 'Shared block storage with two controllers, connected through two switches.',
   },
   {
     id: 'lun',
     label: 'LUN',
     icon: 'lun',
     section: 'Shared storage',
-    hint: 'A block device of a SAN array. Drop it onto an array, then drag it to a server to mount it there.',
+    hint: 'A block device on a SAN array. Drop it onto an array, then drag it to a server to mount it there.',
   },
   {
     id: 'san-switch',
     label: 'SAN switch',
     icon: 'san-switch',
     section: 'Shared storage',
-    hint: 'A switch between servers and controllers; two of them survive the loss of one.',
+    hint: 'Connects servers to controllers. Use two switches to tolerate the failure of one.',
   },
 ];

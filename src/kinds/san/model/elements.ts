@@ -14,7 +14,7 @@ export const SanArray = defineElement(
   'san-array',
   {
     label: 'SAN array',
-    summary: 'Shared storage outside the servers, block level.',
+    summary: 'External block-level shared storage.',
     parents: ['siteId'],
     canFail: true,
   },
@@ -29,13 +29,13 @@ export const SanArray = defineElement(
       when: { field: 'transport', is: ['iscsi'] },
     }),
     failoverSeconds: field(z.int().min(0).max(600), {
-      label: 'Controller failover',
+      label: 'Controller failover time',
       fact: true,
       unit: 'seconds',
       help: 'How long the array takes to move LUNs to the other controller.',
     }),
-    siteId: field(ref('site', 'clear').optional(), { label: 'Site or rack' }),
-    domainIds: field(z.array(ref('failure-domain', 'drop')).optional(), { label: 'Hangs on', advanced: true }),
+    siteId: field(ref('site', 'clear').optional(), { label: 'Location' }),
+    domainIds: field(z.array(ref('failure-domain', 'drop')).optional(), { label: 'Depends on', advanced: true }),
     ...backendFields,
     ...iscsiFields,
     ...multipathFields,
@@ -45,7 +45,12 @@ export type SanArray = ElementOf<typeof SanArray>;
 
 export const SanController = defineElement(
   'san-controller',
-  { label: 'Controller', summary: 'One of the two brains of an array.', parents: ['arrayId'], canFail: true },
+  {
+    label: 'Controller',
+    summary: 'One of the two storage controllers of an array.',
+    parents: ['arrayId'],
+    canFail: true,
+  },
   {
     arrayId: field(ref('san-array', 'cascade'), { label: 'Array' }),
     port: field(z.string().max(100), {
@@ -69,13 +74,18 @@ export const SanSwitch = defineElement(
   },
   {
     networkId: field(ref('network', 'clear').optional(), { label: 'Network', help: 'The subnet of an iSCSI fabric.' }),
-    siteId: field(ref('site', 'clear').optional(), { label: 'Site or rack' }),
-    domainIds: field(z.array(ref('failure-domain', 'drop')).optional(), { label: 'Hangs on', advanced: true }),
-    mtu: field(mtu(), { label: 'Largest frame', fact: true, help: 'The MTU that it passes.', advanced: true }),
+    siteId: field(ref('site', 'clear').optional(), { label: 'Location' }),
+    domainIds: field(z.array(ref('failure-domain', 'drop')).optional(), { label: 'Depends on', advanced: true }),
+    mtu: field(mtu(), {
+      label: 'Maximum frame size',
+      fact: true,
+      help: 'The largest MTU that the switch forwards.',
+      advanced: true,
+    }),
     zoning: field(z.enum(['single-initiator', 'one-zone']).optional(), {
-      label: 'Zones',
+      label: 'Zoning',
       help: 'Fibre Channel only.',
-      options: { 'single-initiator': 'One for each initiator and port', 'one-zone': 'One for all' },
+      options: { 'single-initiator': 'One zone per initiator and port', 'one-zone': 'Single zone' },
       advanced: true,
     }),
   },
@@ -86,7 +96,7 @@ export const SanPath = defineElement(
   'san-path',
   {
     label: 'Path',
-    summary: 'A way from a server through a switch to a controller.',
+    summary: 'A path from a server through a switch to a controller.',
     parents: ['serverId'],
     canFail: true,
   },
@@ -100,7 +110,7 @@ export type SanPath = ElementOf<typeof SanPath>;
 
 export const Initiator = defineElement(
   'san-initiator',
-  { label: 'Initiator', summary: 'The name under which a server logs in to an array.', parents: ['serverId'] },
+  { label: 'Initiator', summary: 'The name that a server uses to log in to an array.', parents: ['serverId'] },
   {
     serverId: field(ref('server', 'cascade'), { label: 'Server' }),
     wwn: field(z.string().max(223), {
@@ -110,8 +120,8 @@ export const Initiator = defineElement(
       source: 'RFC 7143, 4.2.7',
     }),
     switchId: field(ref('san-switch', 'clear').optional(), {
-      label: 'Plugged into',
-      help: 'The switch of a Fibre Channel port. Empty: any.',
+      label: 'Connected switch',
+      help: 'The switch that a Fibre Channel port is connected to. Default: any.',
       advanced: true,
     }),
   },
@@ -120,7 +130,12 @@ export type Initiator = ElementOf<typeof Initiator>;
 
 export const Lun = defineElement(
   'lun',
-  { label: 'LUN', summary: 'A block device of an array, mapped to servers.', parents: ['arrayId'], canFail: true },
+  {
+    label: 'LUN',
+    summary: 'A block device on an array that is mapped to servers.',
+    parents: ['arrayId'],
+    canFail: true,
+  },
   {
     arrayId: field(ref('san-array', 'cascade'), { label: 'Array' }),
     number: field(z.int().min(0).max(16_383), { label: 'LUN number', own: 'parent' }),
@@ -134,13 +149,13 @@ export const Lun = defineElement(
     alias: field(z.string().max(100), {
       label: 'Alias',
       own: 'design',
-      help: 'The N of /dev/mapper/N, the same on all servers.',
+      help: 'The name under /dev/mapper. It is the same on all servers.',
       source: 'multipath.conf(5), alias',
     }),
     volumeGroup: field(z.string().max(100), {
       label: 'Volume group',
       own: 'design',
-      help: 'LVM on the LUN: active on one server at a time, or shared under GFS2 and OCFS2. Empty: the filesystem lies on the LUN itself.',
+      help: 'An LVM volume group on the LUN, either active on one server at a time or shared with GFS2 or OCFS2. Default: none; the filesystem is created directly on the LUN.',
       source: 'lvmsystemid(7), lvmlockd(8)',
       advanced: true,
     }),
@@ -150,21 +165,21 @@ export const Lun = defineElement(
         .array(
           z.strictObject({
             initiatorId: field(ref('san-initiator', 'drop'), { label: 'Initiator' }),
-            number: field(z.int().min(0).max(16_383), { label: 'Number' }),
+            number: field(z.int().min(0).max(16_383), { label: 'LUN number' }),
           }),
         )
         .optional(),
       {
-        label: 'Other numbers',
-        help: 'Initiators that see it under another number.',
+        label: 'LUN number overrides',
+        help: 'Initiators to which the LUN is presented with a different number.',
         source: 'targetcli(8), mapped LUNs',
         advanced: true,
       },
     ),
     targetDevice: field(z.string().max(300).optional(), {
-      label: 'Device on the target',
+      label: 'Backstore device',
       format: pathFormat,
-      help: 'Where the array is a Linux host. Empty: /dev/vg_san/ and the alias.',
+      help: 'Applies if the array is a Linux host. Default: /dev/vg_san/ followed by the alias.',
       source: 'targetcli(8), backstores',
       advanced: true,
     }),

@@ -12,15 +12,15 @@ export function wwidFormat(text: string): Normalized {
   return rewrite(
     text,
     [
-      'the prefix of a WWN in place of the type digit 3',
+      'a WWN prefix instead of the type digit 3',
       (wwid) => wwid.replace(/^(?:naa\.|0x)(?=(?:[0-9a-f]{16}){1,2}$)/i, '3'),
     ],
     // Arrays show the bare NAA name, 32 digits for NAA 6 and 16 for NAA 5. With its type digit, a WWID has an odd length.
     [
-      'the notation of an array, without the type digit 3',
+      'array notation without the type digit 3',
       (wwid) => (BARE_NAA.test(wwid) ? `3${wwid.replace(/[: -]/g, '')}` : wwid),
     ],
-    ['upper-case digits', (wwid) => (HEXADECIMAL_WWID.test(wwid) ? wwid.toLowerCase() : wwid)],
+    ['uppercase digits', (wwid) => (HEXADECIMAL_WWID.test(wwid) ? wwid.toLowerCase() : wwid)],
   );
 }
 
@@ -28,7 +28,7 @@ export function wwidFormat(text: string): Normalized {
 export function portNameFormat(text: string): Normalized {
   return rewrite(
     text,
-    ['upper-case letters', (name) => (/^(iqn|eui|naa)\./i.test(name) ? name.toLowerCase() : name)],
+    ['uppercase letters', (name) => (/^(iqn|eui|naa)\./i.test(name) ? name.toLowerCase() : name)],
     [
       'separators other than colons',
       (name) => (/^([0-9a-f]{2}[ :-]){7}[0-9a-f]{2}$/i.test(name) ? name.replace(/[ -]/g, ':') : name),

@@ -29,14 +29,14 @@ function pathStatus(lun: Lun, serverId: ElementId, { index, simulation }: Storag
   const array = index.find(SanArray, lun.arrayId);
   const arrays = arraysUsedBy(index, serverId);
   if (alive.length === 0) {
-    const cause = isDown ? `${lun.name} is down` : 'No path works';
+    const cause = isDown ? `${lun.name} is down` : 'All paths are down';
     const why = array ? `${cause}: ${formatNoPath(array, arrays)}` : `${cause}.`;
-    return { ...standing, text: `${server} loses ${lun.name}.`, why, mood: 'bad' };
+    return { ...standing, text: `${server} cannot access ${lun.name}.`, why, mood: 'bad' };
   }
   const text = `${server} reaches ${lun.name} over ${alive.length} of ${paths.length} paths.`;
   if (standing.isUsual) return { ...standing, text, why: '', mood: 'good' };
   const dead = paths.filter((path) => !alive.includes(path)).map((path) => path.name);
   const moved = array ? ` after ${formatStall(array, arrays)}` : '';
-  const why = `${joinNames(dead)} ${dead.length === 1 ? 'does' : 'do'} not work; I/O moved to the other paths${moved}.`;
+  const why = `${joinNames(dead)} ${dead.length === 1 ? 'is' : 'are'} down. I/O failed over to the remaining paths${moved}.`;
   return { ...standing, text, why, mood: 'neutral' };
 }

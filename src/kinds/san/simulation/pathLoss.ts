@@ -23,7 +23,7 @@ export function formatStall(array: SanArray, arrays: readonly SanArray[]): strin
   const holds = holdsFor(array, arrays);
   if (array.transport === 'fc') return `a stall of up to ${holds} s`;
   const times = sessionTimes(array);
-  if (!asksPortal(times)) return `a stall of ${holds} s, or of minutes if TCP has to notice it`;
+  if (!asksPortal(times)) return `a stall of ${holds} s, or several minutes if detection depends on a TCP timeout`;
   return `a stall of ${holds} to ${holds + times.noopInterval + times.noopTimeout} s`;
 }
 
@@ -46,13 +46,12 @@ export function longestWait(array: SanArray, arrays: readonly SanArray[]): numbe
 export function formatNoPath(array: SanArray, arrays: readonly SanArray[]): string {
   if (!hasMultipath(array)) {
     return array.transport === 'fc'
-      ? 'reads and writes wait until the kernel gives the disk up, then the filesystem gets errors.'
-      : `reads and writes wait ${sessionTimes(array).replacementTimeout} s (replacement_timeout), then the filesystem gets errors.`;
+      ? 'I/O blocks until the kernel removes the disk, then the filesystem receives I/O errors.'
+      : `I/O blocks for ${sessionTimes(array).replacementTimeout} s (replacement_timeout), then the filesystem receives I/O errors.`;
   }
   const { pollingInterval } = serverSettings(arrays);
   const retries = noPathRetry(array, pollingInterval);
-  if (retries === 'fail') return 'the filesystem gets errors at once (no_path_retry fail).';
-  if (retries === 'queue')
-    return 'reads and writes wait until a path is back, and nothing ends them (no_path_retry queue).';
-  return `reads and writes wait ${retries * pollingInterval} s (no_path_retry), then the filesystem gets errors.`;
+  if (retries === 'fail') return 'the filesystem receives I/O errors immediately (no_path_retry fail).';
+  if (retries === 'queue') return 'I/O is queued indefinitely until a path recovers (no_path_retry queue).';
+  return `I/O is queued for ${retries * pollingInterval} s (no_path_retry), then the filesystem receives I/O errors.`;
 }

@@ -47,7 +47,7 @@ test('a LUN is offered to mapped initiators only', () => {
 });
 
 test('several servers may use a raw LUN at once', () => {
-  expect(offer([])).toEqual({ medium: 'block', access: 'read-write', concurrent: true, why: '2 of 2 paths work.' });
+  expect(offer([])).toEqual({ medium: 'block', access: 'read-write', concurrent: true, why: '2 of 2 paths are up.' });
 });
 
 test('the device is the multipath alias, or the logical volume where there is a volume group', () => {
@@ -63,8 +63,8 @@ test('lost paths are told with what the server does about it', () => {
     expect.arrayContaining(['Kolab Server 1 reaches LUN 0 over 1 of 2 paths.']),
   );
   const all = engine.analyze(plainLun(), fail('san-array')).simulation.steps;
-  const lost = all.find((step) => step.text === 'Kolab Server 1 loses LUN 0.');
-  expect(lost?.why).toContain('wait 60 s (no_path_retry)');
+  const lost = all.find((step) => step.text === 'Kolab Server 1 cannot access LUN 0.');
+  expect(lost?.why).toContain('is queued for 60 s (no_path_retry)');
 });
 
 test.each<[string, Record<string, unknown>, number]>([

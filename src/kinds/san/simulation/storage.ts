@@ -36,11 +36,11 @@ export const storage: StorageLayers = { lun };
 
 /** Elements that hold no data, and why. */
 export const noStorage: Readonly<Record<string, string>> = {
-  'san-array': 'Its LUNs hold the data.',
-  'san-controller': 'It leads to the LUNs of its array.',
-  'san-switch': 'It carries traffic and keeps nothing.',
-  'san-path': 'It is a way to an array.',
-  'san-initiator': 'It is the name of a server.',
+  'san-array': 'An array provides storage through its LUNs.',
+  'san-controller': 'A controller provides access to the LUNs of its array, not storage of its own.',
+  'san-switch': 'A SAN switch carries traffic and does not provide storage.',
+  'san-path': 'A path connects to an array and does not provide storage.',
+  'san-initiator': 'An initiator identifies a server and does not provide storage.',
 };
 
 function lunLoss(element: Lun, array: SanArray, serverId: ElementId, index: DesignIndex): StorageLoss {
@@ -76,7 +76,7 @@ function offerDevice(
   if (mapped.every((initiator) => failed.has(initiator.id))) return noOffer('block', 'The initiator is down.');
   const paths = pathsTo(index, element.arrayId, serverId);
   const alive = paths.filter((path) => isAlive(path, { index, failed })).length;
-  if (alive === 0) return noOffer('block', `No path to ${element.name} works (${paths.length} drawn).`);
-  const why = `${alive} of ${paths.length} paths work.`;
+  if (alive === 0) return noOffer('block', `All paths to ${element.name} are down (${paths.length} configured).`);
+  const why = `${alive} of ${paths.length} paths are up.`;
   return { medium: 'block', access: 'read-write', concurrent: true, why };
 }

@@ -91,7 +91,7 @@ test('a refusal comes with its element, a crash as a sentence, and a newer quest
   workers[0]!.onerror?.(undefined);
   expect(await crashed).toEqual({
     ok: false,
-    error: { message: 'Building the bundle failed.', elementId: undefined },
+    error: { message: 'Bundle generation failed.', elementId: undefined },
   });
   workers[1]!.answer('newest');
   expect(await newest).toMatchObject({ ok: true });

@@ -31,8 +31,8 @@ const LONGEST_BUNDLE = 120_000;
 export function createBundleClient(spawn: () => BundlePort): BundleClient {
   const queue = createLatestQueue(createWorkerPool(spawn), {
     longest: LONGEST_BUNDLE,
-    tooLong: 'Building the bundle took too long and was stopped.',
-    crashed: 'Building the bundle failed.',
+    tooLong: 'Bundle generation timed out.',
+    crashed: 'Bundle generation failed.',
   });
   const keys = new WeakMap<Design, number>();
   const kept: { readonly design: Design; readonly files: readonly ReadFile[] }[] = [];

@@ -42,12 +42,12 @@ function print(
   { zip }: BundleRequest,
   onProgress: (progress: BundleProgress) => void,
 ): Result<Bundle, BundleRefusal> {
-  onProgress({ doing: 'Judging the design', done: 0 });
+  onProgress({ doing: 'Checking the design', done: 0 });
   const analysis = engine.analyze(design);
   const blocking = analysis.findings.filter(isBlocking);
   const [first] = blocking;
   if (!first) return generator.bundle(analysis, { pictures: zip ?? 'later', onProgress });
-  const message = blocking.length === 1 ? 'An error blocks it.' : `${blocking.length} errors block it.`;
+  const message = blocking.length === 1 ? '1 error blocks the bundle.' : `${blocking.length} errors block the bundle.`;
   return fail({ message, elementId: first.elementId });
 }
 

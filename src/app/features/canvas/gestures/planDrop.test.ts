@@ -25,7 +25,7 @@ describe('a drop finds the innermost box with an opinion', () => {
     [{ new: 'disk-data' }, ['vdb on alice', 'alice', 'Cluster 1'], 'Add a data disk to alice'],
     [{ new: 'server' }, ['vdb on alice', 'alice', 'Cluster 1'], 'Add a server to Cluster 1'],
     [{ new: 'server' }, [], 'Add a server'],
-    [{ new: 'disk-data' }, [], 'A disk lives in a server; drop it onto one.'],
+    [{ new: 'disk-data' }, [], 'A disk must belong to a server. Drop it onto a server.'],
   ])('%j onto %j', (payload, chain, expected) => {
     const hand = pair();
     const { verdict } = planDrop(hand.design, { payload, ...at(hand, chain) });
@@ -104,6 +104,6 @@ test('a member that is dragged out of its cluster leaves that, not its rack, tho
   for (const rack of ['Rack 1', 'Rack 2', 'Rack 3']) hand.move(rack, site.name);
   const payload = { move: hand.find('alice').id };
   expect(planDrop(hand.design, { payload, ...at(hand, [site.name]) }).verdict).toMatchObject({
-    label: 'Take alice out of Mail, and delete fence_alice',
+    label: 'Remove alice from Mail and delete fence_alice',
   });
 });

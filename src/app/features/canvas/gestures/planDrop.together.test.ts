@@ -24,6 +24,6 @@ test.each<[string, string[], string | undefined, string[]]>([
   });
   expect(reorder?.isChange).toBe(expected.join() !== services().join());
   if (!verdict.ok) throw new Error(verdict.why);
-  expect(verdict.label).toMatch(/^Reorder .*, with 1 more$/);
+  expect(verdict.label).toMatch(/^Reorder .* \(and 1 more\)$/);
   expect(services(verdict.edit(design, (type) => type))).toEqual(expected);
 });

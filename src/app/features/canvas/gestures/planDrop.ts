@@ -64,7 +64,7 @@ function reorderPlan(design: Design, movedId: ElementId, at: DropAt): DropPlan {
   const label = `Reorder ${design.elements[movedId]?.name ?? ''}`.trim();
   return {
     targetId: home,
-    verdict: allow(together.length > 1 ? `${label}, with ${together.length - 1} more` : label, orderSiblings(wanted)),
+    verdict: allow(together.length > 1 ? `${label} (and ${together.length - 1} more)` : label, orderSiblings(wanted)),
     reorder: { beforeId, isChange: wanted.some((id, nth) => id !== present[nth]) },
   };
 }

@@ -9,17 +9,20 @@ export const Mount = defineElement(
   'mount',
   { label: 'Mount', summary: 'A filesystem, export or volume mounted at a path of a server.', parents: ['serverId'] },
   {
-    serverId: field(ref('server', 'cascade'), { label: 'Server', help: 'Where it is mounted when all is well.' }),
+    serverId: field(ref('server', 'cascade'), {
+      label: 'Server',
+      help: 'The server that mounts it in normal operation.',
+    }),
     standbyIds: field(z.array(ref('server', 'drop')), {
-      label: 'May move to',
+      label: 'Standby servers',
       exceptIn: 'serverId',
-      help: 'Servers that take the mount over when its server fails. Empty: it stays.',
+      help: 'Servers that take over the mount if its server fails. Default: no failover.',
     }),
     sourceId: field(storageRef('clear').optional(), { label: 'Source' }),
-    path: field(hostPath(), { label: 'Path', format: pathFormat, own: 'parent' }),
+    path: field(hostPath(), { label: 'Mount point', format: pathFormat, own: 'parent' }),
     options: field(z.array(z.string().max(100)), {
-      label: 'Options',
-      help: 'Further mount options.',
+      label: 'Mount options',
+      help: 'Additional mount options.',
       source: 'mount(8)',
       advanced: true,
     }),

@@ -7,7 +7,7 @@ import { domainRefs } from './fieldSchemas.ts';
 
 export const Network = defineElement(
   'network',
-  { label: 'Network', summary: 'An IP subnet that servers have addresses in.', canFail: true },
+  { label: 'Network', summary: 'An IP subnet in which servers have addresses.', canFail: true },
   {
     cidr: field(z.string().max(60), {
       label: 'Subnet',
@@ -20,18 +20,21 @@ export const Network = defineElement(
       options: {
         client: 'Clients',
         replication: 'Replication',
-        cluster: 'Cluster messages',
+        cluster: 'Corosync encryption',
         storage: 'Storage',
-        management: 'Management, fencing',
+        management: 'Management and fencing',
       },
     }),
-    domainIds: field(domainRefs(), { label: 'Hangs on', help: 'Its switches; of two, one is enough.' }),
+    domainIds: field(domainRefs(), {
+      label: 'Depends on',
+      help: 'The switches of this network. With two switches, either one is sufficient.',
+    }),
     speed: field(z.int().min(1).optional(), { label: 'Speed', fact: true, unit: 'Mbit/s', advanced: true }),
     roundTrip: field(z.int().min(0).max(10_000).optional(), {
-      label: 'Round trip',
+      label: 'Round-trip time',
       fact: true,
       unit: 'milliseconds',
-      help: 'Between its farthest servers.',
+      help: 'Measured between the two most distant servers.',
       advanced: true,
     }),
     mtu: field(z.int().min(68).max(65_535).optional(), {
@@ -41,9 +44,9 @@ export const Network = defineElement(
       advanced: true,
     }),
     trust: field(z.enum(['private', 'shared']).optional(), {
-      label: 'Who is on it',
+      label: 'Network access',
       fact: true,
-      options: { private: 'Only machines of this design', shared: 'Others as well' },
+      options: { private: 'Dedicated to this design', shared: 'Shared with other hosts' },
       advanced: true,
     }),
   },

@@ -7,16 +7,16 @@ export const Site = defineElement(
   'site',
   {
     label: 'Site or rack',
-    summary: 'A failure domain: what stands in it fails together.',
+    summary: 'A failure domain. Everything located in it can fail together.',
     parents: ['siteId'],
     canFail: true,
   },
   {
     scale: field(z.enum(['site', 'room', 'rack']), {
-      label: 'Kind of place',
+      label: 'Location type',
       options: { site: 'Site', room: 'Room', rack: 'Rack' },
     }),
-    siteId: field(ref('site', 'clear').optional(), { label: 'Inside' }),
+    siteId: field(ref('site', 'clear').optional(), { label: 'Located in' }),
   },
 );
 export type Site = ElementOf<typeof Site>;
@@ -24,14 +24,15 @@ export type Site = ElementOf<typeof Site>;
 export const FailureDomain = defineElement(
   'failure-domain',
   {
-    label: 'Power feed, switch, enclosure',
-    summary: 'Something that several elements hang on, wherever they stand: they fail with it.',
+    label: 'Failure domain',
+    summary:
+      'A shared dependency, such as a power feed, switch or enclosure. Elements that depend on it fail with it, regardless of location.',
     parents: ['siteId'],
     canFail: true,
   },
   {
     sort: field(z.enum(['power-feed', 'switch', 'hypervisor', 'enclosure']), {
-      label: 'Sort',
+      label: 'Type',
       options: {
         'power-feed': 'Power feed',
         switch: 'Network switch',
@@ -39,7 +40,7 @@ export const FailureDomain = defineElement(
         enclosure: 'Enclosure or shelf',
       },
     }),
-    siteId: field(ref('site', 'clear').optional(), { label: 'Site or rack' }),
+    siteId: field(ref('site', 'clear').optional(), { label: 'Location' }),
   },
 );
 export type FailureDomain = ElementOf<typeof FailureDomain>;

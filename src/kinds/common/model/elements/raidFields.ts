@@ -29,7 +29,7 @@ export function writeCacheField(safe: string) {
   return field(z.enum(['write-through', 'protected', 'unprotected']).optional(), {
     label: 'Write cache',
     fact: true,
-    options: { 'write-through': 'None, or write-through', protected: safe, unprotected: 'Without battery' },
+    options: { 'write-through': 'None or write-through', protected: safe, unprotected: 'Unprotected (no battery)' },
     advanced: true,
   });
 }

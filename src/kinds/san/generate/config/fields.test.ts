@@ -78,7 +78,7 @@ test.each<[string, Fields, string]>([
   ['the login at boot', { startup: 'manual' }, 'node.startup = manual\n'],
   ['no CHAP', { authentication: 'none' }, 'node.session.auth.authmethod = None\n'],
   ['CHAP', { authentication: 'chap' }, 'node.session.auth.password = CHANGE_ME_CHAP_SECRET\n'],
-  ['CHAP both ways', { authentication: 'mutual-chap' }, 'auth.password_in = CHANGE_ME_CHAP_SECRET_OF_ARRAY\n'],
+  ['Mutual CHAP', { authentication: 'mutual-chap' }, 'auth.password_in = CHANGE_ME_CHAP_SECRET_OF_ARRAY\n'],
 ])('iscsid.conf and the records have %s', (_, array, line) => {
   const design = sanWith({ 'san-array': array });
   expect(textOf(design, 'etc/iscsi/iscsid.conf')).toContain(line);
@@ -126,7 +126,7 @@ test.each<[string, Record<string, Fields>, string]>([
   ['LUNs for everybody', { 'san-array': { ...LIO, masking: 'open' } }, 'generate_node_acls=1'],
   ['CHAP for everybody', { 'san-array': { ...LIO, masking: 'open' } }, 'targetcli $tpg set auth userid=kolab'],
   ['no CHAP', { 'san-array': { ...LIO, authentication: 'none' } }, 'authentication=0'],
-  ['CHAP both ways', { 'san-array': { ...LIO, authentication: 'mutual-chap' } }, 'mutual_userid=array'],
+  ['Mutual CHAP', { 'san-array': { ...LIO, authentication: 'mutual-chap' } }, 'mutual_userid=array'],
   ['an IPv6 portal', { 'san-controller-a': { port: '[2001:db8::41]:3261' } }, 'create 2001:db8::41 3261\n'],
 ])('the target has %s', (_, changes, line) => {
   expect(lioOf({ 'san-array': LIO, ...changes })).toContain(line);
@@ -164,15 +164,19 @@ test('zones follow the switches', () => {
 function lossOf(array: Fields, ...lost: string[]): string {
   const events = lost.map((elementId): ScenarioEvent => ({ type: 'fail', elementId }));
   const { steps } = engine.analyze(sanWith({ 'san-array': array }), events).simulation;
-  return steps.find(({ text }) => /^Kolab Server 1 (loses|reaches)/.test(text))?.why ?? '';
+  return steps.find(({ text }) => /^Kolab Server 1 (cannot access|reaches)/.test(text))?.why ?? '';
 }
 
 test.each<[string, Fields, string]>([
-  ['a minute by itself', {}, 'wait 60 s (no_path_retry)'],
-  ['checks times interval', { noPathRetry: 7, pollingInterval: 3 }, 'wait 21 s (no_path_retry)'],
-  ['not at all', { whenNoPath: 'fail' }, 'errors at once'],
-  ['for ever', { whenNoPath: 'queue' }, 'nothing ends them'],
-  ['replacement_timeout without multipath', { multipath: 'off', replacementTimeout: 33 }, 'wait 33 s (replacement'],
+  ['a minute by itself', {}, 'is queued for 60 s (no_path_retry)'],
+  ['checks times interval', { noPathRetry: 7, pollingInterval: 3 }, 'is queued for 21 s (no_path_retry)'],
+  ['not at all', { whenNoPath: 'fail' }, 'errors immediately'],
+  ['for ever', { whenNoPath: 'queue' }, 'queued indefinitely'],
+  [
+    'replacement_timeout without multipath',
+    { multipath: 'off', replacementTimeout: 33 },
+    'blocks for 33 s (replacement',
+  ],
   ['for the kernel, over Fibre Channel without multipath', { multipath: 'off', transport: 'fc' }, 'until the kernel'],
 ])('without a path, reads wait as the files say: %s', (_, array, words) => {
   expect(lossOf(array, 'san-array')).toContain(words);
@@ -183,8 +187,8 @@ test.each<[string, Fields, string]>([
   ['later NOPs', { noopInterval: 20, noopTimeout: 10 }, 'after a stall of 5 to 35 s.'],
   ['a later hand-over', { fastIoFail: 8 }, 'after a stall of 8 to 18 s.'],
   ['no early hand-over', { failFast: 'off', replacementTimeout: 120 }, 'after a stall of 120 to 130 s.'],
-  ['no NOPs', { noopInterval: 0 }, 'or of minutes if TCP has to notice it.'],
-  ['NOPs without an end', { noopTimeout: 0 }, 'or of minutes if TCP has to notice it.'],
+  ['no NOPs', { noopInterval: 0 }, 'or several minutes if detection depends on a TCP timeout.'],
+  ['NOPs without an end', { noopTimeout: 0 }, 'or several minutes if detection depends on a TCP timeout.'],
   ['Fibre Channel', { transport: 'fc', fastIoFail: 6 }, 'after a stall of up to 6 s.'],
   ['Fibre Channel, no early hand-over', { transport: 'fc', failFast: 'off' }, 'after a stall of up to 120 s.'],
 ])('a lost path stalls as the files say: %s', (_, array, words) => {

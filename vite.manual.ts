@@ -8,7 +8,11 @@ import { CONTENT_SECURITY_POLICY } from './src/platform/hostHeaders.ts';
 const FOLDERS = ['docs/guide', 'docs/reference'];
 const STYLE = 'docs/manual.css';
 const CONTENTS = 'docs/guide/README.md';
-const CONTENT_TYPES: Readonly<Record<string, string>> = { '.html': 'text/html', '.css': 'text/css', '.png': 'image/png' };
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html',
+  '.css': 'text/css',
+  '.png': 'image/png',
+};
 
 /** Publishes the guide and the reference as HTML beside the app, so that its help can link to them, also offline. */
 export function manual(): Plugin {
@@ -44,7 +48,10 @@ function renderPage(path: string, pages: ReadonlySet<string>): string {
   const marked = new Marked({
     renderer: {
       heading({ depth, text, tokens }) {
-        const id = text.toLowerCase().replace(/[^\w -]/g, '').replaceAll(' ', '-');
+        const id = text
+          .toLowerCase()
+          .replace(/[^\w -]/g, '')
+          .replaceAll(' ', '-');
         return `<h${depth} id="${id}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
       },
       link({ href, tokens }) {

@@ -108,6 +108,6 @@ test('a design that had errors when it was opened has nothing to be compared wit
   await workbench.openTab('Files');
   await page.getByRole('button', { name: 'Changes', exact: true }).click();
   await expect(workbench.part(testIds.files)).toContainText(
-    'the design had no bundle then. 1 error blocks the bundle.',
+    'the design had no bundle at that time. 1 error blocks the bundle.',
   );
 });

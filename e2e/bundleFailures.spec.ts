@@ -8,7 +8,7 @@ test('a name that no file can hold is told, with the way to its element @full', 
   await workbench.openDesign({ ...design, waivers: waived('common/host-name-malformed', 'server-alice') });
   await workbench.openTab('Files');
   const alert = workbench.part(testIds.files).getByRole('alert');
-  await expect(alert).toContainText('alice: hostName "alice." cannot be written into a file.');
+  await expect(alert).toContainText('alice: hostName "alice." is not valid in a configuration file.');
   await workbench.expectAccessible(testIds.files);
   await alert.getByRole('button', { name: 'Show alice' }).click();
   await expect(workbench.part(testIds.canvas).locator(':focus')).toHaveCount(1);

@@ -28,7 +28,18 @@ test('an engineer asks what the command can do', () => {
   expect(quorate(['--version']).out).toMatch(/^\d+\.\d+\.\d+\n$/);
   const help = quorate(['--help']);
   expect(help.status).toBe(0);
-  for (const word of ['templates', 'new', 'render', 'tell', 'check', 'rules', 'explain', 'bundle', 'import', 'serve'])
+  for (const word of [
+    'templates',
+    'new',
+    'render',
+    'simulate',
+    'check',
+    'rules',
+    'explain',
+    'bundle',
+    'import',
+    'serve',
+  ])
     expect(help.out).toContain(`quorate ${word}`);
 });
 
@@ -53,21 +64,22 @@ for (const id of isFull ? TEMPLATES : ['drbd-cross-link']) {
 
 test('an operator asks what happens when servers fail, and which name was meant', () => {
   const design = quorate(['new', 'drbd-single-primary']).out;
-  expect(quorate(['tell', '-'], design).out).toContain(
+  expect(quorate(['simulate', '-'], design).out).toContain(
     '- alice is primary for kolab; bob is secondary and cannot read',
   );
-  const failed = quorate(['tell', '-', '--fail', 'alice,disk-bob-kolab'], design);
+  const failed = quorate(['simulate', '-', '--fail', 'alice,disk-bob-kolab'], design);
   expect(failed.status).toBe(0);
   expect(failed.out).toMatch(/Status\n- No server is primary for kolab; alice is down; bob has lost its disk\./);
   expect(failed.out).toContain('- bob is promoted for kolab.');
-  expect(quorate(['tell', '-', '--fail', 'Data Disk'], design)).toMatchObject({
+  expect(quorate(['tell', '-', '--fail', 'alice,disk-bob-kolab'], design)).toEqual(failed);
+  expect(quorate(['simulate', '-', '--fail', 'Data Disk'], design)).toMatchObject({
     status: 2,
     err: expect.stringContaining('"Data Disk" is ambiguous. Use one of these IDs: disk-alice-kolab, disk-bob-kolab'),
   });
-  expect(quorate(['tell', '-', '--fail', 'IMAP'], design).err).toContain(
+  expect(quorate(['simulate', '-', '--fail', 'IMAP'], design).err).toContain(
     'the failure of IMAP cannot be simulated directly.',
   );
-  expect(quorate(['tell', '-', '--fail', 'zoe'], design).err).toContain('no element with the name or ID "zoe"');
+  expect(quorate(['simulate', '-', '--fail', 'zoe'], design).err).toContain('no element with the name or ID "zoe"');
 });
 
 test('a reviewer reads findings as JSON and SARIF, and the exit code tells of errors', () => {

@@ -17,7 +17,7 @@ test('a finding is found, explained and fixed, and the fix is undone', async ({ 
   const preview = dialog(page);
   await expect(preview).toContainText('Preview changes');
   await expect(preview.locator('dl')).toContainText(/Protocol.*A \(asynchronous\).*C \(synchronous\)/s);
-  await expect(preview).toContainText(/findings? goe?s?/);
+  await expect(preview).toContainText(/Resolves \d+ findings?/);
   await preview.getByRole('button', { name: 'Cancel' }).click();
   await expect(finding).toBeVisible();
   await finding.getByRole('button', { name: /to protocol C/ }).click();

@@ -33,7 +33,7 @@ test('severity, kind and words filter the list, and the filter is cleared', asyn
 test('the search looks into the pages of the rules @full', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
   const total = await workbench.countFindings();
-  await page.getByRole('searchbox', { name: 'Search findings' }).fill('two writers would read old blocks');
+  await page.getByRole('searchbox', { name: 'Search findings' }).fill('each primary could read stale blocks');
   await expect(workbench.finding(PROTOCOL)).toBeVisible();
   await expect(workbench.part(testIds.findingsShown)).toHaveText(`1 of ${total} shown`);
 });

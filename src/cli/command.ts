@@ -10,6 +10,8 @@ export const EXIT = {
 /** One word of the command line. */
 export interface Command {
   readonly name: string;
+  /** An earlier name that scripts may still use. */
+  readonly alias?: string;
   readonly usage: string;
   readonly summary: string;
   /** Runs with the arguments after its name and gives the exit code; messages go to standard error. */

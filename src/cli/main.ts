@@ -4,7 +4,7 @@ import { UsageError } from './arguments.ts';
 import { EXIT, Failure, printError, type Command } from './command.ts';
 import { bundle } from './commands/bundle.ts';
 import { check } from './commands/check.ts';
-import { tell } from './commands/describe.ts';
+import { simulate } from './commands/simulate.ts';
 import { explain } from './commands/explain.ts';
 import { importFiles } from './commands/import.ts';
 import { newDesign } from './commands/new.ts';
@@ -19,7 +19,7 @@ const commands: readonly Command[] = [
   templates,
   newDesign,
   render,
-  tell,
+  simulate,
   check,
   rules,
   explain,
@@ -47,6 +47,10 @@ function help(): string {
   ].join('\n');
 }
 
+function commandNamed(word: string | undefined): Command | undefined {
+  return word === undefined ? undefined : commands.find(({ name, alias }) => word === name || word === alias);
+}
+
 async function main([name, ...args]: readonly string[]): Promise<number> {
   if (name === '--version' || name === '-V') {
     await writeOutput(undefined, `${manifest.version}\n`);
@@ -56,7 +60,7 @@ async function main([name, ...args]: readonly string[]): Promise<number> {
     await writeOutput(undefined, help());
     return EXIT.fine;
   }
-  const command = commands.find((candidate) => candidate.name === name);
+  const command = commandNamed(name);
   if (!command) {
     printError(name === undefined ? 'no command specified. Try --help.' : `unknown command "${name}". Try --help.`);
     return EXIT.misuse;
@@ -91,9 +95,7 @@ function report(error: unknown, usage: string | undefined): number {
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
 
 const words = process.argv.slice(2);
-process.exitCode = await main(words).catch((error: unknown) =>
-  report(error, commands.find(({ name }) => name === words[0])?.usage),
-);
+process.exitCode = await main(words).catch((error: unknown) => report(error, commandNamed(words[0])?.usage));
 
 /** Breaks a text between words into lines of at most `width` characters; lines after the first are indented. Space before the first word stays. */
 export function wrapText(text: string, width: number, indent = ''): string {

@@ -82,9 +82,9 @@ test.each<[string, string, string, (text: string) => string]>([
 describe('a text with more than one meaning gets no fix', () => {
   test.each([
     ['10.1.1.31/16', 'the prefix length /16, but its network is 10.1.1.0/24'],
-    ['10.1.1.31/255.0.255.0', 'it may have'],
-    ['10.1.1.31/33', 'it may have'],
-    ['010.1.1.31', 'it may have'],
+    ['10.1.1.31/255.0.255.0', 'which is invalid'],
+    ['10.1.1.31/33', 'which is invalid'],
+    ['010.1.1.31', 'which is invalid'],
   ])('%s', (ip, words) => {
     const design = patchElement(templateDesign(PAIR), 'address-alice-replication', { ip });
     const finding = findingsOf(design).find(({ ruleId }) => ruleId === 'common/address-malformed');

@@ -18,7 +18,7 @@ const templates: readonly Variant[] = engine.templates.map(({ id, title }) => ({
   design: () => templateDesign(id),
 }));
 
-const ofExample: readonly Variant[] = productionExamples.map((template) => ({
+const examples: readonly Variant[] = productionExamples.map((template) => ({
   id: `gallery-${template.id}`,
   title: `Example: ${template.title}`,
   design: () => engine.startFrom(template),
@@ -36,5 +36,5 @@ export const variants: readonly Variant[] = [
   ...glusterVariants,
   ...fencingVariants,
   ...mixedVariants,
-  ...ofGallery,
+  ...examples,
 ];

@@ -1,7 +1,7 @@
 const REGULAR_VERBS =
   `add align allow assign attach change clear colocate configure connect convert correct create decrease
-  delete detach disable duplicate enable enlarge export fix group grow increase insert join limit lower manage mount
-  move paste raise reduce remove rename renumber reorder replace replicate require resize restrict start store switch turn
+  delete detach disable duplicate enable encrypt enlarge export fix group grow increase insert join limit lower manage mount
+  move number paste prevent probe raise reduce remove rename renumber reorder replace replicate require resize restrict schedule start store switch turn
   ungroup unmount use waive`.split(/\s+/);
 
 const PAST_TENSE = new Map([

@@ -1,4 +1,5 @@
 import { engine } from '../../engine/engine.ts';
+import { findRules } from '../../engine/rulePages.ts';
 import { describeRules, listRules } from '../../formats/findings/printRules.ts';
 import { choose, readArguments } from '../arguments.ts';
 import { EXIT, printError, type Command } from '../command.ts';
@@ -8,15 +9,11 @@ export const rules: Command = {
   name: 'rules',
   usage: 'rules [WORD...] [--format text|json]',
   summary:
-    'List the ID, severity and title of each rule. With WORD, list only the rules that contain every word in their ID, severity, title or remedy.',
+    'List the ID, severity and title of each rule. With WORD, list only the rules that contain every word in their ID, severity, title, remedy or documentation. Synonyms such as STONITH, VIP and SPOF are recognized.',
   run: async (args) => {
     const read = readArguments(args, { format: { type: 'string' } });
     const isJson = choose(read, 'format', ['text', 'json']) === 'json';
-    const words = read.words.map((word) => word.toLowerCase());
-    const found = engine.rules.filter(({ id, severity, title, remedy }) => {
-      const text = [id, severity, title, remedy].join('\n').toLowerCase();
-      return words.every((word) => text.includes(word));
-    });
+    const found = await findRules(engine.rules, read.words.join(' '));
     if (found.length === 0) {
       printError(`no rule matches "${read.words.join(' ')}". Run "quorate rules" to list all rules.`);
       return EXIT.misuse;

@@ -52,7 +52,11 @@ export function HelpSheet({ onClose }: { readonly onClose: () => void }) {
     <Dialog title="Help and shortcuts" wide isText onClose={onClose}>
       <p className="mb-4 text-sm text-muted">
         Build the deployment on the left. The diagram, findings and files on the right update immediately. All data
-        stays in this browser.
+        stays in this browser. The{' '}
+        <a href="docs/guide/contents.html" target="_blank" rel="noopener" className="underline">
+          user guide
+        </a>{' '}
+        has a tutorial and the reference.
       </p>
       <div className="gap-x-8 sm:columns-2">
         {groups.map((group) => (

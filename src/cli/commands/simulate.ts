@@ -4,11 +4,12 @@ import { EXIT, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { writeOutput } from '../io/output.ts';
 
-export const tell: Command = {
-  name: 'tell',
-  usage: 'tell FILE [--fail NAME[,NAME]]',
+export const simulate: Command = {
+  name: 'simulate',
+  alias: 'tell',
+  usage: 'simulate FILE [--fail NAME[,NAME]]',
   summary:
-    'Describe the status of a design: where the data is stored and where each service runs. With --fail, simulate the failure of the specified elements in order.',
+    'Describe the status of a design: where the data is stored and where each service runs. With --fail, simulate the failure of the specified elements in order. Alias: tell.',
   run: async (args) => {
     const read = readArguments(args, { fail: { type: 'string' } });
     const { design } = await readDesignFile(singleArgument(read, 'FILE'));

@@ -1,0 +1,90 @@
+import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { restOf } from './gestures.ts';
+import { expect, test } from './workbench.ts';
+
+const IMAGES = join(import.meta.dirname, '../docs/guide/images');
+
+test('the steps of docs/guide/first-design.md', async ({ workbench, page }, testInfo) => {
+  // `npm run screenshots` writes into the guide. Other runs leave the checkout unchanged.
+  const folder = testInfo.config.updateSnapshots === 'changed' ? IMAGES : testInfo.outputDir;
+  const screenshot = async (name: string): Promise<void> => {
+    await restOf(workbench.figure());
+    await page.screenshot({ path: join(folder, `${name}.png`) });
+  };
+  const inspector = workbench.part(testIds.inspector);
+  const findingsCount = workbench.part(testIds.findingsCount);
+
+  await test.step('1. Start from a template', async () => {
+    await workbench.startFrom('DRBD, single-primary');
+    await expect(findingsCount).toContainText('0 errors');
+    await restOf(workbench.box(/^alice, Server/));
+    await screenshot('editor');
+  });
+
+  await test.step('2. Enter your hostname', async () => {
+    await workbench
+      .box(/^alice, Server/)
+      .getByText('alice', { exact: true })
+      .click();
+    await inspector.getByLabel('Hostname', { exact: true }).fill('mail1');
+    await page.keyboard.press('Enter');
+    await expect(workbench.box(/^mail1, Server/)).toBeVisible();
+    await screenshot('inspector');
+  });
+
+  await test.step('3. Fix a finding', async () => {
+    await workbench
+      .part(testIds.outline)
+      .getByRole('treeitem', { name: /^kolab.*Cluster/ })
+      .first()
+      .click();
+    await inspector.getByLabel('Fencing', { exact: true }).selectOption({ label: 'Off' });
+    await expect(findingsCount).toContainText(/[1-9]\d* error/);
+    await workbench.openTab('Findings');
+    const finding = workbench.finding('cluster/fencing-off');
+    await expect(finding).toContainText('Fencing is disabled');
+    await finding.getByRole('button', { name: 'Explain' }).click();
+    await expect(finding.getByRole('heading', { name: 'Impact' })).toBeVisible();
+    await screenshot('finding');
+    await finding.getByRole('button', { name: 'Enable fencing in kolab' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Apply' }).click();
+    await expect(findingsCount).toContainText('0 errors');
+  });
+
+  await test.step('4. Simulate a failure', async () => {
+    await workbench.openTab('Simulation');
+    const panel = workbench.part(testIds.failure);
+    await panel.getByLabel('Element to fail').selectOption({ label: 'mail1' });
+    await panel.getByRole('button', { name: 'Simulate failure', exact: true }).click();
+    for (const event of ['bob fences mail1', 'bob is promoted', 'IMAP starts on bob'])
+      await expect(workbench.failureSteps().filter({ hasText: event })).toHaveCount(1);
+    await expect(workbench.drawn('Slave, failed')).toBeVisible();
+    await screenshot('simulation');
+  });
+
+  await test.step('5. Export', async () => {
+    expect((await workbench.exportAs('SVG')).bytes.toString()).toContain('<svg');
+    await screenshot('export');
+    const files = Object.entries(unzipSync((await workbench.exportAs('bundle')).bytes));
+    const resource = files.find(([path]) => path.endsWith('hosts/mail1/etc/drbd.d/kolab.res'));
+    expect(strFromU8(resource![1])).toContain('on mail1');
+    expect((await workbench.exportAs('design file')).bytes.toString()).toContain('"hostName": "mail1"');
+  });
+});
+
+test('the help links to the guide, whose pages and images load', async ({ workbench, page, context }) => {
+  await workbench.part(testIds.start).waitFor();
+  await page.getByRole('button', { name: 'Help and shortcuts' }).click();
+  const opened = context.waitForEvent('page');
+  await page.getByRole('link', { name: 'user guide' }).click();
+  const guide = await opened;
+  await guide.getByRole('link', { name: 'Your first design' }).click();
+  await expect(guide.getByRole('heading', { level: 1 })).toHaveText('Your first design in five minutes');
+  await expect
+    .poll(() =>
+      guide.getByRole('img').evaluateAll((images) => images.map((image) => (image as HTMLImageElement).naturalWidth)),
+    )
+    .toEqual([1440, 1440, 1440, 1440, 1440]);
+});

@@ -4,13 +4,13 @@ import { everyNth, sample } from '../tests/support/full.ts';
 import { hasShared, sharedPath } from '../tests/support/shared.ts';
 import { expect, test } from './workbench.ts';
 
-test.describe('DOT figures of the seed become designs', () => {
+test.describe('the DOT graphs of the Kolab documentation become designs', () => {
   const seeds = [
     ['drbd-master-slave.gv', /^Data Disk, .*no access, in Slave/, 1],
     ['drbd-cross-link.gv', /^Data Disk, .*no access/, 2],
     ['glusterfs.gv', /^GFS Mount,/, 2],
   ] as const;
-  test.skip(() => !seeds.every(([file]) => hasShared('seed', file)), 'the seed graphs are missing');
+  test.skip(() => !seeds.every(([file]) => hasShared('seed', file)), 'the Kolab graphs are missing');
   for (const [file, label, count] of sample(seeds, everyNth(3))) {
     test(file, async ({ workbench, page }) => {
       const path = sharedPath('seed', file);

@@ -65,6 +65,7 @@ test('the steps of docs/guide/first-design.md', async ({ workbench, page }, test
   });
 
   await test.step('5. Export', async () => {
+    await workbench.part(testIds.failure).getByRole('button', { name: 'Reset' }).click();
     expect((await workbench.exportAs('SVG')).bytes.toString()).toContain('<svg');
     await screenshot('export');
     const files = Object.entries(unzipSync((await workbench.exportAs('bundle')).bytes));

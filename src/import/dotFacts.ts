@@ -105,7 +105,7 @@ function isInvisible(attributes: Readonly<Record<string, string>>): boolean {
   return /\binvis/.test(attributes['style'] ?? '');
 }
 
-/** What a colour says about a disk, by the seed's legend. */
+/** What a colour says about a disk, by the Kolab documentation's legend. */
 export function accessByColor(colour: string): 'read-write' | 'none' | undefined {
   if (/green|lime|^#00(80|ff)00$/.test(colour)) return 'read-write';
   return /red|^#ff0000$/.test(colour) ? 'none' : undefined;

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 const project = fileURLToPath(new URL('../..', import.meta.url));
 const root = resolve(project, process.env['QUORATE_SHARED'] ?? '../shared');
 
-/** Absolute path of a file among the material that several projects share: the seed's graphs, checkers, corpora. */
+/** Absolute path of a file among the material that several projects share: the Kolab documentation's graphs, checkers, corpora. */
 export function sharedPath(...parts: readonly string[]): string {
   return join(root, ...parts);
 }

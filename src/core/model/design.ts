@@ -27,7 +27,7 @@ export interface ViewSettings {
   /** Layers (named by the kinds) that are left out of the figure. */
   readonly hiddenLayers: readonly string[];
   readonly direction: 'LR' | 'TB';
-  /** Labels on servers: their own names, or the roles of the seed's figures ("Master", "Slave"). */
+  /** Labels on servers: their own names, or the roles of the Kolab diagrams ("Master", "Slave"). */
   readonly titles: 'names' | 'roles';
   /** How lines run: curved, if nothing is said, which leaves labels most room. */
   readonly lines?: 'curved' | 'straight' | 'angular';

@@ -13,7 +13,7 @@ export interface DotNames {
 export const namesById: DotNames = { nodeOf: (id) => id, clusterOf: (id) => `cluster_${id}` };
 
 /**
- * Names for people who read the DOT text, as in the seed: a label that occurs once names its node ("LDAP?"), repeated
+ * Names for people who read the DOT text, as in the Kolab documentation: a label that occurs once names its node ("LDAP?"), repeated
  * labels are counted in print order ("Data Disk 0"). Labels that Graphviz might misread give way to the kind of box.
  */
 export function readableNames(diagram: Diagram): DotNames {

@@ -12,10 +12,10 @@ import type { DotStyle } from './dotStyle.ts';
 import { workbenchDotStyle } from './workbenchDotStyle.ts';
 import { writeColumns, writeFiller, writeRankSets } from './writeColumns.ts';
 
-/** The seed's names of colours: green can be read and written, red cannot be reached. */
+/** The color names of the Kolab diagrams: green can be read and written, red cannot be reached. */
 const ACCESS_COLORS = { 'read-write': 'green', 'read-only': 'gold', none: 'red' } as const;
 
-/** The plain style of the seed's figures: grey boxes around active servers, green and red disks where DRBD has roles. */
+/** The plain style of the Kolab diagrams: grey boxes around active servers, green and red disks where DRBD has roles. */
 const docsDotStyle: DotStyle = {
   graph: () => [],
   nodes: [],
@@ -171,7 +171,7 @@ function writeArrow(arrow: DrawnArrow, { diagram, pen, ids, names, tree }: Write
 
 /**
  * How an arrow moves its ends. Peers stand side by side; so do, from top to bottom, groups of which one uses the other as
- * a whole: the rows of both then stand level, as the seed's rank sets want it. A use whose way is drawn pulls at nothing.
+ * a whole: the rows of both then stand level, as the Kolab documentation's rank sets want it. A use whose way is drawn pulls at nothing.
  * Between columns, copies are to stand level before anything else.
  */
 function pull(arrow: DrawnArrow, { direction, arrows, columns }: Diagram): DotAttributes {

@@ -16,7 +16,7 @@ function diagramFrom(template: Template): Diagram {
   return engine.draw(engine.analyze(engine.startFrom(template)));
 }
 
-test('the docs style keeps services beside their servers, as the seed draws them', () => {
+test('the docs style keeps services beside their servers, as the Kolab documentation draws them', () => {
   const diagram = diagramOf('drbd-dual-primary');
   expect(arrangeDiagram(diagram, 'docs')).toBe(diagram);
 });

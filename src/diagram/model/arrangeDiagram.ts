@@ -6,7 +6,7 @@ import { isReversedInLayout } from './isReversedInLayout.ts';
 import type { DrawingStyle } from './theme.ts';
 
 /**
- * A diagram as a style lays it out. The docs style keeps to the seed's figures; the workbench style draws services in their
+ * A diagram as a style lays it out. The docs style keeps to the Kolab diagrams; the workbench style draws services in their
  * servers and stacks what stands in a server, so that a figure is not much wider than high and can be read at a glance.
  */
 export function arrangeDiagram(diagram: Diagram, style: DrawingStyle): Diagram {

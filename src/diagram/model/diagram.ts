@@ -41,7 +41,7 @@ export interface DiagramBox {
     | 'quorum'
     | 'address';
   readonly inside: readonly ElementId[];
-  /** The server that it runs on: the docs style draws it beside that server, as the seed does, the workbench style in it. */
+  /** The server that it runs on: the docs style draws it beside that server, as the Kolab documentation does, the workbench style in it. */
   readonly home?: ElementId;
   readonly order: number;
   readonly layer?: string;
@@ -101,7 +101,7 @@ export interface DiagramProxy {
 export interface DiagramMark {
   readonly part: 'mark';
   readonly elementId: ElementId;
-  /** Role of a server in replication; "active" is filled grey in the seed's style. */
+  /** Role of a server in replication; "active" is filled grey in the Kolab documentation's style. */
   readonly role?: 'active' | 'passive';
   /** Role as a title ("Master"), for views that title servers by role. */
   readonly roleTitle?: string;
@@ -109,7 +109,7 @@ export interface DiagramMark {
   readonly access?: 'read-write' | 'read-only' | 'none';
   /** What it is instead of a full copy ("arbiter, names only"); said in the place of its access while that is good. */
   readonly partial?: string;
-  /** True if the docs style fills it, as the seed does where DRBD roles are at stake. */
+  /** True if the docs style fills it, as the Kolab documentation does where DRBD roles are at stake. */
   readonly fillInDocs?: boolean;
   /** A group that it is drawn in rather than in those that its own part names. */
   readonly inside?: ElementId;

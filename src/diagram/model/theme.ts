@@ -1,4 +1,4 @@
-/** Which of the two hands draws: the seed's plain one, or the modern one. */
+/** The drawing style: plain, as in the Kolab documentation, or modern. */
 export type DrawingStyle = 'docs' | 'workbench';
 /** Light or dark paper. */
 export type DrawingTheme = 'light' | 'dark';

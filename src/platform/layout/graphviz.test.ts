@@ -17,7 +17,7 @@ test('an easy graph is laid out', async () => {
   expect(layout.ok && Object.keys(layout.value.boxes)).toEqual(['a', 'b']);
 });
 
-/** Rank sets across frames, as in the seed's third figure: current Graphviz loses parts of them or dies (measured with 16.1). */
+/** Rank sets across frames, as in the third Kolab diagram: current Graphviz loses parts of them or dies (measured with 16.1). */
 const acrossFrames = `digraph { compound=true;
   subgraph cluster_p { id=p; subgraph cluster_1 { id=c1; o1 [id=o1]; d1 [id=d1]; o1 -> d1 [style=invis] }
     subgraph cluster_2 { id=c2; o2 [id=o2]; d2 [id=d2]; o2 -> d2 [style=invis]; d2 -> d1 [id=peer, dir=both] }

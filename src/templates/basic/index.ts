@@ -6,5 +6,5 @@ import { glusterfs } from './glusterfs.ts';
 import { nas } from './nas.ts';
 import { san } from './san.ts';
 
-/** The six deployments of the seed, in its order. */
+/** The six deployments of the Kolab documentation, in its order. */
 export const templates: readonly Template[] = [drbdSinglePrimary, drbdCrossLink, drbdDualPrimary, san, nas, glusterfs];

@@ -1,7 +1,7 @@
 import type { ElementId } from '../../core/model/element.ts';
 import type { Builder } from '../builder.ts';
 
-/** Layers that no figure of the seed shows. */
+/** Layers that the Kolab diagrams do not show. */
 export const DETAIL_LAYERS = [
   'networks',
   'addresses',

@@ -59,7 +59,7 @@ export const ChipNode = memo(function ChipNode({ data, selected, dragging }: Nod
   );
 });
 
-/** Green and red as in the seed, for what holds data and what has lost it; what runs elsewhere leaves its outline. */
+/** Green and red as in the Kolab documentation, for what holds data and what has lost it; what runs elsewhere leaves its outline. */
 function groundOf({ state, showsAccess, isAway }: BoxContent): string {
   if (isAway) return 'border-dashed border-line-strong bg-surface';
   if (state.failed) return 'border-bad/50 bg-bad-soft';

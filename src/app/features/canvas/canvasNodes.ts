@@ -20,7 +20,7 @@ export interface BoxContent extends Record<string, unknown> {
   readonly findings: FindingCount | undefined;
   /** For screen readers: name, type, place, state. */
   readonly label: string;
-  /** Shown green while it can be read and written, as in the seed's figures; services only tell when they cannot. */
+  /** Shown green while it can be read and written, as in the Kolab diagrams; services only tell when they cannot. */
   readonly showsAccess: boolean;
   readonly isEmpty: boolean;
   /** Runs on another server than where it is drawn, to which it belongs. */

@@ -48,8 +48,8 @@ function drawMount(mount: Mount, context: ViewContext): DiagramPart[] {
 }
 
 /**
- * The OS disk stands above the data disks of its server, and from top to bottom also above its mounts, as in the seed's
- * figures. There a server without either keeps their place free: after a failover a mount may stand there.
+ * The OS disk stands above the data disks of its server, and from top to bottom also above its mounts, as in the Kolab
+ * diagrams. There a server without either keeps their place free: after a failover a mount may stand there.
  */
 function stackDisks(serverId: ElementId, context: ViewContext): DiagramPart[] {
   const { index } = context;

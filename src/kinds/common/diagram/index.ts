@@ -36,7 +36,7 @@ export function diagram(context: ViewContext): readonly DiagramPart[] {
   ];
 }
 
-/** Services beside the servers, as in the seed, with an arrow to where their data lies now. */
+/** Services beside the servers, as in the Kolab documentation, with an arrow to where their data lies now. */
 function drawServices(context: ViewContext): DiagramPart[] {
   return context.index.all(Service).flatMap((service) => drawService(service, context));
 }

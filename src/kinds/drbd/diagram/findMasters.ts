@@ -9,7 +9,7 @@ export interface ResourceRoles {
 /**
  * The servers titled "Master": among servers that are bound together by resources, the one that is primary for most of
  * them, and the first in sibling order among equals; in dual-primary mode also its equals in the same resource. So of
- * two servers that are each primary for something (the seed's cross-link) the first is the master.
+ * two servers that are each primary for something (the Kolab documentation's cross-link) the first is the master.
  */
 export function findMasters(
   resources: readonly ResourceRoles[],

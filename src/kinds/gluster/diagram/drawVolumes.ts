@@ -13,7 +13,7 @@ export function drawVolumes(context: ViewContext): DiagramPart[] {
     .flatMap((volume) => [...drawPeers(volume, context), ...placeClients(volume, context)]);
 }
 
-/** Within a replica set every later brick points to the one before it, both ways, as in the seed. */
+/** Within a replica set every later brick points to the one before it, both ways, as in the Kolab documentation. */
 function drawPeers(volume: GlusterVolume, { index, simulation: { failed } }: ViewContext): DiagramPart[] {
   const wiring = { index, failed };
   const networkId = index.find(Pool, volume.poolId)?.networkId;

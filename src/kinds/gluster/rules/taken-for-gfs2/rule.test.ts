@@ -17,7 +17,7 @@ ruleCases(rule, {
     },
   },
   good: {
-    'the seed says GFS Mount': template('glusterfs'),
+    'the Kolab documentation uses GFS Mount': template('glusterfs'),
     'a mount of GFS2': template('drbd-dual-primary'),
   },
 });

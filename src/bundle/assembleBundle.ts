@@ -9,7 +9,7 @@ import type { BundleEntry } from './files/bundleEntry.ts';
 import type { ConfigFile } from './files/configFragment.ts';
 import { printReadme } from './printReadme.ts';
 
-const HEADINGS: Readonly<Record<Severity, string>> = { error: 'Errors', warning: 'Warnings', info: 'Better practice' };
+const HEADINGS: Readonly<Record<Severity, string>> = { error: 'Errors', warning: 'Warnings', info: 'Recommendations' };
 
 /** The findings as Markdown, worst first, with the reasons of the waived ones. */
 function printReport(title: string, findings: readonly Finding[]): string {
@@ -20,12 +20,12 @@ function printReport(title: string, findings: readonly Finding[]): string {
     return some.length === 0 ? [] : [`## ${HEADINGS[severity]}`, '', ...some.map(printFinding), ''];
   });
   const accepted = waived.map(
-    (finding) => `${printFinding(finding)}\n  Accepted: ${escapeMarkdown(finding.waived ?? '')}`,
+    (finding) => `${printFinding(finding)}\n  Reason: ${escapeMarkdown(finding.waived ?? '')}`,
   );
   return [
     `# Findings: ${escapeMarkdown(title)}`,
     '',
-    ...(standing.length === 0 ? ['No finding stands.', ''] : sections),
+    ...(standing.length === 0 ? ['No open findings.', ''] : sections),
     ...(accepted.length === 0 ? [] : ['## Waived', '', ...accepted, '']),
   ].join('\n');
 }

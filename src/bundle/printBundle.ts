@@ -67,16 +67,16 @@ export function printBundle(
   const { design } = source;
   const tell = (doing: string, done: number): void => onProgress?.({ doing, done });
   try {
-    tell('Judging the design', 0);
+    tell('Checking the design', 0);
     const findings = source.findings();
-    tell('Writing the files of all hosts', AFTER_JUDGING);
+    tell('Generating host files', AFTER_JUDGING);
     const files = source.files((done, total) =>
-      tell('Playing the failover drills', AFTER_HOSTS + (AFTER_DRILLS - AFTER_HOSTS) * (done / total)),
+      tell('Simulating failover drills', AFTER_HOSTS + (AFTER_DRILLS - AFTER_HOSTS) * (done / total)),
     );
-    tell('Writing the figure', AFTER_DRILLS);
+    tell('Generating the diagram', AFTER_DRILLS);
     const dot = printDiagramDot(source.diagram(), BUNDLE_DIAGRAM);
     const onChecksum = (done: number, total: number): void =>
-      tell('Adding checksums', AFTER_DIAGRAM + (1 - AFTER_DIAGRAM) * (done / total));
+      tell('Computing checksums', AFTER_DIAGRAM + (1 - AFTER_DIAGRAM) * (done / total));
     const entries = assembleBundle({
       design,
       designText: printDesign(design),

@@ -13,9 +13,9 @@ import { dataTeardown, stateTeardown } from './runbook/stateTeardown.ts';
 
 /** Pages of the runbook that people read while they work. */
 const PAGES = {
-  outside: { file: '01-outside-the-hosts.md', title: 'What has to be ready outside these hosts' },
-  'split-brain': { file: '95-split-brain-recovery.md', title: 'After copies were written apart' },
-  teardown: { file: '99-teardown.md', title: 'Take it down' },
+  outside: { file: '01-outside-the-hosts.md', title: 'External prerequisites' },
+  'split-brain': { file: '95-split-brain-recovery.md', title: 'Split-brain recovery' },
+  teardown: { file: '99-teardown.md', title: 'Teardown' },
 } as const;
 
 /** The runbook and all that belongs to it, as files of the bundle; empty for a design without hosts of its own. */

@@ -4,14 +4,14 @@ export const COPY_PLAYS = `- name: Pack the bundle
   connection: local
   gather_facts: false
   tasks:
-    - name: Make a place for the archive
+    - name: Create a temporary file for the archive
       ansible.builtin.tempfile:
         suffix: .tar
       register: quorate_archive
       changed_when: false
 
-    # No module of Ansible itself packs files.
-    - name: Pack all files  # noqa: command-instead-of-module
+    # ansible.builtin has no module that creates archives.
+    - name: Archive all files  # noqa: command-instead-of-module
       ansible.builtin.command:
         argv:
           - tar
@@ -28,7 +28,7 @@ export const COPY_PLAYS = `- name: Pack the bundle
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Make its folder
+    - name: Create the bundle directory
       ansible.builtin.file:
         path: "{{ quorate_folder }}"
         state: directory
@@ -36,26 +36,26 @@ export const COPY_PLAYS = `- name: Pack the bundle
         group: root
         mode: "0700"
 
-    - name: Unpack it there
+    - name: Extract the archive
       ansible.builtin.unarchive:
         src: "{{ hostvars['localhost'].quorate_archive.path }}"
         dest: "{{ quorate_folder }}"
         owner: root
         group: root
 
-- name: Take the archive away
+- name: Clean up
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Remove it
+    - name: Remove the temporary archive
       ansible.builtin.file:
         path: "{{ quorate_archive.path }}"
         state: absent
       changed_when: false`;
 
 /** Given secrets come from the vault; a made one is made on one host and copied to the others. */
-export const SECRET_TASKS = `    - name: See that the vault holds what somebody has to give
+export const SECRET_TASKS = `    - name: Check that the vault contains all user-supplied secrets
       ansible.builtin.assert:
         that:
           - quorate_vault is defined
@@ -67,7 +67,7 @@ export const SECRET_TASKS = `    - name: See that the vault holds what somebody 
       loop_control:
         label: "{{ item.name }}"
 
-    - name: Make a place that only root can read
+    - name: Create the secrets directory, readable only by root
       ansible.builtin.file:
         path: "{{ quorate_secrets_folder }}"
         state: directory
@@ -75,7 +75,7 @@ export const SECRET_TASKS = `    - name: See that the vault holds what somebody 
         group: root
         mode: "0700"
 
-    - name: Put the given secrets in place
+    - name: Install the user-supplied secrets
       ansible.builtin.copy:
         content: "{{ quorate_vault[item.name] }}\\n"
         dest: "{{ quorate_secrets_folder }}/{{ item.name }}"
@@ -86,14 +86,14 @@ export const SECRET_TASKS = `    - name: See that the vault holds what somebody 
         | selectattr('hosts', 'contains', inventory_hostname) | list }}"
       no_log: true
 
-    - name: Make the others, each on one host
+    - name: Generate each remaining secret on one host
       ansible.builtin.command:
         cmd: "{{ quorate_folder }}/runbook/05-secrets.sh"
       changed_when: true
-      # Hosts that wait for a copy say so; the last task asks again.
+      # The script fails on hosts that still need a copy. The last task reruns it.
       failed_when: false
 
-    - name: Fetch what another host has made
+    - name: Fetch the secrets generated on other hosts
       ansible.builtin.slurp:
         src: "{{ quorate_secrets_folder }}/{{ item.name }}"
       delegate_to: "{{ item.maker }}"
@@ -103,7 +103,7 @@ export const SECRET_TASKS = `    - name: See that the vault holds what somebody 
       register: quorate_fetched
       no_log: true
 
-    - name: Put the copies in place
+    - name: Install the fetched secrets
       ansible.builtin.shell:
         cmd: umask 077 && base64 -d >"$SECRET_FILE"
         stdin: "{{ item.content }}"
@@ -120,7 +120,7 @@ export const SECRET_TASKS = `    - name: See that the vault holds what somebody 
 
 /** Ends the play until a person has run the script by hand, and says so. */
 export function supervisedTasks(script: string): string {
-  return `    - name: Look whether somebody has run ${script} of this bundle
+  return `    - name: Check whether ${script} has been run with this bundle
       ansible.builtin.command:
         cmd: sha256sum --status --check {{ quorate_state_folder }}/${script}
         chdir: "{{ quorate_folder }}"
@@ -128,15 +128,14 @@ export function supervisedTasks(script: string): string {
       changed_when: false
       failed_when: false
 
-    - name: See that it has ended well
+    - name: Verify that the script completed successfully
       ansible.builtin.assert:
         that:
           - inventory_hostname not in quorate_watched
             or quorate_ended.rc == 0
         fail_msg: >-
-          No playbook runs ${script}, because it switches servers off.
-          Run {{ quorate_folder }}/runbook/${script} as root, on one host
-          after the other ({{ quorate_watched | join(', ') }}), and watch it.
+          The playbook does not run ${script}, because it powers off servers.
+          Run {{ quorate_folder }}/runbook/${script} as root, on one host at a time ({{ quorate_watched | join(', ') }}), and monitor the result.
           Then run this playbook again.
         quiet: true`;
 }

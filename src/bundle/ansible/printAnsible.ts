@@ -67,24 +67,24 @@ function variableLines(bodies: readonly PhaseBody[], context: RunbookContext): r
         ];
   return [
     ...linesOf(`---
-# Where the hosts keep their copy of the bundle.
+# Directory for the copy of the bundle on each host.
 quorate_folder: ${quoteYaml(`/opt/quorate/${context.slug}`)}
 quorate_secrets_folder: ${quoteYaml(SECRETS_FOLDER)}
-# Where they remember which scripts have ended.
+# Directory in which each host records the completed scripts.
 quorate_state_folder: ${quoteYaml(`${STATE_FOLDER}/${context.slug}`)}
-# What scripts may destroy: names with blanks between them. Give them on the
-# command line and never keep them here.
+# Space-separated names that confirm destructive steps. Pass them on the
+# command line. Never store them in this file.
 quorate_confirm: ""
-# The first of its hosts makes the secret, the others get a copy.`),
+# Each secret is generated on its first host and copied to the others.`),
     ...list('quorate_made', made),
-    ...linesOf('# Somebody has to give these: see vault.example.yml.'),
+    ...linesOf('# You must supply these secrets. See vault.example.yml.'),
     ...list('quorate_given', given),
     ...bodies
       .filter(({ phase }) => SUPERVISED_PHASES.has(phase))
       .flatMap(({ phase, hostIds }) => {
         const names = hostNamesOf(hostIds, context).map((host) => `  - ${quoteYaml(host)}`);
         return linesOf(
-          [`# Who runs ${PHASES[phase].file}: by hand, one after the other.`, 'quorate_watched:', ...names].join('\n'),
+          [`# Hosts on which you must run ${PHASES[phase].file} manually, one at a time.`, 'quorate_watched:', ...names].join('\n'),
           ...hostIds,
         );
       }),
@@ -96,7 +96,7 @@ function vaultLines(context: RunbookContext): readonly ConfigLine[] {
   const head = `---
 # Copy this file to group_vars/quorate/vault.yml, fill it in, and encrypt the
 # copy: ansible-vault encrypt group_vars/quorate/vault.yml
-# A secret that still says CHANGE_ME_ is refused.`;
+# Values that still contain CHANGE_ME_ are rejected.`;
   if (given.length === 0) return linesOf(`${head}\nquorate_vault: {}`);
   return [
     ...linesOf(`${head}\nquorate_vault:`),
@@ -112,14 +112,14 @@ function playbook(phases: readonly Phase[]): string {
   const hasSecrets = phases.includes('secrets');
   return [
     `---
-# Runs the runbook script by script, each on all hosts before the next one:
+# Runs the runbook scripts in order. Each completes on all hosts before the next:
 #   ansible-playbook site.yml --ask-vault-pass
-# What destroys data needs a word: -e quorate_confirm=NAME
-# What people have to watch is left to them: the play ends there and says so.
-# Run it again then; what is done already is left as it is.`,
+# Destructive steps require confirmation: -e quorate_confirm=NAME
+# The playbook stops with instructions at scripts that you must run manually.
+# Run it again afterward. Completed steps are skipped.`,
     COPY_PLAYS,
     ...before.map(scriptPlay),
-    ...(hasSecrets ? [play('Make and share the secrets', SECRET_TASKS)] : []),
+    ...(hasSecrets ? [play('Generate and distribute secrets', SECRET_TASKS)] : []),
     ...after.map(scriptPlay),
   ].join('\n\n');
 }
@@ -135,7 +135,7 @@ ${tasks}`;
 }
 
 const ONE_HOST_AT_A_TIME = `
-      # Copying data may take hours, and the last host waits for the others.
+      # Copying data can take hours, and the last host waits for the others.
       throttle: 1`;
 
 function scriptPlay(phase: Phase): string {

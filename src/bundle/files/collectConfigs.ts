@@ -34,12 +34,12 @@ function pathOf(fragment: ConfigFragment, hosts: ReadonlyMap<ElementId, string>)
   const { hostId } = fragment;
   const host = hostId === undefined ? undefined : hosts.get(hostId);
   if (hostId !== undefined && (host === undefined || !isHostName(host))) {
-    throw new ConfigProblem(`"${(host ?? '').slice(0, 80)}" is no host name.`, hostId, 'hostName');
+    throw new ConfigProblem(`"${(host ?? '').slice(0, 80)}" is not a valid hostname.`, hostId, 'hostName');
   }
   const path = host === undefined ? fragment.path : `hosts/${host}/${fragment.path}`;
   const isSafe = (segment: string): boolean => /^[A-Za-z0-9_@][A-Za-z0-9_.@+-]*$/.test(segment);
   if (path.length > LONGEST_PATH || !path.split('/').every(isSafe)) {
-    throw new ConfigProblem(`"${path.slice(0, 80)}" is no safe path for a bundle.`, hostId, 'path');
+    throw new ConfigProblem(`"${path.slice(0, 80)}" is not a safe path in a bundle.`, hostId, 'path');
   }
   return path;
 }
@@ -56,7 +56,7 @@ function refuseColliding(paths: readonly string[]): void {
 
 function joinParts(path: string, parts: readonly ConfigFragment[]): ConfigFile {
   if (parts.length > 1 && parts.some((part) => part.exclusive)) {
-    throw new ConfigProblem(`Two kinds write ${path}.`, undefined, 'path');
+    throw new ConfigProblem(`More than one generator writes ${path}.`, undefined, 'path');
   }
   const textOf = (part: ConfigFragment): string => part.lines.map((line) => line.text).join('\n');
   const sorted = parts

@@ -20,5 +20,5 @@ export function requireGrammar(
   { elementId, field }: { readonly elementId: ElementId; readonly field: string },
 ): string {
   if (isValid(text)) return text;
-  throw new ConfigProblem(`${field} "${text.slice(0, 80)}" cannot be written into a file.`, elementId, field);
+  throw new ConfigProblem(`${field} "${text.slice(0, 80)}" is not valid in a configuration file.`, elementId, field);
 }

@@ -9,10 +9,10 @@ export function firewallTeardown(context: RunbookContext): readonly RunbookSecti
   const { ports, hostIds } = context.deployment;
   if (ports.length === 0) return [];
   const hosts = hostNamesOf(hostIds, context).map((host) => `\`${host}\``);
-  const text = `## The firewall
+  const text = `## Firewall rules
 
-\`${PHASES.network.file}\` has noted each rule that it put into firewalld or ufw, and none that was there before. They do no harm
-where nothing listens. When nothing of the above runs any more, take them out on ${hosts.join(', ')}:
+\`${PHASES.network.file}\` recorded each rule that it added to firewalld or ufw. Rules that already existed were not recorded.
+The rules are harmless while nothing listens on the ports. After you have stopped everything above, remove them on ${hosts.join(', ')}:
 
 \`\`\`sh
 while read -r tool zone rule; do
@@ -25,6 +25,6 @@ while read -r tool zone rule; do
 done <${STATE_FOLDER}/${context.slug}/ports
 \`\`\`
 
-Where neither of the two runs nothing was noted: close there by hand what was opened by hand.`;
+On hosts that run neither firewalld nor ufw, no rules were recorded. Close any ports that you opened manually.`;
   return [{ page: 'teardown', topic: 'firewall', lines: linesOf(text, ...hostIds) }];
 }

@@ -36,7 +36,7 @@ export function knownPackagesBody(context: RunbookContext): Body {
       return groupsOf(needs, context).flatMap(({ hosts, list, elementIds }) =>
         hostBlock(
           hosts,
-          'See that the packages can be had',
+          'Check that the required packages are available',
           separated(`need_packages ${hint} ${comes} ${list}`),
           elementIds,
         ),

@@ -104,7 +104,7 @@ function fileBody(context: RunbookContext): Body {
       if (commands.length === 0) return [];
       const reload = '  if [ -d /run/systemd/system ]; then systemctl daemon-reload; fi';
       return linesOf(
-        [`\nif on ${quoteShell(host)}; then`, "  begin 'Put files in place'", ...commands, reload, 'fi'].join('\n'),
+        [`\nif on ${quoteShell(host)}; then`, "  begin 'Install configuration files'", ...commands, reload, 'fi'].join('\n'),
         id,
       );
     }),
@@ -143,9 +143,9 @@ function leftPortsBody(context: RunbookContext): Body {
   const { ports, hostIds } = context.deployment;
   if (ports.length === 0) return { hostIds: [], lines: [] };
   const body = `[ ! -s "$STATE/$DESIGN/ports-left" ] ||
-  caution 'ports of an earlier design are open: when this script has ended, run ${PHASES.network.file} again, which closes them'`;
+  caution 'ports from a previous design are still open. After this script completes, run ${PHASES.network.file} again to close them'`;
   return {
     hostIds,
-    lines: hostBlock(hostNamesOf(hostIds, context), 'See whether ports of an earlier design are open', body, hostIds),
+    lines: hostBlock(hostNamesOf(hostIds, context), 'Check for open ports from a previous design', body, hostIds),
   };
 }

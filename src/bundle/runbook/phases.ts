@@ -1,20 +1,20 @@
 /** The scripts of the runbook, in the order in which they are run; each on all of its hosts before the next. */
 export const PHASES = {
-  preflight: { file: '00-preflight.sh', title: 'Look before anything is changed' },
-  secrets: { file: '05-secrets.sh', title: 'Make the secrets' },
-  packages: { file: '10-packages.sh', title: 'Install the packages' },
-  files: { file: '15-files.sh', title: 'Put the files of this host in place' },
-  network: { file: '20-network-firewall.sh', title: 'Open the ports to those who need them' },
-  storage: { file: '30-storage.sh', title: 'Prepare the storage of each host' },
-  'shared-storage': { file: '35-shared-storage.sh', title: 'Make what several hosts share' },
+  preflight: { file: '00-preflight.sh', title: 'Preflight checks' },
+  secrets: { file: '05-secrets.sh', title: 'Create secrets' },
+  packages: { file: '10-packages.sh', title: 'Install packages' },
+  files: { file: '15-files.sh', title: 'Install configuration files' },
+  network: { file: '20-network-firewall.sh', title: 'Open firewall ports' },
+  storage: { file: '30-storage.sh', title: 'Prepare storage on each host' },
+  'shared-storage': { file: '35-shared-storage.sh', title: 'Initialize shared storage' },
   cluster: { file: '40-cluster.sh', title: 'Start the cluster' },
-  fencing: { file: '50-fencing-test.sh', title: 'Prove that fencing works' },
-  resources: { file: '60-resources.sh', title: 'Let the cluster start its resources' },
+  fencing: { file: '50-fencing-test.sh', title: 'Test fencing' },
+  resources: { file: '60-resources.sh', title: 'Start cluster resources' },
   clients: {
     file: '70-clients.sh',
-    title: 'Mount what other hosts serve, bring data onto its storage, start services',
+    title: 'Mount network storage, migrate data and start services',
   },
-  verify: { file: '80-verify.sh', title: 'See that all is as designed' },
+  verify: { file: '80-verify.sh', title: 'Verify the deployment' },
 } as const;
 
 /** Scripts that only look. They change nothing, and tell all that they find amiss at once. */

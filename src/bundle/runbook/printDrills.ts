@@ -6,13 +6,14 @@ import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 
 const HEAD = `# Failover drill
 
-Each section makes one thing fail, waits for what the design promises, and brings it back. What is expected here was played
-through with the design: where the deployment does something else, one of the two is wrong. Drill before the deployment
-carries load, and again after each change.
+Each drill causes one failure, lists the expected behavior and then restores the failed component. The expected behavior
+comes from a simulation of the design. If the deployment behaves differently, either the design or the deployment is wrong.
+Run the drills before the deployment goes into production, and again after every change.
 
-Every section starts from good health, as it is described first: \`runbook/80-verify.sh\` succeeds on all hosts, and what has
-stayed on another host after the last section has been moved back. Pacemaker does that by \`crm_resource --move --resource ID
---node HOST\` and, when it has moved, \`crm_resource --clear --resource ID\`; drbd-reactor by \`drbd-reactorctl evict\`.`;
+Start each drill from the normal state described below: \`runbook/80-verify.sh\` succeeds on all hosts, and any resource
+that stayed on another host after the previous drill has been moved back. With Pacemaker, run
+\`crm_resource --move --resource ID --node HOST\`, wait for the move, and then run \`crm_resource --clear --resource ID\`.
+With drbd-reactor, run \`drbd-reactorctl evict\`.`;
 
 /** The failures that people can bring about, each with what has to follow in the order in which it follows. */
 export function printDrills(context: RunbookContext): readonly ConfigLine[] {
@@ -20,7 +21,7 @@ export function printDrills(context: RunbookContext): readonly ConfigLine[] {
     ...linesOf(HEAD),
     ...watchLines(context),
     ...nameLines(context),
-    ...linesOf('\n## In good health\n'),
+    ...linesOf('\n## Normal state\n'),
     ...runningLines(context.healthy, context),
     ...context.deployment.drills.flatMap((drill, at, { length }) => {
       context.onDrill?.(at, length);
@@ -36,12 +37,12 @@ function watchLines(context: RunbookContext): readonly ConfigLine[] {
   return [
     ...linesOf(
       `
-## What to watch
+## Monitoring
 
-On a host that stays up, in a terminal of its own, before anything is made to fail: \`watch -n 1 '<command>'\`, and
-\`journalctl -f\` beside it for what happens when.
+Before you cause a failure, open a separate terminal on a host that stays up and run \`watch -n 1 '<command>'\`.
+Run \`journalctl -f\` in another terminal to follow the sequence of events.
 
-| command | shows | on |
+| Command | Shows | Hosts |
 |---|---|---|`,
     ),
     ...watches.flatMap(({ command, shows, hostIds }) => {
@@ -56,9 +57,9 @@ function nameLines({ deployment, hosts, index }: RunbookContext): readonly Confi
   const other = deployment.hostIds.filter((id) => (index.get(id)?.name ?? id) !== hosts.get(id));
   if (other.length === 0) return [];
   return [
-    ...linesOf('\n## Names\n\nThe design calls hosts by other names than they themselves:\n'),
+    ...linesOf('\n## Hostnames\n\nThe following servers have a name in the design that differs from their hostname:\n'),
     ...other.flatMap((id) =>
-      linesOf(`- ${escapeMarkdown(index.get(id)?.name ?? id)} is the host \`${hosts.get(id) ?? ''}\`.`, id),
+      linesOf(`- ${escapeMarkdown(index.get(id)?.name ?? id)} has the hostname \`${hosts.get(id) ?? ''}\`.`, id),
     ),
   ];
 }
@@ -68,18 +69,18 @@ function drillLines({ elementId, how, back }: Drill, number: number, context: Ru
   const returned = context.follow(lost, { type: 'recover', elementId }, 1);
   const name = escapeMarkdown(context.index.get(elementId)?.name ?? elementId);
   return [
-    ...linesOf(`\n## ${number}. ${name} fails\n\n${how}\n\nExpected, in this order:\n`, elementId),
+    ...linesOf(`\n## ${number}. ${name} fails\n\n${how}\n\nExpected behavior, in order:\n`, elementId),
     ...stepsOf(lost, 0, elementId),
-    ...(context.managed.length === 0 ? [] : [...linesOf('\nThen:\n', elementId), ...runningLines(lost, context)]),
-    ...linesOf(`\n${back}\n\nExpected:\n`, elementId),
+    ...(context.managed.length === 0 ? [] : [...linesOf('\nResulting state:\n', elementId), ...runningLines(lost, context)]),
+    ...linesOf(`\n${back}\n\nExpected behavior:\n`, elementId),
     ...stepsOf(returned, 1, elementId),
-    ...linesOf('\nThen `runbook/80-verify.sh` has to succeed on all hosts.', elementId),
+    ...linesOf('\nFinally, verify that `runbook/80-verify.sh` succeeds on all hosts.', elementId),
   ];
 }
 
 function stepsOf(simulation: SimulationState, event: number, elementId: string): readonly ConfigLine[] {
   const steps = simulation.steps.filter((step) => step.event === event);
-  if (steps.length === 0) return linesOf('1. Nothing moves, and no copy falls behind.', elementId);
+  if (steps.length === 0) return linesOf('1. No resources move, and no replica becomes outdated.', elementId);
   return steps.flatMap((step) => linesOf(`1. ${formatStep(step)}`, ...step.elementIds));
 }
 
@@ -103,5 +104,5 @@ function runningLines(
     return linesOf(`- ${host}: ${titles.map(escapeMarkdown).join(', ')}`, hostId);
   });
   if (lines.length > 0) return lines;
-  return linesOf(managed.length === 0 ? '- No cluster manager moves anything here.' : '- The cluster runs nothing.');
+  return linesOf(managed.length === 0 ? '- No resources are managed by a cluster manager.' : '- No cluster resources are running.');
 }

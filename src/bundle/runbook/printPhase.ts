@@ -37,7 +37,7 @@ function printStep(step: RunbookStep, context: RunbookContext): readonly ConfigL
       : [`if {\n${indent(done)}\n} >/dev/null 2>&1; then`, '  say "  nothing left to do"', 'else', indent(work), 'fi']),
     ...(check === undefined
       ? []
-      : [`{\n${indent(check)}\n} || fail ${quoteShell(`"${singleLine(title)}" did not succeed`)}`]),
+      : [`{\n${indent(check)}\n} || fail ${quoteShell(`step "${singleLine(title)}" failed`)}`]),
   ].join('\n');
   return hostBlock(hosts, title, READ_ONLY_PHASES.has(step.phase) ? separated(body) : body, elementIds);
 }
@@ -70,8 +70,8 @@ export function printPhase(body: PhaseBody, bodies: readonly PhaseBody[], contex
   const { file, title } = PHASES[phase];
   const head = `#!/bin/bash
 # ${title}. Run it as root on: ${hosts.join(', ')}.
-# It may run again: what is done already is left as it is.
-# shellcheck disable=SC2016 # Names of the design stand in single quotes: nothing in them is meant to expand.
+# You can safely run this script again. Completed steps are skipped.
+# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"

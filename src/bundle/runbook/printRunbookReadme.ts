@@ -13,16 +13,18 @@ export function printRunbookReadme(bodies: readonly PhaseBody[], context: Runboo
   const confirmed = confirmations(context.deployment);
   return [
     ...linesOf(
-      `# Runbook of ${escapeMarkdown(context.title)}
+      `# Runbook for ${escapeMarkdown(context.title)}
 
-Copy the whole bundle to each host. Run each script as root on all hosts that are named beside it, in this order, before
-the next script. A script that stops says why; mend that and run it again: what is done already is left as it is.
-After a change of the design copy the new bundle and begin again with the first script: none goes on where the one before
-it ran with another bundle.
-\`00-preflight.sh\` changes nothing and tells everything that is in the way at once. Other scripts of the bundle are called by
-these ones and are not run by hand.
+Copy the entire bundle to each host. Run the scripts as root, in the order shown. Complete each script on all of its hosts
+before you start the next one. If a script fails, fix the reported problem and run it again. Completed steps are skipped.
 
-| script | what | on | what it wants of you |
+After you change the design, copy the new bundle and start again with the first script. A script does not run if the
+previous one was run with a different bundle.
+
+\`00-preflight.sh\` makes no changes and reports all problems in a single run. The other scripts in the bundle are called by
+the scripts listed here. Do not run them manually.
+
+| Script | Purpose | Hosts | Required action |
 |---|---|---|---|`,
     ),
     ...bodies.flatMap(({ phase, hostIds }) => {
@@ -36,10 +38,10 @@ these ones and are not run by hand.
       : [
           ...linesOf(
             `
-Steps that destroy what is on a device do nothing unless the environment variable \`CONFIRM\` names them (several names:
-with blanks between them).
+The following steps destroy data or disrupt services. They run only if the environment variable \`CONFIRM\` contains the
+name shown. Separate multiple names with spaces.
 
-| script | on | \`CONFIRM\` | destroys |
+| Script | Hosts | \`CONFIRM\` | Effect |
 |---|---|---|---|`,
           ),
           ...confirmed.flatMap(({ phase, hostIds, name, what, elementIds }) =>
@@ -88,14 +90,14 @@ function confirmations({ steps }: Deployment): readonly Confirmation[] {
 /** What a script wants of people, apart from starting it. */
 function wants(phase: Phase, context: RunbookContext): string {
   const { deployment } = context;
-  if (SUPERVISED_PHASES.has(phase)) return 'run it on one host after the other and watch: servers are switched off';
+  if (SUPERVISED_PHASES.has(phase)) return 'Run it on one host at a time and monitor the result. It powers off servers.';
   if (
     phase === 'secrets' &&
     secretsOf(context).some(({ origin, hostIds }) => origin.type === 'given' || hostIds.length > 1)
   ) {
-    return 'enter and copy secrets, as in `secrets/README.md`';
+    return 'Enter and copy the secrets as described in `secrets/README.md`.';
   }
   const steps = deployment.steps.filter((step) => step.phase === phase);
-  const confirm = steps.some(({ destroys }) => destroys) ? ['say by `CONFIRM` what may be destroyed, see below'] : [];
-  return [...new Set([...steps.flatMap(({ wants: wanted }) => wanted ?? []), ...confirm])].join('; ');
+  const confirm = steps.some(({ destroys }) => destroys) ? ['Confirm steps with `CONFIRM` (see below).'] : [];
+  return [...new Set([...steps.flatMap(({ wants: wanted }) => wanted ?? []), ...confirm])].join(' ');
 }

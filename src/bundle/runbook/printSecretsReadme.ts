@@ -9,16 +9,16 @@ import { secretsOf } from './secretsOf.ts';
 /** How each secret comes about, with the commands to make, enter, copy and tell it; none is in the bundle. */
 export function printSecretsReadme(context: RunbookContext): readonly ConfigLine[] {
   const secrets = secretsOf(context);
-  if (secrets.length === 0) return linesOf('# Secrets\n\nThis design needs no secret.');
+  if (secrets.length === 0) return linesOf('# Secrets\n\nThis design requires no secrets.');
   const made = secrets.filter(({ origin }) => origin.type !== 'given');
   const given = secrets.filter(({ origin }) => origin.type === 'given');
   const copied = secrets.filter((secret) => hostNamesOfSecret(secret, context).length > 1);
   const told = secrets.filter(({ otherSide }) => otherSide !== undefined);
   const parts = [
-    { title: 'Made by the hosts', lines: madeLines(made, context) },
-    { title: 'Entered by you', lines: givenLines(given, context) },
-    { title: 'Copied to the other hosts', lines: copyLines(copied, context) },
-    { title: 'Told to the other side', lines: otherSideLines(told, context) },
+    { title: 'Generate secrets', lines: madeLines(made, context) },
+    { title: 'Enter secrets', lines: givenLines(given, context) },
+    { title: 'Copy secrets to the other hosts', lines: copyLines(copied, context) },
+    { title: 'Configure secrets on external devices', lines: otherSideLines(told, context) },
   ].filter(({ lines }) => lines.length > 0);
   return [
     ...linesOf(HEAD),
@@ -32,24 +32,25 @@ export function printSecretsReadme(context: RunbookContext): readonly ConfigLine
     }),
     ...parts.flatMap(({ title, lines }, at) => [...linesOf(`\n## ${at + 1}. ${title}\n`), ...lines]),
     ...linesOf(
-      `\nThen \`runbook/05-secrets.sh\` ends well on all these hosts: it names everything that is still missing at once.`,
+      `\nAfter these steps, \`runbook/05-secrets.sh\` succeeds on all of these hosts. If it fails, it lists every secret that is still missing.`,
     ),
   ];
 }
 
 const HEAD = `# Secrets
 
-No secret is in this bundle. On the hosts each is a file in \`${SECRETS_FOLDER}\`, which belongs to root and has the mode 600.
-Keys of Corosync and Pacemaker and certificates are files as their programs make them; every other secret is one line.
-\`15-files.sh\` puts those where a file says \`CHANGE_ME_\` and their name. A file with a placeholder for which there is no
-secret is not installed. The playbook does the first three points by itself, with what its vault holds.
+This bundle contains no secrets. On the hosts, each secret is a file in \`${SECRETS_FOLDER}\`, owned by root with mode 600.
+Corosync keys, Pacemaker keys and certificates use their native file formats. Every other secret is a single line.
+\`15-files.sh\` replaces each placeholder (\`CHANGE_ME_\` followed by the name of the secret) with that line. A file is not
+installed if one of its secrets is missing. The Ansible playbook generates, enters and copies the secrets automatically,
+using the values in its vault.
 
-| file | for | comes from | hosts |
+| File | Purpose | Source | Hosts |
 |---|---|---|---|`;
 
 function originOf({ origin }: Secret, [first = '', ...others]: readonly string[]): string {
-  if (origin.type === 'given') return 'you: what the device or the other side wants';
-  return others.length > 0 ? `made on \`${first}\`; copy it to the others` : `made on \`${first}\``;
+  if (origin.type === 'given') return 'Entered by you; must match the device or remote system';
+  return others.length > 0 ? `Generated on \`${first}\`; copy it to the other hosts` : `Generated on \`${first}\``;
 }
 
 /** By the first host of each secret, with the names of what is there. */
@@ -70,7 +71,7 @@ function madeLines(made: readonly Secret[], context: RunbookContext): readonly C
   return [...byFirstHost(made, context)].flatMap(([host, secrets]) => {
     const names = secrets.map(({ name }) => `\`${name}\``).join(', ');
     return linesOf(
-      `- \`runbook/05-secrets.sh\` on \`${host}\` makes ${names}; what is there already stays as it is.`,
+      `- Run \`runbook/05-secrets.sh\` on \`${host}\` to generate ${names}. Existing secrets are kept.`,
       ...idsOf(secrets),
     );
   });
@@ -79,7 +80,7 @@ function madeLines(made: readonly Secret[], context: RunbookContext): readonly C
 function givenLines(given: readonly Secret[], context: RunbookContext): readonly ConfigLine[] {
   return [...byFirstHost(given, context)].flatMap(([host, secrets], at) => [
     ...linesOf(
-      `${at > 0 ? '\n' : ''}As root on \`${host}\`; each command asks for one secret and shows nothing of it:\n\n\`\`\`bash\nmkdir -p -m 700 ${SECRETS_FOLDER}`,
+      `${at > 0 ? '\n' : ''}Run these commands as root on \`${host}\`. Each prompts for one secret and does not echo it:\n\n\`\`\`bash\nmkdir -p -m 700 ${SECRETS_FOLDER}`,
       ...idsOf(secrets),
     ),
     ...secrets.flatMap(({ name, elementIds }) =>
@@ -104,7 +105,7 @@ function copyLines(copied: readonly Secret[], context: RunbookContext): readonly
   if (loops.size === 0) return [];
   return [
     ...linesOf(
-      'If root may not log in by SSH, or the names are not known yet, carry the same files in another way that nobody can read\nalong; `hosts/<host>/addresses` has the addresses.',
+      'If root cannot log in over SSH, or the hostnames do not resolve yet, transfer the files over another secure channel.\n`hosts/<host>/addresses` lists the IP addresses.',
     ),
     ...[...loops.values()].flatMap(({ first, others, secrets }) =>
       linesOf(
@@ -128,7 +129,7 @@ function otherSideLines(told: readonly Secret[], context: RunbookContext): reado
   return told.flatMap((secret) => {
     const [first = ''] = hostNamesOfSecret(secret, context);
     return linesOf(
-      `- \`cat ${SECRETS_FOLDER}/${secret.name}\` on \`${first}\` shows it: ${secret.otherSide ?? ''}`,
+      `- ${secret.otherSide ?? ''} To display the secret, run \`cat ${SECRETS_FOLDER}/${secret.name}\` on \`${first}\`.`,
       ...secret.elementIds,
     );
   });

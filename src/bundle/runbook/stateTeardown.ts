@@ -6,12 +6,15 @@ import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 
 /** What comes before all other sections: they take away the storage that the data of the services is on. */
 export function dataTeardown(): RunbookSection {
-  const text = `## The data of the services
+  const text = `## Service data
 
-Before anything else, if a host is to go on with this data by itself: directories of services are links to the storage of this
-design, which the steps below unmount. Where the services run, stop them (with Pacemaker by \`target-role=Stopped\` for each) and
-leave their storage mounted. Copy what each link leads to (\`cp -a\`) to a new directory on a disk of the host.
-\`find /etc /srv /var -xdev -type d -name '*.before-quorate'\` finds what lies beside the links.`;
+If a host will continue to use the data on its own, do this first. The data directories of the services are symbolic links
+to the storage of this design, which the steps below unmount.
+
+1. Stop the services on the hosts where they run, and leave their storage mounted. With Pacemaker, set
+   \`target-role=Stopped\` for each service.
+1. Copy the target of each link to a new directory on a local disk (\`cp -a\`). To locate the links, list the original
+   directories next to them: \`find /etc /srv /var -xdev -type d -name '*.before-quorate'\`.`;
   return { page: 'teardown', topic: 'data', lines: linesOf(text) };
 }
 
@@ -20,18 +23,19 @@ export function stateTeardown(context: RunbookContext): RunbookSection {
   const { deployment, slug } = context;
   const hosts = hostNamesOf(deployment.hostIds, context).map((host) => `\`${host}\``);
   const folder = `${STATE_FOLDER}/${slug}`;
-  const text = `## What the hosts remember
+  const text = `## Deployment state
 
-Last of all, and only when nothing of this design is in service any more, on ${hosts.join(', ')}:
+Do this last, and only when no part of this design is in service. On ${hosts.join(', ')}:
 
-1. Put what you have copied at the beginning into the place of the links. What lies beside them as \`*.before-quorate\` is as old
-   as this deployment: do not put it back. The services stay disabled until \`systemctl enable\`.
-1. Take away or put back the files that \`${PHASES.files.file}\` has put in place: \`${folder}/files\` lists them. What was there before
-   lies beside them as \`*.before-quorate\`. In \`/etc/fstab\` and \`/etc/hosts\` our lines stand between \`# BEGIN Quorate\`
-   and \`# END Quorate\`.
-1. \`rm -r ${folder}\`
+1. Replace the symbolic links with the data that you copied at the beginning. Do not restore the \`*.before-quorate\`
+   directories next to them: their contents date from before the deployment. The services remain disabled until you run
+   \`systemctl enable\`.
+1. Remove or restore the files that \`${PHASES.files.file}\` installed. They are listed in \`${folder}/files\`.
+   The original files are saved next to them as \`*.before-quorate\`. In \`/etc/fstab\` and \`/etc/hosts\`, the added lines are
+   between \`# BEGIN Quorate\` and \`# END Quorate\`.
+1. Remove the state directory: \`rm -r ${folder}\`
 
-Until then these hosts take no other design. From then on a new deployment wipes what is on their devices where \`CONFIRM\`
-names it.`;
+Until you remove the state directory, these hosts reject any other design. Afterward, a new deployment overwrites the
+devices that you specify in \`CONFIRM\`.`;
   return { page: 'teardown', topic: 'state', lines: linesOf(text) };
 }

@@ -1,12 +1,12 @@
-# directories_of COMMAND DEFAULT...: prints the directories that a line of shell tells, one a line and outer ones first; where
-# it tells none, the defaults.
+# directories_of COMMAND DEFAULT...: prints the directories that a shell command reports, one per line, parents first.
+# Prints the defaults if the command reports none.
 directories_of() {
   local told
   told=$(bash -c "$1" 2>/dev/null | grep '^/') || told=$(printf '%s\n' "${@:2}")
   printf '%s\n' "$told" | sed 's,/*$,,' | sort -u
 }
 
-# numbers_of USER[:GROUP]: the number of the user, and after a dot that of a further group.
+# numbers_of USER[:GROUP]: prints the UID and, if a group is given, a dot and its GID.
 numbers_of() {
   local user=${1%%:*} group=${1#*:} number
   number=$(id -u "$user") || return 1
@@ -14,7 +14,7 @@ numbers_of() {
   printf '%s\n' "$number"
 }
 
-# leads_below DIRECTORY MOUNT: whether the directory, through all links, lies at or below the mount point.
+# leads_below DIRECTORY MOUNT: succeeds if the directory resolves to the mount point or to a path under it.
 leads_below() {
   local mount
   mount=$(realpath -m "$2")
@@ -24,7 +24,7 @@ leads_below() {
   esac
 }
 
-# holds_data DIRECTORY: whether anything is in it; what this host may not look into counts as full.
+# holds_data DIRECTORY: succeeds if the directory is not empty. An unreadable directory counts as not empty.
 holds_data() {
   local held
   [ -e "$1" ] || return 1
@@ -32,26 +32,26 @@ holds_data() {
   grep -vxE '(lost[+]found)?' <<<"$held" >/dev/null
 }
 
-# is_hidden DIRECTORY MOUNT: whether what it holds now lies on the disk of the host, and is out of sight once the mount is there.
+# is_hidden DIRECTORY MOUNT: succeeds if the directory contains local data that the mount would hide.
 is_hidden() { leads_below "$1" "$2" && ! mountpoint -q "$2" && holds_data "$1"; }
 
-# lead_to MOUNT: whether the directories that it reads, one a line, lie at or below the mount point, mounted or not, and hide
-# nothing there.
+# lead_to MOUNT: reads directories from standard input, one per line. Succeeds if all of them resolve to paths under the mount
+# point, mounted or not, and none contains data that the mount would hide.
 lead_to() {
   local directory rc=0
   while read -r directory; do
     if ! leads_below "$directory" "$1"; then
-      say "  $directory does not lead to $1"
+      say "  $directory does not resolve to a path under $1"
       rc=1
     elif is_hidden "$directory" "$1"; then
-      say "  $directory holds data although nothing is mounted at $1"
+      say "  $directory contains data although nothing is mounted at $1"
       rc=1
     fi
   done
   return "$rc"
 }
 
-# lie_on MOUNT: whether they lead there, and are on what is mounted there if something is.
+# lie_on MOUNT: like lead_to, but if the filesystem is mounted, also requires the directories to exist on it.
 lie_on() {
   local directory rc=0
   while read -r directory; do
@@ -59,43 +59,43 @@ lie_on() {
     if ! leads_below "$directory" "$1" || ! mountpoint -q "$1"; then
       continue
     elif [ ! -d "$directory" ]; then
-      say "  $directory is not there, though $1 is mounted"
+      say "  $directory does not exist although $1 is mounted"
       rc=1
     elif [ "$(stat -L -c %d "$directory")" != "$(stat -c %d "$1")" ]; then
-      say "  $directory is not on what is mounted at $1"
+      say "  $directory is not on the filesystem mounted at $1"
       rc=1
     fi
   done
   return "$rc"
 }
 
-# link_data MOUNT TARGET: puts a link to its path below TARGET in the place of each directory that it reads, and keeps what
-# was there. Nothing can be written through it while nothing is mounted.
+# link_data MOUNT TARGET: replaces each directory from standard input with a symbolic link to the same path under TARGET, and
+# keeps the original. Writes through the link fail while the filesystem is not mounted.
 link_data() {
   local directory
   while read -r directory; do
     if is_hidden "$directory" "$1"; then
-      fail "$directory holds data that what is mounted at $1 would hide: move it aside, and bring it onto what is mounted there before the program starts"
+      fail "$directory contains data that the mount at $1 would hide. Move the data elsewhere, and copy it to the mounted filesystem before the service starts"
     fi
     if leads_below "$directory" "$1"; then continue; fi
     if [ -e "$directory" ] || [ -L "$directory" ]; then
       if [ -e "$directory.before-quorate" ] || [ -L "$directory.before-quorate" ]; then
-        fail "$directory.before-quorate is there from an earlier time: look what it holds, and move it away"
+        fail "$directory.before-quorate already exists from a previous run. Check its contents and move it elsewhere"
       fi
-      mv -T "$directory" "$directory.before-quorate" || fail "$directory cannot be set aside"
-      say "  $directory is now $directory.before-quorate"
+      mv -T "$directory" "$directory.before-quorate" || fail "cannot rename $directory"
+      say "  renamed $directory to $directory.before-quorate"
     fi
-    { mkdir -p "$(dirname "$directory")" && ln -s "$2$directory" "$directory"; } || fail "$directory cannot become a link"
+    { mkdir -p "$(dirname "$directory")" && ln -s "$2$directory" "$directory"; } || fail "cannot create the symbolic link $directory"
     if command -v selinuxenabled >/dev/null && selinuxenabled; then
       semanage fcontext -a -e "$directory" "$2$directory" ||
-        say "  tell SELinux: semanage fcontext -a -e $directory $2$directory"
+        say "  set the SELinux context manually: semanage fcontext -a -e $directory $2$directory"
     fi
   done
 }
 
-# copy_data MOUNT ROOT: copies what was set aside of the directories that it reads to where they lead, in the filesystem that
-# is mounted at ROOT and later at MOUNT. What is there already stays, but somebody has to say that the program is to go on with
-# it; a copy that was broken off begins again.
+# copy_data MOUNT ROOT: copies the saved original of each directory from standard input to its link target, in the filesystem
+# that is mounted at ROOT now and at MOUNT later. Existing data at the target is kept, but using it requires confirmation.
+# An interrupted copy starts over.
 copy_data() {
   local directory old owner copy part up mount at copied=$STATE/$DESIGN/copied
   mount=$(realpath -m "$1")
@@ -105,17 +105,17 @@ copy_data() {
     copy=$2${at#"$mount"}
     if holds_data "$copy"; then
       [ ! -d "$directory.before-quorate" ] || grep -qxsF -- "$at" "$copied" ||
-        confirm "$directory" "nothing, but $copy held data before: the program goes on with that, and what $directory.before-quorate holds is not used"
+        confirm "$directory" "The service uses the existing data in $copy. The data in $directory.before-quorate is not used"
       continue
     fi
     if [ ! -d "$directory.before-quorate" ] && [ -d "$copy" ] && [ "$at" != "$mount" ]; then continue; fi
     { [ -d "$directory.before-quorate" ] && [ "$at" != "$mount" ]; } ||
-      fail "$directory leads to $copy, where nothing is yet: set up the program, or put its data there"
-    say "  $directory.before-quorate to $copy"
-    # Another host may copy to the same place now: whichever ends first has it, and the other is refused.
+      fail "$directory resolves to $copy, which contains no data yet. Set up the service, or copy its data there"
+    say "  copying $directory.before-quorate to $copy"
+    # Another host might be copying to the same target. The first to finish succeeds, and the other fails.
     part=$copy.part-$HOST
     old=$(realpath "$directory.before-quorate")
-    # Where root is nobody, the owner of the data copies it into a directory that was made for that user.
+    # With root squashing, copy as the owner of the data, into a directory that was created for that user.
     owner=root
     rm -rf "$part" 2>/dev/null || true
     { (umask 022 && mkdir -p "$(dirname "$copy")" && mkdir "$part") 2>/dev/null && rmdir "$part"; } ||
@@ -126,10 +126,10 @@ copy_data() {
         runuser -u "$owner" -- cp -a "$old" "$part" &&
         sync -f "$part" &&
         runuser -u "$owner" -- mv -T "$part" "$copy"
-    } || fail "$owner could not copy $directory.before-quorate: bring it to $copy in the storage's own way, then run this again"
+    } || fail "$owner could not copy $directory.before-quorate. Copy it to $copy on the storage system itself, then run this script again"
     mkdir -p "$STATE/$DESIGN"
     printf '%s\n' "$at" >>"$copied"
-    # A new filesystem has no label that programs may pass; storage of other hosts keeps none.
+    # A new filesystem has no SELinux labels that let services traverse it. Network storage does not store labels.
     if command -v selinuxenabled >/dev/null && selinuxenabled; then
       up=$copy
       until [ "$up" = "$2" ] || [ "$up" = / ]; do

@@ -1,15 +1,15 @@
-# keep_old FILE: keeps what the host had before the first run.
+# keep_old FILE: backs up the original file on the first run.
 keep_old() {
   if [ -e "$1" ] && [ ! -e "$1.before-quorate" ]; then cp -a "$1" "$1.before-quorate"; fi
 }
 
-# remember FILE: that it is ours from now on.
+# remember FILE: records that the bundle manages the file.
 remember() {
   mkdir -p "$STATE/$DESIGN"
   is_ours "$1" || printf '%s\n' "$1" >>"$STATE/$DESIGN/files"
 }
 
-# put_file FILE MODE: the whole file is the bundle's.
+# put_file FILE MODE: replaces the entire file with the version from the bundle.
 put_file() {
   local source=$BUNDLE/hosts/$HOST$1 new
   new=$(umask 077 && mktemp)
@@ -26,13 +26,13 @@ put_file() {
   rm -f "$new"
 }
 
-# put_lines FILE: the bundle's lines stand in a block of their own among those of the host.
+# put_lines FILE: writes the lines from the bundle to a marked block and keeps the rest of the file.
 put_lines() {
   local source=$BUNDLE/hosts/$HOST$1 new start='# BEGIN Quorate' end='# END Quorate'
   [ -r "$source" ] || fail "$source cannot be read: copy the whole bundle to this host"
   new=$(mktemp)
   if [ -e "$1" ]; then
-    # A line that the host has already, to the letter, is not said twice.
+    # Lines that already exist outside the block are not duplicated.
     awk -v start="$start" -v end="$end" '$0 == start { skip = 1 } !skip { print } $0 == end { skip = 0 }' "$1" >"$new"
   fi
   {

@@ -1,4 +1,4 @@
-# look_at_firewall: finds what keeps the ports of this host, and what it lets in already.
+# look_at_firewall: detects the active firewall and reads its existing rules.
 look_at_firewall() {
   local zone
   FIREWALL=none ZONES='' RULES='' WANTED='' OPENED=$STATE/$DESIGN/ports
@@ -16,8 +16,8 @@ look_at_firewall() {
   fi
 }
 
-# zones_here: prints the zones by which packets reach the addresses of this host: those of its interfaces, and those of sources,
-# which come before them, but for zones that are there to refuse what comes from somewhere.
+# zones_here: prints the zones that apply to the addresses of this host: the zones of its interfaces, and source-based zones,
+# which take precedence. Source-based zones that drop or reject traffic are excluded.
 zones_here() {
   local ip device zone
   {
@@ -50,8 +50,8 @@ open_port() {
       ;;
     ufw)
       if [ "$protocol" = sctp ]; then
-        # ufw(8) has no word for it.
-        say "  see that /etc/ufw/before.rules has before its COMMIT: -A ufw-before-input -p sctp -s $from --dport $ports -j ACCEPT ($why)"
+        # ufw(8) does not support SCTP rules.
+        say "  make sure that /etc/ufw/before.rules contains this rule before COMMIT: -A ufw-before-input -p sctp -s $from --dport $ports -j ACCEPT ($why)"
         return 0
       fi
       [ "$from" != all ] || from=any
@@ -60,14 +60,14 @@ open_port() {
       open_in_ufw "$rule"
       ;;
     *)
-      say "  no firewalld or ufw runs here: let $from reach $protocol port $ports ($why)"
+      say "  neither firewalld nor ufw is active: manually allow $protocol port $ports from $from ($why)"
       return 0
       ;;
   esac
   say "  $protocol port $ports from $from ($why)"
 }
 
-# open_in_zone ZONE RULE: opens it now and for good.
+# open_in_zone ZONE RULE: adds the rule to the runtime and permanent configurations.
 open_in_zone() {
   if ! grep -xF -- "permanent $1 $2" <<<"$RULES" >/dev/null; then
     note_open "firewalld $1 $2"
@@ -78,7 +78,7 @@ open_in_zone() {
   fi
 }
 
-# open_in_ufw RULE: a rule that is there already is somebody else's, or was noted before.
+# open_in_ufw RULE: an existing rule is not recorded, because it was either added by someone else or recorded earlier.
 open_in_ufw() {
   local words said
   read -r -a words <<<"$1"
@@ -89,10 +89,10 @@ open_in_ufw() {
   esac
 }
 
-# note_open LINE: remembers that this rule was opened here: firewalld, zone and rule, or ufw and rule.
+# note_open LINE: records an added rule, as "firewalld ZONE RULE" or "ufw RULE".
 note_open() { grep -qxsF -- "$1" "$OPENED" || printf '%s\n' "$1" >>"$OPENED"; }
 
-# close_ports: takes back what was opened here and is wanted no more. What runs may need it until the whole bundle is in force.
+# close_ports: removes recorded rules that are no longer needed. Running services can need them until the bundle is fully applied.
 close_ports() {
   local line
   rm -f "$OPENED-left"
@@ -101,13 +101,13 @@ close_ports() {
   while read -r line; do
     if [ "${line%% *}" = "$FIREWALL" ] && ! grep -xF -- "$line" <<<"$WANTED" >/dev/null; then
       if ! ended 80-verify.sh; then
-        say "  is wanted no more: $line. Run this script again when 80-verify.sh has ended, and it is closed"
+        say "  no longer needed: $line. To close it, run this script again after 80-verify.sh has completed"
         printf '%s\n' "$line" >>"$OPENED-left"
       elif close_one "$line"; then
         say "  closed: $line"
         continue
       else
-        caution "it could not be closed: $line"
+        caution "could not close: $line"
       fi
     fi
     printf '%s\n' "$line" >>"$OPENED.part"
@@ -115,7 +115,7 @@ close_ports() {
   mv "$OPENED.part" "$OPENED"
 }
 
-# close_one LINE: closes what was noted.
+# close_one LINE: removes a recorded rule.
 close_one() {
   local tool zone rule words
   read -r tool zone rule <<<"$1"

@@ -1,4 +1,4 @@
-# can_install NAME: whether the package manager knows where the package is; nothing is downloaded but its own lists.
+# can_install NAME: succeeds if the package is available. Only repository metadata is downloaded.
 can_install() {
   if command -v apt-cache >/dev/null; then
     apt-cache policy "$1" 2>/dev/null | grep 'Candidate: [^(]' >/dev/null
@@ -11,8 +11,8 @@ can_install() {
   fi
 }
 
-# need_packages HINT COMES NAME...: each is there, can be had, or comes with a repository that 10-packages.sh switches on, for
-# which the line of shell COMES looks.
+# need_packages HINT COMES NAME...: requires each package to be installed, available, or provided by a repository that
+# 10-packages.sh enables. The shell command COMES tests for that repository.
 need_packages() {
   local hint=$1 comes=$2 name missing=
   shift 2
@@ -21,8 +21,8 @@ need_packages() {
   done
   [ -n "$missing" ] || return 0
   if [ -n "$comes" ] && bash -c "$comes" >/dev/null 2>&1; then
-    say "  10-packages.sh switches on the repository of:$missing"
+    say "  10-packages.sh will enable the repository for:$missing"
     return 0
   fi
-  fail "the package manager does not know:$missing. ${hint:-Refresh its lists (apt-get update, dnf makecache, zypper refresh); if that does not help, switch on the repository that has them}"
+  fail "the package manager cannot find:$missing. ${hint:-Refresh the package lists (apt-get update, dnf makecache, zypper refresh). If that does not help, enable the repository that provides the packages}"
 }

@@ -18,7 +18,7 @@ allow_starts() {
 # A killed run may have left its policy behind, even though every package is installed.
 if [ "$(id -u)" -eq 0 ]; then allow_starts; fi
 
-# install_packages NAME...: services stay as they are until their configuration is in place.
+# install_packages NAME...: installs packages without starting or restarting services, which are not configured yet.
 install_packages() {
   local rc=0
   if command -v apt-get >/dev/null; then
@@ -30,7 +30,7 @@ install_packages() {
   elif command -v zypper >/dev/null; then
     zypper --non-interactive install "$@" || rc=$?
   else
-    fail "no package manager is known here; install: $*"
+    fail "no supported package manager found. Install these packages manually: $*"
   fi
   [ "$rc" -eq 0 ] || fail "not all packages could be installed"
 }

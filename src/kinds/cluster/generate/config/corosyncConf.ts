@@ -69,7 +69,7 @@ function deviceHost(device: QuorumDevice, index: DesignIndex): string {
   const address = quorumDeviceAddress(device, index);
   if (!address) {
     const host = index.get(device.serverId)?.name ?? device.serverId;
-    throw new ConfigProblem(`${host} has no address in a network of all members.`, device.id, 'serverId');
+    throw new ConfigProblem(`${host} has no address in a network that all cluster nodes share.`, device.id, 'serverId');
   }
   return requireGrammar(address.ip, isIpAddress, { elementId: address.id, field: 'ip' });
 }
@@ -79,7 +79,7 @@ function ringAddress(member: Member, networkId: ElementId, index: DesignIndex): 
   const address = addresses.find((candidate) => candidate.networkId === networkId);
   if (!address) {
     const names = [member.serverId, networkId].map((id) => index.get(id)?.name ?? id);
-    throw new ConfigProblem(`${names[0]} has no address in the ring ${names[1]}.`, member.id, 'serverId');
+    throw new ConfigProblem(`${names[0]} has no address in the Corosync network ${names[1]}.`, member.id, 'serverId');
   }
   return requireGrammar(address.ip, isIpAddress, { elementId: address.id, field: 'ip' });
 }

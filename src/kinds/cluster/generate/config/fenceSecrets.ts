@@ -17,8 +17,8 @@ export function fenceSecrets({ fences, members }: ClusterPlan): readonly Secret[
       elementIds: [device.id],
     });
     const password = {
-      ...secret(secretName(device), `the password of the user ${userOf(device)} of the fence device at ${device.ip}`),
-      otherSide: `the device at ${escapeMarkdown(device.ip)} has a user ${userOf(device)} with this password who may switch off and on, and ask for the state`,
+      ...secret(secretName(device), `Password of the user ${userOf(device)} on the fence device at ${device.ip}`),
+      otherSide: `On the device at ${escapeMarkdown(device.ip)}, configure the user ${userOf(device)} with this password and with permission to power off, power on and query the power status.`,
     };
     switch (device.agent) {
       case 'fence_ipmilan':
@@ -27,14 +27,14 @@ export function fenceSecrets({ fences, members }: ClusterPlan): readonly Secret[
       case 'fence_apc_snmp': {
         const untold = targets.filter(({ serverId }) => plugsOf(device, serverId).length === 0);
         const outlets = untold.map(({ host }) =>
-          secret(secretName(device, `outlet_of_${host}`), `the outlet of ${host} on the PDU at ${device.ip}`),
+          secret(secretName(device, `outlet_of_${host}`), `Outlet of ${host} on the PDU at ${device.ip}`),
         );
         if ((device.snmpVersion ?? '3') !== '3') {
-          return [secret(secretName(device), `the SNMP community of the PDU at ${device.ip}`), ...outlets];
+          return [secret(secretName(device), `SNMP community of the PDU at ${device.ip}`), ...outlets];
         }
         return [
           password,
-          secret(secretName(device, 'privacy'), `the privacy passphrase of the PDU at ${device.ip}`),
+          secret(secretName(device, 'privacy'), `SNMP privacy passphrase of the PDU at ${device.ip}`),
           ...outlets,
         ];
       }

@@ -36,7 +36,7 @@ function reactorFiles(plan: ClusterPlan): readonly ConfigFragment[] {
  * systemd tells a start list that one of its units has failed only when it restarts that unit (promoter.md, Service
  * Failure). `on-failure` goes with units of every type, `always` not with those that end by themselves (systemd.service(5)).
  */
-const RESTART = `# Lets drbd-reactor learn that the unit has failed.
+const RESTART = `# Required for drbd-reactor to detect that the unit has failed.
 [Service]
 Restart=on-failure`;
 

@@ -17,7 +17,7 @@ export function pcsScript(plan: ClusterPlan, constraints: readonly OwnedConstrai
   const { cluster } = plan;
   const head = [
     '#!/bin/sh',
-    '# Builds the same cluster as cib.xml, which the runbook loads: to read, or for tools of your own.',
+    '# Equivalent to cib.xml, which the runbook loads. Provided for reference or for use with your own tools.',
     'set -eu',
   ];
   const commands = [

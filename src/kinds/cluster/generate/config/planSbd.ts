@@ -31,7 +31,7 @@ export function planSbd(
     const [path] = found;
     if (found.size !== 1 || path === undefined) {
       const name = index.get(diskId)?.name ?? diskId;
-      throw new ConfigProblem(`${name} has not the same path on all members.`, device.id, 'diskIds');
+      throw new ConfigProblem(`${name} does not have the same path on all cluster nodes.`, device.id, 'diskIds');
     }
     return requireGrammar(path, isPlainPath, { elementId: diskId, field: 'device' });
   });

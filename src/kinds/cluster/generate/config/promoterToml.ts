@@ -26,7 +26,7 @@ export function promoterToml(
     elementIds: elementIds.length > 0 ? elementIds : data.elementIds,
   });
   return [
-    plain('# What drbd-reactor starts, in this order, on the server where it may promote the resource.'),
+    plain('# drbd-reactor starts these items in order on the node where it promotes the resource.'),
     plain('[[promoter]]'),
     plain(`[promoter.resources.${quoteTomlKey(name)}]`),
     plain('start = ['),

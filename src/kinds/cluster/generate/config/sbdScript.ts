@@ -17,29 +17,29 @@ export function sbdScript({ device, disks, timings }: SbdPlan): readonly ConfigL
 
 function scriptHead(watchdog: number, msgwait: number): string {
   return `#!/bin/sh
-# Prepares the disks of SBD. A disk with anything else on it is refused; wipe it first if nobody wants it.
-# Run it on one member, before SBD is started anywhere, for example: CONFIRM="sbd1" sh sbd-disks.sh
+# Initializes the SBD disks. A disk that contains other data is rejected. If the data is no longer needed, wipe it first.
+# Run this script on one node, before SBD is started anywhere, for example: CONFIRM="sbd1" sh sbd-disks.sh
 set -eu
 
 prepare() {
   name=$1
   disk=$2
   if sbd -d "$disk" dump 2>/dev/null | grep -q '^Timeout (msgwait) *: ${msgwait}$'; then
-    echo "$disk is prepared already."
+    echo "$disk is already initialized."
     return
   fi
   if ! sbd -d "$disk" dump >/dev/null 2>&1; then
-    # Exit code 2 is the word of blkid for an empty device, which also knows nothing of SBD.
+    # blkid exits with status 2 for an empty device. It does not recognize SBD headers.
     rc=0
     blkid -p "$disk" || rc=$?
     if [ "$rc" -ne 2 ]; then
-      echo "$disk is not empty: see what is on it, which may belong to another host; only if nobody wants it any more take it away with wipefs" >&2
+      echo "$disk is not empty. Check its contents, which might belong to another host. Erase it with wipefs only if the data is no longer needed" >&2
       exit 1
     fi
   fi
   case " \${CONFIRM:-} " in
     *" $name "*) sbd -d "$disk" -1 ${watchdog} -4 ${msgwait} create ;;
-    *) echo "Not done: sbd -d $disk create  (CONFIRM=$name would do it)" ;;
+    *) echo "Skipped: sbd -d $disk create  (set CONFIRM=$name to run it)" ;;
   esac
 }
 `;

@@ -25,8 +25,8 @@ export function allOnline(hosts: readonly ClusterHost[]): string {
 
 /** Waits until all members are in the cluster, and ends the script if they do not come. */
 export function awaitMembers(hosts: readonly ClusterHost[], seconds: number): string {
-  return `wait_for ${seconds} ${quoteShell(allOnline(hosts))} 'all members to join the cluster' ||
-  fail 'not all members are in the cluster: see crm_mon -1 and corosync-cfgtool -s'`;
+  return `wait_for ${seconds} ${quoteShell(allOnline(hosts))} 'all nodes to join the cluster' ||
+  fail 'not all nodes have joined the cluster. Check crm_mon -1 and corosync-cfgtool -s'`;
 }
 
 /** The name of a secret or file of one cluster: with the cluster's own name where there are several. */

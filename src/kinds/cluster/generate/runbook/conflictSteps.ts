@@ -24,37 +24,37 @@ export function conflictSteps(plan: ClusterPlan, index: DesignIndex): readonly R
   const ours = [...units.flatMap(({ resources }) => resources.map(({ id }) => id)), ...fences.map(({ id }) => id)];
   const isOurs = `[ "$(name_in)" = ${name} ]`;
   const away =
-    'if it is of no worth, take it down (pcs cluster destroy, crm cluster remove), else this is the wrong host';
+    'Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)';
   return [
     {
       ...common,
       phase: 'preflight',
       stage: 'other-cluster',
-      title: `See that no cluster but ${name} is here`,
+      title: `Check that this host is in no cluster other than ${name}`,
       done: `is_ours ${CONF}`,
       run: `${READERS}
 found=$(name_in)
 ${isOurs} || ! [ -e ${CONF} ] || { ${IS_OF_PACKAGE}; } ||
-  fail "this host belongs to the cluster $found (${CONF}): ${away}"
+  fail "this host belongs to the cluster $found (${CONF}). ${away}"
 running=$(corosync-cmapctl -g totem.cluster_name 2>/dev/null | sed 's/.* = //') || running=
 case $running in
   '' | ${name}) ;;
-  debian) [ -z "$(resources_in)" ] || fail 'the cluster debian runs here: ${away}' ;;
-  *) fail "the cluster $running runs here: ${away}" ;;
+  debian) [ -z "$(resources_in)" ] || fail 'the cluster debian is running on this host. ${away}' ;;
+  *) fail "the cluster $running is running on this host. ${away}" ;;
 esac
 others=$(resources_in | ${ours.length === 0 ? 'cat' : `grep -vxF ${ours.map((id) => `-e ${quoteShell(id)}`).join(' ')} || true`})
 [ -z "$others" ] ||
-  fail "the cluster here runs resources that are not in this design (${CIB}): \${others//$'\\n'/, }; see crm_mon -1 --inactive"`,
+  fail "the existing cluster has resources that are not in this design (${CIB}): \${others//$'\\n'/, }. Check crm_mon -1 --inactive"`,
     },
     {
       ...common,
       phase: 'files',
       stage: 'stop-default-cluster',
-      title: 'Stop the cluster without resources that the packages come with',
+      title: 'Stop the empty default cluster that the packages started',
       done: `${READERS}
 ! pgrep -x corosync || ${isOurs}`,
       run: `${READERS}
-{ ${IS_OF_PACKAGE}; } || fail "a cluster that is not ours runs here, $(name_in): ${away}"
+{ ${IS_OF_PACKAGE}; } || fail "another cluster, $(name_in), is running on this host. ${away}"
 systemctl stop pacemaker corosync`,
       check: `! pgrep -x corosync || ${isOurs}`,
     },

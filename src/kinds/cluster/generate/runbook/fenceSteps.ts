@@ -19,7 +19,7 @@ export function fenceSteps(plan: ClusterPlan, index: DesignIndex): readonly Runb
     {
       phase: 'fencing',
       stage: 'nodes-online',
-      title: `See that all members of ${plan.name} are there`,
+      title: `Check that all nodes of ${plan.name} are online`,
       hostIds: hosts.map(({ id }) => id),
       run: awaitMembers(hosts, BOOT),
       elementIds: [plan.cluster.id],
@@ -39,10 +39,10 @@ export function answerSteps(
   return (cluster.fencing === 'off' ? [] : asked).map(({ id, device, avoids }) => ({
     phase,
     stage: 'fence-status',
-    title: `Ask ${id} whether it could fence`,
+    title: `Check the status of the fence device ${id}`,
     hostIds: hosts.flatMap(({ id: hostId, host }) => (host === avoids ? [] : [hostId])),
-    run: `wait_for 90 'stonith_admin --query ${id} --timeout 60' 'fence device ${id} to answer' ||
-  fail '${id} does not answer: see its address, user and password'`,
+    run: `wait_for 90 'stonith_admin --query ${id} --timeout 60' 'fence device ${id} to respond' ||
+  fail '${id} does not respond. Check its address, username and password'`,
     elementIds: [device.id],
   }));
 }
@@ -61,23 +61,23 @@ function fenceStep(
     phase: 'fencing',
     stage: 'fence-tests',
     rank,
-    title: `Let ${by.host} fence ${target.host}`,
+    title: `Fence ${target.host} from ${by.host}`,
     hostIds: [by.id],
     // A device that was changed since has proved nothing.
     done: `printf '%s\\n' ${proof} | cmp -s - ${mark}`,
     destroys: {
       name: target.host,
-      what: `nothing on disks, but ${target.host} is switched off and on again, and what runs on it stops`,
+      what: `Power-cycles ${target.host}, which stops everything that runs on it. No data is erased`,
     },
     run: [
-      ...after.map(({ host }) => provenLine(plan, host, `let ${hosts[0]?.host ?? ''} fence ${host} first`)),
+      ...after.map(({ host }) => provenLine(plan, host, `fence ${host} from ${hosts[0]?.host ?? ''} first`)),
       awaitMembers(hosts, BOOT),
-      `stonith_admin --reboot ${target.host} --timeout 300 || fail '${target.host} was not fenced: see journalctl -u pacemaker'`,
-      `wait_for 120 ${gone} '${target.host} to leave the cluster' || fail '${target.host} is still in the cluster: it was not really switched off'`,
+      `stonith_admin --reboot ${target.host} --timeout 300 || fail '${target.host} was not fenced. Check journalctl -u pacemaker'`,
+      `wait_for 120 ${gone} '${target.host} to leave the cluster' || fail '${target.host} is still in the cluster, so the fence device did not power it off'`,
       // Only now is it proved; whether the member comes back is asked again before anything else is fenced.
       `printf '%s\\n' ${proof} >${mark}`,
       `wait_for ${BOOT} ${quoteShell(`crm_node --list | grep -q ' ${target.host} member'`)} '${target.host} to boot and rejoin the cluster' ||
-  fail '${target.host} does not come back: see its console, and that corosync and pacemaker start at boot'`,
+  fail '${target.host} did not rejoin the cluster. Check its console, and check that corosync and pacemaker are enabled at boot'`,
     ].join('\n'),
     // The fenced member cannot know it from the history of fencing: that is not handed to members who come back.
     check: `crm_attribute --node ${target.host} --name ${PROVEN} --update ${digest}`,

@@ -78,8 +78,8 @@ function pacemakerSteps(placed: PlacedPlan, context: ViewContext): readonly Runb
 function drills(index: DesignIndex): readonly Drill[] {
   return index.all(QuorumDevice).map(({ id }) => ({
     elementId: id,
-    how: 'Stop it where it runs: `systemctl stop corosync-qnetd`.',
-    back: 'Start it again: `systemctl start corosync-qnetd`.',
+    how: 'On the quorum device host, run `systemctl stop corosync-qnetd`.',
+    back: 'Start the quorum device again: `systemctl start corosync-qnetd`.',
   }));
 }
 
@@ -107,7 +107,7 @@ function filesystemSteps({ plan, folder }: PlacedPlan, context: ViewContext): re
       }),
       ...recordSteps({
         phase: isShared ? 'clients' : 'cluster',
-        title: `Remember that ${fsType} on ${device} was made`,
+        title: `Record that ${fsType} on ${device} was created`,
         hostIds: others,
         things: [thing],
         elementIds: [id],
@@ -127,7 +127,7 @@ function reachabilitySteps(plan: ClusterPlan, index: DesignIndex): readonly Runb
       {
         phase: 'preflight',
         stage: 'fence-reachable',
-        title: `See that ${id} at ${address} is in reach`,
+        title: `Check that ${id} at ${address} is reachable`,
         hostIds: hosts.flatMap(({ id: hostId, host }) => (host === avoids ? [] : [hostId])),
         run: `need_reach ${quoteShell(address)}`,
         elementIds: [device.id],
@@ -149,8 +149,8 @@ function secrets({ plan, folder }: PlacedPlan, index: DesignIndex): readonly Sec
   });
   return [
     // As long as corosync-keygen(8) and pcs(8) make them.
-    ...(cluster.encryption === 'off' ? [] : [key('corosync_authkey', `Key of the messages in ${plan.name}`, 256)]),
-    key('pacemaker_authkey', `Key of Pacemaker in ${plan.name}`, 256),
+    ...(cluster.encryption === 'off' ? [] : [key('corosync_authkey', `Corosync authentication key for ${plan.name}`, 256)]),
+    key('pacemaker_authkey', `Pacemaker authentication key for ${plan.name}`, 256),
     ...fenceSecrets(plan),
     ...qdeviceSecrets({ plan, folder }, index),
   ];
@@ -161,23 +161,24 @@ function teardown(plan: ClusterPlan, index: DesignIndex): RunbookSection {
   const hosts = clusterHosts(plan, index).map(({ host }) => `\`${host}\``);
   const list = hosts.join(', ');
   const text = isReactor(plan.cluster)
-    ? `## The cluster ${plan.name}
+    ? `## Cluster ${plan.name}
 
-On ${list}; on the one that runs the services (\`drbd-reactorctl status\`) last, so that no other takes them over:
+Run these commands on ${list}. To prevent a failover, finish with the node that runs the services (see \`drbd-reactorctl status\`):
 
-1. \`drbd-reactorctl disable --now\`, which stops what runs here, then \`systemctl disable --now drbd-reactor\`.
+1. Stop the services on the node: \`drbd-reactorctl disable --now\`
+1. Stop and disable drbd-reactor: \`systemctl disable --now drbd-reactor\`
 
-Kept: the files below \`/etc/drbd-reactor.d\`, and all data.`
-    : `## The cluster ${plan.name}
+The files in \`/etc/drbd-reactor.d\` and all data are preserved.`
+    : `## Cluster ${plan.name}
 
-1. Stop everything, on ${hosts[0] ?? ''}: \`crm_attribute --type crm_config --name stop-all-resources --update true\`, then
-   \`crm_resource --wait\`. \`crm_mon -1\` has to list no running resource except fence devices. Do not go on before:
-   a member that is stopped while it runs services is fenced.
-1. On ${list}: \`systemctl disable --now pacemaker${plan.device ? ' corosync-qdevice' : ''} corosync\`.
-1. For good: remove \`/var/lib/pacemaker/cib\`, \`/etc/corosync\`, \`/etc/pacemaker/authkey\` and the secrets below
-   \`/etc/quorate/secrets\`.
+1. On ${hosts[0] ?? ''}, stop all resources: run \`crm_attribute --type crm_config --name stop-all-resources --update true\`, then
+   \`crm_resource --wait\`. Do not continue until \`crm_mon -1\` lists no running resources other than fence devices. A node
+   that is stopped while it runs services is fenced.
+1. On ${list}, run \`systemctl disable --now pacemaker${plan.device ? ' corosync-qdevice' : ''} corosync\`.
+1. To remove the cluster permanently, delete \`/var/lib/pacemaker/cib\`, \`/etc/corosync\`, \`/etc/pacemaker/authkey\` and the
+   secrets in \`/etc/quorate/secrets\`.
 
-Kept: all data. To start it again instead of the last step: enable and start the same services, then
+All data is preserved. To restart the cluster instead of removing it, enable and start the same services, then run
 \`crm_attribute --type crm_config --name stop-all-resources --delete\`.`;
   return { page: 'teardown', topic: 'cluster', lines: linesOf(text, plan.cluster.id) };
 }
@@ -186,16 +187,16 @@ Kept: all data. To start it again instead of the last step: enable and start the
 function watches(plan: ClusterPlan, index: DesignIndex): readonly Watch[] {
   const hostIds = clusterHosts(plan, index).map(({ id }) => id);
   if (isReactor(plan.cluster)) {
-    return [{ command: 'drbd-reactorctl status', shows: 'what drbd-reactor runs on this host', hostIds }];
+    return [{ command: 'drbd-reactorctl status', shows: 'Services that drbd-reactor runs on this host', hostIds }];
   }
   return [
     {
       command: 'crm_mon -1 -r',
-      shows: `members, what runs where, failures; a lost member is noticed after about ${secondsToNotice(plan)} s`,
+      shows: `Nodes, resource locations and failures. A failed node is detected after about ${secondsToNotice(plan)} s.`,
       hostIds,
     },
-    { command: 'corosync-quorumtool -s', shows: 'votes and quorum', hostIds },
-    { command: 'stonith_admin --history "*"', shows: 'who was fenced when', hostIds },
+    { command: 'corosync-quorumtool -s', shows: 'Votes and quorum', hostIds },
+    { command: 'stonith_admin --history "*"', shows: 'Fencing history', hostIds },
   ];
 }
 

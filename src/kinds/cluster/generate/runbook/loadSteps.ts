@@ -27,10 +27,10 @@ next=$(CIB_file="$cib" cibadmin --query --scope configuration)`,
     `ids_in() { { grep -Eo '<((${KEPT}) |nvpair [^>]*name="(${HOLDS})")[^>]*' || true; } | sed -n 's/.* id="\\([^"]*\\)".*/\\1/p' | sort -u; }
 gone=$(comm -23 <(ids_in <<<"$now") <(ids_in <<<"$next"))`,
     `if grep '<primitive ' <<<"$now" >/dev/null; then
-  say '  What changes in the configuration that runs (<) and becomes the one of the bundle (>):'
+  say '  Differences between the running configuration (<) and the bundle (>):'
   diff <(printf '%s\\n' "$now") <(printf '%s\\n' "$next") | sed -E 's/(name="[^"]*(${HIDDEN})[^"]*" value=")[^"]*/\\1.../' || true
 fi`,
-    `[ -z "$gone" ] || confirm ${name} "\${gone//$'\\n'/, } in the configuration that runs: it is not in the bundle"`,
+    `[ -z "$gone" ] || confirm ${name} "Removes \${gone//$'\\n'/, } from the running configuration (not in the bundle)"`,
   ];
 }
 
@@ -51,15 +51,15 @@ export function loadSteps({ plan, folder }: PlacedPlan, context: ViewContext): r
     {
       phase: 'cluster',
       stage: 'load-cib',
-      title: 'Load the configuration, with the cluster in maintenance',
+      title: 'Load the cluster configuration in maintenance mode',
       hostIds: hosts.slice(-1).map(({ id }) => id),
       done: `sha256sum <${source} | cmp -s - ${mark} && cibadmin --query --scope crm_config`,
       run: [
         awaitMembers(hosts, 300),
-        `wait_for 120 'crm_attribute --type crm_config --name dc-version --query' 'the election of a designated controller' || fail 'the members elect no leader'`,
+        `wait_for 120 'crm_attribute --type crm_config --name dc-version --query' 'the election of a designated controller' || fail 'the nodes did not elect a designated controller'`,
         // It would be lost with the old configuration, and a server with old data could be promoted.
         `! cibadmin --query --xpath '//rsc_location[starts-with(@id, "drbd-fence-by-handler")]' >/dev/null 2>&1 ||
-  fail 'DRBD keeps a peer with old data from being promoted: let it resync first'`,
+  fail 'a DRBD fencing constraint prevents an outdated peer from being promoted. Wait for the peer to resynchronize first'`,
         // The passwords of fence devices are in it: it goes, however the script ends.
         'cib=$(umask 077 && mktemp)',
         `trap 'rm -f "$cib"' EXIT`,
@@ -69,7 +69,7 @@ export function loadSteps({ plan, folder }: PlacedPlan, context: ViewContext): r
         ...fenceTests(plan, context.index).map(({ target }) => keepProof(target.host)),
         // With our own holds in place: a resource that somebody has stopped, and that they do not hold, would start.
         ...changedCib(ownName('cib', plan, folder)),
-        `cibadmin --replace --scope configuration --xml-file "$cib" || fail 'Pacemaker refuses the configuration'`,
+        `cibadmin --replace --scope configuration --xml-file "$cib" || fail 'Pacemaker rejected the configuration'`,
         'mkdir -p "$STATE/$DESIGN"',
         `sha256sum <${source} >${mark}`,
       ].join('\n'),

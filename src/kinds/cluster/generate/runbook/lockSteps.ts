@@ -14,8 +14,8 @@ export function lockSteps(plan: ClusterPlan, index: DesignIndex): readonly Runbo
   const common = { hostIds: clusterHosts(plan, index).map(({ id }) => id), elementIds: [plan.cluster.id] };
   const isRedHat = systemFamily(index.design.targetOs) === 'red-hat';
   const hint = isRedHat
-    ? 'the kernel has no SCTP: install kernel-modules-extra for the kernel that runs, or boot the newest one'
-    : 'the kernel has no SCTP: install the package with the further modules of the kernel that runs (Ubuntu: linux-modules-extra)';
+    ? 'the SCTP kernel module is missing. Install kernel-modules-extra for the running kernel, or boot the latest kernel'
+    : 'the SCTP kernel module is missing. Install the extra modules package for the running kernel (Ubuntu: linux-modules-extra)';
   return [
     ...(isRedHat
       ? [
@@ -43,7 +43,7 @@ export function lockSteps(plan: ClusterPlan, index: DesignIndex): readonly Runbo
       ...common,
       phase: 'verify',
       stage: 'sctp',
-      title: 'See that the lock manager speaks SCTP',
+      title: 'Check that the lock manager uses SCTP',
       run: 'dlm_tool status',
       // As the kernel has it: 0 is TCP, 1 is SCTP.
       check: "grep -Ex '1|sctp' /sys/kernel/config/dlm/cluster/protocol >/dev/null",

@@ -35,15 +35,15 @@ const CALLED: Readonly<Partial<Record<FenceDevice['agent'], Readonly<Record<Syst
  */
 const SOURCE: Readonly<Partial<Record<SystemFamily, PackageSource>>> = {
   'red-hat': {
-    hint: 'Switch on the repository of the High Availability add-on, and of Resilient Storage for GFS2 (on RHEL with subscription-manager)',
+    hint: 'Enable the repository of the High Availability add-on and, for GFS2, the Resilient Storage add-on (on RHEL, use subscription-manager)',
     comes: `dnf -q repolist --all | grep -Eiq '(^|[-_])(highavailability|ha)([-_ ]|$)'`,
   },
-  suse: { hint: 'Switch on the High Availability extension: SUSEConnect --list-extensions shows how' },
+  suse: { hint: 'Enable the High Availability extension. For instructions, run SUSEConnect --list-extensions' },
 };
 
 /** LINBIT's own repository has it for all systems. */
 const REACTOR_SOURCE: PackageSource = {
-  hint: 'LINBIT has drbd-reactor in its repositories for this system (Ubuntu: add-apt-repository ppa:linbit/linbit-drbd9-stack; else see https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/), and its sources at https://github.com/LINBIT/drbd-reactor',
+  hint: 'Add the LINBIT repository, which provides drbd-reactor (Ubuntu: add-apt-repository ppa:linbit/linbit-drbd9-stack; other systems: see https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/). The source code is at https://github.com/LINBIT/drbd-reactor',
 };
 
 /** What members and quorum servers need. */
@@ -104,7 +104,7 @@ export function repositorySteps(plan: ClusterPlan, index: DesignIndex): readonly
     {
       phase: 'packages',
       stage: 'ha-repositories',
-      title: 'Switch on the repositories of the High Availability and Resilient Storage add-ons',
+      title: 'Enable the High Availability and Resilient Storage repositories',
       hostIds: [...hostIds, ...(device ? [device.serverId] : [])],
       done: 'rpm -q pacemaker corosync || dnf -q list --available pacemaker',
       // AlmaLinux and Rocky Linux name them differently from release to release; RHEL wants subscription-manager(8).
@@ -113,7 +113,7 @@ for repository in highavailability ha resilientstorage resilient-storage; do
   dnf config-manager --set-enabled "$repository" || true
 done
 dnf -q list pacemaker >/dev/null ||
-  fail 'dnf knows no pacemaker: switch on the repository of the High Availability add-on (on RHEL with subscription-manager)'`,
+  fail 'dnf cannot find pacemaker. Enable the repository of the High Availability add-on (on RHEL, use subscription-manager)'`,
       elementIds: [plan.cluster.id],
     },
   ];

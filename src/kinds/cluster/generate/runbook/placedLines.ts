@@ -24,7 +24,7 @@ placed() {
     [ -n "$member" ] || continue
     case " $allowed " in
       *" $member "*) here+=" $member" ;;
-      *) fail "$id $role on $member, which is not meant to: see crm_mon -1 -rf, and the constraints that somebody has added" ;;
+      *) fail "$id $role on $member, which the design does not allow. Check crm_mon -1 -rf and any manually added constraints" ;;
     esac
     case " $homes " in *" $member "*) ;; *) away+=" $member" ;; esac
   done <<<"$found"
@@ -32,16 +32,16 @@ placed() {
     case "$here " in *" $member "*) ;; *) missing+=" $member" ;; esac
   done
   if [ -z "$here" ] && crm_resource --resource "$id" --meta --get-parameter target-role 2>/dev/null | grep -x Stopped >/dev/null; then
-    fail "the cluster is told to keep $id stopped: $6"
+    fail "$id has target-role=Stopped. $6"
   fi
-  [ -n "$here" ] || fail "$id $role nowhere: see crm_mon -1 -rf and journalctl -u pacemaker"
+  [ -n "$here" ] || fail "$id $role on no node. Check crm_mon -1 -rf and journalctl -u pacemaker"
   [ "$(wc -w <<<"$here")" -ge "$(wc -w <<<"$homes")" ] ||
-    fail "$id $role on$here only, not on$missing: see crm_mon -1 -rf and journalctl -u pacemaker"
+    fail "$id $role on$here but not on$missing. Check crm_mon -1 -rf and journalctl -u pacemaker"
   case "$told" in *"<$move>"*) return 0 ;; esac
   [ -z "$away" ] || [ -z "$missing" ] || {
     told+="<$move>"
     missing=\${missing# }
-    caution "$id $role on$away; the design has it on $missing; move it back when it suits: crm_resource --resource $move --node \${missing%% *}, and crm_resource --resource \${move%% *} --clear when it is there"
+    caution "$id $role on$away, but the design places it on $missing. To move it back, run crm_resource --resource $move --node \${missing%% *}, wait for the move, then run crm_resource --resource \${move%% *} --clear"
   }
 }`;
 
@@ -55,8 +55,8 @@ export function placedLines(
   const held = new Set(heldServices(plan, context).map(({ id }) => id));
   const waits = (id: string): string =>
     held.has(id)
-      ? `it waits for ${PHASES.clients.file} on all members, which has to find its data in place on each of them`
-      : `see who has told it so, then crm_resource --resource ${id} --meta --delete-parameter target-role`;
+      ? `It stays stopped until ${PHASES.clients.file} has run on all nodes and found its data on each of them`
+      : `Find out why it was stopped, then run crm_resource --resource ${id} --meta --delete-parameter target-role`;
   const namesOf = (ids: readonly ElementId[]): string =>
     quoteShell(hosts.flatMap(({ id, host }) => (ids.includes(id) ? [host] : [])).join(' '));
   const { units } = plan;

@@ -34,7 +34,7 @@ export function qdeviceSecrets({ plan, folder }: PlacedPlan, index: DesignIndex)
   return [
     {
       name: ownName('qdevice_certificates', plan, folder),
-      title: `Certificates for the quorum device of ${name}`,
+      title: `Quorum device certificates for ${name}`,
       hostIds: [device.serverId, ...clusterHosts(plan, index).map(({ id }) => id)],
       origin: { type: 'command', command },
       elementIds: [device.id],
@@ -53,14 +53,14 @@ export function qdeviceSteps({ plan, folder }: PlacedPlan, index: DesignIndex): 
     {
       phase: 'secrets',
       stage: 'qdevice-tools',
-      title: 'Install what signs the certificates of quorum devices',
+      title: 'Install the certificate tools for the quorum device',
       hostIds: [device.serverId],
       done: 'command -v corosync-qnetd-certutil',
       run: `if command -v apt-get >/dev/null; then
   apt-get update -q
   DEBIAN_FRONTEND=noninteractive apt-get install -y -q corosync-qnetd
 elif command -v dnf >/dev/null; then
-  dnf install -y corosync-qnetd || fail 'switch on the repository of the High Availability add-on first'
+  dnf install -y corosync-qnetd || fail 'enable the repository of the High Availability add-on first'
 else
   zypper --non-interactive install corosync-qnetd
 fi`,
@@ -69,7 +69,7 @@ fi`,
     {
       phase: 'network',
       stage: 'qnetd',
-      title: 'Start corosync-qnetd, now and at boot',
+      title: 'Enable and start corosync-qnetd',
       hostIds: [device.serverId],
       done: isEnabledCheck('corosync-qnetd'),
       run: 'systemctl enable --now corosync-qnetd',
@@ -79,7 +79,7 @@ fi`,
     {
       phase: 'cluster',
       stage: 'qdevice-certificates',
-      title: 'Take over the certificates for the quorum device',
+      title: 'Import the quorum device certificates',
       hostIds: members,
       done: `certutil -L -d ${QDEVICE} -n 'Cluster Cert'`,
       run: `rm -rf ${QDEVICE}
@@ -94,7 +94,7 @@ rm -rf "$certificates"`,
     {
       phase: 'cluster',
       stage: 'qdevice',
-      title: 'Start corosync-qdevice, now and at boot',
+      title: 'Enable and start corosync-qdevice',
       hostIds: members,
       done: isEnabledCheck('corosync-qdevice'),
       run: 'systemctl enable --now corosync-qdevice',

@@ -15,7 +15,7 @@ export function reactorSteps(plan: ClusterPlan, index: DesignIndex): readonly Ru
       ...common,
       phase: 'cluster',
       stage: 'drbd-reactor',
-      title: 'Start drbd-reactor, now and at boot',
+      title: 'Enable and start drbd-reactor',
       done: isEnabledCheck('drbd-reactor'),
       run: 'systemctl enable --now drbd-reactor',
       check: isEnabledCheck('drbd-reactor'),
@@ -24,7 +24,7 @@ export function reactorSteps(plan: ClusterPlan, index: DesignIndex): readonly Ru
     ...startLists(plan.units).map(({ data, serverIds }) => ({
       phase: 'verify' as const,
       stage: 'cluster-idle' as const,
-      title: `See that drbd-reactor runs what goes with ${drbdNameOf(data)} on one server`,
+      title: `Check that drbd-reactor runs the services of ${drbdNameOf(data)} on only one node`,
       hostIds: serverIds,
       run: `drbd-reactorctl status ${drbdNameOf(data)} || true`,
       // The target is active where the resource is primary, and nowhere else (drbd-reactor.promoter(5)).
@@ -51,7 +51,7 @@ function votingSteps(plan: ClusterPlan): readonly RunbookStep[] {
       {
         phase: 'cluster',
         stage: 'drbd-tiebreaker',
-        title: `Bring ${name} up at boot where it only votes`,
+        title: `Start ${name} at boot on tiebreaker nodes`,
         hostIds,
         done: isEnabledCheck(target),
         run: `systemctl enable --now ${target}`,

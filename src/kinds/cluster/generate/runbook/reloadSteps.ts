@@ -32,17 +32,17 @@ export function reloadSteps(plan: ClusterPlan, index: DesignIndex): readonly Run
     {
       phase: 'cluster',
       stage: 'corosync-reload',
-      title: `Let Corosync take over what has changed in ${FILE}`,
+      title: `Reload Corosync if ${FILE} has changed`,
       hostIds,
       done: `cmp -s ${FILE} ${USED}`,
       run: `${FIXED}
 mkdir -p "$STATE/$DESIGN"
 if ! runs_since corosync ${FILE}; then
-  [ -e ${USED} ] || fail '${stopAll(name, 'Corosync was started with another file, which nobody has kept')}'
+  [ -e ${USED} ] || fail '${stopAll(name, 'Corosync was started with a different configuration file, and no copy of it exists')}'
   changed=$(diff <(fixed_lines ${USED}) <(fixed_lines ${FILE}) || true; awk "$renumbered" ${USED} ${FILE})
-  [ -z "$changed" ] || fail "${stopAll(name, 'Corosync reads this only when it starts')}: $changed"
+  [ -z "$changed" ] || fail "${stopAll(name, 'Corosync reads the changed settings only at startup')}: $changed"
   diff ${USED} ${FILE} || true
-  corosync-cfgtool -R || fail 'Corosync refuses its file: see journalctl -u corosync'
+  corosync-cfgtool -R || fail 'Corosync rejected the configuration. Check journalctl -u corosync'
 ${device ? '  systemctl try-restart corosync-qdevice\n' : ''}fi
 cp ${FILE} ${USED}`,
       check: `corosync-cfgtool -s >/dev/null`,
@@ -54,7 +54,7 @@ cp ${FILE} ${USED}`,
           {
             phase: 'cluster' as const,
             stage: 'stop-qdevice' as const,
-            title: 'Stop corosync-qdevice, of which the design has none',
+            title: 'Disable corosync-qdevice (the design has no quorum device)',
             hostIds,
             done: '! systemctl is-enabled --quiet corosync-qdevice && ! systemctl is-active --quiet corosync-qdevice',
             run: 'systemctl disable --now corosync-qdevice',
@@ -65,5 +65,5 @@ cp ${FILE} ${USED}`,
 }
 
 function stopAll(name: string, why: string): string {
-  return `${why}. Stop ${name} with all its services: systemctl stop pacemaker corosync on all members, and only then run this script on all of them`;
+  return `${why}. Stop ${name} and all its services: run systemctl stop pacemaker corosync on all nodes, and only then run this script on all nodes`;
 }

@@ -31,14 +31,14 @@ export function resourceSteps(plan: ClusterPlan, context: ViewContext): readonly
     provenLine(
       plan,
       target.host,
-      `run ${PHASES.fencing.file} on ${by.host} first: nobody has seen that ${target.host} can be fenced`,
+      `run ${PHASES.fencing.file} on ${by.host} first: fencing of ${target.host} has not been tested`,
     ),
   );
   return [
     {
       ...common,
       stage: 'end-maintenance' as const,
-      title: 'End the maintenance: the cluster starts what it manages',
+      title: 'Disable maintenance mode so that the cluster starts its resources',
       done: '[ "$(crm_attribute --type crm_config --name maintenance-mode --query --quiet --default false)" = false ]',
       run: `${awaitMembers(hosts, 300)}
 ${proofs.map((line) => `${line}\n`).join('')}crm_attribute --type crm_config --name maintenance-mode --delete
@@ -48,7 +48,7 @@ ${SETTLE_COMMAND}`,
     ...held.map((unit) => ({
       ...atTheEnd,
       stage: 'cluster-volume-group' as const,
-      title: `Let the cluster activate the volume group of ${unit}`,
+      title: `Allow the cluster to activate the volume group of ${unit}`,
       done: `! crm_resource --resource ${unit}-clone --meta --get-parameter target-role | grep -x Stopped >/dev/null`,
       run: `crm_resource --resource ${unit}-clone --meta --delete-parameter target-role`,
       elementIds,
@@ -56,7 +56,7 @@ ${SETTLE_COMMAND}`,
     {
       ...atTheEnd,
       stage: 'resources-running' as const,
-      title: 'See that everything runs',
+      title: 'Check that the resources are running',
       run: [SETTLE_COMMAND, 'crm_mon -1', ...places].join('\n'),
       elementIds: [...elementIds, ...new Set(resources.flatMap((resource) => resource.elementIds))],
     },

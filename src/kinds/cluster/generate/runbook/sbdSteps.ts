@@ -15,9 +15,9 @@ export function sbdSteps({ plan, folder }: PlacedPlan, index: DesignIndex): read
     {
       phase: 'storage',
       stage: 'watchdog',
-      title: 'See that there is a watchdog for SBD',
+      title: 'Check that the SBD watchdog device exists',
       hostIds,
-      run: `[ -c ${watchdog} ] || fail '${sbd.watchdogDevice} is not there: load the driver of the watchdog, at boot as well'`,
+      run: `[ -c ${watchdog} ] || fail '${sbd.watchdogDevice} does not exist. Load the watchdog driver and configure it to load at boot'`,
       elementIds,
     },
     ...sbd.disks.map((disk, at): RunbookStep => {
@@ -25,12 +25,12 @@ export function sbdSteps({ plan, folder }: PlacedPlan, index: DesignIndex): read
       return {
         phase: 'shared-storage',
         stage: 'sbd-disks',
-        title: `Prepare ${disk} for SBD`,
+        title: `Initialize ${disk} for SBD`,
         hostIds: hostIds.slice(0, 1),
         done: isReady,
-        destroys: { name: `sbd${at + 1}`, what: `what is on ${disk}` },
+        destroys: { name: `sbd${at + 1}`, what: `Destroys all data on ${disk}` },
         // A member whose slot on the disk is gone resets itself.
-        run: `! systemctl is-active --quiet sbd || fail ${quoteShell(restart(plan.name, `SBD runs, and needs ${disk} as it is`))}
+        run: `! systemctl is-active --quiet sbd || fail ${quoteShell(restart(plan.name, `${disk} cannot be initialized while SBD is running`))}
 CONFIRM=sbd${at + 1} "$BUNDLE/${folder}/sbd-disks.sh"`,
         check: isReady,
         elementIds: [...elementIds, sbd.device.diskIds?.[at] ?? sbd.device.id],
@@ -39,7 +39,7 @@ CONFIRM=sbd${at + 1} "$BUNDLE/${folder}/sbd-disks.sh"`,
     {
       phase: 'cluster',
       stage: 'sbd-unit',
-      title: 'Let SBD start with Corosync',
+      title: 'Enable SBD to start with Corosync',
       hostIds,
       done: 'systemctl is-enabled --quiet sbd',
       run: 'systemctl enable sbd',
@@ -50,14 +50,14 @@ CONFIRM=sbd${at + 1} "$BUNDLE/${folder}/sbd-disks.sh"`,
     ...(['cluster', 'verify'] as const).map((phase): RunbookStep => ({
       phase,
       stage: 'sbd-running',
-      title: 'See that SBD runs',
+      title: 'Check that SBD is running',
       hostIds,
-      run: `wait_for 60 'systemctl is-active sbd' 'SBD to start' || fail ${quoteShell(restart(plan.name, 'SBD does not run (journalctl -u sbd); it starts with Corosync only'))}`,
+      run: `wait_for 60 'systemctl is-active sbd' 'SBD to start' || fail ${quoteShell(restart(plan.name, 'SBD is not running (see journalctl -u sbd). It starts only together with Corosync'))}`,
       elementIds,
     })),
   ];
 }
 
 function restart(name: string, why: string): string {
-  return `${why}. If ${name} runs without it, or with other disks: stop it with all its services, systemctl stop pacemaker corosync on all members, and only then run this script again`;
+  return `${why}. If ${name} is running without SBD or with different disks, stop the cluster and all its services: run systemctl stop pacemaker corosync on all nodes, and only then run this script again`;
 }

@@ -23,16 +23,16 @@ export function serviceSteps(plan: ClusterPlan, context: ViewContext): readonly 
     ...held.map(({ id, service, owner, hostIds }): RunbookStep => ({
       phase: 'clients',
       stage: 'service-ready',
-      title: `Tell the cluster that ${id} finds its data here`,
+      title: `Record in the cluster that the data of ${id} is available on this node`,
       hostIds,
-      run: `owner=$(numbers_of ${owner}) || fail 'there is no user ${owner}: its package is not installed'
+      run: `owner=$(numbers_of ${owner}) || fail 'the user ${owner} does not exist because its package is not installed'
 crm_attribute --node "$HOST" --name ${attributeOf(id)} --update "$owner"`,
       elementIds: [service.id],
     })),
     {
       phase: 'clients',
       stage: 'release-services',
-      title: 'Let the cluster start the services',
+      title: 'Allow the cluster to start the services',
       hostIds: last,
       wants: SAME_SETTINGS,
       done: held.map(({ id }) => `! ${isHeld(id)}`).join(' &&\n'),
@@ -47,7 +47,7 @@ crm_attribute --node "$HOST" --name ${attributeOf(id)} --update "$owner"`,
     {
       phase: 'clients',
       stage: 'services-running',
-      title: 'See that the services run',
+      title: 'Check that the services are running',
       hostIds: last,
       run: [SETTLE_COMMAND, 'crm_mon -1', ...places].join('\n'),
       elementIds,
@@ -57,7 +57,7 @@ crm_attribute --node "$HOST" --name ${attributeOf(id)} --update "$owner"`,
 
 /** Only data moves: a fresh Postfix on the other host would bounce the mail of the first one. */
 const SAME_SETTINGS =
-  'first bring what you have set for the services below `/etc`, with their certificates, to each host that may run them: only their data moves';
+  'First copy the configuration of the services in `/etc`, including certificates, to every host that can run them. Only their data fails over.';
 
 /** A line of shell that succeeds while the cluster holds a service. */
 function isHeld(id: string): string {
@@ -72,14 +72,14 @@ function attributeOf(id: string): string {
 /** agree ID OWNER MEMBER...: whether the members have told that they find the data, and number its owner as this one does. */
 const AGREE = `agree() {
   local id=$1 who=$2 own member owner
-  own=$(numbers_of "$who") || fail "there is no user $who: its package is not installed"
+  own=$(numbers_of "$who") || fail "the user $who does not exist because its package is not installed"
   shift 2
   for member in "$@"; do
     wait_for 60 "crm_attribute --node $member --name ${attributeOf('$id')} --query --quiet" "$member to report the data of $id" ||
-      fail "run ${PHASES.clients.file} on $member first: nobody has seen there that $id finds its data"
+      fail "run ${PHASES.clients.file} on $member first: the data of $id has not been verified on that node"
     owner=$(crm_attribute --node "$member" --name "${attributeOf('$id')}" --query --quiet)
     [ "$owner" = "$own" ] ||
-      fail "$who of $id has number $owner on $member and $own here: its files would belong to others (see usermod(8), groupmod(8))"
+      fail "the owner $who of $id has the ID $owner on $member but $own on this host, so its files would have the wrong owner after a failover (see usermod(8), groupmod(8))"
   done
 }`;
 

@@ -21,7 +21,7 @@ export function startSteps({ plan, folder }: PlacedPlan, index: DesignIndex): re
       ...common,
       phase: 'cluster',
       stage: 'corosync',
-      title: 'Start Corosync, now and at boot',
+      title: 'Enable and start Corosync',
       done: isEnabledCheck('corosync'),
       run: 'systemctl enable --now corosync',
       check: `wait_for 60 'corosync-cmapctl -g totem.cluster_name' 'Corosync to start' &&
@@ -33,10 +33,10 @@ corosync-cmapctl -g totem.cluster_name | grep ' = ${name}$' >/dev/null`,
       ...common,
       phase: 'cluster',
       stage: 'pacemaker',
-      title: 'Start Pacemaker, now and at boot',
+      title: 'Enable and start Pacemaker',
       done: isEnabledCheck('pacemaker'),
       run: `if [ ! -e ${completionMarker('cluster')} ] && grep -qs '<primitive' /var/lib/pacemaker/cib/cib.xml; then
-  fail 'there is the configuration of another cluster: move /var/lib/pacemaker/cib/* away'
+  fail 'found the configuration of another cluster. Move /var/lib/pacemaker/cib/* to another location'
 fi
 systemctl enable --now pacemaker`,
       check: `wait_for 60 'crm_node --name' 'Pacemaker to start'`,
@@ -55,7 +55,7 @@ function keyStep(
     ...common,
     phase: 'cluster',
     stage: 'authkeys',
-    title: `Put the key into ${file}`,
+    title: `Install the key ${file}`,
     done: `cmp -s "$SECRETS/${secret}" ${file}`,
     run: `mkdir -p ${file.replace(/\/[^/]+$/, '')}
 install -m ${mode} -o root -g ${group} "$SECRETS/${secret}" ${file}`,

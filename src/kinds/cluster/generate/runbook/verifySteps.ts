@@ -12,45 +12,45 @@ export function verifySteps(plan: ClusterPlan, context: ViewContext): readonly R
   const hosts = clusterHosts(plan, context.index);
   const own = members.reduce((sum, { member }) => sum + member.votes, 0);
   const votes = own + (device ? (device.algorithm === 'ffsplit' ? 1 : members.length - 1) : 0);
-  const waited = `${votes} votes and for ${hosts.map(({ host }) => host).join(', ')}`;
+  const waited = `${votes} votes and the nodes ${hosts.map(({ host }) => host).join(', ')}`;
   const common = { phase: 'verify' as const, hostIds: hosts.map(({ id }) => id) };
   const resources = units.flatMap((unit) => unit.resources);
   return [
     {
       ...common,
       stage: 'quorum' as const,
-      title: `See that ${plan.name} has quorum with all ${votes} votes`,
+      title: `Check that ${plan.name} has quorum with all ${votes} votes`,
       run: `corosync-quorumtool -s || true
 {
   quorum=$(corosync-quorumtool -s) &&
     grep -Eq '^Quorate: +Yes' <<<"$quorum" &&
     grep -Eq '^Total votes: +${votes}$' <<<"$quorum" &&
     ${allOnline(hosts)}
-} || fail '${plan.name} waits for ${waited}: look there at systemctl status corosync pacemaker${device ? ' corosync-qdevice' : ''}'`,
+} || fail '${plan.name} is incomplete: expected ${waited}. On those nodes, check systemctl status corosync pacemaker${device ? ' corosync-qdevice' : ''}'`,
       elementIds: [cluster.id, ...members.map(({ member }) => member.id), ...(device ? [device.id] : [])],
     },
     {
       ...common,
       stage: 'corosync-links' as const,
-      title: 'See that all rings work',
+      title: 'Check that all Corosync links are connected',
       run: `rings=$(corosync-cfgtool -s)
 say "$rings"
 ! grep disconnected <<<"$rings" >/dev/null ||
-  fail 'a ring waits for a member: see that its address is up, and what the firewall and the switch let through'`,
+  fail 'a Corosync link to a node is disconnected. Check that the address of the node is up, and that the firewall and the switch allow the traffic'`,
       elementIds: [cluster.id, ...cluster.ringNetworkIds],
     },
     ...answerSteps('verify', plan, hosts),
     {
       ...common,
       stage: 'cluster-idle' as const,
-      title: 'See that the cluster is at rest, and that nothing has failed or waits to be fenced',
+      title: 'Check that the cluster is idle, with no failures or pending fencing',
       run: `crm_mon -1
 stonith_admin --history '*' || true
 [ "$(crm_attribute --type crm_config --name maintenance-mode --query --quiet --default false)" = false ] ||
-  fail 'the cluster waits for the end of its maintenance: run ${PHASES.resources.file} on the host that it names'
+  fail 'the cluster is in maintenance mode. Run ${PHASES.resources.file} on the host listed for that script'
 seen=$(crm_mon -1 --output-as=xml)
 ! grep -E '<failure |unclean="true"|blocked="true"' <<<"$seen" ||
-  fail 'something has failed, or waits to be fenced: see why (journalctl -u pacemaker), mend it, then crm_resource --cleanup'`,
+  fail 'an action has failed or fencing is pending. Find the cause (journalctl -u pacemaker), fix it, then run crm_resource --cleanup'`,
       elementIds: [cluster.id],
     },
     ...(resources.length === 0
@@ -59,7 +59,7 @@ seen=$(crm_mon -1 --output-as=xml)
           {
             ...common,
             stage: 'resources-running' as const,
-            title: 'See that everything that the cluster manages runs',
+            title: 'Check that all cluster resources are running',
             run: ['crm_resource --list || true', ...placedLines(plan, resources, hosts, context)].join('\n'),
             elementIds: resources.flatMap(({ elementIds }) => elementIds),
           },

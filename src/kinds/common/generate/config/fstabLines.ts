@@ -36,7 +36,7 @@ export function fstabLine(mount: Mount, paths: PathContext): ConfigLine {
   const source = paths.systemPath(mount.sourceId, mount.serverId);
   if (!source?.fstype || source.device === '' || !mount.path.startsWith('/')) {
     throw new ConfigProblem(
-      `${mount.name} has no source that its server can name, or no absolute path.`,
+      `${mount.name} has no source that is available on its server, or its path is not absolute.`,
       mount.id,
       'sourceId',
     );

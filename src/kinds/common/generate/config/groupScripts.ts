@@ -26,16 +26,16 @@ export interface NewVolumeGroup {
  */
 export function prepareHead({ what, device, hint }: PreparedDevice, guards: readonly string[]): string {
   return `#!/bin/bash
-# Makes what lies on ${what}. Run it once, on one server.
-# What is there already is never overwritten; wipe it first if nobody wants it.
+# Initializes ${what}. Run it once, on one server.
+# Existing data is never overwritten. If it is no longer needed, wipe the device first.
 set -euo pipefail
 disk=${quoteShell(device)}
-[ -b "$disk" ] || { echo "$disk is not there; ${hint}" >&2; exit 1; }${guards.map((guard) => `\n${guard}`).join('')}
-# Exit code 2 with no output is blkid's word for an empty disk; any other code leaves the question open.
+[ -b "$disk" ] || { echo "$disk does not exist; ${hint}" >&2; exit 1; }${guards.map((guard) => `\n${guard}`).join('')}
+# blkid exits with status 2 and no output for an empty disk. No other result proves that it is empty.
 rc=0
 found=$(blkid -p -o export "$disk") || rc=$?
 if [ "$rc" -ne 2 ] || [ -n "$found" ]; then
-  echo "$disk is not empty: see what is on it, which may belong to another host; only if nobody wants it any more take it away with wipefs" >&2
+  echo "$disk is not empty. Check its contents, which might belong to another host. Erase it with wipefs only if the data is no longer needed" >&2
   exit 1
 fi`;
 }
@@ -45,7 +45,7 @@ export function groupGuards({ use }: NewVolumeGroup): readonly string[] {
   if (use !== 'shared') return [demandSetting('global/system_id_source', '"uname"')];
   return [
     demandSetting('global/use_lvmlockd', '1'),
-    `pgrep -x lvmlockd >/dev/null || { echo "lvmlockd does not run here; let the cluster start ${LVMLOCKD_ID} first" >&2; exit 1; }`,
+    `pgrep -x lvmlockd >/dev/null || { echo "lvmlockd is not running on this host; wait for the cluster to start ${LVMLOCKD_ID}" >&2; exit 1; }`,
   ];
 }
 
@@ -79,13 +79,13 @@ export function joinGroup(
   if (use !== 'shared' && !isListed) return undefined;
   return [
     '#!/bin/bash',
-    `# Lets this server see the volume group ${name}. Run it on each of the others, after the group was made on one.`,
+    `# Makes the volume group ${name} available on this server. Create the group on one server, then run this on each of the others.`,
     'set -euo pipefail',
     `disk=${quoteShell(device)}`,
-    `[ -b "$disk" ] || { echo "$disk is not there; ${hint}" >&2; exit 1; }`,
+    `[ -b "$disk" ] || { echo "$disk does not exist; ${hint}" >&2; exit 1; }`,
     ...(isListed ? ['lvmdevices --yes --adddev "$disk"'] : []),
     ...(use === 'shared'
-      ? [`# The cluster does the same before it starts ${activationId(name)}.`, `vgchange --lock-start ${name}`]
+      ? [`# The cluster also does this before it starts ${activationId(name)}.`, `vgchange --lock-start ${name}`]
       : []),
     use === 'shared' ? `vgs ${name}` : `vgs --foreign ${name}`,
   ].join('\n');
@@ -103,9 +103,9 @@ function hasAutoactivation(targetOs: TargetOs): boolean {
 
 function demandSetting(setting: string, value: string): string {
   const wanted = quoteShell(`${setting.replace(/^.*\//, '')}=${value}`);
-  return `[ "$(lvmconfig ${setting})" = ${wanted} ] || { echo "put etc/lvm/lvmlocal.conf of this host in place first" >&2; exit 1; }`;
+  return `[ "$(lvmconfig ${setting})" = ${wanted} ] || { echo "install etc/lvm/lvmlocal.conf for this host first" >&2; exit 1; }`;
 }
 
 function activatesItself(targetOs: TargetOs): string {
-  return `# LVM of ${TARGET_OS[targetOs]} knows no --setautoactivation: at boot the group is active on the server that owns it.`;
+  return `# LVM on ${TARGET_OS[targetOs]} does not support --setautoactivation, so the group is activated at boot on the server that owns it.`;
 }

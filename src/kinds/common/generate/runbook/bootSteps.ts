@@ -15,7 +15,7 @@ export function disableStep({ unit, ...scope }: ClusterUnit, at: Pick<RunbookSte
   return {
     ...scope,
     ...at,
-    title: `Leave ${unit} to the cluster`,
+    title: `Disable ${unit} at boot (managed by the cluster)`,
     done: isDisabled(unit),
     run: `systemctl disable ${unit}`,
     check: isDisabled(unit),
@@ -28,7 +28,7 @@ export function verifyDisabledStep({ unit, ...scope }: ClusterUnit): RunbookStep
     ...scope,
     phase: 'verify',
     stage: 'units-disabled',
-    title: `See that only the cluster starts ${unit}`,
+    title: `Check that only the cluster starts ${unit}`,
     run: `${isDisabled(unit)} ||
   fail '${unit} is enabled, so systemd starts it at boot outside the cluster: run systemctl disable ${unit} (without --now)'`,
   };

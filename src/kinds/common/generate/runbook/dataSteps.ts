@@ -96,9 +96,9 @@ function testOf({ list, mount }: Words, look: 'lead_to' | 'lie_on'): string {
 
 /** Nobody else makes the instance: its suffix and its passwords are the administrator's (dscreate(8)). */
 function instancePart(words: Words): Part {
-  const why = `${words.name} has no instance "kolab" on this host: make it with dscreate interactive, and name it kolab`;
+  const why = `${words.name} has no instance "kolab" on this host. Run dscreate interactive and create an instance named kolab`;
   return {
-    title: `See that ${words.unit} has an instance`,
+    title: `Check that ${words.unit} has an instance`,
     done: testOf(words, 'lead_to'),
     run: `[ -e /etc/dirsrv/slapd-kolab/dse.ldif ] ||\n  fail ${quoteShell(why)}`,
   };
@@ -108,16 +108,16 @@ function linkPart(words: Words, isHome: boolean): Part {
   const { name, unit, daemon, mount, target, home, list, unsent } = words;
   // The packages have just put something into these directories: nobody can tell from them which host has the mail.
   const goesOn = isHome
-    ? 'it goes on with the data of this host, which is copied there'
-    : `it goes on with the data of ${home}; what this host has in its own directories is NOT used`;
-  const kept = `${goesOn}, and kept beside them as *.before-quorate`;
-  const waiting = `${unit} still has something to pass on, which nobody would see again: start it, wait until nothing waits any more (postqueue -f, mailq), stop it, and run this again`;
+    ? 'The data on this host is copied there'
+    : `The service uses the data from ${home}, and the local data on this host is NOT used`;
+  const kept = `${goesOn}. The original directories are kept as *.before-quorate`;
+  const waiting = `${unit} still has queued mail, which would never be delivered. Start it, wait until the queue is empty (postqueue -f, mailq), stop it, and run this script again`;
   return {
-    title: `Let ${unit} find its data at ${target}`,
+    title: `Link the data directories of ${unit} to ${target}`,
     done: testOf(words, 'lead_to'),
-    destroys: { name: unit, what: `nothing, but ${name} uses only ${target} on this host from now on; ${kept}` },
+    destroys: { name: unit, what: `Switches ${name} on this host to ${target}. ${kept}` },
     run: `! systemctl is-active --quiet ${daemon} ||
-  fail '${daemon} runs: stop it, so that its data stays as it is while it moves'
+  fail '${daemon} is running. Stop it so that its data does not change during the migration'
 ${isHome || unsent === undefined ? '' : `[ -z "$(${unsent})" ] ||\n  fail ${quoteShell(waiting)}\n`}${list} |
   link_data ${quoteShell(mount)} ${quoteShell(target)}`,
   };
@@ -126,7 +126,7 @@ ${isHome || unsent === undefined ? '' : `[ -z "$(${unsent})" ] ||\n  fail ${quot
 function copyMounted(words: Words): Part {
   const { name, mount } = words;
   const mark = copyMark(words);
-  const why = `nothing is mounted at ${mount} on this host, with whose data ${name} begins: see findmnt and crm_mon -1`;
+  const why = `nothing is mounted at ${mount} on this host, which provides the initial data of ${name}. Check findmnt and crm_mon -1`;
   return {
     title: copyTitle(words),
     done: `[ -e ${mark} ]`,
@@ -141,7 +141,7 @@ function copyByHand(at: DataPlace, words: Words, { paths }: ViewContext): Part {
   const device = paths.systemPath(at.mount.sourceId, at.hostId)?.device ?? '';
   const mount = quoteShell(words.mount);
   const mark = copyMark(words);
-  const elsewhere = `${device} cannot be mounted here: if it is in use on another host, let drbd-reactor bring ${words.mount} to this one (drbd-reactorctl evict, there), then run this again`;
+  const elsewhere = `cannot mount ${device} on this host. If it is in use on another host, run drbd-reactorctl evict there to move ${words.mount} to this host, then run this script again`;
   return {
     title: copyTitle(words),
     done: `[ -e ${mark} ]`,
@@ -177,13 +177,13 @@ function copyCall({ list, mount }: Words, root: string): string {
 /** Refuses where a service would write outside of its storage, and tells what brings it there. */
 function lookPart(words: Words, look: 'lead_to' | 'lie_on'): Part {
   const { name, unit, mount, target, home } = words;
-  const how = `let its configuration name directories there, or run CONFIRM=${unit} runbook/${PHASES.files.file}`;
+  const how = `configure the service to use directories there, or run CONFIRM=${unit} runbook/${PHASES.files.file}`;
   const why =
     look === 'lead_to'
-      ? `${name} would not keep its data at ${target} on ${mount}: ${how}`
-      : `${name} does not find its data at ${target} on ${mount}: it is copied there by the scripts of ${home}, up to this one, with ${mount} mounted there; if they have all run on ${home}, ${how}, then the scripts after it`;
+      ? `${name} would not store its data in ${target} on ${mount}. To fix this, ${how}`
+      : `the data of ${name} is not in ${target} on ${mount}. The scripts up to and including this one copy it there when they run on ${home} with ${mount} mounted. If they have all run on ${home}, ${how}, then run the subsequent scripts`;
   return {
-    title: `See that ${unit} keeps its data on its storage`,
+    title: `Check that the data of ${unit} is on its designated storage`,
     run: `${testOf(words, look)} ||\n  fail ${quoteShell(why)}`,
   };
 }
@@ -198,14 +198,14 @@ export function queueStep(common: Pick<RunbookStep, 'hostIds' | 'elementIds'>): 
     ...common,
     phase: 'verify',
     stage: 'postfix-queue',
-    title: 'See that nothing else lives in the queue of Postfix',
+    title: 'Check that no other service uses the Postfix queue directory',
     run: `queue=$(postconf -h queue_directory)
 grep -rlsE --exclude-dir=postfix --exclude-dir=selinux --exclude=postfix --exclude=postfix.conf -- "^[^#]*$queue/" /etc |
   while read -r file; do
-    caution "$file names something in $queue, which moves without it: let it meet Postfix below /run; if Postfix runs in a chroot, let it out (postconf -F '*/*/chroot = n', postfix reload)"
+    caution "$file refers to a path in $queue, which fails over without that service. Use a socket under /run instead. If Postfix runs in a chroot, disable the chroot (postconf -F '*/*/chroot = n', postfix reload)"
   done || true
 if systemctl is-active --quiet rsyslog && [[ $(postconf -Fh '*/*/chroot') == *y* ]]; then
-  caution "in its chroot Postfix may lose its way to the system log when $queue moves: let it out (postconf -F '*/*/chroot = n', postfix reload)"
+  caution "Postfix runs in a chroot and can lose its connection to syslog when $queue fails over. Disable the chroot (postconf -F '*/*/chroot = n', postfix reload)"
 fi`,
   };
 }

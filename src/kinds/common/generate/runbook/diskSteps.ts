@@ -27,15 +27,15 @@ function lookStep(disk: Disk): RunbookStep {
   const word = quoteShell(device);
   const volume = /^\/dev\/([^/]+)\/([^/]+)$/.exec(device);
   const isVolume = volume !== null && !['disk', 'mapper', 'md'].includes(volume[1] ?? '');
-  const hint = isVolume ? `; make it first: lvcreate -n ${volume[2]} -L <size> ${volume[1]}` : '';
+  const hint = isVolume ? `. Create it first: lvcreate -n ${volume[2]} -L <size> ${volume[1]}` : '';
   return {
     phase: 'preflight',
     stage: 'disks',
-    title: `See that ${device} is there${isToBeEmpty(disk) ? ' and empty' : ''}`,
+    title: `Check that ${device} exists${isToBeEmpty(disk) ? ' and is empty' : ''}`,
     hostIds: [serverId],
     run: [
-      `[ -b ${word} ] || fail ${quoteShell(`${device} is no block device${hint}`)}`,
-      `[ "$(blockdev --getsize64 ${word})" -ge ${size} ] || fail ${quoteShell(`${device} has less than the ${size} bytes of the design`)}`,
+      `[ -b ${word} ] || fail ${quoteShell(`${device} is not a block device${hint}`)}`,
+      `[ "$(blockdev --getsize64 ${word})" -ge ${size} ] || fail ${quoteShell(`${device} is smaller than the ${size} bytes specified in the design`)}`,
       ...(isToBeEmpty(disk) ? [emptyTest(device)] : []),
     ].join('\n'),
     elementIds: [id],
@@ -49,7 +49,7 @@ function emptyDisks(disks: readonly Disk[]): readonly RunbookStep[] {
     const own = disks.filter((disk) => disk.serverId === serverId && isToBeEmpty(disk));
     return recordSteps({
       phase: 'files',
-      title: 'Remember which disks were empty',
+      title: 'Record which disks were empty',
       hostIds: [serverId],
       things: own.map(({ device }) => diskThing(device)),
       elementIds: own.map(({ id }) => id),

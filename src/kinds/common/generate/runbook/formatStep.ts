@@ -25,9 +25,9 @@ export function formatStep({ type, device, name, what, thing, ...step }: NewFile
     thing === undefined ? isThere : `${isThere} || { ${wasDeployed(thing)} && ! is_blank ${quoteShell(device)}; }`;
   return {
     ...step,
-    title: `Make ${type} on ${device}`,
+    title: `Create ${type} on ${device}`,
     done: test,
-    destroys: { name, what: what ?? `what is on ${device}` },
+    destroys: { name, what: what ?? `Destroys all data on ${device}` },
     check: thing === undefined ? test : `{ ${test}; } && ${recordDeployed(thing)}`,
   };
 }

@@ -40,12 +40,12 @@ export function groupSteps(group: GroupScripts): readonly RunbookStep[] {
   const exists = use === 'fixed' ? seen : `{ ${seen} || ${wasDeployed(left)}; }`;
   const isShared = use === 'shared';
   const common = { phase: isShared ? ('resources' as const) : ('shared-storage' as const), elementIds };
-  const awaitLocks = `wait_for 300 'pgrep -x lvmlockd' 'the cluster to start lvmlockd' || fail 'the cluster has not started ${LVMLOCKD_ID} here'\n`;
+  const awaitLocks = `wait_for 300 'pgrep -x lvmlockd' 'the cluster to start lvmlockd' || fail 'the cluster has not started ${LVMLOCKD_ID} on this host'\n`;
   return [
     {
       ...common,
       stage: 'volume-group' as const,
-      title: `Make the volume group ${volumeGroup}`,
+      title: `Create the volume group ${volumeGroup}`,
       hostIds: [first],
       done: exists,
       destroys: { name, what },
@@ -58,7 +58,7 @@ export function groupSteps(group: GroupScripts): readonly RunbookStep[] {
           {
             ...common,
             stage: 'activate-volume-group' as const,
-            title: `Activate ${volumeGroup} for the filesystem that is made on it`,
+            title: `Activate ${volumeGroup} to create its filesystem`,
             hostIds: [first],
             done: `[ -b ${device} ] || ${wasDeployed(left)}`,
             run: `vgchange --activate ${isShared ? 'sy' : 'y'} ${volumeGroup}`,
@@ -66,7 +66,7 @@ export function groupSteps(group: GroupScripts): readonly RunbookStep[] {
           {
             ...common,
             stage: 'deactivate-volume-group' as const,
-            title: `Leave the activation of ${volumeGroup} to the cluster`,
+            title: `Deactivate ${volumeGroup} so that the cluster can manage it`,
             hostIds: [first],
             done: wasDeployed(left),
             run: `vgchange --activate n ${volumeGroup}
@@ -81,15 +81,15 @@ ${recordDeployed(left)}`,
             phase: isShared ? common.phase : ('cluster' as const),
             elementIds,
             stage: 'join-volume-group' as const,
-            title: `Let this host see ${volumeGroup}`,
+            title: `Make ${volumeGroup} available on this host`,
             hostIds: others,
-            run: `${isShared ? awaitLocks : ''}wait_for 600 "'$BUNDLE/${group.join}'" 'volume group ${volumeGroup} to appear' || fail 'the volume group ${volumeGroup} is not there: was it made on the first host?'`,
+            run: `${isShared ? awaitLocks : ''}wait_for 600 "'$BUNDLE/${group.join}'" 'volume group ${volumeGroup} to appear' || fail 'the volume group ${volumeGroup} was not found. Check that it was created on the first host'`,
           },
         ]),
     ...recordSteps({
       // The others by then: a script before this one has ended on the first.
       phase: use === 'fixed' ? common.phase : isShared ? 'clients' : 'cluster',
-      title: `Remember that ${volumeGroup} was made`,
+      title: `Record that ${volumeGroup} was created`,
       hostIds: others,
       things: use === 'fixed' ? [thing] : [thing, left],
       elementIds,

@@ -18,29 +18,29 @@ import { systemSteps } from './systemSteps.ts';
 
 /** Our CIB does not ask for it; the agent does it by default since June 2025 (resource-agents, pull request 2056). */
 const LINK_WATCHED =
-  'Recent releases of IPaddr2 watch the link by themselves (`check_link_status`): where they see it down, the services stop ' +
-  'as well, and Pacemaker starts them again after `crm_resource --cleanup`.';
+  'Recent releases of IPaddr2 monitor the link (`check_link_status`). If they detect that it is down, the services also stop. ' +
+  'Pacemaker starts them again after you run `crm_resource --cleanup`.';
 
 /** Failures of what this kind owns: servers first, then what several of them hang on. */
 function drills(index: DesignIndex): readonly Drill[] {
   return [
     ...index.all(Server).map(({ id, hostName }) => ({
       elementId: id,
-      how: `Crash \`${hostName}\` without a warning to anybody: \`echo c > /proc/sysrq-trigger\` on it, or cut its power.`,
-      back: `Wait until \`${hostName}\` has booted; switch it on if it stays off.`,
+      how: `Crash \`${hostName}\`: run \`echo c > /proc/sysrq-trigger\` on it, or disconnect its power.`,
+      back: `Wait until \`${hostName}\` has booted. If it stays off, power it on.`,
     })),
     ...index.all(Network).map(({ id }) => ({
       elementId: id,
       how: [
-        'Take down its switch, or its ports on all hosts. Keep a console that does not need this network.',
+        'Shut down the switch of this network, or its ports on all hosts. Make sure that you have console access that does not depend on this network.',
         ...(index.by(FloatingAddress, 'networkId', id).length > 0 ? [LINK_WATCHED] : []),
       ].join(' '),
-      back: 'Bring the switch or its ports back.',
+      back: 'Bring the switch or the ports back up.',
     })),
     ...[...index.all(Site), ...index.all(FailureDomain)].map(({ id }) => ({
       elementId: id,
-      how: 'Switch off everything that stands in it or hangs on it, all at once.',
-      back: 'Switch everything on again.',
+      how: 'Power off everything that is located in it or depends on it, at the same time.',
+      back: 'Power everything back on.',
     })),
   ];
 }
@@ -78,7 +78,7 @@ function teardownSection({ index, managed }: ViewContext): readonly RunbookSecti
       page: 'teardown',
       topic: 'services',
       lines: [
-        ...linesOf('## Services that no cluster manages\n\nFirst of all, since they write to what goes below:\n'),
+        ...linesOf('## Services not managed by a cluster\n\nStop these services first, because they write to storage that the steps below remove:\n'),
         ...services.flatMap(({ service, serverId }) =>
           linesOf(
             `    ${index.find(Server, serverId)?.hostName}# systemctl disable --now ${serviceUnit(service.role, index.design.targetOs)}`,

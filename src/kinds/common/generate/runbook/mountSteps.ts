@@ -52,11 +52,11 @@ function pointStep(mounts: readonly [Mount, ...Mount[]], index: ViewContext['ind
     {
       phase: 'storage',
       stage: 'mount-points',
-      title: `Make ${path}, in which nothing can be written while nothing is mounted`,
+      title: `Create the mount point ${path} and make it immutable`,
       hostIds,
       done: `mountpoint -q ${word} || lsattr -d ${word} | grep '^[^ ]*i' >/dev/null`,
       run: `mkdir -p ${word}
-chattr +i ${word} || say '  its filesystem cannot protect it'`,
+chattr +i ${word} || say '  the filesystem does not support the immutable attribute'`,
       check: `[ -d ${word} ]`,
       elementIds: mounts.map(({ id }) => id),
     },
@@ -85,7 +85,7 @@ function verifyStep(mounts: readonly [Mount, ...Mount[]]): RunbookStep {
   return {
     phase: 'verify',
     stage: 'mounts',
-    title: `See that ${path} is mounted`,
+    title: `Check that ${path} is mounted`,
     hostIds: mounts.map(({ serverId }) => serverId),
     run: `findmnt ${quoteShell(path)} || true`,
     check: `mountpoint -q ${quoteShell(path)}`,

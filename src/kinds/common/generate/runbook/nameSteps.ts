@@ -24,7 +24,7 @@ export function nameSteps(index: DesignIndex): readonly RunbookStep[] {
           {
             phase: 'files' as const,
             stage: 'hostnames' as const,
-            title: 'See that all host names stand for the addresses of the design',
+            title: 'Check that all hostnames resolve to the addresses in the design',
             hostIds,
             run: 'getent hosts "$HOST"',
             check: tests.join(' &&\n'),
@@ -45,7 +45,7 @@ function loopbackSteps(hostIds: readonly string[]): readonly RunbookStep[] {
     {
       phase: 'files',
       stage: 'loopback-hostname',
-      title: 'Let the host name not stand for the loopback',
+      title: 'Remove the hostname from the loopback entries in /etc/hosts',
       hostIds,
       done: `! awk -v host="$HOST" '${LOOPBACK_NAMES} mine != "" { found = 1 } END { exit !found }' /etc/hosts`,
       run: `keep_old /etc/hosts
@@ -80,7 +80,7 @@ function addressStep(server: Server, index: DesignIndex): RunbookStep[] {
     {
       phase: 'preflight',
       stage: 'addresses',
-      title: `See that ${server.hostName} has its addresses`,
+      title: `Check the IP addresses of ${server.hostName}`,
       hostIds: [server.id],
       run: `need_addresses ${addresses.map(({ ip }) => quoteShell(ip)).join(' ')}`,
       elementIds: [server.id, ...addresses.map(({ id }) => id)],

@@ -21,7 +21,7 @@ export interface PrepareCall {
 export function prepareLine({ prepare, device, name, thing }: PrepareCall): string {
   return `confirmed=${quoteShell(name)}
 if ${wasDeployed(thing)}; then
-  say '  this was deployed before: only an empty device is taken now'
+  say '  this device was deployed before, so it is formatted only if it is empty'
   confirmed=
 fi
 CONFIRM=$confirmed "$BUNDLE/${prepare}"${device === undefined ? '' : ` ${quoteShell(device)}`}

@@ -61,7 +61,7 @@ export function disableManagedUnitSteps({
       done: `${wasDeployed(`unit ${unit}`)} || ! systemctl is-active --quiet ${daemon}`,
       destroys: {
         name: unit,
-        what: `nothing on disks, but ${unit} serves here now and stops until the cluster starts it`,
+        what: `Stops ${unit}, which is running on this host, until the cluster starts it. No data is erased`,
       },
       // Asked for by name, so that it has ended when the command returns.
       run: `systemctl stop ${[...new Set([unit, daemon])].join(' ')}`,
@@ -69,7 +69,7 @@ export function disableManagedUnitSteps({
     },
     ...recordSteps({
       phase: 'cluster',
-      title: `Leave ${unit} to the cluster from now on`,
+      title: `Mark ${unit} as managed by the cluster`,
       hostIds,
       things: [`unit ${unit}`],
       elementIds,
@@ -77,7 +77,7 @@ export function disableManagedUnitSteps({
     {
       phase: 'verify',
       stage: 'units-disabled',
-      title: `See that only the cluster starts ${unit}`,
+      title: `Check that only the cluster starts ${unit}`,
       hostIds,
       run: `systemctl cat ${daemon} >/dev/null || fail '${daemon} is not installed'`,
       check: isDisabled(unit),
@@ -109,7 +109,7 @@ function startSteps({ unit, daemon, hostIds, elementIds }: UnitUse): readonly Ru
     {
       phase: 'clients',
       stage: 'start-services',
-      title: `Start ${unit}, now and at boot`,
+      title: `Enable and start ${unit}`,
       hostIds,
       done: isEnabledCheck(unit),
       run: `systemctl enable --now ${unit}`,
@@ -118,7 +118,7 @@ function startSteps({ unit, daemon, hostIds, elementIds }: UnitUse): readonly Ru
     {
       phase: 'verify',
       stage: 'services-running',
-      title: `See that ${unit} runs`,
+      title: `Check that ${unit} is running`,
       hostIds,
       run: `systemctl --no-pager --lines=0 status ${daemon ?? unit} || true`,
       check:

@@ -20,32 +20,32 @@ export function systemSteps(index: DesignIndex): readonly RunbookStep[] {
       ...common,
       phase: 'preflight',
       stage: 'target-os',
-      title: `See that this is ${TARGET_OS[targetOs]}`,
-      run: `{ ${isSystem(targetOs)}; } || fail ${quoteShell(`this bundle was made for ${TARGET_OS[targetOs]}`)}`,
+      title: `Check that the operating system is ${TARGET_OS[targetOs]}`,
+      run: `{ ${isSystem(targetOs)}; } || fail ${quoteShell(`this bundle was generated for ${TARGET_OS[targetOs]}`)}`,
     },
     {
       ...common,
       phase: 'preflight',
       stage: 'free-space',
-      title: 'See that there is room for the packages',
+      title: 'Check free disk space for packages',
       run: `for directory in /usr /var; do
   free=$(df --output=avail -B 1M "$directory" | tail -n 1)
-  [ "$free" -ge ${ROOM} ] || fail "$directory has $free MiB left, packages and logs need ${ROOM}"
+  [ "$free" -ge ${ROOM} ] || fail "$directory has $free MiB free, but packages and logs require ${ROOM} MiB"
 done`,
     },
     {
       ...common,
       phase: 'preflight',
       stage: 'clock',
-      title: 'See whether the clock is kept',
+      title: 'Check time synchronization',
       run: `timedatectl show -p NTPSynchronized --value 2>/dev/null | grep -qx yes ||
-  caution 'the clock follows no NTP server yet; 10-packages.sh installs chrony, 20-network-firewall.sh waits for it to be right'`,
+  caution 'the clock is not synchronized with an NTP server yet. 10-packages.sh installs chrony, and 20-network-firewall.sh waits for synchronization'`,
     },
     {
       ...common,
       phase: 'packages',
       stage: 'clock',
-      title: 'Keep the clock by NTP',
+      title: 'Enable time synchronization (NTP)',
       done: isEnabledCheck(clock),
       run: `systemctl enable --now ${clock}`,
     },
@@ -53,9 +53,9 @@ done`,
       ...common,
       phase: 'network',
       stage: 'clock',
-      title: 'See that the clock is right',
+      title: 'Check that the clock is synchronized',
       run: `wait_for 120 'timedatectl show -p NTPSynchronized --value | grep -qx yes' 'the clock to synchronize' ||
-  fail 'the clock follows no NTP server: see chronyc sources'`,
+  fail 'the clock is not synchronized with an NTP server. Check chronyc sources'`,
     },
   ];
 }

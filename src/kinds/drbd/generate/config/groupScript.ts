@@ -69,7 +69,7 @@ function deviceOf(volume: Volume, resourceName: string): PreparedDevice {
   return {
     what: `volume ${volume.number} of the DRBD resource ${resourceName}`,
     device: drbdDevice(volume),
-    hint: `bring ${resourceName} up first`,
+    hint: `run drbdadm up ${resourceName} first`,
   };
 }
 
@@ -77,6 +77,6 @@ function deviceOf(volume: Volume, resourceName: string): PreparedDevice {
 function primaryGuard(resourceName: string): string {
   return `case "$(drbdadm role ${resourceName})" in
   Primary*) ;;
-  *) echo "${resourceName} is not primary here" >&2; exit 1 ;;
+  *) echo "${resourceName} is not primary on this host" >&2; exit 1 ;;
 esac`;
 }

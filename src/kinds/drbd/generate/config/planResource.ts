@@ -95,7 +95,7 @@ function endpointsOf(replica: Replica, resource: Resource, { index }: ViewContex
   if (endpoints.length < Math.max(1, networkIds.length)) {
     const server = index.get(replica.serverId)?.name ?? replica.serverId;
     throw new ConfigProblem(
-      `${server} has no address in a network of ${resource.resourceName}.`,
+      `${server} has no address in a replication network of ${resource.resourceName}.`,
       replica.id,
       'serverId',
     );

@@ -31,27 +31,27 @@ function adjustStep(plan: ResourcePlan, own: ReplicaPlan, context: ViewContext):
   // A dry run of adjust says nothing of the host's own node id.
   const isNode = `drbdsetup show ${name} | awk '$1 == "node-id" && !seen++ { wrong = $2 != "${replica.nodeId};" } END { exit wrong }'`;
   const has9 = resource.generation === '9';
-  const cut = `the connection of ${name} until this script has run on its other hosts too: nothing is replicated meanwhile`;
+  const cut = `Disconnects ${name} until this script has also run on its other hosts. No data is replicated during that time`;
   return {
     phase: 'storage',
     stage: 'drbd-adjust',
-    title: `Let ${name} take over what has changed in its file`,
+    title: `Apply configuration changes to ${name}`,
     hostIds: [replica.serverId],
     done: `! { ${isUp(name)}; } || { ${has9 ? `${isNode} && ` : ''}${isSame}; }`,
     run: [
       ...(has9
         ? [
             `${isNode} ||
-  fail ${quoteShell(`${name} runs here with another node id than ${replica.nodeId}, by which its metadata know it: ${NOT_WHILE_IT_RUNS}`)}`,
+  fail ${quoteShell(`${name} is running on this host with a node ID other than ${replica.nodeId}, and its metadata depends on that ID. ${NOT_WHILE_IT_RUNS}`)}`,
           ]
         : []),
       `! drbdadm cstate ${name} | grep -x StandAlone >/dev/null ||
-  fail ${quoteShell(`${name} was disconnected, by hand or by split brain: see 95-split-brain-recovery.md; adjust would connect it`)}`,
+  fail ${quoteShell(`${name} was disconnected manually or by a split brain, and drbdadm adjust would reconnect it. See 95-split-brain-recovery.md`)}`,
       `changes=$(drbdadm -d adjust ${name})`,
       // The secret is in it.
       `say "$(sed -E 's/(--shared-secret=)[^ ]*/\\1.../' <<<"$changes")"`,
       `! grep -Ev '^drbdsetup(-84)? (${HARMLESS})( |$)' <<<"$changes" >/dev/null ||
-  fail ${quoteShell(`not all of this can be changed while ${name} runs: ${NOT_WHILE_IT_RUNS}`)}`,
+  fail ${quoteShell(`some of these changes cannot be applied while ${name} is running. ${NOT_WHILE_IT_RUNS}`)}`,
       `if grep -E '^drbdsetup(-84)? (${CUTS})( |$)' <<<"$changes" >/dev/null; then
   roles=$(${has9 ? `drbdsetup status ${name}` : `drbdadm role ${name}`})
   ! ${has9 ? arePrimary9(name) : `grep -x 'Primary/Primary' <<<"$roles" >/dev/null`} ||
@@ -77,12 +77,12 @@ function arePrimary9(name: string): string {
 function stepBackFirst({ name }: ResourcePlan, { host, replica }: ReplicaPlan, context: ViewContext): string {
   const decidesBy = managerOn(replica.serverId, context.managers)?.decidesBy;
   const out = outOfService(host, name, decidesBy);
-  const leave = out?.leave ?? `stop what uses ${name}, unmount it, and drbdadm secondary ${name}`;
-  const settle = decidesBy === 'votes' ? ', then crm_resource --wait' : '';
-  const back = out ? `${out.back}; wait until` : `wait until`;
-  const start = out ? 'before you go on' : `then drbdadm primary ${name}, and start what uses it`;
-  return `${name} is primary here and on another host: what cuts their connection now has one of them fenced, or fails. Let ${host} step back first: 1. ${leave}${settle}. 2. While ${host} stays out of service, run this script again on ${host}, then on the other hosts of ${name}. 3. Only then, as ${host} has missed what was written meanwhile: ${back} its disk is UpToDate again, ${start}`;
+  const leave = out ? `Run ${out.leave}` : `Stop everything that uses ${name}, unmount it, and run drbdadm secondary ${name}`;
+  const settle = decidesBy === 'votes' ? ', then run crm_resource --wait' : '';
+  const back = out ? `run ${out.back} and wait until` : `wait until`;
+  const start = out ? ' before you continue' : `, then run drbdadm primary ${name} and start the services that use it`;
+  return `${name} is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take ${host} out of service first: 1. ${leave}${settle}. 2. While ${host} is out of service, run this script again on ${host}, then on the other hosts of ${name}. 3. Only then, because ${host} has missed the writes made in the meantime, ${back} its disk is UpToDate again${start}`;
 }
 
 const NOT_WHILE_IT_RUNS =
-  'change the design back and make a new bundle, or plan it as work on the data: stop what uses it, drbdadm down on all its hosts, and new metadata where a disk, a node id or a host with a disk is new (drbdadm(8), create-md), which are then filled anew';
+  'Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization';

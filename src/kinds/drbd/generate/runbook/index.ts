@@ -58,7 +58,7 @@ function sharedSecret(plans: readonly ResourcePlan[]): readonly Secret[] {
   return [
     {
       name: 'drbd_secret',
-      title: 'What DRBD hosts prove themselves by to each other',
+      title: 'Shared secret for DRBD peer authentication',
       hostIds: [...new Set(plans.flatMap(({ replicas }) => serversOf(replicas)))],
       origin: { type: 'word', letters: SECRET_LETTERS },
       elementIds: proven.map(({ resource }) => resource.id),
@@ -76,22 +76,22 @@ function conflictSteps(plan: ResourcePlan): readonly RunbookStep[] {
   const inFiles = (pattern: string): string => `grep -lEs ${quoteShell(pattern)} ${files} | head -n 1`;
   // It may hold data that is in use, here or on its other hosts.
   const away =
-    'choose another name or number in the design; only if nobody wants its data any more take it down on all its hosts (drbdadm down), then its file away';
+    'Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file';
   return [
     {
       phase: 'preflight',
       stage: 'other-drbd',
-      title: `See that no other DRBD resource is in the way of ${name}`,
+      title: `Check that no existing DRBD resource conflicts with ${name}`,
       hostIds: serversOf(replicas),
       done: `is_ours /etc/drbd.d/${name}.res`,
       run: [
         `file=$(${inFiles(`^[[:space:]]*resource[[:space:]]+"?${name.replaceAll('.', '\\.')}"?([[:space:]{]|$)`)}) || true
-[ -z "$file" ] || fail ${quoteShell(`there is a resource ${name} already, in `)}"$file: ${away}"`,
+[ -z "$file" ] || fail ${quoteShell(`a resource named ${name} already exists in `)}"$file. ${away}"`,
         ...volumes.map(
           ({ minor }) => `file=$(${inFiles(`minor[[:space:]]+${minor};|/dev/drbd${minor};`)}) || true
-[ -z "$file" ] || fail "minor number ${minor} is taken already, in $file: ${away}"
+[ -z "$file" ] || fail "minor number ${minor} is already used in $file. ${away}"
 [ ! -e /sys/block/drbd${minor} ] || [ "$(cat /sys/block/drbd${minor}/size)" -eq 0 ] ||
-  fail '/dev/drbd${minor} is in use: ${away}'`,
+  fail '/dev/drbd${minor} is in use. ${away}'`,
         ),
       ].join('\n'),
       elementIds: [resource.id, ...volumes.map(({ id }) => id)],
@@ -123,18 +123,17 @@ function teardown(plan: ResourcePlan): RunbookSection {
   const disks = withDisk(plan).map(
     ({ host, disks: own }) => `\`${host}\` ${own.map(({ path }) => `\`${path}\``).join(', ')}`,
   );
-  const text = `## The DRBD resource ${escapeMarkdown(name)}
+  const text = `## DRBD resource ${escapeMarkdown(name)}
 
-1. Unmount it where it is mounted. \`drbdadm status ${name}\` must show no primary any more (and nothing at all where the
-   cluster has stopped it).
-1. On ${hosts}: \`drbdadm down ${name}\`
-1. For good, there again: \`drbdadm wipe-md ${name}\`, and remove \`/etc/drbd.d/${name}.res\`. What the hosts remember of it
-   keeps them from filling it again: before a resource of this name is made anew, there
+1. Unmount the device wherever it is mounted. \`drbdadm status ${name}\` must no longer show a primary. If the cluster has
+   stopped the resource, the command shows no status.
+1. On ${hosts}, run \`drbdadm down ${name}\`
+1. To remove the resource permanently, on the same hosts run \`drbdadm wipe-md ${name}\` and delete \`/etc/drbd.d/${name}.res\`. The recorded deployment state prevents a second initial synchronization. Before you create a new resource with this
+   name, on the same hosts run
    \`rm -f ${STATE_FOLDER}/*/filled-${name} && sed -i -E '/${resourceStateKey(name).replaceAll('.', '\\.')}( volume [0-9]+)?$/d' ${STATE_FOLDER}/*/deployed\`.
 
-Kept: the data, on ${disks.join('; on ')}.
-With metadata at the end of the disk its filesystem can be mounted without DRBD; mount it on one host only, since from then
-on the copies differ.`;
+The data is preserved on ${disks.join('; on ')}. If the metadata is at the end of the disk, you can mount the filesystem
+without DRBD. Mount it on only one host, because the replicas diverge from then on.`;
   return { page: 'teardown', topic: 'drbd', lines: linesOf(text, plan.resource.id) };
 }
 
@@ -142,7 +141,7 @@ on the copies differ.`;
 function watches(plans: readonly ResourcePlan[]): readonly Watch[] {
   return plans.map(({ name, resource, replicas }) => ({
     command: resource.generation === '9' ? `drbdadm status ${name}` : 'cat /proc/drbd',
-    shows: `who is primary for ${name}, who is connected, whose data is good`,
+    shows: `Roles, connection states and disk states of ${name}`,
     hostIds: serversOf(replicas),
   }));
 }

@@ -19,32 +19,32 @@ const GUIDE = 'https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/';
  */
 const SOURCES: Readonly<Record<SystemFamily, Readonly<Record<Resource['generation'], Source>>>> = {
   debian: {
-    '8.4': { install: '', hint: 'the kernel of this system has no DRBD 8.4; DRBD 9 is loaded in its place' },
+    '8.4': { install: '', hint: 'the kernel of this system does not provide DRBD 8.4; it loads DRBD 9 instead' },
     '9': {
       install:
         'DEBIAN_FRONTEND=noninteractive apt-get install -y -q "linux-headers-$(uname -r)" && DEBIAN_FRONTEND=noninteractive apt-get install -y -q drbd-dkms',
       known: 'apt-cache show drbd-dkms',
-      hint: `this system has DRBD 8.4 only. Add a repository of LINBIT, which has drbd-dkms for DRBD 9 (Ubuntu: add-apt-repository ppa:linbit/linbit-drbd9-stack; Debian: see ${GUIDE}), or set the design to DRBD 8.4 if two hosts without quorum are enough`,
+      hint: `this system provides only DRBD 8.4. Add a LINBIT repository, which provides drbd-dkms for DRBD 9 (Ubuntu: add-apt-repository ppa:linbit/linbit-drbd9-stack; Debian: see ${GUIDE}), or change the design to DRBD 8.4 if two nodes without quorum are sufficient`,
     },
   },
   'red-hat': {
     '8.4': {
       install: 'dnf install -y kmod-drbd84 drbd84-utils',
       known: 'dnf -q list kmod-drbd84',
-      hint: 'this system has no DRBD: add the repository of ELRepo, which has kmod-drbd84',
+      hint: 'this system does not provide DRBD. Add the ELRepo repository, which provides kmod-drbd84',
     },
     '9': {
       install: 'dnf install -y kmod-drbd9x drbd9x-utils || dnf install -y kmod-drbd drbd-utils drbd-pacemaker',
       known: 'dnf -q list kmod-drbd9x || dnf -q list kmod-drbd',
-      hint: `this system has no DRBD: add the repository of ELRepo, which has kmod-drbd9x, or of LINBIT, which has kmod-drbd (${GUIDE})`,
+      hint: `this system does not provide DRBD. Add the ELRepo repository for kmod-drbd9x, or the LINBIT repository for kmod-drbd (${GUIDE})`,
     },
   },
   suse: {
-    '8.4': { install: '', hint: 'this system has no DRBD 8.4' },
+    '8.4': { install: '', hint: 'this system does not provide DRBD 8.4' },
     '9': {
       install: 'zypper --non-interactive install drbd drbd-kmp-default',
       known: 'zypper -q search --match-exact drbd-kmp-default',
-      hint: 'switch on the High Availability extension, which has DRBD 9',
+      hint: 'enable the High Availability extension, which provides DRBD 9',
     },
   },
 };
@@ -88,7 +88,7 @@ export function moduleSteps(plans: readonly ResourcePlan[], { index }: ViewConte
         ...common,
         phase: 'preflight',
         stage: 'drbd-source',
-        title: `See where DRBD ${generation} comes from`,
+        title: `Check that DRBD ${generation} is available`,
         done: known === undefined ? has : `${has} ||\n{ ${known}; }`,
         run: `fail ${quoteShell(hint)}`,
       },
@@ -96,7 +96,7 @@ export function moduleSteps(plans: readonly ResourcePlan[], { index }: ViewConte
         ...common,
         phase: 'packages',
         stage: 'drbd-module',
-        title: `Put the module of DRBD ${generation} into the kernel`,
+        title: `Install the DRBD ${generation} kernel module`,
         done: `${has} && command -v drbdadm`,
         run: install === '' ? `fail ${quoteShell(hint)}` : `{ ${install}; } || fail ${quoteShell(hint)}`,
         // A module of another generation that is loaded stays until it is taken out.

@@ -16,13 +16,13 @@ export function recordResource(plan: ResourcePlan, context: ViewContext): readon
   const withData = serversOf(withDisk(plan));
   const elementIds = [resource.id];
   if (!isManaged(plan, context)) {
-    const title = `Remember that ${name} was filled`;
+    const title = `Record that ${name} was initialized`;
     return [recordWhenHealthy(plan, { title, hostIds: withData, thing: resourceStateKey(name), elementIds })];
   }
   const left = serversOf(replicas).filter((id) => withData.includes(id) || managerOn(id, context.managers));
   return recordSteps({
     phase: 'cluster',
-    title: `Leave the resource ${name} to the cluster from now on`,
+    title: `Mark the resource ${name} as managed by the cluster`,
     hostIds: left,
     things: [resourceStateKey(name)],
     elementIds,

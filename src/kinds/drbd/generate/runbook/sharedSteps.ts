@@ -33,26 +33,26 @@ export function sharedSteps(plan: ResourcePlan, context: ViewContext): readonly 
     {
       ...common,
       stage: 'drbd-connected' as const,
-      title: `See that ${name} is connected between all its ${replicas.length} hosts`,
+      title: `Check that ${name} is connected on all ${replicas.length} hosts`,
       done: isLeft,
       run: `wait_for 300 ${quoteShell(test)} ${quoteShell(`${name} to connect to its peers`)} ||
-  fail ${quoteShell(`${name} is not connected: see drbdadm status ${name}, the firewall and the secret on all hosts`)}`,
+  fail ${quoteShell(`${name} is not connected. On all hosts, check drbdadm status ${name}, the firewall and the shared secret`)}`,
     },
     {
       ...common,
       stage: 'drbd-initial-sync' as const,
-      title: `Let ${home.host} have the good data of ${name}`,
+      title: `Start the initial synchronization of ${name} from ${home.host}`,
       done: isLeftOrGood,
       destroys: {
         name,
-        what: `what ${others.map(({ host }) => host).join(' and ')} may have of ${name}: it is filled from ${home.host}`,
+        what: `Overwrites any data of ${name} on ${others.map(({ host }) => host).join(' and ')} with the data from ${home.host}`,
       },
       // A confirmed step that is run again later, after a failover or in the middle of a resync, must not make old data
       // the good data: it is done once, before anything runs on it.
       run: `[ ! -e ${filled} ] ||
-  fail ${quoteShell(`${name} was filled before: see 95-split-brain-recovery.md before you decide which data is good`)}
+  fail ${quoteShell(`${name} has already been initialized. Read 95-split-brain-recovery.md before you decide which data to keep`)}
 ! drbdadm dstate ${name} | grep -v '^UpToDate/' | grep -E 'UpToDate|Outdated|Consistent' ||
-  fail ${quoteShell(`${name} was filled before: let it connect and resync, or see 95-split-brain-recovery.md`)}
+  fail ${quoteShell(`${name} has already been initialized. Wait for it to connect and resynchronize, or see 95-split-brain-recovery.md`)}
 drbdadm primary --force ${name}
 : >${filled}`,
       check: isLeftOrGood,
@@ -60,7 +60,7 @@ drbdadm primary --force ${name}
     {
       ...common,
       stage: 'drbd-promote' as const,
-      title: `Make ${home.host} primary for ${name}, so that it can be written`,
+      title: `Promote ${name} to primary on ${home.host}`,
       done: `${isPrimary} || ${isLeft}`,
       run: `drbdadm primary ${name}`,
     },
@@ -69,7 +69,7 @@ drbdadm primary --force ${name}
           {
             ...common,
             stage: 'drbd-demote' as const,
-            title: `Make ${home.host} secondary for ${name}: the cluster promotes it from now on`,
+            title: `Demote ${name} to secondary on ${home.host} so that the cluster can manage it`,
             done: `! ${isPrimary} || ${isLeft}`,
             run: `drbdadm secondary ${name}`,
           },

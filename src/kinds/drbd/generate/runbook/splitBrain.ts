@@ -21,18 +21,18 @@ export function splitBrain(plan: ResourcePlan, context: ViewContext): RunbookSec
       const [survivor, victim] = b.replica.id === home?.replica.id ? [b, a] : [a, b];
       const isDual = plan.resource.mode === 'dual-primary';
       const advice = isDual
-        ? `Both may write all the time: look into the files of both before you choose.`
-        : `By default \`${victim.host}\` is the victim: in good health services run on \`${survivor.host}\`. If they ran on \`${victim.host}\` since, it is the other way round.`;
+        ? `Both nodes can write at any time. Inspect the files on both before you choose the victim.`
+        : `\`${victim.host}\` is usually the victim, because the services normally run on \`${survivor.host}\`. If they have run on \`${victim.host}\` since the split, reverse the roles.`;
       return `
 ### Between ${survivor.host} and ${victim.host}
 
 ${advice}
 
-If what \`${victim.host}\` wrote alone may be lost:
+To discard the changes made on \`${victim.host}\`:
 
 ${steps(plan, survivor, victim, context)}
 
-If what \`${survivor.host}\` wrote alone may be lost:
+To discard the changes made on \`${survivor.host}\`:
 
 ${steps(plan, victim, survivor, context)}`;
     }),
@@ -43,22 +43,26 @@ ${steps(plan, victim, survivor, context)}`;
 
 function intro({ name, resource }: ResourcePlan): string {
   const [zero, one, two] = splitBrainPolicies(resource);
-  return `## The DRBD resource ${escapeMarkdown(name)}
+  return `## DRBD resource ${escapeMarkdown(name)}
 
-Both hosts have written alone, and neither has what the other wrote. It shows by \`StandAlone\` on one of them (the other says
-\`StandAlone\` or \`Connecting\`), and by \`Split-Brain detected\` in the kernel's log:
+In a split brain, both nodes were written to while disconnected, and each has changes that the other lacks. One node
+reports \`StandAlone\`, the other reports \`StandAlone\` or \`Connecting\`, and the kernel log contains \`Split-Brain detected\`:
 
 \`\`\`sh
 drbdadm cstate ${name}
 journalctl -k --grep 'Split-Brain detected'
 \`\`\`
 
-What DRBD decides by itself when the hosts meet again: with no primary \`${zero}\`, with one \`${one}\`, with two \`${two}\`.
-Where that decides nothing, somebody has to choose a victim. All that the victim wrote alone is then lost: mail that was
-delivered there, flags, passwords. If it is needed, copy it between the first and the second step below: on the victim, after
-\`drbdadm down ${name}\`, take a snapshot or a copy of what lies under DRBD (\`lvcreate --snapshot\`), mount that with \`-o ro\`,
-and take the new files away (with Cyrus by \`find -newermt\` over the time of the split). Do not promote the victim: that could
-take the good side down. Do not mount what lies under DRBD itself: even read-only, its journal would be played back.`;
+When the nodes reconnect, DRBD applies its automatic recovery policy: \`${zero}\` with no primary,
+\`${one}\` with one primary, and \`${two}\` with two. If the policy does not resolve the split brain, you must choose a victim.
+**All changes made on the victim since the split are lost**, including delivered mail, flags and passwords.
+
+To save those changes, do the following on the victim between steps 1 and 2 below. Run \`drbdadm down ${name}\`, take a
+snapshot or copy of the backing disk (\`lvcreate --snapshot\`), mount the snapshot or copy with \`-o ro\`, and copy the new files.
+For Cyrus, use \`find -newermt\` to find the files written since the split.
+
+Do not promote the victim, because that could take down the surviving node. Do not mount the backing disk itself, because
+even a read-only mount replays its journal.`;
 }
 
 /** Commands of the DRBD user's guide, manual split brain recovery, with what keeps the cluster manager from acting meanwhile. */
@@ -69,7 +73,7 @@ function steps(plan: ResourcePlan, survivor: ReplicaPlan, victim: ReplicaPlan, c
   const back = withDisk(plan).length > 2 ? `${name}:${victim.host}` : name;
   const [stop, start] = around(plan, victim, manager?.decidesBy);
   return `1. ${stop}
-1. On \`${victim.host}\`, whose changes go:
+1. On \`${victim.host}\`, discard the changes:
 
    \`\`\`sh
    drbdadm up ${name} || true
@@ -78,16 +82,16 @@ function steps(plan: ResourcePlan, survivor: ReplicaPlan, victim: ReplicaPlan, c
    drbdadm connect --discard-my-data ${peer}
    \`\`\`
 
-1. On \`${survivor.host}\`, only if \`drbdadm cstate ${name}\` says \`StandAlone\`: \`drbdadm connect ${back}\`
-1. Expected: \`${victim.host}\` is \`SyncTarget\`, then \`drbdadm dstate ${name}\` says \`UpToDate\` for both. Wait for that.
+1. On \`${survivor.host}\`, only if \`drbdadm cstate ${name}\` reports \`StandAlone\`, run \`drbdadm connect ${back}\`
+1. Check that \`${victim.host}\` becomes \`SyncTarget\`. Wait until \`drbdadm dstate ${name}\` reports \`UpToDate\` for both nodes.
 1. ${start}
-1. ${plan.resource.verifyAlg === 'none' ? 'Run' : 'Compare both copies as below, then run'} \`runbook/80-verify.sh\` on all hosts.`;
+1. ${plan.resource.verifyAlg === 'none' ? 'Run' : 'Run an online verification as described below, then run'} \`runbook/80-verify.sh\` on all hosts.`;
 }
 
 /** What crm-fence-peer has placed holds back the side that is to survive, if it was the one that was fenced. */
 function fencedHint({ name, resource }: ResourcePlan): string {
   if (resource.fencing === 'dont-care') return '';
-  return ` If the other side is not promoted, a constraint that DRBD has placed holds it back: see \`cibadmin --query --scope constraints | grep drbd-fence-by-handler-${name}\`, and delete it with \`cibadmin --delete --xml-text '<rsc_location id="…"/>'\`.`;
+  return ` If the surviving node is not promoted, a DRBD fencing constraint is blocking it. Find the constraint with \`cibadmin --query --scope constraints | grep drbd-fence-by-handler-${name}\`, and delete it with \`cibadmin --delete --xml-text '<rsc_location id="…"/>'\`.`;
 }
 
 function around(
@@ -98,19 +102,19 @@ function around(
   const out = outOfService(host, plan.name, decidesBy);
   if (!out) {
     return [
-      `On \`${host}\`: stop the services that use it, and unmount it.`,
-      'Start the services again where they belong.',
+      `On \`${host}\`, stop the services that use the resource, and unmount it.`,
+      'Start the services again on their usual host.',
     ];
   }
   if (decidesBy === 'votes') {
     return [
-      `Take ${escapeMarkdown(plan.name)} away from \`${host}\`, and nothing else: \`${out.leave}\`, then \`crm_resource --wait\`. \`crm_resource --resource ${managedIdOf(plan.resource)} --locate\` must not name it any more.${fencedHint(plan)}`,
-      `Let \`${host}\` have it again: \`${out.back}\`. A constraint \`drbd-fence-by-handler\` goes by itself when the resync is done.`,
+      `Ban only ${escapeMarkdown(plan.name)} from \`${host}\`: run \`${out.leave}\`, then \`crm_resource --wait\`. Check that \`crm_resource --resource ${managedIdOf(plan.resource)} --locate\` no longer lists that node.${fencedHint(plan)}`,
+      `Clear the ban on \`${host}\`: run \`${out.back}\`. Any \`drbd-fence-by-handler\` constraint is removed automatically when the resynchronization completes.`,
     ];
   }
   return [
-    `Stop what runs on \`${host}\`, there: \`${out.leave}\``,
-    `Let \`${host}\` serve again, there: \`${out.back}\``,
+    `On \`${host}\`, stop the services: \`${out.leave}\``,
+    `On \`${host}\`, return the node to service: \`${out.back}\``,
   ];
 }
 
@@ -127,31 +131,33 @@ function onlineVerification(plan: ResourcePlan, home: string): string {
   const counts = is9
     ? `drbdsetup status ${name} --verbose --statistics | grep -E 'volume:|out-of-sync:'`
     : "grep -o ' oos:[0-9]*' /proc/drbd";
-  const state = resource.mode === 'dual-primary' ? 'take it out of service as above, so that' : 'it has to be so that';
+  const state = resource.mode === 'dual-primary' ? 'Take it out of service as described above, so that' : 'Make sure that';
   const repair = is9
     ? `drbdadm invalidate --reset-bitmap=no ${name}`
     : `drbdadm disconnect ${name}\n   drbdadm connect ${name}`;
   return `
-### Whether the copies of ${escapeMarkdown(name)} are equal
+### Online verification of ${escapeMarkdown(name)}
 
-1. On one host only, \`${home}\`: \`drbdadm verify ${name}\`. It returns at once and goes on by itself; services go on, too.
-   \`${is9 ? `drbdsetup status ${name}` : 'cat /proc/drbd'}\` shows \`VerifyS\` and how far it is.
-1. The result is in the counters, in KiB, of which each has to be 0, and in the kernel's log. On \`${home}\`:
+1. On \`${home}\` only, run \`drbdadm verify ${name}\`. The command returns immediately. Verification runs in the background and does
+   not interrupt services. \`${is9 ? `drbdsetup status ${name}` : 'cat /proc/drbd'}\` shows \`VerifyS\` and the progress.
+1. Check the out-of-sync counters (in KiB) and the kernel log. Every counter must be 0. On \`${home}\`:
 
    \`\`\`sh
    ${counts}
    journalctl -k --grep '(${minors}).*(Out of sync|Online verify)'
    \`\`\`
 
-1. If a counter is not 0, nothing has been put right yet. Choose the host whose copy is the bad one, out of ${hosts.join(' and ')};
-   ${state} \`drbdadm role ${name}\` says \`Secondary\` there, and the services run where the good copy is. Where it is bad:
+1. Verification does not repair differences. If a counter is not 0, decide which node has the bad replica (${hosts.join(' or ')}).
+   ${state} \`drbdadm role ${name}\` reports \`Secondary\` on that node and the services run on the
+   node with the good replica. Then, on the node with the bad replica, run:
 
    \`\`\`sh
    drbdadm role ${name}
    ${repair}
    \`\`\`
 
-   It gets what differs from the other side${is9 ? '' : ', as soon as something was written there'}: it is \`SyncTarget\`, then the counters are 0. Compare once more.
-1. If copies differ again and again, look for the cause before you trust either: memory, disk, controller, network card. Swap
-   and some databases change pages while they are being written; those differ without harm.`;
+   The node receives the differing blocks from its peer${is9 ? '' : ' after the next write on the peer'}. It becomes \`SyncTarget\`, and the counters
+   return to 0. Run the verification again.
+1. If the replicas differ repeatedly, find the cause before you trust either of them. Check the memory, disks, controllers
+   and network adapters. Swap and some databases modify pages while they are being written, which causes harmless differences.`;
 }

@@ -33,7 +33,7 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
     {
       phase: 'storage',
       stage: 'drbd-unit',
-      title: 'Leave the start of DRBD to the cluster',
+      title: 'Disable DRBD at boot (managed by the cluster)',
       hostIds: left,
       done: `[ ${isEnabled} != enabled ]`,
       run: 'systemctl disable drbd',
@@ -44,7 +44,7 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
     {
       phase: 'storage',
       stage: 'drbd-unit',
-      title: 'Start DRBD at boot',
+      title: 'Enable DRBD at boot',
       hostIds: own,
       done: `[ ${isEnabled} = enabled ]`,
       run: 'systemctl enable drbd',
@@ -55,7 +55,7 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
           {
             phase: 'storage' as const,
             stage: 'drbd-selinux' as const,
-            title: 'Let SELinux not hold back what DRBD calls',
+            title: 'Make the SELinux domain of DRBD permissive',
             hostIds: left,
             // Its policy has no room for all of it (Clusters from Scratch, Replicate Storage Using DRBD).
             done: `[ "$(getenforce)" != Enforcing ] || semanage permissive -l | grep drbd_t`,
@@ -78,10 +78,10 @@ function metadataStep({ name, resource }: ResourcePlan, { replica, disks }: Repl
   return {
     phase: 'storage',
     stage: 'drbd-metadata',
-    title: `Create the metadata of ${name}`,
+    title: `Create the DRBD metadata for ${name}`,
     hostIds: [replica.serverId],
     done: exists,
-    destroys: { name, what: `what is on ${devices.join(' and ')}` },
+    destroys: { name, what: `Destroys all data on ${devices.join(' and ')}` },
     run: `${devices.map((device) => `need_empty ${quoteShell(device)}`).join('\n')}
 drbdadm create-md --force ${name} </dev/null`,
     check: `{ ${exists}; }`,
@@ -94,7 +94,7 @@ function upSteps({ name, resource, replicas }: ResourcePlan, { managers }: ViewC
   const up = (ids: readonly string[], isUpOrLeft: string): RunbookStep => ({
     phase: 'storage',
     stage: 'drbd-up',
-    title: `Bring ${name} up`,
+    title: `Bring up ${name}`,
     hostIds: ids,
     done: isUpOrLeft,
     run: `drbdadm up ${name}`,

@@ -15,7 +15,7 @@ export function verifySteps(plan: ResourcePlan, { index }: Pick<ViewContext, 'in
     ...replicas.map((replica): RunbookStep => ({
       phase: 'verify',
       stage: 'drbd-status',
-      title: `See that ${name} is good and connected`,
+      title: `Check that ${name} is connected and up to date`,
       hostIds: [replica.replica.serverId],
       run: [`drbdadm status ${name} || cat /proc/drbd`, settle(replica, plan, index)].join('\n'),
       check: resource.generation === '9' ? isGood9(replica, plan) : isGood84(name),
@@ -26,7 +26,7 @@ export function verifySteps(plan: ResourcePlan, { index }: Pick<ViewContext, 'in
       .map(({ replica }): RunbookStep => ({
         phase: 'verify',
         stage: 'drbd-verify',
-        title: `See that the copies of ${name} are compared by the clock`,
+        title: `Check that online verification of ${name} is scheduled`,
         hostIds: [replica.serverId],
         run: 'cat /etc/cron.d/drbd-verify',
         check: '{ systemctl is-active --quiet cron || systemctl is-active --quiet crond; }',
@@ -53,13 +53,13 @@ function settle({ replica }: ReplicaPlan, { name, resource }: ResourcePlan, inde
       : `drbdadm cstate ${name} | grep -Ex '${states}'`;
   const isTold = bytes >= GIB && Number.isFinite(seconds) && seconds > 60;
   const size = isTold
-    ? ` (a first sync of all ${printSize(Math.round(bytes / GIB) * GIB)} takes ${formatAtBest(seconds)} at best)`
+    ? ` (the initial synchronization of ${printSize(Math.round(bytes / GIB) * GIB)} takes at least ${formatAtBest(seconds)})`
     : '';
   const watch = resource.generation === '9' ? `drbdsetup status ${name} --verbose --statistics` : 'cat /proc/drbd';
   const limit = Math.min(PATIENCE, Math.max(60, Math.ceil(seconds)));
   return `wait_for ${limit} ${quoteShell(`! ${busy}`)} ${quoteShell(`${name} to finish synchronizing`)} || {
   ${busy} || true
-  fail ${quoteShell(`not yet: the copies of ${name} are still being synced or compared, which is no fault${size}. Watch it with ${watch}, and run this again when it has ended`)}
+  fail ${quoteShell(`synchronization or verification of ${name} is still in progress, which is normal${size}. Monitor it with ${watch}, and run this script again when it has finished`)}
 }`;
 }
 

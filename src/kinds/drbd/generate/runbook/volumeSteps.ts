@@ -45,7 +45,7 @@ function groupStepsOf(
     volumeGroup,
     use,
     name,
-    what: `what is on volume ${volume.number} of ${plan.name}`,
+    what: `Destroys all data on volume ${volume.number} of ${plan.name}`,
     thing: `DRBD ${plan.name} volume ${volume.number}`,
     prepare: groupScriptPath('prepare', plan.name, volume),
     join: use === 'shared' ? groupScriptPath('join', plan.name, volume) : undefined,
@@ -77,7 +77,7 @@ function filesystemSteps(
         elementIds: [filesystem.id],
       }),
       recordWhenHealthy(plan, {
-        title: `Remember that ${filesystem.fsType} on ${device} was made`,
+        title: `Record that ${filesystem.fsType} on ${device} was created`,
         hostIds: serversOf(withDisk(plan)).filter((id) => id !== home),
         thing: filesystemStateKey(device),
         elementIds: [filesystem.id],

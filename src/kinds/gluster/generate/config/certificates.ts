@@ -11,5 +11,5 @@ export const CERTIFICATE_FILES = {
 /** Bash that ends a script without the files: a brick with TLS does not start (Gluster docs, Setting up GlusterFS with SSL/TLS). */
 export const NEED_CERTIFICATES = `
 for file in ${Object.values(CERTIFICATE_FILES).join(' ')}; do
-  [ -s "$file" ] || { echo "$file is missing, which TLS needs" >&2; exit 1; }
+  [ -s "$file" ] || { echo "$file is required for TLS but is missing" >&2; exit 1; }
 done`;

@@ -36,7 +36,7 @@ function mountLine(mount: Mount, paths: PathContext): ConfigLine {
 }
 
 const HEAD = `#!/bin/bash
-# Mounts the GlusterFS volumes of this host, now and at boot. Run it on every client; it may run again.
+# Mounts the GlusterFS volumes of this host, now and at boot. Run it on every client; you can safely run it again.
 set -euo pipefail
 
 mount_volume() {
@@ -44,7 +44,7 @@ mount_volume() {
   grep -qxF -- "$line" /etc/fstab || printf '%s\\n' "$line" >>/etc/fstab
   if ! mountpoint -q "$target"; then
     mkdir -p "$target"
-    chattr +i "$target" 2>/dev/null || echo "$target cannot be made immutable here" >&2
+    chattr +i "$target" 2>/dev/null || echo "$target cannot be made immutable on this host" >&2
     mount "$target"
     sleep 1
   fi
@@ -61,7 +61,7 @@ const CERTIFICATE_FUNCTION = `need_certificates() {
 const CASE = 'case $(uname -n) in';
 
 const TAIL = `  *)
-    echo "$(uname -n) mounts no GlusterFS volume" >&2
+    echo "$(uname -n) has no GlusterFS mounts in this design" >&2
     exit 1
     ;;
 esac`;

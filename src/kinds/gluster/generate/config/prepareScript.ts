@@ -62,33 +62,33 @@ function growInodes(parent: string, { brick, inodeShare }: BrickPlace): string {
 }
 
 const HEAD = `#!/bin/bash
-# Makes the bricks of this host. Safe to run again. With disks as arguments: formats those and does nothing else.
-# A disk that holds another filesystem is formatted only if it is an argument and CONFIRM in the environment names it as
-# well. One with the filesystem of a brick is never formatted: it may hold mail.
+# Creates the bricks of this host. Safe to run again. If disks are passed as arguments, it only formats those disks.
+# A disk that contains a different filesystem is formatted only if it is passed as an argument and also listed in the CONFIRM
+# environment variable. A disk that already has the filesystem type of the brick is never formatted, because it might contain mail.
 set -euo pipefail
 WANTED=" $* "
 
-# make_fs DISK TYPE FORCE ...: FORCE is what makes mkfs write over another filesystem.
+# make_fs DISK TYPE FORCE ...: FORCE is the mkfs option that overwrites an existing filesystem.
 make_fs() {
   local disk=$1 type=$2 force=$3 found rc=0
   shift 3
   [ "$WANTED" = '  ' ] || [[ $WANTED = *" $disk "* ]] || return 0
   [ -b "$disk" ] || { echo "$disk is not a block device" >&2; exit 1; }
   if findmnt -rn -S "$disk" >/dev/null; then
-    echo "$disk is mounted, left as it is"
+    echo "$disk is mounted; skipped"
     return
   fi
-  # blkid has one exit status, 2, for a disk that cannot be read and for one on which it finds nothing.
+  # blkid exits with status 2 for both an unreadable disk and an empty one.
   head -c 1 "$disk" >/dev/null 2>&1 || { echo "$disk cannot be read" >&2; exit 1; }
   found=$(blkid -p -o export "$disk") || rc=$?
   if grep -qx "TYPE=$type" <<<"$found"; then
-    echo "$disk holds \${type^^} already, left as it is"
+    echo "$disk already contains \${type^^}; skipped"
   elif [ "$rc" -eq 2 ] && [ -z "$found" ]; then
     "mkfs.$type" "$@" "$disk"
   elif [[ $WANTED = *" $disk "* ]] && [[ " \${CONFIRM:-} " = *" $disk "* ]]; then
     "mkfs.$type" "$force" "$@" "$disk"
   else
-    echo "$disk is not empty: see what is on it; CONFIRM=$disk $0 $disk formats it and destroys that" >&2
+    echo "$disk is not empty. Check its contents. To format it and destroy all data on it, run: CONFIRM=$disk $0 $disk" >&2
     exit 1
   fi
 }

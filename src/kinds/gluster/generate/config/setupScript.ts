@@ -12,8 +12,8 @@ export function setupScript(plan: VolumePlan): readonly ConfigLine[] {
   const name = volume.volumeName;
   return [
     ...linesOf(
-      `#!/bin/bash\n# Makes the pool and the volume ${name}. Run it once on ${first}; it may run again.\nset -euo pipefail\n\n` +
-        `# A peer that is unplugged lets commands hang; none of them takes minutes otherwise.\n` +
+      `#!/bin/bash\n# Creates the trusted pool and the volume ${name}. Run it once on ${first}; you can safely run it again.\nset -euo pipefail\n\n` +
+        `# Commands can block if a peer is unreachable. Normally, none of them takes minutes.\n` +
         `g() { timeout 180 gluster --mode=script "$@"; }\n`,
       volume.id,
     ),
@@ -49,7 +49,7 @@ for host in ${hosts.join(' ')}; do
     sees_all "$host" && break
     sleep 1
   done
-  sees_all "$host" || { echo "$host does not see all ${hosts.length} hosts of the pool" >&2; exit 1; }
+  sees_all "$host" || { echo "$host is not connected to all ${hosts.length} hosts of the pool" >&2; exit 1; }
 done
 `;
 }

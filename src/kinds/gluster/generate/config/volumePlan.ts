@@ -50,7 +50,7 @@ export function planVolume(volume: GlusterVolume, index: DesignIndex): VolumePla
     return { brick, text: `${hostOf(brick.serverId)}:${path}` };
   });
   if (bricks.length === 0 || bricks.length % bricksPerSet(volume) !== 0) {
-    const sentence = `${bricks.length} bricks do not fill sets of ${bricksPerSet(volume)} in ${volume.name}.`;
+    const sentence = `${volume.name} has ${bricks.length} bricks, which is not a multiple of the set size ${bricksPerSet(volume)}.`;
     throw new ConfigProblem(sentence, volume.id, 'setSize');
   }
   const peers = index.by(Peer, 'poolId', volume.poolId);

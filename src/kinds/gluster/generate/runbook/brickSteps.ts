@@ -69,15 +69,15 @@ function glusterdStep(hostIds: readonly ElementId[], elementIds: readonly Elemen
   return {
     phase: 'storage',
     stage: 'glusterd',
-    title: 'Start glusterd with its file',
+    title: 'Start glusterd with the new configuration',
     hostIds,
     done: `systemctl is-enabled --quiet glusterd &&
 runs_since glusterd /etc/glusterfs/glusterd.vol`,
     run: `! pgrep -x glusterfsd >/dev/null ||
-  fail 'bricks run here: restart glusterd yourself, on one host after the other, each when heal info is empty'
+  fail 'bricks are running on this host. Restart glusterd manually, one host at a time, and only when heal info lists no entries'
 systemctl enable glusterd
 systemctl restart glusterd
-wait_for 30 '${GLUSTERD_ANSWERS}' 'glusterd to answer' || fail 'glusterd does not answer: see journalctl -u glusterd'`,
+wait_for 30 '${GLUSTERD_ANSWERS}' 'glusterd to respond' || fail 'glusterd does not respond. Check journalctl -u glusterd'`,
     check: GLUSTERD_ANSWERS,
     elementIds: [...new Set(elementIds)],
   };

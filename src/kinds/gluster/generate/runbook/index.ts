@@ -83,10 +83,10 @@ function certificateSteps(index: DesignIndex): readonly RunbookStep[] {
     {
       phase: 'secrets',
       stage: 'gluster-tls',
-      title: 'See that the TLS key and certificates of GlusterFS are there',
+      title: 'Check the GlusterFS TLS key and certificates',
       hostIds: [...new Set(hostIds)],
       run: `for file in ${Object.values(CERTIFICATE_FILES).join(' ')}; do
-  [ -s "$file" ] || fail "put $file in place: GlusterFS wants it for TLS"
+  [ -s "$file" ] || fail "install $file, which GlusterFS requires for TLS"
 done
 chmod 600 ${key}`,
       // The certificate has to be trusted by the hosts' own list, and to be that of the key.
@@ -120,7 +120,7 @@ function mountChecks(mount: Mount, hostId: ElementId): RunbookStep[] {
   const path = quoteShell(mount.path);
   const takesFiles = mount.options.includes('ro') ? '' : ` &&\nwrites_on ${path}`;
   const check = {
-    title: `See that ${mount.path} is the volume`,
+    title: `Check that ${mount.path} is a working GlusterFS mount`,
     hostIds: [hostId],
     run: `findmnt -M ${path}`,
     check: `is_mounted ${path} fuse.glusterfs${takesFiles}`,
@@ -148,11 +148,11 @@ function conflictSteps(index: DesignIndex): readonly RunbookStep[] {
     {
       phase: 'preflight',
       stage: 'other-pool',
-      title: 'See that this host is in no other trusted pool',
+      title: 'Check that this host is not in another trusted pool',
       hostIds,
       run: `others=$(cat /var/lib/glusterd/peers/* 2>/dev/null | sed -n 's/^hostname[0-9]*=//p' | grep -vxF ${ours.join(' ')}) || true
 [ -z "$others" ] ||
-  fail "this host is in a trusted pool with \${others//$'\\n'/, }: detach it there (gluster peer detach) if that pool is of no worth to it, else this is the wrong host"`,
+  fail "this host is in a trusted pool with \${others//$'\\n'/, }. Check that this is the right host. If it is no longer needed in that pool, detach it (gluster peer detach)"`,
       elementIds: index.all(Pool).map(({ id }) => id),
     },
   ];
@@ -164,9 +164,9 @@ function watches(index: DesignIndex): readonly Watch[] {
   return index.all(GlusterVolume).flatMap(({ volumeName, pingTimeout }) => [
     {
       command: `gluster volume status ${volumeName}`,
-      shows: `bricks that run; clients wait up to ${pingTimeout} s for one that has gone without a word`,
+      shows: `Brick status. Clients wait up to ${pingTimeout} s for an unresponsive brick.`,
       hostIds,
     },
-    { command: `gluster volume heal ${volumeName} info summary`, shows: 'files that a brick has missed', hostIds },
+    { command: `gluster volume heal ${volumeName} info summary`, shows: 'Files pending heal', hostIds },
   ]);
 }

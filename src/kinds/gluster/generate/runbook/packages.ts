@@ -92,13 +92,13 @@ const OF_STORAGE_GROUP: ReadonlySet<TargetOs> = new Set(['el-8', 'el-9']);
 function sourceOf(targetOs: TargetOs): PackageSource | undefined {
   if (OF_STORAGE_GROUP.has(targetOs)) {
     return {
-      hint: `Add a repository that has GlusterFS; this system knows no ${STORAGE_GROUP}`,
+      hint: `Add a repository that provides GlusterFS; ${STORAGE_GROUP} is not available on this system`,
       comes: `dnf -q repoquery --whatprovides ${STORAGE_GROUP} | grep . >/dev/null`,
     };
   }
-  if (targetOs.startsWith('el-')) return { hint: 'Add a repository that has GlusterFS' };
+  if (targetOs.startsWith('el-')) return { hint: 'Add a repository that provides GlusterFS' };
   return targetOs.startsWith('sles-')
-    ? { hint: 'Switch on SUSE Package Hub: SUSEConnect --list-extensions shows how' }
+    ? { hint: 'Enable SUSE Package Hub. For instructions, run SUSEConnect --list-extensions' }
     : undefined;
 }
 
@@ -110,10 +110,10 @@ export function repositorySteps(index: DesignIndex): readonly RunbookStep[] {
     {
       phase: 'packages',
       stage: 'gluster-repository',
-      title: "Add the repository of CentOS' storage group",
+      title: "Add the CentOS Storage SIG repository",
       hostIds,
       done: 'dnf -q list --available glusterfs-server || rpm -q glusterfs-server || rpm -q glusterfs-fuse',
-      run: `dnf install -y ${STORAGE_GROUP} || fail 'add a repository that has GlusterFS; this system knows no ${STORAGE_GROUP}'`,
+      run: `dnf install -y ${STORAGE_GROUP} || fail 'add a repository that provides GlusterFS; ${STORAGE_GROUP} is not available on this system'`,
       elementIds: index.all(GlusterVolume).map(({ id }) => id),
     },
   ];

@@ -30,15 +30,15 @@ function pageLines(plan: VolumePlan, index: DesignIndex): readonly ConfigLine[] 
     ...linesOf(
       `## GlusterFS volume \`${name}\`
 
-Clients get an I/O error for a file whose copies have changed apart; all others go on. On \`${hosts[0]}\`:
+Clients get an I/O error when they access a file in split brain. Other files are not affected. To list the affected files, run on \`${hosts[0]}\`:
 
     ${g} volume heal ${name} info split-brain
 
-Nothing listed: there is no split brain, wait for the heal (\`${g} volume heal ${name} info\`). ${policyOf(volume)}
+If no files are listed, there is no split brain. Wait for self-heal to complete (\`${g} volume heal ${name} info\`). ${policyOf(volume)}
 
-For each file \`FILE\` that is listed (its path as seen from the root of the volume, with a leading \`/\`; or \`gfid:…\`):
+Repeat these steps for each listed file. \`FILE\` is its path from the root of the volume, with a leading \`/\`, or \`gfid:…\`.
 
-1. Keep both versions before one is thrown away. On each host with a copy that holds data:
+1. Back up both versions before you discard one. On each host with a data brick:
 `,
       volume.id,
     ),
@@ -52,8 +52,8 @@ For each file \`FILE\` that is listed (its path as seen from the root of the vol
     ),
     ...linesOf(
       `
-2. Choose: mail folders want the version with more messages; the other one's messages are put back by hand afterwards.
-   One of these, on \`${hosts[0]}\`:
+2. Choose the version to keep. For a mail folder, keep the version with more messages, and restore the messages from the other
+   version manually afterward. Run one of these commands on \`${hosts[0]}\`:
 `,
       volume.id,
     ),
@@ -68,10 +68,10 @@ For each file \`FILE\` that is listed (its path as seen from the root of the vol
       `    ${g} volume heal ${name} split-brain latest-mtime FILE
     ${g} volume heal ${name} split-brain bigger-file FILE
 
-   \`latest-mtime\` and \`bigger-file\` do not work on directories and on files that were made twice under one name; name the
-   brick for those.${arbiterWord(volume)}
+   \`latest-mtime\` and \`bigger-file\` do not work for directories, or for files that were created separately under the same name. For those,
+specify the source brick.${arbiterWord(volume)}
 
-3. See that nothing is left, then let Cyrus read the folders that FILE belongs to anew (reconstruct(8)):
+3. Verify that no files remain in split brain, then rebuild the Cyrus mailboxes that contain FILE (reconstruct(8)):
 
     ${g} volume heal ${name}
     ${g} volume heal ${name} info split-brain`,
@@ -82,10 +82,10 @@ For each file \`FILE\` that is listed (its path as seen from the root of the vol
 
 function policyOf({ favoriteChild }: GlusterVolume): string {
   return favoriteChild === undefined || favoriteChild === 'none'
-    ? 'No policy chooses by itself.'
-    : `The volume settles most of them by itself (cluster.favorite-child-policy ${favoriteChild}): what lost is gone.`;
+    ? 'No automatic resolution policy is configured.'
+    : `The volume resolves most split brains automatically (cluster.favorite-child-policy ${favoriteChild}). The discarded version is lost.`;
 }
 
 function arbiterWord({ form }: GlusterVolume): string {
-  return form === 'arbiter' ? ' The arbiter holds names only, and is never the source of a file.' : '';
+  return form === 'arbiter' ? ' The arbiter stores only metadata and can never be the source of a file.' : '';
 }

@@ -21,16 +21,16 @@ export function teardownSection(context: ViewContext): readonly RunbookSection[]
       page: 'teardown',
       topic: 'gluster',
       lines: [
-        ...linesOf('## GlusterFS\n\n1. Stop what uses the volumes, then unmount them on the clients:\n'),
+        ...linesOf('## GlusterFS\n\n1. Stop everything that uses the volumes, then unmount them on the clients:\n'),
         ...volumeMounts(context).flatMap(({ server, mounts }) =>
           mounts.flatMap((mount) =>
             linesOf(`    ${server.hostName}# umount ${mount.path} && chattr -i ${mount.path}`, server.id, mount.id),
           ),
         ),
         ...linesOf(`
-   Where a cluster manager mounts them, stop its resources first. Then take the lines out of etc/fstab.
+   If a cluster manager mounts them, stop its resources first. Then remove the entries from \`/etc/fstab\`.
 
-2. Delete the volumes and break up the pool. All files are still on the bricks:
+2. Delete the volumes and detach the peers. All files remain on the bricks:
 `),
         ...plans.flatMap(({ volume, hosts }) => {
           const name = volume.volumeName;
@@ -44,7 +44,7 @@ export function teardownSection(context: ViewContext): readonly RunbookSection[]
             probes.flatMap((probe) => linesOf(`    ${hosts[0]}# ${g} peer detach ${probe}`, volume.poolId)),
           ),
         ),
-        ...linesOf('\n3. **This destroys the files.** Only if nobody wants them any more:\n'),
+        ...linesOf('\n3. **This step destroys the files.** Wipe the bricks only if the data is no longer needed:\n'),
         ...wipeLines(context),
       ],
     },

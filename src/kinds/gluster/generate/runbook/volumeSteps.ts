@@ -30,7 +30,7 @@ export function volumeSteps({ index }: ViewContext): readonly RunbookStep[] {
       {
         ...common,
         phase: 'shared-storage',
-        title: `Make the volume ${volume.volumeName}`,
+        title: `Create the volume ${volume.volumeName}`,
         done: isAsDesigned,
         run: script,
         check: isAsDesigned,
@@ -68,13 +68,13 @@ function verifyStep(
   const isOnline = `${G} volume status ${name} detail | grep -cE '^Online +: Y' | grep -qx ${bricks.length}`;
   const isHealed = `${G} volume heal ${name} info | grep -cx 'Number of entries: 0' | grep -qx ${bricks.length}`;
   const runs = `wait_for 60 ${quoteShell(isOnline)} 'all bricks of ${name} to come online' ||
-  fail 'a brick is down: see gluster volume status ${name}'`;
+  fail 'a brick is offline. Check gluster volume status ${name}'`;
   const heals = `wait_for 60 ${quoteShell(isHealed)} '${name} to finish healing' ||
-  fail 'files wait for their heal: see gluster volume heal ${name} info'`;
+  fail 'files are pending heal. Check gluster volume heal ${name} info'`;
   return {
     ...common,
     phase: 'verify',
-    title: `See that all bricks of ${name} run${hasCopies ? ' and are healed' : ''}`,
+    title: `Check that all bricks of ${name} are online${hasCopies ? ' and healed' : ''}`,
     run: hasCopies ? `${runs}\n${heals}` : runs,
   };
 }

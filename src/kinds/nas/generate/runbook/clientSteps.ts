@@ -41,13 +41,13 @@ function answerStep({ mount, host, served }: ExportMount, index: DesignIndex): R
   const isGiven = isA(Filer, host);
   const ask = `timeout 5 bash -c "</dev/tcp/${ip}/2049"`;
   const why = isGiven
-    ? `${singleLine(host.name)} does not serve NFS at ${ip}: see runbook/01-outside-the-hosts.md`
-    : `${singleLine(host.name)} does not serve NFS at ${ip}: see crm_mon -1 on its servers`;
+    ? `${singleLine(host.name)} does not respond on the NFS port at ${ip}. See runbook/01-outside-the-hosts.md`
+    : `${singleLine(host.name)} does not respond on the NFS port at ${ip}. Check crm_mon -1 on its cluster nodes`;
   return [
     {
       phase: isGiven ? 'preflight' : 'clients',
       stage: 'nfs-server',
-      title: `See that ${host.name} serves NFS`,
+      title: `Check that ${host.name} serves NFS`,
       hostIds: candidateServersOf(mount),
       run: `wait_for ${isGiven ? 10 : 300} ${quoteShell(ask)} ${quoteShell(`NFS at ${ip}`)} || fail ${quoteShell(why)}`,
       elementIds: [host.id, served.id],
@@ -63,7 +63,7 @@ function statdSteps(mounts: readonly ExportMount[]): RunbookStep[] {
     {
       phase: 'clients',
       stage: 'nfs-statd',
-      title: 'Start the lock helper of NFS 3',
+      title: 'Start rpc.statd for NFSv3 locking',
       hostIds: [...new Set(old.flatMap(({ mount }) => candidateServersOf(mount)))],
       done: 'systemctl is-active --quiet rpcbind.socket && systemctl is-active --quiet rpc-statd',
       // rpc-statd is a static unit: mount.nfs(8) starts it at boot.
@@ -85,10 +85,10 @@ function domainSteps(index: DesignIndex): RunbookStep[] {
     {
       phase: 'clients',
       stage: 'nfs-idmap',
-      title: 'Forget users of another NFSv4 domain',
+      title: 'Clear the NFSv4 ID mapping cache',
       hostIds,
       // It fails where nothing was mounted since boot: the kernel has no such keyring yet.
-      run: "nfsidmap -c || say '  no user is remembered yet'",
+      run: "nfsidmap -c || say '  the cache is empty'",
       elementIds: index.all(Filer).flatMap(({ id, idDomain }) => (idDomain === undefined ? [] : [id])),
     },
   ];
@@ -105,7 +105,7 @@ function mountChecks({ mount, served }: ExportMount): RunbookStep[] {
   // Root is nobody to the other exports, and may not write there.
   const writes = served.rootSquash === 'no_root_squash' && !mount.options.includes('ro');
   const check = {
-    title: `See that ${mount.path} is mounted by NFS ${served.version}, ${served.recovery}`,
+    title: `Check that ${mount.path} is mounted with NFS ${served.version} (${served.recovery})`,
     hostIds: [mount.serverId],
     run: `findmnt -M ${path}`,
     check: [

@@ -24,7 +24,7 @@ export function directorySteps({ index, managers, paths }: ViewContext): readonl
     const elementIds = [server.id, ...exports.map(({ id }) => id)];
     const homes = candidateServersOf(mount).filter((id) => managerOn(id, managers));
     const thing = `mount ${mount.path}`;
-    const title = `Make what is exported of ${mount.path}`;
+    const title = `Create the exported directories in ${mount.path}`;
     const steps: readonly RunbookStep[] = [
       {
         phase: 'shared-storage',
@@ -34,7 +34,7 @@ export function directorySteps({ index, managers, paths }: ViewContext): readonl
         run: `if mountpoint -q ${point}; then
   mkdir -p ${list(point)}
 elif ${wasDeployed(thing)}; then
-  say ${quoteShell(`  ${mount.path} is the cluster's: what is new is made where it is mounted`)}
+  say ${quoteShell(`  ${mount.path} is managed by the cluster; new directories are created on the node where it is mounted`)}
 else
   point=$(mktemp -d)
   mount ${quoteShell(device)} "$point"
@@ -54,7 +54,7 @@ fi`,
       },
       ...recordSteps({
         phase: 'cluster',
-        title: `Leave ${mount.path} to the cluster from now on`,
+        title: `Mark ${mount.path} as managed by the cluster`,
         hostIds: homes,
         things: [thing],
         elementIds: [mount.id],

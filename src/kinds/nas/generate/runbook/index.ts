@@ -42,7 +42,7 @@ function emptyExportsStep(hostIds: readonly string[], elementIds: readonly strin
   return {
     phase: 'verify',
     stage: 'nfs-exports',
-    title: 'See that only the cluster exports',
+    title: 'Check that only the cluster manages NFS exports',
     hostIds,
     run: "grep -Ev '^[[:space:]]*(#|$)' /etc/exports || true",
     check: "! grep -Eqs '^[[:space:]]*[^#[:space:]]' /etc/exports /etc/exports.d/*.exports",
@@ -85,7 +85,7 @@ function packages(index: DesignIndex): readonly PackageNeed[] {
 }
 
 function ganesha(family: SystemFamily): Pick<PackageNeed, 'packages' | 'source'> {
-  const hint = "Add the repository of the CentOS storage group's NFS-Ganesha, or another one that has it";
+  const hint = "Add the NFS-Ganesha repository of the CentOS Storage SIG, or another repository that provides NFS-Ganesha";
   return { packages: GANESHA, ...(family === 'red-hat' ? { source: { hint } } : {}) };
 }
 
@@ -113,9 +113,9 @@ function drills(index: DesignIndex): readonly Drill[] {
     elementId: id,
     how:
       heads === 'pair'
-        ? 'Switch off both heads. Before that, let one head take over from the other, which no client may notice but by a pause.'
-        : 'Switch it off, or pull its network cable.',
-    back: 'Switch it on again.',
+        ? 'First test a takeover from one controller to the other. Clients must notice only a pause. Then power off both controllers.'
+        : 'Power off the filer, or disconnect its network cable.',
+    back: 'Power on or reconnect the filer.',
   }));
 }
 

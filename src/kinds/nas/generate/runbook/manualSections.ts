@@ -24,10 +24,10 @@ function filerSections(index: DesignIndex): readonly RunbookSection[] {
     topic: 'nas-filers',
     lines: [
       ...linesOf(
-        `## ${escapeMarkdown(filer.name)}\n\nFiles below \`hosts/${filer.hostName}\` say the same in the words of a Linux host.\n`,
+        `## ${escapeMarkdown(filer.name)}\n\nConfigure the filer as follows. The files in \`hosts/${filer.hostName}\` contain the equivalent settings for a Linux host.\n`,
         filer.id,
       ),
-      ...exportsLines(filer, index).map(({ text, elementIds }) => ({ text: `- [ ] exports \`${text}\``, elementIds })),
+      ...exportsLines(filer, index).map(({ text, elementIds }) => ({ text: `- [ ] Export \`${text}\``, elementIds })),
       ...directoryLines(filer.id, index),
       ...settingLines(filer, index),
     ],
@@ -42,8 +42,8 @@ function ownSections(index: DesignIndex): readonly RunbookSection[] {
     if (lines.length === 0 || mount === undefined) return [];
     const words = `## ${escapeMarkdown(server.name)}
 
-Root of a client is nobody on what it serves, and can make none of the directories below. Between
-\`${PHASES.resources.file}\` and \`${PHASES.clients.file}\`, the host on which \`${mount.path}\` is mounted:
+The exports use root squashing, so root on a client cannot create the following directories. After \`${PHASES.resources.file}\` and before
+\`${PHASES.clients.file}\`, create them on the host where \`${mount.path}\` is mounted:
 `;
     return [{ page: 'outside', topic: 'nfs-servers', lines: [...linesOf(words, server.id), ...lines] }];
   });
@@ -59,7 +59,7 @@ function directoryLines(filerId: ElementId, index: DesignIndex): readonly Config
       const path = `${served.path}/${pathInside(service.dataPath, mount.path)}`;
       const user = dataUser(service.role, index.design.targetOs);
       return linesOf(
-        `- [ ] has the directory \`${path}\`, whose owner has the number that \`id -u ${user}\` tells on the clients; data that root owns there is brought into it on this side, and not by \`${PHASES.clients.file}\``,
+        `- [ ] Create the directory \`${path}\`, owned by the UID that \`id -u ${user}\` reports on the clients. Copy any data owned by root into it on the server side, because \`${PHASES.clients.file}\` does not copy that data`,
         service.id,
         served.id,
       );
@@ -70,12 +70,12 @@ function directoryLines(filerId: ElementId, index: DesignIndex): readonly Config
 function settingLines(filer: Filer, index: DesignIndex): readonly ConfigLine[] {
   const { id, ip, idDomain, leaseSeconds, graceSeconds, heads } = filer;
   const serves3 = index.by(Export, 'filerId', id).some(({ version }) => version === '3');
-  const ports = serves3 ? 'port 2049 (NFS), 111 (rpcbind), and those of mountd, lockd and statd' : 'TCP port 2049';
+  const ports = serves3 ? 'ports 2049 (NFS) and 111 (rpcbind) and the mountd, lockd and statd ports' : 'TCP port 2049';
   return [
-    ...linesOf(`- [ ] lets the clients above in to ${ports} at ${ip}`, id),
-    ...(heads === 'pair' ? linesOf(`- [ ] ${ip} moves to the other head with the exports`, id) : []),
-    ...(idDomain === undefined ? [] : linesOf(`- [ ] has the NFSv4 domain ${escapeMarkdown(idDomain)}`, id)),
-    ...(leaseSeconds === undefined ? [] : linesOf(`- [ ] gives leases of ${leaseSeconds} s`, id)),
-    ...(graceSeconds === undefined ? [] : linesOf(`- [ ] has a grace period of ${graceSeconds} s`, id)),
+    ...linesOf(`- [ ] Allow the clients listed above to access ${ports} at ${ip}`, id),
+    ...(heads === 'pair' ? linesOf(`- [ ] Configure ${ip} to fail over to the other controller with the exports`, id) : []),
+    ...(idDomain === undefined ? [] : linesOf(`- [ ] Set the NFSv4 domain to ${escapeMarkdown(idDomain)}`, id)),
+    ...(leaseSeconds === undefined ? [] : linesOf(`- [ ] Set the lease time to ${leaseSeconds} s`, id)),
+    ...(graceSeconds === undefined ? [] : linesOf(`- [ ] Set the grace period to ${graceSeconds} s`, id)),
   ];
 }

@@ -6,15 +6,16 @@ import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
 import { isFixed, Mount, Server } from '../../../common/index.ts';
 import { Export, Filer, NfsServer } from '../../model/elements.ts';
 
-const OWN_SERVERS = `## The clients of NFS
+const OWN_SERVERS = `## NFS clients
 
-Before the cluster of the NFS servers stops: whatever uses a mount waits for its server, for ever if it is mounted \`hard\`.
-\`fuser -vm\` and the path show what uses it still. Stop that (a cluster of the clients by its own section below), then unmount:
+Unmount the clients before you stop the NFS server cluster. Otherwise, processes that use a mount block, indefinitely if it is
+mounted \`hard\`. Run \`fuser -vm\` with the path to list those processes, and stop them. If the clients form a cluster, stop it
+as described in its section below. Then unmount:
 `;
 
-const GIVEN_FILERS = `## The mounts of given filers
+const GIVEN_FILERS = `## Filer mounts
 
-When nothing uses them any more (\`fuser -vm\` and the path show what does):
+Unmount these filesystems when they are no longer in use. To list the processes that use one, run \`fuser -vm\` with its path:
 `;
 
 /**
@@ -49,7 +50,7 @@ function unmountSection(
         ...mounts.flatMap(({ id, serverId, path }) =>
           linesOf(`    ${index.find(Server, serverId)?.hostName}# umount ${path} && chattr -i ${path}`, serverId, id),
         ),
-        ...linesOf('\nThen take their lines out of `/etc/fstab`.'),
+        ...linesOf('\nThen remove their entries from `/etc/fstab`.'),
       ],
     },
   ];

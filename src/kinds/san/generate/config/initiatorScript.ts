@@ -15,7 +15,7 @@ import { sessionSettings } from './iscsidConf.ts';
  */
 export const CHECK_SECRETS = `conf=/etc/iscsi/iscsid.conf
 if grep -qs CHANGE_ME "$conf"; then
-  echo "$conf still holds a CHANGE_ME placeholder" >&2
+  echo "$conf still contains a CHANGE_ME placeholder" >&2
   exit 1
 fi
 secret_of() { sed -n "s/^node\\.session\\.auth\\.$1 *= *//p" "$conf"; }
@@ -70,13 +70,13 @@ export function portalOf(text: string): string | undefined {
 }
 
 const HEAD = `#!/bin/bash
-# Records the portals of the arrays and logs in to them. Safe to run again.
+# Creates node records for the array portals and logs in to them. Safe to run again.
 set -euo pipefail
 ${CHECK_SECRETS}
 log_in() {
   local target=$1 portal=$2 setting rc=0
-  # A record keeps the secret of the day on which it was made, and a discovery may have left others of the same portal.
-  # Those of a running session cannot be deleted; they are written over.
+  # A record keeps the secret that it was created with, and discovery can leave duplicate records for a portal.
+  # Records of an active session cannot be deleted, so they are overwritten.
   iscsiadm -m node -T "$target" -p "$portal" -o delete >/dev/null 2>&1 || true
   iscsiadm -m node -T "$target" -p "$portal" -o new
   for setting in "\${@:3}"; do
@@ -85,7 +85,7 @@ log_in() {
   iscsiadm -m node -T "$target" -p "$portal" --login || rc=$?
   case $rc in
     0) ;;
-    15) echo "$target at $portal: its session goes on; a changed secret is used when it logs in again" ;;
+    15) echo "$target at $portal: the session is already active; a changed secret takes effect at the next login" ;;
     *) exit "$rc" ;;
   esac
 }

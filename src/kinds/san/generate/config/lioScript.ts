@@ -115,13 +115,13 @@ ${CHECK}
 
 const CHECK = `case "$secret \${secret_of_array:-}" in
   *CHANGE_ME*)
-    echo "$0 still holds a CHANGE_ME placeholder" >&2
+    echo "$0 still contains a CHANGE_ME placeholder" >&2
     exit 1
     ;;
 esac
 [ "\${#secret}" -ge 12 ] || { echo 'a CHAP secret is shorter than 12 bytes' >&2; exit 1; }`;
 
 const HEAD = `#!/bin/bash
-# Makes the iSCSI target with its LUNs. Run it once, on the Linux host that is the array.
+# Creates the iSCSI target and its LUNs. Run it once, on the Linux host that serves as the array.
 set -euo pipefail
 targetcli set global auto_add_default_portal=false auto_add_mapped_luns=false`;

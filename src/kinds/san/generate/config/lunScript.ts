@@ -59,7 +59,7 @@ export function joinLunScript(lun: Lun, index: DesignIndex): readonly ConfigLine
 function deviceOf(lun: Lun, index: DesignIndex): PreparedDevice {
   const name = requireGrammar(lun.alias, isMapName, { elementId: lun.id, field: 'alias' });
   requireGrammar(lun.wwid, isWwid, { elementId: lun.id, field: 'wwid' });
-  return { what: `the LUN ${name}`, device: lunDevice(lun, index) ?? '', hint: 'log in first' };
+  return { what: `the LUN ${name}`, device: lunDevice(lun, index) ?? '', hint: 'log in to the array first' };
 }
 
 function groupOf(lun: Lun, index: DesignIndex): NewVolumeGroup {

@@ -14,14 +14,14 @@ export function fibreSteps({ server, arrays, initiators }: SanClient): readonly 
       ...common,
       phase: 'preflight',
       stage: 'fc-ports',
-      title: 'See that the ports of Fibre Channel are those of the design',
+      title: 'Check that the Fibre Channel ports match the design',
       run: ports.map(portTest).join('\n'),
     },
     {
       ...common,
       phase: 'storage',
       stage: 'fc-scan',
-      title: 'Look for LUNs on Fibre Channel',
+      title: 'Scan for Fibre Channel LUNs',
       run: `for port in /sys/class/fc_host/host*; do
   printf '%s\\n' '- - -' >"/sys/class/scsi_host/\${port##*/}/scan"
 done
@@ -34,9 +34,9 @@ udevadm settle`,
 function portTest({ wwn }: Initiator): string {
   const name = portName(wwn) ?? '';
   return `grep -qix ${name} /sys/class/fc_host/host*/port_name ||
-  fail ${quoteShell(`no port of this host is ${wwn}: the design, the zones or the slot is wrong`)}
+  fail ${quoteShell(`this host has no port with the WWPN ${wwn}. Check the design, the zoning and the adapter slot`)}
 [ "$(cat "$(dirname "$(grep -lix ${name} /sys/class/fc_host/host*/port_name)")/port_state")" = Online ] ||
-  fail ${quoteShell(`the port ${wwn} is not online: see its cable and switch`)}`;
+  fail ${quoteShell(`the port ${wwn} is not online. Check its cable and switch`)}`;
 }
 
 function portName(wwn: string): string | undefined {

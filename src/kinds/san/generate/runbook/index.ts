@@ -33,7 +33,7 @@ function initramfsStep(clients: readonly SanClient[], targetOs: TargetOs): reado
     {
       phase: 'storage',
       stage: 'initramfs',
-      title: 'Take the settings of multipath and LVM into the initramfs',
+      title: 'Rebuild the initramfs with the multipath and LVM settings',
       hostIds: clients.map(({ server }) => server.id),
       done: `image=${path}
 for file in /etc/multipath.conf /etc/lvm/lvmlocal.conf; do
@@ -74,15 +74,15 @@ function secrets(clients: readonly SanClient[]): readonly Secret[] {
   return [
     ...secret(
       CHAP_SECRET,
-      'what servers prove themselves by to the arrays (CHAP)',
+      'CHAP secret that authenticates the servers to the arrays',
       asks('chap'),
-      'each array knows the user `kolab` by it, see `runbook/01-outside-the-hosts.md`',
+      'On each array, set this secret for the CHAP user `kolab` (see `runbook/01-outside-the-hosts.md`).',
     ),
     ...secret(
       CHAP_SECRET_OF_ARRAY,
-      'what the arrays prove themselves by to servers (CHAP)',
+      'Mutual CHAP secret that authenticates the arrays to the servers',
       asks('mutual-chap'),
-      'each array proves itself by it as `array`, see `runbook/01-outside-the-hosts.md`',
+      'On each array, set this secret for the mutual CHAP user `array` (see `runbook/01-outside-the-hosts.md`).',
     ),
   ];
 }
@@ -106,7 +106,7 @@ export function deploy({ index }: ViewContext): DeploymentPart {
     drills: drills(index),
     watches: clients
       .filter(({ arrays }) => arrays.some(hasMultipath))
-      .map(({ server }) => ({ command: 'multipath -ll', shows: 'paths that work', hostIds: [server.id] })),
+      .map(({ server }) => ({ command: 'multipath -ll', shows: 'Path states', hostIds: [server.id] })),
   };
 }
 
@@ -115,13 +115,13 @@ function drills(index: DesignIndex): readonly Drill[] {
   return [
     ...index.all(SanSwitch).map(({ id }) => ({
       elementId: id,
-      how: 'Switch it off, or take down all its ports.',
-      back: 'Switch it on again, and wait until `multipath -ll` shows all paths as active.',
+      how: 'Power off the switch, or disable all its ports.',
+      back: 'Power on the switch or enable its ports, and wait until `multipath -ll` shows all paths as active.',
     })),
     ...index.all(SanController).map(({ id }) => ({
       elementId: id,
-      how: "Restart it by the array's own means, or pull the cables of its ports.",
-      back: 'Wait until it is back, and until `multipath -ll` shows all paths as active.',
+      how: "Restart the controller with the management tools of the array, or disconnect its cables.",
+      back: 'Wait until the controller is back online and `multipath -ll` shows all paths as active.',
     })),
   ];
 }

@@ -28,7 +28,7 @@ export function iscsiSteps(client: SanClient, index: DesignIndex): readonly Runb
     {
       ...common,
       stage: 'iscsid' as const,
-      title: 'Start iscsid under the name of this server',
+      title: 'Start iscsid with the configured initiator name',
       done: `systemctl is-enabled --quiet iscsid.socket &&
 systemctl is-enabled --quiet ${unit} &&
 runs_since iscsid /etc/iscsi/initiatorname.iscsi /etc/iscsi/iscsid.conf`,
@@ -40,12 +40,12 @@ systemctl restart iscsid`,
     {
       ...common,
       stage: 'iscsi-portals' as const,
-      title: 'See that the portals answer',
+      title: 'Check that the iSCSI portals are reachable',
       run: portals
         .map(
           ({ portal }) =>
             `timeout 10 bash -c ${quoteShell(`</dev/tcp/${portal.replace(/^\[|\](?=:)/g, '').replace(/:(\d+)$/, '/$1')}`)} ||
-  fail ${quoteShell(`the portal ${portal} does not answer: see runbook/01-outside-the-hosts.md`)}`,
+  fail ${quoteShell(`the portal ${portal} does not respond. See runbook/01-outside-the-hosts.md`)}`,
         )
         .join('\n'),
       elementIds: portals.map(({ id }) => id),
@@ -61,7 +61,7 @@ systemctl restart iscsid`,
     {
       phase: 'verify',
       stage: 'iscsi-sessions',
-      title: 'See that every session is there',
+      title: 'Check that all iSCSI sessions are established',
       hostIds: [server.id],
       run: 'iscsiadm -m session',
       check: allIn,

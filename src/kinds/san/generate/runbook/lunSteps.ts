@@ -30,7 +30,7 @@ export function lunSteps(index: DesignIndex): readonly RunbookStep[] {
     const hostIds = hostsOf(lun, index);
     const script = {
       name: lun.alias,
-      what: `what is on the LUN ${lun.alias}`,
+      what: `Destroys all data on the LUN ${lun.alias}`,
       thing: `LUN ${lun.wwid === '' ? lun.alias : wwidOf(lun)}`,
       prepare: `san/prepare-${lun.alias}.sh`,
       hostIds,
@@ -87,7 +87,7 @@ function filesystemStep(lun: Lun, script: LunScript, index: DesignIndex): Runboo
     }),
     ...recordSteps({
       phase: 'shared-storage',
-      title: `Remember that the LUN ${lun.alias} was deployed`,
+      title: `Record that the LUN ${lun.alias} was deployed`,
       hostIds: script.hostIds.slice(1),
       things: [script.thing],
       elementIds: [lun.id],

@@ -31,11 +31,11 @@ export function manualSections(index: DesignIndex): readonly RunbookSection[] {
             topic: 'san-zones' as const,
             lines: [
               ...linesOf(
-                '## Zones on the switches\n\nAs in `san/zoning.tsv`; save and activate them on each switch:\n',
+                '## Switch zoning\n\nCreate the zones listed in `san/zoning.tsv`, then save and activate them on each switch:\n',
               ),
               ...zones.slice(1).map(({ text, elementIds }) => {
                 const [fabric = '', zone = '', initiator = '', target = ''] = text.split('\t').map(escapeMarkdown);
-                return { text: `- [ ] ${fabric}: zone ${zone} of ${initiator} and ${target}`, elementIds };
+                return { text: `- [ ] ${fabric}: zone ${zone} with the members ${initiator} and ${target}`, elementIds };
               }),
             ],
           },
@@ -46,12 +46,12 @@ export function manualSections(index: DesignIndex): readonly RunbookSection[] {
   ];
 }
 
-const POWER_LOSS = `## When everything was off, or the array was away
+const POWER_LOSS = `## Startup after a power loss or array outage
 
-Arrays and switches first; hosts when all LUNs are served. A host that boots lets Pacemaker wait for its LUNs, for 90 seconds.
-Where an array takes longer, services fail to start, and Pacemaker tries again some minutes later. To start them at once, run
-\`crm_resource --cleanup\` on one host when \`multipath -ll\` or \`lsblk\` shows the LUNs on all of them.
-Hosts that had a LUN in use may have been fenced meanwhile, or reset by SBD if its disk was away as well.`;
+Start the arrays and switches first. Start the hosts when all LUNs are available. At boot, Pacemaker waits up to 90 seconds
+for the LUNs. If an array takes longer, the services fail to start, and Pacemaker retries after a few minutes. To start
+them immediately, wait until \`multipath -ll\` or \`lsblk\` shows the LUNs on all hosts, then run \`crm_resource --cleanup\` on one host.
+Hosts that were using a LUN might have been fenced during the outage, or reset by SBD if the SBD disk was also unavailable.`;
 
 function isLinuxHost({ platform, transport }: SanArray): boolean {
   return platform === 'linux-host' && transport === 'iscsi';
@@ -61,7 +61,7 @@ function arrayLines(array: SanArray, index: DesignIndex): readonly ConfigLine[] 
   return [
     ...linesOf(`## ${escapeMarkdown(array.name)}\n`, array.id),
     ...index.by(Lun, 'arrayId', array.id).map((lun) => ({
-      text: `- [ ] LUN ${lun.number} of ${lun.size} bytes with the WWID ${escapeMarkdown(wwidOf(lun))} is mapped as in \`san/mapping.tsv\``,
+      text: `- [ ] Map LUN ${lun.number} (${lun.size} bytes, WWID ${escapeMarkdown(wwidOf(lun))}) as listed in \`san/mapping.tsv\``,
       elementIds: [lun.id],
     })),
     ...chapLines(array),
@@ -71,9 +71,9 @@ function arrayLines(array: SanArray, index: DesignIndex): readonly ConfigLine[] 
 function chapLines({ id, transport, authentication }: SanArray): readonly ConfigLine[] {
   if (transport !== 'iscsi' || authentication === 'none') return [];
   return [
-    ...linesOf(`- [ ] the user \`kolab\` has the secret \`${CHAP_SECRET}\` of the servers`, id),
+    ...linesOf(`- [ ] Configure the CHAP user \`kolab\` with the secret \`${CHAP_SECRET}\` from the servers`, id),
     ...(authentication === 'mutual-chap'
-      ? linesOf(`- [ ] the array proves itself as \`array\` by the secret \`${CHAP_SECRET_OF_ARRAY}\``, id)
+      ? linesOf(`- [ ] Configure the mutual CHAP user \`array\` with the secret \`${CHAP_SECRET_OF_ARRAY}\``, id)
       : []),
   ];
 }
@@ -84,17 +84,17 @@ function linuxLines(array: SanArray, index: DesignIndex): readonly ConfigLine[] 
     ...linesOf(
       `## ${escapeMarkdown(array.name)}
 
-This Linux host is the array. As root on it, with a copy of this bundle:
+This Linux host serves as the array. Copy this bundle to it and perform these steps as root:
 
-- [ ] install \`${name}\`, and let it restore the target at boot: \`systemctl enable ${unit}\``,
+- [ ] Install \`${name}\` and enable the service that restores the target at boot: \`systemctl enable ${unit}\``,
       array.id,
     ),
     ...openPorts(array, index),
     ...(array.authentication === 'none'
-      ? linesOf(`- [ ] make the target: \`${lioScriptPath(array, index)}\``, array.id)
+      ? linesOf(`- [ ] Create the target: \`${lioScriptPath(array, index)}\``, array.id)
       : linesOf(
-          `- [ ] put the secrets of \`secrets/README.md\` into the same files as on the servers
-- [ ] make the target: \`bash -euo pipefail -c '. runbook/lib.sh; run_filled ${lioScriptPath(array, index)}'\``,
+          `- [ ] Store the secrets listed in \`secrets/README.md\` in the same files as on the servers
+- [ ] Create the target: \`bash -euo pipefail -c '. runbook/lib.sh; run_filled ${lioScriptPath(array, index)}'\``,
           array.id,
         )),
   ];
@@ -109,7 +109,7 @@ function openPorts(array: SanArray, index: DesignIndex): readonly ConfigLine[] {
       const own = index.by(Address, 'serverId', server.id).filter((address) => isIpAddress(address.ip));
       const near = own.filter((address) => address.networkId === networkId);
       return (near.length > 0 ? near : own).map(({ ip, id }) => ({
-        text: `- [ ] let ${ip} in to the portal ${escapeMarkdown(port)} (TCP port 3260 unless another one is named)`,
+        text: `- [ ] Allow ${ip} to access the portal ${escapeMarkdown(port)} (TCP port 3260 unless another port is specified)`,
         elementIds: [id, path.id],
       }));
     }),

@@ -19,12 +19,12 @@ export function multipathSteps({ server, arrays, luns }: SanClient, index: Desig
           {
             phase: 'storage' as const,
             stage: 'multipathd' as const,
-            title: 'Start multipathd with its file',
+            title: 'Start multipathd with the new configuration',
             hostIds: [server.id],
             done: `systemctl is-enabled --quiet multipathd &&
 runs_since multipathd /etc/multipath.conf`,
             // multipath(8) says on the standard error what it does not understand, and goes on without it.
-            run: `[ -z "$(multipath -t 2>&1 >/dev/null)" ] || fail 'multipath -t finds faults in /etc/multipath.conf'
+            run: `[ -z "$(multipath -t 2>&1 >/dev/null)" ] || fail 'multipath -t reports errors in /etc/multipath.conf'
 systemctl enable multipathd
 systemctl restart multipathd`,
             elementIds: used.map(({ id }) => id),
@@ -54,7 +54,7 @@ multipath -ll ${alias} | grep -cF ' active ready ' | grep -qx ${count}`
     : `[ -b ${quoteShell(device)} ]`;
   const paths = `${count} ${count === 1 ? 'path' : 'paths'}`;
   const common = { hostIds: [server.id], elementIds: [lun.id, array.id], check: test };
-  const see = `See that ${lun.alias} has ${hasMultipath(array) ? paths : 'its device'}`;
+  const see = `Check that ${lun.alias} has ${hasMultipath(array) ? paths : 'a block device'}`;
   return [
     {
       ...common,
@@ -62,9 +62,9 @@ multipath -ll ${alias} | grep -cF ' active ready ' | grep -qx ${count}`
       stage: 'luns',
       title: see,
       run: `wait_for 60 ${quoteShell(test)} ${quoteShell(`${device} with ${paths}`)} ||
-  fail ${quoteShell(`${device} is not there as LUN ${lun.number} of ${singleLine(array.name)} with ${paths}: see multipath -ll and runbook/01-outside-the-hosts.md`)}
+  fail ${quoteShell(`${device} (LUN ${lun.number} of ${singleLine(array.name)}) is not available with ${paths}. Check multipath -ll and see runbook/01-outside-the-hosts.md`)}
 [ "$(blockdev --getsize64 ${quoteShell(device)})" -ge ${lun.size} ] ||
-  fail ${quoteShell(`${device} has less than the ${lun.size} bytes of the design`)}`,
+  fail ${quoteShell(`${device} is smaller than the ${lun.size} bytes specified in the design`)}`,
     },
     {
       ...common,

@@ -9,17 +9,18 @@ import { controllersOf, sanClients, type SanClient } from '../../model/sanClient
 import { portalOf } from '../config/initiatorScript.ts';
 import { zoningSheet } from '../config/zoningSheet.ts';
 
-const HEAD = `## The LUNs
+const HEAD = `## LUNs
 
-When nothing uses them any more, and before the files of the hosts go: a record of iSCSI that stays logs in at each boot, and
-then without multipath and without the system id of the host. All data stays on the LUNs.
+Perform these steps when the LUNs are no longer in use, and before you remove the configuration files from the hosts.
+A leftover iSCSI node record logs in at every boot, and would then do so without multipath and without the LVM system ID of
+the host. All data on the LUNs is preserved.
 
-1. On every host \`lsblk\` shows the device of each LUN with nothing on it that is mounted or active. What is unmounted here goes
-   out of \`/etc/fstab\`, too:
+1. On every host, check with \`lsblk\` that nothing on the LUNs is mounted or active. Remove any filesystem that you unmount
+   here from \`/etc/fstab\`:
 `;
 
 const LET_GO = `
-2. Let go, the maps before the sessions: I/O to a map without paths waits.
+2. Remove the multipath maps first, then log out of the sessions. I/O to a map without paths blocks.
 `;
 
 /**
@@ -45,7 +46,7 @@ export function teardownSection(index: DesignIndex): readonly RunbookSection[] {
           ...pointLines(client, index),
         ]),
         ...linesOf(
-          `\n3. On the arrays take the initiators of these hosts off the LUNs${hasZones ? ', and on the switches their zones away' : ''}.`,
+          `\n3. On the arrays, unmap the LUNs from the initiators of these hosts${hasZones ? '. On the switches, remove their zones' : ''}.`,
         ),
       ],
     },
@@ -100,12 +101,11 @@ function groupLines(clients: readonly SanClient[], index: DesignIndex): readonly
     linesOf(
       volumeGroupUse(lun.id, index) === 'shared'
         ? `
-   \`${lun.volumeGroup}\` is shared: a host without the lock manager of this cluster opens it later only after
-   \`vgchange --lock-type none --lock-opt force ${lun.volumeGroup}\`, which is safe once no other host uses it (lvmlockd(8)).`
+   \`${lun.volumeGroup}\` is a shared volume group. To activate it later on a host without the lock manager of this cluster, first run
+   \`vgchange --lock-type none --lock-opt force ${lun.volumeGroup}\`. This is safe only when no other host uses the group (lvmlockd(8)).`
         : `
-   \`${lun.volumeGroup}\` belongs to the host whose system id it has (\`vgs -o +systemid\`), and a host without that id does not
-   open it. If another one shall read it later, there and now: \`vgchange --systemid NAME ${lun.volumeGroup}\` with the system id of
-   that host, or \`""\` if it has none (lvmsystemid(7)).`,
+   \`${lun.volumeGroup}\` is owned by the host whose system ID it has (\`vgs -o +systemid\`), and other hosts cannot activate it.
+   If another host needs to read it later, run this command now on the current owner: \`vgchange --systemid NAME ${lun.volumeGroup}\`. NAME is the system ID of the other host, or \`""\` if it has none (lvmsystemid(7)).`,
       lun.id,
     ),
   );

@@ -11,7 +11,7 @@ import { printReadme } from './printReadme.ts';
 
 const HEADINGS: Readonly<Record<Severity, string>> = { error: 'Errors', warning: 'Warnings', info: 'Recommendations' };
 
-/** The findings as Markdown, worst first, with the reasons of the waived ones. */
+/** The findings as Markdown, most severe first, with the reason for each waiver. */
 function printReport(title: string, findings: readonly Finding[]): string {
   const standing = findings.filter((finding) => finding.waived === undefined);
   const waived = findings.filter((finding) => finding.waived !== undefined);
@@ -36,32 +36,32 @@ function printFinding(finding: Finding): string {
   return `- **${escapeMarkdown(finding.elementName)}** · \`${finding.ruleId}\`: ${escapeMarkdown(finding.message)} ${escapeMarkdown(finding.remedy)}${source}`;
 }
 
-/** Pictures of the figure, as far as the shell can paint them. */
+/** The diagram images that the platform can render. */
 export interface BundleImages {
   readonly svg?: string;
   readonly png?: Uint8Array;
 }
 
-/** What a bundle is made of. */
+/** The inputs of a bundle. */
 export interface BundleContents {
   readonly design: Design;
-  /** The design as a file. */
+  /** The serialized design. */
   readonly designText: string;
   readonly findings: readonly Finding[];
   readonly files: readonly ConfigFile[];
-  /** How many rules have judged the design. */
+  /** The number of rules that checked the design. */
   readonly rules: number;
-  /** The figure as DOT text. */
+  /** The diagram in DOT format. */
   readonly dot: string;
-  /** `later` for a bundle to be read only: README speaks of pictures that are painted for the finished one. */
+  /** `later` for a preview: the README refers to images that are rendered only for the final bundle. */
   readonly pictures: BundleImages | 'later';
-  /** Told how many of how many files have their checksum. */
+  /** Reports checksum progress. */
   readonly onChecksum?: (done: number, total: number) => void;
 }
 
 /**
- * Puts the bundle together: README, design, figure, findings, the files of all hosts, and a list of checksums. Paths are
- * relative to the bundle's folder; the same contents give the same entries, sorted by path.
+ * Assembles the bundle: README, design, diagram, findings, host files and checksums. Paths are relative to the bundle
+ * folder. The output is deterministic and sorted by path.
  */
 export function assembleBundle(contents: BundleContents): BundleEntry[] {
   const { design, designText, findings, files, dot } = contents;
@@ -97,7 +97,7 @@ function textEntry(path: string, content: string): BundleEntry {
   return { path, content, executable: false };
 }
 
-/** In the form that `sha256sum -c` reads, which passes over lines with `#`. */
+/** In the format of `sha256sum -c`, which ignores lines that start with `#`. */
 function printManifest(entries: readonly BundleEntry[], { design, rules, onChecksum }: BundleContents): string {
   const made = `# Quorate ${VERSION}, ${rules} rules, for ${TARGET_OS[design.targetOs]}\n`;
   const sums = entries.map(({ path, content }, at) => {

@@ -12,53 +12,53 @@ import type { ConfigFile, ConfigLine } from './files/configFragment.ts';
 import { ConfigProblem } from './files/configProblem.ts';
 import type { OnDrill } from './runbook/runbookContext.ts';
 
-/** How far a bundle is: a part of the work in the words of its reader, and how much of all work is done, 0 to 1. */
+/** The current activity, as shown to the user, and the overall progress from 0 to 1. */
 export interface BundleProgress {
   readonly doing: string;
   readonly done: number;
 }
 
-/** What a bundle is printed from: a design in good health. The parts are asked for one after the other, as they are needed. */
+/** The inputs for a bundle: a design with no simulated failures. Each part is computed when it is needed. */
 export interface BundleSource {
   readonly design: Design;
-  /** How many rules judge it. */
+  /** The number of rules that check the design. */
   readonly rules: number;
   findings(): readonly Finding[];
   files(onDrill: OnDrill): readonly ConfigFile[];
   diagram(): Diagram;
 }
 
-/** How the figure in a bundle looks: plain, for documentation. It is no choice, so that one design gives one bundle. */
+/** The appearance of the bundle's diagram. It is fixed, so that a design always produces the same bundle. */
 export const BUNDLE_DIAGRAM: DiagramAppearance = { style: 'docs', theme: 'light' };
 
-/** What a bundle is printed with, apart from the design. */
+/** Options for generating a bundle. */
 export interface BundleOptions {
-  /** Pictures of the figure; `later` for a bundle that is only to be read. */
+  /** The diagram images, or `later` for a preview. */
   readonly pictures: BundleImages | 'later';
   readonly onProgress?: (progress: BundleProgress) => void;
 }
 
-/** The finished bundle, and its text files with the elements that each line comes from, both in the order of paths. */
+/** The bundle entries, and its text files with the source elements of each line. Both are sorted by path. */
 export interface Bundle {
   readonly entries: readonly BundleEntry[];
   readonly texts: readonly ConfigFile[];
 }
 
-/** Why there is no bundle: a sentence, and the element whose name or address no file can hold. */
+/** Why no bundle was generated, and the element with the invalid name or address. */
 export interface BundleRefusal {
   readonly message: string;
   readonly elementId: ElementId | undefined;
 }
 
-/** Shares of the work, as they were measured with a hundred servers: judging, files, figure; checksums are the rest. */
+/** Progress after each stage, measured with 100 servers. Checksums take the remainder. */
 const AFTER_JUDGING = 0.05;
 const AFTER_HOSTS = 0.1;
 const AFTER_DRILLS = 0.9;
 const AFTER_DIAGRAM = 0.92;
 
 /**
- * Prints all files of the bundle of a healthy deployment. The caller makes sure that no error blocks it; a malformed name
- * whose error was waived is refused all the same, because no waiver makes a file hold it.
+ * Generates all files of the bundle. The caller checks for blocking errors. A malformed name is rejected even if its
+ * error was waived, because it cannot be written to a file.
  */
 export function printBundle(
   source: BundleSource,

@@ -2,7 +2,7 @@ import type { Finding } from '../core/rules/rule.ts';
 import { escapeMarkdown } from '../formats/markdown.ts';
 import type { ConfigFile } from './files/configFragment.ts';
 
-/** What the README of a bundle says. */
+/** The inputs for the README of a bundle. */
 export interface ReadmeFacts {
   readonly title: string;
   readonly targetOs: string;
@@ -11,7 +11,7 @@ export interface ReadmeFacts {
   readonly hasSvg: boolean;
 }
 
-/** The front page of a bundle: for what, which files, in which order. */
+/** The README of a bundle: target OS, contents and order of the steps. */
 export function printReadme({ title, targetOs, files, findings, hasSvg }: ReadmeFacts): string {
   const standing = findings.filter((finding) => finding.waived === undefined).length;
   const waived = findings.length - standing;
@@ -57,7 +57,7 @@ export function printReadme({ title, targetOs, files, findings, hasSvg }: Readme
   ].join('\n');
 }
 
-/** Pages that are part of the way to the running design, among the scripts; the others are for later. */
+/** Pages that are deployment steps and are listed among the scripts. The other pages are for later use. */
 const OUTSIDE = /^runbook\/0\d-.*\.md$/;
 const LATER = /^runbook\/9\d-.*\.md$/;
 
@@ -82,7 +82,7 @@ function stepLines(files: readonly ConfigFile[]): readonly string[] {
   ];
 }
 
-/** What a step is, and on how many hosts: scripts say that in their second line, pages in their first. */
+/** The title and hosts of a step, read from the second line of a script or the first line of a page. */
 function formatStep({ executable, lines }: ConfigFile): string {
   if (!executable) return `${titleOf(lines[0]?.text ?? '')} (manual step)`;
   const [, title = '', list = ''] = /^# (.*)\. Run it as root on: (.*)\.$/.exec(lines[1]?.text ?? '') ?? [];
@@ -90,20 +90,20 @@ function formatStep({ executable, lines }: ConfigFile): string {
   return `${title} (on ${hosts.length > FEW_HOSTS ? `${hosts.length} hosts` : hosts.map((host) => `\`${host}\``).join(', ')})`;
 }
 
-/** As many names as are read at a glance. */
+/** The maximum number of hosts that are listed by name. */
 const FEW_HOSTS = 4;
 
 function titleOf(heading: string): string {
   return heading.replace(/^#+ /, '');
 }
 
-/** A file of the bundle that is neither a step nor what lies on a host, and the steps that name it. */
+/** A file that is neither a step nor a host configuration file, and the steps that refer to it. */
 interface CalledFile {
   readonly path: string;
   readonly users: readonly string[];
 }
 
-/** One entry for files that each host has of its own. */
+/** Per-host copies of a file share one entry. */
 function calledFiles(files: readonly ConfigFile[]): readonly CalledFile[] {
   const steps = files.filter(({ path }) => path.startsWith('runbook/'));
   const called = new Map<string, Set<string>>();

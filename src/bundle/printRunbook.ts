@@ -11,14 +11,14 @@ import { printSecretsReadme } from './runbook/printSecretsReadme.ts';
 import type { RunbookContext } from './runbook/runbookContext.ts';
 import { dataTeardown, stateTeardown } from './runbook/stateTeardown.ts';
 
-/** Pages of the runbook that people read while they work. */
+/** The manual procedures of the runbook. */
 const PAGES = {
   outside: { file: '01-outside-the-hosts.md', title: 'External prerequisites' },
   'split-brain': { file: '95-split-brain-recovery.md', title: 'Split-brain recovery' },
   teardown: { file: '99-teardown.md', title: 'Teardown' },
 } as const;
 
-/** The runbook and all that belongs to it, as files of the bundle; empty for a design without hosts of its own. */
+/** The runbook and its related files. Empty for a design without hosts to set up. */
 export function printRunbook(context: RunbookContext): readonly ConfigFragment[] {
   const bodies = phaseBodies(context);
   if (bodies.length === 0) return [];

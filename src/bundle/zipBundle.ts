@@ -1,11 +1,11 @@
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import type { BundleEntry } from './files/bundleEntry.ts';
 
-/** DOS time starts here; one fixed time keeps the same design the same bytes. */
+/** The DOS epoch. A fixed timestamp makes the archive reproducible. */
 const NO_TIME = '1980-01-01T00:00:00';
 const UNIX = 3;
 
-/** Packs entries below `folder` into a zip: sorted, without a clock, scripts executable (mode 755). */
+/** Creates a zip with the entries under `folder`: sorted, with fixed timestamps and executable scripts (mode 755). */
 export function zipBundle(folder: string, entries: readonly BundleEntry[]): Uint8Array {
   const sorted = [...entries].sort((a, b) => (a.path < b.path ? -1 : 1));
   const files: Zippable = {};

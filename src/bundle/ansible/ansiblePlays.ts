@@ -1,4 +1,4 @@
-/** One archive instead of one transfer for each file; the vault stays where it is. */
+/** Transfers one archive instead of each file. The vault is excluded. */
 export const COPY_PLAYS = `- name: Pack the bundle
   hosts: localhost
   connection: local
@@ -54,7 +54,7 @@ export const COPY_PLAYS = `- name: Pack the bundle
         state: absent
       changed_when: false`;
 
-/** Given secrets come from the vault; a made one is made on one host and copied to the others. */
+/** User-supplied secrets come from the vault. Generated secrets are created on one host and copied to the others. */
 export const SECRET_TASKS = `    - name: Check that the vault contains all user-supplied secrets
       ansible.builtin.assert:
         that:
@@ -118,7 +118,7 @@ export const SECRET_TASKS = `    - name: Check that the vault contains all user-
         cmd: "{{ quorate_folder }}/runbook/05-secrets.sh"
       changed_when: false`;
 
-/** Ends the play until a person has run the script by hand, and says so. */
+/** Stops the play with instructions until the script has been run manually. */
 export function supervisedTasks(script: string): string {
   return `    - name: Check whether ${script} has been run with this bundle
       ansible.builtin.command:

@@ -8,9 +8,9 @@ import { secretsOf } from '../runbook/secretsOf.ts';
 import { COPY_PLAYS, SECRET_TASKS, supervisedTasks } from './ansiblePlays.ts';
 
 /**
- * A playbook that copies the bundle to its hosts and runs the runbook there, script by script. It needs no collection. It
- * destroys nothing that `CONFIRM` would not destroy: scripts that want a person's word end the play. Scripts that a person
- * has to watch it does not run: it waits until somebody has.
+ * A playbook that copies the bundle to its hosts and runs the runbook scripts in order. It needs no collections.
+ * Destructive steps still require `CONFIRM`. Supervised scripts are not run: the play stops until they have been run
+ * manually.
  */
 export function printAnsible(bodies: readonly PhaseBody[], context: RunbookContext): readonly ConfigFragment[] {
   return [
@@ -30,7 +30,7 @@ const CONFIG = `[defaults]
 inventory = inventory.yml
 retry_files_enabled = False`;
 
-/** Each host under its own name; Ansible reaches it by the first of its addresses. */
+/** Lists each host under its hostname. Ansible connects to its first address. */
 function inventoryLines(context: RunbookContext): readonly ConfigLine[] {
   const { deployment, hosts, files } = context;
   const entries = deployment.hostIds.flatMap((id): ConfigLine[] => {
@@ -45,7 +45,7 @@ function inventoryLines(context: RunbookContext): readonly ConfigLine[] {
   return [...linesOf('---\nall:\n  children:\n    quorate:\n      hosts:'), ...entries];
 }
 
-/** Which secrets a person gives and which ones a host makes for the others. */
+/** The playbook variables, including which secrets are user-supplied and which are generated. */
 function variableLines(bodies: readonly PhaseBody[], context: RunbookContext): readonly ConfigLine[] {
   const secrets = secretsOf(context);
   const made = secrets.filter(({ origin }) => origin.type !== 'given');

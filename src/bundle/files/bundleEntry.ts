@@ -1,4 +1,4 @@
-/** One file of the bundle, ready to be written: path with "/" below the bundle's folder, LF line ends in text. */
+/** One file of the bundle. The path is relative to the bundle folder and uses "/". Text has LF line endings. */
 export interface BundleEntry {
   readonly path: string;
   readonly content: string | Uint8Array;

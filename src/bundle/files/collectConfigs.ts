@@ -3,16 +3,15 @@ import { isHostName } from '../../core/network/isHostName.ts';
 import type { ConfigFile, ConfigFragment } from './configFragment.ts';
 import { ConfigProblem } from './configProblem.ts';
 
-/** Longest path of a bundle, in characters. */
+/** The maximum length of a path in a bundle. */
 const LONGEST_PATH = 240;
 
 /**
- * Joins the fragments of each path by rising order, then by text, and sorts the files by path, so that the result does
- * not depend on who was asked first. `hosts` gives the host name of each server whose files there are. Where nobody has a
- * line for a path, there is no file.
+ * Joins the fragments of each path by order, then by text, and sorts the files by path, so the result does not depend
+ * on the order of the kinds. `hosts` maps servers to hostnames. Files without lines are omitted.
  *
- * @throws ConfigProblem for paths that could leave the bundle, for host names that differ only in case, and if two kinds
- * claim one file for themselves.
+ * @throws ConfigProblem for a path that could escape the bundle, hostnames that differ only in case, or an exclusive
+ * file that two kinds write.
  */
 export function collectConfigs(
   fragments: readonly ConfigFragment[],
@@ -44,7 +43,7 @@ function pathOf(fragment: ConfigFragment, hosts: ReadonlyMap<ElementId, string>)
   return path;
 }
 
-/** Some file systems take "Alice" and "alice" for one folder. */
+/** Case-insensitive filesystems treat "Alice" and "alice" as one folder. */
 function refuseColliding(paths: readonly string[]): void {
   const seen = new Map<string, string>();
   for (const path of paths) {

@@ -1,22 +1,22 @@
 import type { ElementId } from '../../core/model/element.ts';
 
-/** One line of a file, without line end, and the elements that it comes from. */
+/** One line of a file, without its line ending, and the elements that it comes from. */
 export interface ConfigLine {
   readonly text: string;
   readonly elementIds: readonly ElementId[];
 }
 
-/** A piece of a file. Kinds that are strangers to each other may write pieces of one file (fstab, hosts). */
+/** A part of a file. Several kinds can contribute to one file (fstab, hosts). */
 export interface ConfigFragment {
-  /** Server whose file it is; undefined for files of the bundle itself (`cluster/cib.xml`). */
+  /** The server that the file belongs to. Undefined for bundle-level files (`cluster/cib.xml`). */
   readonly hostId?: ElementId;
-  /** Path below the host's folder ("etc/fstab") or below the bundle. */
+  /** Relative to the host's folder ("etc/fstab") or to the bundle. */
   readonly path: string;
   /** The position in a file with several fragments, which are joined by rising order (default 0), then by text. */
   readonly order?: number;
   readonly lines: readonly ConfigLine[];
   readonly executable?: boolean;
-  /** True if nobody else may write this file. */
+  /** True if no other fragment may write to this file. */
   readonly exclusive?: boolean;
 }
 
@@ -27,12 +27,12 @@ export interface ConfigFile {
   readonly lines: readonly ConfigLine[];
 }
 
-/** Lines that all come from the same elements; `text` may hold several, separated by newlines. */
+/** Splits `text` at newlines into lines that all come from the same elements. */
 export function linesOf(text: string, ...elementIds: ElementId[]): ConfigLine[] {
   return text.split('\n').map((line) => ({ text: line, elementIds }));
 }
 
-/** The lines without those whose text was there before. */
+/** Removes duplicate lines, keeping the first. */
 export function uniqueLines(lines: readonly ConfigLine[]): readonly ConfigLine[] {
   return lines.filter((line, at) => lines.findIndex(({ text }) => text === line.text) === at);
 }

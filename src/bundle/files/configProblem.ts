@@ -1,6 +1,6 @@
 import type { ElementId } from '../../core/model/element.ts';
 
-/** The design cannot be written as configuration. A rule blames it before; meeting it while printing is a bug. */
+/** The design cannot be written as configuration. A rule should report the cause first, so reaching this is a bug. */
 export class ConfigProblem extends Error {
   readonly elementId: ElementId | undefined;
   readonly field: string;
@@ -13,7 +13,7 @@ export class ConfigProblem extends Error {
   }
 }
 
-/** Gives `text` back if the grammar accepts it; else throws a ConfigProblem that names the element and its field. */
+/** Returns `text` if it is valid. Otherwise throws a ConfigProblem that names the element and field. */
 export function requireGrammar(
   text: string,
   isValid: (text: string) => boolean,

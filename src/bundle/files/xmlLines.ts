@@ -2,16 +2,16 @@ import type { ElementId } from '../../core/model/element.ts';
 import { quoteXml } from '../../formats/xml.ts';
 import type { ConfigLine } from './configFragment.ts';
 
-/** An XML element without text: names are written by programs, values may be anything. */
+/** An XML element without text content. Names are trusted; values are escaped. */
 export interface XmlNode {
   readonly tag: string;
   readonly attributes: Readonly<Record<string, string>>;
   readonly children?: readonly XmlNode[];
-  /** Elements of the design that the node comes from; its children inherit them. */
+  /** The design elements that the node comes from. Its children inherit them. */
   readonly elementIds?: readonly ElementId[];
 }
 
-/** Prints a tree, one element a line, two spaces deeper for each level. */
+/** Prints a tree with one element per line, indented by two spaces per level. */
 export function xmlLines(node: XmlNode, depth = 0, inherited: readonly ElementId[] = []): readonly ConfigLine[] {
   const elementIds = node.elementIds ?? inherited;
   const attributes = Object.entries(node.attributes).map(([name, value]) => ` ${name}="${quoteXml(value)}"`);

@@ -2,24 +2,24 @@ import { quoteShell } from '../../formats/shell.ts';
 import type { RunbookStep } from './deployment.ts';
 
 /**
- * Shell that succeeds on a host that has remembered a thing: it was made or left to the cluster once, by whichever bundle. The
- * thing is a word for what it is and its name on the host, "DRBD kolab"; both hold no line end.
+ * A shell test for whether any bundle has recorded an item as created or as managed by the cluster. An item is a type
+ * and a name on one line, such as "DRBD kolab".
  */
 export function wasDeployed(thing: string): string {
   return `was_deployed ${quoteShell(thing)}`;
 }
 
-/** Shell that lets a host remember a thing until the deployment is taken down. */
+/** A shell command that records an item on the host until teardown. */
 export function recordDeployed(thing: string): string {
   return `remember_deployed ${quoteShell(thing)}`;
 }
 
-/** Things that hosts remember when a script has come so far. */
+/** Items that hosts record at the end of a script. */
 export interface DeployedRecord extends Pick<RunbookStep, 'phase' | 'title' | 'hostIds' | 'elementIds'> {
   readonly things: readonly string[];
 }
 
-/** The step at the end of a script by which hosts remember things; none where there is nothing to remember. */
+/** The final step of a script, which records items. None if there is nothing to record. */
 export function recordSteps({ things, ...step }: DeployedRecord): readonly RunbookStep[] {
   if (things.length === 0 || step.hostIds.length === 0) return [];
   return [

@@ -2,104 +2,109 @@ import { type SectionPosition, type StepPosition } from './order.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import type { ConfigLine } from '../files/configFragment.ts';
 
-/** Packages of the design's target system that hosts need, by the names that the system gives them. */
+/** Packages that hosts need, by their names on the target OS. */
 export interface PackageNeed {
   readonly hostIds: readonly ElementId[];
   readonly packages: readonly string[];
-  /** Where they come from, if the system does not have them from the start. */
+  /** The repository, if it is not enabled by default. */
   readonly source?: PackageSource;
   readonly elementIds: readonly ElementId[];
 }
 
-/** A repository that a system does not ask unless somebody tells it to. */
+/** A repository that is not enabled by default. */
 export interface PackageSource {
-  /** What a person does who finds the packages missing: "add the repository of LINBIT". */
+  /** What to do if the packages are missing: "Add the LINBIT repository". */
   readonly hint: string;
-  /** A line of shell that succeeds where a step of the runbook makes them known by itself. */
+  /** A shell command that succeeds if a runbook step can enable the repository. */
   readonly comes?: string;
 }
 
-/** Something that others have to reach on a host. */
+/** A port that must be reachable on a host. */
 export interface OpenPort {
   readonly hostId: ElementId;
   readonly protocol: 'tcp' | 'udp' | 'sctp';
-  /** One port, or two with `-` between them. */
+  /** A port, or a range with `-`. */
   readonly ports: string;
-  /** IP addresses that may come in; subnets in CIDR notation. Empty: everybody. */
+  /** Allowed source addresses or CIDR subnets. Empty allows all sources. */
   readonly from: readonly string[];
-  /** What it is for, in a few words: "DRBD resource r0". */
+  /** A short purpose: "DRBD resource r0". */
   readonly why: string;
   readonly elementIds: readonly ElementId[];
 }
 
 /**
- * A word that no file of the bundle may hold. Files say `CHANGE_ME_<name>` in its place; on the host it lies in
+ * A value that must not appear in the bundle. Files contain `CHANGE_ME_<name>` instead. Hosts store it in
  * `/etc/quorate/secrets/<name>`.
  */
 export interface Secret {
-  /** Letters, digits and `_`. Two kinds that tell the same name mean the same secret. */
+  /** Letters, digits and `_`. Kinds that use the same name share the secret. */
   readonly name: string;
-  /** For whom it is, in a few words: "what DRBD peers prove themselves by". */
+  /** A short purpose: "Shared secret for DRBD peer authentication". */
   readonly title: string;
-  /** Hosts that need it; the first one makes it. */
+  /** The hosts that need it. The first one generates it. */
   readonly hostIds: readonly ElementId[];
-  /** How it is made: a random word of so many letters, the output of a command, or by somebody else who tells it. */
+  /** Its source: a random string of the given length, the output of a command, or the administrator. */
   readonly origin:
     | { readonly type: 'word'; readonly letters: number }
-    /** `command` writes it into the file that `"$1"` names. */
+    /** `command` writes it to the file `"$1"`. */
     | { readonly type: 'command'; readonly command: string }
     | { readonly type: 'given' };
-  /** What a person tells the other side of it, which is no host of ours; Markdown: "give the user kolab this secret". */
+  /** A Markdown sentence on how to configure the secret on an external device. */
   readonly otherSide?: string;
   readonly elementIds: readonly ElementId[];
 }
 
-/** One step of the runbook. Shell texts are Bash for `set -euo pipefail` and hold no here-documents. */
+/** One step of the runbook. Shell code is Bash, runs under `set -euo pipefail` and contains no here-documents. */
 export interface RunbookStep extends StepPosition {
-  /** An imperative: "Create the metadata of r0". */
+  /** An imperative: "Create the DRBD metadata for r0". */
   readonly title: string;
-  /** Hosts on which it is run. */
+  /** The hosts that run the step. */
   readonly hostIds: readonly ElementId[];
-  /** Tells by exit status 0 that nothing is left to do. */
+  /** Exits with status 0 if the step can be skipped. */
   readonly done?: string;
-  /** What the step destroys if it is run by mistake; it then runs only if CONFIRM names `name`. */
+  /**
+   * Makes the step require `name` in CONFIRM. `what` is its effect, without a final period: "Destroys all data on …".
+   */
   readonly destroys?: { readonly name: string; readonly what: string };
-  /** What people have to have done before, as Markdown for the list of scripts. */
+  /** A prerequisite for the administrator, as a Markdown sentence for the table of scripts. */
   readonly wants?: string;
   readonly run: string;
-  /** Has to succeed afterwards, whether the step was run or not. */
+  /** Must succeed afterward, whether the step ran or was skipped. */
   readonly check?: string;
   readonly elementIds: readonly ElementId[];
 }
 
-/** A part of a page that people read while they work. */
+/** A section of a runbook page. */
 export interface RunbookSection extends SectionPosition {
   /** Markdown. */
   readonly lines: readonly ConfigLine[];
 }
 
-/** A failure that people can bring about to see whether the design keeps its word. What then happens is replayed. */
+/** A failure that administrators can cause to test the deployment. The expected behavior is simulated. */
 export interface Drill {
   readonly elementId: ElementId;
-  /** What to do, as Markdown: how it is made to fail. */
+  /** How to cause the failure, as Markdown. */
   readonly how: string;
-  /** What to do to bring it back. */
+  /** How to recover from it. */
   readonly back: string;
 }
 
-/** What shows people on a host, while something fails, what the design does about it. */
+/** A command for monitoring a host during a drill. */
 export interface Watch {
-  /** A command for root that ends by itself: "drbdadm status". */
+  /** A command that runs as root and terminates: "drbdadm status". */
   readonly command: string;
-  /** What is seen by it, in a few words. */
+  /** A short description of its output. */
   readonly shows: string;
-  /** Hosts on which it works. */
+  /** The hosts on which it works. */
   readonly hostIds: readonly ElementId[];
 }
 
-/** What turns bare hosts into the design: told by each kind, printed as runbook and as playbook. */
+/**
+ * Everything needed to deploy the design on new hosts. Each kind contributes to it; it is printed as runbook and
+ * playbook.
+ */
 export interface Deployment {
-  /** Machines that the runbook sets up, in sibling order; told by the kind that owns them. */
+  /** The hosts that the runbook sets up, in sibling order. Provided by the kind that owns them. */
   readonly hostIds: readonly ElementId[];
   readonly packages: readonly PackageNeed[];
   readonly ports: readonly OpenPort[];
@@ -110,10 +115,10 @@ export interface Deployment {
   readonly watches: readonly Watch[];
 }
 
-/** What one kind adds; what it leaves out is empty. */
+/** The contribution of one kind. Omitted fields are empty. */
 export type DeploymentPart = Partial<Deployment>;
 
-/** Joins what the kinds tell. Secrets of one name become one, for the hosts of all of them; so do steps that are the same. */
+/** Merges the contributions of the kinds. Secrets with the same name and identical steps are combined. */
 export function joinDeployments(parts: readonly DeploymentPart[]): Deployment {
   const secrets = new Map<string, Secret>();
   for (const secret of parts.flatMap((part) => part.secrets ?? [])) {
@@ -136,7 +141,7 @@ export function joinDeployments(parts: readonly DeploymentPart[]): Deployment {
   };
 }
 
-/** Steps that differ in nothing but their hosts and elements become one for all of them, where the first one stood. */
+/** Combines steps that differ only in hosts and elements, at the position of the first. */
 function mergeSteps(steps: readonly RunbookStep[]): readonly RunbookStep[] {
   const merged = new Map<string, RunbookStep>();
   for (const step of steps) {
@@ -152,7 +157,7 @@ function mergeSteps(steps: readonly RunbookStep[]): readonly RunbookStep[] {
   return [...merged.values()];
 }
 
-/** The same command on several hosts is one. */
+/** Combines identical commands for different hosts. */
 function mergeWatches(watches: readonly Watch[]): readonly Watch[] {
   const merged = new Map<string, Watch>();
   for (const watch of watches) {

@@ -4,7 +4,7 @@ import { STATE_FOLDER } from './library/index.ts';
 import { PHASES } from './phases.ts';
 import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 
-/** How the rules that a deployment has put into the firewalls of its hosts are taken out; nothing where it has no ports. */
+/** How to remove the firewall rules that the deployment added. Empty if it opens no ports. */
 export function firewallTeardown(context: RunbookContext): readonly RunbookSection[] {
   const { ports, hostIds } = context.deployment;
   if (ports.length === 0) return [];

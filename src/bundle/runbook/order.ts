@@ -1,7 +1,7 @@
 import { PHASE_NAMES, type Phase } from './phases.ts';
 
 /**
- * The order of the steps in each script. A step names its stage. `built-in` stands for what the runbook does for all kinds
+ * The order of the steps in each script. A step names its stage. `built-in` marks what the runbook does for all kinds
  * together: creating secrets, installing packages and files, opening ports.
  */
 const STAGES = {

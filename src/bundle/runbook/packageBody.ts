@@ -7,7 +7,7 @@ import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 
 type Body = Pick<PhaseBody, 'hostIds' | 'lines'>;
 
-/** Installs what is not there yet, on hosts that need the same at once. */
+/** Installs missing packages. Hosts that need the same packages share a block. */
 export function packageBody(context: RunbookContext): Body {
   const { packages } = context.deployment;
   return {
@@ -21,7 +21,7 @@ export function packageBody(context: RunbookContext): Body {
   };
 }
 
-/** Asks the package managers for every package before anything is changed; one question for all that come from one place. */
+/** Checks that every package is available before any change is made, with one check per repository. */
 export function knownPackagesBody(context: RunbookContext): Body {
   const { packages } = context.deployment;
   const places = new Map<string, PackageNeed[]>();
@@ -51,12 +51,12 @@ function hostsOf(needs: readonly PackageNeed[], { deployment }: RunbookContext):
 
 interface PackageGroup {
   readonly hosts: readonly string[];
-  /** Names of packages, sorted and quoted. */
+  /** Package names, sorted and quoted. */
   readonly list: string;
   readonly elementIds: readonly ElementId[];
 }
 
-/** Hosts that need the same packages are one group. */
+/** Groups hosts that need the same packages. */
 function groupsOf(needs: readonly PackageNeed[], context: RunbookContext): readonly PackageGroup[] {
   const groups = new Map<string, { hostIds: ElementId[]; elementIds: Set<ElementId> }>();
   for (const hostId of context.deployment.hostIds) {

@@ -15,10 +15,10 @@ import { hostBlock, stepLines, type PhaseBody } from './printPhase.ts';
 import { hostNamesOf, hostNamesOfSecret, type RunbookContext } from './runbookContext.ts';
 import { placeholdersIn, secretsOf } from './secretsOf.ts';
 
-/** Files that a host has lines of others in: ours are put among them. All other files of the bundle are whole. */
+/** Files to which the bundle only adds lines. All other files are replaced entirely. */
 const SHARED_FILES: ReadonlySet<string> = new Set(['etc/fstab', 'etc/hosts']);
 
-/** What each phase that has something to do consists of: what the engine knows by itself, then the steps of the kinds. */
+/** The contents of each non-empty phase: the built-in part and the steps of the kinds. */
 export function phaseBodies(context: RunbookContext): readonly PhaseBody[] {
   const own: Partial<Record<Phase, Omit<PhaseBody, 'phase'>>> = {
     secrets: { ...secretBody(context), functions: SECRET_FUNCTIONS },
@@ -52,7 +52,7 @@ export function phaseBodies(context: RunbookContext): readonly PhaseBody[] {
 
 type Body = Pick<PhaseBody, 'hostIds' | 'lines'>;
 
-/** All that can be made is made before anything else is asked for. */
+/** Generates all secrets that can be generated before checking for the others. */
 function secretBody(context: RunbookContext): Body {
   const secrets = secretsOf(context);
   return {
@@ -111,7 +111,7 @@ function fileBody(context: RunbookContext): Body {
   };
 }
 
-/** What holds a secret is for root only. */
+/** Files that contain a secret are readable only by root. */
 function modeOf(executable: boolean, isSecret: boolean): string {
   if (executable) return isSecret ? '700' : '755';
   return isSecret ? '600' : '644';
@@ -124,7 +124,7 @@ function portBody(context: RunbookContext): Body {
     lines: hostIds.flatMap((id) => {
       const own = ports.filter(({ hostId }) => hostId === id);
       const host = context.hosts.get(id);
-      // A host that has no port any more closes what it opened for an earlier design.
+      // A host that no longer has ports still closes those it opened for a previous design.
       if (ports.length === 0 || host === undefined) return [];
       const commands = own.flatMap(({ protocol, ports: range, from, why, elementIds }) =>
         (from.length === 0 ? ['all'] : from).map((source) => ({
@@ -138,7 +138,9 @@ function portBody(context: RunbookContext): Body {
   };
 }
 
-/** In the end it is time to close what an earlier design opened: the script of the network has noted what it left open. */
+/**
+ * Reminds the administrator to close the ports of a previous design, which the network script recorded as left open.
+ */
 function leftPortsBody(context: RunbookContext): Body {
   const { ports, hostIds } = context.deployment;
   if (ports.length === 0) return { hostIds: [], lines: [] };

@@ -1,4 +1,4 @@
-/** The scripts of the runbook, in the order in which they are run; each on all of its hosts before the next. */
+/** The runbook scripts, in order. Each must complete on all its hosts before the next starts. */
 export const PHASES = {
   preflight: { file: '00-preflight.sh', title: 'Preflight checks' },
   secrets: { file: '05-secrets.sh', title: 'Create secrets' },
@@ -17,17 +17,20 @@ export const PHASES = {
   verify: { file: '80-verify.sh', title: 'Verify the deployment' },
 } as const;
 
-/** Scripts that only look. They change nothing, and tell all that they find amiss at once. */
+/** Scripts that make no changes and report all problems in one run. */
 export const READ_ONLY_PHASES: ReadonlySet<Phase> = new Set<Phase>(['preflight', 'verify']);
 
-/** Scripts that switch servers off: people run them on one host after the other and watch, and no playbook does. */
+/** Scripts that power off servers. They are run manually, one host at a time, and never by the playbook. */
 export const SUPERVISED_PHASES: ReadonlySet<Phase> = new Set<Phase>(['fencing']);
 
-/** Scripts that may copy data for hours, while a host after them waits for what they tell: a playbook runs them one by one. */
+/**
+ * Scripts that can copy data for hours while later hosts wait for the result. The playbook runs them on one host at a
+ * time.
+ */
 export const SERIAL_PHASES: ReadonlySet<Phase> = new Set<Phase>(['clients']);
 
-/** Where in the runbook a step belongs. */
+/** The script that a step belongs to. */
 export type Phase = keyof typeof PHASES;
 
-/** All phases in their order. */
+/** All phases, in order. */
 export const PHASE_NAMES = Object.keys(PHASES) as Phase[];

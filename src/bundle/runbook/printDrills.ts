@@ -15,7 +15,7 @@ that stayed on another host after the previous drill has been moved back. With P
 \`crm_resource --move --resource ID --node HOST\`, wait for the move, and then run \`crm_resource --clear --resource ID\`.
 With drbd-reactor, run \`drbd-reactorctl evict\`.`;
 
-/** The failures that people can bring about, each with what has to follow in the order in which it follows. */
+/** The failover drills, each with its expected sequence of events. */
 export function printDrills(context: RunbookContext): readonly ConfigLine[] {
   return [
     ...linesOf(HEAD),
@@ -30,7 +30,7 @@ export function printDrills(context: RunbookContext): readonly ConfigLine[] {
   ];
 }
 
-/** The commands for all drills, once. */
+/** The monitoring commands, listed once for all drills. */
 function watchLines(context: RunbookContext): readonly ConfigLine[] {
   const { watches } = context.deployment;
   if (watches.length === 0) return [];
@@ -52,7 +52,7 @@ Run \`journalctl -f\` in another terminal to follow the sequence of events.
   ];
 }
 
-/** Sentences of the replay call servers as the design does; commands call them by their host names. */
+/** Maps server names, which the simulation uses, to hostnames, which commands use. */
 function nameLines({ deployment, hosts, index }: RunbookContext): readonly ConfigLine[] {
   const other = deployment.hostIds.filter((id) => (index.get(id)?.name ?? id) !== hosts.get(id));
   if (other.length === 0) return [];
@@ -89,7 +89,7 @@ function formatStep({ text, why, mood }: SimulationStep): string {
   return why === '' ? sentence : `${sentence} ${escapeMarkdown(why)}`;
 }
 
-/** What the cluster manager runs where, one host a line; nothing where no cluster manager has anything to run. */
+/** The running cluster resources, one host per line. */
 function runningLines(
   simulation: SimulationState,
   { deployment, index, managed }: RunbookContext,

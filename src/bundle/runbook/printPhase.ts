@@ -7,7 +7,7 @@ import { PHASE_NAMES, PHASES, READ_ONLY_PHASES, type Phase } from './phases.ts';
 import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 import { singleLine } from './singleLine.ts';
 
-/** One script of the runbook before its head and tail are written. */
+/** A runbook script without its header and footer. */
 export interface PhaseBody {
   readonly phase: Phase;
   readonly hostIds: readonly ElementId[];
@@ -16,7 +16,7 @@ export interface PhaseBody {
   readonly lines: readonly ConfigLine[];
 }
 
-/** The body that a phase's steps make, in the order of their stages. */
+/** The steps of a phase, in stage order. */
 export function stepLines(steps: readonly RunbookStep[], context: RunbookContext): readonly ConfigLine[] {
   return [...steps]
     .sort((a, b) => byStepOrder(a, b) || (a.title < b.title ? -1 : a.title > b.title ? 1 : 0))
@@ -42,7 +42,7 @@ function printStep(step: RunbookStep, context: RunbookContext): readonly ConfigL
   return hostBlock(hosts, title, READ_ONLY_PHASES.has(step.phase) ? separated(body) : body, elementIds);
 }
 
-/** A part of a script for some hosts: says what is done, then does it. */
+/** A block that runs on the given hosts: it prints the title, then runs the body. */
 export function hostBlock(
   hosts: readonly string[],
   title: string,
@@ -53,17 +53,17 @@ export function hostBlock(
   return linesOf(`\nif on ${hosts.map(quoteShell).join(' ')}; then\n${indent(all)}\nfi`, ...elementIds);
 }
 
-/** Shell that counts its own fault and lets the script go on. Bash obeys `set -e` in a subshell of no condition only. */
+/** Wraps shell code so that a failure is counted and the script continues. Bash ignores `set -e` inside a condition. */
 export function separated(body: string): string {
   return `set +e\n(\n  set -e\n${indent(body)}\n)\nnoted $?\nset -e`;
 }
 
 function indent(text: string): string {
-  // Only a newline ends a line of the shell: other line ends may stand in a quoted name, which stays as it is.
+  // Only a newline ends a shell line. Other line terminators can occur in quoted names and must be preserved.
   return text.replace(/(^|\n)(?=[^\n])/g, '$1  ');
 }
 
-/** The whole script. It begins by looking whether this host has run the one before. */
+/** The complete script. It first checks that the previous script has run on this host. */
 export function printPhase(body: PhaseBody, bodies: readonly PhaseBody[], context: RunbookContext): ConfigFragment {
   const { phase, functions = '', lines } = body;
   const hosts = hostNamesOf(body.hostIds, context);
@@ -89,7 +89,7 @@ start_phase ${[context.slug, file, ...hosts].map(quoteShell).join(' ')}`;
   };
 }
 
-/** Which phase comes before on which hosts of this one: for each host, the nearest earlier one that it has a part in. */
+/** For each host of this phase, the nearest earlier phase that applies to that host. */
 function phasesBefore(
   { phase, hostIds }: PhaseBody,
   bodies: readonly PhaseBody[],

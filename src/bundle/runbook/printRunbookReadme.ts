@@ -8,7 +8,7 @@ import type { PhaseBody } from './printPhase.ts';
 import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 import { secretsOf } from './secretsOf.ts';
 
-/** In which order the scripts are run and where; and what they destroy when they are told to. */
+/** The README of the runbook: the order and hosts of the scripts, and the steps that require confirmation. */
 export function printRunbookReadme(bodies: readonly PhaseBody[], context: RunbookContext): readonly ConfigLine[] {
   const confirmed = confirmations(context.deployment);
   return [
@@ -54,7 +54,7 @@ name shown. Separate multiple names with spaces.
   ];
 }
 
-/** Host names as a cell of a table. */
+/** Hostnames as a table cell. */
 function formatHosts(hostIds: readonly ElementId[], context: RunbookContext): string {
   return hostNamesOf(hostIds, context)
     .map((host) => `\`${host}\``)
@@ -69,7 +69,7 @@ interface Confirmation {
   readonly elementIds: readonly ElementId[];
 }
 
-/** What the scripts destroy when they are told to, in their order; once for all hosts on which that is the same. */
+/** The steps that require confirmation, in order. Identical entries for different hosts are merged. */
 function confirmations({ steps }: Deployment): readonly Confirmation[] {
   const known = new Map<string, Confirmation>();
   const inOrder = steps.toSorted(byStepOrder);
@@ -87,7 +87,7 @@ function confirmations({ steps }: Deployment): readonly Confirmation[] {
   return [...known.values()];
 }
 
-/** What a script wants of people, apart from starting it. */
+/** What the administrator must do for a script besides running it. */
 function wants(phase: Phase, context: RunbookContext): string {
   const { deployment } = context;
   if (SUPERVISED_PHASES.has(phase)) return 'Run it on one host at a time and monitor the result. It powers off servers.';

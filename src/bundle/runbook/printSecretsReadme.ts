@@ -6,7 +6,7 @@ import { SECRETS_FOLDER } from './library/index.ts';
 import { hostNamesOfSecret, type RunbookContext } from './runbookContext.ts';
 import { secretsOf } from './secretsOf.ts';
 
-/** How each secret comes about, with the commands to make, enter, copy and tell it; none is in the bundle. */
+/** The source of each secret, with the commands to generate, enter, copy and display it. */
 export function printSecretsReadme(context: RunbookContext): readonly ConfigLine[] {
   const secrets = secretsOf(context);
   if (secrets.length === 0) return linesOf('# Secrets\n\nThis design requires no secrets.');
@@ -53,7 +53,7 @@ function originOf({ origin }: Secret, [first = '', ...others]: readonly string[]
   return others.length > 0 ? `Generated on \`${first}\`; copy it to the other hosts` : `Generated on \`${first}\``;
 }
 
-/** By the first host of each secret, with the names of what is there. */
+/** Groups secrets by their first host. */
 function byFirstHost(secrets: readonly Secret[], context: RunbookContext): ReadonlyMap<string, readonly Secret[]> {
   const first = new Map<string, Secret[]>();
   for (const secret of secrets) {
@@ -93,7 +93,7 @@ function givenLines(given: readonly Secret[], context: RunbookContext): readonly
   ]);
 }
 
-/** One loop for all hosts that want the same files of the same host. */
+/** One loop for each combination of source host and destination hosts. */
 function copyLines(copied: readonly Secret[], context: RunbookContext): readonly ConfigLine[] {
   const loops = new Map<string, { first: string; others: string; secrets: Secret[] }>();
   for (const secret of copied) {

@@ -3,8 +3,8 @@ import type { Secret } from './deployment.ts';
 import type { RunbookContext } from './runbookContext.ts';
 
 /**
- * All secrets of the bundle by name: those that kinds tell, and every other placeholder that a file holds, which somebody
- * has to give. Placeholders outside `hosts/` are wanted on all hosts.
+ * All secrets of the bundle, sorted by name: those that kinds declare, plus a user-supplied secret for every other
+ * placeholder in a file. Placeholders outside `hosts/` are required on all hosts.
  */
 export function secretsOf(context: RunbookContext): readonly Secret[] {
   const { deployment, hosts, files } = context;
@@ -12,7 +12,7 @@ export function secretsOf(context: RunbookContext): readonly Secret[] {
   const found = new Map<string, { hostIds: Set<ElementId>; elementIds: Set<ElementId> }>();
   for (const { path, lines } of files) {
     const hostId = idOfHost.get(/^hosts\/([^/]+)\//.exec(path)?.[1] ?? '');
-    // What lies on machines that are not ours to set up is entered there by hand.
+    // Secrets on hosts that the runbook does not set up are entered there manually.
     if (hostId !== undefined && !deployment.hostIds.includes(hostId)) continue;
     for (const line of lines) {
       for (const name of placeholdersIn(line.text)) {
@@ -36,7 +36,7 @@ export function secretsOf(context: RunbookContext): readonly Secret[] {
   return [...deployment.secrets, ...given].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Names of the placeholders in a line: what follows `CHANGE_ME_`. */
+/** The placeholder names in a line, without the `CHANGE_ME_` prefix. */
 export function placeholdersIn(text: string): readonly string[] {
   return [...text.matchAll(/CHANGE_ME_([A-Za-z0-9_]+)/g)].map(([, name = '']) => name);
 }

@@ -1,4 +1,4 @@
-/** A name as people read it in a script, on one line: line ends, control characters and turns of direction become blanks. */
+/** A name for script output. Line breaks, control characters and bidirectional controls become spaces. */
 export function singleLine(text: string): string {
   return text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, ' ');
 }

@@ -4,7 +4,7 @@ import { STATE_FOLDER } from './library/index.ts';
 import { PHASES } from './phases.ts';
 import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 
-/** What comes before all other sections: they take away the storage that the data of the services is on. */
+/** The first teardown section, because the others remove the storage that holds the service data. */
 export function dataTeardown(): RunbookSection {
   const text = `## Service data
 
@@ -18,7 +18,10 @@ to the storage of this design, which the steps below unmount.
   return { page: 'teardown', topic: 'data', lines: linesOf(text) };
 }
 
-/** The end of a deployment, after all other sections: until then its hosts take no other design, and wipe nothing that was in service. */
+/**
+ * The last teardown section. Until it is done, the hosts reject other designs and do not wipe devices that were in
+ * service.
+ */
 export function stateTeardown(context: RunbookContext): RunbookSection {
   const { deployment, slug } = context;
   const hosts = hostNamesOf(deployment.hostIds, context).map((host) => `\`${host}\``);

@@ -11,8 +11,8 @@ import type { FencePlan } from './planFence.ts';
 import { fenceMeta, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
 
 /**
- * The cluster information base, for the schema and feature set of Pacemaker 2.1.5, the oldest that the target systems
- * carry; newer ones upgrade it (Pacemaker Explained, validate-with). Ids are made as pcs makes them.
+ * The CIB, for the schema and feature set of Pacemaker 2.1.5, the oldest version on the target systems. Newer versions
+ * upgrade it (Pacemaker Explained, validate-with). Ids follow the conventions of pcs.
  */
 export function cibXml(plan: ClusterPlan, constraints: readonly OwnedConstraint[]): readonly ConfigLine[] {
   const { cluster, members } = plan;
@@ -46,7 +46,7 @@ export function cibXml(plan: ClusterPlan, constraints: readonly OwnedConstraint[
   return xmlLines({ ...cib, elementIds: [cluster.id] });
 }
 
-/** Pacemaker notes by itself that SBD runs; a whole CIB that replaces its own has to keep that. */
+/** Pacemaker sets have-watchdog when SBD runs. A CIB that replaces the running one must keep it. */
 function propertiesInCib(plan: ClusterPlan): Readonly<Record<string, string>> {
   return { ...propertiesOf(plan), ...(plan.sbd ? { 'have-watchdog': 'true' } : {}) };
 }
@@ -55,7 +55,7 @@ function node(tag: string, attributes: Readonly<Record<string, string>>, childre
   return { tag, attributes, children };
 }
 
-/** A set of name and value pairs under the id `<owner>-<tag>`, or `<owner>` where a suffix is given. */
+/** A set of name-value pairs with the id `<owner><suffix>`. The suffix defaults to `-<tag>`. */
 function nvset(tag: string, owner: string, values: Readonly<Record<string, string>>, suffix = `-${tag}`): XmlNode {
   const id = `${owner}${suffix}`;
   const pairs = Object.entries(values).sort(([a], [b]) => (a < b ? -1 : 1));

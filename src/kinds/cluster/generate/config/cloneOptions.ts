@@ -1,6 +1,6 @@
 import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
 
-/** Meta attributes of a clone by name, sorted; empty for what is no clone (Pacemaker Explained, clones). */
+/** The sorted meta attributes of a clone. Empty for other resources (Pacemaker Explained, clones). */
 export function cloneOptions({ form }: ManagedResource): Readonly<Record<string, string>> {
   if (form.type === 'clone') return form.interleave ? { interleave: 'true' } : {};
   if (form.type !== 'promotable') return {};

@@ -2,14 +2,14 @@ import type { ViewContext } from '../../../contract/kind.ts';
 import { Cluster } from '../../model/elements.ts';
 import { planCluster, type ClusterPlan } from './planCluster.ts';
 
-/** A cluster with members, and the folder of the bundle that its files are in. */
+/** A cluster with members, and the bundle folder for its files. */
 export interface PlacedPlan {
   readonly plan: ClusterPlan;
   readonly folder: string;
 }
 
 /**
- * All clusters that have members. Several get a folder each.
+ * All clusters that have members. If there are several, each gets its own folder.
  *
  * @throws ConfigProblem as `planCluster` does.
  */

@@ -4,9 +4,9 @@ import type { SimulationState } from '../../../../core/model/simulationState.ts'
 import { preferenceFor, type Unit } from '../../model/units.ts';
 import type { ClusterPlan } from './planCluster.ts';
 
-/** What Pacemaker is told about places and order; printed as CIB and as pcs commands. */
+/** A Pacemaker placement or ordering constraint, printed as CIB XML and as commands. */
 export type Constraint =
-  /** A score of `-INFINITY` forbids the server. */
+  /** A score of `-INFINITY` bans the server. */
   | { readonly type: 'location'; readonly id: string; readonly host: string; readonly score: string }
   | { readonly type: 'no-promotion'; readonly id: string; readonly host: string }
   | { readonly type: 'colocation'; readonly id: string; readonly withId: string; readonly promoted: boolean }
@@ -15,7 +15,7 @@ export type Constraint =
 /** A constraint and the elements that it comes from. */
 export type OwnedConstraint = Constraint & { readonly elementIds: readonly ElementId[] };
 
-/** All constraints of a cluster: fences, then each unit with its needs and its places. */
+/** All constraints of a cluster: fence devices, then the dependencies and locations of each unit. */
 export function constraintsOf(
   plan: ClusterPlan,
   index: DesignIndex,
@@ -27,7 +27,7 @@ export function constraintsOf(
   return [...fences, ...plan.units.flatMap((unit) => unitConstraints(unit, plan, { index, simulation }))];
 }
 
-/** The id that constraints name: clones have one of their own. */
+/** The id that constraints refer to. Clones have their own. */
 export function constrainedId(unit: Unit): string {
   return unit.type === 'clone' || unit.type === 'promotable' ? `${unit.id}-clone` : unit.id;
 }
@@ -67,7 +67,7 @@ function bans(unit: Unit, plan: ClusterPlan, index: DesignIndex, simulation: Sim
     .map(({ host }) => ({ type: 'no-promotion', id: constrainedId(unit), host }));
 }
 
-/** Servers that may run a promotable clone but are never promoted, such as a diskless tie-breaker. */
+/** Servers that can run a promotable clone but are never promoted, such as a diskless tiebreaker. */
 export function neverPromoted(unit: Unit, index: DesignIndex, simulation: SimulationState): readonly ElementId[] {
   if (unit.type !== 'promotable') return [];
   const [resource] = unit.resources;

@@ -13,8 +13,8 @@ const CRYPTO = ['crypto_cipher: aes256', 'crypto_hash: sha256'];
 const NO_CRYPTO = ['crypto_cipher: none', 'crypto_hash: none'];
 
 /**
- * corosync.conf(5), the same on all members. Two members with nothing else to decide between them get `two_node`, as `pcs cluster setup`
- * writes it; the key file is made on the servers (corosync-keygen(8)).
+ * corosync.conf(5), identical on all nodes. Two nodes without a tiebreaker get `two_node`, as with `pcs cluster setup`.
+ * The key file is generated on the servers (corosync-keygen(8)).
  */
 export function corosyncConf(plan: ClusterPlan, index: DesignIndex): readonly ConfigLine[] {
   const { cluster, members } = plan;
@@ -43,7 +43,7 @@ export function corosyncConf(plan: ClusterPlan, index: DesignIndex): readonly Co
   ];
 }
 
-/** What the design says is written even beside a quorum device, where a rule refuses it. */
+/** Writes the specified options even with a quorum device, where a rule reports them as errors. */
 function quorumLines({ cluster, device }: ClusterPlan, index: DesignIndex): readonly ConfigLine[] {
   const { twoNode, waitForAll } = quorumOptions(cluster, index);
   const { autoTieBreaker = 'off', lastManStanding } = cluster;
@@ -58,7 +58,7 @@ function quorumLines({ cluster, device }: ClusterPlan, index: DesignIndex): read
   return [...options.map(plain), ...(device ? section('device', deviceLines(device, index), device.id) : [])];
 }
 
-/** lms sets its votes itself, ffsplit has one (corosync-qdevice(8)). */
+/** lms sets its own votes; ffsplit has one (corosync-qdevice(8)). */
 function deviceLines(device: QuorumDevice, index: DesignIndex): readonly ConfigLine[] {
   const net = [`algorithm: ${device.algorithm}`, `host: ${deviceHost(device, index)}`];
   const votes = device.algorithm === 'ffsplit' ? [plain('votes: 1')] : [];

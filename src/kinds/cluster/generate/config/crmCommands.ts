@@ -14,9 +14,9 @@ import type { FencePlan } from './planFence.ts';
 import { assignments, fenceMeta, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
 
 /**
- * The cluster of cib.xml for `crm configure load update FILE` (crm(8)), in a cluster that runs already.
+ * The equivalent of cib.xml for `crm configure load update FILE` (crm(8)), for a running cluster.
  *
- * @throws ConfigProblem where a value has letters that crmsh cannot hold.
+ * @throws ConfigProblem if a value contains characters that crmsh cannot represent.
  */
 export function crmCommands(plan: ClusterPlan, constraints: readonly OwnedConstraint[]): readonly ConfigLine[] {
   const { cluster } = plan;
@@ -48,7 +48,7 @@ function fenceCommand(
   return command(['primitive', id, `stonith:${agent}`, ...words], [device.id]);
 }
 
-/** The levels of all hosts are one command: devices of one level with commas between them, levels in their order. */
+/** One command for the levels of all hosts, in order. Devices of the same level are separated by commas. */
 function levelCommands(plan: ClusterPlan): readonly ConfigLine[] {
   const levels = fenceLevels(plan);
   if (levels.length === 0) return [];

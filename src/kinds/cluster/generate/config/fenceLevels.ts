@@ -2,7 +2,7 @@ import { hasFenceLevels, levelOf } from '../../model/fenceAlternatives.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import type { FencePlan } from './planFence.ts';
 
-/** The devices that have to succeed together for a host, and when they are tried. */
+/** The devices that must all succeed to fence a host, and when they are tried. */
 export interface FenceLevel {
   readonly host: string;
   /** 1 is tried first. */
@@ -11,8 +11,8 @@ export interface FenceLevel {
 }
 
 /**
- * The levels of all hosts that have any, by node id and level (Pacemaker Explained, Fencing Topologies). They are counted
- * from 1 without gaps, because crmsh can say no other; only their order means something.
+ * The fencing levels of all hosts, by node id and level (Pacemaker Explained, Fencing Topologies). Only their order
+ * matters, so they are renumbered from 1 without gaps, which crmsh requires.
  */
 export function fenceLevels({ members, fences }: ClusterPlan): readonly FenceLevel[] {
   return members.flatMap(({ host }): FenceLevel[] => {

@@ -5,7 +5,7 @@ import type { ClusterPlan } from './planCluster.ts';
 import { userOf } from './planFence.ts';
 import { secretName } from './secretName.ts';
 
-/** What members have to know to use their fence devices: passwords on the hosts, and what is a placeholder in the files. */
+/** The secrets for fence devices: passwords stored on the hosts, and placeholder values in the files. */
 export function fenceSecrets({ fences, members }: ClusterPlan): readonly Secret[] {
   const hostIds = members.map(({ member }) => member.serverId);
   return fences.flatMap(({ device, targets }) => {

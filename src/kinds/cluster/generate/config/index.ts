@@ -17,8 +17,8 @@ import { drbdNameOf, promoterToml, unitOf } from './promoterToml.ts';
 import { sbdFiles } from './sbdFiles.ts';
 
 /**
- * What lies on the members of a cluster that drbd-reactor manages: a promoter for each resource on the servers that may
- * promote it, and drop-ins for the units in its start list. Servers that only vote get none.
+ * The files of a drbd-reactor cluster: a promoter for each resource on the servers that can promote it, and drop-ins
+ * for the units in its start list. Servers that only vote get none.
  */
 function reactorFiles(plan: ClusterPlan): readonly ConfigFragment[] {
   const lists = startLists(plan.units);
@@ -33,8 +33,8 @@ function reactorFiles(plan: ClusterPlan): readonly ConfigFragment[] {
 }
 
 /**
- * systemd tells a start list that one of its units has failed only when it restarts that unit (promoter.md, Service
- * Failure). `on-failure` goes with units of every type, `always` not with those that end by themselves (systemd.service(5)).
+ * systemd propagates a unit's failure to the start list only when it restarts that unit (promoter.md, Service Failure).
+ * `on-failure` works for all unit types; `always` is invalid for oneshot units (systemd.service(5)).
  */
 const RESTART = `# Required for drbd-reactor to detect that the unit has failed.
 [Service]
@@ -55,7 +55,7 @@ function dropIns(hostId: string, lists: readonly StartList[]): readonly ConfigFr
   }));
 }
 
-/** The files of the cluster's manager, and how its filesystems are made. */
+/** The files of the cluster manager, and the script that creates the cluster's filesystems. */
 export function configs(context: ViewContext): readonly ConfigFragment[] {
   return clusterPlans(context).flatMap(({ plan, folder }) => {
     const mkfs = mkfsScript(plannedFilesystems(plan, context));
@@ -67,7 +67,7 @@ export function configs(context: ViewContext): readonly ConfigFragment[] {
   });
 }
 
-/** Corosync's file on each member, and the cluster as CIB and as commands of pcs and of crmsh. */
+/** corosync.conf for each node, and the cluster configuration as CIB, pcs commands and crmsh commands. */
 function pacemakerFiles(plan: ClusterPlan, folder: string, context: ViewContext): readonly ConfigFragment[] {
   const constraints = constraintsOf(plan, context.index, context.simulation);
   const corosync = corosyncConf(plan, context.index);

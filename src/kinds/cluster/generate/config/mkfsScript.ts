@@ -3,8 +3,8 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import type { PlannedFilesystem } from './plannedFilesystems.ts';
 
 /**
- * Makes the filesystems that the cluster mounts. Each is only made when it is named in CONFIRM; otherwise the script tells
- * what it would do. A device that holds the filesystem already is left as it is, and one that holds anything else is refused.
+ * Creates the filesystems that the cluster mounts. Without the name in CONFIRM, the script only prints the command. A
+ * device that already has the filesystem is skipped, and one with other data is rejected.
  */
 export function mkfsScript(filesystems: readonly PlannedFilesystem[]): readonly ConfigLine[] {
   const blocks = filesystems.map(({ name, words, filesystem }) => ({

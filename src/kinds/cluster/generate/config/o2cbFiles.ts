@@ -8,11 +8,11 @@ import type { ClusterPlan } from './planCluster.ts';
 export const O2CB_PORT = 7777;
 
 /**
- * The files of O2CB on the members whose OCFS2 has this stack: who belongs to it, the same on all
- * (ocfs2.cluster.conf(5)), and what is started at boot (o2cb.sysconfig(5)).
+ * The O2CB files for nodes whose OCFS2 uses that stack: the membership, identical on all nodes (ocfs2.cluster.conf(5)),
+ * and the boot settings (o2cb.sysconfig(5)).
  *
- * @throws ConfigProblem for a cluster name or a node number that O2CB cannot hold, and for a member without an IPv4 address
- * on a ring.
+ * @throws ConfigProblem for a cluster name or node number that is invalid in O2CB, or a node without an IPv4 ring
+ * address.
  */
 export function o2cbFiles(plan: ClusterPlan, index: DesignIndex): readonly ConfigFragment[] {
   const { cluster } = plan;
@@ -35,7 +35,7 @@ export function o2cbFiles(plan: ClusterPlan, index: DesignIndex): readonly Confi
   });
   const head = stanza('cluster', [`name = ${name}`, 'heartbeat_mode = local', `node_count = ${members.length}`]);
   const lines = [...linesOf(head, cluster.id), ...nodes];
-  // Debian and Ubuntu keep what services read at their start in another folder than SUSE.
+  // Debian and Ubuntu keep service settings in a different folder than SUSE.
   const start = index.design.targetOs.startsWith('sles') ? 'etc/sysconfig/o2cb' : 'etc/default/o2cb';
   return members.flatMap(({ serverId: hostId }) => [
     { hostId, path: 'etc/ocfs2/cluster.conf', exclusive: true, lines },
@@ -43,7 +43,7 @@ export function o2cbFiles(plan: ClusterPlan, index: DesignIndex): readonly Confi
   ]);
 }
 
-/** Parameters stand after a tab, and an empty line ends a stanza (ocfs2.cluster.conf(5)). */
+/** Parameters are indented with a tab, and an empty line ends a stanza (ocfs2.cluster.conf(5)). */
 function stanza(type: string, fields: readonly string[]): string {
   return [`${type}:`, ...fields.map((field) => `\t${field}`), ''].join('\n');
 }

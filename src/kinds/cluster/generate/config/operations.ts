@@ -1,13 +1,16 @@
 import type { ManagedOperation } from '../../../../core/resources/managedResource.ts';
 
-/** What pcs and crmsh are told of an operation. What the agent is to know comes last: crmsh refuses it before the interval. */
+/**
+ * The pcs and crmsh arguments of an operation. Agent parameters come last, because crmsh rejects them before the
+ * interval.
+ */
 export function operationWords(operation: ManagedOperation): readonly string[] {
   const { name, checkLevel } = operation;
   const options = { ...operationAttributes(operation), ...(checkLevel === undefined ? {} : checkLevelOf(checkLevel)) };
   return ['op', name, ...Object.entries(options).map(([option, value]) => `${option}=${value}`)];
 }
 
-/** What Pacemaker itself reads of an operation, beside its name. */
+/** The attributes of an operation that Pacemaker reads, other than its name. */
 export function operationAttributes(operation: ManagedOperation): Readonly<Record<string, string>> {
   const { interval, timeout, role, onFail } = operation;
   return {
@@ -18,7 +21,7 @@ export function operationAttributes(operation: ManagedOperation): Readonly<Recor
   };
 }
 
-/** How closely the agent is to look, in its own words. */
+/** The monitor depth, as an agent parameter. */
 export function checkLevelOf(level: number): Readonly<Record<string, string>> {
   return { OCF_CHECK_LEVEL: String(level) };
 }

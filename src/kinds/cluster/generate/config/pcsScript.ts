@@ -12,7 +12,7 @@ import type { ClusterPlan } from './planCluster.ts';
 import type { FencePlan } from './planFence.ts';
 import { assignments, fenceMeta, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
 
-/** The cluster of cib.xml as commands of pcs(8), for a cluster that runs already. */
+/** The equivalent of cib.xml as pcs(8) commands, for a running cluster. */
 export function pcsScript(plan: ClusterPlan, constraints: readonly OwnedConstraint[]): readonly ConfigLine[] {
   const { cluster } = plan;
   const head = [
@@ -31,13 +31,13 @@ export function pcsScript(plan: ClusterPlan, constraints: readonly OwnedConstrai
   return [...head.map((text) => ({ text, elementIds: [] })), ...refusal(commands), ...commands];
 }
 
-/** The script stops while a word in it is still to be filled in; it needs no other program for that. */
+/** Stops the script while it contains a placeholder, using only shell builtins. */
 function refusal(commands: readonly ConfigLine[]): readonly ConfigLine[] {
   const open = commands.find(({ text }) => PLACEHOLDER.test(text));
   const [word] = PLACEHOLDER.exec(open?.text ?? '') ?? [];
   if (!open || word === undefined) return [];
   const text = `case ${word} in CHANGE'_'ME_*) echo 'Fill in the placeholders first.' >&2; exit 1 ;; esac`;
-  // Once it is filled in, the word is another one.
+  // The word is constant here, but changes when the placeholder is filled in.
   return ['# shellcheck disable=SC2194', text].map((line) => ({ text: line, elementIds: open.elementIds }));
 }
 
@@ -74,7 +74,7 @@ function unitCommands(unit: Unit): readonly ConfigLine[] {
       ...operations.flatMap(operationWords),
       ...(meta.length > 0 ? ['meta', ...meta] : []),
       ...formWords(resource, unit),
-      // pcs only creates services of units that this very host has installed, unless it is forced.
+      // Without --force, pcs accepts only units that are installed on this host.
       ...(agent.standard === 'systemd' ? ['--force'] : []),
     ];
     return command(words, elementIds);
@@ -91,7 +91,7 @@ function formWords(resource: ManagedResource, unit: Unit): readonly string[] {
 function constraintCommand(constraint: OwnedConstraint): ConfigLine {
   const words = constraintWords(constraint);
   const { text, elementIds } = command(['constraint', ...words], constraint.elementIds);
-  // A bare `then` is a word of the shell, which shellcheck takes for a mistake.
+  // A bare `then` is a shell keyword, which shellcheck reports as a mistake.
   return { text: text.replace(' then ', ' "then" '), elementIds };
 }
 

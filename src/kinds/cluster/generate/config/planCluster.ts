@@ -12,16 +12,16 @@ import { arrangeUnits, type Unit } from '../../model/units.ts';
 import { planFence, type FencePlan } from './planFence.ts';
 import { planSbd, type SbdPlan } from './planSbd.ts';
 
-/** Names that are ids as they stand, save those that the CIB has for parts and constraints of something. */
+/** Names that are valid ids, except for the patterns that the CIB uses for derived ids and constraints. */
 const ID = /^[A-Za-z][A-Za-z0-9_-]*$/;
 const MADE_OF_OTHERS =
   /^(cib|cli|colocation|fl|location|nodes|order)-|-(clone|instance_attributes|meta_attributes|monitor)(-|$)/;
-/** The id by which Pacemaker knows SBD without disks; it ignores any other device that has it (pacemaker-fenced). */
+/** The id that Pacemaker reserves for diskless SBD. It ignores any other device with this id (pacemaker-fenced). */
 const DISKLESS = 'watchdog';
 
 /**
- * Gives fence devices their Pacemaker ids: the names that they have on the screen, with `_` for signs that ids cannot hold.
- * `taken` are the ids of resources.
+ * Derives Pacemaker ids from the display names of fence devices, replacing invalid characters with `_`. `taken` holds
+ * the resource ids.
  */
 export function fenceIds(taken: Iterable<string>): (device: FenceDevice) => string {
   const unique = uniqueNames(['rsc_defaults', ...taken]);
@@ -37,7 +37,7 @@ function idFrom(name: string): string {
 const REQUIRED = ['device', 'directory', 'fstype'] as const;
 
 /**
- * Refuses a Filesystem resource without one of its required parameters: Pacemaker would take it and then fail to start it
+ * Rejects a Filesystem resource that lacks a required parameter. Pacemaker would accept it and then fail to start it
  * (ocf_heartbeat_Filesystem(7)).
  *
  * @throws ConfigProblem that names the element and what is missing.
@@ -51,26 +51,26 @@ function requireFilesystem(resource: ManagedResource): void {
   throw new ConfigProblem(`The filesystem "${title.slice(0, 80)}" has no ${missing}.`, elementIds[0], field);
 }
 
-/** A cluster with everything that its files name. All texts have passed their grammars. */
+/** A cluster with everything that its files refer to. All strings are validated. */
 export interface ClusterPlan {
   readonly cluster: Cluster;
   readonly name: string;
-  /** By rising node id. */
+  /** Sorted by node id. */
   readonly members: readonly { readonly member: Member; readonly host: string }[];
   readonly device: QuorumDevice | undefined;
   readonly units: readonly Unit[];
   readonly fences: readonly FencePlan[];
-  /** What members have to run for the SBD device of the cluster, if it has one. */
+  /** The SBD configuration, if the cluster has an SBD device. */
   readonly sbd: SbdPlan | undefined;
-  /** Host name of a member. */
+  /** The hostname of a member. */
   hostOf(serverId: ElementId): string;
 }
 
 /**
- * Gathers what the files of a cluster name.
+ * Collects everything that the files of a cluster refer to.
  *
- * @throws ConfigProblem where a text is against its grammar, a filesystem has no device, type or path, or a disk of SBD is
- * not everywhere.
+ * @throws ConfigProblem if a string is invalid, a filesystem has no device, type or path, or an SBD disk is not
+ * available on all nodes.
  */
 export function planCluster(cluster: Cluster, context: ViewContext): ClusterPlan {
   const { index, managed } = context;

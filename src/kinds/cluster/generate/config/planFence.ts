@@ -8,10 +8,10 @@ import { isDiskless } from '../../model/sbdTimings.ts';
 import type { SbdPlan } from './planSbd.ts';
 import { passwordFrom, secretName } from './secretName.ts';
 
-/** A fence device as Pacemaker knows it. */
+/** A fence device as a Pacemaker resource. */
 export interface FencePlan {
   readonly device: FenceDevice;
-  /** The members that it switches off, and their host names. */
+  /** The nodes that it fences, and their hostnames. */
   readonly targets: readonly FenceTarget[];
   readonly hosts: readonly string[];
   /** Pacemaker id, from the name of the device: "fence_alice". */
@@ -23,17 +23,17 @@ export interface FencePlan {
   readonly avoids: string | undefined;
 }
 
-/** A member that a device switches off. */
+/** A node that a device fences. */
 export interface FenceTarget {
   readonly serverId: ElementId;
   readonly host: string;
 }
 
 /**
- * The parameters of a fence agent (pacemaker-fenced(7) and the meta-data of the agents). Passwords are read on the host
- * that runs the agent; the community of SNMP and outlets that are not told are placeholders.
+ * The parameters of a fence agent (pacemaker-fenced(7) and the agents' metadata). Passwords are read on the host that
+ * runs the agent. The SNMP community and unspecified outlets are placeholders.
  *
- * @throws ConfigProblem if an address, login name or outlet is against its grammar.
+ * @throws ConfigProblem if an address, login name or outlet is invalid.
  */
 export function planFence(
   device: FenceDevice,
@@ -43,7 +43,7 @@ export function planFence(
 ): FencePlan {
   const hosts = targets.map(({ host }) => host);
   const list = { pcmk_host_list: hosts.join(' ') };
-  // Only where the agent has outlets: what is told of them means nothing to the others.
+  // Only for agents that have outlets. The others ignore them.
   const map = (): Readonly<Record<string, string>> => ({
     pcmk_host_map: targets.map((target) => `${target.host}:${plugText(device, target)}`).join(';'),
   });
@@ -66,12 +66,12 @@ export function planFence(
 }
 
 /**
- * The crash kernel only says that the server is going down: what is asked of it is `off`, and it may take the 60 seconds
- * that the agent waits by itself, and some (fence_kdump(8), timeout).
+ * The crash kernel only reports that the server is going down, so the action is `off`. The timeout exceeds the agent's
+ * own 60 seconds (fence_kdump(8), timeout).
  */
 const KDUMP = { pcmk_reboot_action: 'off', pcmk_off_timeout: '70s', timeout: '60' };
 
-/** `pcmk_delay_max` is the most that a device waits, its own delay included. */
+/** `pcmk_delay_max` is the maximum total delay, including the base delay. */
 function delaysOf({ delay, randomDelay = 0 }: FenceDevice): Readonly<Record<string, string>> {
   return {
     ...(delay > 0 ? { pcmk_delay_base: `${delay}s` } : {}),
@@ -85,9 +85,9 @@ function addressOf(device: FenceDevice): string {
 }
 
 /**
- * The user by whose name the cluster logs in to the device: fence_ipmilan(8), username.
+ * The username for logging in to the device (fence_ipmilan(8), username).
  *
- * @throws ConfigProblem for a name that no system takes.
+ * @throws ConfigProblem for an invalid login name.
  */
 export function userOf(device: FenceDevice): string {
   return requireGrammar(device.userName ?? 'fence', isLoginName, { elementId: device.id, field: 'userName' });
@@ -97,7 +97,7 @@ function loginOf(device: FenceDevice): Readonly<Record<string, string>> {
   return { username: userOf(device), password_script: passwordFrom(secretName(device)) };
 }
 
-/** Version 3 proves who asks and encrypts; the community of the others has to stand in the configuration itself. */
+/** Version 3 authenticates and encrypts. Older versions need the community in the configuration itself. */
 function snmpOf(device: FenceDevice): Readonly<Record<string, string>> {
   const { snmpVersion = '3' } = device;
   if (snmpVersion !== '3') return { snmp_version: snmpVersion, community: `CHANGE_ME_${secretName(device)}` };
@@ -111,7 +111,7 @@ function snmpOf(device: FenceDevice): Readonly<Record<string, string>> {
   };
 }
 
-/** Only a device that reaches the servers by number has no name for them of its own. */
+/** fence_virsh defaults to the hostname. Devices with numbered outlets have no default, so they get a placeholder. */
 function plugText(device: FenceDevice, { serverId, host }: FenceTarget): string {
   const told = plugsOf(device, serverId);
   if (told.length === 0) {
@@ -121,7 +121,7 @@ function plugText(device: FenceDevice, { serverId, host }: FenceTarget): string 
   return told.map((plug) => requireGrammar(plug, isGood, { elementId: device.id, field: 'plugs' })).join(',');
 }
 
-/** The agent has to wait longer than the disks are waited for (fence_sbd(8), power_timeout). */
+/** The agent's timeout must exceed msgwait (fence_sbd(8), power_timeout). */
 function sbdParameters(sbd: SbdPlan | undefined): Readonly<Record<string, string>> {
   return sbd ? { devices: sbd.disks.join(','), power_timeout: String(sbd.timings.agent) } : {};
 }

@@ -5,19 +5,20 @@ import type { ViewContext } from '../../../contract/kind.ts';
 import type { FenceDevice } from '../../model/elements.ts';
 import { sbdTimings, type SbdTimings } from '../../model/sbdTimings.ts';
 
-/** SBD as all members run it. */
+/** The SBD configuration of all nodes. */
 export interface SbdPlan {
   readonly device: FenceDevice;
-  /** Paths of its disks, the same on all members; none if the watchdog decides alone. */
+  /** The disk paths, identical on all nodes. Empty for diskless SBD. */
   readonly disks: readonly string[];
   readonly watchdogDevice: string;
   readonly timings: SbdTimings;
 }
 
 /**
- * What the first SBD device of a cluster asks of its members: a server runs one SBD only. Nothing without members.
+ * The configuration for the first SBD device of a cluster, because a server runs only one SBD. Undefined without
+ * members.
  *
- * @throws ConfigProblem where a disk has no path, or not the same one on all members.
+ * @throws ConfigProblem if a disk has no path, or its path differs between nodes.
  */
 export function planSbd(
   devices: readonly FenceDevice[],

@@ -16,22 +16,22 @@ import {
 import type { ViewContext } from '../../../contract/kind.ts';
 import type { ClusterPlan } from './planCluster.ts';
 
-/** A filesystem that the cluster mounts, and how it is made. All texts have passed their grammars. */
+/** A filesystem that the cluster mounts, and how to create it. All strings are validated. */
 export interface PlannedFilesystem {
-  /** The word that CONFIRM has to hold. */
+  /** The name that CONFIRM must contain. */
   readonly name: string;
   readonly filesystem: Filesystem;
   readonly device: string;
   /** The command and its arguments. */
   readonly words: readonly string[];
-  /** Members that may mount it, its home first. */
+  /** The nodes that can mount it, preferred server first. */
   readonly homes: readonly [ElementId, ...ElementId[]];
 }
 
 /**
  * The filesystems that the cluster mounts.
  *
- * @throws ConfigProblem for a filesystem on a device against its grammar.
+ * @throws ConfigProblem for a filesystem with an invalid device path.
  */
 export function plannedFilesystems(plan: ClusterPlan, context: ViewContext): readonly PlannedFilesystem[] {
   const memberIds = plan.members.map(({ member }) => member.serverId);
@@ -40,7 +40,7 @@ export function plannedFilesystems(plan: ClusterPlan, context: ViewContext): rea
   return context.index.all(Filesystem).flatMap((filesystem): PlannedFilesystem[] => {
     const mounts = context.index.by(Mount, 'sourceId', filesystem.id);
     const mounting = [...new Set(mounts.flatMap(candidateServersOf))].filter((id) => memberIds.includes(id));
-    // Where the volume group of the filesystem is made, too.
+    // Use the node that also creates the volume group.
     const [home, ...others] = isOnSharedGroup(filesystem, context.index)
       ? inServerOrder(mounting, context.index)
       : mounting;
@@ -61,21 +61,23 @@ export function plannedFilesystems(plan: ClusterPlan, context: ViewContext): rea
   });
 }
 
-/** True if the filesystem lies in a volume group that several servers open at once, which only a running cluster does. */
+/** True if the filesystem is in a shared volume group, which only a running cluster can activate. */
 export function isOnSharedGroup({ backingId }: Filesystem, index: DesignIndex): boolean {
   return volumeGroupOn(index.get(backingId)) !== '' && volumeGroupUse(backingId, index) === 'shared';
 }
 
 interface Making {
-  /** Name by which the members lock it; only for GFS2. */
+  /** The lock table name, for GFS2 only. */
   readonly table: string;
   readonly cluster: string;
   readonly device: string;
-  /** How many members may mount it. */
+  /** The number of nodes that can mount it. */
   readonly homes: number;
 }
 
-/** One journal or slot for each server that may mount it, unless the design says how many (mkfs.gfs2(8), mkfs.ocfs2(8)). */
+/**
+ * One journal or slot per server that can mount it, unless the design specifies a number (mkfs.gfs2(8), mkfs.ocfs2(8)).
+ */
 function mkfsWords(filesystem: Filesystem, { table, cluster, device, homes }: Making): readonly string[] {
   const count = String(filesystem.journals ?? homes);
   switch (filesystem.fsType) {
@@ -86,7 +88,7 @@ function mkfsWords(filesystem: Filesystem, { table, cluster, device, homes }: Ma
     case 'gfs2': {
       const locks = filesystem.locking === 'lock_nolock' ? ['lock_nolock'] : ['lock_dlm', '-t', table];
       const size = filesystem.journalSize === undefined ? [] : ['-J', String(filesystem.journalSize)];
-      // It would ask whether to begin; CONFIRM has answered that, and the device is empty.
+      // -O skips the prompt. CONFIRM has already been checked, and the device is empty.
       return ['mkfs.gfs2', '-O', '-p', ...locks, '-j', count, ...size, device];
     }
     case 'ocfs2': {
@@ -96,12 +98,12 @@ function mkfsWords(filesystem: Filesystem, { table, cluster, device, homes }: Ma
   }
 }
 
-/** Of at most 30 letters, digits, `_` and `-`, and of its own even where two names begin alike (mkfs.gfs2(8), -t). */
+/** At most 30 letters, digits, `_` and `-`, and unique even if two names share a prefix (mkfs.gfs2(8), -t). */
 function lockTable(cluster: string, name: string, taken: Set<string>): string {
   return `${cluster}:${unique(name.replace(/[^A-Za-z0-9_-]/g, '_').slice(0, LONGEST_TABLE), taken)}`;
 }
 
-/** mkfs.gfs2 takes 30; the rest is for the number that sets apart those that begin alike. */
+/** mkfs.gfs2 allows 30 characters. The rest is reserved for a numeric suffix. */
 const LONGEST_TABLE = 26;
 
 function unique(wanted: string, taken: Set<string>): string {

@@ -7,9 +7,9 @@ import type { StartList } from '../../model/startLists.ts';
 import { agentName } from './agentName.ts';
 
 /**
- * The promoter of one DRBD resource, as drbd-reactor reads it from its folder of snippets; the same on all servers that
- * may promote it (drbd-reactor.promoter(5), drbd-reactor.toml(5)). Filesystems are agents and no mount units, because an
- * agent also frees a mount that somebody still uses (promoter.md, HA involving File System Mount Points).
+ * The drbd-reactor promoter snippet for one DRBD resource, identical on all servers that can promote it
+ * (drbd-reactor.promoter(5), drbd-reactor.toml(5)). Filesystems use the agent instead of mount units, because the agent
+ * can also unmount a busy filesystem (promoter.md, HA involving File System Mount Points).
  */
 export function promoterToml(
   { data, units, serverIds, prefersFirst }: StartList,
@@ -38,7 +38,7 @@ export function promoterToml(
   ];
 }
 
-/** The name under which DRBD knows a replicated resource (ocf_linbit_drbd(7), drbd_resource). */
+/** The DRBD name of a replicated resource (ocf_linbit_drbd(7), drbd_resource). */
 export function drbdNameOf({ id, parameters }: ManagedResource): string {
   return parameters['drbd_resource'] ?? id;
 }
@@ -48,7 +48,7 @@ export function unitOf({ agent }: ManagedResource): string | undefined {
   return agent.standard === 'systemd' ? `${agent.type}.service` : undefined;
 }
 
-/** drbd-reactor refuses a unit that is named twice, and one that runs already needs no second start. */
+/** Lists each unit once, because drbd-reactor rejects duplicates. */
 function startItems(resources: readonly ManagedResource[]): readonly ConfigLine[] {
   const items = new Map<string, ConfigLine>();
   for (const resource of resources) {
@@ -60,8 +60,8 @@ function startItems(resources: readonly ManagedResource[]): readonly ConfigLine[
 }
 
 /**
- * An agent with its parameters, which drbd-reactor splits into words as a shell does and hands on as environment of a
- * unit, where `%` begins a specifier (systemd.exec(5), Environment).
+ * An agent with its parameters. drbd-reactor splits them like a shell and passes them as a unit's environment, where
+ * `%` starts a specifier (systemd.exec(5), Environment).
  */
 function agentItem(resource: ManagedResource): string {
   const parameters = Object.entries(resource.parameters).map(([name, value]) =>

@@ -3,8 +3,8 @@ import type { Cluster } from '../../model/elements.ts';
 import type { ClusterPlan } from './planCluster.ts';
 
 /**
- * Cluster properties that differ from what the cluster makes of itself (Pacemaker Explained, cluster options). SBD without
- * disks takes a lost server for reset after `stonith-watchdog-timeout`.
+ * The cluster properties that the design sets (Pacemaker Explained, cluster options). Diskless SBD assumes that a lost
+ * node has reset after `stonith-watchdog-timeout`.
  */
 export function propertiesOf({ cluster, sbd }: ClusterPlan): Readonly<Record<string, string>> {
   return {
@@ -17,8 +17,8 @@ export function propertiesOf({ cluster, sbd }: ClusterPlan): Readonly<Record<str
 }
 
 /**
- * Meta attributes of all resources that say nothing else. With priority-fencing-delay every resource counts, so that the
- * server that runs more of them is the busier one.
+ * The default meta attributes of resources. With priority-fencing-delay, every resource has priority 1, so the node
+ * that runs more resources wins.
  */
 export function resourceDefaults(cluster: Cluster): Readonly<Record<string, string>> {
   return {
@@ -27,17 +27,17 @@ export function resourceDefaults(cluster: Cluster): Readonly<Record<string, stri
   };
 }
 
-/** Meta attributes of a fence device: where it runs says nothing about how busy a server is. */
+/** The meta attributes of a fence device. It does not count toward node priority. */
 export function fenceMeta(cluster: Cluster): Readonly<Record<string, string>> {
   return cluster.priorityDelay === undefined ? {} : { priority: '0' };
 }
 
-/** Meta attributes of a resource itself (Pacemaker Explained, resource meta-attributes). */
+/** The meta attributes of a resource (Pacemaker Explained, resource meta-attributes). */
 export function resourceMeta({ failureTimeout }: ManagedResource): Readonly<Record<string, string>> {
   return failureTimeout === undefined ? {} : { 'failure-timeout': `${failureTimeout}s` };
 }
 
-/** Values as words "name=value" for pcs(8) and crm(8), sorted. */
+/** Sorted "name=value" arguments for pcs(8) and crm(8). */
 export function assignments(values: Readonly<Record<string, string>>): readonly string[] {
   return Object.entries(values)
     .sort(([a], [b]) => (a < b ? -1 : 1))

@@ -5,10 +5,10 @@ import type { ClusterPlan } from './planCluster.ts';
 import type { SbdPlan } from './planSbd.ts';
 import { sbdScript } from './sbdScript.ts';
 
-/** Seconds that systemd gives a service to start, unless it is told otherwise (systemd-system.conf(5)). */
+/** The default start timeout of systemd, in seconds (systemd-system.conf(5)). */
 const USUAL_START = 90;
 
-/** What all members run for the SBD device of a cluster, and how its disks are prepared; nothing without one. */
+/** The SBD configuration of all nodes, and the script that initializes its disks. Empty without SBD. */
 export function sbdFiles({ sbd, members }: ClusterPlan, folder: string, targetOs: TargetOs): readonly ConfigFragment[] {
   if (!sbd) return [];
   const own = [file(variablesPath(targetOs), variables(sbd)), ...startTime(sbd)];
@@ -19,14 +19,14 @@ export function sbdFiles({ sbd, members }: ClusterPlan, folder: string, targetOs
   ];
 }
 
-/** Where the service reads its variables: Debian and its kin have a folder of their own for that (sbd(8), ENVIRONMENT). */
+/** The environment file of the service. Debian and Ubuntu use a different folder (sbd(8), ENVIRONMENT). */
 function variablesPath(targetOs: TargetOs): string {
   return /^(debian|ubuntu)-/.test(targetOs) ? 'etc/default/sbd' : 'etc/sysconfig/sbd';
 }
 
 /**
- * Variables of the service of SBD (sbd(8)), the same on all members. With disks a server that comes back waits until the
- * others no longer wait for it to go.
+ * The SBD environment (sbd(8)), identical on all nodes. With disks, a rebooted node delays its start until the other
+ * nodes have finished fencing it.
  */
 function variables({ device, disks, watchdogDevice, timings }: SbdPlan): readonly ConfigLine[] {
   const values = {
@@ -42,7 +42,7 @@ function variables({ device, disks, watchdogDevice, timings }: SbdPlan): readonl
   return linesOf(lines.join('\n'), device.id, ...(device.diskIds ?? []));
 }
 
-/** systemd must not give up while SBD waits before its start. */
+/** Extends the systemd start timeout to cover SBD's start delay. */
 function startTime({ device, disks, timings }: SbdPlan): readonly ConfigFragment[] {
   const seconds = timings.wait + USUAL_START / 2;
   if (disks.length === 0 || seconds <= USUAL_START) return [];

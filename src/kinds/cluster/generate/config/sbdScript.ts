@@ -3,8 +3,8 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import type { SbdPlan } from './planSbd.ts';
 
 /**
- * Writes the header of SBD, with its timeouts, onto each of its disks (sbd(8), create). A disk that has the header is left
- * as it is; one with other timeouts, or without anything on it, has to be named in CONFIRM; any other is refused.
+ * Writes the SBD header and timeouts to each disk (sbd(8), create). A disk with a matching header is skipped. One that
+ * is empty or has other timeouts requires CONFIRM. Any other disk is rejected.
  */
 export function sbdScript({ device, disks, timings }: SbdPlan): readonly ConfigLine[] {
   const { watchdog, wait } = timings;

@@ -7,16 +7,16 @@ import { clusterHosts } from './clusterHosts.ts';
 const CONF = '/etc/corosync/corosync.conf';
 const CIB = '/var/lib/pacemaker/cib/cib.xml';
 
-/** Shell functions: the name that a file of Corosync gives its cluster, and the resources that Pacemaker's file knows. */
+/** Shell functions that print the cluster name in corosync.conf and the resources in the CIB file. */
 const READERS = `name_in() { { sed -n 's/^[[:space:]]*cluster_name:[[:space:]]*//p' ${CONF} 2>/dev/null || true; } | head -n 1; }
 resources_in() { { grep -o '<primitive [^>]*' ${CIB} 2>/dev/null || true; } | sed -n 's/.* id="\\([^"]*\\)".*/\\1/p'; }`;
 
-/** The cluster of one member and nothing to run that the package of Debian and Ubuntu comes with. */
+/** Detects the empty single-node cluster that the Debian and Ubuntu packages configure. */
 const IS_OF_PACKAGE = `[ "$(name_in)" = debian ] && [ -z "$(resources_in)" ]`;
 
 /**
- * Another cluster on the same hosts would lose its members, and what it runs, to ours. Nothing is stopped for that: a person
- * takes the other cluster down, or finds that this is the wrong host.
+ * Detects another cluster on the same hosts, which would lose its nodes and resources. It is never stopped
+ * automatically: the administrator must remove it or choose another host.
  */
 export function conflictSteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookStep[] {
   const { cluster, name, units, fences } = plan;

@@ -8,10 +8,10 @@ import { awaitMembers, clusterHosts, type ClusterHost } from './clusterHosts.ts'
 import { fenceTestRecord } from './fenceTestRecord.ts';
 import { fenceTests, PROVEN, provenLine, type FenceTest } from './fenceTests.ts';
 
-/** How long a server may take to boot and to join, in seconds. */
+/** The time allowed for a server to boot and join, in seconds. */
 const BOOT = 1_200;
 
-/** Each fence device answers, and each member really is fenced once, before anything depends on it. */
+/** Queries each fence device and fences each node once, before anything depends on fencing. */
 export function fenceSteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookStep[] {
   if (plan.cluster.fencing === 'off') return [];
   const hosts = clusterHosts(plan, index);
@@ -29,7 +29,7 @@ export function fenceSteps(plan: ClusterPlan, index: DesignIndex): readonly Runb
   ];
 }
 
-/** Devices that can be asked whether they work, each on the members that may use it. A watchdog cannot be asked. */
+/** Queries each device from the nodes that can use it. A watchdog cannot be queried. */
 export function answerSteps(
   phase: 'fencing' | 'verify',
   { cluster, fences }: ClusterPlan,
@@ -63,7 +63,7 @@ function fenceStep(
     rank,
     title: `Fence ${target.host} from ${by.host}`,
     hostIds: [by.id],
-    // A device that was changed since has proved nothing.
+    // The test must be repeated if a device has changed.
     done: `printf '%s\\n' ${proof} | cmp -s - ${mark}`,
     destroys: {
       name: target.host,
@@ -74,12 +74,12 @@ function fenceStep(
       awaitMembers(hosts, BOOT),
       `stonith_admin --reboot ${target.host} --timeout 300 || fail '${target.host} was not fenced. Check journalctl -u pacemaker'`,
       `wait_for 120 ${gone} '${target.host} to leave the cluster' || fail '${target.host} is still in the cluster, so the fence device did not power it off'`,
-      // Only now is it proved; whether the member comes back is asked again before anything else is fenced.
+      // Fencing is verified at this point. Membership is checked again before the next node is fenced.
       `printf '%s\\n' ${proof} >${mark}`,
       `wait_for ${BOOT} ${quoteShell(`crm_node --list | grep -q ' ${target.host} member'`)} '${target.host} to boot and rejoin the cluster' ||
   fail '${target.host} did not rejoin the cluster. Check its console, and check that corosync and pacemaker are enabled at boot'`,
     ].join('\n'),
-    // The fenced member cannot know it from the history of fencing: that is not handed to members who come back.
+    // Recorded as an attribute, because a node that rejoins does not receive the fencing history.
     check: `crm_attribute --node ${target.host} --name ${PROVEN} --update ${digest}`,
     elementIds: [target.id, by.id],
   };

@@ -3,15 +3,15 @@ import { sha256 } from '../../../../formats/sha256.ts';
 import { fenceLevels } from '../config/fenceLevels.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 
-/** What a test of the fencing of a member is good for. */
+/** The configuration for which a node's fencing test is valid. */
 export interface FenceTestRecord {
-  /** One line: the devices that switch it off, as the files of the bundle have them, and their levels. No secrets. */
+  /** One line with the node's fence devices, their parameters and their levels. It contains no secrets. */
   readonly devices: string;
-  /** A short word that is another one for other devices. */
+  /** A short hash of `devices`. */
   readonly digest: string;
 }
 
-/** A test holds as long as the member is switched off by the same devices, asked in the same way. */
+/** A test stays valid while the node is fenced by the same devices with the same parameters. */
 export function fenceTestRecord(plan: ClusterPlan, host: string): FenceTestRecord {
   const own = plan.fences.filter(({ hosts }) => hosts.includes(host));
   const devices = [

@@ -4,18 +4,18 @@ import type { ClusterPlan } from '../config/planCluster.ts';
 import { clusterHosts, type ClusterHost } from './clusterHosts.ts';
 import { fenceTestRecord } from './fenceTestRecord.ts';
 
-/** A member that is fenced once, before anything depends on it. */
+/** A node that is fenced once as a test. */
 export interface FenceTest {
   readonly target: ClusterHost;
   readonly by: ClusterHost;
-  /** Members that have to have been fenced before: two that fence each other at the same time are both gone. */
+  /** Nodes that must be fenced first, so that two nodes never fence each other at the same time. */
   readonly after: readonly ClusterHost[];
 }
 
-/** An attribute of members in the cluster's configuration: by which devices, in short, the runbook has had them fenced. */
+/** The node attribute that holds the digest of the devices with which fencing was tested. */
 export const PROVEN = 'fencing-proven';
 
-/** Who fences whom: the first member all others, one after the other, then the second one the first. */
+/** The first node fences each of the others in turn. Then the second node fences the first. */
 export function fenceTests(plan: ClusterPlan, index: DesignIndex): readonly FenceTest[] {
   if (plan.cluster.fencing === 'off') return [];
   const [first, ...rest] = clusterHosts(plan, index);
@@ -29,7 +29,7 @@ export function fenceTests(plan: ClusterPlan, index: DesignIndex): readonly Fenc
   ];
 }
 
-/** A line of shell that fails, with what to do, unless the member was fenced by the devices that it has now. */
+/** A shell command that fails with `fault` unless the node has been fenced with its current devices. */
 export function provenLine(plan: ClusterPlan, host: string, fault: string): string {
   return `[ "$(crm_attribute --node ${host} --name ${PROVEN} --query --quiet 2>/dev/null)" = ${fenceTestRecord(plan, host).digest} ] ||
   fail '${fault}'`;

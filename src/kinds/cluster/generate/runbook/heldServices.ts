@@ -3,18 +3,18 @@ import { dataOwner, dataPlaces, type Service } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 
-/** A service that Pacemaker must not start before its data lies on the storage of the design. */
+/** A service that Pacemaker must not start until its data is on the design's storage. */
 export interface HeldService {
   /** Pacemaker id. */
   readonly id: string;
   readonly service: Service;
-  /** The user that owns its data, and after a colon a further group that some of it belongs to. */
+  /** The user that owns its data, optionally followed by a colon and an additional group. */
   readonly owner: string;
   /** Servers that may run it. */
   readonly hostIds: readonly ElementId[];
 }
 
-/** The services of a cluster whose data is moved when what they lie on is mounted: the cluster holds them until then. */
+/** The services whose data is copied after their storage is mounted. The cluster keeps them stopped until then. */
 export function heldServices({ units }: ClusterPlan, context: ViewContext): readonly HeldService[] {
   const places = dataPlaces(context).filter(({ mountedBy }) => mountedBy === 'cluster');
   return units.flatMap(({ resources }) =>

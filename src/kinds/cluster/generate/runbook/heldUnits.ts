@@ -4,8 +4,8 @@ import type { ClusterPlan } from '../config/planCluster.ts';
 const ACTIVATE = 'LVM-activate';
 
 /**
- * Ids of the clones that activate shared volume groups. They cannot start before the group is made, which in turn needs the
- * lock manager that the cluster runs: so the cluster holds them until then (vgcreate(8), --shared).
+ * The ids of the clones that activate shared volume groups. They stay stopped until the group exists, and creating it
+ * needs the lock manager that the cluster runs (vgcreate(8), --shared).
  */
 export function heldUnits({ units }: ClusterPlan): readonly string[] {
   return units.flatMap(({ type, resources: [first] }) =>

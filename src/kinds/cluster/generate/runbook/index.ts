@@ -35,7 +35,7 @@ import { serviceSteps } from './serviceSteps.ts';
 import { startSteps } from './startSteps.ts';
 import { verifySteps } from './verifySteps.ts';
 
-/** What turns members into a cluster: its keys, its configuration, the proof of its fencing, and what it runs. */
+/** Deploys clusters: keys, configuration, fencing tests and resources. */
 export function deploy(context: ViewContext): DeploymentPart {
   const { index } = context;
   const plans = clusterPlans(context);
@@ -74,7 +74,7 @@ function pacemakerSteps(placed: PlacedPlan, context: ViewContext): readonly Runb
   ];
 }
 
-/** Quorum devices: their vote is missed only when something else fails as well. */
+/** Drills for quorum devices. Their vote matters only if something else also fails. */
 function drills(index: DesignIndex): readonly Drill[] {
   return index.all(QuorumDevice).map(({ id }) => ({
     elementId: id,
@@ -84,8 +84,8 @@ function drills(index: DesignIndex): readonly Drill[] {
 }
 
 /**
- * Makes the filesystems, each once, on the home of its mount. Those on a shared volume group are made when the cluster runs
- * its lock manager.
+ * Creates each filesystem once, on the preferred server of its mount. Those in a shared volume group are created after
+ * the cluster has started the lock manager.
  */
 function filesystemSteps({ plan, folder }: PlacedPlan, context: ViewContext): readonly RunbookStep[] {
   return plannedFilesystems(plan, context).flatMap(({ name, filesystem, device, homes: [home, ...others] }) => {
@@ -101,7 +101,7 @@ function filesystemSteps({ plan, folder }: PlacedPlan, context: ViewContext): re
         device,
         name,
         thing,
-        // Some of them ask once more.
+        // Some mkfs programs prompt for confirmation.
         run: `CONFIRM=${quoteShell(name)} "$BUNDLE/${folder}/mkfs.sh" <<<y`,
         elementIds: [id],
       }),
@@ -116,7 +116,7 @@ function filesystemSteps({ plan, folder }: PlacedPlan, context: ViewContext): re
   });
 }
 
-/** Fence devices have to be in reach of the members that use them, long before 50-fencing-test.sh asks them. */
+/** Checks early that fence devices are reachable from their nodes, long before 50-fencing-test.sh uses them. */
 function reachabilitySteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookStep[] {
   const hosts = clusterHosts(plan, index);
   const asked = plan.cluster.fencing === 'off' ? [] : plan.fences;
@@ -136,7 +136,7 @@ function reachabilitySteps(plan: ClusterPlan, index: DesignIndex): readonly Runb
   });
 }
 
-/** Keys of the members, what the fence devices want to hear, and what the quorum server knows them by. */
+/** The cluster keys, fence device credentials and quorum device certificates. */
 function secrets({ plan, folder }: PlacedPlan, index: DesignIndex): readonly Secret[] {
   const { cluster } = plan;
   const hostIds = clusterHosts(plan, index).map(({ id }) => id);
@@ -148,7 +148,7 @@ function secrets({ plan, folder }: PlacedPlan, index: DesignIndex): readonly Sec
     elementIds: [cluster.id],
   });
   return [
-    // As long as corosync-keygen(8) and pcs(8) make them.
+    // The same length as the keys of corosync-keygen(8) and pcs(8).
     ...(cluster.encryption === 'off' ? [] : [key('corosync_authkey', `Corosync authentication key for ${plan.name}`, 256)]),
     key('pacemaker_authkey', `Pacemaker authentication key for ${plan.name}`, 256),
     ...fenceSecrets(plan),
@@ -156,7 +156,7 @@ function secrets({ plan, folder }: PlacedPlan, index: DesignIndex): readonly Sec
   ];
 }
 
-/** How a cluster is taken down: its services first, its members last. */
+/** How to remove a cluster: services first, nodes last. */
 function teardown(plan: ClusterPlan, index: DesignIndex): RunbookSection {
   const hosts = clusterHosts(plan, index).map(({ host }) => `\`${host}\``);
   const list = hosts.join(', ');
@@ -183,7 +183,7 @@ All data is preserved. To restart the cluster instead of removing it, enable and
   return { page: 'teardown', topic: 'cluster', lines: linesOf(text, plan.cluster.id) };
 }
 
-/** What the manager runs where, and whether the members hear each other. */
+/** Commands that show resource placement and membership. */
 function watches(plan: ClusterPlan, index: DesignIndex): readonly Watch[] {
   const hostIds = clusterHosts(plan, index).map(({ id }) => id);
   if (isReactor(plan.cluster)) {
@@ -201,8 +201,7 @@ function watches(plan: ClusterPlan, index: DesignIndex): readonly Watch[] {
 }
 
 /**
- * The token's timeout, then the time to agree on the remaining members: 1.2 times as long unless told otherwise
- * (corosync.conf(5), consensus).
+ * The token timeout plus the consensus timeout, which defaults to 1.2 times the token (corosync.conf(5), consensus).
  */
 function secondsToNotice({ cluster, members }: ClusterPlan): number {
   const token = tokenTimeout(cluster, members.length);

@@ -6,19 +6,19 @@ import { fenceTests, PROVEN } from './fenceTests.ts';
 import { heldServices } from './heldServices.ts';
 import { heldUnits } from './heldUnits.ts';
 
-/** What can be lost with a configuration that is replaced: resources, their groups and clones, and every constraint. */
+/** The CIB elements that replacing the configuration can remove: resources, groups, clones and constraints. */
 const KEPT = 'primitive|group|clone|master|bundle|template|rsc_[a-z]+|fencing-level|alert|tag|acl_[a-z]+';
 
-/** What somebody has told the cluster of a member or a resource by hand: to keep its hands off, or to stop it. */
+/** Attributes that an administrator sets to unmanage or stop a node or resource. */
 const HOLDS = 'standby|maintenance|is-managed|target-role';
 
-/** Names of parameters whose values nobody else should read. */
+/** Parameter names whose values are masked. */
 const HIDDEN = 'pass|community|secret|priv';
 
 /**
- * Lines of shell that compare the configuration in the file `$cib` with the one that runs, before it takes its place. What
- * differs is shown; what would be gone (a constraint of `crm_resource --ban`, a resource that somebody has added) needs the
- * word `name`. The first time nothing runs, and nothing is asked (cibadmin(8), --replace: what is not in the file is gone).
+ * Shell that compares the configuration in the file `$cib` with the running one and prints the differences. Removing
+ * anything, such as a `crm_resource --ban` constraint or a manually added resource, requires `name` in CONFIRM
+ * (cibadmin(8), --replace). The first load needs no confirmation.
  */
 export function changedCib(name: string): readonly string[] {
   return [
@@ -35,9 +35,9 @@ fi`,
 }
 
 /**
- * Loads the whole configuration at once, on the last member: then all of them run. The cluster is in maintenance
- * afterwards, so that nothing starts before fencing was seen to work (cibadmin(8), --replace); what needs more than that is
- * held on its own.
+ * Loads the whole configuration on the last node, when all nodes are running (cibadmin(8), --replace). The cluster is
+ * left in maintenance mode, so that nothing starts before fencing is tested. Resources with further prerequisites are
+ * stopped individually.
  */
 export function loadSteps({ plan, folder }: PlacedPlan, context: ViewContext): readonly RunbookStep[] {
   const hosts = clusterHosts(plan, context.index);
@@ -57,17 +57,17 @@ export function loadSteps({ plan, folder }: PlacedPlan, context: ViewContext): r
       run: [
         awaitMembers(hosts, 300),
         `wait_for 120 'crm_attribute --type crm_config --name dc-version --query' 'the election of a designated controller' || fail 'the nodes did not elect a designated controller'`,
-        // It would be lost with the old configuration, and a server with old data could be promoted.
+        // Replacing the configuration would drop this constraint and allow an outdated node to be promoted.
         `! cibadmin --query --xpath '//rsc_location[starts-with(@id, "drbd-fence-by-handler")]' >/dev/null 2>&1 ||
   fail 'a DRBD fencing constraint prevents an outdated peer from being promoted. Wait for the peer to resynchronize first'`,
-        // The passwords of fence devices are in it: it goes, however the script ends.
+        // The file contains fence device credentials, so it is removed on any exit.
         'cib=$(umask 077 && mktemp)',
         `trap 'rm -f "$cib"' EXIT`,
         `(filled ${source}) >"$cib"`,
         'CIB_file="$cib" crm_attribute --type crm_config --name maintenance-mode --update true',
         ...hold,
         ...fenceTests(plan, context.index).map(({ target }) => keepProof(target.host)),
-        // With our own holds in place: a resource that somebody has stopped, and that they do not hold, would start.
+        // Compare after our own target roles are set, to detect any other stopped resource that would start.
         ...changedCib(ownName('cib', plan, folder)),
         `cibadmin --replace --scope configuration --xml-file "$cib" || fail 'Pacemaker rejected the configuration'`,
         'mkdir -p "$STATE/$DESIGN"',
@@ -79,15 +79,15 @@ export function loadSteps({ plan, folder }: PlacedPlan, context: ViewContext): r
   ];
 }
 
-/** A member that was fenced need not be fenced again for another configuration, unless that has other devices. */
+/** Preserves a node's fencing test result. It stays valid unless the devices change. */
 function keepProof(host: string): string {
   return `! proof=$(crm_attribute --node ${host} --name ${PROVEN} --query --quiet 2>/dev/null) ||
   CIB_file="$cib" crm_attribute --node ${host} --name ${PROVEN} --update "$proof"`;
 }
 
 /**
- * A line of shell that keeps the cluster from starting a resource of the configuration in the file `$cib`; `holder` is the
- * clone that it is in, if any. What runs already goes on: the configuration may be loaded again in production.
+ * A shell command that marks a resource as stopped in the file `$cib`. `holder` is its clone, if any. Running resources
+ * are left alone, because the configuration can be reloaded in production.
  */
 function holdLine(id: string, holder: string = id): string {
   return `crm_resource --resource ${id} --locate 2>/dev/null | grep 'running on: ' >/dev/null ||

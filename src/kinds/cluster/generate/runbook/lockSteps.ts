@@ -6,8 +6,8 @@ import type { ClusterPlan } from '../config/planCluster.ts';
 import { clusterHosts } from './clusterHosts.ts';
 
 /**
- * What the lock manager needs before the cluster starts it: the kernel's SCTP where members have several rings. RHEL keeps
- * that in a package of its own, which also forbids it (modprobe.d(5), blacklist).
+ * Loads SCTP, which the lock manager needs with several rings. RHEL ships it in a separate package that also blacklists
+ * it (modprobe.d(5), blacklist).
  */
 export function lockSteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookStep[] {
   if (!locksOverSctp(plan)) return [];
@@ -45,7 +45,7 @@ export function lockSteps(plan: ClusterPlan, index: DesignIndex): readonly Runbo
       stage: 'sctp',
       title: 'Check that the lock manager uses SCTP',
       run: 'dlm_tool status',
-      // As the kernel has it: 0 is TCP, 1 is SCTP.
+      // The kernel reports 0 for TCP and 1 for SCTP.
       check: "grep -Ex '1|sctp' /sys/kernel/config/dlm/cluster/protocol >/dev/null",
     },
   ];

@@ -22,7 +22,7 @@ export function lockUnitSteps(plan: ClusterPlan, index: DesignIndex): readonly R
   const units = [...(hasLvmLocks ? ['lvmlocks', 'lvmlockd'] : []), 'dlm'];
   return [
     ...units.flatMap((unit) => [
-      // Straight after the installation, so that no reboot between two scripts starts it.
+      // Immediately after installation, so that a reboot between two scripts does not start it.
       disableStep({ ...scope, unit }, { phase: 'packages', stage: 'disable-lock-daemons' }),
       verifyDisabledStep({ ...scope, unit }),
     ]),

@@ -8,14 +8,14 @@ import { usesLocks } from '../config/dlmFiles.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import { clusterHosts } from './clusterHosts.ts';
 
-/** Pacemaker, Corosync, the agents of resources, and the tool that administrators of the system know. */
+/** Pacemaker, Corosync, the resource agents and the distribution's usual cluster shell. */
 const MANAGER: Readonly<Record<SystemFamily, readonly string[]>> = {
   debian: ['pacemaker', 'corosync', 'pcs'],
   'red-hat': ['pacemaker', 'corosync', 'pcs', 'resource-agents'],
   suse: ['pacemaker', 'corosync', 'crmsh', 'resource-agents'],
 };
 
-/** The lock manager's daemon; SUSE keeps its kernel module apart. */
+/** The lock manager daemon. SUSE packages its kernel module separately. */
 const LOCKS: Readonly<Record<SystemFamily, readonly string[]>> = {
   debian: ['dlm-controld'],
   'red-hat': ['dlm'],
@@ -30,8 +30,8 @@ const CALLED: Readonly<Partial<Record<FenceDevice['agent'], Readonly<Record<Syst
 };
 
 /**
- * Where systems keep the packages of clusters. The repositories of RHEL's add-ons are off at first, under names that differ
- * from release to release; `repositorySteps` switches them on. SLES has them in an extension of its own.
+ * The repositories for cluster packages. RHEL's add-on repositories are disabled by default, and their names vary by
+ * release; `repositorySteps` enables them. SLES has a separate extension.
  */
 const SOURCE: Readonly<Partial<Record<SystemFamily, PackageSource>>> = {
   'red-hat': {
@@ -41,12 +41,12 @@ const SOURCE: Readonly<Partial<Record<SystemFamily, PackageSource>>> = {
   suse: { hint: 'Enable the High Availability extension. For instructions, run SUSEConnect --list-extensions' },
 };
 
-/** LINBIT's own repository has it for all systems. */
+/** LINBIT's repository provides it for all systems. */
 const REACTOR_SOURCE: PackageSource = {
   hint: 'Add the LINBIT repository, which provides drbd-reactor (Ubuntu: add-apt-repository ppa:linbit/linbit-drbd9-stack; other systems: see https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/). The source code is at https://github.com/LINBIT/drbd-reactor',
 };
 
-/** What members and quorum servers need. */
+/** The packages for cluster nodes and quorum device hosts. */
 export function packages(plan: ClusterPlan, index: DesignIndex): readonly PackageNeed[] {
   const { cluster, device } = plan;
   const { targetOs } = index.design;
@@ -58,7 +58,7 @@ export function packages(plan: ClusterPlan, index: DesignIndex): readonly Packag
     const agents = family === 'debian' ? resourceAgents(targetOs) : ['resource-agents', 'psmisc'];
     return [
       { hostIds, packages: ['drbd-reactor'], source: REACTOR_SOURCE, elementIds: [cluster.id] },
-      // No step switches on a repository for the agents alone.
+      // No step enables a repository only for the agents.
       { hostIds, packages: agents, ...(told ? { source: { hint: told.hint } } : {}), elementIds: [cluster.id] },
     ];
   }
@@ -80,14 +80,14 @@ export function packages(plan: ClusterPlan, index: DesignIndex): readonly Packag
   ];
 }
 
-/** Ubuntu keeps the agents that it supports apart from the others. */
+/** Ubuntu packages supported and unsupported agents separately. */
 function resourceAgents(targetOs: TargetOs): readonly string[] {
-  // Filesystem calls fuser, which no package of theirs brings along.
+  // The Filesystem agent calls fuser, but these packages do not depend on psmisc.
   if (targetOs.startsWith('ubuntu-')) return ['resource-agents-base', 'resource-agents-extra', 'psmisc'];
   return targetOs.startsWith('debian-') ? ['resource-agents', 'psmisc'] : [];
 }
 
-/** RHEL has a package for each agent, Ubuntu two packages, the others one. */
+/** RHEL has one package per agent, Ubuntu has two packages, and the others have one. */
 function fenceAgents(agent: FenceDevice['agent'], targetOs: TargetOs): readonly string[] {
   if (targetOs.startsWith('ubuntu-')) return ['fence-agents-base', 'fence-agents-extra'];
   return targetOs.startsWith('el-')
@@ -95,7 +95,7 @@ function fenceAgents(agent: FenceDevice['agent'], targetOs: TargetOs): readonly 
     : ['fence-agents'];
 }
 
-/** RHEL and what is built like it have the cluster's packages in repositories that are off at first. */
+/** Enables the cluster repositories, which are disabled by default on RHEL and its rebuilds. */
 export function repositorySteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookStep[] {
   if (systemFamily(index.design.targetOs) !== 'red-hat' || isReactor(plan.cluster)) return [];
   const hostIds = clusterHosts(plan, index).map(({ id }) => id);
@@ -107,7 +107,7 @@ export function repositorySteps(plan: ClusterPlan, index: DesignIndex): readonly
       title: 'Enable the High Availability and Resilient Storage repositories',
       hostIds: [...hostIds, ...(device ? [device.serverId] : [])],
       done: 'rpm -q pacemaker corosync || dnf -q list --available pacemaker',
-      // AlmaLinux and Rocky Linux name them differently from release to release; RHEL wants subscription-manager(8).
+      // The names vary between releases of AlmaLinux and Rocky Linux. RHEL requires subscription-manager(8).
       run: `dnf install -y 'dnf-command(config-manager)'
 for repository in highavailability ha resilientstorage resilient-storage; do
   dnf config-manager --set-enabled "$repository" || true

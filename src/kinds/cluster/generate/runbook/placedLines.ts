@@ -11,9 +11,9 @@ import type { ClusterHost } from './clusterHosts.ts';
 import { heldServices } from './heldServices.ts';
 
 /**
- * placed ID ROLE HOMES ALLOWED MOVE WAITS: whether the resource runs, or is promoted, on as many members as in the design,
- * and on none that must not run it. That a failover has brought it to another one is told, once for all that moves together.
- * crm_resource(8) tells the members of a resource one a line.
+ * placed ID ROLE HOMES ALLOWED MOVE WAITS: checks that the resource runs, or is promoted, on as many nodes as designed
+ * and only on allowed nodes. A failover produces one warning for all resources that move together. crm_resource(8)
+ * prints one node per line.
  */
 const PLACED = `told=''
 placed() {
@@ -45,7 +45,7 @@ placed() {
   }
 }`;
 
-/** Lines of shell that end the script where one of the resources does not run on members that may run it. */
+/** Shell that exits the script unless each resource runs on allowed nodes. */
 export function placedLines(
   plan: ClusterPlan,
   resources: readonly ManagedResource[],
@@ -80,7 +80,7 @@ export function placedLines(
   return calls.length === 0 ? [] : [PLACED, ...calls];
 }
 
-/** What crm_resource(8) is told to move so that all that depends on each other moves: not a clone if a group uses it. */
+/** The crm_resource(8) arguments that move a unit with its dependents. If a group uses a clone, the group is moved. */
 function moveOf(unit: Unit, units: readonly Unit[]): string {
   const isSingle = ({ type }: Unit): boolean => type === 'group' || type === 'primitive';
   const leader = isSingle(unit)

@@ -7,13 +7,15 @@ import { locksOverSctp, usesLocks } from '../config/dlmFiles.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import { clusterHosts } from './clusterHosts.ts';
 
-/** Corosync's port for the first ring; each further one has the next (corosync.conf(5), mcastport, with knet). */
+/**
+ * The Corosync port of the first ring. Each further ring uses the next port (corosync.conf(5), mcastport, with knet).
+ */
 const COROSYNC = 5405;
 const PCSD = '2224';
 const QNETD = '5403';
 const DLM = '21064';
 
-/** What the members of a cluster say to each other and to their quorum server, for their own addresses only. */
+/** The ports between cluster nodes and to the quorum device, restricted to the nodes' addresses. */
 export function ports(plan: ClusterPlan, index: DesignIndex): readonly OpenPort[] {
   const { cluster, device } = plan;
   if (isReactor(cluster)) return [];
@@ -64,6 +66,6 @@ export function ports(plan: ClusterPlan, index: DesignIndex): readonly OpenPort[
     why: `quorum device of ${plan.name}`,
     elementIds: [device.id],
   };
-  // An open port without a source would be open to everybody.
+  // A port without sources would be open to everyone.
   return [...own, ...(qnetd ? [qnetd] : [])].filter(({ from }) => from.length > 0);
 }

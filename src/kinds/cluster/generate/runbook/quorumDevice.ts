@@ -10,8 +10,8 @@ const QNETD = '/etc/corosync/qnetd/nssdb';
 const QDEVICE = '/etc/corosync/qdevice/net/nssdb';
 
 /**
- * The certificate that members show to the quorum server, and the authority that has signed its own: one archive, made on
- * the quorum server. It does what corosync-qdevice-net-certutil(8) does on a member, so that nothing goes to and fro.
+ * One archive with the nodes' client certificate and the CA certificate, generated on the quorum device host. It
+ * performs the node-side steps of corosync-qdevice-net-certutil(8) there, so files are copied in only one direction.
  */
 export function qdeviceSecrets({ plan, folder }: PlacedPlan, index: DesignIndex): readonly Secret[] {
   const { device, name } = plan;
@@ -42,7 +42,7 @@ export function qdeviceSecrets({ plan, folder }: PlacedPlan, index: DesignIndex)
   ];
 }
 
-/** The quorum server and its clients. What signs certificates is installed before the other packages are. */
+/** Sets up the quorum device and its clients. The certificate tools are installed before the other packages. */
 export function qdeviceSteps({ plan, folder }: PlacedPlan, index: DesignIndex): readonly RunbookStep[] {
   const { device } = plan;
   if (!device) return [];

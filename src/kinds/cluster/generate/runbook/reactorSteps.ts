@@ -6,7 +6,7 @@ import type { ClusterPlan } from '../config/planCluster.ts';
 import { drbdNameOf } from '../config/promoterToml.ts';
 import { clusterHosts } from './clusterHosts.ts';
 
-/** drbd-reactor on each member: it has no configuration to load but its files, and the quorum of DRBD decides. */
+/** Starts drbd-reactor on each node. It needs only its configuration files and relies on DRBD quorum. */
 export function reactorSteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookStep[] {
   const hostIds = clusterHosts(plan, index).map(({ id }) => id);
   const common = { hostIds, elementIds: [plan.cluster.id] };
@@ -38,7 +38,9 @@ esac`,
   ];
 }
 
-/** Members that have a replica and no promoter: drbd-reactor brings up only what it may promote (drbd@.target(7)). */
+/**
+ * Nodes with a replica but no promoter. drbd-reactor brings up only resources that it can promote (drbd@.target(7)).
+ */
 function votingSteps(plan: ClusterPlan): readonly RunbookStep[] {
   const lists = startLists(plan.units);
   return plan.units.flatMap(({ resources: [data], serverIds }): RunbookStep[] => {

@@ -5,12 +5,12 @@ import { clusterHosts } from './clusterHosts.ts';
 
 const FILE = '/etc/corosync/corosync.conf';
 
-/** What Corosync reads when it starts, as this host was seen to use it. */
+/** A copy of the configuration that Corosync is known to use on this host. */
 const USED = '"$STATE/$DESIGN/corosync.conf"';
 
 /**
- * What Corosync reads only when it starts: of votequorum all but the votes and two_node (votequorum(5); wait_for_all matters
- * at a start only, and is read then), and the number by which members know each other.
+ * The settings that Corosync reads only at startup: node ids, and all votequorum options except votes and two_node
+ * (votequorum(5)). wait_for_all is omitted because it only matters at startup.
  */
 const FIXED = String.raw`fixed_lines() {
   grep -E '^ *(transport|cluster_name|crypto_[a-z]+|provider|auto_tie_breaker(_node)?|last_man_standing):' "$1" || true
@@ -21,9 +21,9 @@ renumbered='
   $1 == "nodeid:" && ((name in id && id[name] != $2) || ($2 in who && who[$2] != name)) { print name, "nodeid", $2 }'`;
 
 /**
- * A changed corosync.conf reaches a cluster that runs, without a stop where Corosync can do that. It lies on all members by
- * now, and each reads its own again. No config_version is written: without it Corosync compares no versions, which could
- * only tell members apart that are in the middle of this (corosync.conf(5), config_version; corosync-cfgtool(8), -R).
+ * Applies a changed corosync.conf to a running cluster, without a restart where possible. By now all nodes have the
+ * file, and each rereads its own. config_version is not written: comparing versions could only separate nodes that are
+ * in the middle of this update (corosync.conf(5), config_version; corosync-cfgtool(8), -R).
  */
 export function reloadSteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookStep[] {
   const { device, cluster, name } = plan;

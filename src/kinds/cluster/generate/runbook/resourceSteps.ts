@@ -10,8 +10,8 @@ import { placedLines } from './placedLines.ts';
 import { SETTLE_COMMAND } from './settle.ts';
 
 /**
- * Ends the maintenance on the first member, and sees that everything runs on members that may run it, but for the services
- * that are held.
+ * Disables maintenance mode on the first node, and checks that all resources except the held services run on allowed
+ * nodes.
  */
 export function resourceSteps(plan: ClusterPlan, context: ViewContext): readonly RunbookStep[] {
   const { index } = context;
@@ -19,7 +19,7 @@ export function resourceSteps(plan: ClusterPlan, context: ViewContext): readonly
   const held = heldUnits(plan);
   const ids = hosts.map(({ id }) => id);
   const common = { phase: 'resources' as const, hostIds: ids.slice(0, 1) };
-  // The last member comes when all the others have joined the volume groups that the first has made.
+  // The last node runs after all others have joined the volume groups that the first one created.
   const atTheEnd = { ...common, hostIds: held.length > 0 ? ids.slice(-1) : ids.slice(0, 1) };
   const services = heldServices(plan, context);
   const resources = plan.units

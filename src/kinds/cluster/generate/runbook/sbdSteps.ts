@@ -4,7 +4,7 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import type { PlacedPlan } from '../config/clusterPlans.ts';
 import { clusterHosts } from './clusterHosts.ts';
 
-/** The watchdog and the disks of SBD, and its service, which starts and stops with Corosync (sbd(8)). */
+/** Sets up the SBD watchdog, disks and service, which starts and stops with Corosync (sbd(8)). */
 export function sbdSteps({ plan, folder }: PlacedPlan, index: DesignIndex): readonly RunbookStep[] {
   const { sbd } = plan;
   if (!sbd || plan.cluster.fencing === 'off') return [];
@@ -29,7 +29,7 @@ export function sbdSteps({ plan, folder }: PlacedPlan, index: DesignIndex): read
         hostIds: hostIds.slice(0, 1),
         done: isReady,
         destroys: { name: `sbd${at + 1}`, what: `Destroys all data on ${disk}` },
-        // A member whose slot on the disk is gone resets itself.
+        // A node resets itself if its slot on the disk disappears.
         run: `! systemctl is-active --quiet sbd || fail ${quoteShell(restart(plan.name, `${disk} cannot be initialized while SBD is running`))}
 CONFIRM=sbd${at + 1} "$BUNDLE/${folder}/sbd-disks.sh"`,
         check: isReady,
@@ -46,7 +46,7 @@ CONFIRM=sbd${at + 1} "$BUNDLE/${folder}/sbd-disks.sh"`,
       check: 'systemctl is-enabled --quiet sbd',
       elementIds,
     },
-    // Pacemaker stops on every member when its configuration counts on a watchdog that SBD does not feed.
+    // Pacemaker stops on every node if its configuration relies on a watchdog and SBD is not running.
     ...(['cluster', 'verify'] as const).map((phase): RunbookStep => ({
       phase,
       stage: 'sbd-running',

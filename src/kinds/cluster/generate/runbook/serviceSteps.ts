@@ -8,8 +8,8 @@ import { placedLines } from './placedLines.ts';
 import { SETTLE_COMMAND } from './settle.ts';
 
 /**
- * Lets the cluster start the services that it has held: on the last member that may run them, when each of them has said
- * that its services find their data on the storage, and that their files belong to the same user everywhere.
+ * Releases the held services. This runs on the last eligible node, after every node has reported that the data is on
+ * the storage and that its owner has the same ID everywhere.
  */
 export function serviceSteps(plan: ClusterPlan, context: ViewContext): readonly RunbookStep[] {
   const held = heldServices(plan, context);
@@ -55,21 +55,21 @@ crm_attribute --node "$HOST" --name ${attributeOf(id)} --update "$owner"`,
   ];
 }
 
-/** Only data moves: a fresh Postfix on the other host would bounce the mail of the first one. */
+/** Only data fails over. An unconfigured Postfix on the other host would bounce the queued mail. */
 const SAME_SETTINGS =
   'First copy the configuration of the services in `/etc`, including certificates, to every host that can run them. Only their data fails over.';
 
-/** A line of shell that succeeds while the cluster holds a service. */
+/** A shell test for whether the cluster keeps a service stopped. */
 function isHeld(id: string): string {
   return `crm_resource --resource ${id} --meta --get-parameter target-role 2>/dev/null | grep -x Stopped >/dev/null`;
 }
 
-/** An attribute of members: the numbers of those who own the data of a service, once the service finds it there. */
+/** The node attribute with the numeric owner of a service's data. It is set once the data is available on that node. */
 function attributeOf(id: string): string {
   return `data-of-${id}`;
 }
 
-/** agree ID OWNER MEMBER...: whether the members have told that they find the data, and number its owner as this one does. */
+/** agree ID OWNER MEMBER...: checks that every node has reported the data, with the same owner ID as this node. */
 const AGREE = `agree() {
   local id=$1 who=$2 own member owner
   own=$(numbers_of "$who") || fail "the user $who does not exist because its package is not installed"

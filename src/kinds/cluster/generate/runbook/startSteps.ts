@@ -7,7 +7,7 @@ import { clusterHosts, ownName } from './clusterHosts.ts';
 import { lockSteps } from './lockSteps.ts';
 import { reloadSteps } from './reloadSteps.ts';
 
-/** What brings up Corosync and Pacemaker on each member, with nothing to run yet. */
+/** Starts Corosync and Pacemaker on each node, without resources. */
 export function startSteps({ plan, folder }: PlacedPlan, index: DesignIndex): readonly RunbookStep[] {
   const { cluster, name } = plan;
   const hostIds = clusterHosts(plan, index).map(({ id }) => id);

@@ -6,7 +6,7 @@ import { allOnline, clusterHosts } from './clusterHosts.ts';
 import { answerSteps } from './fenceSteps.ts';
 import { placedLines } from './placedLines.ts';
 
-/** What has to hold on every member at any time in good health; after a failover other servers run the services. */
+/** Checks that must pass on every node of a healthy cluster, including after a failover. */
 export function verifySteps(plan: ClusterPlan, context: ViewContext): readonly RunbookStep[] {
   const { cluster, members, device, units } = plan;
   const hosts = clusterHosts(plan, context.index);

@@ -2,12 +2,12 @@ import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { Address, Network } from '../../model/elements/index.ts';
 
-/** Purposes in the order in which their networks own the host name, where nothing calls servers by name. */
+/** The priority of network purposes for the hostname, when nothing refers to servers by name. */
 const PURPOSES: readonly Network['purpose'][] = ['client', 'cluster', 'storage', 'replication', 'management'];
 
 /**
- * The address that a server's host name stands for, on all hosts alike. A GlusterFS pool writes its bricks by name and a
- * filer its clients, so that their network goes first; then the clients' one. The other addresses get names of their own.
+ * The address that a server's hostname resolves to on all hosts. GlusterFS pools and filers refer to hosts by name, so
+ * their network has priority, followed by the client network. Other addresses get their own names.
  */
 export function canonicalAddress(index: DesignIndex, serverId: ElementId): Address | undefined {
   const addresses = index.by(Address, 'serverId', serverId).filter((address) => address.ip !== '');

@@ -7,16 +7,16 @@ import { quoteFstab } from '../../../../formats/fstab.ts';
 import { isClusterMount, isFloating } from '../../model/dataMount.ts';
 import { Mount } from '../../model/elements/index.ts';
 
-/** Where lines stand in etc/fstab: disks of the server itself before what lies on them. */
+/** The order of lines in etc/fstab: local disks before the mounts that depend on them. */
 export const FSTAB_ORDER = { local: 10, mounts: 20 } as const;
 
-/** True if the server mounts it by itself at boot; the cluster manager mounts the others (Clusters from Scratch). */
+/** True if the server mounts it at boot. The cluster manager mounts the others (Clusters from Scratch). */
 export function isFixed(mount: Mount, index: DesignIndex): boolean {
   return !isFloating(mount) && !isClusterMount(mount, index);
 }
 
 /**
- * The fstab(5) lines of the mounts that stay on the server.
+ * The fstab(5) lines of the server's fixed mounts.
  *
  * @throws ConfigProblem for a mount without a source that the server can name, or without an absolute path.
  */
@@ -28,7 +28,7 @@ export function fstabLines(serverId: ElementId, index: DesignIndex, paths: PathC
 }
 
 /**
- * The fstab(5) line of one mount, whatever mounts it.
+ * The fstab(5) line of any mount.
  *
  * @throws ConfigProblem for a mount without a source that the server can name, or without an absolute path.
  */
@@ -41,11 +41,11 @@ export function fstabLine(mount: Mount, paths: PathContext): ConfigLine {
       'sourceId',
     );
   }
-  // Storage that a cluster manager has to activate first is mounted by hand: at boot its device is not there.
+  // Storage that a cluster manager must activate first is not available at boot, so it gets noauto.
   const manual = paths.needs(mount.sourceId).length > 0 ? ['noauto'] : [];
   const options = [...new Set([...(source.options ?? []), ...mount.options, ...manual])].filter(Boolean);
   const fields = [source.device, mount.path, source.fstype, options.join(',') || 'defaults'].map(quoteFstab);
-  // Only ext4 is checked at boot; XFS repairs itself by its log, network filesystems are checked where they live.
+  // Only ext4 is checked at boot. XFS recovers from its log, and network filesystems are checked on their server.
   const pass = source.fstype === 'ext4' && !options.includes('_netdev') ? 2 : 0;
   const elementIds = mount.sourceId === undefined ? [mount.id] : [mount.id, mount.sourceId];
   return { text: `${fields.join(' ')} 0 ${pass}`, elementIds };

@@ -4,16 +4,16 @@ import { LOGICAL_VOLUME, type VolumeGroupUse } from '../../model/volumeGroups.ts
 import { LVMLOCKD_ID } from '../../simulation/manageLvmLocks.ts';
 import { activationId } from '../../simulation/manageVolumeGroup.ts';
 
-/** A device that a script prepares. All texts have passed their grammars. */
+/** A device that a script prepares. All strings are validated. */
 export interface PreparedDevice {
-  /** What it is: "the LUN kolab". */
+  /** A description: "the LUN kolab". */
   readonly what: string;
   readonly device: string;
-  /** What to do first if the device is not there: "log in first". */
+  /** What to do if the device is missing: "log in to the array first". */
   readonly hint: string;
 }
 
-/** A volume group that a script makes. All texts have passed their grammars. */
+/** A volume group that a script creates. All strings are validated. */
 export interface NewVolumeGroup {
   readonly name: string;
   readonly use: VolumeGroupUse;
@@ -21,8 +21,8 @@ export interface NewVolumeGroup {
 }
 
 /**
- * The beginning of a script that prepares a device: it refuses a server for which a guard, a piece of shell, exits, and a
- * device that is not empty, whatever anybody confirms: the design may name the LUN of another program.
+ * The start of a script that prepares a device. It exits if one of the shell guards fails or the device is not empty,
+ * regardless of CONFIRM: the design might specify another application's LUN.
  */
 export function prepareHead({ what, device, hint }: PreparedDevice, guards: readonly string[]): string {
   return `#!/bin/bash
@@ -40,7 +40,7 @@ if [ "$rc" -ne 2 ] || [ -n "$found" ]; then
 fi`;
 }
 
-/** Refuses a server on which the group would belong to every server that sees it, because our settings are not in place. */
+/** Rejects a server without our LVM settings, where the group would be usable by every server that sees it. */
 export function groupGuards({ use }: NewVolumeGroup): readonly string[] {
   if (use !== 'shared') return [demandSetting('global/system_id_source', '"uname"')];
   return [
@@ -50,8 +50,8 @@ export function groupGuards({ use }: NewVolumeGroup): readonly string[] {
 }
 
 /**
- * Makes the volume group and its logical volume on `$disk`. A shared group takes its locks from the running cluster
- * (lvmlockd(8), vgcreate(8) --shared); a group that the cluster activates is kept from activating itself.
+ * Creates the volume group and its logical volume on `$disk`. A shared group gets its locks from the running cluster
+ * (lvmlockd(8), vgcreate(8) --shared). Autoactivation is disabled for a group that the cluster activates.
  */
 export function makeGroup({ name, use, targetOs }: NewVolumeGroup): string {
   if (use === 'shared') {
@@ -68,8 +68,8 @@ lvcreate --yes --activate sy --name ${LOGICAL_VOLUME} --extents 100%FREE ${name}
 }
 
 /**
- * The script that lets another server see a group that was made on the first one; undefined where LVM finds it by itself.
- * Where LVM keeps a list of its devices (`isListed`), each server has its own (lvmdevices(8)).
+ * The script that makes a new group available on another server, or undefined if LVM finds it automatically. If LVM
+ * uses a devices file (`isListed`), each server has its own (lvmdevices(8)).
  */
 export function joinGroup(
   { device, hint }: PreparedDevice,
@@ -91,12 +91,12 @@ export function joinGroup(
   ].join('\n');
 }
 
-/** True where LVM by default uses only the devices that are listed in a file, and no filters (lvmdevices(8)). */
+/** True if LVM uses a devices file instead of filters by default (lvmdevices(8)). */
 export function hasDevicesFile(targetOs: TargetOs): boolean {
   return targetOs === 'el-9' || targetOs === 'el-10';
 }
 
-/** False where LVM is older than 2.03.12, which brought the property. */
+/** False if LVM is older than 2.03.12, which introduced the property. */
 function hasAutoactivation(targetOs: TargetOs): boolean {
   return targetOs !== 'ubuntu-22.04';
 }

@@ -6,7 +6,7 @@ import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
 import { Address, Network, Server } from '../../model/elements/index.ts';
 import { canonicalAddress } from './canonicalAddress.ts';
 
-/** Where lines stand in etc/hosts: the loopback, then servers, then what else has a name. */
+/** The order of lines in etc/hosts: loopback, servers, then other names. */
 export const HOSTS_ORDER = { loopback: 0, servers: 10, others: 20 } as const;
 
 /** The loopback lines that every hosts(5) file starts with. */
@@ -15,9 +15,9 @@ export const LOOPBACK_LINES: readonly ConfigLine[] = linesOf(
 );
 
 /**
- * One line of hosts(5) for each address of each server: the host name once, `<host>-<network>` for the others.
+ * One hosts(5) line per server address: the hostname for the canonical one, `<host>-<network>` for the others.
  *
- * @throws ConfigProblem for host names and addresses against their grammar.
+ * @throws ConfigProblem for hostnames and addresses that are invalid.
  */
 export function hostsLines(index: DesignIndex): readonly ConfigLine[] {
   return index.all(Server).flatMap((server) => {

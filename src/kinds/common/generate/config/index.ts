@@ -11,7 +11,9 @@ import { FSTAB_ORDER, fstabLines, isFixed } from './fstabLines.ts';
 import { HOSTS_ORDER, hostsLines, LOOPBACK_LINES } from './hostsLines.ts';
 import { lvmGlobals } from './lvmLocalConf.ts';
 
-/** Files that every server has: its names and addresses, its fixed mounts, and what keeps services waiting for them. */
+/**
+ * The files of every server: hostnames, addresses, fixed mounts, and drop-ins that make services wait for those mounts.
+ */
 export function configs({ index, paths }: ViewContext): readonly ConfigFragment[] {
   const servers = index.all(Server);
   const known = hostsLines(index);
@@ -39,8 +41,8 @@ function whenFilled(fragment: ConfigFragment): ConfigFragment[] {
 }
 
 /**
- * Drop-ins that keep a service from writing into the empty directory below a mount that is not there
- * (systemd.unit(5), RequiresMountsFor). Services whose mount moves are kept in order by the cluster manager.
+ * Drop-ins that keep a service from writing to an unmounted mount point (systemd.unit(5), RequiresMountsFor). The
+ * cluster manager orders the services whose mount fails over.
  */
 function serviceDropIns(index: DesignIndex): readonly ConfigFragment[] {
   const files = new Map<string, ConfigFragment>();

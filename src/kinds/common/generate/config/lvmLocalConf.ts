@@ -5,17 +5,17 @@ import { Server } from '../../model/elements/index.ts';
 import { groupedStorage, volumeGroupUse } from '../../model/volumeGroups.ts';
 
 /**
- * The file for our settings of LVM: it is read after lvm.conf and wins, so that the distribution's file stays as it is
- * (lvm.conf(5), lvmlocal.conf).
+ * The file for our LVM settings. It overrides lvm.conf, so the distribution's file is unchanged (lvm.conf(5),
+ * lvmlocal.conf).
  */
 export const LVM_FILE = 'etc/lvm/lvmlocal.conf';
 
-/** Where sections stand in the file: what all groups need before what one kind of storage needs. */
+/** The order of sections in the file: global settings before those for one kind of storage. */
 export const LVM_ORDER = { global: 0, devices: 10 } as const;
 
 /**
- * What LVM has to know on every server that may use a volume group of the design. A group that one server owns at a time
- * bears the `uname -n` of its owner (lvmsystemid(7)); a shared one is locked through lvmlockd (lvmlockd(8)).
+ * The LVM settings of every server that can use a volume group of the design. A group with one owner at a time carries
+ * the owner's `uname -n` (lvmsystemid(7)). A shared group is locked through lvmlockd (lvmlockd(8)).
  */
 export function lvmGlobals(paths: PathContext): readonly ConfigFragment[] {
   const { index } = paths;

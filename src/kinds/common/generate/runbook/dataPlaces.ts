@@ -6,21 +6,21 @@ import { candidateServersOf, dataMountOf, isFloating } from '../../model/dataMou
 import { Service, type Mount } from '../../model/elements/index.ts';
 import { isFixed } from '../config/fstabLines.ts';
 
-/** Where a service has to find its data on one of its servers. */
+/** Where a service's data must be on one of its servers. */
 export interface DataPlace {
   readonly service: Service;
   readonly hostId: ElementId;
   readonly mount: Mount;
-  /** True on the server whose data it begins with: where all is mounted when all is well. */
+  /** True on the server that provides the initial data and normally has the mount. */
   readonly isHome: boolean;
   /**
-   * When the mount can be there with the service not yet started: the host mounts it, the cluster does and holds the
-   * service, or drbd-reactor does and starts the service at once, so that it has to be mounted by hand before.
+   * How the mount is provided before the service starts: by the host, by the cluster while it keeps the service
+   * stopped, or manually, because drbd-reactor starts the service together with the mount.
    */
   readonly mountedBy: 'host' | 'cluster' | 'hand';
 }
 
-/** The places of all services whose data the design puts on a mount that somebody brings. */
+/** The data locations of all services whose mount is provided by a host or cluster manager. */
 export function dataPlaces({ index, managed, managers }: ViewContext): readonly DataPlace[] {
   return index.all(Service).flatMap((service) =>
     candidateServersOf(service).flatMap((hostId): DataPlace[] => {

@@ -9,9 +9,9 @@ import { daemonUnit, serviceUnit } from '../../model/serviceUnits.ts';
 import { dataPlaces, type DataPlace } from './dataPlaces.ts';
 
 /**
- * Packages put the data of a service where no other server has it. Before a host takes part in anything, links to the storage
- * of the design take the place of these directories: from then on the service finds its data there or does not start. What
- * was set aside is copied once, on the home of the data, when the storage is there.
+ * Packages put service data on local storage. Before a host goes into service, those directories are replaced with
+ * links to the design's storage, so the service either finds its data there or fails to start. The original data is
+ * copied once, on the preferred server, when the storage is available.
  */
 export function dataSteps(context: ViewContext): readonly RunbookStep[] {
   const places = dataPlaces(context);
@@ -40,7 +40,7 @@ export function dataSteps(context: ViewContext): readonly RunbookStep[] {
       ...(at.mountedBy === 'host'
         ? []
         : [{ ...common, phase: 'cluster' as const, stage: 'data-check' as const, ...lookPart(words, 'lead_to') }]),
-      // Others may come first, where what the home copies is not there yet.
+      // Other hosts might run this before the preferred server has copied the data.
       ...(byHand
         ? []
         : [
@@ -57,19 +57,19 @@ export function dataSteps(context: ViewContext): readonly RunbookStep[] {
   });
 }
 
-/** What all steps of a place say. */
+/** The values that all steps of a data location use. */
 interface Words {
   readonly name: string;
   readonly unit: string;
-  /** The unit of its process. */
+  /** The unit that runs the process. */
   readonly daemon: string;
   readonly mount: string;
   readonly target: string;
-  /** Host name of the server with whose data the service begins. */
+  /** The hostname of the server that provides the initial data. */
   readonly home: string;
   /** Shell that prints the directories of the service. */
   readonly list: string;
-  /** Shell that prints something that it has not passed on yet, if there is any. */
+  /** Shell that prints queued, undelivered items, if there are any. */
   readonly unsent: string | undefined;
 }
 
@@ -89,12 +89,12 @@ function wordsOf({ service, mount }: DataPlace, home: DataPlace, { index }: View
 
 type Part = Omit<RunbookStep, 'phase' | 'stage' | 'hostIds' | 'elementIds'>;
 
-/** Shell that succeeds if a function of the library finds all directories as they have to be, and else tells which are not. */
+/** Shell that checks all directories with a library function and reports those that fail. */
 function testOf({ list, mount }: Words, look: 'lead_to' | 'lie_on'): string {
   return `${list} |\n  ${look} ${quoteShell(mount)}`;
 }
 
-/** Nobody else makes the instance: its suffix and its passwords are the administrator's (dscreate(8)). */
+/** The administrator creates the instance, because it needs a suffix and passwords (dscreate(8)). */
 function instancePart(words: Words): Part {
   const why = `${words.name} has no instance "kolab" on this host. Run dscreate interactive and create an instance named kolab`;
   return {
@@ -106,7 +106,7 @@ function instancePart(words: Words): Part {
 
 function linkPart(words: Words, isHome: boolean): Part {
   const { name, unit, daemon, mount, target, home, list, unsent } = words;
-  // The packages have just put something into these directories: nobody can tell from them which host has the mail.
+  // Fresh packages also populate these directories, so their contents do not show which host has the mail.
   const goesOn = isHome
     ? 'The data on this host is copied there'
     : `The service uses the data from ${home}, and the local data on this host is NOT used`;
@@ -136,7 +136,7 @@ ${copyCall(words, quoteShell(mount))}
   };
 }
 
-/** Before drbd-reactor mounts it: the services come with the mount. */
+/** Copies the data before drbd-reactor mounts the device, because it starts the services along with the mount. */
 function copyByHand(at: DataPlace, words: Words, { paths }: ViewContext): Part {
   const device = paths.systemPath(at.mount.sourceId, at.hostId)?.device ?? '';
   const mount = quoteShell(words.mount);
@@ -145,7 +145,7 @@ function copyByHand(at: DataPlace, words: Words, { paths }: ViewContext): Part {
   return {
     title: copyTitle(words),
     done: `[ -e ${mark} ]`,
-    // A service that comes later finds it mounted where drbd-reactor has it.
+    // For a service that is added later, drbd-reactor has already mounted the device.
     run: `if mountpoint -q ${mount}; then
   ${copyCall(words, mount).replace('\n', '\n  ')}
 else
@@ -160,12 +160,12 @@ fi
   };
 }
 
-/** Later the data may be mounted on another server. */
+/** A marker is needed because the data might later be mounted on another server. */
 function copyMark({ unit }: Words): string {
   return `"$STATE/$DESIGN/copied-${unit}"`;
 }
 
-/** By the unit: steps are sorted by their titles, and names may be anything. */
+/** Uses the unit, because steps are sorted by title and service names are arbitrary. */
 function copyTitle({ unit, target }: Words): string {
   return `Copy the data of ${unit} to ${target}`;
 }
@@ -174,7 +174,7 @@ function copyCall({ list, mount }: Words, root: string): string {
   return `${list} |\n  copy_data ${quoteShell(mount)} ${root}`;
 }
 
-/** Refuses where a service would write outside of its storage, and tells what brings it there. */
+/** Fails with instructions if a service would write outside its storage. */
 function lookPart(words: Words, look: 'lead_to' | 'lie_on'): Part {
   const { name, unit, mount, target, home } = words;
   const how = `configure the service to use directories there, or run CONFIRM=${unit} runbook/${PHASES.files.file}`;
@@ -189,9 +189,9 @@ function lookPart(words: Words, look: 'lead_to' | 'lie_on'): Part {
 }
 
 /**
- * Postfix meets other programs in its queue: saslauthd, Dovecot, a signer of mail. When the queue moves to
- * another host, their sockets are not in it, and nobody can log in to send mail. Source: SASL_README of Postfix; master(5).
- * Debian's own socket for rsyslog lies there on every host, and matters only while rsyslog runs and Postfix is in a chroot.
+ * Other programs put sockets in the Postfix queue directory: saslauthd, Dovecot, mail signers. After a failover those
+ * sockets are missing, and SMTP authentication fails (Postfix SASL_README; master(5)). Debian puts an rsyslog socket
+ * there on every host, which matters only if rsyslog is running and Postfix is chrooted.
  */
 export function queueStep(common: Pick<RunbookStep, 'hostIds' | 'elementIds'>): RunbookStep {
   return {

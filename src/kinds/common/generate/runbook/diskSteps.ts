@@ -7,7 +7,9 @@ import { Disk, Filesystem, Mount } from '../../model/elements/index.ts';
 import { isFixed } from '../config/fstabLines.ts';
 import { formatStep, mkfsLine } from './formatStep.ts';
 
-/** Data disks are there, large enough and empty; filesystems that lie on them directly are made. */
+/**
+ * Checks that data disks exist, are large enough and are empty, and creates the filesystems that are directly on them.
+ */
 export function diskSteps({ index }: Pick<ViewContext, 'index'>): readonly RunbookStep[] {
   const disks = index.all(Disk).filter(({ purpose, device }) => purpose === 'data' && isPlainPath(device));
   return [
@@ -42,7 +44,7 @@ function lookStep(disk: Disk): RunbookStep {
   };
 }
 
-/** Disks that were seen to be empty, before anything is put on them. */
+/** Records the disks that were found empty, before anything is written to them. */
 function emptyDisks(disks: readonly Disk[]): readonly RunbookStep[] {
   const servers = [...new Set(disks.map(({ serverId }) => serverId))];
   return servers.flatMap((serverId) => {
@@ -65,7 +67,7 @@ function diskThing(device: string): string {
   return `disk ${device}`;
 }
 
-/** Later on there is what the runbook itself has put there. */
+/** Skipped on later runs, when the disk holds what the runbook created. */
 function emptyTest(device: string): string {
   return `${wasDeployed(diskThing(device))} || need_empty ${quoteShell(device)}`;
 }

@@ -4,23 +4,25 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import type { Filesystem } from '../../model/elements/index.ts';
 import { inodeShareOptions } from '../../model/inodeShareOptions.ts';
 
-/** A filesystem that the runbook makes, and how. */
+/** A filesystem that the runbook creates. */
 export interface NewFilesystem extends Pick<RunbookStep, 'phase' | 'stage' | 'hostIds' | 'run' | 'elementIds'> {
   /** As blkid(8) and mkfs(8) name it. */
   readonly type: string;
   readonly device: string;
-  /** The word that CONFIRM has to hold. */
+  /** The name that CONFIRM must contain. */
   readonly name: string;
-  /** What is destroyed if something is there already. Left out: what is on the device. */
+  /** The effect to confirm. By default, that all data on the device is destroyed. */
   readonly what?: string;
-  /** What hosts remember it by for good once it was made; for devices that other hosts may use. */
+  /** The state key that is recorded after creation, for devices that other hosts can use. */
   readonly thing?: string;
 }
 
-/** The step that makes a filesystem. It is done where blkid(8) finds one of that type on the device itself, past its cache. */
+/**
+ * The step that creates a filesystem. It is skipped if blkid(8), bypassing its cache, finds that type on the device.
+ */
 export function formatStep({ type, device, name, what, thing, ...step }: NewFilesystem): RunbookStep {
   const isThere = `[ "$(blkid -p -s TYPE -o value ${quoteShell(device)})" = ${type} ]`;
-  // Later the device may be in use on another host, where this one cannot see what is on it.
+  // Later, the device might be in use on another host and unreadable here.
   const test =
     thing === undefined ? isThere : `${isThere} || { ${wasDeployed(thing)} && ! is_blank ${quoteShell(device)}; }`;
   return {
@@ -32,12 +34,12 @@ export function formatStep({ type, device, name, what, thing, ...step }: NewFile
   };
 }
 
-/** What hosts remember a filesystem by: where it lies, whichever name and type a later design gives it. */
+/** The state key of a filesystem. It depends only on the device, so it survives a change of name or type. */
 export function filesystemStateKey(device: string): string {
   return `filesystem on ${device}`;
 }
 
-/** The line of shell that makes ext4 or XFS; undefined for the other filesystems, which only a cluster can make and mount. */
+/** The mkfs command for ext4 or XFS. Undefined for cluster filesystems, which only a cluster can create and mount. */
 export function mkfsLine(filesystem: Filesystem, device: string): string | undefined {
   const { fsType } = filesystem;
   if (fsType !== 'xfs' && fsType !== 'ext4') return undefined;

@@ -5,38 +5,38 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import { logicalVolume, type VolumeGroupUse } from '../../model/volumeGroups.ts';
 import { LVMLOCKD_ID } from '../../simulation/manageLvmLocks.ts';
 
-/** A volume group, and the scripts of the bundle that make it. */
+/** A volume group and the bundle scripts that create it. */
 export interface GroupScripts {
   readonly volumeGroup: string;
   readonly use: VolumeGroupUse;
-  /** The word that CONFIRM has to hold. */
+  /** The name that CONFIRM must contain. */
   readonly name: string;
-  /** What hosts remember the device below by: what it is and what stays the same on it under another name, "LUN 3600...". */
+  /** The state key of the underlying device, which survives renaming: "LUN 3600...". */
   readonly thing: string;
-  /** What is destroyed if something is there already: "what is on the LUN kolab". */
+  /** The effect to confirm: "Destroys all data on the LUN kolab". */
   readonly what: string;
-  /** Path in the bundle of the script that makes the group, on one host. */
+  /** The bundle path of the script that creates the group on one host. */
   readonly prepare: string;
-  /** Path of the script that lets the other hosts see it; undefined where they do by themselves. */
+  /** The script that makes the group available on the other hosts. Undefined if they find it automatically. */
   readonly join: string | undefined;
-  /** Hosts that may use the group, the one that makes it first. */
+  /** The hosts that can use the group. The first one creates it. */
   readonly hostIds: readonly ElementId[];
   readonly elementIds: readonly ElementId[];
 }
 
 /**
- * What makes a volume group on its first host, opens it there for whoever makes the filesystem, closes it again, and lets
- * the other hosts see it. A shared group needs the lock daemon that the cluster runs (lvmlockd(8)).
+ * Creates a volume group on its first host, activates it for mkfs, deactivates it, and makes it available on the other
+ * hosts. A shared group needs the lock daemon that the cluster runs (lvmlockd(8)).
  */
 export function groupSteps(group: GroupScripts): readonly RunbookStep[] {
   const { volumeGroup, use, name, what, thing, elementIds } = group;
   const [first, ...others] = group.hostIds;
   if (first === undefined) return [];
-  // From then on it is the cluster's, and may be active on another host.
+  // Once this is recorded, the cluster manages the group, and it might be active on another host.
   const left = `volume group ${volumeGroup} on ${thing}`;
   const device = quoteShell(logicalVolume(volumeGroup));
   const seen = `lvs --foreign --noheadings ${volumeGroup}/${logicalVolume(volumeGroup).replace(/^.*\//, '')}`;
-  // What lies below may be in use on another host, and not be readable here.
+  // The underlying device might be in use on another host and unreadable here.
   const exists = use === 'fixed' ? seen : `{ ${seen} || ${wasDeployed(left)}; }`;
   const isShared = use === 'shared';
   const common = { phase: isShared ? ('resources' as const) : ('shared-storage' as const), elementIds };
@@ -77,7 +77,7 @@ ${recordDeployed(left)}`,
       ? []
       : [
           {
-            // A script of its own where it can be: the first host need not be the first on which this one runs.
+            // Use a later script where possible, because the first host might not be the first to run this one.
             phase: isShared ? common.phase : ('cluster' as const),
             elementIds,
             stage: 'join-volume-group' as const,
@@ -87,7 +87,7 @@ ${recordDeployed(left)}`,
           },
         ]),
     ...recordSteps({
-      // The others by then: a script before this one has ended on the first.
+      // For the other hosts, a later script: by then the first host has completed the previous one.
       phase: use === 'fixed' ? common.phase : isShared ? 'clients' : 'cluster',
       title: `Record that ${volumeGroup} was created`,
       hostIds: others,

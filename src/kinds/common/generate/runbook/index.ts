@@ -16,12 +16,12 @@ import { ports } from './ports.ts';
 import { serviceSteps } from './serviceSteps.ts';
 import { systemSteps } from './systemSteps.ts';
 
-/** Our CIB does not ask for it; the agent does it by default since June 2025 (resource-agents, pull request 2056). */
+/** Our CIB does not enable this. It is the agent's default since June 2025 (resource-agents, pull request 2056). */
 const LINK_WATCHED =
   'Recent releases of IPaddr2 monitor the link (`check_link_status`). If they detect that it is down, the services also stop. ' +
   'Pacemaker starts them again after you run `crm_resource --cleanup`.';
 
-/** Failures of what this kind owns: servers first, then what several of them hang on. */
+/** Drills for this kind's elements: servers first, then shared infrastructure. */
 function drills(index: DesignIndex): readonly Drill[] {
   return [
     ...index.all(Server).map(({ id, hostName }) => ({
@@ -45,7 +45,7 @@ function drills(index: DesignIndex): readonly Drill[] {
   ];
 }
 
-/** All servers are ours to set up; each has to be the host that the design means before anything is changed. */
+/** The runbook sets up all servers. Each is checked against the design before any change is made. */
 export function deploy(context: ViewContext): DeploymentPart {
   const { index } = context;
   return {
@@ -66,7 +66,7 @@ export function deploy(context: ViewContext): DeploymentPart {
   };
 }
 
-/** How services end that no cluster manager stops: first of all, since they write to what is taken away after them. */
+/** How to stop unmanaged services. This comes first, because they write to storage that later sections remove. */
 function teardownSection({ index, managed }: ViewContext): readonly RunbookSection[] {
   const services = index
     .all(Service)

@@ -9,8 +9,8 @@ import { mountsOn } from '../../model/mountsOf.ts';
 import { isFixed } from '../config/fstabLines.ts';
 
 /**
- * Mount points that nobody can write to while nothing is mounted there (chattr(1), i), and the mounts that stay on their
- * host. The cluster manager mounts the others.
+ * Creates immutable mount points (chattr(1), i), which cannot be written to while unmounted, and mounts the fixed
+ * mounts. The cluster manager mounts the others.
  */
 export function mountSteps({ index, paths }: ViewContext): readonly RunbookStep[] {
   const mounts = index.all(Mount).filter(({ path }) => isPlainPath(path) && path !== '/');
@@ -29,7 +29,7 @@ export function mountSteps({ index, paths }: ViewContext): readonly RunbookStep[
   ];
 }
 
-/** Mounts of the same path, shortest path first. */
+/** Groups mounts by path, shortest path first. */
 function byPath(mounts: readonly Mount[]): readonly (readonly [Mount, ...Mount[]])[] {
   const groups = new Map<string, [Mount, ...Mount[]]>();
   for (const mount of mounts) {
@@ -40,7 +40,7 @@ function byPath(mounts: readonly Mount[]): readonly (readonly [Mount, ...Mount[]
   return [...groups.values()].sort(([a], [b]) => a.path.length - b.path.length);
 }
 
-/** A path inside another mount lies in that filesystem, and is made when that is mounted. */
+/** A mount point inside another mount is created later, after that filesystem is mounted. */
 function pointStep(mounts: readonly [Mount, ...Mount[]], index: ViewContext['index']): RunbookStep[] {
   const [{ path }] = mounts;
   const isInside = (hostId: ElementId): boolean =>

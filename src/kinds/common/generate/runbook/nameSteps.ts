@@ -5,7 +5,7 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import { Address, Server } from '../../model/elements/index.ts';
 import { canonicalAddress } from '../config/canonicalAddress.ts';
 
-/** Each host has its addresses, and all hosts understand a host name as the same address. */
+/** Checks that each host has its addresses and that every hostname resolves to the same address on all hosts. */
 export function nameSteps(index: DesignIndex): readonly RunbookStep[] {
   const servers = index.all(Server);
   const named = servers.flatMap((server) => {
@@ -35,9 +35,9 @@ export function nameSteps(index: DesignIndex): readonly RunbookStep[] {
 }
 
 /**
- * What hosts(5) must not hold. Debian's installer writes the host name, and the
- * one with the domain before it, beside 127.0.1.1: others would then be told an address of no use to them. `hostname -f`
- * gives the first name of the first line that has the host's name, so that the names keep their order beside the address.
+ * Removes the hostname from loopback entries in hosts(5). Debian's installer maps the FQDN and the hostname to
+ * 127.0.1.1, so the host would advertise an unusable address. The names keep their order, because `hostname -f` returns
+ * the first name on the first matching line.
  */
 function loopbackSteps(hostIds: readonly string[]): readonly RunbookStep[] {
   if (hostIds.length === 0) return [];
@@ -61,7 +61,7 @@ printf '%s\n' "$hosts" >/etc/hosts`,
   ];
 }
 
-/** Awk: which names of a line of the loopback are this host's, with or without a domain, and which are not. */
+/** Awk code that splits the names on a loopback line into this host's (with or without a domain) and the others. */
 const LOOPBACK_NAMES = `{ mine = others = "" }
 /^(127\\.|::1[ \\t])/ {
   line = $0

@@ -6,7 +6,7 @@ import { mountsOf } from '../../model/mountsOf.ts';
 import { systemFamily, type SystemFamily } from '../../model/systemFamily.ts';
 import { groupedStorage, volumeGroupUse } from '../../model/volumeGroups.ts';
 
-/** What makes and repairs a filesystem. GFS2 and OCFS2 are built for few systems; their names are the same on all. */
+/** The packages with mkfs and fsck. GFS2 and OCFS2 are available on few systems, under the same names. */
 const MAKERS: Readonly<Record<Filesystem['fsType'], string>> = {
   ext4: 'e2fsprogs',
   xfs: 'xfsprogs',
@@ -14,7 +14,7 @@ const MAKERS: Readonly<Record<Filesystem['fsType'], string>> = {
   ocfs2: 'ocfs2-tools',
 };
 
-/** What brings the units of `serviceUnit`. */
+/** The packages that provide the units of `serviceUnit`. */
 const SERVICES: Readonly<Record<Service['role'], Readonly<Record<SystemFamily, string>>>> = {
   ldap: { debian: '389-ds-base', 'red-hat': '389-ds-base', suse: '389-ds' },
   imap: { debian: 'cyrus-imapd', 'red-hat': 'cyrus-imapd', suse: 'cyrus-imapd' },
@@ -23,7 +23,7 @@ const SERVICES: Readonly<Record<Service['role'], Readonly<Record<SystemFamily, s
   database: { debian: 'mariadb-server', 'red-hat': 'mariadb-server', suse: 'mariadb' },
 };
 
-/** What every host needs to keep its clock, to mount its filesystems and to run its services. */
+/** The packages for time synchronization, filesystems and services. */
 export function packages(index: DesignIndex): readonly PackageNeed[] {
   const family = systemFamily(index.design.targetOs);
   return [

@@ -8,23 +8,23 @@ import { Address, Network, Service } from '../../model/elements/index.ts';
 import { floatingAddressesOf } from '../../model/floatingAddresses.ts';
 import { groupOf } from '../../model/serviceGroups.ts';
 
-/** What people and mail servers reach from everywhere (IANA, service names and port numbers). */
+/** Ports that are open to all sources (IANA, service names and port numbers). */
 const FOR_ALL: Readonly<Partial<Record<Service['role'], readonly string[]>>> = {
   imap: ['143', '993'],
   smtp: ['25', '465', '587'],
   web: ['80', '443'],
 };
 
-/** What other services ask for: everybody else is let in only where the design says so. */
+/** Ports for other services. Other sources are allowed only if the design specifies them. */
 const FOR_SERVICES: Readonly<Partial<Record<Service['role'], readonly string[]>>> = {
   ldap: ['389', '636'],
   database: ['3306'],
 };
 
 /**
- * The ports of each service on every server where it may run, because its address moves there with it. Directories and
- * databases are opened to the servers of the services that call them, or of all services where the design does not tell; a
- * directory also to the networks in which clients look for it.
+ * The ports of each service, on every server that it can fail over to. Directories and databases are open to the
+ * servers of the services that call them, or of all services if the design specifies no callers. A directory is also
+ * open to its client networks.
  */
 export function ports(index: DesignIndex): readonly OpenPort[] {
   const services = index.all(Service);
@@ -49,7 +49,7 @@ export function ports(index: DesignIndex): readonly OpenPort[] {
       const sources = [...from, ...clients];
       return [
         ...open(hostId, FOR_ALL[service.role] ?? [], []),
-        // An open port without a source would be open to everybody.
+        // A port without sources would be open to everyone.
         ...(sources.length === 0 ? [] : open(hostId, FOR_SERVICES[service.role] ?? [], sources)),
       ];
     });
@@ -57,8 +57,8 @@ export function ports(index: DesignIndex): readonly OpenPort[] {
 }
 
 /**
- * The networks for clients in which a directory has a floating address of its own. One that moves with another service, or
- * with a mount that others use, too, is meant for those. No client asks a database.
+ * The client networks in which a directory has its own virtual IP address. An address that follows another service or a
+ * shared mount does not count. Clients never connect to a database.
  */
 function clientSubnets(service: Service, index: DesignIndex): readonly string[] {
   const group = service.role === 'ldap' ? groupOf(service.id, index) : undefined;

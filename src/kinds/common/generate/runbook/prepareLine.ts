@@ -1,22 +1,22 @@
 import { recordDeployed, wasDeployed } from '../../../../bundle/runbook/deployedState.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
 
-/** A script of the bundle that prepares a device. */
+/** A bundle script that prepares a device. */
 export interface PrepareCall {
-  /** Path in the bundle; `$HOST` stands for the host that runs it. */
+  /** The path in the bundle. It can contain `$HOST`. */
   readonly prepare: string;
-  /** The device, where the script makes several. */
+  /** The device, if the script handles several. */
   readonly device?: string;
-  /** The word that CONFIRM has to hold. */
+  /** The name that CONFIRM must contain. */
   readonly name: string;
-  /** What hosts remember the device by: what it is and what stays the same on it under another name, "LUN 3600...". */
+  /** The state key of the device, which survives renaming: "LUN 3600...". */
   readonly thing: string;
 }
 
 /**
- * Shell that calls the script with the word that lets it wipe the device, unless the host remembers that the device was
- * deployed. After that a design with another name or type finds nothing of its own on a device that is in use, perhaps on
- * another host: the script then takes an empty device only.
+ * Shell that calls the script with permission to wipe the device, unless the device is recorded as deployed. After a
+ * change of name or type, the script would not recognize a device that is in use, possibly on another host, so it then
+ * accepts only an empty device.
  */
 export function prepareLine({ prepare, device, name, thing }: PrepareCall): string {
   return `confirmed=${quoteShell(name)}

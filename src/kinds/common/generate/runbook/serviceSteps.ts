@@ -9,10 +9,10 @@ import { daemonUnit, serviceUnit, socketUnit } from '../../model/serviceUnits.ts
 import { disableStep, isDisabled, verifyDisabledStep, type ClusterUnit } from './bootSteps.ts';
 import { isEnabledCheck } from './isEnabledCheck.ts';
 
-/** A systemd unit and where the design has it. */
+/** A systemd unit and the hosts that use it. */
 interface UnitUse {
   readonly unit: string;
-  /** The unit of its process, where that is another one. */
+  /** The unit that runs the process, if it differs. */
   readonly daemon?: string;
   /** The socket unit that starts it when a client connects. */
   readonly socket?: string | undefined;
@@ -21,8 +21,8 @@ interface UnitUse {
 }
 
 /**
- * What the cluster manager starts must not be started by systemd at boot as well, on two servers at once; what it does not
- * start has to be (Pacemaker Explained, systemd resources).
+ * Disables managed services at boot, so that they do not run on two servers, and enables the others (Pacemaker
+ * Explained, systemd resources).
  */
 export function serviceSteps({ index, managed, managers }: ViewContext): readonly RunbookStep[] {
   const { targetOs } = index.design;
@@ -63,7 +63,7 @@ export function disableManagedUnitSteps({
         name: unit,
         what: `Stops ${unit}, which is running on this host, until the cluster starts it. No data is erased`,
       },
-      // Asked for by name, so that it has ended when the command returns.
+      // Naming the daemon makes the command wait until it has stopped.
       run: `systemctl stop ${[...new Set([unit, daemon])].join(' ')}`,
       elementIds,
     },

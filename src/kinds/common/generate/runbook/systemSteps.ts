@@ -6,10 +6,10 @@ import { Server } from '../../model/elements/index.ts';
 import { systemFamily } from '../../model/systemFamily.ts';
 import { isEnabledCheck } from './isEnabledCheck.ts';
 
-/** Room for packages and their logs, in MiB: more than the packages of all designs take. */
+/** Free space for packages and their logs, in MiB. This exceeds what any design needs. */
 const ROOM = 1024;
 
-/** The system is the one that the bundle was made for, and its clock is kept: logs, tickets and certificates go by it. */
+/** Checks the target OS and sets up time synchronization, on which logs, tickets and certificates depend. */
 export function systemSteps(index: DesignIndex): readonly RunbookStep[] {
   const { targetOs } = index.design;
   const hostIds = index.all(Server).map(({ id }) => id);
@@ -60,7 +60,7 @@ done`,
   ];
 }
 
-/** os-release(5) names the system; RHEL and what is built like it share the platform. */
+/** Tests os-release(5). RHEL and its rebuilds share a platform ID. */
 function isSystem(targetOs: TargetOs): string {
   const [name = '', version = ''] = targetOs.split(/-(?=\d)/);
   const has = (pattern: string): string => `grep -Eq ${quoteShell(pattern)} /etc/os-release`;

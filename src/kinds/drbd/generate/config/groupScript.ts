@@ -16,17 +16,17 @@ import { drbdDevice } from '../../model/drbdDevice.ts';
 import type { Volume } from '../../model/elements.ts';
 import type { ResourcePlan } from './planResource.ts';
 
-/** A script of the bundle that is about one volume group. */
+/** A bundle script for one volume group. */
 export interface GroupFile {
   readonly path: string;
   readonly lines: readonly ConfigLine[];
 }
 
 /**
- * The scripts that make the volume groups on the volumes of a resource on its primary, and let the other primary find those
- * that are shared.
+ * The scripts that create a resource's volume groups on its primary, and make shared ones available on the other
+ * primary.
  *
- * @throws ConfigProblem for a volume group against its grammar.
+ * @throws ConfigProblem for an invalid volume group name.
  */
 export function groupScripts({ name, volumes }: ResourcePlan, index: DesignIndex): readonly GroupFile[] {
   return volumes
@@ -38,7 +38,7 @@ export function groupScripts({ name, volumes }: ResourcePlan, index: DesignIndex
         path: groupScriptPath(verb, name, volume),
         lines: linesOf(text, volume.id),
       });
-      // lvmlocal.conf switches the list of devices off, so that nothing has to be put on it.
+      // lvmlocal.conf disables the devices file, so nothing has to be added to it.
       const join = joinGroup(device, group, false);
       return [
         file('prepare', `${prepareHead(device, [primaryGuard(name), ...groupGuards(group)])}\n${makeGroup(group)}`),
@@ -47,12 +47,12 @@ export function groupScripts({ name, volumes }: ResourcePlan, index: DesignIndex
     });
 }
 
-/** Where in the bundle the script is that makes the volume group on a volume, or lets another host see it. */
+/** The bundle path of the script that creates or joins the volume group on a volume. */
 export function groupScriptPath(verb: 'join' | 'prepare', resourceName: string, { number }: Volume): string {
   return `drbd/${verb}-${resourceName}-${number}.sh`;
 }
 
-/** The word that CONFIRM has to hold before a volume is overwritten. */
+/** The name that CONFIRM must contain before a volume is overwritten. */
 export function volumeWord(resourceName: string, { number }: Volume): string {
   return `${resourceName}/${number}`;
 }
@@ -73,7 +73,7 @@ function deviceOf(volume: Volume, resourceName: string): PreparedDevice {
   };
 }
 
-/** A secondary cannot be read, which blkid would take for an empty disk. DRBD 8.4 tells the role of the peer as well. */
+/** A secondary is unreadable, which blkid reports as an empty disk. DRBD 8.4 also prints the peer's role. */
 function primaryGuard(resourceName: string): string {
   return `case "$(drbdadm role ${resourceName})" in
   Primary*) ;;

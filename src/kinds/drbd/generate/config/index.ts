@@ -35,7 +35,7 @@ function globalCommon(resources: readonly Resource[]): readonly ConfigLine[] {
   ];
 }
 
-/** DRBD's files, the same on all hosts that share resources, also by way of others (drbd.conf(5)). */
+/** The DRBD files, identical on all hosts that share resources directly or indirectly (drbd.conf(5)). */
 export function configs(context: ViewContext): readonly ConfigFragment[] {
   const plans = context.index.all(Resource).map((resource) => planResource(resource, context));
   const hostIds = new Set(plans.flatMap((plan) => plan.replicas.map(({ replica }) => replica.serverId)));
@@ -71,7 +71,7 @@ function hostFiles(
   ];
 }
 
-/** The resources of the host, and those that its partners have with others. */
+/** The resources of the host and, transitively, of its peers. */
 function plansAround(hostId: ElementId, plans: readonly ResourcePlan[]): readonly ResourcePlan[] {
   const hosts = new Set([hostId]);
   for (let before = 0; before < hosts.size;) {

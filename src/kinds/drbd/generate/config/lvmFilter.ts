@@ -6,9 +6,9 @@ import { drbdDevice } from '../../model/drbdDevice.ts';
 import type { ReplicaPlan } from './planResource.ts';
 
 /**
- * What LVM of a host may look into (lvm.conf(5), global_filter; DRBD user's guide, LVM with DRBD): not the devices that
- * DRBD replicates, except those that carry a volume group, whose backing disks it must not see instead. The first pattern
- * that matches a name decides. Empty where neither logical volumes lie below DRBD nor volume groups on it.
+ * The LVM filter of a host (lvm.conf(5), global_filter; DRBD user's guide, LVM with DRBD). It rejects DRBD devices,
+ * except those with a volume group, whose backing disks it rejects instead. The first matching pattern applies. Empty
+ * if there is no LVM below or on top of DRBD.
  */
 export function lvmFilter(replicas: readonly ReplicaPlan[], targetOs: TargetOs): readonly ConfigLine[] {
   const disks = replicas.flatMap(({ replica, disks: own }) => own.map((disk) => ({ ...disk, replica })));
@@ -26,7 +26,7 @@ export function lvmFilter(replicas: readonly ReplicaPlan[], targetOs: TargetOs):
   return linesOf(
     [
       'devices {',
-      // A secondary cannot be opened, so that its device cannot be put on the list that would replace the filter.
+      // A secondary cannot be opened, so it cannot be added to the devices file that would replace the filter.
       ...(grouped.length > 0 && hasDevicesFile(targetOs) ? ['    use_devicesfile = 0'] : []),
       `    global_filter = [ ${[...new Set(patterns)].map((pattern) => `"${pattern}"`).join(', ')} ]`,
       '}',
@@ -35,7 +35,7 @@ export function lvmFilter(replicas: readonly ReplicaPlan[], targetOs: TargetOs):
   );
 }
 
-/** A path as a regular expression of LVM that matches just this path; a plain path has no other special characters. */
+/** Escapes a path for an LVM regular expression. A plain path has no other special characters. */
 function literally(path: string): string {
   return path.replace(/[.+]/g, '[$&]');
 }

@@ -3,8 +3,8 @@ import type { Resource } from '../../model/elements.ts';
 import { line } from './drbdLines.ts';
 
 /**
- * The net section of a resource without what all resources share. Settings that the design leaves open are written where
- * the choice matters (what happens after split brain), and else left to DRBD (drbd.conf(5), net).
+ * The net section of a resource, without the common settings. Unspecified split-brain policies are written explicitly;
+ * other unspecified options keep DRBD's defaults (drbd.conf(5), net).
  */
 export function netLines(resource: Resource): readonly ConfigLine[] {
   const { generation, mode, protocol, fencing } = resource;
@@ -21,11 +21,11 @@ export function netLines(resource: Resource): readonly ConfigLine[] {
 }
 
 /**
- * What happens when two replicas meet that both wrote alone, by the number of primaries at that moment. None: a side that
- * wrote nothing takes over the other's changes; if both wrote, they stay apart. One: `consensus` throws the secondary's
- * changes away only where the first policy would, that is where it has none; `discard-secondary`, for dual-primary, always
- * throws them away, unasked. Two: they stay apart until somebody chooses (drbd.conf(5), after-sb-0pri, after-sb-1pri,
- * after-sb-2pri; DRBD user's guide, automatic split brain recovery policies, and GFS for the policies of dual-primary).
+ * The split-brain policies, by number of primaries. None: a node without changes syncs from its peer; if both have
+ * changes, they stay disconnected. One: `consensus` discards the secondary's changes only if the first policy would,
+ * that is, if it has none; `discard-secondary`, for dual-primary, always discards them. Two: they stay disconnected
+ * until an administrator decides (drbd.conf(5), after-sb-0pri, after-sb-1pri, after-sb-2pri; DRBD user's guide,
+ * automatic split brain recovery policies, and GFS for dual-primary).
  */
 export function splitBrainPolicies(resource: Resource): readonly [string, string, string] {
   return [
@@ -43,8 +43,8 @@ function splitBrainLines(resource: Resource): readonly string[] {
 }
 
 /**
- * How the peers of a resource prove who they are and compare their copies. The secret is a placeholder: everybody makes
- * their own (drbd.conf(5), cram-hmac-alg, shared-secret with at most 63 characters, verify-alg).
+ * The statements for peer authentication and online verification. The secret is a placeholder (drbd.conf(5),
+ * cram-hmac-alg, shared-secret with at most 63 characters, verify-alg).
  */
 export function peerStatements({ cramHmacAlg = 'sha256', verifyAlg = 'sha256' }: Resource): readonly string[] {
   return [
@@ -53,13 +53,13 @@ export function peerStatements({ cramHmacAlg = 'sha256', verifyAlg = 'sha256' }:
   ];
 }
 
-/** The peer statements that all of several resources make. */
+/** The peer statements that all the resources have in common. */
 export function sharedPeerStatements([first, ...others]: readonly Resource[]): readonly string[] {
   const rest = others.map((resource) => new Set(peerStatements(resource)));
   return first ? peerStatements(first).filter((statement) => rest.every((own) => own.has(statement))) : [];
 }
 
-/** A statement where the design tells the value; none where DRBD's own is meant. */
+/** A statement if the design specifies the value. None if DRBD's default applies. */
 export function optionalStatement(option: string, value: string | number | undefined): readonly string[] {
   return value === undefined ? [] : [`${option} ${value};`];
 }

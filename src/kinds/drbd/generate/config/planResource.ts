@@ -10,16 +10,16 @@ import { isResourceName } from '../../model/isResourceName.ts';
 import { usedNetworkIds } from '../../model/usedNetworkIds.ts';
 import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 
-/** A replica as it is written down. All texts have passed their grammars. */
+/** A replica as written to the resource file. All strings are validated. */
 export interface ReplicaPlan {
   readonly replica: Replica;
   readonly host: string;
-  /** `address:port` in each replication network, in their order. */
+  /** `address:port` in each replication network, in order. */
   readonly endpoints: readonly string[];
   readonly disks: readonly DiskPlan[];
 }
 
-/** Where a replica keeps a volume. */
+/** Where a replica stores a volume. */
 export interface DiskPlan {
   readonly volume: Volume;
   /** The backing device, or "none". */
@@ -28,21 +28,21 @@ export interface DiskPlan {
   readonly meta: string;
 }
 
-/** A resource with everything that its file names. */
+/** A resource with everything that its file refers to. */
 export interface ResourcePlan {
   readonly resource: Resource;
   readonly name: string;
   readonly volumes: readonly Volume[];
-  /** By rising node id. */
+  /** Sorted by node id. */
   readonly replicas: readonly ReplicaPlan[];
-  /** True if its manager leaves it to DRBD quorum who is primary. */
+  /** True if its cluster manager relies on DRBD quorum to choose the primary. */
   readonly decidesItself: boolean;
 }
 
 /**
- * Gathers what the file of a resource names.
+ * Collects everything that the file of a resource refers to.
  *
- * @throws ConfigProblem where a name, address or device is missing or against its grammar.
+ * @throws ConfigProblem if a name, address or device is missing or invalid.
  */
 export function planResource(resource: Resource, context: ViewContext): ResourcePlan {
   const { index } = context;

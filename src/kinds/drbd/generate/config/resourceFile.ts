@@ -10,13 +10,12 @@ import type { ReplicaPlan, ResourcePlan } from './planResource.ts';
 const SCRIPTS = '/usr/lib/drbd';
 const REBOOT = `${SCRIPTS}/notify-emergency-reboot.sh root; echo b > /proc/sysrq-trigger; reboot -f`;
 
-/** Off at once, without a word to the disk that fails (proc(5), sysrq-trigger). */
+/** Powers off immediately, without syncing the failing disk (proc(5), sysrq-trigger). */
 const HALT = 'echo o > /proc/sysrq-trigger; halt -f';
 
 /**
- * The programs that DRBD calls: to fence a peer and to take that back, to halt a server whose disk fails, and to restart a
- * primary where the policies after split brain want one to give way (drbd.conf(5), handlers; the scripts are those that
- * drbd-utils has for the generation).
+ * The handlers that fence and unfence a peer, halt a server whose disk fails, and reboot a primary that loses a split
+ * brain (drbd.conf(5), handlers). The scripts are those that drbd-utils provides for the DRBD version.
  */
 function handlerLines(resource: Resource): readonly ConfigLine[] {
   const { onIoError, afterSb1pri, afterSb2pri, rrConflict } = resource;
@@ -37,8 +36,8 @@ function fenceHandlers({ fencing, generation }: Resource): readonly string[] {
 }
 
 /**
- * The `.res` file of a resource, in the grammar of its DRBD version (drbd.conf-9.0(5), drbd.conf-8.4(5)). `common` are the
- * statements of net that the common section makes for all resources.
+ * The `.res` file of a resource, in the syntax of its DRBD version (drbd.conf-9.0(5), drbd.conf-8.4(5)). `common` holds
+ * the net statements that the common section already contains.
  */
 export function resourceFile(plan: ResourcePlan, common: readonly string[]): readonly ConfigLine[] {
   const { resource } = plan;
@@ -76,7 +75,7 @@ function bodyOf9(plan: ResourcePlan): readonly ConfigLine[] {
   ];
 }
 
-/** True if all replicas keep their metadata of the volume beside their data. */
+/** True if all replicas use internal metadata for the volume. */
 function isInternal(volume: Volume, plan: ResourcePlan): boolean {
   return plan.replicas.every(({ disks }) =>
     disks.every((disk) => disk.volume.id !== volume.id || disk.meta === 'internal'),
@@ -97,7 +96,7 @@ function onSection(replica: ReplicaPlan, plan: ResourcePlan): readonly ConfigLin
   return block(`on ${replica.host}`, own, replica.replica.id, replica.replica.serverId);
 }
 
-/** One network: every pair is connected by its addresses. Several: each pair has a path on each (drbd.conf(5), path). */
+/** A connection mesh for one network. With several, each pair has one path per network (drbd.conf(5), path). */
 function connections(plan: ResourcePlan): readonly ConfigLine[] {
   const { replicas, resource } = plan;
   const paths = Math.min(...replicas.map((replica) => replica.endpoints.length));
@@ -129,8 +128,8 @@ function bodyOf84(plan: ResourcePlan): readonly ConfigLine[] {
 }
 
 /**
- * The one disk section of a resource; DRBD 9 refuses a second one. It also holds the settings of the resync (drbd.conf(5),
- * peer-device-options), and for DRBD 8.4 the fencing policy.
+ * The single disk section of a resource; DRBD 9 rejects a second one. It also holds the resync settings (drbd.conf(5),
+ * peer-device-options) and, for DRBD 8.4, the fencing policy.
  */
 function diskLines(resource: Resource): readonly ConfigLine[] {
   const { generation, fencing } = resource;
@@ -147,11 +146,10 @@ function diskLines(resource: Resource): readonly ConfigLine[] {
 }
 
 /**
- * The options section of a resource with so many servers that have a disk. on-no-data-accessible takes precedence over
- * on-no-quorum, so both say the same unless the design wants it otherwise; DRBD 8.4 has only the former (drbd.conf(5)).
- * A manager that goes by the quorum of DRBD wants a primary that comes back outdated to give way. Only writes that were
- * frozen can keep it from that: with io-error they have ended by then, and the option says nothing (drbd.conf(5),
- * on-suspended-primary-outdated). It came with DRBD 9.1.7.
+ * The options section of a resource with `disks` diskful nodes. on-no-data-accessible takes precedence over
+ * on-no-quorum, so both get the same value unless specified otherwise; DRBD 8.4 has only the former (drbd.conf(5)). A
+ * manager that relies on DRBD quorum needs a returning outdated primary to be demoted. Only suspended I/O can prevent
+ * that, so the option is not needed with io-error (drbd.conf(5), on-suspended-primary-outdated, since DRBD 9.1.7).
  */
 function optionLines(resource: Resource, disks: number, decidesItself: boolean): readonly ConfigLine[] {
   const { generation, onNoQuorum, onNoData, minimumRedundancy, autoPromote = 'no' } = resource;

@@ -7,18 +7,17 @@ import { outOfService } from './outOfService.ts';
 import { isUp } from './resourceHosts.ts';
 
 /**
- * Options, paths and connections, which drbdadm(8), adjust, may change while a resource runs. A new peer is one of them if
- * it has no disk: any other needs a place in the metadata, which is as large as it was made (drbdmeta(8), create-md).
+ * The options, paths and connections that `drbdadm adjust` may change on a running resource. A new peer is allowed only
+ * if it is diskless: any other needs a slot in the metadata, whose size is fixed at creation (drbdmeta(8), create-md).
  */
 const HARMLESS = '(net|disk|peer-device|resource)-options|(dis)?connect|(new|del)-path|del-peer|new-peer .*--bitmap=no';
 
-/** What ends the connection for a while, or for good. */
+/** Commands that interrupt or remove a connection. */
 const CUTS = 'disconnect|del-path|del-peer';
 
 /**
- * What a changed design wants of a resource that runs already. drbdadm(8) asks people to read the dry run of adjust before
- * they let it go; here the step reads it: what would take the disk away from under the data is refused, and what would part
- * two primaries.
+ * Applies a changed design to a running resource. drbdadm(8) recommends reviewing the dry run of adjust, so the step
+ * does that: it rejects changes that would detach a disk or disconnect two primaries.
  */
 export function adjustSteps(plan: ResourcePlan, context: ViewContext): readonly RunbookStep[] {
   return plan.replicas.map((replica) => adjustStep(plan, replica, context));
@@ -28,7 +27,7 @@ function adjustStep(plan: ResourcePlan, own: ReplicaPlan, context: ViewContext):
   const { name, resource } = plan;
   const { replica } = own;
   const isSame = `changes=$(drbdadm -d adjust ${name}) && [ -z "$changes" ]`;
-  // A dry run of adjust says nothing of the host's own node id.
+  // The dry run of adjust does not report a change of the host's own node id.
   const isNode = `drbdsetup show ${name} | awk '$1 == "node-id" && !seen++ { wrong = $2 != "${replica.nodeId};" } END { exit wrong }'`;
   const has9 = resource.generation === '9';
   const cut = `Disconnects ${name} until this script has also run on its other hosts. No data is replicated during that time`;
@@ -48,7 +47,7 @@ function adjustStep(plan: ResourcePlan, own: ReplicaPlan, context: ViewContext):
       `! drbdadm cstate ${name} | grep -x StandAlone >/dev/null ||
   fail ${quoteShell(`${name} was disconnected manually or by a split brain, and drbdadm adjust would reconnect it. See 95-split-brain-recovery.md`)}`,
       `changes=$(drbdadm -d adjust ${name})`,
-      // The secret is in it.
+      // The output contains the secret.
       `say "$(sed -E 's/(--shared-secret=)[^ ]*/\\1.../' <<<"$changes")"`,
       `! grep -Ev '^drbdsetup(-84)? (${HARMLESS})( |$)' <<<"$changes" >/dev/null ||
   fail ${quoteShell(`some of these changes cannot be applied while ${name} is running. ${NOT_WHILE_IT_RUNS}`)}`,
@@ -64,15 +63,15 @@ fi`,
   };
 }
 
-/** DRBD 9 tells of the others' roles by its status only, one line each below the resource's own (drbdsetup(8), status). */
+/** DRBD 9 reports peer roles only in its status, one line per peer below the resource's line (drbdsetup(8), status). */
 function arePrimary9(name: string): string {
   return `{ grep '^${name} role:Primary' <<<"$roles" && grep '^  [^ ].* role:Primary' <<<"$roles"; } >/dev/null`;
 }
 
 /**
- * The way out where both sides write. What cuts their connection has each of them ask for the other to be fenced, or is
- * refused (drbd.conf(5), fencing). The host stays out until the others have the same options: with old ones there it would not
- * find them again, and taken back too early it only waits, outdated, until they have.
+ * Instructions for dual-primary, where a disconnect either makes each node fence the other or is rejected
+ * (drbd.conf(5), fencing). The host stays out of service until its peers have the same options. Before that, it could
+ * not reconnect and would remain outdated.
  */
 function stepBackFirst({ name }: ResourcePlan, { host, replica }: ReplicaPlan, context: ViewContext): string {
   const decidesBy = managerOn(replica.serverId, context.managers)?.decidesBy;

@@ -25,7 +25,7 @@ import { storageSteps } from './storageSteps.ts';
 import { verifySteps } from './verifySteps.ts';
 import { volumeSteps } from './volumeSteps.ts';
 
-/** What turns empty disks into replicated devices, and how people put them right. */
+/** Deploys DRBD resources on empty disks, with recovery procedures. */
 export function deploy(context: ViewContext): DeploymentPart {
   const plans = context.index.all(Resource).map((resource) => planResource(resource, context));
   if (plans.length === 0) return {};
@@ -49,7 +49,7 @@ export function deploy(context: ViewContext): DeploymentPart {
   };
 }
 
-/** Half of the 63 characters that DRBD takes at most (drbd.conf(5), shared-secret). */
+/** Half of DRBD's maximum of 63 characters (drbd.conf(5), shared-secret). */
 const SECRET_LETTERS = 32;
 
 function sharedSecret(plans: readonly ResourcePlan[]): readonly Secret[] {
@@ -67,14 +67,14 @@ function sharedSecret(plans: readonly ResourcePlan[]): readonly Secret[] {
 }
 
 /**
- * A resource of the same name or with the same minor number that is here already would be taken for ours, with whatever
- * disk and peers it has. Nothing of it is touched: a person takes it down, or changes the design.
+ * Detects an existing resource with the same name or minor number, which would be mistaken for ours. It is never
+ * modified: the administrator must remove it or change the design.
  */
 function conflictSteps(plan: ResourcePlan): readonly RunbookStep[] {
   const { name, resource, volumes, replicas } = plan;
   const files = '/etc/drbd.conf /etc/drbd.d/*.res';
   const inFiles = (pattern: string): string => `grep -lEs ${quoteShell(pattern)} ${files} | head -n 1`;
-  // It may hold data that is in use, here or on its other hosts.
+  // Its data might be in use, here or on its other hosts.
   const away =
     'Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file';
   return [
@@ -108,7 +108,7 @@ function ports({ name, resource, replicas }: ResourcePlan, index: DesignIndex): 
       .flatMap((other) => index.by(Address, 'serverId', other.replica.serverId))
       .filter(({ networkId }) => networkIds.includes(networkId))
       .map(({ ip }) => ip);
-    // An open port without a source would be open to everybody.
+    // A port without sources would be open to everyone.
     if (from.length === 0) return [];
     const elementIds = [resource.id, replica.id];
     const why = `DRBD resource ${name}`;
@@ -116,7 +116,7 @@ function ports({ name, resource, replicas }: ResourcePlan, index: DesignIndex): 
   });
 }
 
-/** How a resource is taken down, and what is left of it. */
+/** How to remove a resource, and what is preserved. */
 function teardown(plan: ResourcePlan): RunbookSection {
   const { name, replicas } = plan;
   const hosts = replicas.map(({ host }) => `\`${host}\``).join(', ');
@@ -137,7 +137,7 @@ without DRBD. Mount it on only one host, because the replicas diverge from then 
   return { page: 'teardown', topic: 'drbd', lines: linesOf(text, plan.resource.id) };
 }
 
-/** Roles, connections and disks of each resource. DRBD 8.4 has them in a file of the kernel (drbd.conf(5), drbdadm(8)). */
+/** Commands that show the state of each resource. DRBD 8.4 reports it in /proc/drbd (drbd.conf(5), drbdadm(8)). */
 function watches(plans: readonly ResourcePlan[]): readonly Watch[] {
   return plans.map(({ name, resource, replicas }) => ({
     command: resource.generation === '9' ? `drbdadm status ${name}` : 'cat /proc/drbd',

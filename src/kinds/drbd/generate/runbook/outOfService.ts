@@ -1,16 +1,16 @@
 import type { ResourceManager } from '../../../../core/resources/managedResource.ts';
 import { managedIdOf } from '../../model/drbdDevice.ts';
 
-/** Commands by which a host gives up one resource, with what its manager runs on it, and takes it back. */
+/** The commands that take one resource and its services out of service on a host, and return them. */
 export interface OutOfService {
   readonly leave: string;
   readonly back: string;
 }
 
 /**
- * How a host gives up a resource and takes it back, by the manager that decides there; undefined if people do. Never by
- * standby: the host may have the good copy of another resource, and would hand that over as well. A ban works whichever
- * shell has set up the cluster (crm_resource(8), --ban); drbd-reactorctl(8) runs on the host itself.
+ * The commands for the host's cluster manager, or undefined without one. Standby is never used, because the host might
+ * have the only good replica of another resource. A ban works with both pcs and crmsh clusters (crm_resource(8),
+ * --ban). drbd-reactorctl(8) runs on the host itself.
  */
 export function outOfService(
   host: string,

@@ -9,13 +9,13 @@ import { serversOf } from './resourceHosts.ts';
 
 const CRON: Readonly<Record<SystemFamily, string>> = { debian: 'cron', 'red-hat': 'cronie', suse: 'cron' };
 
-/** Where LINBIT tells how its packages are installed. */
+/** LINBIT's installation instructions. */
 const GUIDE = 'https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/';
 
 /**
- * Where the module of a generation comes from. Linux itself has 8.4 only, and no Debian, Ubuntu or RHEL brings 9: LINBIT
- * has it in its repositories for all of them, ELRepo for RHEL (DRBD user's guide, installing packages). SLES has 9 in its
- * High Availability extension.
+ * The source of the kernel module for each DRBD version. Mainline Linux has only 8.4, and Debian, Ubuntu and RHEL do
+ * not ship 9. LINBIT provides it for all of them, and ELRepo for RHEL (DRBD user's guide, installing packages). SLES
+ * has 9 in its High Availability extension.
  */
 const SOURCES: Readonly<Record<SystemFamily, Readonly<Record<Resource['generation'], Source>>>> = {
   debian: {
@@ -51,12 +51,12 @@ const SOURCES: Readonly<Record<SystemFamily, Readonly<Record<Resource['generatio
 
 interface Source {
   readonly install: string;
-  /** Succeeds where the package manager knows the module; absent where it is part of the kernel or cannot be had. */
+  /** Succeeds if the package is available. Absent if the module is part of the kernel or unavailable. */
   readonly known?: string;
   readonly hint: string;
 }
 
-/** The tools of DRBD, and what starts comparisons of the copies by the clock. */
+/** The DRBD tools, and cron for scheduled verification. */
 export function packages(plans: readonly ResourcePlan[], { index }: ViewContext): readonly PackageNeed[] {
   const family = systemFamily(index.design.targetOs);
   return plans.flatMap((plan) => {
@@ -64,14 +64,14 @@ export function packages(plans: readonly ResourcePlan[], { index }: ViewContext)
     const elementIds = [plan.resource.id];
     const compares = hostIds.filter((hostId) => verifyCron(hostId, [plan]).length > 0);
     return [
-      // On RHEL the tools come with the module, from whoever built that.
+      // On RHEL, the tools are installed with the module, from the same vendor.
       { hostIds, packages: family === 'red-hat' ? ['policycoreutils-python-utils'] : ['drbd-utils'], elementIds },
       ...(compares.length > 0 ? [{ hostIds: compares, packages: [CRON[family]], elementIds }] : []),
     ];
   });
 }
 
-/** The kernel module of the right generation: looked for before anything is changed, then installed. */
+/** Checks during preflight that the right kernel module is available, and installs it later. */
 export function moduleSteps(plans: readonly ResourcePlan[], { index }: ViewContext): readonly RunbookStep[] {
   const family = systemFamily(index.design.targetOs);
   return (['8.4', '9'] as const).flatMap((generation): RunbookStep[] => {
@@ -99,7 +99,7 @@ export function moduleSteps(plans: readonly ResourcePlan[], { index }: ViewConte
         title: `Install the DRBD ${generation} kernel module`,
         done: `${has} && command -v drbdadm`,
         run: install === '' ? `fail ${quoteShell(hint)}` : `{ ${install}; } || fail ${quoteShell(hint)}`,
-        // A module of another generation that is loaded stays until it is taken out.
+        // A loaded module of another version stays until it is unloaded.
         check: `${has} &&
 { [ ! -e /sys/module/drbd/version ] || grep '^${generation.replace('.', '\\.')}\\.' /sys/module/drbd/version || modprobe -r drbd; }`,
       },

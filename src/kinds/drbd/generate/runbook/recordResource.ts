@@ -5,12 +5,14 @@ import type { ViewContext } from '../../../contract/kind.ts';
 import type { ResourcePlan } from '../config/planResource.ts';
 import { isManaged, serversOf, withDisk } from './resourceHosts.ts';
 
-/** What hosts remember a resource by when it is in service: a manager has it, or people do, on whichever host. */
+/** The state key of a resource that is in service, whether managed by a cluster or manually. */
 export function resourceStateKey(name: string): string {
   return `DRBD ${name}`;
 }
 
-/** Lets the servers of a resource remember that it is in service, also those to which a later design may move its home. */
+/**
+ * Records a resource as in service on its servers, including any that a later design might make the preferred server.
+ */
 export function recordResource(plan: ResourcePlan, context: ViewContext): readonly RunbookStep[] {
   const { name, resource, replicas } = plan;
   const withData = serversOf(withDisk(plan));
@@ -33,7 +35,10 @@ interface Remembered extends Pick<RunbookStep, 'title' | 'hostIds' | 'elementIds
   readonly thing: string;
 }
 
-/** Without a manager no later script runs everywhere: a host that was before the home in this one remembers nothing yet. */
+/**
+ * Without a cluster manager, no later script runs on all hosts. A host that ran this one before the preferred server
+ * records nothing yet.
+ */
 export function recordWhenHealthy({ name }: ResourcePlan, { thing, ...step }: Remembered): RunbookStep {
   return {
     ...step,

@@ -9,7 +9,9 @@ export function withDisk({ replicas }: ResourcePlan): readonly ReplicaPlan[] {
   return replicas.filter(({ replica }) => replica.role !== 'tie-breaker');
 }
 
-/** The replica from which the others are filled: where its filesystem is at home, else the one that is meant to be primary. */
+/**
+ * The source of the initial synchronization: the preferred server of its filesystem, or else the designated primary.
+ */
 export function preferredServerOf(plan: ResourcePlan, { index }: ViewContext): ReplicaPlan | undefined {
   const disks = withDisk(plan);
   const [mount] = plan.volumes.flatMap(({ id }) => mountsOf(index, id));
@@ -30,12 +32,12 @@ export function serversOf(replicas: readonly ReplicaPlan[]): ElementId[] {
   return replicas.map(({ replica }) => replica.serverId);
 }
 
-/** Shell that succeeds where the resource is known to the kernel: `local/peer` disk states (drbdadm(8), dstate). */
+/** A shell test for whether the resource is up, shown by `local/peer` disk states (drbdadm(8), dstate). */
 export function isUp(name: string): string {
   return `drbdadm dstate ${name} 2>/dev/null | grep / >/dev/null`;
 }
 
-/** Shell that succeeds where all volumes of the resource are good on this host. */
+/** A shell test for whether all volumes of the resource are UpToDate on this host. */
 export function isHealthyCheck(name: string): string {
   return `disks=$(drbdadm dstate ${name}) && [ -n "$disks" ] && ! grep -v '^UpToDate/' <<<"$disks"`;
 }

@@ -6,12 +6,12 @@ import type { ResourcePlan } from '../config/planResource.ts';
 import { resourceStateKey } from './recordResource.ts';
 import { isHealthyCheck, isManaged, preferredServerOf, withDisk } from './resourceHosts.ts';
 
-/** All states in which two hosts talk to each other; DRBD 8.4 tells of a resync here (drbdadm(8), cstate). */
+/** All connected states. DRBD 8.4 also reports resynchronization here (drbdadm(8), cstate). */
 const TALKING = '^(Connected|(WFBitMap|Sync|PausedSync|Verify).*)$';
 
 /**
- * What is done once, on one host, when all have their resource up: its disk becomes the good one, the others are filled
- * from it, and it is primary while filesystems are made (DRBD user's guide, initial device synchronization).
+ * The steps that run once, on one host, after the resource is up everywhere: start the initial synchronization and stay
+ * primary while filesystems are created (DRBD user's guide, initial device synchronization).
  */
 export function sharedSteps(plan: ResourcePlan, context: ViewContext): readonly RunbookStep[] {
   const { name, resource, replicas } = plan;
@@ -25,7 +25,7 @@ export function sharedSteps(plan: ResourcePlan, context: ViewContext): readonly 
   const others = withDisk(plan).filter(({ replica }) => replica.id !== home.replica.id);
   const isLeft = wasDeployed(resourceStateKey(name));
   const filled = `"$STATE/$DESIGN/filled-${name}"`;
-  // In service it may be good on another host only, or stopped: that is no business of this script any more.
+  // Once in service, the resource might be stopped or up to date only on another host, so the script leaves it alone.
   const isLeftOrGood = `${isLeft} || { ${isHealthyCheck(name)}; }`;
   const isPrimary = `drbdadm role ${name} | grep '^Primary' >/dev/null`;
   const test = `drbdadm cstate ${name} | grep -E '${TALKING}' && ! drbdadm cstate ${name} | grep -Ev '${TALKING}'`;
@@ -47,8 +47,8 @@ export function sharedSteps(plan: ResourcePlan, context: ViewContext): readonly 
         name,
         what: `Overwrites any data of ${name} on ${others.map(({ host }) => host).join(' and ')} with the data from ${home.host}`,
       },
-      // A confirmed step that is run again later, after a failover or in the middle of a resync, must not make old data
-      // the good data: it is done once, before anything runs on it.
+      // This runs only once, before the resource is used. Repeating it after a failover or during a resync would make
+      // outdated data authoritative, even with confirmation.
       run: `[ ! -e ${filled} ] ||
   fail ${quoteShell(`${name} has already been initialized. Read 95-split-brain-recovery.md before you decide which data to keep`)}
 ! drbdadm dstate ${name} | grep -v '^UpToDate/' | grep -E 'UpToDate|Outdated|Consistent' ||

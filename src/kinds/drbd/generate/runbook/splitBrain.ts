@@ -11,7 +11,7 @@ import type { ReplicaPlan, ResourcePlan } from '../config/planResource.ts';
 import { outOfService } from './outOfService.ts';
 import { preferredServerOf, withDisk } from './resourceHosts.ts';
 
-/** How people recover from split brain of one resource, for each pair of its hosts that may both have written. */
+/** The split-brain recovery procedure for one resource, for each pair of diskful hosts. */
 export function splitBrain(plan: ResourcePlan, context: ViewContext): RunbookSection {
   const home = preferredServerOf(plan, context);
   const pairs = pairsOf(withDisk(plan));
@@ -65,7 +65,10 @@ Do not promote the victim, because that could take down the surviving node. Do n
 even a read-only mount replays its journal.`;
 }
 
-/** Commands of the DRBD user's guide, manual split brain recovery, with what keeps the cluster manager from acting meanwhile. */
+/**
+ * The commands from the DRBD user's guide (manual split brain recovery), plus steps that keep the cluster manager from
+ * interfering.
+ */
 function steps(plan: ResourcePlan, survivor: ReplicaPlan, victim: ReplicaPlan, context: ViewContext): string {
   const { name } = plan;
   const manager = managerOn(victim.replica.serverId, context.managers);
@@ -88,7 +91,7 @@ function steps(plan: ResourcePlan, survivor: ReplicaPlan, victim: ReplicaPlan, c
 1. ${plan.resource.verifyAlg === 'none' ? 'Run' : 'Run an online verification as described below, then run'} \`runbook/80-verify.sh\` on all hosts.`;
 }
 
-/** What crm-fence-peer has placed holds back the side that is to survive, if it was the one that was fenced. */
+/** A crm-fence-peer constraint blocks the surviving node if that node was the one fenced. */
 function fencedHint({ name, resource }: ResourcePlan): string {
   if (resource.fencing === 'dont-care') return '';
   return ` If the surviving node is not promoted, a DRBD fencing constraint is blocking it. Find the constraint with \`cibadmin --query --scope constraints | grep drbd-fence-by-handler-${name}\`, and delete it with \`cibadmin --delete --xml-text '<rsc_location id="…"/>'\`.`;
@@ -119,9 +122,9 @@ function around(
 }
 
 /**
- * Markdown: how the copies of a resource are compared, beginning on the host that is named, and put right. A comparison
- * only counts what differs: it puts nothing right, and which copy is good it cannot know (drbdsetup(8), verify,
- * and invalidate with --reset-bitmap; with 8.4 drbdadm(8), verify: disconnect and connect).
+ * The online verification and repair procedure, starting on `home`. Verification only counts differences; it neither
+ * repairs them nor identifies the good replica (drbdsetup(8), verify, and invalidate with --reset-bitmap; for 8.4,
+ * drbdadm(8), verify: disconnect and connect).
  */
 function onlineVerification(plan: ResourcePlan, home: string): string {
   const { name, resource, volumes } = plan;

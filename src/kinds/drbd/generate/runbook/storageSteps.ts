@@ -9,7 +9,7 @@ import { adjustSteps } from './adjustSteps.ts';
 import { resourceStateKey } from './recordResource.ts';
 import { isUp, serversOf, withDisk } from './resourceHosts.ts';
 
-/** What each host does for itself: the metadata of its disks, and the resources up, secondary everywhere. */
+/** The per-host steps: create the metadata and bring up the resources as secondary. */
 export function storageSteps(plans: readonly ResourcePlan[], context: ViewContext): readonly RunbookStep[] {
   return [
     ...serviceSteps(plans, context),
@@ -21,11 +21,11 @@ export function storageSteps(plans: readonly ResourcePlan[], context: ViewContex
   ];
 }
 
-/** What starts DRBD at boot: the cluster manager where there is one, else its own service (DRBD user's guide, Pacemaker). */
+/** The cluster manager starts DRBD if there is one; otherwise the drbd service does (DRBD user's guide, Pacemaker). */
 function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewContext): readonly RunbookStep[] {
   const hostIds = [...new Set(plans.flatMap(({ replicas }) => serversOf(replicas)))];
   const left = hostIds.filter((hostId) => managerOn(hostId, managers));
-  // A tie-breaker outside the cluster has nobody else to start it.
+  // A tiebreaker outside the cluster needs the drbd service.
   const own = hostIds.filter((hostId) => !left.includes(hostId));
   const elementIds = plans.map(({ resource }) => resource.id);
   const isEnabled = '"$(systemctl is-enabled drbd 2>/dev/null)"';
@@ -57,7 +57,8 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
             stage: 'drbd-selinux' as const,
             title: 'Make the SELinux domain of DRBD permissive',
             hostIds: left,
-            // Its policy has no room for all of it (Clusters from Scratch, Replicate Storage Using DRBD).
+            // The SELinux policy does not allow everything DRBD does (Clusters from Scratch, Replicate Storage Using
+            // DRBD).
             done: `[ "$(getenforce)" != Enforcing ] || semanage permissive -l | grep drbd_t`,
             run: 'semanage permissive -a drbd_t',
             elementIds,
@@ -69,12 +70,12 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
 }
 
 function metadataStep({ name, resource }: ResourcePlan, { replica, disks }: ReplicaPlan): RunbookStep {
-  // Not those that hold the metadata of several volumes.
+  // Excludes devices that hold the metadata of several volumes.
   const devices = [...new Set(disks.map(({ path }) => path))];
-  // After a crash, as the test of fencing is one, it only says that the activity log has to be applied: `up` does that.
+  // After a crash, such as the fencing test, this only reports that the activity log must be applied, which `up` does.
   const dump = `drbdadm dump-md ${name} </dev/null`;
   const exists = `${isUp(name)} ||\n${dump} >/dev/null || { ${dump} 2>&1 || true; } | grep apply-al >/dev/null`;
-  // Even a confirmed step takes no filesystem away.
+  // The step never overwrites a filesystem, even when confirmed.
   return {
     phase: 'storage',
     stage: 'drbd-metadata',

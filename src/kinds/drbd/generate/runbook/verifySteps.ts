@@ -8,7 +8,7 @@ import type { ReplicaPlan, ResourcePlan } from '../config/planResource.ts';
 import { verifyCron } from '../config/verifyCron.ts';
 import { withDisk } from './resourceHosts.ts';
 
-/** Every host sees every other, all copies are good, and the comparison that the design wants is scheduled. */
+/** Checks that all hosts are connected, all replicas are up to date, and any specified verification is scheduled. */
 export function verifySteps(plan: ResourcePlan, { index }: Pick<ViewContext, 'index'>): readonly RunbookStep[] {
   const { name, resource, replicas } = plan;
   return [
@@ -36,12 +36,13 @@ export function verifySteps(plan: ResourcePlan, { index }: Pick<ViewContext, 'in
 }
 
 const GIB = 1_024 ** 3;
-/** How long a look may wait for a sync, in seconds: whoever watches gets an answer, and a playbook goes on. */
+/** The maximum wait for a synchronization, in seconds, so that neither an administrator nor a playbook is blocked. */
 const PATIENCE = 600;
 
 /**
- * A sync or a comparison that is under way is no fault: it is waited for if the design lets it end soon, and else told as
- * what it is. A tie-breaker sees only that disks of others are not good yet (drbdsetup(8), status; drbdadm(8), cstate).
+ * A synchronization or verification in progress is not an error. The check waits if it should finish soon, and
+ * otherwise reports it. A tiebreaker sees only that peer disks are inconsistent (drbdsetup(8), status; drbdadm(8),
+ * cstate).
  */
 function settle({ replica }: ReplicaPlan, { name, resource }: ResourcePlan, index: DesignIndex): string {
   const { bytes, seconds } = initialSync(resource, index);
@@ -67,7 +68,7 @@ function formatAtBest(seconds: number): string {
   return seconds < 2 * 3_600 ? `${Math.ceil(seconds / 60)} minutes` : `${Math.ceil(seconds / 3_600)} hours`;
 }
 
-/** drbdsetup(8), status, tells of connections and replication only where they are not as they should be. */
+/** `drbdsetup status` shows connection and replication states only when they are abnormal (drbdsetup(8)). */
 function isGood9({ replica }: ReplicaPlan, plan: ResourcePlan): string {
   const disks = withDisk(plan);
   const volumes = plan.volumes.length;

@@ -19,7 +19,7 @@ import type { ResourcePlan } from '../config/planResource.ts';
 import { recordWhenHealthy } from './recordResource.ts';
 import { isManaged, preferredServerOf, serversOf, withDisk } from './resourceHosts.ts';
 
-/** What is made on the volumes of a resource: volume groups, and filesystems that no cluster manager mounts. */
+/** Creates volume groups and unmanaged filesystems on the volumes of a resource. */
 export function volumeSteps(plan: ResourcePlan, context: ViewContext): readonly RunbookStep[] {
   const home = preferredServerOf(plan, context)?.replica.serverId;
   if (home === undefined) return [];

@@ -7,25 +7,25 @@ import { isArbiter } from '../../model/brickSets.ts';
 import { brickStripe, type Stripe } from '../../model/brickStripe.ts';
 import { Brick, GlusterVolume } from '../../model/elements.ts';
 
-/** Where a brick lies on its host. */
+/** The location of a brick on its host. */
 export interface BrickPlace {
   readonly brick: Brick;
   /** Block device that gets a filesystem. */
   readonly device: string;
-  /** The directory above the brick: a brick that is a mount point itself would be written to when it is not mounted. */
+  /** The brick's parent directory. A brick that is itself a mount point would be written to while unmounted. */
   readonly mountPoint: string;
-  /** Percent of the filesystem that inodes may take; undefined leaves it to mkfs.xfs. */
+  /** The percentage of the filesystem that inodes can use. Undefined uses the mkfs.xfs default. */
   readonly inodeShare: number | undefined;
-  /** The stripes of the RAID below; undefined leaves them to mkfs.xfs. */
+  /** The stripe geometry of the underlying RAID. Undefined uses the mkfs.xfs default. */
   readonly stripe: Stripe | undefined;
-  /** True if what crosses the network is encrypted, for which the host needs certificates. */
+  /** True if the volume uses TLS, for which the host needs certificates. */
   readonly isEncrypted: boolean;
 }
 
-/** Percent of an arbiter's filesystem for inodes: it holds names and attributes, so that all it needs is inodes. */
+/** The inode percentage for an arbiter, which stores only names and attributes and so needs mostly inodes. */
 const ARBITER_INODE_SHARE = 25;
 
-/** Percent of the brick's filesystem that inodes may take; undefined leaves it to mkfs.xfs. */
+/** The percentage of the brick's filesystem that inodes can use. Undefined uses the mkfs.xfs default. */
 export function inodeShareOf(brick: Brick, index: DesignIndex): number | undefined {
   return brick.inodeShare ?? (isArbiter(brick, index) ? ARBITER_INODE_SHARE : undefined);
 }
@@ -33,7 +33,7 @@ export function inodeShareOf(brick: Brick, index: DesignIndex): number | undefin
 /**
  * The bricks of one server.
  *
- * @throws ConfigProblem for a brick without a disk that its server can name, or with a path against its grammar.
+ * @throws ConfigProblem for a brick without a disk on its server, or with an invalid path.
  */
 export function brickPlaces(serverId: ElementId, index: DesignIndex, paths: PathContext): readonly BrickPlace[] {
   return index.by(Brick, 'serverId', serverId).map((brick) => {
@@ -51,7 +51,7 @@ export function brickPlaces(serverId: ElementId, index: DesignIndex, paths: Path
   });
 }
 
-/** True for an absolute path of plain characters, which the gluster command and glusterd's file names can hold. */
+/** True for an absolute path whose characters are safe for the gluster command and glusterd's file names. */
 export function isBrickPath(path: string): boolean {
   return /^(\/[A-Za-z0-9_][A-Za-z0-9._-]*){2,}$/.test(path) && path.length <= 200;
 }

@@ -8,9 +8,9 @@ import { volumeMounts } from '../../model/volumeMounts.ts';
 import { NEED_CERTIFICATES } from './certificates.ts';
 
 /**
- * The script that mounts the volumes on the clients, the same for all of them. mount.glusterfs may return 0 although the
- * client was refused, so that the mount point is looked at afterwards; the bare directory is made immutable, so that no
- * service writes into it while the volume is away (chattr(1)). Empty if nobody mounts a volume by fstab.
+ * The script that mounts the volumes, identical on all clients. mount.glusterfs can return 0 for a rejected client, so
+ * the mount point is checked afterward. The mount point is made immutable, so that no service writes to it while
+ * unmounted (chattr(1)). Empty if no volume is mounted through fstab.
  */
 export function clientsScript({ index, paths }: ViewContext): readonly ConfigLine[] {
   const isEncrypted = (mount: Mount): boolean => index.find(GlusterVolume, mount.sourceId)?.encryption === 'tls';
@@ -29,7 +29,7 @@ export function clientsScript({ index, paths }: ViewContext): readonly ConfigLin
   return [...linesOf(functions.join('\n'), ...ids), ...cases, ...linesOf(TAIL, ...ids)];
 }
 
-/** The line is that of etc/fstab to the letter, so that a host that has the file already gets no second one. */
+/** The line matches etc/fstab exactly, so a host that already has it does not get a duplicate. */
 function mountLine(mount: Mount, paths: PathContext): ConfigLine {
   const { text, elementIds } = fstabLine(mount, paths);
   return { text: `    mount_volume ${quoteShell(mount.path)} ${quoteShell(text)}`, elementIds };

@@ -4,10 +4,10 @@ import type { Peer, Pool } from '../../model/elements.ts';
 /** The lowest port of the packaged glusterd.vol. */
 const FIRST_PORT = 49_152;
 
-/** How many further ports are opened where the design does not say. */
+/** The number of additional ports if the design specifies no last port. */
 const FURTHER_PORTS = 99;
 
-/** First and last TCP port of bricks: glusterd picks at random in between, so that the firewall has to open them all. */
+/** The TCP port range of bricks. glusterd picks ports at random, so the firewall must open the whole range. */
 export function brickPorts(pool: Pool | undefined): { readonly first: number; readonly last: number } {
   const first = pool?.firstPort ?? FIRST_PORT;
   return { first, last: pool?.lastPort ?? first + FURTHER_PORTS };

@@ -11,9 +11,9 @@ import { setupScript } from './setupScript.ts';
 import { planVolume, type VolumePlan } from './volumePlan.ts';
 
 /**
- * What makes the bricks of each host, the pool and its volumes, and the mounts of the clients.
+ * The files that create the bricks, the pool, its volumes and the client mounts.
  *
- * @throws ConfigProblem for what glusterd would refuse.
+ * @throws ConfigProblem for a volume that glusterd would reject.
  */
 export function configs(context: ViewContext): readonly ConfigFragment[] {
   const { index } = context;
@@ -55,14 +55,14 @@ function script(path: string, lines: ConfigFragment['lines']): ConfigFragment {
   return { path, exclusive: true, executable: true, lines };
 }
 
-/** Files are named by what may repeat in an unfinished design; the first one wins. */
+/** File names come from values that can repeat in an unfinished design. The first one wins. */
 function onePerKey<T>(items: readonly T[], key: (item: T) => string): readonly T[] {
   return items.filter((item, at) => items.findIndex((other) => key(other) === key(item)) === at);
 }
 
 /**
- * What `gluster volume info --xml` says after the set-up, one `volume:element=value` a line; volume options carry the
- * prefix `option.`.
+ * The expected output of `gluster volume info --xml` after setup, one `volume:element=value` per line. Volume options
+ * have the prefix `option.`.
  */
 function setupAsserts({ volume, bricks, options }: VolumePlan): readonly ConfigLine[] {
   const counts: Record<string, number> = { brickCount: bricks.length };

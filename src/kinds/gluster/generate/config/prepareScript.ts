@@ -10,7 +10,7 @@ export function brickFstabLine(place: BrickPlace): ConfigLine {
   const { brick, device, mountPoint } = place;
   const format = brick.format ?? 'xfs';
   const options = [brick.accessTimes ?? 'noatime', ...(format === 'xfs' ? ['inode64'] : [])].join(',');
-  // Only ext4 is checked at boot; XFS and Btrfs repair themselves by their logs.
+  // Only ext4 is checked at boot. XFS and Btrfs recover from their logs.
   const pass = format === 'ext4' ? 2 : 0;
   return {
     text: `${quoteFstab(device)} ${quoteFstab(mountPoint)} ${format} ${options} 0 ${pass}`,
@@ -19,11 +19,10 @@ export function brickFstabLine(place: BrickPlace): ConfigLine {
 }
 
 /**
- * The script that makes the bricks of one host: XFS with 512-byte inodes unless another filesystem or size is told,
- * mounted, with the brick as a sub-directory (Gluster docs, Formatting and mounting bricks). It may run again; it formats
- * only a disk on which blkid(8) finds nothing, and another only when it is an argument and CONFIRM names it as well. A disk
- * with the filesystem of the brick may hold mail and is always left as it is. With disks as arguments it formats those and
- * does nothing else.
+ * The script that creates and mounts the bricks of one host: XFS with 512-byte inodes unless specified otherwise, with
+ * the brick as a subdirectory (Gluster docs, Formatting and mounting bricks). It is safe to rerun. It formats a disk
+ * only if blkid(8) finds it empty, or if it is both an argument and in CONFIRM. A disk that already has the brick's
+ * filesystem might contain mail and is never formatted. With disks as arguments, it only formats those.
  */
 export function prepareScript(places: readonly BrickPlace[], serverId: ElementId): readonly ConfigLine[] {
   return [
@@ -55,7 +54,7 @@ function makeCommand(disk: string, { brick, inodeShare, stripe }: BrickPlace): s
   return `make_xfs ${disk} ${inodes}${stripe ? ` -d su=${stripe.unit}k,sw=${stripe.width}` : ''}`;
 }
 
-/** A filesystem that was there before gets its share of inodes while it is mounted (xfs_growfs(8), -m); nothing is formatted for it. */
+/** Sets the inode percentage of an existing, mounted filesystem without reformatting it (xfs_growfs(8), -m). */
 function growInodes(parent: string, { brick, inodeShare }: BrickPlace): string {
   const isXfs = (brick.format ?? 'xfs') === 'xfs';
   return isXfs && inodeShare !== undefined ? `\nxfs_growfs -m ${inodeShare} ${parent} >/dev/null` : '';

@@ -3,8 +3,8 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import type { VolumePlan } from './volumePlan.ts';
 
 /**
- * The script that makes the pool, the volume and its options, run once on the first host (gluster(8)). It may run again:
- * what exists is left as it is. `--mode=script` answers the questions of the command, stdin being closed.
+ * The script that creates the pool and the volume and sets its options, run on the first host (gluster(8)). It is safe
+ * to rerun. `--mode=script` suppresses prompts, because stdin is closed.
  */
 export function setupScript(plan: VolumePlan): readonly ConfigLine[] {
   const { volume, hosts, probes, serverQuorumRatio } = plan;
@@ -37,10 +37,10 @@ export function setupScript(plan: VolumePlan): readonly ConfigLine[] {
   ];
 }
 
-/** Options that cut off files when they are changed on a volume that holds some: said only to the volume just made. */
+/** Options that truncate files if changed on a volume with data. They are set only on a newly created volume. */
 const FOR_EMPTY_VOLUMES: ReadonlySet<string> = new Set(['features.shard']);
 
-/** Each host has to see all others, not only the first: glusterd asks them all before it makes a volume. */
+/** Every host must be connected to all others, because glusterd contacts them all before it creates a volume. */
 function waitForPeers(hosts: readonly string[]): string {
   return `
 sees_all() { [ "$(g --remote-host="$1" pool list | grep -c 'Connected')" -ge ${hosts.length} ]; }
@@ -54,7 +54,7 @@ done
 `;
 }
 
-/** One brick a line, in the order that decides which of them form a set. */
+/** One brick per line. The order determines which bricks form a set. */
 function createLines({ volume, layout, bricks, options }: VolumePlan): readonly ConfigLine[] {
   const command = ['g volume create', volume.volumeName, layout].filter(Boolean).join(' ');
   return [

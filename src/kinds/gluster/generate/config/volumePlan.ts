@@ -14,16 +14,16 @@ import { SERVER_QUORUM_RATIO } from '../../simulation/serverQuorum.ts';
 import { isBrickPath } from './brickPlaces.ts';
 import { CERTIFICATE_FILES } from './certificates.ts';
 
-/** What the set-up of one volume says to glusterd, and what glusterd says afterwards. */
+/** The setup parameters and expected state of one volume. */
 export interface VolumePlan {
   readonly volume: GlusterVolume;
-  /** Hosts of the pool; the set-up runs on the first. */
+  /** The hosts of the pool. Setup runs on the first. */
   readonly hosts: readonly string[];
   /** Their elements, in the same order. */
   readonly hostIds: readonly ElementId[];
   /** The names or addresses by which the first host probes the others. */
   readonly probes: readonly string[];
-  /** Percent of the peers that server quorum asks for, a matter of the whole pool; undefined leaves it as it is. */
+  /** The pool-wide percentage of peers that server quorum requires. Undefined leaves it unchanged. */
   readonly serverQuorumRatio: number | undefined;
   /** The words between the name and the bricks: "replica 3 arbiter 1 transport tcp". */
   readonly layout: string;
@@ -35,8 +35,8 @@ export interface VolumePlan {
 /**
  * Plans a volume.
  *
- * @throws ConfigProblem for what glusterd would refuse: a volume, host, brick or client name against its grammar, and
- * bricks that do not fill whole sets.
+ * @throws ConfigProblem for what glusterd would reject: an invalid volume, host, brick or client name, or an incomplete
+ * set of bricks.
  */
 export function planVolume(volume: GlusterVolume, index: DesignIndex): VolumePlan {
   requireGrammar(volume.volumeName, isVolumeName, { elementId: volume.id, field: 'volumeName' });
@@ -70,13 +70,13 @@ export function planVolume(volume: GlusterVolume, index: DesignIndex): VolumePla
   };
 }
 
-/** The name by which a peer is probed, if it is another one than its host name. */
+/** The name used to probe a peer, if it differs from its hostname. */
 function probeNameOf(peer: Peer | undefined): string | undefined {
   if (peer?.probeName === undefined) return undefined;
   return requireGrammar(peer.probeName, isProbeName, { elementId: peer.id, field: 'probeName' });
 }
 
-/** `replica 3 arbiter 1` is the spelling that every release takes; the newer `replica 2 arbiter 1` means the same. */
+/** Every release accepts `replica 3 arbiter 1`. The newer `replica 2 arbiter 1` is equivalent. */
 function layoutOf(volume: GlusterVolume): string {
   switch (volume.form) {
     case 'distribute':
@@ -93,7 +93,7 @@ function layoutOf(volume: GlusterVolume): string {
 function optionsOf(volume: GlusterVolume, index: DesignIndex): Record<string, string> {
   const isReplicated = volume.form === 'replicate' || volume.form === 'arbiter';
   const type = quorumTypeOf(volume, bricksPerSet(volume));
-  // The default of a replica 2 volume is "none"; a line that says so would look like a choice.
+  // A replica 2 volume defaults to "none". Setting that explicitly would look deliberate.
   const saysQuorum = isReplicated && (volume.quorumType !== 'default' || type === 'auto');
   return {
     ...(saysQuorum ? { 'cluster.quorum-type': type } : {}),
@@ -108,7 +108,7 @@ function optionsOf(volume: GlusterVolume, index: DesignIndex): Record<string, st
   };
 }
 
-/** Replicated and dispersed volumes have a self-heal daemon of their own name; glusterd refuses the other one's option. */
+/** Replicated and dispersed volumes have different self-heal options, and glusterd rejects the wrong one. */
 function healOptions({ form, selfHeal, favoriteChild }: GlusterVolume): Record<string, string> {
   if (form === 'distribute') return {};
   if (form === 'disperse') return selfHeal === undefined ? {} : { 'cluster.disperse-self-heal-daemon': selfHeal };
@@ -126,7 +126,10 @@ const TLS_OPTIONS = {
   'ssl.ca-list': CERTIFICATE_FILES.authorities,
 };
 
-/** Who may mount: those that the design tells, else the servers that do. glusterd takes any text, so each entry is judged. */
+/**
+ * The allowed clients: those specified, or else the servers that mount it. glusterd accepts any text, so each entry is
+ * validated.
+ */
 function accessOptions(volume: GlusterVolume, index: DesignIndex): Record<string, string> {
   const told = (field: 'allow' | 'reject'): readonly string[] =>
     (volume[field] ?? []).map((entry) => requireGrammar(entry, isAllowEntry, { elementId: volume.id, field }));

@@ -7,16 +7,16 @@ import { Brick } from '../../model/elements.ts';
 import { brickPlaces, type BrickPlace } from '../config/brickPlaces.ts';
 import { poolHosts } from './packages.ts';
 
-/** The script of a host that makes its bricks, in the bundle. */
+/** The bundle path of the script that creates a host's bricks. */
 const PREPARE = 'hosts/$HOST/gluster-prepare.sh';
 
-/** glusterd answers; it needs a moment after its start. */
+/** Succeeds when glusterd responds, which takes a moment after it starts. */
 const GLUSTERD_ANSWERS = 'timeout 60 gluster --mode=script pool list >/dev/null';
 
 /**
- * What makes the bricks of each host and starts glusterd.
+ * Creates the bricks of each host and starts glusterd.
  *
- * @throws ConfigProblem for a brick without a disk that its server can name, or with a path against its grammar.
+ * @throws ConfigProblem for a brick without a disk on its server, or with an invalid path.
  */
 export function brickSteps({ index, paths }: ViewContext): readonly RunbookStep[] {
   const hostIds = [...new Set(index.all(Brick).map(({ serverId }) => serverId))];
@@ -54,7 +54,7 @@ function mountStep(hostId: ElementId, places: readonly BrickPlace[]): RunbookSte
     stage: 'mount-bricks',
     title: 'Mount the bricks',
     hostIds: [hostId],
-    // Without a disk as argument the script formats none that holds anything; the word of a person was for the step before.
+    // Without arguments, the script formats only empty disks. The confirmation applied to the previous step only.
     run: `CONFIRM='' "$BUNDLE/${PREPARE}"`,
     check: tests.join(' &&\n'),
     elementIds: places.map(({ brick }) => brick.id),
@@ -62,8 +62,8 @@ function mountStep(hostId: ElementId, places: readonly BrickPlace[]): RunbookSte
 }
 
 /**
- * glusterd reads its file only when it starts. With the unit of Debian a restart ends the bricks of the host too
- * (KillMode=control-group), so that it is left to a person where bricks run.
+ * glusterd reads its configuration only at startup. With Debian's unit, a restart also kills the host's bricks
+ * (KillMode=control-group), so the administrator must restart it if bricks are running.
  */
 function glusterdStep(hostIds: readonly ElementId[], elementIds: readonly ElementId[]): RunbookStep {
   return {

@@ -32,7 +32,7 @@ function ports(index: DesignIndex): readonly OpenPort[] {
     return hostIds.flatMap((hostId): OpenPort[] => {
       const others = hostIds.filter((id) => id !== hostId).flatMap((id) => addressesIn(pool.networkId, id, index));
       const from = [...new Set([...others, ...clients])];
-      // An open port without a source would be open to everybody.
+      // A port without sources would be open to everyone.
       if (from.length === 0) return [];
       const common = { hostId, protocol: 'tcp' as const, from, elementIds: [pool.id] };
       return [
@@ -43,12 +43,12 @@ function ports(index: DesignIndex): readonly OpenPort[] {
   });
 }
 
-/** Entries of auth.allow that a firewall can take as they are. */
+/** The auth.allow entries that are valid firewall sources. */
 function toldClients({ allow = [] }: GlusterVolume): readonly string[] {
   return allow.filter((entry) => isIpAddress(entry) || parseSubnet(entry) !== undefined);
 }
 
-/** What turns disks into bricks, bricks into volumes, and lets clients mount them. */
+/** Deploys bricks, volumes and client mounts. */
 export function deploy(context: ViewContext): DeploymentPart {
   return {
     packages: packages(context.index),
@@ -67,8 +67,8 @@ export function deploy(context: ViewContext): DeploymentPart {
 }
 
 /**
- * The keys and certificates of hosts that take part in a volume with TLS. Somebody else makes them: each key stays on its
- * host, and all hosts have to trust each other's certificates (Gluster docs, Setting up GlusterFS with SSL/TLS).
+ * Checks the keys and certificates of hosts that use a TLS volume. The administrator creates them: each key stays on
+ * its host, and all hosts must trust each other's certificates (Gluster docs, Setting up GlusterFS with SSL/TLS).
  */
 function certificateSteps(index: DesignIndex): readonly RunbookStep[] {
   const volumes = index.all(GlusterVolume).filter(({ encryption }) => encryption === 'tls');
@@ -89,7 +89,7 @@ function certificateSteps(index: DesignIndex): readonly RunbookStep[] {
   [ -s "$file" ] || fail "install $file, which GlusterFS requires for TLS"
 done
 chmod 600 ${key}`,
-      // The certificate has to be trusted by the hosts' own list, and to be that of the key.
+      // The certificate must be trusted by the host's CA list and match the key.
       check: `openssl verify -CAfile ${authorities} ${certificate} >/dev/null &&
   [ "$(openssl x509 -in ${certificate} -noout -pubkey)" = "$(openssl pkey -in ${key} -pubout)" ]`,
       elementIds: volumes.map(({ id }) => id),
@@ -97,7 +97,7 @@ chmod 600 ${key}`,
   ];
 }
 
-/** What mounts the volumes on the clients, and sees that they read and write. */
+/** Mounts the volumes on the clients and checks read and write access. */
 function clientSteps(context: ViewContext): readonly RunbookStep[] {
   const clients = volumeMounts(context);
   if (clients.length === 0) return [];
@@ -115,7 +115,7 @@ function clientSteps(context: ViewContext): readonly RunbookStep[] {
   ];
 }
 
-/** The mount is looked at before services use it, and in the end. */
+/** Checks the mount before services use it and again during verification. */
 function mountChecks(mount: Mount, hostId: ElementId): RunbookStep[] {
   const path = quoteShell(mount.path);
   const takesFiles = mount.options.includes('ro') ? '' : ` &&\nwrites_on ${path}`;
@@ -133,8 +133,8 @@ function mountChecks(mount: Mount, hostId: ElementId): RunbookStep[] {
 }
 
 /**
- * A host that is in another trusted pool cannot come into ours, and its bricks belong to that pool. glusterd keeps a file
- * for each peer that it knows.
+ * A host in another trusted pool cannot join ours, and its bricks belong to that pool. glusterd keeps one file per
+ * peer.
  */
 function conflictSteps(index: DesignIndex): readonly RunbookStep[] {
   const hostIds = [...poolHosts(index).keys()];
@@ -158,7 +158,7 @@ function conflictSteps(index: DesignIndex): readonly RunbookStep[] {
   ];
 }
 
-/** Bricks and what they owe each other (gluster(8)). */
+/** Commands that show brick status and pending heals (gluster(8)). */
 function watches(index: DesignIndex): readonly Watch[] {
   const hostIds = [...poolHosts(index).keys()];
   return index.all(GlusterVolume).flatMap(({ volumeName, pingTimeout }) => [

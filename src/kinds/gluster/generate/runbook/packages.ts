@@ -5,16 +5,16 @@ import type { ElementId } from '../../../../core/model/element.ts';
 import { candidateServersOf, Mount } from '../../../common/index.ts';
 import { Brick, GlusterVolume, Peer } from '../../model/elements.ts';
 
-/** What the packages of glusterd and of the mount helper are called. */
+/** The package names for glusterd and the mount helper. */
 interface PackageNames {
   readonly server: readonly string[];
   readonly client: readonly string[];
 }
 
-/** Where servers and clients are apart, the server's package does not bring mount.glusterfs(8) on every system. */
+/** With separate packages, the server package does not include mount.glusterfs(8) on every system. */
 const APART: PackageNames = { server: ['glusterfs-server'], client: ['glusterfs-client'] };
 const OF_RED_HAT: PackageNames = { server: ['glusterfs-server'], client: ['glusterfs-fuse'] };
-/** SUSE Package Hub has all in one. */
+/** SUSE Package Hub has a single package. */
 const IN_ONE: PackageNames = { server: ['glusterfs'], client: ['glusterfs'] };
 
 const NAMES: Readonly<Record<TargetOs, PackageNames>> = {
@@ -29,10 +29,10 @@ const NAMES: Readonly<Record<TargetOs, PackageNames>> = {
   'sles-16': IN_ONE,
 };
 
-/** Programs that make the filesystems of bricks. */
+/** The packages that create brick filesystems. */
 const MAKERS = { xfs: 'xfsprogs', ext4: 'e2fsprogs', btrfs: 'btrfs-progs' } as const;
 
-/** What the hosts of the pool and its clients need. */
+/** The packages for the pool's hosts and its clients. */
 export function packages(index: DesignIndex): readonly PackageNeed[] {
   const { server, client } = NAMES[index.design.targetOs];
   const bricks = index.all(Brick);
@@ -65,12 +65,12 @@ function btrfsPrograms(targetOs: TargetOs): string {
   return targetOs.startsWith('sles') ? 'btrfsprogs' : MAKERS.btrfs;
 }
 
-/** Servers that run glusterd, with the elements that make them. */
+/** The servers that run glusterd, with their peer and brick elements. */
 export function poolHosts(index: DesignIndex): ReadonlyMap<ElementId, readonly ElementId[]> {
   return gather([...index.all(Peer), ...index.all(Brick)].map(({ serverId, id }) => [serverId, id]));
 }
 
-/** Servers that mount volumes or may come to. */
+/** The servers that mount volumes, now or after a failover. */
 export function clientHosts(index: DesignIndex): ReadonlyMap<ElementId, readonly ElementId[]> {
   const mounts = index.all(Mount).filter((mount) => index.find(GlusterVolume, mount.sourceId));
   return gather(mounts.flatMap((mount) => candidateServersOf(mount).map((serverId) => [serverId, mount.id] as const)));
@@ -82,13 +82,13 @@ function gather(pairs: readonly (readonly [ElementId, ElementId])[]): ReadonlyMa
   return hosts;
 }
 
-/** The package of the CentOS storage group's repository (AlmaLinux and Rocky Linux have it among their extras). */
+/** The repository package of the CentOS Storage SIG. AlmaLinux and Rocky Linux have it in extras. */
 const STORAGE_GROUP = 'centos-release-gluster11';
 
-/** Systems that have GlusterFS only in the repository of the CentOS storage group. */
+/** Systems that get GlusterFS only from the CentOS Storage SIG. */
 const OF_STORAGE_GROUP: ReadonlySet<TargetOs> = new Set(['el-8', 'el-9']);
 
-/** Where a system that does not have GlusterFS from the start gets it. */
+/** The repository for systems that do not include GlusterFS. */
 function sourceOf(targetOs: TargetOs): PackageSource | undefined {
   if (OF_STORAGE_GROUP.has(targetOs)) {
     return {
@@ -102,7 +102,7 @@ function sourceOf(targetOs: TargetOs): PackageSource | undefined {
     : undefined;
 }
 
-/** What makes the packages known to the system. */
+/** Enables the GlusterFS repository. */
 export function repositorySteps(index: DesignIndex): readonly RunbookStep[] {
   const hostIds = [...new Set([...poolHosts(index).keys(), ...clientHosts(index).keys()])];
   if (!OF_STORAGE_GROUP.has(index.design.targetOs) || hostIds.length === 0) return [];

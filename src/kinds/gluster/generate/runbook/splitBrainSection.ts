@@ -6,10 +6,10 @@ import { GlusterVolume } from '../../model/elements.ts';
 import { planVolume, type VolumePlan } from '../config/volumePlan.ts';
 
 /**
- * What to do with files whose copies were changed apart, for the volumes that can come to it (Gluster docs, Split brain and
- * the ways to deal with it). Dispersed volumes refuse writes instead.
+ * The split-brain recovery procedure for replicated volumes (Gluster docs, Split brain and the ways to deal with it).
+ * Dispersed volumes reject writes instead.
  *
- * @throws ConfigProblem for what glusterd would refuse.
+ * @throws ConfigProblem for a volume that glusterd would reject.
  */
 export function splitBrainSection(index: DesignIndex): readonly RunbookSection[] {
   return index

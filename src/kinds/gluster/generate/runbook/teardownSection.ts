@@ -8,9 +8,9 @@ import { brickPlaces } from '../config/brickPlaces.ts';
 import { planVolume } from '../config/volumePlan.ts';
 
 /**
- * How volumes are taken down. Their files stay on the bricks until the last step.
+ * How to remove volumes. Their files stay on the bricks until the last step.
  *
- * @throws ConfigProblem for what glusterd would refuse, and for a brick without a disk that its server can name.
+ * @throws ConfigProblem for a volume that glusterd would reject, or a brick without a disk on its server.
  */
 export function teardownSection(context: ViewContext): readonly RunbookSection[] {
   const plans = context.index.all(GlusterVolume).map((volume) => planVolume(volume, context.index));

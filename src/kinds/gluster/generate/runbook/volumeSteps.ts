@@ -6,13 +6,13 @@ import { bricksPerSet, isArbiter } from '../../model/brickSets.ts';
 import { GlusterVolume } from '../../model/elements.ts';
 import { planVolume, type VolumePlan } from '../config/volumePlan.ts';
 
-/** A command of gluster(8) that gives up when a peer is unplugged, and asks nobody. */
+/** A non-interactive gluster(8) command that times out if a peer is unreachable. */
 const G = 'timeout 60 gluster --mode=script';
 
 /**
- * What makes each volume, once, on the first host of its pool, and looks at it in the end.
+ * Creates each volume once, on the first host of its pool, and verifies it at the end.
  *
- * @throws ConfigProblem for what glusterd would refuse.
+ * @throws ConfigProblem for a volume that glusterd would reject.
  */
 export function volumeSteps({ index }: ViewContext): readonly RunbookStep[] {
   return index.all(GlusterVolume).flatMap((volume, at) => {
@@ -40,7 +40,7 @@ export function volumeSteps({ index }: ViewContext): readonly RunbookStep[] {
   });
 }
 
-/** What `gluster volume info` says of a volume that is as designed. */
+/** A shell test for whether `gluster volume info` matches the design. */
 function asDesigned(plan: VolumePlan, index: DesignIndex): string {
   const { volume, bricks, options, hosts, serverQuorumRatio } = plan;
   const lines = [
@@ -58,7 +58,7 @@ function asDesigned(plan: VolumePlan, index: DesignIndex): string {
   ].join(' &&\n');
 }
 
-/** All bricks run, and none has to be healed. A heal that is under way gets a minute. */
+/** Checks that all bricks are online and no heals are pending. A heal in progress gets one minute. */
 function verifyStep(
   { volume, bricks }: VolumePlan,
   common: Pick<RunbookStep, 'stage' | 'rank' | 'hostIds' | 'elementIds'>,

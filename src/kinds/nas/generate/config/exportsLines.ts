@@ -8,11 +8,11 @@ import { Export, type Filer } from '../../model/elements.ts';
 import { exportOptions } from '../../model/exportOptions.ts';
 
 /**
- * The exports(5) lines of a filer: clients by name, never `*`, and no blank before the bracket, which would export to
- * everybody. `fsid` is written out, so that both heads of a pair give the same file handles. An export without clients has
- * no line.
+ * The exports(5) lines of a filer. Clients are listed by name, never as `*`, and without a space before the
+ * parenthesis, which would export to everyone. `fsid` is explicit, so that both controllers of a pair use the same file
+ * handles. An export without clients has no line.
  *
- * @throws ConfigProblem for a path that is not absolute, and for host names against their grammar.
+ * @throws ConfigProblem for a relative path or an invalid hostname.
  */
 export function exportsLines(filer: Filer, index: DesignIndex): readonly ConfigLine[] {
   return index.by(Export, 'filerId', filer.id).flatMap((served) => exportLine(served, index));

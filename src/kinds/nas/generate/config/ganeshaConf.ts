@@ -12,11 +12,11 @@ import { GANESHA_PORTS } from '../../model/helperPorts.ts';
 import { stateDirOf } from '../../model/stateDir.ts';
 
 /**
- * The ganesha.conf of an NFS server of our own, the same on all its servers: what it remembers of clients lies on the
- * filesystem that moves, both servers bear one scope, and nobody but the named clients may enter. Ganesha answers when the
- * data is as safe as the client asks, and knows no `async`; subtrees it does not check.
+ * The ganesha.conf of a clustered NFS server, identical on all its nodes. Client state is stored on the filesystem that
+ * fails over, all nodes share one scope, and only the listed clients have access. Ganesha honors the stability that the
+ * client requests, and supports neither `async` nor subtree checks.
  *
- * @throws ConfigProblem for host names, addresses and paths against their grammar.
+ * @throws ConfigProblem for hostnames, addresses and paths that are invalid.
  */
 export function ganeshaConf(server: NfsServer, index: DesignIndex): readonly ConfigLine[] {
   const exports = index.by(Export, 'filerId', server.id).filter(({ clientIds }) => clientIds.length > 0);
@@ -39,7 +39,7 @@ function head(server: NfsServer, exports: readonly Export[], index: DesignIndex)
       `Protocols = ${protocols.join(', ')};`,
       'Clustered = false;',
       ...(isUdp ? [] : ['Enable_UDP = false;']),
-      // The helpers of NFS 3 register with rpcbind, which NFS 4 does without.
+      // The NFSv3 helper services register with rpcbind, which NFSv4 does not need.
       ...(serves3 ? GANESHA_LINES : ['Enable_NLM = false;']),
       'Enable_RQUOTA = false;',
     ]),

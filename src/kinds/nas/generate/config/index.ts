@@ -18,10 +18,10 @@ import { ganeshaConf } from './ganeshaConf.ts';
 const NOBODY = ['[Mapping]', 'Nobody-User = nobody', 'Nobody-Group = nogroup'];
 
 /**
- * The idmapd.conf(5) of a machine that has to do with NFS servers, itself one of them or their client: all of them have to
- * name the same domain, or files belong to nobody. Empty where none tells a domain; of several, the first is written.
+ * The idmapd.conf(5) of an NFS server or client. All must use the same domain, or file owners are mapped to `nobody`.
+ * Empty if no domain is specified; if there are several, the first is used.
  *
- * @throws ConfigProblem for a domain that is no DNS name.
+ * @throws ConfigProblem for a domain that is not a DNS name.
  */
 function idmapdConf(hosts: readonly NfsHost[], targetOs: TargetOs): readonly ConfigLine[] {
   const telling = hosts.filter(({ idDomain }) => idDomain !== undefined);
@@ -36,8 +36,8 @@ function idmapdConf(hosts: readonly NfsHost[], targetOs: TargetOs): readonly Con
 }
 
 /**
- * The nfs.conf(5) for the server of the kernel: lease and grace as told, and UDP where an export wants it; for a server of our
- * own also where the helpers of NFS 3 listen. Empty where nothing is told.
+ * The nfs.conf(5) of a kernel NFS server: the specified lease and grace times, UDP if an export uses it, and the NFSv3
+ * helper ports of a clustered server. Empty if nothing is specified.
  */
 function nfsConf(host: NfsHost, index: DesignIndex): readonly ConfigLine[] {
   const exports = index.by(Export, 'filerId', host.id);
@@ -53,7 +53,7 @@ function nfsConf(host: NfsHost, index: DesignIndex): readonly ConfigLine[] {
   return lines.length === 0 ? [] : linesOf(lines.join('\n'), host.id);
 }
 
-/** Each helper at its port, over TCP and UDP alike. */
+/** A fixed port for each helper, for both TCP and UDP. */
 const HELPERS: readonly string[] = [
   '[mountd]',
   `port=${KERNEL_PORTS.mountd}`,
@@ -65,11 +65,10 @@ const HELPERS: readonly string[] = [
 ];
 
 /**
- * What the filers serve and who may mount it, how users are told apart, and the names of all NFS servers on every host. The
- * mounts are in each client's fstab. What the NFS servers of our own serve is in the CIB, or in ganesha.conf; their
- * exports(5) stays empty, because the cluster manager exports.
+ * The filers' exports, ID mapping, and the hostnames of all NFS servers on every host. Mounts are in each client's
+ * fstab. The exports of clustered NFS servers are in the CIB or ganesha.conf; their exports(5) stays empty.
  *
- * @throws ConfigProblem for names, addresses and paths against their grammar.
+ * @throws ConfigProblem for names, addresses and paths that are invalid.
  */
 export function configs({ index }: ViewContext): readonly ConfigFragment[] {
   const filers = index.all(Filer);
@@ -94,11 +93,11 @@ export function configs({ index }: ViewContext): readonly ConfigFragment[] {
   ];
 }
 
-/** The files of a server that is a client, or keeps an NFS server of our own. */
+/** The files of a server that is an NFS client or runs a clustered NFS server. */
 function serverFiles({ id }: Server, index: DesignIndex): readonly ConfigFragment[] {
   const own = ownServersOn(id, index);
   const users = idmapdConf([...new Set([...own, ...nfsHostsOf(id, index)])], index.design.targetOs);
-  // There is one NFS server on a machine; a rule blames a second.
+  // A host runs one NFS server. A rule reports a second one.
   const [server] = own;
   return [
     ...ownFile(id, 'etc/idmapd.conf', users),
@@ -115,24 +114,26 @@ function serverFiles({ id }: Server, index: DesignIndex): readonly ConfigFragmen
 }
 
 /**
- * On Debian the agent stops the server by its init script (resource-agents 4.12, nfsserver, set_exec_mode), which leaves the
- * client tracker with a file open below the mount: nothing could be unmounted, and the host would be fenced.
+ * On Debian, the agent stops the server through its init script (resource-agents 4.12, nfsserver, set_exec_mode), which
+ * leaves the client tracker with an open file on the mount. The unmount would fail, and the host would be fenced.
  */
 function trackerLines({ id }: NfsHost, { design }: DesignIndex): readonly ConfigLine[] {
   return systemFamily(design.targetOs) === 'debian' ? linesOf('[Unit]\nPartOf=nfs-server.service', id) : [];
 }
 
-/** Beside the file of the distribution, which says where its pipes lie; only nfs-utils of RHEL 8 read no folder. */
+/**
+ * A drop-in that preserves the distribution's file, which sets the pipefs location. RHEL 8 does not support drop-ins.
+ */
 function nfsConfPath({ design }: DesignIndex): string {
   return design.targetOs === 'el-8' ? 'etc/nfs.conf' : 'etc/nfs.conf.d/quorate.conf';
 }
 
-/** A file that only this kind writes; none where there is nothing to say. */
+/** A file that only this kind writes. Omitted if it has no lines. */
 function ownFile(hostId: ElementId, path: string, lines: readonly ConfigLine[]): ConfigFragment[] {
   return lines.length === 0 ? [] : [{ hostId, path, exclusive: true, lines }];
 }
 
-/** The name of an NFS server of our own stands for its floating address; without one it has no line. */
+/** The name of a clustered NFS server resolves to its virtual IP address. Without one, it has no line. */
 function hostsLine(nfsHost: NfsHost, index: DesignIndex): ConfigLine[] {
   const floating = nfsHost.type === 'nfs-server' ? floatingAddressOf(nfsHost, index) : undefined;
   if (nfsHost.type === 'nfs-server' && !floating) return [];

@@ -17,8 +17,8 @@ interface ExportMount {
 }
 
 /**
- * What clients need apart from their mounts, which are made with those of all other storage: an NFS server that answers,
- * the helper of NFS 3, the NFSv4 domain, and a look at what is mounted.
+ * The client steps other than mounting, which is common to all storage: check the NFS server, start the NFSv3 helper,
+ * apply the NFSv4 domain, and verify the mounts.
  */
 export function clientSteps(index: DesignIndex): readonly RunbookStep[] {
   const mounts = index.all(Mount).flatMap((mount): ExportMount[] => {
@@ -34,7 +34,7 @@ export function clientSteps(index: DesignIndex): readonly RunbookStep[] {
   ];
 }
 
-/** A given filer has to be there before anything is changed; one of our own serves when the cluster has started it. */
+/** A filer must be reachable during preflight. A clustered server responds only after the cluster has started it. */
 function answerStep({ mount, host, served }: ExportMount, index: DesignIndex): RunbookStep[] {
   const ip = ipOf(host, index);
   if (!isIpAddress(ip)) return [];
@@ -55,7 +55,7 @@ function answerStep({ mount, host, served }: ExportMount, index: DesignIndex): R
   ];
 }
 
-/** NFS 3 keeps its locks through a daemon of its own (rpc.statd(8)); without it a mount fails or locks are lost. */
+/** NFSv3 locking needs rpc.statd(8). Without it, mounts fail or locks are lost. */
 function statdSteps(mounts: readonly ExportMount[]): RunbookStep[] {
   const old = mounts.filter(({ served }) => served.version === '3');
   if (old.length === 0) return [];
@@ -74,7 +74,7 @@ systemctl start rpc-statd`,
   ];
 }
 
-/** The kernel remembers users by the domain of before (nfsidmap(8)). */
+/** The kernel caches ID mappings from the previous domain (nfsidmap(8)). */
 function domainSteps(index: DesignIndex): RunbookStep[] {
   const hostIds = index.all(Server).flatMap(({ id }): ElementId[] => {
     const hosts = nfsHostsOf(id, index);
@@ -87,22 +87,19 @@ function domainSteps(index: DesignIndex): RunbookStep[] {
       stage: 'nfs-idmap',
       title: 'Clear the NFSv4 ID mapping cache',
       hostIds,
-      // It fails where nothing was mounted since boot: the kernel has no such keyring yet.
+      // This fails if nothing has been mounted since boot, because the keyring does not exist yet.
       run: "nfsidmap -c || say '  the cache is empty'",
       elementIds: index.all(Filer).flatMap(({ id, idDomain }) => (idDomain === undefined ? [] : [id])),
     },
   ];
 }
 
-/**
- * The mount is what the design says: of this version, and waiting for the server rather than dropping writes. It is looked at
- * before services use it, and in the end.
- */
+/** Checks the NFS version and recovery mode of a mount, before services use it and again during verification. */
 function mountChecks({ mount, served }: ExportMount): RunbookStep[] {
   const path = quoteShell(mount.path);
   const option = (pattern: string): string =>
     `findmnt -n -o OPTIONS -M ${path} | grep -cE '(^|,)${pattern}(,|$)' | grep -qx 1`;
-  // Root is nobody to the other exports, and may not write there.
+  // The other exports squash root, so root cannot write to them.
   const writes = served.rootSquash === 'no_root_squash' && !mount.options.includes('ro');
   const check = {
     title: `Check that ${mount.path} is mounted with NFS ${served.version} (${served.recovery})`,

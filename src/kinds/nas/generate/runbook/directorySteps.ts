@@ -7,7 +7,7 @@ import { candidateServersOf, isBelow, Mount, pathInside } from '../../../common/
 import type { ViewContext } from '../../../contract/kind.ts';
 import { Export, NfsServer } from '../../model/elements.ts';
 
-/** Makes the exported directories in the filesystem that moves: the agents export what is there, and make nothing. */
+/** Creates the exported directories in the filesystem that fails over. The agents do not create them. */
 export function directorySteps({ index, managers, paths }: ViewContext): readonly RunbookStep[] {
   return index.all(NfsServer).flatMap((server): RunbookStep[] => {
     const mount = index.find(Mount, server.mountId);

@@ -24,10 +24,10 @@ import { directorySteps } from './directorySteps.ts';
 import { manualSections } from './manualSections.ts';
 import { teardownSection } from './teardownSection.ts';
 
-/** What packages start at boot by themselves, by the program that serves. */
+/** The unit that the packages enable at boot, by implementation. */
 const UNITS: Readonly<Record<NfsServer['implementation'], string>> = { kernel: 'nfs-server', ganesha: 'nfs-ganesha' };
 
-/** The cluster starts NFS servers and exports; systemd must not do it as well, on two servers at once. */
+/** The cluster starts NFS servers and exports. If systemd also did, they would run on two servers. */
 function unitSteps({ index }: ViewContext): readonly RunbookStep[] {
   return index.all(NfsServer).flatMap((server) => {
     const hostIds = serverHosts(server, index);
@@ -37,7 +37,7 @@ function unitSteps({ index }: ViewContext): readonly RunbookStep[] {
   });
 }
 
-/** What stands in exports(5) is exported by whoever says `exportfs -r`, wherever the data is. */
+/** `exportfs -r` exports every entry in exports(5), even on a node that does not have the data. */
 function emptyExportsStep(hostIds: readonly string[], elementIds: readonly string[]): RunbookStep {
   return {
     phase: 'verify',
@@ -50,7 +50,7 @@ function emptyExportsStep(hostIds: readonly string[], elementIds: readonly strin
   };
 }
 
-/** What brings mount.nfs(8), nfsd(7) and exportfs(8), by the name of each system. */
+/** The packages that provide mount.nfs(8), nfsd(7) and exportfs(8). */
 const CLIENT: Readonly<Record<SystemFamily, string>> = {
   debian: 'nfs-common',
   'red-hat': 'nfs-utils',
@@ -62,10 +62,10 @@ const KERNEL: Readonly<Record<SystemFamily, string>> = {
   suse: 'nfs-kernel-server',
 };
 
-/** NFS-Ganesha with its module for local filesystems; on RHEL of the CentOS storage group. */
+/** NFS-Ganesha and its module for local filesystems. On RHEL they come from the CentOS Storage SIG. */
 const GANESHA: readonly string[] = ['nfs-ganesha', 'nfs-ganesha-vfs'];
 
-/** What clients of NFS need, and what the servers of our own exports. */
+/** The packages for NFS clients and clustered NFS servers. */
 function packages(index: DesignIndex): readonly PackageNeed[] {
   const family = systemFamily(index.design.targetOs);
   const clients = index.all(Mount).filter(({ sourceId }) => index.find(Export, sourceId) !== undefined);
@@ -89,13 +89,13 @@ function ganesha(family: SystemFamily): Pick<PackageNeed, 'packages' | 'source'>
   return { packages: GANESHA, ...(family === 'red-hat' ? { source: { hint } } : {}) };
 }
 
-/** The servers on which an NFS server of our own runs now or after a move. */
+/** The servers that can run a clustered NFS server. */
 function serverHosts({ mountId }: NfsServer, index: DesignIndex): readonly string[] {
   const mount = index.find(Mount, mountId);
   return mount ? candidateServersOf(mount) : [];
 }
 
-/** What servers need to serve NFS, and to mount it. A given filer is set up by its own means. */
+/** Deploys NFS servers and clients. Filers are configured with their own tools. */
 export function deploy(context: ViewContext): DeploymentPart {
   const { index } = context;
   return {
@@ -107,7 +107,7 @@ export function deploy(context: ViewContext): DeploymentPart {
   };
 }
 
-/** Given filers. Servers of one's own fail with the hosts that they run on. */
+/** Drills for filers. Clustered NFS servers are covered by the drills for their hosts. */
 function drills(index: DesignIndex): readonly Drill[] {
   return index.all(Filer).map(({ id, heads }) => ({
     elementId: id,
@@ -119,13 +119,13 @@ function drills(index: DesignIndex): readonly Drill[] {
   }));
 }
 
-/** The port of NFS, and of the helpers of NFS 3, for the clients of the exports and for nobody else. */
+/** The ports of NFS and the NFSv3 helpers, restricted to the clients of the exports. */
 function ports(index: DesignIndex): readonly OpenPort[] {
   return index.all(NfsServer).flatMap((server) => {
     const exports = index.by(Export, 'filerId', server.id);
     const clients = exports.flatMap((served) => clientsOf(served, index));
     const from = [...new Set(clients.map((client) => clientAddress(client, server, index)))].filter(isIpAddress);
-    // An open port without a source would be open to everybody.
+    // A port without sources would be open to everyone.
     if (from.length === 0) return [];
     const elementIds = [server.id, ...exports.map(({ id }) => id)];
     const helpers = exports.some(({ version }) => version === '3') ? Object.entries(helperPorts(server)) : [];

@@ -9,10 +9,9 @@ import { Export, Filer, NfsServer } from '../../model/elements.ts';
 import { exportsLines } from '../config/exportsLines.ts';
 
 /**
- * What people have to do on given filers before anybody can mount, and on servers of the cluster where root of a client is
- * nobody.
+ * The manual steps on filers before clients can mount, and on clustered servers whose exports squash root.
  *
- * @throws ConfigProblem for a path that is not absolute, and for host names against their grammar.
+ * @throws ConfigProblem for a relative path or an invalid hostname.
  */
 export function manualSections(index: DesignIndex): readonly RunbookSection[] {
   return [...filerSections(index), ...ownSections(index)];
@@ -34,7 +33,7 @@ function filerSections(index: DesignIndex): readonly RunbookSection[] {
   }));
 }
 
-/** The runbook makes the exported directories; what lies in them belongs to users that only the clients have. */
+/** The runbook creates the exported directories, but their contents belong to users that exist only on the clients. */
 function ownSections(index: DesignIndex): readonly RunbookSection[] {
   return index.all(NfsServer).flatMap((server): RunbookSection[] => {
     const lines = directoryLines(server.id, index);
@@ -49,7 +48,7 @@ The exports use root squashing, so root on a client cannot create the following 
   });
 }
 
-/** Where root of a client is nobody, it cannot make what services need: their directories are given to them (exports(5)). */
+/** With root squashing, clients cannot create service directories, so they are created on the server (exports(5)). */
 function directoryLines(filerId: ElementId, index: DesignIndex): readonly ConfigLine[] {
   const squashed = index.by(Export, 'filerId', filerId).filter(({ rootSquash }) => rootSquash !== 'no_root_squash');
   return squashed.flatMap((served) =>

@@ -19,9 +19,8 @@ Unmount these filesystems when they are no longer in use. To list the processes 
 `;
 
 /**
- * How clients let go of what they have mounted by NFS. Servers of the design wait until that is done: with `hard` whatever uses
- * a mount waits for its server for ever, and cannot be stopped any more (nfs(5)). A given filer stays, so that what uses it is
- * stopped first, with its cluster.
+ * How clients unmount NFS. This must happen before clustered servers stop: with `hard`, processes wait for the server
+ * indefinitely and cannot be stopped (nfs(5)). A filer stays up, so its users are stopped first, with their cluster.
  */
 export function teardownSection(index: DesignIndex): readonly RunbookSection[] {
   const mounts = index.all(Mount).filter((mount) => isFixed(mount, index) && isPlainPath(mount.path));

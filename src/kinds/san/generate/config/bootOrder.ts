@@ -13,11 +13,11 @@ import { iscsiUnit } from './iscsiUnit.ts';
 export const BOOT_ORDER_PATH = 'etc/systemd/system/resource-agents-deps.target.d/quorate-storage.conf';
 
 /**
- * Lets Pacemaker start when the LUNs are there that it has filesystems on, and stop before the sessions are closed. By itself it
- * starts beside them, and a start without the device is counted as a failure for good. `Wants` gives up after 90 seconds for a
- * LUN that does not come (systemd.unit(5), systemd.device(5)). Empty where no cluster mounts a LUN.
+ * Makes Pacemaker start after its LUNs appear and stop before the sessions close. By default they start in parallel,
+ * and a start without the device counts as a permanent failure. `Wants` times out after 90 seconds for a missing LUN
+ * (systemd.unit(5), systemd.device(5)). Empty if no cluster mounts a LUN.
  *
- * @throws ConfigProblem for an alias or WWID against its grammar.
+ * @throws ConfigProblem for an alias or WWID that is invalid.
  */
 export function bootOrder({ server, arrays, luns }: SanClient, index: DesignIndex): readonly ConfigLine[] {
   const used = luns.filter((lun) =>

@@ -17,12 +17,12 @@ import { sheetRow } from './sheetRow.ts';
 import { zoningSheet } from './zoningSheet.ts';
 
 /**
- * What lets each server log in, see one device for all paths, and make what lies on the LUNs.
+ * The files for iSCSI login, multipath and LUN initialization.
  *
- * @throws ConfigProblem for names and portals against their grammar.
+ * @throws ConfigProblem for names and portals that are invalid.
  */
 export function configs({ index }: ViewContext): readonly ConfigFragment[] {
-  // LUNs of one alias are refused by a rule; one file cannot hold both.
+  // A rule reports duplicate aliases. One file cannot hold both LUNs.
   const luns = [...new Map(index.all(Lun).map((lun) => [lun.alias, lun])).values()];
   return [
     ...sanClients(index).flatMap((client) => clientFiles(client, index)),
@@ -49,7 +49,7 @@ function clientFiles(client: SanClient, index: ViewContext['index']): readonly C
   ];
 }
 
-/** The one name under which the server logs in; a server may have ports of Fibre Channel besides. */
+/** The server's single iSCSI initiator name. It can also have Fibre Channel ports. */
 function initiatorName({ initiators }: SanClient): ConfigFragment['lines'] {
   const initiator = initiators.find(({ wwn }) => isIscsiName(wwn)) ?? initiators[0];
   if (!initiator) return [];
@@ -66,8 +66,8 @@ function file(
 }
 
 /**
- * Which initiator may see which LUN under which number, as tab-separated text: what to enter on the arrays. An array that
- * shows its LUNs to everybody has `*` for the initiator. Arrays that are one Linux host have a script instead.
+ * The LUN mapping to enter on the arrays, as tab-separated text. An array without masking has `*` as the initiator.
+ * Linux-based arrays get a script instead.
  */
 function mappingSheet(index: DesignIndex): readonly ConfigLine[] {
   const rows = index.all(Lun).flatMap((lun) => {

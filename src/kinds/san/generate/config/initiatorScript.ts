@@ -9,9 +9,9 @@ import { controllersOf, type SanClient } from '../../model/sanClients.ts';
 import { sessionSettings } from './iscsidConf.ts';
 
 /**
- * Bash that reads the CHAP secrets out of iscsid.conf and ends the script if one is a placeholder or shorter than the 96
- * bits of RFC 7143, 12.1.4, or if both directions have the same one, which the RFC forbids. iscsid takes no harm from it:
- * nothing is shown.
+ * Bash that reads the CHAP secrets from iscsid.conf and exits if one is a placeholder or shorter than 96 bits (RFC
+ * 7143, 12.1.4), or if both directions use the same secret, which the RFC forbids. It does not affect iscsid and never
+ * prints a secret.
  */
 export const CHECK_SECRETS = `conf=/etc/iscsi/iscsid.conf
 if grep -qs CHANGE_ME "$conf"; then
@@ -34,11 +34,11 @@ fi
 `;
 
 /**
- * The script that records every portal of the arrays and logs in to them, now and at boot (iscsiadm(8)). It may run again:
- * records are made anew, because user and secret of iscsid.conf go into a record only then, and a running session (exit code 15)
- * is left as it is.
+ * The script that creates a node record for every portal and logs in, now and at boot (iscsiadm(8)). It is safe to
+ * rerun. Records are recreated, because credentials are copied from iscsid.conf only at creation. An active session
+ * (exit status 15) is kept.
  *
- * @throws ConfigProblem for a target name or portal against its grammar.
+ * @throws ConfigProblem for an invalid target name or portal.
  */
 export function initiatorScript({ server, arrays }: SanClient, index: DesignIndex): readonly ConfigLine[] {
   const logins = arrays
@@ -61,7 +61,7 @@ function isPortal(text: string): boolean {
   return portalOf(text) !== undefined;
 }
 
-/** Address and port as iscsiadm wants them; 3260 where the design names no port. Undefined for anything else. */
+/** Address and port in iscsiadm format, with 3260 as the default port. Undefined if invalid. */
 export function portalOf(text: string): string | undefined {
   if (isIpAddress(text)) return text.includes(':') ? `[${text}]:3260` : `${text}:3260`;
   const match = /^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$/.exec(text);

@@ -3,14 +3,14 @@ import type { SanArray } from '../../model/elements.ts';
 import { sessionTimes } from '../../model/pathSettings.ts';
 import type { SanClient } from '../../model/sanClients.ts';
 
-/** Names of the secrets by which servers prove themselves to arrays, and arrays to servers. */
+/** The names of the CHAP secrets for initiator and target authentication. */
 export const CHAP_SECRET = 'CHAP_SECRET';
 export const CHAP_SECRET_OF_ARRAY = 'CHAP_SECRET_OF_ARRAY';
 
-/** What one portal's record is set to, by the names of iscsiadm(8). */
+/** The settings of a node record, by their iscsiadm(8) names. */
 export type SessionSettings = Readonly<Record<string, string | number>>;
 
-/** The settings of the sessions to one array; how long a dead one keeps its I/O, and how it logs in. */
+/** The session settings for one array: timeouts and login. */
 export function sessionSettings(array: SanArray): SessionSettings {
   const { noopInterval, noopTimeout, replacementTimeout } = sessionTimes(array);
   return {
@@ -23,8 +23,8 @@ export function sessionSettings(array: SanArray): SessionSettings {
 }
 
 /**
- * /etc/iscsi/iscsid.conf of a server: what new records begin with; the script of the server sets each array's own values. By
- * itself a dead session is noticed by NOPs after 10 s (open-iscsi README, 8.1). Secrets are filled in on site.
+ * /etc/iscsi/iscsid.conf, with the defaults for new records. The server's script sets the values for each array. By
+ * default, NOPs detect a dead session after 10 s (open-iscsi README, 8.1). Secrets are filled in on the host.
  */
 export function iscsidConf({ server, initiators, arrays }: SanClient): readonly ConfigLine[] {
   const iscsi = arrays.filter(({ transport }) => transport === 'iscsi');

@@ -11,11 +11,10 @@ import { wwidOf } from '../../model/wwidOf.ts';
 import { portalOf } from './initiatorScript.ts';
 
 /**
- * The script that makes the target of an array that is one Linux host (targetcli(8)): one portal for each storage address
- * instead of the wildcard that targetcli adds by itself, and only the LUNs and initiators that are mapped. Empty for every
- * other array.
+ * The script that creates the target of a Linux-based array (targetcli(8)): one portal per storage address instead of
+ * targetcli's default wildcard, and only the mapped LUNs and initiators. Empty for other arrays.
  *
- * @throws ConfigProblem for names, portals and devices against their grammar.
+ * @throws ConfigProblem for names, portals and devices that are invalid.
  */
 export function lioScript(array: SanArray, index: DesignIndex): readonly ConfigLine[] {
   if (array.platform !== 'linux-host' || array.transport !== 'iscsi') return [];
@@ -42,7 +41,7 @@ const scriptNames = perIndex((index) => {
   return new Map(index.all(SanArray).map(({ id, name }) => [id, `san/lio-${unique(idPart(name))}.sh`]));
 });
 
-/** Path of the script in the bundle, whether the array has one or not. */
+/** The bundle path of the script, whether or not the array has one. */
 export function lioScriptPath({ id }: SanArray, index: DesignIndex): string {
   return scriptNames(index).get(id) ?? '';
 }
@@ -76,7 +75,10 @@ function lunLines(lun: Lun): readonly ConfigLine[] {
   );
 }
 
-/** LIO makes its WWIDs of 36001405 and the first 25 digits of the serial number, so that the design's one comes true. */
+/**
+ * LIO builds a WWID from 36001405 and the first 25 digits of the serial number, so this serial yields the design's
+ * WWID.
+ */
 function serialOf(lun: Lun): string {
   const digits = /^36001405([0-9a-f]{25})$/.exec(wwidOf(lun))?.[1];
   return digits === undefined ? '' : ` wwn=${digits}`;

@@ -22,11 +22,10 @@ import { isWwid } from '../../model/isWwid.ts';
 import { lunDevice } from '../../model/lunDevice.ts';
 
 /**
- * The script that makes the volume group and the logical volume of one LUN, run once on one server. Filesystems that the
- * cluster mounts are made by its own script, others here. A LUN that is not empty is refused. Empty if there is
- * nothing to make.
+ * The script that creates the volume group and logical volume of one LUN, run once on one server. It also creates the
+ * filesystem, unless the cluster mounts it. A LUN that is not empty is rejected. Empty if there is nothing to create.
  *
- * @throws ConfigProblem for an alias, WWID or volume group against its grammar.
+ * @throws ConfigProblem for an alias, WWID or volume group that is invalid.
  */
 export function lunScript(lun: Lun, index: DesignIndex): readonly ConfigLine[] {
   const usesLvm = lun.volumeGroup !== '';
@@ -45,9 +44,9 @@ export function lunScript(lun: Lun, index: DesignIndex): readonly ConfigLine[] {
 }
 
 /**
- * The script by which the other servers find the volume group of a LUN; empty where they find it by themselves.
+ * The script that makes a LUN's volume group available on the other servers. Empty if they find it automatically.
  *
- * @throws ConfigProblem for an alias, WWID or volume group against its grammar.
+ * @throws ConfigProblem for an alias, WWID or volume group that is invalid.
  */
 export function joinLunScript(lun: Lun, index: DesignIndex): readonly ConfigLine[] {
   if (lun.volumeGroup === '') return [];

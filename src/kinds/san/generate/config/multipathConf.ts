@@ -10,12 +10,12 @@ import { initiatorsOf } from '../../model/sanPaths.ts';
 import { wwidOf } from '../../model/wwidOf.ts';
 
 /**
- * /etc/multipath.conf of a server: only the LUNs of the design, by WWID, each under the same alias on every server. By
- * itself I/O is queued for a number of checks, never for ever: a service whose paths are all gone could not be stopped, nor
- * taken over (multipath.conf(5), no_path_retry). Keys of persistent reservations are kept, so that paths that come back
- * are registered again (mpathpersist(8)). Empty if the server runs no multipathd.
+ * /etc/multipath.conf: only the design's LUNs, by WWID, with the same alias on every server. By default, I/O is queued
+ * for a limited number of checks, because a service with no paths could otherwise be neither stopped nor failed over
+ * (multipath.conf(5), no_path_retry). Persistent reservation keys are stored, so that restored paths are registered
+ * again (mpathpersist(8)). Empty if the server does not run multipathd.
  *
- * @throws ConfigProblem for a WWID or alias against its grammar.
+ * @throws ConfigProblem for a WWID or alias that is invalid.
  */
 export function multipathConf({ server, luns, arrays }: SanClient, index: DesignIndex): readonly ConfigLine[] {
   const used = arrays.filter(hasMultipath);
@@ -45,10 +45,10 @@ export function multipathConf({ server, luns, arrays }: SanClient, index: Design
   ];
 }
 
-/** What counts for every path of the server. */
+/** The settings that apply to every path of the server. */
 function overrides(arrays: readonly SanArray[]): readonly ConfigLine[] {
   const { fastIoFail, devLoss, pathChecker } = serverSettings(arrays);
-  // multipath finds ALUA out by itself and then takes neither the prioritizer nor the checker that is written here.
+  // If multipath detects ALUA, it ignores the configured prioritizer and checker.
   const isOwnPrio = arrays.some(({ prio }) => prio !== undefined && prio !== 'alua' && prio !== 'sysfs');
   const lines = [
     'overrides {',
@@ -70,7 +70,7 @@ function mapLines(lun: Lun, [array, polling]: readonly [SanArray, number], index
   const policy = [
     ['path_grouping_policy', array.pathGrouping ?? grouping],
     ['prio', array.prio ?? prio],
-    // Two servers that fail back on their own account would pull the LUN to and fro between the controllers.
+    // Two servers that fail back independently would move the LUN back and forth between the controllers.
     ['failback', array.failback ?? (isShared ? 'followover' : 'immediate')],
     ['no_path_retry', noPathRetry(array, polling)],
   ].flatMap(([name, value]) => (value === undefined ? [] : [`        ${name} ${value}`]));
@@ -81,7 +81,7 @@ function mapLines(lun: Lun, [array, polling]: readonly [SanArray, number], index
   ];
 }
 
-/** Controllers without ALUA that take turns have a prioritizer of their own, which multipath's device table knows. */
+/** Active-passive controllers without ALUA use the prioritizer from multipath's device table. */
 function defaultPolicy({ access }: SanArray): { readonly grouping?: string; readonly prio?: string } {
   if (access === 'active-passive') return {};
   return access === 'active-active'

@@ -5,8 +5,8 @@ const FORMULA = /^\s*[=+\-@"]/;
 const LONG_NUMBER = /^(\d{16,}|\d+e\d+)$/i;
 
 /**
- * One row of a tab-separated sheet. Control characters become blanks, so that they cannot begin another cell or row. Text that
- * a spreadsheet would not keep as text gets a leading apostrophe (CWE-1236).
+ * One row of a tab-separated sheet. Control characters become spaces, so that they cannot start another cell or row.
+ * Text that a spreadsheet would not keep as text gets a leading apostrophe (CWE-1236).
  */
 export function sheetRow(...cells: readonly (string | number)[]): string {
   return cells.map((cell) => (typeof cell === 'number' ? String(cell) : textCell(cell))).join('\t');

@@ -6,9 +6,9 @@ import { portsOf } from '../../model/sanPaths.ts';
 import { sheetRow } from './sheetRow.ts';
 
 /**
- * What to zone on the switches of a Fibre Channel SAN, as tab-separated text. By itself one zone for each initiator port
- * and controller port, by WWPN, so that no initiator hears another one; one zone for a whole switch where the design says
- * so. Empty without Fibre Channel.
+ * The Fibre Channel zoning, as tab-separated text. By default there is one zone per pair of initiator and controller
+ * WWPN, which isolates initiators from each other. The design can specify one zone per switch instead. Empty without
+ * Fibre Channel.
  */
 export function zoningSheet(index: DesignIndex): readonly ConfigLine[] {
   const rows = index.all(SanPath).flatMap((path) => {

@@ -4,7 +4,7 @@ import type { Initiator } from '../../model/elements.ts';
 import { isIscsiName } from '../../model/isIscsiName.ts';
 import type { SanClient } from '../../model/sanClients.ts';
 
-/** The ports of Fibre Channel are those of the design, and have looked for LUNs since these were mapped. */
+/** Checks that the Fibre Channel ports match the design, and scans for newly mapped LUNs. */
 export function fibreSteps({ server, arrays, initiators }: SanClient): readonly RunbookStep[] {
   const ports = initiators.filter(({ wwn }) => !isIscsiName(wwn) && portName(wwn) !== undefined);
   if (ports.length === 0 || !arrays.some(({ transport }) => transport === 'fc')) return [];

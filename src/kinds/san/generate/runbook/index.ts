@@ -15,7 +15,7 @@ import { multipathSteps } from './multipathSteps.ts';
 import { packages } from './packages.ts';
 import { teardownSection } from './teardownSection.ts';
 
-/** Where the image of the running kernel is, and what makes all images anew (update-initramfs(8), dracut(8)). */
+/** The initramfs of the running kernel, and the command that rebuilds all images (update-initramfs(8), dracut(8)). */
 const IMAGES: Readonly<Record<SystemFamily, { readonly path: string; readonly rebuild: string }>> = {
   debian: { path: '/boot/initrd.img-$(uname -r)', rebuild: 'update-initramfs -u -k all' },
   'red-hat': { path: '/boot/initramfs-$(uname -r).img', rebuild: 'dracut --force --regenerate-all' },
@@ -23,8 +23,8 @@ const IMAGES: Readonly<Record<SystemFamily, { readonly path: string; readonly re
 };
 
 /**
- * The system boots with copies of multipath.conf and of LVM's settings. With older ones it would take a single path for
- * the LUN, or activate a volume group that is another server's, before our files are read.
+ * The initramfs contains copies of multipath.conf and the LVM settings. With outdated copies, early boot would use a
+ * single path as the LUN or activate another server's volume group.
  */
 function initramfsStep(clients: readonly SanClient[], targetOs: TargetOs): readonly RunbookStep[] {
   if (clients.length === 0) return [];
@@ -46,10 +46,10 @@ done
   ];
 }
 
-/** As long as all initiators and targets take it; RFC 7143, 12.1.4, wants at least 12 bytes. */
+/** A length that all initiators and targets accept. RFC 7143, 12.1.4, requires at least 12 bytes. */
 const CHAP_LETTERS = 16;
 
-/** The CHAP secrets of both directions, which differ (RFC 7143, 9.2.1). Arrays have to be told the same. */
+/** The CHAP secrets for both directions, which must differ (RFC 7143, 9.2.1). They must also be set on the arrays. */
 function secrets(clients: readonly SanClient[]): readonly Secret[] {
   const asks = (kind: 'chap' | 'mutual-chap') =>
     clients.filter(({ arrays }) =>
@@ -87,7 +87,7 @@ function secrets(clients: readonly SanClient[]): readonly Secret[] {
   ];
 }
 
-/** What lets each server log in, see one device for all paths, and make what lies on the LUNs. */
+/** Deploys SAN clients: login, multipath and LUN initialization. */
 export function deploy({ index }: ViewContext): DeploymentPart {
   const clients = sanClients(index);
   return {
@@ -110,7 +110,9 @@ export function deploy({ index }: ViewContext): DeploymentPart {
   };
 }
 
-/** Switches and controllers: what one of two paths is there for. Whole arrays fail with all their controllers. */
+/**
+ * Drills for switches and controllers, which redundant paths protect against. An array fails with all its controllers.
+ */
 function drills(index: DesignIndex): readonly Drill[] {
   return [
     ...index.all(SanSwitch).map(({ id }) => ({

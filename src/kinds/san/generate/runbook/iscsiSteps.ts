@@ -5,7 +5,7 @@ import { controllersOf, type SanClient } from '../../model/sanClients.ts';
 import { portalOf } from '../config/initiatorScript.ts';
 import { iscsiUnit } from '../config/iscsiUnit.ts';
 
-/** Starts iscsid under the designed name and logs in to every portal. */
+/** Starts iscsid with the configured initiator name and logs in to every portal. */
 export function iscsiSteps(client: SanClient, index: DesignIndex): readonly RunbookStep[] {
   const { server } = client;
   const arrays = client.arrays.filter(({ transport }) => transport === 'iscsi');

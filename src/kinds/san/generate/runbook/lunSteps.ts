@@ -19,9 +19,9 @@ import { wwidOf } from '../../model/wwidOf.ts';
 import { joinLunScript, lunScript } from '../config/lunScript.ts';
 
 /**
- * What makes volume groups and filesystems on the LUNs, each once.
+ * Creates each volume group and filesystem on the LUNs once.
  *
- * @throws ConfigProblem for an alias, WWID or volume group against its grammar.
+ * @throws ConfigProblem for an alias, WWID or volume group that is invalid.
  */
 export function lunSteps(index: DesignIndex): readonly RunbookStep[] {
   const luns = [...new Map(index.all(Lun).map((lun) => [lun.alias, lun])).values()];
@@ -47,8 +47,8 @@ export function lunSteps(index: DesignIndex): readonly RunbookStep[] {
 }
 
 /**
- * Servers that may use the LUN: the home of its mount first, because filesystems are made there. A shared volume group is
- * for those alone that mount it, since no other runs its lock daemon.
+ * The servers that can use the LUN, starting with the preferred server of its mount, which creates the filesystems. A
+ * shared volume group is limited to the servers that mount it, because only they run its lock daemon.
  */
 function hostsOf(lun: Lun, index: DesignIndex): readonly ElementId[] {
   const mapped = initiatorsOf(index, lun).map(({ serverId }) => serverId);
@@ -68,7 +68,7 @@ interface LunScript {
   readonly elementIds: readonly ElementId[];
 }
 
-/** A filesystem right on the LUN, which stays on its server. */
+/** A filesystem directly on the LUN, with a fixed mount. */
 function filesystemStep(lun: Lun, script: LunScript, index: DesignIndex): RunbookStep[] {
   const filesystem = index.by(Filesystem, 'backingId', lun.id).find((candidate) => !isClusterFilesystem(candidate));
   const device = lunDevice(lun, index);

@@ -14,7 +14,7 @@ import { lioScriptPath } from '../config/lioScript.ts';
 import { zoningSheet } from '../config/zoningSheet.ts';
 import { targetSoftware } from './packages.ts';
 
-/** What people have to do on arrays and switches before servers can log in. */
+/** The manual steps on arrays and switches before servers can log in. */
 export function manualSections(index: DesignIndex): readonly RunbookSection[] {
   const zones = zoningSheet(index);
   return [
@@ -100,7 +100,7 @@ This Linux host serves as the array. Copy this bundle to it and perform these st
   ];
 }
 
-/** Which addresses have to reach which portal. */
+/** Which addresses must be able to reach which portal. */
 function openPorts(array: SanArray, index: DesignIndex): readonly ConfigLine[] {
   const lines = sanClients(index).flatMap(({ server }) =>
     pathsTo(index, array.id, server.id).flatMap((path) => {

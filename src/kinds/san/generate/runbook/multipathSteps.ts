@@ -9,7 +9,7 @@ import { hasMultipath } from '../../model/pathSettings.ts';
 import type { SanClient } from '../../model/sanClients.ts';
 import { wwidOf } from '../../model/wwidOf.ts';
 
-/** One device for each LUN, with as many paths as the design draws. */
+/** Sets up one device per LUN, with the number of paths in the design. */
 export function multipathSteps({ server, arrays, luns }: SanClient, index: DesignIndex): readonly RunbookStep[] {
   const used = arrays.filter(hasMultipath);
   return [
@@ -23,7 +23,7 @@ export function multipathSteps({ server, arrays, luns }: SanClient, index: Desig
             hostIds: [server.id],
             done: `systemctl is-enabled --quiet multipathd &&
 runs_since multipathd /etc/multipath.conf`,
-            // multipath(8) says on the standard error what it does not understand, and goes on without it.
+            // multipath(8) reports unknown settings on standard error and continues without them.
             run: `[ -z "$(multipath -t 2>&1 >/dev/null)" ] || fail 'multipath -t reports errors in /etc/multipath.conf'
 systemctl enable multipathd
 systemctl restart multipathd`,

@@ -9,13 +9,13 @@ type Names = Readonly<Record<SystemFamily, string>>;
 const INITIATOR: Names = { debian: 'open-iscsi', 'red-hat': 'iscsi-initiator-utils', suse: 'open-iscsi' };
 const MULTIPATH: Names = { debian: 'multipath-tools', 'red-hat': 'device-mapper-multipath', suse: 'multipath-tools' };
 const SCSI_TOOLS: Names = { debian: 'sg3-utils', 'red-hat': 'sg3_utils', suse: 'sg3_utils' };
-/** Only Debian has targetcli under another name; it brings the unit that restores the target at boot. */
+/** The targetcli package, which provides the unit that restores the target at boot. */
 const TARGET: Names = { debian: 'targetcli-fb', 'red-hat': 'targetcli', suse: 'targetcli-fb' };
 
 /** The unit that restores the target of a Linux host at boot. */
 const TARGET_UNIT: Names = { debian: 'rtslib-fb-targetctl', 'red-hat': 'target', suse: 'targetcli' };
 
-/** What a server needs to use LUNs. */
+/** The packages that a server needs to use LUNs. */
 export function packages({ server, arrays, luns }: SanClient, targetOs: TargetOs): PackageNeed {
   const family = systemFamily(targetOs);
   const hasIscsi = arrays.some(({ transport }) => transport === 'iscsi');
@@ -30,7 +30,7 @@ export function packages({ server, arrays, luns }: SanClient, targetOs: TargetOs
   };
 }
 
-/** What a Linux host that is an array needs: the package, and the unit that has to be enabled. */
+/** The package and the unit that a Linux-based array needs. */
 export function targetSoftware(targetOs: TargetOs): { readonly name: string; readonly unit: string } {
   const family = systemFamily(targetOs);
   return { name: TARGET[family], unit: TARGET_UNIT[family] };

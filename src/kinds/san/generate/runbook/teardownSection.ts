@@ -24,8 +24,8 @@ const LET_GO = `
 `;
 
 /**
- * How servers let go of their LUNs (multipath(8), iscsiadm(8)), after the cluster has stopped and before their files are taken
- * away. Nothing is written to the LUNs.
+ * How servers disconnect from their LUNs (multipath(8), iscsiadm(8)), after the cluster has stopped and before their
+ * files are removed. Nothing is written to the LUNs.
  */
 export function teardownSection(index: DesignIndex): readonly RunbookSection[] {
   const clients = sanClients(index);
@@ -53,7 +53,7 @@ export function teardownSection(index: DesignIndex): readonly RunbookSection[] {
   ];
 }
 
-/** What stays on its host is unmounted and deactivated by hand; the cluster has done it for the rest. */
+/** Fixed mounts are unmounted and deactivated manually. The cluster has already done that for the others. */
 function quietLines({ server, luns }: SanClient, index: DesignIndex): readonly ConfigLine[] {
   return luns.flatMap((lun) => {
     const device = lunDevice(lun, index);
@@ -94,7 +94,7 @@ function pointLines({ server, luns }: SanClient, index: DesignIndex): readonly C
   return mounts.flatMap(({ id, path }) => linesOf(`    ${server.hostName}# chattr -i ${path}`, id));
 }
 
-/** Who reads the data afterwards needs the right to open its volume group (lvmsystemid(7), lvmlockd(8)). */
+/** A host that reads the data later must be allowed to activate its volume group (lvmsystemid(7), lvmlockd(8)). */
 function groupLines(clients: readonly SanClient[], index: DesignIndex): readonly ConfigLine[] {
   const luns = [...new Set(clients.flatMap((client) => client.luns))].filter(({ volumeGroup }) => volumeGroup !== '');
   return luns.flatMap((lun) =>

@@ -42,15 +42,15 @@ test('a bundle to be read speaks of the pictures that the finished one will hold
 test('progress rises from 0 to 1 and names what is done', () => {
   const told: BundleProgress[] = [];
   bundleOf({ ...LOOK, onProgress: (progress) => told.push(progress) });
-  expect(told[0]).toEqual({ doing: 'Judging the design', done: 0 });
+  expect(told[0]).toEqual({ doing: 'Checking the design', done: 0 });
   expect([...new Set(told.map(({ doing }) => doing))]).toEqual([
-    'Judging the design',
-    'Writing the files of all hosts',
-    'Playing the failover drills',
-    'Writing the figure',
-    'Adding checksums',
+    'Checking the design',
+    'Generating host files',
+    'Simulating failover drills',
+    'Generating the diagram',
+    'Computing checksums',
   ]);
-  expect(told.at(-1)).toEqual({ doing: 'Adding checksums', done: 1 });
+  expect(told.at(-1)).toEqual({ doing: 'Computing checksums', done: 1 });
   expect(told.map(({ done }) => done)).toEqual(told.map(({ done }) => done).toSorted((a, b) => a - b));
 });
 
@@ -59,6 +59,6 @@ test('a name that no file can hold is refused with its element', () => {
   const bent: Design = { ...design, elements: { ...design.elements, 'server-alice': server } };
   expect(generator.bundle(engine.analyze(bent), LOOK)).toEqual({
     ok: false,
-    error: { message: 'hostName "a b" cannot be written into a file.', elementId: 'server-alice' },
+    error: { message: 'hostName "a b" is not valid in a configuration file.', elementId: 'server-alice' },
   });
 });

@@ -99,7 +99,7 @@ if on alice; then
   fi
   {
     see it
-  } || fail '"Make it" did not succeed'
+  } || fail 'step "Make it" failed'
 fi
 
 end_phase`);
@@ -144,7 +144,7 @@ test('the page that takes all down begins with the data, while it is there, and 
   expect(page.match(/^## .*$/gm)).toEqual([
     '## The data of the services',
     '## The volumes',
-    '## What the hosts remember',
+    '## Deployment state',
   ]);
   expect(page).toContain('on `alice`, `bob`:');
   expect(page).toContain('1. `rm -r /var/lib/quorate/a-pair`');
@@ -174,9 +174,9 @@ test('every package is asked for before anything is changed, with where it comes
   }).get('runbook/00-preflight.sh');
   expect(script?.match(/^ +(begin|need_packages) .*$/gm)?.map((line) => line.trim())).toEqual([
     'begin First',
-    "begin 'See that the packages can be had'",
+    "begin 'Check that the required packages are available'",
     "need_packages '' '' chrony xfsprogs",
-    "begin 'See that the packages can be had'",
+    "begin 'Check that the required packages are available'",
     "need_packages 'Ask LINBIT' 'has it' drbd-reactor",
     'begin Last',
   ]);
@@ -192,7 +192,7 @@ test.each(['preflight', 'verify'] as const)('%s goes on after a fault, and count
     look at it
     {
       see it
-    } || fail '"Make it" did not succeed'
+    } || fail 'step "Make it" failed'
   )
   noted $?
   set -e
@@ -255,7 +255,7 @@ test('the page on secrets has a command for each thing that a person does', () =
           title: 'CHAP',
           hostIds: ['b', 'a'],
           origin: { type: 'word', letters: 16 },
-          otherSide: 'the array has it',
+          otherSide: 'Set it on the array.',
           elementIds: [],
         },
       ],
@@ -263,10 +263,10 @@ test('the page on secrets has a command for each thing that a person does', () =
     [file('cluster/cib.xml', '<x p="CHANGE_ME_ipmi"/>')],
   ).get('secrets/README.md');
   expect(page?.match(/^## .*$/gm)).toEqual([
-    '## 1. Made by the hosts',
-    '## 2. Entered by you',
-    '## 3. Copied to the other hosts',
-    '## 4. Told to the other side',
+    '## 1. Generate secrets',
+    '## 2. Enter secrets',
+    '## 3. Copy secrets to the other hosts',
+    '## 4. Configure secrets on external devices',
   ]);
   expect(page).toContain(
     "(umask 077; IFS= read -rsp 'ipmi: ' word; printf '%s\\n' \"$word\" >/etc/quorate/secrets/ipmi)",
@@ -276,7 +276,7 @@ test('the page on secrets has a command for each thing that a person does', () =
 \`\`\`bash
 cd /etc/quorate/secrets
 for host in alice; do`);
-  expect(page).toContain('- `cat /etc/quorate/secrets/chap` on `bob` shows it: the array has it');
+  expect(page).toContain('- Set it on the array. To display the secret, run `cat /etc/quorate/secrets/chap` on `bob`.');
 });
 
 test('a placeholder on a machine that is not ours is no secret of ours', () => {
@@ -306,19 +306,19 @@ test('what an earlier design opened is closed, also where this one needs no port
     "if on alice; then\n  begin 'Open ports'\n  look_at_firewall\n  close_ports\nfi",
     "if on bob; then\n  begin 'Open ports'\n  look_at_firewall\n  open_port tcp 7788 all 'DRBD r0'\n  close_ports\nfi",
   ]);
-  expect(pages.get('runbook/99-teardown.md')).toMatch(/## The firewall[^]*done <\/var\/lib\/quorate\/[a-z-]+\/ports/);
+  expect(pages.get('runbook/99-teardown.md')).toMatch(/## Firewall rules[^]*done <\/var\/lib\/quorate\/[a-z-]+\/ports/);
   expect(pages.get('runbook/80-verify.sh')).toMatch(
     /if on alice bob; then[^]*ports-left[^]*run 20-network-firewall\.sh again/,
   );
   const without = runbook({ steps: [step({})] });
   expect(without.has('runbook/20-network-firewall.sh')).toBe(false);
-  expect(without.get('runbook/99-teardown.md')).not.toContain('The firewall');
+  expect(without.get('runbook/99-teardown.md')).not.toContain('Firewall rules');
 });
 
 test('the front page names scripts, hosts and what wants a word', () => {
   const page = runbook({ steps: [step({ destroys: { name: 'r0', what: 'r0 | all' } })] }).get('runbook/README.md');
-  expect(page).toContain('# Runbook of A \\| pair');
-  expect(page).toContain('| `30-storage.sh` | Prepare the storage of each host | `alice` |');
+  expect(page).toContain('# Runbook for A \\| pair');
+  expect(page).toContain('| `30-storage.sh` | Prepare storage on each host | `alice` |');
   expect(page).toContain('| `30-storage.sh` | `alice` | `r0` | r0 \\| all |');
 });
 

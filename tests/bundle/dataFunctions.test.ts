@@ -45,7 +45,7 @@ test('an older copy on the volume is not used in the place of the data of the ho
   shell(`${LINK}; mkdir -p "vol/data$prog"; echo old >"vol/data$prog/1."`);
   const refused = shell(COPY);
   expect(refused.status).toBe(1);
-  expect(refused.stdout).toMatch(/^CONFIRM=.*prog: nothing, but .* held data before/);
+  expect(refused.stdout).toMatch(/^CONFIRM=.*prog: The service uses the existing data in .* is not used/);
   expect(shell(`CONFIRM=$prog; ${COPY}`).status).toBe(0);
   expect(shell('cat prog/1.').stdout).toBe('old\n');
 });
@@ -78,7 +78,7 @@ test('nothing is mounted over data of the host', () => {
   expect(shell('lead_to "$prog" <<<"$prog"').status).toBe(1);
   const refused = shell('link_data "$prog" "$prog" <<<"$prog"');
   expect(refused.status).toBe(1);
-  expect(refused.stdout).toContain('holds data that what is mounted at');
+  expect(refused.stdout).toContain('contains data that the mount at');
 });
 
 test('no program starts on a new volume that is mounted in the place of its directory', () => {
@@ -86,7 +86,7 @@ test('no program starts on a new volume that is mounted in the place of its dire
     'mkdir -p prog prog.before-quorate prog/lost+found; touch state.mounted; echo "$prog" | copy_data "$prog" "$prog"';
   const refused = shell(line);
   expect(refused.status).toBe(1);
-  expect(refused.stdout).toContain('where nothing is yet');
+  expect(refused.stdout).toContain('which contains no data yet');
 });
 
 test('mail that Postfix has not passed on is found in its queue, and nothing in an empty one', () => {

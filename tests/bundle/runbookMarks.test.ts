@@ -81,7 +81,7 @@ test('what ran with the bundle of an earlier design has to run again with the ne
   bundle('second');
   expect(runAll('first')).toEqual([]);
   expect(run('second', '30-storage.sh')).toBe(
-    '30-storage.sh: 15-files.sh ran on alice with another bundle: run it again with this one',
+    '30-storage.sh: 15-files.sh ran on alice with a different bundle. Run it again with this bundle',
   );
   expect(runAll('second')).toEqual([]);
   // The same bundle may lie elsewhere.
@@ -104,7 +104,7 @@ test('the way back to the old bundle goes through all scripts that the new one h
   run('second', '00-preflight.sh');
   run('second', '15-files.sh');
   expect(run('second', '30-storage.sh')).toMatch(/no luck$/);
-  const again = /ran on alice with another bundle: run it again with this one$/;
+  const again = /ran on alice with a different bundle\. Run it again with this bundle$/;
   expect(run('first', '40-cluster.sh')).toMatch(again);
   expect(run('first', '30-storage.sh')).toMatch(again);
   expect(runAll('first')).toEqual([]);
@@ -125,9 +125,9 @@ test('a host that was set up by another design is told of, and nothing else of t
   rmSync(join(folder, 'state/new-mail'), { recursive: true });
   runAll('first');
   const told = run('second', '00-preflight.sh');
-  expect(told).toContain('this host was set up as mail');
+  expect(told).toContain('this host was deployed from the design mail');
   expect(told).not.toContain('did it for second');
-  const [, move = ''] = /renamed: (mv -T \S+ [^\s,]+)/.exec(told) ?? [];
+  const [, move = ''] = /renamed, run (mv -T \S+ [^\s,]+)/.exec(told) ?? [];
   expect(spawnSync('bash', ['-c', move]).status).toBe(0);
   expect(runAll('second')).toEqual([]);
 });
@@ -137,5 +137,5 @@ test('a design that was set up only in part is in the way of another one as well
   bundle('second', 'new-mail');
   mkdirSync(join(folder, 'state/mail'), { recursive: true });
   writeFileSync(join(folder, 'state/mail/files'), '/etc/drbd.d/kolab.res\n');
-  expect(run('second', '00-preflight.sh')).toContain('this host was set up as mail');
+  expect(run('second', '00-preflight.sh')).toContain('this host was deployed from the design mail');
 });

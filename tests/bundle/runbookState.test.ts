@@ -80,28 +80,28 @@ describe('a disk', () => {
   const full = { blkid: 'echo TYPE=ext4', lsblk: ':' };
   /** The device itself is not there. */
   const look = (design: Design, programs: Readonly<Record<string, string>>): Told => {
-    const [step] = stepsOf(design, 'server-alice', 'preflight', /^See that \/dev\/vg0\/.* and empty/);
+    const [step] = stepsOf(design, 'server-alice', 'preflight', /^Check that \/dev\/vg0\/.* and is empty/);
     return shell('server-alice', (step?.run ?? 'false').split('\n').slice(-1), programs);
   };
 
   test('has to be empty once, then it may hold what was put on it', () => {
     expect(look(pair, full)).toMatchObject({ status: 1 });
     expect(look(pair, empty).status).toBe(0);
-    expect(run(pair, 'server-alice', 'files', /^Remember which disks/).status).toBe(0);
+    expect(run(pair, 'server-alice', 'files', /^Record which disks/).status).toBe(0);
     expect(look(pair, full).status).toBe(0);
   });
 
   test('that is added to a deployment has to be empty as well', () => {
-    run(pair, 'server-alice', 'files', /^Remember which disks/);
+    run(pair, 'server-alice', 'files', /^Record which disks/);
     expect(look(other, full)).toMatchObject({ status: 1, says: expect.stringContaining('/dev/vg0/new is not empty') });
   });
 
   test('in use is another one than the design means, and nobody is told to wipe it', () => {
     const { says } = look(pair, { ...full, lsblk: "case $* in *NAME*) printf 'kolab\\ndrbd0\\n' ;; esac" });
-    expect(says).toContain('it is in use here');
+    expect(says).toContain('is in use on this host');
     expect(says).not.toContain('wipefs');
     expect(look(pair, { ...full, lsblk: 'case $* in *NAME*) echo kolab ;; *) echo /srv ;; esac' }).says).toContain(
-      'in use here',
+      'in use on this host',
     );
   });
 });
@@ -134,13 +134,13 @@ describe('a volume group on a LUN', () => {
       standbyIds: ['server-kolab1'],
     });
     const blank = { ...unseen, head: ':' };
-    expect(run(moved, 'server-kolab2', 'shared-storage', /^Make xfs/, blank).says).toContain('CONFIRM=kolab');
+    expect(run(moved, 'server-kolab2', 'shared-storage', /^Create xfs/, blank).says).toContain('CONFIRM=kolab');
   });
 });
 
 describe('what is exported', () => {
   const nfs = kernelNfsOnDrbd();
-  const title = /^Make what is exported/;
+  const title = /^Create the exported directories/;
   const programs = {
     mountpoint: `[ -e ${'$STATE'}.mounted ]`,
     mount: 'echo "mount $1"',
@@ -154,8 +154,8 @@ describe('what is exported', () => {
   test('is made in the new filesystem, and once the cluster has it where it is mounted', () => {
     expect(make('server-alice')).toBe('mount /dev/drbd0\nmkdir point/www\n');
     expect(make('server-bob')).toBe('');
-    for (const host of ['server-alice', 'server-bob']) run(nfs, host, 'cluster', /^Leave \/srv/);
-    expect(make('server-alice')).toContain("is the cluster's");
+    for (const host of ['server-alice', 'server-bob']) run(nfs, host, 'cluster', /^Mark \/srv/);
+    expect(make('server-alice')).toContain("is managed by the cluster");
     writeFileSync(join(folder, 'server-bob.mounted'), '');
     expect(make('server-bob')).toBe('mkdir /srv/nfs/www\n');
   });
@@ -164,7 +164,7 @@ describe('what is exported', () => {
 test('a service that is added later is stopped until the cluster starts it, the others are not', () => {
   const pair = templateDesign('drbd-single-primary');
   const active = { systemctl: 'echo "systemctl $*"' };
-  run(pair, 'server-alice', 'cluster', /^Leave mariadb /);
+  run(pair, 'server-alice', 'cluster', /^Mark mariadb /);
   expect(run(pair, 'server-alice', 'files', /^Stop mariadb(?!\.socket)/, active)).toEqual({ status: 0, says: '' });
   expect(run(pair, 'server-alice', 'files', /^Stop postfix/, active).says).toContain('CONFIRM=postfix');
 });

@@ -42,7 +42,7 @@ test.each<[string, string, boolean]>([
   ['another WWID', BOTH.replace(WWID, `${WWID}0`), false],
   ['nothing', '', false],
 ])('the paths of a LUN: %s', (_, output, is) => {
-  expect(isContent('See that kolab has 2 paths', 'multipath', output)).toBe(is);
+  expect(isContent('Check that kolab has 2 paths', 'multipath', output)).toBe(is);
 });
 
 test.each<[string, string, boolean]>([
@@ -51,5 +51,5 @@ test.each<[string, string, boolean]>([
   ['with another array', SESSIONS.replaceAll(TARGET, 'iqn.2024-05.org.example.san:array2'), false],
   ['with a portal that begins alike', SESSIONS.replace('10.10.1.41:3260', '10.10.1.41:32601'), false],
 ])('sessions: %s', (_, output, is) => {
-  expect(isContent('See that every session is there', 'iscsiadm', output)).toBe(is);
+  expect(isContent('Check that all iSCSI sessions are established', 'iscsiadm', output)).toBe(is);
 });

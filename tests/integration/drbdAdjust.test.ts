@@ -142,7 +142,7 @@ describe.skipIf(!hasTools('drbdadm', 'unshare'))('a changed design reaches a res
   ])('%s stays as it is', async (_what, design) => {
     const said = await adjust(design, { confirm: 'kolab' });
     expect(said).toContain('FAIL ');
-    expect(said).toContain('plan it as work on the data');
+    expect(said).toContain('schedule downtime');
     expect(said).not.toMatch(/^adjusted/m);
   });
 });

@@ -144,7 +144,7 @@ look_at_firewall\n${ports.join('\n')}\nclose_ports`,
     test('what a changed design wants no more is told at first, and closed when the new one is in force', async () => {
       const before = open7788(await ask(name, rules));
       const told = await open(name, MOVED, MAIL);
-      expect(told).toMatch(/is wanted no more: .*7788.*80-verify\.sh/);
+      expect(told).toMatch(/no longer needed: .*7788.*80-verify\.sh/);
       expect(open7788(await ask(name, rules))).toBe(before);
       expect(await ask(name, 'cat /var/lib/quorate/pair/ports-left')).toContain('7788');
       await lab.run(name, 'touch /run/in-force');
@@ -171,14 +171,14 @@ HOST=alice BUNDLE=/opt/bundle DESIGN=pair STATE=/var/lib/quorate
 ${program}() { return 1; }
 look_at_firewall\n${MAIL}\nclose_ports`,
       );
-      expect(said).toMatch(/no firewalld or ufw runs here: let all reach tcp port 25/);
+      expect(said).toMatch(/neither firewalld nor ufw is active: manually allow tcp port 25 from all/);
       expect(await ask(name, 'cat /var/lib/quorate/pair/ports')).toBe(noted);
     });
 
     test('and what the teardown says leaves nothing but what was there before', async () => {
       const files = generator.configs(engine.analyze(templateDesign('drbd-single-primary')));
       const page = files.find(({ path }) => path.endsWith('99-teardown.md'))?.lines.map(({ text }) => text) ?? [];
-      const [, block = ''] = /## The firewall[^]*?```sh\n([^]*?)```/.exec(page.join('\n')) ?? [];
+      const [, block = ''] = /## Firewall rules[^]*?```sh\n([^]*?)```/.exec(page.join('\n')) ?? [];
       await ask(name, block.replace(/\/quorate\/[^/]+\/ports/, '/quorate/pair/ports'));
       const left = (await ask(name, rules)).split('\n').filter((line) => line !== '');
       expect(left.length).toBe(hasZones ? 2 : 1);

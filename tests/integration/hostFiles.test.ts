@@ -143,7 +143,7 @@ describe.skipIf(!hasLab || !hasTools('mkfs.xfs', 'mkfs.ext4'))('a disk that is n
     expect(unnamed.code).toBe(1);
     expect([confirmed.code, mounted.code, unmounted.code]).toEqual([0, 0, 0]);
     expect(mail.output).toBe('mail\n');
-    expect(again).toMatchObject({ code: 0, output: expect.stringContaining('is mounted, left as it is') as string });
+    expect(again).toMatchObject({ code: 0, output: expect.stringContaining('is mounted; skipped') as string });
     expect(lines).toMatchObject({ code: 0, output: expect.stringMatching(/^1\n/) as string });
   });
 });

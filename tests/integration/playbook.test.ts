@@ -90,7 +90,7 @@ describe.skipIf(!hasTools('ansible-playbook', 'unshare', 'nsenter'))('the playbo
   const ask = async (host: string, command: string): Promise<string> => (await lab.run(host, command)).output.trim();
 
   test('runs script after script on both hosts, until one wants a person to say that data may be destroyed', async () => {
-    expect(output).toMatch(/30-storage\.sh: this destroys .*CONFIRM=kolab/);
+    expect(output).toMatch(/30-storage\.sh: this step requires confirmation\. Effect: Destroys .*CONFIRM=kolab/);
     for (const host of ['alice', 'bob']) {
       const ended = (await ask(host, 'ls /var/lib/quorate/drbd-single-primary')).split('\n');
       expect(ended.filter((file) => file.endsWith('.sh'))).toEqual([
@@ -119,9 +119,9 @@ describe.skipIf(!hasTools('ansible-playbook', 'unshare', 'nsenter'))('the playbo
 
   test('the fencing test is left to people', async () => {
     // As if everything before had ended.
-    const start = ['--start-at-task', 'Look whether somebody has run 50-fencing-test.sh of this bundle'];
+    const start = ['--start-at-task', 'Check whether 50-fencing-test.sh has been run with this bundle'];
     const mark = '/var/lib/quorate/drbd-single-primary/50-fencing-test.sh';
-    const asked = /No playbook runs 50-fencing-test\.sh[^]*one host after the other \(alice, bob\)/;
+    const asked = /The playbook does not run 50-fencing-test\.sh[^]*one host at a time \(alice, bob\)/;
     const text = play(...start);
     expect(text).toMatch(asked);
     expect(text).not.toContain('60-resources.sh');

@@ -90,9 +90,9 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'drbdmeta', 'mkfs.xfs'))('the ru
     const before = await filesOf('alice');
     const told = await faults(['alice'], '00-preflight.sh');
     expect(told).toContain(`this host belongs to the cluster old (${conf})`);
-    expect(told).toContain('minor number 0 is taken already, in /etc/drbd.d/other.res');
+    expect(told).toContain('minor number 0 is already used in /etc/drbd.d/other.res');
     expect(told).toContain(`${DISK} is not empty`);
-    expect(told).toContain('3 of these points');
+    expect(told).toContain('3 of the checks failed');
     expect(await filesOf('alice')).toBe(before);
     await ask('alice', `wipefs -qa ${DISK}; rm /etc/drbd.d/other.res`);
 
@@ -147,7 +147,7 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'drbdmeta', 'mkfs.xfs'))('the ru
   });
 
   test('a service is not sent to the storage before it has an instance, and not without a word', async () => {
-    const start = 'make it with dscreate interactive';
+    const start = 'Run dscreate interactive';
     expect(await faults(HOSTS, '15-files.sh', UNITS)).toContain(start);
     for (const host of HOSTS)
       await ask(host, 'mkdir -p /etc/dirsrv/slapd-kolab && : >/etc/dirsrv/slapd-kolab/dse.ldif');

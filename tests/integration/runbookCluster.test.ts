@@ -133,7 +133,7 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
     test('no member joins while a service would use directories of its own host', async () => {
       const keep = 'cd /var/spool/cyrus && mv mail link && mv mail.before-quorate mail';
       await ask('alice', keep);
-      expect(await faults(['alice'], '40-cluster.sh')).toContain('/var/spool/cyrus/mail does not lead to /srv/kolab');
+      expect(await faults(['alice'], '40-cluster.sh')).toContain('/var/spool/cyrus/mail does not resolve to a path under /srv/kolab');
       expect(await faults(['alice'], '15-files.sh')).toContain('CONFIRM=cyrus-imapd');
       expect(await ask('alice', 'cat /var/spool/cyrus/mail/1.; pgrep corosync')).toBe('alice');
       expect(await faults(['alice'], '15-files.sh', 'cyrus-imapd')).toBe('');
@@ -152,7 +152,7 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
 
     test('nobody is fenced without a word', async () => {
       expect(await faults(['alice'], '50-fencing-test.sh', 'alice')).toContain('CONFIRM=bob');
-      expect(await faults(['bob'], '50-fencing-test.sh', 'alice')).toContain('let alice fence bob first');
+      expect(await faults(['bob'], '50-fencing-test.sh', 'alice')).toContain('fence bob from alice first');
       expect(await ask('alice', 'ls /run/fence-wanted 2>&1')).toContain('No such file');
     });
 
@@ -183,7 +183,7 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
       await ask('bob', 'echo "cyrus:x:902:8::/var/lib/cyrus:/bin/sh" >>/etc/passwd');
       expect(await faults(['bob'], '70-clients.sh')).toContain('run 70-clients.sh on alice first');
       expect(await faults(['alice'], '70-clients.sh')).toBe('');
-      expect(await faults(['bob'], '70-clients.sh')).toContain('number 901 on alice and 902 here');
+      expect(await faults(['bob'], '70-clients.sh')).toContain('the ID 901 on alice but 902 on this host');
       expect(await ask('alice', 'crm_resource --resource p_imap --locate 2>&1')).toContain('NOT running');
     }, 200_000);
 
@@ -205,7 +205,7 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
       await ask('bob', 'echo "metapartition-default: /var/lib/meta" >>/etc/imapd.conf; mkdir /var/lib/meta');
       for (const script of ['40-cluster.sh', '70-clients.sh', '80-verify.sh']) {
         const fault = await faults(['bob'], script);
-        expect(fault).toContain('/var/lib/meta does not lead to /srv/kolab');
+        expect(fault).toContain('/var/lib/meta does not resolve to a path under /srv/kolab');
         expect(fault).toContain('CONFIRM=cyrus-imapd runbook/15-files.sh');
       }
       await ask('bob', 'sed -i /^metapartition/d /etc/imapd.conf');
@@ -222,7 +222,7 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
       const asked = await faults(['bob'], '40-cluster.sh');
       expect(asked).toMatch(/CONFIRM=cib /);
       expect(asked).toContain(
-        'this destroys cli-ban-p_ip_kolab-on-bob, p_ip_kolab-meta_attributes-target-role in the configuration that runs',
+        'Removes cli-ban-p_ip_kolab-on-bob, p_ip_kolab-meta_attributes-target-role from the running configuration',
       );
       expect(asked).toMatch(/< .*name="resource-stickiness" value="200"[^]*> .*name="resource-stickiness" value="300"/);
       expect(await faults(['bob'], '40-cluster.sh', 'cib')).toBe('');
@@ -237,14 +237,14 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
     test('what runs on its other member after a failover is told, and is no fault', async () => {
       const settle = 'crm_resource --wait --timeout=60s';
       await ask('alice', `crm_resource --resource g_kolab --move --node bob && ${settle}`);
-      const words = 'p_drbd_kolab is promoted on bob; the design has it on alice; move it back when it suits';
+      const words = 'p_drbd_kolab is promoted on bob, but the design places it on alice. To move it back';
       const moved = await runScript(lab, 'alice', '60-resources.sh', '');
       expect([moved.code, moved.output]).toEqual([0, expect.stringContaining(words)]);
       // Back by the command that was told.
       await ask('alice', `crm_resource --resource g_kolab --move --node alice && ${settle}`);
       await ask('alice', `crm_resource --resource g_kolab --clear && ${settle}`);
       const back = await runScript(lab, 'alice', '60-resources.sh', '');
-      expect([back.code, back.output]).toEqual([0, expect.not.stringContaining('look here')]);
+      expect([back.code, back.output]).toEqual([0, expect.not.stringContaining('warning:')]);
     });
 
     test('good health is seen, and so is what is missing', async () => {

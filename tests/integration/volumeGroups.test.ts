@@ -61,9 +61,9 @@ describe.skipIf(!hasTools('vgcreate', 'losetup', 'unshare'))('a volume group on 
 
   test('is made on a primary with our settings only, and only once', async () => {
     await ground.run('echo Secondary >/run/role');
-    expect(await ground.run(prepare)).toMatchObject({ code: 1, output: 'kolab is not primary here\n' });
+    expect(await ground.run(prepare)).toMatchObject({ code: 1, output: 'kolab is not primary on this host\n' });
     await ground.run('echo Primary/Secondary >/run/role');
-    expect((await ground.run(prepare)).output).toContain('put etc/lvm/lvmlocal.conf of this host in place first');
+    expect((await ground.run(prepare)).output).toContain('install etc/lvm/lvmlocal.conf for this host first');
     await ground.run(INSTALL);
     expect(await ground.run(prepare)).toMatchObject({ code: 0 });
     const again = await ground.run(`CONFIRM=kolab/0 ${prepare}`);
@@ -96,7 +96,7 @@ describe.skipIf(!hasTools('vgcreate', 'lvmlockd', 'losetup', 'unshare'))('a shar
 
   test('is made where lvmlockd runs, with locks through DLM', async () => {
     await ground.run(`echo Primary >/run/role; ${INSTALL}`);
-    expect((await ground.run(prepare)).output).toContain('lvmlockd does not run here');
+    expect((await ground.run(prepare)).output).toContain('lvmlockd is not running on this host');
     // In its test mode lvmlockd does all but talk to DLM.
     await ground.run('mkdir -p /run/lvm /run/lock/lvm; lvmlockd --test -g dlm >/dev/null 2>&1 </dev/null');
     await until(async () => (await ground.run('lvmlockctl --info')).code === 0);

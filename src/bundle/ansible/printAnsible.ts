@@ -84,7 +84,11 @@ quorate_confirm: ""
       .flatMap(({ phase, hostIds }) => {
         const names = hostNamesOf(hostIds, context).map((host) => `  - ${quoteYaml(host)}`);
         return linesOf(
-          [`# Hosts on which you must run ${PHASES[phase].file} manually, one at a time.`, 'quorate_watched:', ...names].join('\n'),
+          [
+            `# Hosts on which you must run ${PHASES[phase].file} manually, one at a time.`,
+            'quorate_watched:',
+            ...names,
+          ].join('\n'),
           ...hostIds,
         );
       }),

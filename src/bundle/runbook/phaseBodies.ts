@@ -104,7 +104,9 @@ function fileBody(context: RunbookContext): Body {
       if (commands.length === 0) return [];
       const reload = '  if [ -d /run/systemd/system ]; then systemctl daemon-reload; fi';
       return linesOf(
-        [`\nif on ${quoteShell(host)}; then`, "  begin 'Install configuration files'", ...commands, reload, 'fi'].join('\n'),
+        [`\nif on ${quoteShell(host)}; then`, "  begin 'Install configuration files'", ...commands, reload, 'fi'].join(
+          '\n',
+        ),
         id,
       );
     }),

@@ -31,7 +31,7 @@ test('bringing it back is expected too', () => {
 
 test('who is cut off with the network of the clients', () => {
   const section = text.slice(text.indexOf('client fails'), text.indexOf('## 4. '));
-  expect(section).not.toContain('Nothing moves');
+  expect(section).not.toContain('No resources move');
   expect(section).toContain(
     '**Clients cannot reach LDAP, Database, IMAP, SMTP and Web at 192.0.2.10 while client is down.**',
   );
@@ -48,7 +48,7 @@ test('a name cannot become Markdown', () => {
 });
 
 test('what is watched while something fails, and when it is noticed', () => {
-  expect(text).toContain('| `drbdadm status kolab` | who is primary for kolab');
+  expect(text).toContain('| `drbdadm status kolab` | Roles, connection states and disk states of kolab');
   expect(text).toMatch(/`crm_mon -1 -r` \| .* noticed after about 7 s \| `alice`, `bob` \|/);
 });
 
@@ -57,5 +57,5 @@ test('hosts that the design calls otherwise are told by both names', () => {
   const alice = template.elements['server-alice'];
   if (!alice) throw new Error('no alice');
   const renamed = { ...template, elements: { ...template.elements, 'server-alice': { ...alice, name: 'Mail 1' } } };
-  expect(page(renamed)).toContain('- Mail 1 is the host `alice`.');
+  expect(page(renamed)).toContain('- Mail 1 has the hostname `alice`.');
 });

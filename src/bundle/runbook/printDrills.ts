@@ -71,7 +71,9 @@ function drillLines({ elementId, how, back }: Drill, number: number, context: Ru
   return [
     ...linesOf(`\n## ${number}. ${name} fails\n\n${how}\n\nExpected behavior, in order:\n`, elementId),
     ...stepsOf(lost, 0, elementId),
-    ...(context.managed.length === 0 ? [] : [...linesOf('\nResulting state:\n', elementId), ...runningLines(lost, context)]),
+    ...(context.managed.length === 0
+      ? []
+      : [...linesOf('\nResulting state:\n', elementId), ...runningLines(lost, context)]),
     ...linesOf(`\n${back}\n\nExpected behavior:\n`, elementId),
     ...stepsOf(returned, 1, elementId),
     ...linesOf('\nFinally, verify that `runbook/80-verify.sh` succeeds on all hosts.', elementId),
@@ -104,5 +106,7 @@ function runningLines(
     return linesOf(`- ${host}: ${titles.map(escapeMarkdown).join(', ')}`, hostId);
   });
   if (lines.length > 0) return lines;
-  return linesOf(managed.length === 0 ? '- No resources are managed by a cluster manager.' : '- No cluster resources are running.');
+  return linesOf(
+    managed.length === 0 ? '- No resources are managed by a cluster manager.' : '- No cluster resources are running.',
+  );
 }

@@ -90,7 +90,8 @@ function confirmations({ steps }: Deployment): readonly Confirmation[] {
 /** What the administrator must do for a script besides running it. */
 function wants(phase: Phase, context: RunbookContext): string {
   const { deployment } = context;
-  if (SUPERVISED_PHASES.has(phase)) return 'Run it on one host at a time and monitor the result. It powers off servers.';
+  if (SUPERVISED_PHASES.has(phase))
+    return 'Run it on one host at a time and monitor the result. It powers off servers.';
   if (
     phase === 'secrets' &&
     secretsOf(context).some(({ origin, hostIds }) => origin.type === 'given' || hostIds.length > 1)

@@ -47,7 +47,7 @@ async function validatorScript(folder: string, { path, text }: BundleFile): Prom
   const run = (confirm: string) => execute('sh', ['-s'], { input: script, env: { CONFIRM: confirm } });
   const all = makings.map(({ name }) => name).join(' ');
   const runs = [await run(''), await run(all), await run(all)];
-  const said = [/would do it/g, /./g, /holds \S+ already/g];
+  const said = [/to run it/g, /./g, /already contains \S+/g];
   const complaints = runs.flatMap(({ code, stdout, stderr }, at): Complaint[] => {
     const isSaid = at === 1 || stdout.match(said[at] ?? '')?.length === makings.length;
     return code === 0 && isSaid ? [] : [{ where: path, words: `run ${at + 1}: exit ${code}: ${stdout}${stderr}` }];

@@ -102,8 +102,8 @@ for number in ${numbers.join(' ')}; do
   losetup --detach "$loop"
   ln -sfn "$loop" "/run/sbd$number"
 done
-[ "$(sh /run/sbd-disks.sh | grep -c '^Not done: ')" -eq ${count} ]
+[ "$(sh /run/sbd-disks.sh | grep -c '^Skipped: ')" -eq ${count} ]
 CONFIRM='${numbers.map((number) => `sbd${number}`).join(' ')}' sh /run/sbd-disks.sh
-[ "$(sh /run/sbd-disks.sh | grep -c 'is prepared already')" -eq ${count} ]
+[ "$(sh /run/sbd-disks.sh | grep -c 'is already initialized')" -eq ${count} ]
 SBD_DEVICE='${numbers.map((number) => `/run/sbd${number}`).join(';')}' sbd dump`;
 }

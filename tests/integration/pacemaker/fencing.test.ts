@@ -108,12 +108,12 @@ describe.skipIf(!hasTools('sbd', 'losetup'))('SBD takes its disks with the timeo
         const run = (confirm: string): string =>
           execute('sh', ['-s'], { input: script.replaceAll('/dev/mapper/sbd', disk), confirm });
         const header = (): string => execute('sbd', ['-d', disk, 'dump']);
-        expect(run('')).toContain('Not done');
+        expect(run('')).toContain('Skipped');
         expect(header()).not.toContain('Timeout');
         run('sbd1');
         expect(header()).toMatch(/Timeout \(watchdog\) : 15\n[^]*Timeout \(msgwait\) {2}: 30\n/);
         const before = header();
-        expect(run('sbd1')).toContain('is prepared already');
+        expect(run('sbd1')).toContain('is already initialized');
         expect(header()).toBe(before);
       });
     });

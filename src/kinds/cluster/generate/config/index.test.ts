@@ -25,7 +25,7 @@ describe('the promoter of a resource', () => {
   test('starts filesystem, address and services in their order', () => {
     expect(files.get('hosts/alice/etc/drbd-reactor.d/r0.toml')).toBe(
       [
-        '# What drbd-reactor starts, in this order, on the server where it may promote the resource.',
+        '# drbd-reactor starts these items in order on the node where it promotes the resource.',
         '[[promoter]]',
         '[promoter.resources.r0]',
         'start = [',
@@ -86,7 +86,7 @@ describe('the promoter of a resource', () => {
 describe('the rest of the bundle', () => {
   test('a unit that fails takes its start list along', () => {
     expect(files.get('hosts/bob/etc/systemd/system/cyrus-imapd.service.d/drbd-reactor.conf')).toBe(
-      '# Lets drbd-reactor learn that the unit has failed.\n[Service]\nRestart=on-failure',
+      '# Required for drbd-reactor to detect that the unit has failed.\n[Service]\nRestart=on-failure',
     );
     const voting = extend(reactorTieBreakerDesign, (build) => {
       const membership = { clusterId: 'cluster-kolab', serverId: 'server-charlie', nodeId: 3, votes: 1 };

@@ -22,7 +22,11 @@ export function o2cbFiles(plan: ClusterPlan, index: DesignIndex): readonly Confi
   const nodes = members.flatMap((member): ConfigLine[] => {
     const address = o2cbAddress(member, cluster, index);
     if (!address || member.nodeId > HIGHEST_O2CB_NUMBER) {
-      throw new ConfigProblem(`${member.name} cannot join an O2CB cluster: it has no IPv4 address in a Corosync network, or its node ID is too high.`, member.id, 'nodeId');
+      throw new ConfigProblem(
+        `${member.name} cannot join an O2CB cluster: it has no IPv4 address in a Corosync network, or its node ID is too high.`,
+        member.id,
+        'nodeId',
+      );
     }
     const host = plan.hostOf(member.serverId).split('.')[0] ?? '';
     const fields = [

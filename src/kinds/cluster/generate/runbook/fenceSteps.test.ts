@@ -23,7 +23,7 @@ afterEach(() => {
 /** What the test of bob's fencing does on alice, in a cluster where all goes well. */
 function fenceBob(design: Design): string {
   const { steps } = joinDeployments([deploy(engine.analyze(design).view)]);
-  const step = steps.find(({ title }) => title === 'Let alice fence bob');
+  const step = steps.find(({ title }) => title === 'Fence bob from alice');
   const script = [
     'set -euo pipefail',
     'wait_for() { true; }',

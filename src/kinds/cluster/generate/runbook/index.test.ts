@@ -134,9 +134,9 @@ describe('fencing', () => {
   test('of three members the first fences the others, and is fenced last', () => {
     const tests = stepsOf(tieBreakerDesign(), 'fencing').filter(({ destroys }) => destroys);
     expect(tests.map(({ title }) => title)).toEqual([
-      'Let alice fence bob',
-      'Let alice fence charlie',
-      'Let bob fence alice',
+      'Fence bob from alice',
+      'Fence charlie from alice',
+      'Fence alice from bob',
     ]);
   });
 
@@ -144,7 +144,7 @@ describe('fencing', () => {
     const [proof] = stepsOf(pair(), 'fencing').filter(({ destroys }) => destroys);
     expect(proof?.done).toContain('fenced-bob');
     expect(proof?.run).toMatch(
-      /stonith_admin --reboot bob[^]*not really switched off[^]*\nprintf .*fenced-bob"\n[^]*come back/,
+      /stonith_admin --reboot bob[^]*did not power it off[^]*\nprintf .*fenced-bob"\n[^]*did not rejoin/,
     );
   });
 
@@ -179,7 +179,7 @@ describe('fencing', () => {
 });
 
 test('nothing is started before each member was fenced by the devices that it has now', () => {
-  const run = stepsOf(pair(), 'resources').find(({ title }) => title.startsWith('End the maintenance'))?.run ?? '';
+  const run = stepsOf(pair(), 'resources').find(({ title }) => title.startsWith('Disable maintenance mode'))?.run ?? '';
   expect([...run.matchAll(/--node (\w+) --name fencing-proven/g)].map(([, host]) => host)).toEqual(['bob', 'alice']);
   expect(run.indexOf('run 50-fencing-test.sh on bob first')).toBeLessThan(run.indexOf('maintenance-mode --delete'));
   expect(stepsOf(change(pair, { 'cluster-kolab': { fencing: 'off' } })(), 'resources')[0]?.run).not.toContain('proven');
@@ -219,15 +219,17 @@ describe('services', () => {
 
   test('start on the last member, when all have told that they find the data and who owns it', () => {
     const steps = stepsOf(pair(), 'clients');
-    expect(steps.find(({ title }) => title === 'Tell the cluster that p_imap finds its data here')).toMatchObject({
+    expect(
+      steps.find(({ title }) => title === 'Record in the cluster that the data of p_imap is available on this node'),
+    ).toMatchObject({
       hostIds: ['server-alice', 'server-bob'],
       run: expect.stringContaining('owner=$(numbers_of cyrus)'),
     });
-    const start = steps.find(({ title }) => title === 'Let the cluster start the services');
+    const start = steps.find(({ title }) => title === 'Allow the cluster to start the services');
     expect(start?.hostIds).toEqual(['server-bob']);
     expect(start?.run).toContain('\nagree p_imap cyrus alice bob\n');
     expect(start?.run, 'sendmail writes as this group').toContain('\nagree p_smtp postfix:postdrop alice bob\n');
-    expect(start?.wants).toContain('only their data moves');
+    expect(start?.wants).toContain('Only their data fails over');
   });
 
   test('that keep nothing on a mount are not held', () => {
@@ -250,9 +252,9 @@ test('what is not as it has to be says what it waits for', () => {
   const words = stepsOf(pair(), 'verify')
     .map(({ run }) => run)
     .join('\n');
-  expect(words).toContain("fail 'kolab waits for 2 votes and for alice, bob");
-  expect(words).toContain("end of its maintenance: run 60-resources.sh on the host that it names'");
-  expect(words).toMatch(/placed p_imap .*'it waits for 70-clients\.sh on all members/);
+  expect(words).toContain("fail 'kolab is incomplete: expected 2 votes and the nodes alice, bob");
+  expect(words).toContain("in maintenance mode. Run 60-resources.sh on the host listed for that script'");
+  expect(words).toMatch(/placed p_imap .*'It stays stopped until 70-clients\.sh has run on all nodes/);
   expect(words).toMatch(/placed p_drbd_kolab runs 'alice bob'.*\nplaced p_drbd_kolab 'is promoted' alice /);
 });
 

@@ -149,7 +149,9 @@ function secrets({ plan, folder }: PlacedPlan, index: DesignIndex): readonly Sec
   });
   return [
     // The same length as the keys of corosync-keygen(8) and pcs(8).
-    ...(cluster.encryption === 'off' ? [] : [key('corosync_authkey', `Corosync authentication key for ${plan.name}`, 256)]),
+    ...(cluster.encryption === 'off'
+      ? []
+      : [key('corosync_authkey', `Corosync authentication key for ${plan.name}`, 256)]),
     key('pacemaker_authkey', `Pacemaker authentication key for ${plan.name}`, 256),
     ...fenceSecrets(plan),
     ...qdeviceSecrets({ plan, folder }, index),

@@ -47,7 +47,7 @@ test.each([
     'nodes-1-maintenance',
   ],
 ])('%s that the bundle does not have needs the word', (_, line, id) => {
-  expect(replace(`${IP}\n${line}`, IP)).toMatch(new RegExp(`CONFIRM=cib: ${id} in the configuration that runs`));
+  expect(replace(`${IP}\n${line}`, IP)).toMatch(new RegExp(`CONFIRM=cib: Removes ${id} from the running configuration`));
   expect(replace(`${IP}\n${line}`, `${IP}\n${line}`)).toMatch(/replaced\n$/);
 });
 

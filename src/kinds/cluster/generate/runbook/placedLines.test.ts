@@ -47,13 +47,13 @@ test('what runs at home is as it has to be', () => {
 test('what a failover has brought to another member that may run it is told once, and no fault', () => {
   const moved = { p_drbd_kolab: ['alice', 'bob Master'], p_fs_kolab: ['bob'], p_ip_kolab: ['bob '] };
   expect(look('drbd-single-primary', moved)).toBe(
-    'p_drbd_kolab is promoted on bob; the design has it on alice; move it back when it suits: crm_resource --resource g_kolab --move --node alice, and crm_resource --resource g_kolab --clear when it is there\n',
+    'p_drbd_kolab is promoted on bob, but the design places it on alice. To move it back, run crm_resource --resource g_kolab --move --node alice, wait for the move, then run crm_resource --resource g_kolab --clear\n',
   );
 });
 
 test('a resource that runs nowhere is a fault, and one that is held says what it waits for', () => {
   expect(look('drbd-single-primary', { ...AT_HOME, p_fs_kolab: [] })).toMatch(/^FAULT p_fs_kolab runs nowhere/);
-  expect(look('drbd-single-primary', { p_imap: [] })).toMatch(/^FAULT .* keep p_imap stopped: it waits for 70-clients/);
+  expect(look('drbd-single-primary', { p_imap: [] })).toMatch(/^FAULT p_imap has target-role=Stopped\. It stays stopped until 70-clients/);
 });
 
 test('nothing may run on a member that is not meant to', () => {

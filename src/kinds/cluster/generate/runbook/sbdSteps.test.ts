@@ -21,13 +21,13 @@ test('no disk is prepared anew below an SBD that runs', () => {
       ],
       { encoding: 'utf8' },
     ).stdout;
-  expect(run(0)).toMatch(/^FAULT SBD runs, and needs .* as it is\. /);
+  expect(run(0)).toMatch(/^FAULT .* cannot be initialized while SBD is running\. /);
   expect(run(1)).toBe('');
 });
 
 test('SBD runs before a configuration is loaded that counts on it, and is looked at in the end', () => {
   for (const design of [sbdOnLunDesign(), sbdDisklessDesign()]) {
-    const seen = stepsOf(design).filter(({ title }) => title === 'See that SBD runs');
+    const seen = stepsOf(design).filter(({ title }) => title === 'Check that SBD is running');
     expect(seen.map(({ phase, stage }) => [phase, stage])).toEqual([
       ['cluster', 'sbd-running'],
       ['verify', 'sbd-running'],

@@ -73,7 +73,7 @@ test.each<[string, Record<string, unknown>]>([
     element.type === 'server' ? { ...element, ...fields } : element,
   );
   const analysis = engine.analyze(putElements(engine.newDesign('Test'), elements));
-  expect(() => configs(analysis.view)).toThrow('cannot be written into a file');
+  expect(() => configs(analysis.view)).toThrow('is not valid in a configuration file');
 });
 
 test('a mount without a source is refused', () => {

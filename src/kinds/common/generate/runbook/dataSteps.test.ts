@@ -31,10 +31,10 @@ caution() { echo "$*"; }`;
 }
 
 test('whoever cannot log in to send mail after a failover is told why before', () => {
-  expect(cautions(false, 'y')).toMatch(/^\/etc\/default\/saslauthd names something in [^\n]*\n$/);
+  expect(cautions(false, 'y')).toMatch(/^\/etc\/default\/saslauthd refers to a path in [^\n]*\n$/);
 });
 
 test('the system log is spoken of until Postfix is out of its chroot', () => {
-  expect(cautions(true, 'y')).toContain('system log');
+  expect(cautions(true, 'y')).toContain('syslog');
   expect(cautions(true, 'n')).not.toContain('log');
 });

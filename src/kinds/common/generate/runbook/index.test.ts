@@ -41,39 +41,42 @@ test.each<[TargetOs, string]>([
 
 test('Postfix has ended before its queue moves, and does not start at boot', () => {
   expect(stepOf(pair(), /^Stop postfix until the cluster/)?.run).toBe('systemctl stop postfix postfix@-');
-  expect(stepOf(pair(), /^Leave postfix to the cluster$/)?.run).toBe('systemctl disable postfix');
-  expect(stepOf(pair(), /^Let postfix find its data/)?.run).toContain('is-active --quiet postfix@-');
+  expect(stepOf(pair(), /^Disable postfix at boot \(managed by the cluster\)$/)?.run).toBe('systemctl disable postfix');
+  expect(stepOf(pair(), /^Link the data directories of postfix/)?.run).toContain('is-active --quiet postfix@-');
   expect(stepOf({ ...pair(), targetOs: 'debian-13' }, /^Stop postfix until/)?.run).toBe('systemctl stop postfix');
 });
 
 test('a data disk has to be there, large enough, and empty unless it is told to hold something', () => {
-  const empty = stepOf(pair(), /\/dev\/vg0\/kolab is there/);
+  const empty = stepOf(pair(), /\/dev\/vg0\/kolab exists/);
   expect(empty?.run).toContain('-ge 536870912000');
   expect(empty?.run).toContain('need_empty /dev/vg0/kolab');
   expect(empty?.hostIds).toEqual(['server-alice', 'server-bob']);
   const used = change('drbd-single-primary', { 'disk-alice-kolab': { content: 'in-use' } });
   const onAlice = deployed(used()).steps.filter(
-    ({ hostIds, title }) => /kolab is there/.test(title) && hostIds.includes('server-alice'),
+    ({ hostIds, title }) => /kolab exists/.test(title) && hostIds.includes('server-alice'),
   );
   expect(onAlice.map(({ run }) => run.includes('need_empty'))).toEqual([false]);
 });
 
 test('every host has to understand every host name as its address of the design', () => {
-  const step = stepOf(pair(), /host names stand for/);
+  const step = stepOf(pair(), /hostnames resolve to/);
   expect(step?.check).toBe('stands_for alice 192.0.2.31 &&\nstands_for bob 192.0.2.32');
   expect(step?.hostIds).toEqual(['server-alice', 'server-bob']);
 });
 
 test('what the cluster starts is not started at boot, what it does not start is', () => {
-  expect(stepOf(pair(), /^Leave cyrus-imapd to the cluster$/)?.hostIds).toEqual(['server-alice', 'server-bob']);
+  expect(stepOf(pair(), /^Disable cyrus-imapd at boot \(managed by the cluster\)$/)?.hostIds).toEqual([
+    'server-alice',
+    'server-bob',
+  ]);
   expect(stepOf(pair(), /^Start cyrus-imapd/)).toBeUndefined();
   const fixed = change('nas', { 'service-imap': { standbyIds: [] } })();
-  expect(stepOf(fixed, /^Start cyrus-imapd, now and at boot$/)?.phase).toBe('clients');
-  expect(stepOf(fixed, /^Leave cyrus-imapd/)).toBeUndefined();
+  expect(stepOf(fixed, /^Enable and start cyrus-imapd$/)?.phase).toBe('clients');
+  expect(stepOf(fixed, /^(Disable|Mark) cyrus-imapd/)).toBeUndefined();
 });
 
 test('a mount point takes nothing while nothing is mounted, and only the mounts that stay are mounted by the host', () => {
-  expect(stepOf(pair(), /^Make \/srv\/kolab/)?.run).toContain('chattr +i /srv/kolab');
+  expect(stepOf(pair(), /^Create the mount point \/srv\/kolab/)?.run).toContain('chattr +i /srv/kolab');
   expect(stepOf(pair(), /^Mount \/srv\/kolab/)).toBeUndefined();
   expect(stepOf(template('nas')(), /^Mount \/srv\/kolab$/)?.phase).toBe('clients');
 });
@@ -88,12 +91,12 @@ describe('the data of a service', () => {
     ['httpd', 'el-10', '/var/www'],
     ['apache2', 'sles-15', '/srv/www'],
   ])('%s of %s comes in %s', (name, targetOs, directories) => {
-    const step = stepOf({ ...pair(), targetOs }, new RegExp(`^Let ${name} find its data`));
+    const step = stepOf({ ...pair(), targetOs }, new RegExp(`^Link the data directories of ${name}`));
     expect(step?.done).toMatch(new RegExp(`^directories_of .* ${directories} \\|\n  lead_to /srv/kolab$`));
   });
 
   test('is asked of the programs that can be told another place', () => {
-    const told = (name: string): string => stepOf(pair(), new RegExp(`^See that ${name} keeps`))?.run ?? '';
+    const told = (name: string): string => stepOf(pair(), new RegExp(`^Check that the data of ${name} is`))?.run ?? '';
     expect(told('cyrus-imapd')).toContain('/etc/imapd.conf');
     expect(told('mariadb')).toContain('my_print_defaults --mysqld');
     expect(told('postfix')).toContain('postconf -h queue_directory data_directory');
@@ -102,7 +105,7 @@ describe('the data of a service', () => {
 
   test('is looked for on the storage by every server, and copied there by one', () => {
     const links = deployed(pair()).steps.filter(
-      ({ title }) => title === 'Let cyrus-imapd find its data at /srv/kolab/imap',
+      ({ title }) => title === 'Link the data directories of cyrus-imapd to /srv/kolab/imap',
     );
     expect(links.map(({ phase, hostIds, destroys }) => [phase, hostIds, destroys?.name])).toEqual([
       ['files', ['server-alice'], 'cyrus-imapd'],
@@ -110,8 +113,8 @@ describe('the data of a service', () => {
     ]);
     for (const { run } of links)
       expect(run).toMatch(/cyrus-imapd runs: stop it[^]*link_data \/srv\/kolab \/srv\/kolab\/imap$/);
-    expect(links[0]?.destroys?.what).toContain('it goes on with the data of this host');
-    expect(links[1]?.destroys?.what).toMatch(/goes on with the data of alice; .* is NOT used, and kept beside/);
+    expect(links[0]?.destroys?.what).toContain('The data on this host is copied there');
+    expect(links[1]?.destroys?.what).toMatch(/uses the data from alice, .* is NOT used\. The original directories are kept/);
     const copy = stepOf(pair(), /^Copy the data of cyrus-imapd/);
     expect(copy).toMatchObject({ phase: 'clients', hostIds: ['server-alice'] });
     expect(copy?.run).toMatch(/mountpoint -q[^]*copy_data \/srv\/kolab \/srv\/kolab\n: >.*copied-cyrus-imapd"$/);
@@ -124,7 +127,7 @@ describe('the data of a service', () => {
 
   test('is looked at on every server: before it takes part, before services start, and in the end', () => {
     const looks = deployed(pair()).steps.filter(
-      ({ title }) => title === 'See that cyrus-imapd keeps its data on its storage',
+      ({ title }) => title === 'Check that the data of cyrus-imapd is on its designated storage',
     );
     const found = looks.flatMap(({ phase, hostIds, run }) =>
       hostIds.map((id) => `${phase} ${id} ${/lie_on|lead_to/.exec(run)?.[0]}`),
@@ -146,7 +149,7 @@ describe('the data of a service', () => {
     const places = [
       /^Mount \/srv\/kolab$/,
       /^Copy the data of cyrus-imapd/,
-      /^See that cyrus-imapd keeps/,
+      /^Check that the data of cyrus-imapd is/,
       /^Start cyrus-imapd/,
     ].map((title) => stepOf(fixed, title)!);
     expect(places).toEqual(places.toReversed().toSorted(byStepOrder));
@@ -154,21 +157,21 @@ describe('the data of a service', () => {
 
   test('is copied by hand before drbd-reactor mounts and starts everything at once', () => {
     const steps = deployed(reactorTieBreakerDesign()).steps.filter(({ title }) =>
-      / cyrus-imapd (find|keeps|to \/)/.test(title),
+      / cyrus-imapd (is on|to \/)/.test(title),
     );
     expect(steps.map(({ phase }) => phase)).toEqual(['files', 'shared-storage', 'cluster', 'verify', 'files']);
     expect(steps[1]?.run).toContain('mount /dev/drbd0 "$point"');
   });
 
   test('of LDAP needs an instance that only its administrator can make', () => {
-    const step = stepOf(pair(), /^See that dirsrv@kolab has an instance$/);
+    const step = stepOf(pair(), /^Check that dirsrv@kolab has an instance$/);
     expect(step?.hostIds).toEqual(['server-alice', 'server-bob']);
     expect(step?.run).toMatch(/slapd-kolab\/dse\.ldif[^]*dscreate interactive/);
   });
 
   test('that lies on no mount of the design is left where it is', () => {
     const design = change(pair, { 'service-imap': { dataPath: '/var/lib/cyrus' } })();
-    expect(stepOf(design, / cyrus-imapd (find|keeps|to \/)/)).toBeUndefined();
+    expect(stepOf(design, / cyrus-imapd (is on|to \/)/)).toBeUndefined();
   });
 });
 

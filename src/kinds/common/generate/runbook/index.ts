@@ -78,7 +78,9 @@ function teardownSection({ index, managed }: ViewContext): readonly RunbookSecti
       page: 'teardown',
       topic: 'services',
       lines: [
-        ...linesOf('## Services not managed by a cluster\n\nStop these services first, because they write to storage that the steps below remove:\n'),
+        ...linesOf(
+          '## Services not managed by a cluster\n\nStop these services first, because they write to storage that the steps below remove:\n',
+        ),
         ...services.flatMap(({ service, serverId }) =>
           linesOf(
             `    ${index.find(Server, serverId)?.hostName}# systemctl disable --now ${serviceUnit(service.role, index.design.targetOs)}`,

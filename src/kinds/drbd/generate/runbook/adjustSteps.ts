@@ -76,7 +76,9 @@ function arePrimary9(name: string): string {
 function stepBackFirst({ name }: ResourcePlan, { host, replica }: ReplicaPlan, context: ViewContext): string {
   const decidesBy = managerOn(replica.serverId, context.managers)?.decidesBy;
   const out = outOfService(host, name, decidesBy);
-  const leave = out ? `Run ${out.leave}` : `Stop everything that uses ${name}, unmount it, and run drbdadm secondary ${name}`;
+  const leave = out
+    ? `Run ${out.leave}`
+    : `Stop everything that uses ${name}, unmount it, and run drbdadm secondary ${name}`;
   const settle = decidesBy === 'votes' ? ', then run crm_resource --wait' : '';
   const back = out ? `run ${out.back} and wait until` : `wait until`;
   const start = out ? ' before you continue' : `, then run drbdadm primary ${name} and start the services that use it`;

@@ -86,8 +86,8 @@ describe('metadata', () => {
 test('DRBD is started by the cluster, and by its own service where no cluster is', () => {
   const hosts = (title: string): readonly string[] | undefined =>
     stepsOf(reactorTieBreakerDesign(), 'storage').find((step) => step.title === title)?.hostIds;
-  expect(hosts('Leave the start of DRBD to the cluster')).toEqual(['server-alice', 'server-bob']);
-  expect(hosts('Start DRBD at boot')).toEqual(['server-charlie']);
+  expect(hosts('Disable DRBD at boot (managed by the cluster)')).toEqual(['server-alice', 'server-bob']);
+  expect(hosts('Enable DRBD at boot')).toEqual(['server-charlie']);
 });
 
 test('the first synchronization starts on one host only, once, when a person names the resource', () => {
@@ -122,11 +122,11 @@ describe('recovery from split brain', () => {
   test('names the hosts, both ways, and takes the resource away from the victim first', () => {
     const page = pageOf(pair(), 'split-brain');
     expect(page).toContain('### Between alice and bob');
-    expect(page).toContain('By default `bob` is the victim');
+    expect(page).toContain('`bob` is usually the victim');
     for (const host of ['alice', 'bob']) {
       expect(page).toContain(`crm_resource --ban --resource p_drbd_kolab-clone --node ${host}\``);
       expect(page).toContain(`crm_resource --clear --resource p_drbd_kolab-clone --node ${host}\``);
-      expect(page).toContain(`On \`${host}\`, whose changes go`);
+      expect(page).toContain(`On \`${host}\`, discard the changes`);
     }
     expect(page).toMatch(
       /drbdadm disconnect kolab\n +drbdadm secondary kolab\n +drbdadm connect --discard-my-data kolab/,
@@ -142,7 +142,7 @@ describe('recovery from split brain', () => {
 
   test('tells the policies of the design', () => {
     const design = change(pair, { 'drbd-kolab': { afterSb1pri: 'discard-secondary' } });
-    expect(pageOf(design(), 'split-brain')).toContain('with one `discard-secondary`');
+    expect(pageOf(design(), 'split-brain')).toContain('`discard-secondary` with one primary');
   });
 
   test('of three copies goes pair by pair, by connection', () => {
@@ -169,7 +169,7 @@ test('a sync that is under way is told apart from a fault, with how long it may 
   const [{ run } = { run: '' }] = stepsOf(pair(), 'verify');
   expect(run).toMatch(/^drbdadm status kolab[^]*\nwait_for \d+ /);
   expect(run).toMatch(
-    /fail 'not yet: the copies of kolab [^]*a first sync of all [\d.]+ [GT]iB takes \d+ (minutes|hours)/,
+    /fail 'synchronization or verification of kolab is still in progress[^]*initial synchronization of [\d.]+ [GT]iB takes at least \d+ (minutes|hours)/,
   );
   expect(run).toContain('drbdsetup status kolab --verbose --statistics');
   const [old] = stepsOf(drbd84Design(), 'verify');
@@ -180,7 +180,7 @@ test('the page tells where a comparison shows what differs, and how that is put 
   const page = pageOf(pair(), 'split-brain');
   expect(page).toContain("drbdsetup status kolab --verbose --statistics | grep -E 'volume:|out-of-sync:'");
   expect(page).toContain('drbdadm invalidate --reset-bitmap=no kolab');
-  expect(pageOf(template('drbd-dual-primary')(), 'split-brain')).toContain('take it out of service as above');
+  expect(pageOf(template('drbd-dual-primary')(), 'split-brain')).toContain('Take it out of service as described above');
   expect(pageOf(drbd84Design(), 'split-brain')).toMatch(/grep -o ' oos:[^]*drbdadm disconnect/);
   const uncompared = change('drbd-single-primary', { 'drbd-kolab': { verifyAlg: 'none' } })();
   expect(pageOf(uncompared, 'split-brain')).not.toContain('drbdadm verify');

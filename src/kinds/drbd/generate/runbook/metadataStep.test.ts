@@ -8,7 +8,7 @@ import { deploy } from './index.ts';
 /** Whether the runbook finds metadata when `drbdadm dump-md` says this and ends so, on a host where the resource is down. */
 function hasMetadata(says: string, status: number): boolean {
   const { steps } = joinDeployments([deploy(engine.analyze(template('drbd-single-primary')()).view)]);
-  const step = steps.find(({ title }) => title === 'Create the metadata of kolab');
+  const step = steps.find(({ title }) => title === 'Create the DRBD metadata for kolab');
   const script = [
     'set -euo pipefail',
     'drbdsetup() { return 10; }',

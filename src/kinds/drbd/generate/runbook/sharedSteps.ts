@@ -41,7 +41,7 @@ export function sharedSteps(plan: ResourcePlan, context: ViewContext): readonly 
     {
       ...common,
       stage: 'drbd-initial-sync' as const,
-      title: `Start the initial synchronization of ${name} from ${home.host}`,
+      title: `Start the initial synchronization from ${home.host} for ${name}`,
       done: isLeftOrGood,
       destroys: {
         name,
@@ -60,7 +60,7 @@ drbdadm primary --force ${name}
     {
       ...common,
       stage: 'drbd-promote' as const,
-      title: `Promote ${name} to primary on ${home.host}`,
+      title: `Promote ${home.host} to primary for ${name}`,
       done: `${isPrimary} || ${isLeft}`,
       run: `drbdadm primary ${name}`,
     },
@@ -69,7 +69,7 @@ drbdadm primary --force ${name}
           {
             ...common,
             stage: 'drbd-demote' as const,
-            title: `Demote ${name} to secondary on ${home.host} so that the cluster can manage it`,
+            title: `Demote ${home.host} to secondary for ${name} (the cluster promotes it from now on)`,
             done: `! ${isPrimary} || ${isLeft}`,
             run: `drbdadm secondary ${name}`,
           },

@@ -134,7 +134,8 @@ function onlineVerification(plan: ResourcePlan, home: string): string {
   const counts = is9
     ? `drbdsetup status ${name} --verbose --statistics | grep -E 'volume:|out-of-sync:'`
     : "grep -o ' oos:[0-9]*' /proc/drbd";
-  const state = resource.mode === 'dual-primary' ? 'Take it out of service as described above, so that' : 'Make sure that';
+  const state =
+    resource.mode === 'dual-primary' ? 'Take it out of service as described above, so that' : 'Make sure that';
   const repair = is9
     ? `drbdadm invalidate --reset-bitmap=no ${name}`
     : `drbdadm disconnect ${name}\n   drbdadm connect ${name}`;

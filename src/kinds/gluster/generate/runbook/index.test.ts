@@ -101,7 +101,7 @@ describe('steps', () => {
   test('a volume that is only created has no bricks to look at', () => {
     const { steps } = deployed(glusterDesign({ ...REPLICA_3, volume: { started: 'no' } }));
     expect(steps.find(({ phase }) => phase === 'shared-storage')?.done).toContain("'Status: Created'");
-    expect(steps.some(({ title }) => title.startsWith('See that all bricks'))).toBe(false);
+    expect(steps.some(({ title }) => title.startsWith('Check that all bricks'))).toBe(false);
   });
 
   test('TLS wants its files on servers and clients before anything is made', () => {
@@ -133,7 +133,7 @@ describe('pages', () => {
 
   test('taking down ends with what destroys the files', () => {
     const text = textOf(REPLICA_3, 'teardown');
-    expect(text.indexOf('volume delete gv0')).toBeLessThan(text.indexOf('This destroys the files'));
+    expect(text.indexOf('volume delete gv0')).toBeLessThan(text.indexOf('This step destroys the files'));
     expect(text).toContain('n3# umount /data/glusterfs/gv0 && wipefs --all /dev/vdb');
   });
 });

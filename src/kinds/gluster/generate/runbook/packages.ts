@@ -110,7 +110,7 @@ export function repositorySteps(index: DesignIndex): readonly RunbookStep[] {
     {
       phase: 'packages',
       stage: 'gluster-repository',
-      title: "Add the CentOS Storage SIG repository",
+      title: 'Add the CentOS Storage SIG repository',
       hostIds,
       done: 'dnf -q list --available glusterfs-server || rpm -q glusterfs-server || rpm -q glusterfs-fuse',
       run: `dnf install -y ${STORAGE_GROUP} || fail 'add a repository that provides GlusterFS; ${STORAGE_GROUP} is not available on this system'`,

@@ -88,5 +88,5 @@ test.each<[string, string, Record<string, unknown>]>([
   ['a path of two lines', 'export-www', { path: '/srv/nfs/a\nb' }],
   ['a name that ends the string', 'nfs-server', { hostName: 'a"; b' }],
 ])('%s is refused', (_what, id, fields) => {
-  expect(() => conf(patchElement(ganeshaOnDrbd(), id, fields))).toThrow('cannot be written');
+  expect(() => conf(patchElement(ganeshaOnDrbd(), id, fields))).toThrow('is not valid in a configuration file');
 });

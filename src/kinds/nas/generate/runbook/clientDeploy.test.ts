@@ -50,7 +50,7 @@ test.each<[Export['version'], boolean]>([
   ['4.2', false],
 ])('NFS %s wants its lock helper: %s', (version, does) => {
   const titles = deployed(withExports({ version })).steps.map(({ title }) => title);
-  expect(titles.includes('Start the lock helper of NFS 3')).toBe(does);
+  expect(titles.includes('Start rpc.statd for NFSv3 locking')).toBe(does);
 });
 
 test('the page for people outside has the lines of exports(5)', () => {
@@ -69,7 +69,7 @@ test('on a server of the cluster whose clients have no root, the directories of 
   const told = pageOf(kernelNfsOnDrbd());
   expect(told).toMatch(/Between\n`60-resources.sh` and `70-clients.sh`, the host on which `\/srv\/nfs` is mounted:\n/);
   expect(told).toContain(
-    '- [ ] has the directory `/srv/nfs/www/kolab`, whose owner has the number that `id -u www-data`',
+    '- [ ] Create the directory `/srv/nfs/www/kolab`, owned by the UID that `id -u www-data`',
   );
   expect(pageOf(change(kernelNfsOnDrbd, { 'export-www': { rootSquash: 'no_root_squash' } })())).toBe('');
 });

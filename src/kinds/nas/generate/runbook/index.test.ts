@@ -61,7 +61,9 @@ describe('steps', () => {
     ['nfs-server', kernelNfsOnDrbd()],
     ['nfs-ganesha', ganeshaOnDrbd()],
   ])('%s is left to the cluster', (unit, design) => {
-    const step = deployed(design).steps.find(({ title }) => title === `Leave ${unit} to the cluster`);
+    const step = deployed(design).steps.find(
+      ({ title }) => title === `Disable ${unit} at boot (managed by the cluster)`,
+    );
     expect(step?.run).toBe(`systemctl disable ${unit}`);
     expect(step?.hostIds).toEqual(['server-alice', 'server-bob']);
   });
@@ -74,7 +76,9 @@ describe('steps', () => {
   });
 
   test('the exported directories are made in the filesystem, between its making and the first start', () => {
-    const step = deployed(kernelNfsOnDrbd()).steps.find(({ title }) => title === 'Make what is exported of /srv/nfs');
+    const step = deployed(kernelNfsOnDrbd()).steps.find(
+      ({ title }) => title === 'Create the exported directories in /srv/nfs',
+    );
     expect(step).toMatchObject({ phase: 'shared-storage', hostIds: ['server-alice'] });
     expect(step?.run).toContain('mount /dev/drbd0 "$point"\n  mkdir -p "$point"/www\n  umount "$point"');
     expect(step?.run).toContain('mkdir -p /srv/nfs/www\n');
@@ -82,11 +86,13 @@ describe('steps', () => {
 
   test('the whole mount needs no directory', () => {
     const design = patchElement(kernelNfsOnDrbd(), 'export-www', { path: '/srv/nfs' });
-    expect(deployed(design).steps.map(({ title }) => title)).not.toContain('Make what is exported of /srv/nfs');
+    expect(deployed(design).steps.map(({ title }) => title)).not.toContain(
+      'Create the exported directories in /srv/nfs',
+    );
   });
 
   test('a mount is looked at before services use it, and in the end', () => {
-    const looks = deployed(kernelNfsOnDrbd()).steps.filter(({ title }) => /is mounted by NFS/.test(title));
+    const looks = deployed(kernelNfsOnDrbd()).steps.filter(({ title }) => /is mounted with NFS/.test(title));
     expect(new Set(looks.map(({ phase, stage }) => `${phase} ${stage}`))).toEqual(
       new Set(['clients client-access', 'verify nfs-access']),
     );

@@ -85,7 +85,8 @@ function packages(index: DesignIndex): readonly PackageNeed[] {
 }
 
 function ganesha(family: SystemFamily): Pick<PackageNeed, 'packages' | 'source'> {
-  const hint = "Add the NFS-Ganesha repository of the CentOS Storage SIG, or another repository that provides NFS-Ganesha";
+  const hint =
+    'Add the NFS-Ganesha repository of the CentOS Storage SIG, or another repository that provides NFS-Ganesha';
   return { packages: GANESHA, ...(family === 'red-hat' ? { source: { hint } } : {}) };
 }
 

@@ -72,7 +72,9 @@ function settingLines(filer: Filer, index: DesignIndex): readonly ConfigLine[] {
   const ports = serves3 ? 'ports 2049 (NFS) and 111 (rpcbind) and the mountd, lockd and statd ports' : 'TCP port 2049';
   return [
     ...linesOf(`- [ ] Allow the clients listed above to access ${ports} at ${ip}`, id),
-    ...(heads === 'pair' ? linesOf(`- [ ] Configure ${ip} to fail over to the other controller with the exports`, id) : []),
+    ...(heads === 'pair'
+      ? linesOf(`- [ ] Configure ${ip} to fail over to the other controller with the exports`, id)
+      : []),
     ...(idDomain === undefined ? [] : linesOf(`- [ ] Set the NFSv4 domain to ${escapeMarkdown(idDomain)}`, id)),
     ...(leaseSeconds === undefined ? [] : linesOf(`- [ ] Set the lease time to ${leaseSeconds} s`, id)),
     ...(graceSeconds === undefined ? [] : linesOf(`- [ ] Set the grace period to ${graceSeconds} s`, id)),

@@ -149,7 +149,7 @@ test.each<[string, Record<string, Fields>]>([
   ['a device with a command', { 'san-array': LIO, 'lun-0': { targetDevice: '/dev/sda; reboot' } }],
   ['a device that is a file', { 'san-array': LIO, 'lun-0': { targetDevice: '/srv/disk' } }],
 ])('%s is refused', (_, changes) => {
-  expect(() => lioOf(changes)).toThrow('cannot be written');
+  expect(() => lioOf(changes)).toThrow('is not valid in a configuration file');
 });
 
 test('zones follow the switches', () => {

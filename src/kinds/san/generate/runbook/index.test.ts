@@ -69,30 +69,30 @@ describe('steps', () => {
   test('iscsid has its name before anybody logs in, and the LUN is looked for after multipathd has started', () => {
     const steps = deployed(san()).steps.filter(({ phase }) => phase === 'storage');
     expect([...steps].sort(byStepOrder).map(({ title }) => title)).toEqual([
-      'Start iscsid under the name of this server',
-      'See that the portals answer',
+      'Start iscsid with the configured initiator name',
+      'Check that the iSCSI portals are reachable',
       'Log in to the arrays',
-      'Start multipathd with its file',
-      'See that kolab has 2 paths',
-      'Take the settings of multipath and LVM into the initramfs',
+      'Start multipathd with the new configuration',
+      'Check that kolab has 2 paths',
+      'Rebuild the initramfs with the multipath and LVM settings',
     ]);
   });
 
   test('ports of Fibre Channel are looked at before anything is changed', () => {
     const step = deployed(fibre()).steps.find(({ phase }) => phase === 'preflight');
     expect(step?.run).toContain('grep -qix 0x10000090fa000001 /sys/class/fc_host/host*/port_name');
-    expect(titles(fibre(), 'storage')).toContain('Look for LUNs on Fibre Channel');
+    expect(titles(fibre(), 'storage')).toContain('Scan for Fibre Channel LUNs');
     expect(titles(fibre(), 'storage')).not.toContain('Log in to the arrays');
   });
 
   test('a volume group that the cluster activates is made, opened and closed on the home of its mount', () => {
     const steps = deployed(san()).steps.filter(({ phase }) => phase === 'shared-storage');
     expect(steps.map(({ title, hostIds }) => [title, hostIds])).toEqual([
-      ['Make the volume group vg_kolab', ['server-kolab1']],
-      ['Activate vg_kolab for the filesystem that is made on it', ['server-kolab1']],
-      ['Leave the activation of vg_kolab to the cluster', ['server-kolab1']],
+      ['Create the volume group vg_kolab', ['server-kolab1']],
+      ['Activate vg_kolab to create its filesystem', ['server-kolab1']],
+      ['Deactivate vg_kolab so that the cluster can manage it', ['server-kolab1']],
     ]);
-    expect(steps[0]?.destroys).toEqual({ name: 'kolab', what: 'what is on the LUN kolab' });
+    expect(steps[0]?.destroys).toEqual({ name: 'kolab', what: 'Destroys all data on the LUN kolab' });
   });
 
   test('a shared group waits for the lock daemon that the cluster runs, and its other server joins', () => {
@@ -123,7 +123,7 @@ describe('steps', () => {
 
   test('with LVM that lists its devices, the other server is told once the group is made, before the cluster starts', () => {
     const told = deployed({ ...san(), targetOs: 'el-9' }).steps.find(
-      ({ title }) => title === 'Let this host see vg_kolab',
+      ({ title }) => title === 'Make vg_kolab available on this host',
     );
     expect(told).toMatchObject({ phase: 'cluster', hostIds: ['server-kolab2'] });
     expect(byStepOrder(told!, { phase: 'cluster', stage: 'corosync' })).toBeLessThan(0);
@@ -133,7 +133,7 @@ describe('steps', () => {
 describe('what has to be ready outside', () => {
   test('a LUN with its WWID on an array', () => {
     expect(pageOf(san())).toContain(
-      '- [ ] LUN 0 of 2199023255552 bytes with the WWID 3600140500000000000000000000000a1',
+      '- [ ] Map LUN 0 (2199023255552 bytes, WWID 3600140500000000000000000000000a1',
     );
   });
 
@@ -141,8 +141,8 @@ describe('what has to be ready outside', () => {
     const page = pageOf(linuxArray());
     expect(page).toContain('run_filled san/lio-SAN_Array.sh');
     expect(page).toContain('systemctl enable rtslib-fb-targetctl');
-    expect(page).toContain('let 10.10.1.31 in to the portal 10.10.1.41');
-    expect(page).not.toContain('let 10.10.2.31 in to the portal 10.10.1.41');
+    expect(page).toContain('Allow 10.10.1.31 to access the portal 10.10.1.41');
+    expect(page).not.toContain('Allow 10.10.2.31 to access the portal 10.10.1.41');
   });
 
   test('each zone of Fibre Channel', () => {
@@ -179,7 +179,7 @@ describe('the teardown', () => {
 
   test('of Fibre Channel has zones and no sessions', () => {
     expect(teardownOf(fibre())).not.toContain('iscsiadm');
-    expect(teardownOf(fibre())).toContain('on the switches their zones away');
+    expect(teardownOf(fibre())).toContain('On the switches, remove their zones');
     expect(teardownOf(san())).not.toContain('zones');
   });
 

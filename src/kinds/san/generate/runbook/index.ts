@@ -122,7 +122,7 @@ function drills(index: DesignIndex): readonly Drill[] {
     })),
     ...index.all(SanController).map(({ id }) => ({
       elementId: id,
-      how: "Restart the controller with the management tools of the array, or disconnect its cables.",
+      how: 'Restart the controller with the management tools of the array, or disconnect its cables.',
       back: 'Wait until the controller is back online and `multipath -ll` shows all paths as active.',
     })),
   ];

@@ -35,7 +35,10 @@ export function manualSections(index: DesignIndex): readonly RunbookSection[] {
               ),
               ...zones.slice(1).map(({ text, elementIds }) => {
                 const [fabric = '', zone = '', initiator = '', target = ''] = text.split('\t').map(escapeMarkdown);
-                return { text: `- [ ] ${fabric}: zone ${zone} with the members ${initiator} and ${target}`, elementIds };
+                return {
+                  text: `- [ ] ${fabric}: zone ${zone} with the members ${initiator} and ${target}`,
+                  elementIds,
+                };
               }),
             ],
           },

@@ -52,7 +52,7 @@ test('the bundle holds configuration, design, figure and findings', () => {
 
 test('names in the report are text, and a waiver shows its reason', () => {
   expect(textOf('report/validation.md')).toContain('**Data \\*Disk\\***');
-  expect(textOf('report/validation.md')).toContain('Accepted: lab only');
+  expect(textOf('report/validation.md')).toContain('Reason: lab only');
   expect(textOf('README.md')).toContain('# Kolab \\<pair\\>');
 });
 

@@ -141,13 +141,9 @@ test('on each host a script waits for the nearest one before it in which that ho
 test('the page that takes all down begins with the data, while it is there, and ends with what the hosts remember', () => {
   const section = { page: 'teardown' as const, topic: 'firewall' as const, lines: linesOf('## The volumes') };
   const page = runbook({ steps: [step({})], sections: [section] }).get('runbook/99-teardown.md') ?? '';
-  expect(page.match(/^## .*$/gm)).toEqual([
-    '## The data of the services',
-    '## The volumes',
-    '## Deployment state',
-  ]);
-  expect(page).toContain('on `alice`, `bob`:');
-  expect(page).toContain('1. `rm -r /var/lib/quorate/a-pair`');
+  expect(page.match(/^## .*$/gm)).toEqual(['## Service data', '## The volumes', '## Deployment state']);
+  expect(page).toContain('On `alice`, `bob`:');
+  expect(page).toContain('1. Remove the state directory: `rm -r /var/lib/quorate/a-pair`');
 });
 
 test('packages are installed once for all hosts that need the same', () => {
@@ -337,7 +333,7 @@ test('the first of the hosts that need a secret makes it, wherever it stands amo
   const script = files.get('runbook/05-secrets.sh') ?? '';
   expect(script).toMatch(/if on bob; then\n {2}make_secret/);
   expect(script).toMatch(/if on alice; then\n {2}need_copy key 'A key' bob/);
-  expect(files.get('secrets/README.md')).toContain('made on `bob`');
+  expect(files.get('secrets/README.md')).toContain('Generated on `bob`');
   expect(files.get('ansible/group_vars/all.yml')).toContain('maker: "bob"');
 });
 

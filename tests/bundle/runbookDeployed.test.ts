@@ -14,7 +14,8 @@ import { templateDesign } from '../support/drbdVariants.ts';
 import { writeBundleTo } from '../support/writeBundle.ts';
 
 /** What becomes of DRBD and its filesystems; the rest of the scripts is the business of other tests. */
-const DRBD = /^(Create |Bring |Check that .* connected|Start the initial sync|Promote |Demote |Make |Record that|Record which|Mark )/;
+const DRBD =
+  /^(Create |Bring |Check that .* connected|Start the initial sync|Promote |Demote |Make |Record that|Record which|Mark )/;
 const HOSTS = new Map([
   ['server-alice', 'alice'],
   ['server-bob', 'bob'],

@@ -155,7 +155,7 @@ describe('what is exported', () => {
     expect(make('server-alice')).toBe('mount /dev/drbd0\nmkdir point/www\n');
     expect(make('server-bob')).toBe('');
     for (const host of ['server-alice', 'server-bob']) run(nfs, host, 'cluster', /^Mark \/srv/);
-    expect(make('server-alice')).toContain("is managed by the cluster");
+    expect(make('server-alice')).toContain('is managed by the cluster');
     writeFileSync(join(folder, 'server-bob.mounted'), '');
     expect(make('server-bob')).toBe('mkdir /srv/nfs/www\n');
   });

@@ -43,7 +43,7 @@ describe('units that only the cluster may start', () => {
     const before = host.run(verify);
     expect(before.status).toBe(1);
     for (const unit of units) expect(before.output).toContain(`${unit} is enabled`);
-    expect(host.run(host.steps('10-packages.sh', /to the cluster/)).status).toBe(0);
+    expect(host.run(host.steps('10-packages.sh', /managed by the cluster/)).status).toBe(0);
     expect(unitsIn(host, 'enabled')).toEqual([]);
     expect(unitsIn(host, 'active')).toEqual(units);
     expect(host.run(verify).status).toBe(0);

@@ -75,7 +75,7 @@ test.skipIf(!hasTools(...TOOLS))('a changed file reaches Corosync while it runs'
     cluster.putConf(breaker);
     const refused = await takeOver(cluster, breaker);
     expect(refused).toContain('auto_tie_breaker: 1');
-    expect(refused).toContain('systemctl stop pacemaker corosync on all members');
+    expect(refused).toContain('systemctl stop pacemaker corosync on all nodes');
     expect(await token('server-alice')).toBe('5000');
   } finally {
     await cluster.close();

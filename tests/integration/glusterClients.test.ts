@@ -43,7 +43,7 @@ describe.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'mkfs.ext4', 'unshare', 'nsent
           await lab.add(name, read('hosts', name, 'addresses').trim(), read('hosts', name, 'etc/hosts'));
         }
         const [without, ...made] = await prepareNodes(lab, read);
-        expect(without).toMatch(/glusterfs\.pem is missing/);
+        expect(without).toMatch(/glusterfs\.pem is required for TLS but is missing/);
         expect(made[0]).toMatch(/isize=1024.*sunit=16 +swidth=48 blks/s);
         expect(made[1]).toMatch(/^ext4\n.*relatime/s);
         await succeed(lab, 'n1', read('gluster/setup-gv0.sh'));
@@ -51,7 +51,9 @@ describe.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'mkfs.ext4', 'unshare', 'nsent
         for (const line of ['client.ssl: on', 'server.ssl: on', 'auth.allow: 10.77.*,k1,10.77.9.0/24']) {
           expect(info).toContain(line);
         }
-        expect((await lab.run('k1', read('gluster/clients.sh'), 120)).output).toMatch(/glusterfs\.pem is missing/);
+        expect((await lab.run('k1', read('gluster/clients.sh'), 120)).output).toMatch(
+          /glusterfs\.pem is required for TLS but is missing/,
+        );
         await certify(lab, 'k1');
         await succeed(lab, 'k1', read('gluster/clients.sh'));
         await succeed(lab, 'k1', 'date >/srv/mail/message && cat /srv/mail/message');

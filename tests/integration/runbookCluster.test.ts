@@ -133,7 +133,9 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
     test('no member joins while a service would use directories of its own host', async () => {
       const keep = 'cd /var/spool/cyrus && mv mail link && mv mail.before-quorate mail';
       await ask('alice', keep);
-      expect(await faults(['alice'], '40-cluster.sh')).toContain('/var/spool/cyrus/mail does not resolve to a path under /srv/kolab');
+      expect(await faults(['alice'], '40-cluster.sh')).toContain(
+        '/var/spool/cyrus/mail does not resolve to a path under /srv/kolab',
+      );
       expect(await faults(['alice'], '15-files.sh')).toContain('CONFIRM=cyrus-imapd');
       expect(await ask('alice', 'cat /var/spool/cyrus/mail/1.; pgrep corosync')).toBe('alice');
       expect(await faults(['alice'], '15-files.sh', 'cyrus-imapd')).toBe('');

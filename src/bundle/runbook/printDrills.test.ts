@@ -49,7 +49,7 @@ test('a name cannot become Markdown', () => {
 
 test('what is watched while something fails, and when it is noticed', () => {
   expect(text).toContain('| `drbdadm status kolab` | Roles, connection states and disk states of kolab');
-  expect(text).toMatch(/`crm_mon -1 -r` \| .* noticed after about 7 s \| `alice`, `bob` \|/);
+  expect(text).toMatch(/`crm_mon -1 -r` \| .* detected after about 7 s\. \| `alice`, `bob` \|/);
 });
 
 test('hosts that the design calls otherwise are told by both names', () => {

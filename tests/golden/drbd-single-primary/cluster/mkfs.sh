@@ -1,24 +1,24 @@
 #!/bin/sh
-# Makes the filesystems of the cluster. What a device holds is never overwritten; wipe it first if it may go.
-# The runbook runs it on one server where the devices can be written: CONFIRM=kolab sh mkfs.sh
+# Creates the filesystems of the cluster. Existing data is never overwritten. If it is no longer needed, wipe the device first.
+# The runbook runs it on one server that has write access to the devices: CONFIRM=kolab sh mkfs.sh
 set -eu
 
 format() {
   name=$1
   shift
   for device; do :; done
-  # Exit code 2 is the word of blkid for an empty device.
+  # blkid exits with status 2 for an empty device.
   rc=0
   found=$(blkid -p -o export "$device") || rc=$?
   if echo "$found" | grep -qx "TYPE=${1#mkfs.}"; then
-    echo "Not done: $device holds ${1#mkfs.} already"
+    echo "Skipped: $device already contains ${1#mkfs.}"
   elif [ "$rc" -ne 2 ]; then
-    echo "$device is not empty; nothing is made on it" >&2
+    echo "$device is not empty; no filesystem was created" >&2
     exit 1
   else
     case " ${CONFIRM:-} " in
       *" $name "*) "$@" ;;
-      *) echo "Not done: $*  (CONFIRM=$name would do it)" ;;
+      *) echo "Skipped: $*  (set CONFIRM=$name to run it)" ;;
     esac
   fi
 }

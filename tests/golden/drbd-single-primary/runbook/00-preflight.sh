@@ -1,7 +1,7 @@
 #!/bin/bash
-# Look before anything is changed. Run it as root on: alice, bob.
-# It may run again: what is done already is left as it is.
-# shellcheck disable=SC2016 # Names of the design stand in single quotes: nothing in them is meant to expand.
+# Preflight checks. Run it as root on: alice, bob.
+# You can safely run this script again. Completed steps are skipped.
+# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
@@ -18,7 +18,7 @@ has_packages() {
   done
 }
 
-# can_install NAME: whether the package manager knows where the package is; nothing is downloaded but its own lists.
+# can_install NAME: succeeds if the package is available. Only repository metadata is downloaded.
 can_install() {
   if command -v apt-cache >/dev/null; then
     apt-cache policy "$1" 2>/dev/null | grep 'Candidate: [^(]' >/dev/null
@@ -31,8 +31,8 @@ can_install() {
   fi
 }
 
-# need_packages HINT COMES NAME...: each is there, can be had, or comes with a repository that 10-packages.sh switches on, for
-# which the line of shell COMES looks.
+# need_packages HINT COMES NAME...: requires each package to be installed, available, or provided by a repository that
+# 10-packages.sh enables. The shell command COMES tests for that repository.
 need_packages() {
   local hint=$1 comes=$2 name missing=
   shift 2
@@ -41,34 +41,34 @@ need_packages() {
   done
   [ -n "$missing" ] || return 0
   if [ -n "$comes" ] && bash -c "$comes" >/dev/null 2>&1; then
-    say "  10-packages.sh switches on the repository of:$missing"
+    say "  10-packages.sh will enable the repository for:$missing"
     return 0
   fi
-  fail "the package manager does not know:$missing. ${hint:-Refresh its lists (apt-get update, dnf makecache, zypper refresh); if that does not help, switch on the repository that has them}"
+  fail "the package manager cannot find:$missing. ${hint:-Refresh the package lists (apt-get update, dnf makecache, zypper refresh). If that does not help, enable the repository that provides the packages}"
 }
 
 start_phase drbd-single-primary 00-preflight.sh alice bob
 only_design
 
 if on alice bob; then
-  begin 'See that this is Debian 12'
+  begin 'Check that the operating system is Debian 12'
   set +e
   (
     set -e
-    { grep -Eq '^ID="?debian"?$' /etc/os-release && grep -Eq '^VERSION_ID="?12([.].*)?"?$' /etc/os-release; } || fail 'this bundle was made for Debian 12'
+    { grep -Eq '^ID="?debian"?$' /etc/os-release && grep -Eq '^VERSION_ID="?12([.].*)?"?$' /etc/os-release; } || fail 'this bundle was generated for Debian 12'
   )
   noted $?
   set -e
 fi
 
 if on alice bob; then
-  begin 'See that there is room for the packages'
+  begin 'Check free disk space for packages'
   set +e
   (
     set -e
     for directory in /usr /var; do
       free=$(df --output=avail -B 1M "$directory" | tail -n 1)
-      [ "$free" -ge 1024 ] || fail "$directory has $free MiB left, packages and logs need 1024"
+      [ "$free" -ge 1024 ] || fail "$directory has $free MiB free, but packages and logs require 1024 MiB"
     done
   )
   noted $?
@@ -76,19 +76,19 @@ if on alice bob; then
 fi
 
 if on alice bob; then
-  begin 'See whether the clock is kept'
+  begin 'Check time synchronization'
   set +e
   (
     set -e
     timedatectl show -p NTPSynchronized --value 2>/dev/null | grep -qx yes ||
-      caution 'the clock follows no NTP server yet; 10-packages.sh installs chrony, 20-network-firewall.sh waits for it to be right'
+      caution 'the clock is not synchronized with an NTP server yet. 10-packages.sh installs chrony, and 20-network-firewall.sh waits for synchronization'
   )
   noted $?
   set -e
 fi
 
 if on alice; then
-  begin 'See that alice has its addresses'
+  begin 'Check the IP addresses of alice'
   set +e
   (
     set -e
@@ -99,7 +99,7 @@ if on alice; then
 fi
 
 if on bob; then
-  begin 'See that bob has its addresses'
+  begin 'Check the IP addresses of bob'
   set +e
   (
     set -e
@@ -110,7 +110,7 @@ if on bob; then
 fi
 
 if on alice bob; then
-  begin 'See that the packages can be had'
+  begin 'Check that the required packages are available'
   set +e
   (
     set -e
@@ -121,12 +121,12 @@ if on alice bob; then
 fi
 
 if on alice bob; then
-  begin 'See that /dev/vg0/kolab is there and empty'
+  begin 'Check that /dev/vg0/kolab exists and is empty'
   set +e
   (
     set -e
-    [ -b /dev/vg0/kolab ] || fail '/dev/vg0/kolab is no block device; make it first: lvcreate -n kolab -L <size> vg0'
-    [ "$(blockdev --getsize64 /dev/vg0/kolab)" -ge 536870912000 ] || fail '/dev/vg0/kolab has less than the 536870912000 bytes of the design'
+    [ -b /dev/vg0/kolab ] || fail '/dev/vg0/kolab is not a block device. Create it first: lvcreate -n kolab -L <size> vg0'
+    [ "$(blockdev --getsize64 /dev/vg0/kolab)" -ge 536870912000 ] || fail '/dev/vg0/kolab is smaller than the 536870912000 bytes specified in the design'
     was_deployed 'disk /dev/vg0/kolab' || need_empty /dev/vg0/kolab
   )
   noted $?
@@ -134,7 +134,7 @@ if on alice bob; then
 fi
 
 if on alice bob; then
-  begin 'See that no cluster but kolab is here'
+  begin 'Check that this host is in no cluster other than kolab'
   set +e
   (
     set -e
@@ -147,16 +147,16 @@ if on alice bob; then
       resources_in() { { grep -o '<primitive [^>]*' /var/lib/pacemaker/cib/cib.xml 2>/dev/null || true; } | sed -n 's/.* id="\([^"]*\)".*/\1/p'; }
       found=$(name_in)
       [ "$(name_in)" = kolab ] || ! [ -e /etc/corosync/corosync.conf ] || { [ "$(name_in)" = debian ] && [ -z "$(resources_in)" ]; } ||
-        fail "this host belongs to the cluster $found (/etc/corosync/corosync.conf): if it is of no worth, take it down (pcs cluster destroy, crm cluster remove), else this is the wrong host"
+        fail "this host belongs to the cluster $found (/etc/corosync/corosync.conf). Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)"
       running=$(corosync-cmapctl -g totem.cluster_name 2>/dev/null | sed 's/.* = //') || running=
       case $running in
         '' | kolab) ;;
-        debian) [ -z "$(resources_in)" ] || fail 'the cluster debian runs here: if it is of no worth, take it down (pcs cluster destroy, crm cluster remove), else this is the wrong host' ;;
-        *) fail "the cluster $running runs here: if it is of no worth, take it down (pcs cluster destroy, crm cluster remove), else this is the wrong host" ;;
+        debian) [ -z "$(resources_in)" ] || fail 'the cluster debian is running on this host. Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)' ;;
+        *) fail "the cluster $running is running on this host. Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)" ;;
       esac
       others=$(resources_in | grep -vxF -e p_drbd_kolab -e p_fs_kolab -e p_ip_kolab -e p_ldap -e p_database -e p_imap -e p_smtp -e p_web -e fence_alice -e fence_bob || true)
       [ -z "$others" ] ||
-        fail "the cluster here runs resources that are not in this design (/var/lib/pacemaker/cib/cib.xml): ${others//$'\n'/, }; see crm_mon -1 --inactive"
+        fail "the existing cluster has resources that are not in this design (/var/lib/pacemaker/cib/cib.xml): ${others//$'\n'/, }. Check crm_mon -1 --inactive"
     fi
   )
   noted $?
@@ -164,7 +164,7 @@ if on alice bob; then
 fi
 
 if on bob; then
-  begin 'See that fence_alice at 10.3.1.31 is in reach'
+  begin 'Check that fence_alice at 10.3.1.31 is reachable'
   set +e
   (
     set -e
@@ -175,7 +175,7 @@ if on bob; then
 fi
 
 if on alice; then
-  begin 'See that fence_bob at 10.3.1.32 is in reach'
+  begin 'Check that fence_bob at 10.3.1.32 is reachable'
   set +e
   (
     set -e
@@ -186,7 +186,7 @@ if on alice; then
 fi
 
 if on alice bob; then
-  begin 'See where DRBD 9 comes from'
+  begin 'Check that DRBD 9 is available'
   set +e
   (
     set -e
@@ -196,7 +196,7 @@ if on alice bob; then
     } >/dev/null 2>&1; then
       say "  nothing left to do"
     else
-      fail 'this system has DRBD 8.4 only. Add a repository of LINBIT, which has drbd-dkms for DRBD 9 (Ubuntu: add-apt-repository ppa:linbit/linbit-drbd9-stack; Debian: see https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/), or set the design to DRBD 8.4 if two hosts without quorum are enough'
+      fail 'this system provides only DRBD 8.4. Add a LINBIT repository, which provides drbd-dkms for DRBD 9 (Ubuntu: add-apt-repository ppa:linbit/linbit-drbd9-stack; Debian: see https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/), or change the design to DRBD 8.4 if two nodes without quorum are sufficient'
     fi
   )
   noted $?
@@ -204,7 +204,7 @@ if on alice bob; then
 fi
 
 if on alice bob; then
-  begin 'See that no other DRBD resource is in the way of kolab'
+  begin 'Check that no existing DRBD resource conflicts with kolab'
   set +e
   (
     set -e
@@ -214,11 +214,11 @@ if on alice bob; then
       say "  nothing left to do"
     else
       file=$(grep -lEs '^[[:space:]]*resource[[:space:]]+"?kolab"?([[:space:]{]|$)' /etc/drbd.conf /etc/drbd.d/*.res | head -n 1) || true
-      [ -z "$file" ] || fail 'there is a resource kolab already, in '"$file: choose another name or number in the design; only if nobody wants its data any more take it down on all its hosts (drbdadm down), then its file away"
+      [ -z "$file" ] || fail 'a resource named kolab already exists in '"$file. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file"
       file=$(grep -lEs 'minor[[:space:]]+0;|/dev/drbd0;' /etc/drbd.conf /etc/drbd.d/*.res | head -n 1) || true
-      [ -z "$file" ] || fail "minor number 0 is taken already, in $file: choose another name or number in the design; only if nobody wants its data any more take it down on all its hosts (drbdadm down), then its file away"
+      [ -z "$file" ] || fail "minor number 0 is already used in $file. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file"
       [ ! -e /sys/block/drbd0 ] || [ "$(cat /sys/block/drbd0/size)" -eq 0 ] ||
-        fail '/dev/drbd0 is in use: choose another name or number in the design; only if nobody wants its data any more take it down on all its hosts (drbdadm down), then its file away'
+        fail '/dev/drbd0 is in use. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file'
     fi
   )
   noted $?

@@ -1,7 +1,7 @@
 #!/bin/bash
-# Prepare the storage of each host. Run it as root on: alice, bob.
-# It may run again: what is done already is left as it is.
-# shellcheck disable=SC2016 # Names of the design stand in single quotes: nothing in them is meant to expand.
+# Prepare storage on each host. Run it as root on: alice, bob.
+# You can safely run this script again. Completed steps are skipped.
+# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
@@ -11,7 +11,7 @@ after 20-network-firewall.sh alice bob
 begin_phase
 
 if on alice bob; then
-  begin 'Leave the start of DRBD to the cluster'
+  begin 'Disable DRBD at boot (managed by the cluster)'
   if {
     [ "$(systemctl is-enabled drbd 2>/dev/null)" != enabled ]
   } >/dev/null 2>&1; then
@@ -21,29 +21,29 @@ if on alice bob; then
   fi
   {
     [ "$(systemctl is-enabled drbd 2>/dev/null)" != enabled ]
-  } || fail '"Leave the start of DRBD to the cluster" did not succeed'
+  } || fail 'step "Disable DRBD at boot (managed by the cluster)" failed'
 fi
 
 if on alice bob; then
-  begin 'Create the metadata of kolab'
+  begin 'Create the DRBD metadata for kolab'
   if {
     drbdadm dstate kolab 2>/dev/null | grep / >/dev/null ||
     drbdadm dump-md kolab </dev/null >/dev/null || { drbdadm dump-md kolab </dev/null 2>&1 || true; } | grep apply-al >/dev/null
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
-    confirm kolab 'what is on /dev/vg0/kolab'
+    confirm kolab 'Destroys all data on /dev/vg0/kolab'
     need_empty /dev/vg0/kolab
     drbdadm create-md --force kolab </dev/null
   fi
   {
     { drbdadm dstate kolab 2>/dev/null | grep / >/dev/null ||
     drbdadm dump-md kolab </dev/null >/dev/null || { drbdadm dump-md kolab </dev/null 2>&1 || true; } | grep apply-al >/dev/null; }
-  } || fail '"Create the metadata of kolab" did not succeed'
+  } || fail 'step "Create the DRBD metadata for kolab" failed'
 fi
 
 if on alice bob; then
-  begin 'Bring kolab up'
+  begin 'Bring up kolab'
   if {
     drbdadm dstate kolab 2>/dev/null | grep / >/dev/null || was_deployed 'DRBD kolab'
   } >/dev/null 2>&1; then
@@ -53,72 +53,72 @@ if on alice bob; then
   fi
   {
     { drbdadm dstate kolab 2>/dev/null | grep / >/dev/null || was_deployed 'DRBD kolab'; }
-  } || fail '"Bring kolab up" did not succeed'
+  } || fail 'step "Bring up kolab" failed'
 fi
 
 if on alice; then
-  begin 'Let kolab take over what has changed in its file'
+  begin 'Apply configuration changes to kolab'
   if {
     ! { drbdadm dstate kolab 2>/dev/null | grep / >/dev/null; } || { drbdsetup show kolab | awk '$1 == "node-id" && !seen++ { wrong = $2 != "0;" } END { exit wrong }' && changes=$(drbdadm -d adjust kolab) && [ -z "$changes" ]; }
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
     drbdsetup show kolab | awk '$1 == "node-id" && !seen++ { wrong = $2 != "0;" } END { exit wrong }' ||
-      fail 'kolab runs here with another node id than 0, by which its metadata know it: change the design back and make a new bundle, or plan it as work on the data: stop what uses it, drbdadm down on all its hosts, and new metadata where a disk, a node id or a host with a disk is new (drbdadm(8), create-md), which are then filled anew'
+      fail 'kolab is running on this host with a node ID other than 0, and its metadata depends on that ID. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     ! drbdadm cstate kolab | grep -x StandAlone >/dev/null ||
-      fail 'kolab was disconnected, by hand or by split brain: see 95-split-brain-recovery.md; adjust would connect it'
+      fail 'kolab was disconnected manually or by a split brain, and applying the changes would reconnect it. See 95-split-brain-recovery.md'
     changes=$(drbdadm -d adjust kolab)
     say "$(sed -E 's/(--shared-secret=)[^ ]*/\1.../' <<<"$changes")"
     ! grep -Ev '^drbdsetup(-84)? ((net|disk|peer-device|resource)-options|(dis)?connect|(new|del)-path|del-peer|new-peer .*--bitmap=no)( |$)' <<<"$changes" >/dev/null ||
-      fail 'not all of this can be changed while kolab runs: change the design back and make a new bundle, or plan it as work on the data: stop what uses it, drbdadm down on all its hosts, and new metadata where a disk, a node id or a host with a disk is new (drbdadm(8), create-md), which are then filled anew'
+      fail 'some of these changes cannot be applied while kolab is running. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     if grep -E '^drbdsetup(-84)? (disconnect|del-path|del-peer)( |$)' <<<"$changes" >/dev/null; then
       roles=$(drbdsetup status kolab)
       ! { grep '^kolab role:Primary' <<<"$roles" && grep '^  [^ ].* role:Primary' <<<"$roles"; } >/dev/null ||
-        fail 'kolab is primary here and on another host: what cuts their connection now has one of them fenced, or fails. Let alice step back first: 1. crm_resource --ban --resource p_drbd_kolab-clone --node alice, then crm_resource --wait. 2. While alice stays out of service, run this script again on alice, then on the other hosts of kolab. 3. Only then, as alice has missed what was written meanwhile: crm_resource --clear --resource p_drbd_kolab-clone --node alice; wait until its disk is UpToDate again, before you go on'
-      confirm kolab 'the connection of kolab until this script has run on its other hosts too: nothing is replicated meanwhile'
+        fail 'kolab is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take alice out of service first: 1. Run crm_resource --ban --resource p_drbd_kolab-clone --node alice, then run crm_resource --wait. 2. While alice is out of service, run this script again on alice, then on the other hosts of kolab. 3. Only then, because alice has missed the writes made in the meantime, run crm_resource --clear --resource p_drbd_kolab-clone --node alice and wait until its disk is UpToDate again before you continue'
+      confirm kolab 'Disconnects kolab until this script has also run on its other hosts. No data is replicated during that time'
     fi
     drbdadm adjust kolab
   fi
 fi
 
 if on bob; then
-  begin 'Let kolab take over what has changed in its file'
+  begin 'Apply configuration changes to kolab'
   if {
     ! { drbdadm dstate kolab 2>/dev/null | grep / >/dev/null; } || { drbdsetup show kolab | awk '$1 == "node-id" && !seen++ { wrong = $2 != "1;" } END { exit wrong }' && changes=$(drbdadm -d adjust kolab) && [ -z "$changes" ]; }
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
     drbdsetup show kolab | awk '$1 == "node-id" && !seen++ { wrong = $2 != "1;" } END { exit wrong }' ||
-      fail 'kolab runs here with another node id than 1, by which its metadata know it: change the design back and make a new bundle, or plan it as work on the data: stop what uses it, drbdadm down on all its hosts, and new metadata where a disk, a node id or a host with a disk is new (drbdadm(8), create-md), which are then filled anew'
+      fail 'kolab is running on this host with a node ID other than 1, and its metadata depends on that ID. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     ! drbdadm cstate kolab | grep -x StandAlone >/dev/null ||
-      fail 'kolab was disconnected, by hand or by split brain: see 95-split-brain-recovery.md; adjust would connect it'
+      fail 'kolab was disconnected manually or by a split brain, and applying the changes would reconnect it. See 95-split-brain-recovery.md'
     changes=$(drbdadm -d adjust kolab)
     say "$(sed -E 's/(--shared-secret=)[^ ]*/\1.../' <<<"$changes")"
     ! grep -Ev '^drbdsetup(-84)? ((net|disk|peer-device|resource)-options|(dis)?connect|(new|del)-path|del-peer|new-peer .*--bitmap=no)( |$)' <<<"$changes" >/dev/null ||
-      fail 'not all of this can be changed while kolab runs: change the design back and make a new bundle, or plan it as work on the data: stop what uses it, drbdadm down on all its hosts, and new metadata where a disk, a node id or a host with a disk is new (drbdadm(8), create-md), which are then filled anew'
+      fail 'some of these changes cannot be applied while kolab is running. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     if grep -E '^drbdsetup(-84)? (disconnect|del-path|del-peer)( |$)' <<<"$changes" >/dev/null; then
       roles=$(drbdsetup status kolab)
       ! { grep '^kolab role:Primary' <<<"$roles" && grep '^  [^ ].* role:Primary' <<<"$roles"; } >/dev/null ||
-        fail 'kolab is primary here and on another host: what cuts their connection now has one of them fenced, or fails. Let bob step back first: 1. crm_resource --ban --resource p_drbd_kolab-clone --node bob, then crm_resource --wait. 2. While bob stays out of service, run this script again on bob, then on the other hosts of kolab. 3. Only then, as bob has missed what was written meanwhile: crm_resource --clear --resource p_drbd_kolab-clone --node bob; wait until its disk is UpToDate again, before you go on'
-      confirm kolab 'the connection of kolab until this script has run on its other hosts too: nothing is replicated meanwhile'
+        fail 'kolab is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take bob out of service first: 1. Run crm_resource --ban --resource p_drbd_kolab-clone --node bob, then run crm_resource --wait. 2. While bob is out of service, run this script again on bob, then on the other hosts of kolab. 3. Only then, because bob has missed the writes made in the meantime, run crm_resource --clear --resource p_drbd_kolab-clone --node bob and wait until its disk is UpToDate again before you continue'
+      confirm kolab 'Disconnects kolab until this script has also run on its other hosts. No data is replicated during that time'
     fi
     drbdadm adjust kolab
   fi
 fi
 
 if on alice bob; then
-  begin 'Make /srv/kolab, in which nothing can be written while nothing is mounted'
+  begin 'Create the mount point /srv/kolab and make it immutable'
   if {
     mountpoint -q /srv/kolab || lsattr -d /srv/kolab | grep '^[^ ]*i' >/dev/null
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
     mkdir -p /srv/kolab
-    chattr +i /srv/kolab || say '  its filesystem cannot protect it'
+    chattr +i /srv/kolab || say '  the filesystem does not support the immutable attribute'
   fi
   {
     [ -d /srv/kolab ]
-  } || fail '"Make /srv/kolab, in which nothing can be written while nothing is mounted" did not succeed'
+  } || fail 'step "Create the mount point /srv/kolab and make it immutable" failed'
 fi
 
 end_phase

@@ -1,8 +1,8 @@
 #!/bin/bash
-# Makes the pool and the volume gv0. Run it once on gluster1; it may run again.
+# Creates the trusted pool and the volume gv0. Run it once on gluster1; you can safely run it again.
 set -euo pipefail
 
-# A peer that is unplugged lets commands hang; none of them takes minutes otherwise.
+# Commands can block if a peer is unreachable. Normally, none of them takes minutes.
 g() { timeout 180 gluster --mode=script "$@"; }
 
 g peer probe gluster2
@@ -13,7 +13,7 @@ for host in gluster1 gluster2; do
     sees_all "$host" && break
     sleep 1
   done
-  sees_all "$host" || { echo "$host does not see all 2 hosts of the pool" >&2; exit 1; }
+  sees_all "$host" || { echo "$host is not connected to all 2 hosts of the pool" >&2; exit 1; }
 done
 
 if ! g volume info gv0 >/dev/null 2>&1; then

@@ -1,7 +1,7 @@
 #!/bin/bash
-# Make what several hosts share. Run it as root on: gluster1.
-# It may run again: what is done already is left as it is.
-# shellcheck disable=SC2016 # Names of the design stand in single quotes: nothing in them is meant to expand.
+# Initialize shared storage. Run it as root on: gluster1.
+# You can safely run this script again. Completed steps are skipped.
+# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
@@ -11,7 +11,7 @@ after 30-storage.sh gluster1
 begin_phase
 
 if on gluster1; then
-  begin 'Make the volume gv0'
+  begin 'Create the volume gv0'
   if {
     [ "$(timeout 60 gluster --mode=script pool list | grep -cw Connected)" -ge 2 ] &&
     info=$(timeout 60 gluster --mode=script volume info gv0) &&
@@ -33,7 +33,7 @@ if on gluster1; then
     grep -qxF 'Brick2: gluster2:/data/glusterfs/gv0/brick' <<<"$info" &&
     grep -qxF 'network.ping-timeout: 20' <<<"$info" &&
     grep -qxF 'auth.allow: 10.10.1.31,10.10.1.32' <<<"$info"
-  } || fail '"Make the volume gv0" did not succeed'
+  } || fail 'step "Create the volume gv0" failed'
 fi
 
 end_phase

@@ -1,7 +1,7 @@
 #!/bin/bash
-# Look before anything is changed. Run it as root on: kolab1, kolab2.
-# It may run again: what is done already is left as it is.
-# shellcheck disable=SC2016 # Names of the design stand in single quotes: nothing in them is meant to expand.
+# Preflight checks. Run it as root on: kolab1, kolab2.
+# You can safely run this script again. Completed steps are skipped.
+# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
@@ -18,7 +18,7 @@ has_packages() {
   done
 }
 
-# can_install NAME: whether the package manager knows where the package is; nothing is downloaded but its own lists.
+# can_install NAME: succeeds if the package is available. Only repository metadata is downloaded.
 can_install() {
   if command -v apt-cache >/dev/null; then
     apt-cache policy "$1" 2>/dev/null | grep 'Candidate: [^(]' >/dev/null
@@ -31,8 +31,8 @@ can_install() {
   fi
 }
 
-# need_packages HINT COMES NAME...: each is there, can be had, or comes with a repository that 10-packages.sh switches on, for
-# which the line of shell COMES looks.
+# need_packages HINT COMES NAME...: requires each package to be installed, available, or provided by a repository that
+# 10-packages.sh enables. The shell command COMES tests for that repository.
 need_packages() {
   local hint=$1 comes=$2 name missing=
   shift 2
@@ -41,34 +41,34 @@ need_packages() {
   done
   [ -n "$missing" ] || return 0
   if [ -n "$comes" ] && bash -c "$comes" >/dev/null 2>&1; then
-    say "  10-packages.sh switches on the repository of:$missing"
+    say "  10-packages.sh will enable the repository for:$missing"
     return 0
   fi
-  fail "the package manager does not know:$missing. ${hint:-Refresh its lists (apt-get update, dnf makecache, zypper refresh); if that does not help, switch on the repository that has them}"
+  fail "the package manager cannot find:$missing. ${hint:-Refresh the package lists (apt-get update, dnf makecache, zypper refresh). If that does not help, enable the repository that provides the packages}"
 }
 
 start_phase nas 00-preflight.sh kolab1 kolab2
 only_design
 
 if on kolab1 kolab2; then
-  begin 'See that this is Debian 12'
+  begin 'Check that the operating system is Debian 12'
   set +e
   (
     set -e
-    { grep -Eq '^ID="?debian"?$' /etc/os-release && grep -Eq '^VERSION_ID="?12([.].*)?"?$' /etc/os-release; } || fail 'this bundle was made for Debian 12'
+    { grep -Eq '^ID="?debian"?$' /etc/os-release && grep -Eq '^VERSION_ID="?12([.].*)?"?$' /etc/os-release; } || fail 'this bundle was generated for Debian 12'
   )
   noted $?
   set -e
 fi
 
 if on kolab1 kolab2; then
-  begin 'See that there is room for the packages'
+  begin 'Check free disk space for packages'
   set +e
   (
     set -e
     for directory in /usr /var; do
       free=$(df --output=avail -B 1M "$directory" | tail -n 1)
-      [ "$free" -ge 1024 ] || fail "$directory has $free MiB left, packages and logs need 1024"
+      [ "$free" -ge 1024 ] || fail "$directory has $free MiB free, but packages and logs require 1024 MiB"
     done
   )
   noted $?
@@ -76,19 +76,19 @@ if on kolab1 kolab2; then
 fi
 
 if on kolab1 kolab2; then
-  begin 'See whether the clock is kept'
+  begin 'Check time synchronization'
   set +e
   (
     set -e
     timedatectl show -p NTPSynchronized --value 2>/dev/null | grep -qx yes ||
-      caution 'the clock follows no NTP server yet; 10-packages.sh installs chrony, 20-network-firewall.sh waits for it to be right'
+      caution 'the clock is not synchronized with an NTP server yet. 10-packages.sh installs chrony, and 20-network-firewall.sh waits for synchronization'
   )
   noted $?
   set -e
 fi
 
 if on kolab1; then
-  begin 'See that kolab1 has its addresses'
+  begin 'Check the IP addresses of kolab1'
   set +e
   (
     set -e
@@ -99,7 +99,7 @@ if on kolab1; then
 fi
 
 if on kolab2; then
-  begin 'See that kolab2 has its addresses'
+  begin 'Check the IP addresses of kolab2'
   set +e
   (
     set -e
@@ -110,7 +110,7 @@ if on kolab2; then
 fi
 
 if on kolab1 kolab2; then
-  begin 'See that the packages can be had'
+  begin 'Check that the required packages are available'
   set +e
   (
     set -e
@@ -121,7 +121,7 @@ if on kolab1 kolab2; then
 fi
 
 if on kolab1 kolab2; then
-  begin 'See that no cluster but kolab is here'
+  begin 'Check that this host is in no cluster other than kolab'
   set +e
   (
     set -e
@@ -134,16 +134,16 @@ if on kolab1 kolab2; then
       resources_in() { { grep -o '<primitive [^>]*' /var/lib/pacemaker/cib/cib.xml 2>/dev/null || true; } | sed -n 's/.* id="\([^"]*\)".*/\1/p'; }
       found=$(name_in)
       [ "$(name_in)" = kolab ] || ! [ -e /etc/corosync/corosync.conf ] || { [ "$(name_in)" = debian ] && [ -z "$(resources_in)" ]; } ||
-        fail "this host belongs to the cluster $found (/etc/corosync/corosync.conf): if it is of no worth, take it down (pcs cluster destroy, crm cluster remove), else this is the wrong host"
+        fail "this host belongs to the cluster $found (/etc/corosync/corosync.conf). Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)"
       running=$(corosync-cmapctl -g totem.cluster_name 2>/dev/null | sed 's/.* = //') || running=
       case $running in
         '' | kolab) ;;
-        debian) [ -z "$(resources_in)" ] || fail 'the cluster debian runs here: if it is of no worth, take it down (pcs cluster destroy, crm cluster remove), else this is the wrong host' ;;
-        *) fail "the cluster $running runs here: if it is of no worth, take it down (pcs cluster destroy, crm cluster remove), else this is the wrong host" ;;
+        debian) [ -z "$(resources_in)" ] || fail 'the cluster debian is running on this host. Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)' ;;
+        *) fail "the cluster $running is running on this host. Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)" ;;
       esac
       others=$(resources_in | grep -vxF -e p_ip_kolab -e p_ldap -e p_database -e p_imap -e p_smtp -e p_web -e fence_kolab1 -e fence_kolab2 || true)
       [ -z "$others" ] ||
-        fail "the cluster here runs resources that are not in this design (/var/lib/pacemaker/cib/cib.xml): ${others//$'\n'/, }; see crm_mon -1 --inactive"
+        fail "the existing cluster has resources that are not in this design (/var/lib/pacemaker/cib/cib.xml): ${others//$'\n'/, }. Check crm_mon -1 --inactive"
     fi
   )
   noted $?
@@ -151,7 +151,7 @@ if on kolab1 kolab2; then
 fi
 
 if on kolab2; then
-  begin 'See that fence_kolab1 at 10.3.1.31 is in reach'
+  begin 'Check that fence_kolab1 at 10.3.1.31 is reachable'
   set +e
   (
     set -e
@@ -162,7 +162,7 @@ if on kolab2; then
 fi
 
 if on kolab1; then
-  begin 'See that fence_kolab2 at 10.3.1.32 is in reach'
+  begin 'Check that fence_kolab2 at 10.3.1.32 is reachable'
   set +e
   (
     set -e
@@ -173,11 +173,11 @@ if on kolab1; then
 fi
 
 if on kolab1 kolab2; then
-  begin 'See that NAS serves NFS'
+  begin 'Check that NAS serves NFS'
   set +e
   (
     set -e
-    wait_for 10 'timeout 5 bash -c "</dev/tcp/10.10.1.41/2049"' 'NFS at 10.10.1.41' || fail 'NAS does not serve NFS at 10.10.1.41: see runbook/01-outside-the-hosts.md'
+    wait_for 10 'timeout 5 bash -c "</dev/tcp/10.10.1.41/2049"' 'NFS at 10.10.1.41' || fail 'NAS does not respond on the NFS port at 10.10.1.41. See runbook/01-outside-the-hosts.md'
   )
   noted $?
   set -e

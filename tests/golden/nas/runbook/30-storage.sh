@@ -1,7 +1,7 @@
 #!/bin/bash
-# Prepare the storage of each host. Run it as root on: kolab1, kolab2.
-# It may run again: what is done already is left as it is.
-# shellcheck disable=SC2016 # Names of the design stand in single quotes: nothing in them is meant to expand.
+# Prepare storage on each host. Run it as root on: kolab1, kolab2.
+# You can safely run this script again. Completed steps are skipped.
+# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
@@ -11,18 +11,18 @@ after 20-network-firewall.sh kolab1 kolab2
 begin_phase
 
 if on kolab1 kolab2; then
-  begin 'Make /srv/kolab, in which nothing can be written while nothing is mounted'
+  begin 'Create the mount point /srv/kolab and make it immutable'
   if {
     mountpoint -q /srv/kolab || lsattr -d /srv/kolab | grep '^[^ ]*i' >/dev/null
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
     mkdir -p /srv/kolab
-    chattr +i /srv/kolab || say '  its filesystem cannot protect it'
+    chattr +i /srv/kolab || say '  the filesystem does not support the immutable attribute'
   fi
   {
     [ -d /srv/kolab ]
-  } || fail '"Make /srv/kolab, in which nothing can be written while nothing is mounted" did not succeed'
+  } || fail 'step "Create the mount point /srv/kolab and make it immutable" failed'
 fi
 
 end_phase

@@ -1,7 +1,7 @@
 #!/bin/bash
-# Prepare the storage of each host. Run it as root on: kolab1, kolab2.
-# It may run again: what is done already is left as it is.
-# shellcheck disable=SC2016 # Names of the design stand in single quotes: nothing in them is meant to expand.
+# Prepare storage on each host. Run it as root on: kolab1, kolab2.
+# You can safely run this script again. Completed steps are skipped.
+# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.
 set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
@@ -11,7 +11,7 @@ after 20-network-firewall.sh kolab1 kolab2
 begin_phase
 
 if on kolab1 kolab2; then
-  begin 'Start iscsid under the name of this server'
+  begin 'Start iscsid with the configured initiator name'
   if {
     systemctl is-enabled --quiet iscsid.socket &&
     systemctl is-enabled --quiet open-iscsi &&
@@ -25,11 +25,11 @@ if on kolab1 kolab2; then
 fi
 
 if on kolab1 kolab2; then
-  begin 'See that the portals answer'
+  begin 'Check that the iSCSI portals are reachable'
   timeout 10 bash -c '</dev/tcp/10.10.1.41/3260' ||
-    fail 'the portal 10.10.1.41:3260 does not answer: see runbook/01-outside-the-hosts.md'
+    fail 'the portal 10.10.1.41:3260 does not respond. See runbook/01-outside-the-hosts.md'
   timeout 10 bash -c '</dev/tcp/10.10.2.41/3260' ||
-    fail 'the portal 10.10.2.41:3260 does not answer: see runbook/01-outside-the-hosts.md'
+    fail 'the portal 10.10.2.41:3260 does not respond. See runbook/01-outside-the-hosts.md'
 fi
 
 if on kolab1 kolab2; then
@@ -39,53 +39,53 @@ if on kolab1 kolab2; then
     sessions=$(iscsiadm -m session) &&
     grep -F ' 10.10.1.41:3260,' <<<"$sessions" | grep -qF ' iqn.2024-05.org.example.san:array1' &&
     grep -F ' 10.10.2.41:3260,' <<<"$sessions" | grep -qF ' iqn.2024-05.org.example.san:array1'
-  } || fail '"Log in to the arrays" did not succeed'
+  } || fail 'step "Log in to the arrays" failed'
 fi
 
 if on kolab1 kolab2; then
-  begin 'Start multipathd with its file'
+  begin 'Start multipathd with the new configuration'
   if {
     systemctl is-enabled --quiet multipathd &&
     runs_since multipathd /etc/multipath.conf
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
-    [ -z "$(multipath -t 2>&1 >/dev/null)" ] || fail 'multipath -t finds faults in /etc/multipath.conf'
+    [ -z "$(multipath -t 2>&1 >/dev/null)" ] || fail 'multipath -t reports errors in /etc/multipath.conf'
     systemctl enable multipathd
     systemctl restart multipathd
   fi
 fi
 
 if on kolab1 kolab2; then
-  begin 'See that kolab has 2 paths'
+  begin 'Check that kolab has 2 paths'
   wait_for 60 'multipath -ll kolab | grep -cF '\''kolab (3600140500000000000000000000000a1) '\'' | grep -qx 1 &&
   multipath -ll kolab | grep -cF '\'' active ready '\'' | grep -qx 2' '/dev/mapper/kolab with 2 paths' ||
-    fail '/dev/mapper/kolab is not there as LUN 0 of SAN Array with 2 paths: see multipath -ll and runbook/01-outside-the-hosts.md'
+    fail '/dev/mapper/kolab (LUN 0 of SAN Array) is not available with 2 paths. Check multipath -ll and see runbook/01-outside-the-hosts.md'
   [ "$(blockdev --getsize64 /dev/mapper/kolab)" -ge 2199023255552 ] ||
-    fail '/dev/mapper/kolab has less than the 2199023255552 bytes of the design'
+    fail '/dev/mapper/kolab is smaller than the 2199023255552 bytes specified in the design'
   {
     multipath -ll kolab | grep -cF 'kolab (3600140500000000000000000000000a1) ' | grep -qx 1 &&
     multipath -ll kolab | grep -cF ' active ready ' | grep -qx 2
-  } || fail '"See that kolab has 2 paths" did not succeed'
+  } || fail 'step "Check that kolab has 2 paths" failed'
 fi
 
 if on kolab1 kolab2; then
-  begin 'Make /srv/kolab, in which nothing can be written while nothing is mounted'
+  begin 'Create the mount point /srv/kolab and make it immutable'
   if {
     mountpoint -q /srv/kolab || lsattr -d /srv/kolab | grep '^[^ ]*i' >/dev/null
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
     mkdir -p /srv/kolab
-    chattr +i /srv/kolab || say '  its filesystem cannot protect it'
+    chattr +i /srv/kolab || say '  the filesystem does not support the immutable attribute'
   fi
   {
     [ -d /srv/kolab ]
-  } || fail '"Make /srv/kolab, in which nothing can be written while nothing is mounted" did not succeed'
+  } || fail 'step "Create the mount point /srv/kolab and make it immutable" failed'
 fi
 
 if on kolab1 kolab2; then
-  begin 'Take the settings of multipath and LVM into the initramfs'
+  begin 'Rebuild the initramfs with the multipath and LVM settings'
   if {
     image=/boot/initrd.img-$(uname -r)
     for file in /etc/multipath.conf /etc/lvm/lvmlocal.conf; do

@@ -166,8 +166,8 @@ describe('fencing', () => {
   });
 
   test('a device is asked where it may be used', () => {
-    const asked = stepsOf(pair(), 'fencing').filter(({ title }) => title.startsWith('Ask'));
-    expect(asked.map(({ title, hostIds }) => [title.split(' ')[1], hostIds])).toEqual([
+    const asked = stepsOf(pair(), 'fencing').filter(({ title }) => title.startsWith('Check the status of'));
+    expect(asked.map(({ title, hostIds }) => [title.split(' ').at(-1), hostIds])).toEqual([
       ['fence_alice', ['server-bob']],
       ['fence_bob', ['server-alice']],
     ]);

@@ -47,7 +47,9 @@ test.each([
     'nodes-1-maintenance',
   ],
 ])('%s that the bundle does not have needs the word', (_, line, id) => {
-  expect(replace(`${IP}\n${line}`, IP)).toMatch(new RegExp(`CONFIRM=cib: Removes ${id} from the running configuration`));
+  expect(replace(`${IP}\n${line}`, IP)).toMatch(
+    new RegExp(`CONFIRM=cib: Removes ${id} from the running configuration`),
+  );
   expect(replace(`${IP}\n${line}`, `${IP}\n${line}`)).toMatch(/replaced\n$/);
 });
 
@@ -58,7 +60,7 @@ test.each([
   ['target-role', 'Slave'],
   ['target-role', 'Started'],
 ])('%s=%s that somebody has set on a resource is not lost without a word', (name, value) => {
-  expect(replace(meta(name, value), IP)).toContain(`CONFIRM=cib: p_ip-meta_attributes-${name} in`);
+  expect(replace(meta(name, value), IP)).toContain(`CONFIRM=cib: Removes p_ip-meta_attributes-${name} from`);
   expect(replace(meta(name, value), meta(name, value))).toMatch(/replaced\n$/);
 });
 

@@ -52,13 +52,15 @@ test('what a failover has brought to another member that may run it is told once
 });
 
 test('a resource that runs nowhere is a fault, and one that is held says what it waits for', () => {
-  expect(look('drbd-single-primary', { ...AT_HOME, p_fs_kolab: [] })).toMatch(/^FAULT p_fs_kolab runs nowhere/);
-  expect(look('drbd-single-primary', { p_imap: [] })).toMatch(/^FAULT p_imap has target-role=Stopped\. It stays stopped until 70-clients/);
+  expect(look('drbd-single-primary', { ...AT_HOME, p_fs_kolab: [] })).toMatch(/^FAULT p_fs_kolab runs on no node/);
+  expect(look('drbd-single-primary', { p_imap: [] })).toMatch(
+    /^FAULT p_imap has target-role=Stopped\. It stays stopped until 70-clients/,
+  );
 });
 
 test('nothing may run on a member that is not meant to', () => {
   expect(look('drbd-single-primary', { ...AT_HOME, p_ip_kolab: ['mallory'] })).toMatch(
-    /^FAULT p_ip_kolab runs on mallory, which is not meant to/,
+    /^FAULT p_ip_kolab runs on mallory, which the design does not allow/,
   );
 });
 
@@ -71,9 +73,9 @@ test('a diskless tie-breaker runs DRBD and is never promoted', () => {
 });
 
 test('nothing is promoted nowhere, and a dual primary is promoted on both', () => {
-  expect(look('drbd-single-primary', { p_drbd_kolab: ['alice', 'bob'] })).toMatch(/is promoted nowhere/);
+  expect(look('drbd-single-primary', { p_drbd_kolab: ['alice', 'bob'] })).toMatch(/is promoted on no node/);
   expect(look('drbd-dual-primary', { p_drbd_data: ['alice Promoted', 'bob Promoted'] })).toBe('');
   expect(look('drbd-dual-primary', { p_drbd_data: ['alice', 'bob Promoted'] })).toMatch(
-    /^FAULT p_drbd_data is promoted on bob only, not on alice/,
+    /^FAULT p_drbd_data is promoted on bob but not on alice/,
   );
 });

@@ -23,7 +23,9 @@ describe('a cluster that drbd-reactor manages', () => {
 
   test('brings DRBD up by systemd where a member only votes', () => {
     const votingSteps = (design: Design): readonly (readonly string[])[] =>
-      (partOf(design).steps ?? []).flatMap(({ title, hostIds }) => (title.includes('on tiebreaker nodes') ? [hostIds] : []));
+      (partOf(design).steps ?? []).flatMap(({ title, hostIds }) =>
+        title.includes('on tiebreaker nodes') ? [hostIds] : [],
+      );
     expect(votingSteps(reactorTieBreakerDesign())).toEqual([]);
     expect(votingSteps(voting())).toEqual([['server-charlie']]);
   });

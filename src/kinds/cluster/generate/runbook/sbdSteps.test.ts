@@ -11,7 +11,7 @@ const stepsOf = (design: Design): readonly RunbookStep[] =>
   joinDeployments([deploy(engine.analyze(design).view)]).steps.filter(({ title }) => title.includes('SBD'));
 
 test('no disk is prepared anew below an SBD that runs', () => {
-  const [step] = stepsOf(sbdOnLunDesign()).filter(({ title }) => title.startsWith('Prepare '));
+  const [step] = stepsOf(sbdOnLunDesign()).filter(({ title }) => title.startsWith('Initialize '));
   const run = (running: number): string =>
     spawnSync(
       'bash',

@@ -112,9 +112,11 @@ describe('the data of a service', () => {
       ['files', ['server-bob'], 'cyrus-imapd'],
     ]);
     for (const { run } of links)
-      expect(run).toMatch(/cyrus-imapd runs: stop it[^]*link_data \/srv\/kolab \/srv\/kolab\/imap$/);
+      expect(run).toMatch(/cyrus-imapd is running\. Stop it[^]*link_data \/srv\/kolab \/srv\/kolab\/imap$/);
     expect(links[0]?.destroys?.what).toContain('The data on this host is copied there');
-    expect(links[1]?.destroys?.what).toMatch(/uses the data from alice, .* is NOT used\. The original directories are kept/);
+    expect(links[1]?.destroys?.what).toMatch(
+      /uses the data from alice, .* is NOT used\. The original directories are kept/,
+    );
     const copy = stepOf(pair(), /^Copy the data of cyrus-imapd/);
     expect(copy).toMatchObject({ phase: 'clients', hostIds: ['server-alice'] });
     expect(copy?.run).toMatch(/mountpoint -q[^]*copy_data \/srv\/kolab \/srv\/kolab\n: >.*copied-cyrus-imapd"$/);

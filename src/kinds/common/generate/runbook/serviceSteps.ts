@@ -61,7 +61,7 @@ export function disableManagedUnitSteps({
       done: `${wasDeployed(`unit ${unit}`)} || ! systemctl is-active --quiet ${daemon}`,
       destroys: {
         name: unit,
-        what: `Stops ${unit}, which is running on this host, until the cluster starts it. No data is erased`,
+        what: `Stops ${unit}, if it is running on this host, until the cluster starts it. No data is erased`,
       },
       // Naming the daemon makes the command wait until it has stopped.
       run: `systemctl stop ${[...new Set([unit, daemon])].join(' ')}`,

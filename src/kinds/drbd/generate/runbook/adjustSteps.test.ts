@@ -42,7 +42,9 @@ test('two primaries are not parted: one steps back first, by the manager of its 
     /crm_resource --ban --resource p_drbd_\S+-clone --node alice, .*run this script.*--clear --resource p_drbd_\S+-clone --node alice/,
   );
   const byHand = wordsOf(removeElements(engine.catalog, managed, ['cluster-kolab']));
-  expect(byHand).toMatch(/unmount it, and drbdadm secondary data\. .*UpToDate again, then drbdadm primary data/);
+  expect(byHand).toMatch(
+    /unmount it, and run drbdadm secondary data\. .*UpToDate again, then run drbdadm primary data/,
+  );
   expect(byHand).not.toContain('crm_');
 });
 

@@ -45,7 +45,7 @@ function adjustStep(plan: ResourcePlan, own: ReplicaPlan, context: ViewContext):
           ]
         : []),
       `! drbdadm cstate ${name} | grep -x StandAlone >/dev/null ||
-  fail ${quoteShell(`${name} was disconnected manually or by a split brain, and drbdadm adjust would reconnect it. See 95-split-brain-recovery.md`)}`,
+  fail ${quoteShell(`${name} was disconnected manually or by a split brain, and applying the changes would reconnect it. See 95-split-brain-recovery.md`)}`,
       `changes=$(drbdadm -d adjust ${name})`,
       // The output contains the secret.
       `say "$(sed -E 's/(--shared-secret=)[^ ]*/\\1.../' <<<"$changes")"`,

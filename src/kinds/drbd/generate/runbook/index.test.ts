@@ -162,7 +162,7 @@ test('taking a resource down keeps its data', () => {
   const page = pageOf(pair(), 'teardown');
   expect(page).toContain('drbdadm down kolab');
   expect(page).toContain("filled-kolab && sed -i -E '/DRBD kolab( volume [0-9]+)?$/d' ");
-  expect(page).toContain('Kept: the data, on `alice` `/dev/vg0/kolab`');
+  expect(page).toContain('The data is preserved on `alice` `/dev/vg0/kolab`');
 });
 
 test('a sync that is under way is told apart from a fault, with how long it may take', () => {
@@ -173,7 +173,7 @@ test('a sync that is under way is told apart from a fault, with how long it may 
   );
   expect(run).toContain('drbdsetup status kolab --verbose --statistics');
   const [old] = stepsOf(drbd84Design(), 'verify');
-  expect(old?.run).toContain('Watch it with cat /proc/drbd');
+  expect(old?.run).toContain('Monitor it with cat /proc/drbd');
 });
 
 test('the page tells where a comparison shows what differs, and how that is put right', () => {

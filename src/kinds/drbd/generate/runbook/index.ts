@@ -128,7 +128,8 @@ function teardown(plan: ResourcePlan): RunbookSection {
 1. Unmount the device wherever it is mounted. \`drbdadm status ${name}\` must no longer show a primary. If the cluster has
    stopped the resource, the command shows no status.
 1. On ${hosts}, run \`drbdadm down ${name}\`
-1. To remove the resource permanently, on the same hosts run \`drbdadm wipe-md ${name}\` and delete \`/etc/drbd.d/${name}.res\`. The recorded deployment state prevents a second initial synchronization. Before you create a new resource with this
+1. To remove the resource permanently, on the same hosts run \`drbdadm wipe-md ${name}\` and delete \`/etc/drbd.d/${name}.res\`.
+   The recorded deployment state prevents a second initial synchronization. Before you create a new resource with this
    name, on the same hosts run
    \`rm -f ${STATE_FOLDER}/*/filled-${name} && sed -i -E '/${resourceStateKey(name).replaceAll('.', '\\.')}( volume [0-9]+)?$/d' ${STATE_FOLDER}/*/deployed\`.
 

@@ -111,7 +111,7 @@ function around(
   }
   if (decidesBy === 'votes') {
     return [
-      `Ban only ${escapeMarkdown(plan.name)} from \`${host}\`: run \`${out.leave}\`, then \`crm_resource --wait\`. Check that \`crm_resource --resource ${managedIdOf(plan.resource)} --locate\` no longer lists that node.${fencedHint(plan)}`,
+      `Ban ${escapeMarkdown(plan.name)}, and no other resource, from \`${host}\`: run \`${out.leave}\`, then \`crm_resource --wait\`. Check that \`crm_resource --resource ${managedIdOf(plan.resource)} --locate\` no longer lists that node.${fencedHint(plan)}`,
       `Clear the ban on \`${host}\`: run \`${out.back}\`. Any \`drbd-fence-by-handler\` constraint is removed automatically when the resynchronization completes.`,
     ];
   }

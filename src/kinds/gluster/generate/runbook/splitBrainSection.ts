@@ -69,7 +69,7 @@ Repeat these steps for each listed file. \`FILE\` is its path from the root of t
     ${g} volume heal ${name} split-brain bigger-file FILE
 
    \`latest-mtime\` and \`bigger-file\` do not work for directories, or for files that were created separately under the same name. For those,
-specify the source brick.${arbiterWord(volume)}
+   specify the source brick.${arbiterWord(volume)}
 
 3. Verify that no files remain in split brain, then rebuild the Cyrus mailboxes that contain FILE (reconstruct(8)):
 

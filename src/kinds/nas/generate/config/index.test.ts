@@ -88,7 +88,9 @@ test.each<[string, string, Record<string, unknown>]>([
   ['a filer name with a blank', 'filer-nas1', { hostName: 'nas 1' }],
   ['a domain of two lines', 'filer-nas1', { idDomain: 'a\nb' }],
 ])('%s is refused', (_what, id, fields) => {
-  expect(() => configs(engine.analyze(patchElement(template(), id, fields)).view)).toThrow('is not valid in a configuration file');
+  expect(() => configs(engine.analyze(patchElement(template(), id, fields)).view)).toThrow(
+    'is not valid in a configuration file',
+  );
 });
 
 test('clients are called by name in the network of the filer', () => {

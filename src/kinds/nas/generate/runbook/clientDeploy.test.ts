@@ -57,7 +57,7 @@ test('the page for people outside has the lines of exports(5)', () => {
   const text = deployed(withExports({ version: '3' }))
     .sections.flatMap(({ lines }) => lines.map((line) => line.text))
     .join('\n');
-  expect(text).toMatch(/- \[ \] exports `\/\S+ kolab1\(/);
+  expect(text).toMatch(/- \[ \] Export `\/\S+ kolab1\(/);
   expect(text).toContain('111 (rpcbind)');
 });
 
@@ -67,10 +67,10 @@ test('on a server of the cluster whose clients have no root, the directories of 
       .sections.flatMap(({ page, lines }) => (page === 'outside' ? lines.map(({ text }) => text) : []))
       .join('\n');
   const told = pageOf(kernelNfsOnDrbd());
-  expect(told).toMatch(/Between\n`60-resources.sh` and `70-clients.sh`, the host on which `\/srv\/nfs` is mounted:\n/);
-  expect(told).toContain(
-    '- [ ] Create the directory `/srv/nfs/www/kolab`, owned by the UID that `id -u www-data`',
+  expect(told).toMatch(
+    /After `60-resources.sh` and before\n`70-clients.sh`, create them on the host where `\/srv\/nfs` is mounted:\n/,
   );
+  expect(told).toContain('- [ ] Create the directory `/srv/nfs/www/kolab`, owned by the UID that `id -u www-data`');
   expect(pageOf(change(kernelNfsOnDrbd, { 'export-www': { rootSquash: 'no_root_squash' } })())).toBe('');
 });
 
@@ -83,13 +83,13 @@ describe('in the end clients let go', () => {
 
   test('before the servers of the design stop: their services first, then their mounts', () => {
     expect(endOf(kernelNfsOnDrbd())).toMatch(
-      /web1# systemctl disable --now apache2\n[^]*web2# umount \/srv\/www && chattr -i \/srv\/www\n[^]*## The cluster nfs/,
+      /web1# systemctl disable --now apache2\n[^]*web2# umount \/srv\/www && chattr -i \/srv\/www\n[^]*## Cluster nfs/,
     );
   });
 
   test('of a given filer when the cluster has stopped what uses it', () => {
     const page = endOf(nas());
-    expect(page).toMatch(/## The cluster kolab\n[^]*kolab2# umount \/srv\/kolab && chattr -i \/srv\/kolab\n/);
-    expect(page).not.toMatch(/clients of NFS|that no cluster manages/);
+    expect(page).toMatch(/## Cluster kolab\n[^]*kolab2# umount \/srv\/kolab && chattr -i \/srv\/kolab\n/);
+    expect(page).not.toMatch(/NFS clients|not managed by a cluster/);
   });
 });

@@ -103,7 +103,7 @@ describe('steps', () => {
       (deployed(change('nas', { 'export-kolab': { rootSquash } })()).sections ?? [])
         .flatMap(({ lines }) => lines.map(({ text }) => text))
         .join('\n');
-    expect(page('root_squash')).toMatch(/has the directory `\/[^`]*\/imap`, .* `id -u cyrus` tells/);
+    expect(page('root_squash')).toMatch(/Create the directory `\/[^`]*\/imap`, .* `id -u cyrus` reports/);
     expect(page('no_root_squash')).not.toContain('id -u cyrus');
   });
 });

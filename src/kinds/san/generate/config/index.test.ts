@@ -128,7 +128,9 @@ test.each<[string, string, Record<string, unknown>]>([
   ['a portal that is no address', 'san-controller-a', { port: 'here' }],
   ['a volume group with a blank', 'lun-0', { volumeGroup: 'vg kolab' }],
 ])('%s is refused', (_what, id, fields) => {
-  expect(() => configs(engine.analyze(patchElement(template(), id, fields)).view)).toThrow('is not valid in a configuration file');
+  expect(() => configs(engine.analyze(patchElement(template(), id, fields)).view)).toThrow(
+    'is not valid in a configuration file',
+  );
 });
 
 test('the cluster activates the volume group before the filesystem', () => {

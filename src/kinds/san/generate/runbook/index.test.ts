@@ -116,7 +116,7 @@ describe('steps', () => {
       ...design,
       elements: Object.fromEntries([...order, first].map((id) => [id, design.elements[id]!])),
     };
-    expect(deployed(swapped).steps.filter(({ title }) => title.startsWith('Make the volume'))).toMatchObject([
+    expect(deployed(swapped).steps.filter(({ title }) => title.startsWith('Create the volume'))).toMatchObject([
       { hostIds: ['server-kolab1'] },
     ]);
   });
@@ -132,9 +132,7 @@ describe('steps', () => {
 
 describe('what has to be ready outside', () => {
   test('a LUN with its WWID on an array', () => {
-    expect(pageOf(san())).toContain(
-      '- [ ] Map LUN 0 (2199023255552 bytes, WWID 3600140500000000000000000000000a1',
-    );
+    expect(pageOf(san())).toContain('- [ ] Map LUN 0 (2199023255552 bytes, WWID 3600140500000000000000000000000a1');
   });
 
   test('a Linux host makes its target, with its secrets and for its initiators only', () => {
@@ -146,7 +144,9 @@ describe('what has to be ready outside', () => {
   });
 
   test('each zone of Fibre Channel', () => {
-    expect(pageOf(fibre())).toContain('- [ ] Switch A: zone kolab1\\_Controller\\_A of 10:00:00:90:FA:00:00:01');
+    expect(pageOf(fibre())).toContain(
+      '- [ ] Switch A: zone kolab1\\_Controller\\_A with the members 10:00:00:90:FA:00:00:01',
+    );
   });
 });
 

@@ -105,7 +105,8 @@ function groupLines(clients: readonly SanClient[], index: DesignIndex): readonly
    \`vgchange --lock-type none --lock-opt force ${lun.volumeGroup}\`. This is safe only when no other host uses the group (lvmlockd(8)).`
         : `
    \`${lun.volumeGroup}\` is owned by the host whose system ID it has (\`vgs -o +systemid\`), and other hosts cannot activate it.
-   If another host needs to read it later, run this command now on the current owner: \`vgchange --systemid NAME ${lun.volumeGroup}\`. NAME is the system ID of the other host, or \`""\` if it has none (lvmsystemid(7)).`,
+   If another host needs to read it later, run this command now on the current owner:
+   \`vgchange --systemid NAME ${lun.volumeGroup}\`. NAME is the system ID of the other host, or \`""\` if it has none (lvmsystemid(7)).`,
       lun.id,
     ),
   );

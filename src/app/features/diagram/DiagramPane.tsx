@@ -30,7 +30,6 @@ import { FullScreenNotices } from './FullScreenNotices.tsx';
 import { placeInDiagram } from './placeInDiagram.ts';
 import { Shapes } from './Shapes.tsx';
 import { useDrawing } from './useDrawing.ts';
-import { useGestures } from './useGestures.ts';
 import { useRegisteredView } from './useRegisteredView.ts';
 import { useViewport, type ViewportControls } from './useViewport.ts';
 
@@ -83,17 +82,15 @@ export function DiagramPane({
   useFocusInDiagram(pane, drawing, analysis);
   const onSelect = useCallback((id: ElementId, isAdding: boolean) => select(nextSelection(id, isAdding)), []);
   useLongPress(pane, isFixed ? ignore : openLongPressMenu);
-  const gestures = useGestures({
-    ...controls,
-    onClick: (target, isAdding) => {
-      // The finger that has opened it is lifted.
-      if (useElementUi.getState().menu) return;
-      if (drawing && showClickedFindings(target, badgesOf(drawing, analysis))) return;
-      const id = elementAt(target)?.getAttribute('data-element');
-      if (id) onSelect(id, isAdding);
-      else if (!isAdding) select([]);
-    },
-  });
+  const onClick = ({ target, detail, shiftKey, ctrlKey, metaKey }: MouseEvent): void => {
+    // Ignore buttons activated by keyboard, and the end of the long press that opened the menu.
+    if (detail === 0 || useElementUi.getState().menu) return;
+    const isAdding = shiftKey || ctrlKey || metaKey;
+    if (drawing && showClickedFindings(target, badgesOf(drawing, analysis))) return;
+    const id = elementAt(target)?.getAttribute('data-element');
+    if (id) onSelect(id, isAdding);
+    else if (!isAdding) select([]);
+  };
   const isFull = useFullScreen();
   const isEmpty = drawing !== undefined && drawing.items.length === 0 && !isStale;
   return (
@@ -102,7 +99,8 @@ export function DiagramPane({
       <div
         ref={pane}
         className={`relative min-h-0 grow overflow-hidden bg-surface forced-color-adjust-none ${isFramed && !isFull ? 'touch-pan-y' : 'touch-none'}`}
-        {...gestures}
+        role="presentation"
+        onClick={onClick}
         onContextMenu={isFixed ? undefined : openDiagramMenu}
       >
         {drawing && !isEmpty ? (

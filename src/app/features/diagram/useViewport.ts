@@ -1,10 +1,8 @@
+import { select } from 'd3-selection';
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import type { Drawing } from '../../../diagram/drawing/drawing.ts';
-import { isFramed } from '../../ui/isFramed.ts';
-import { pinched } from '../../ui/pinched.ts';
-import { usePinch } from '../../ui/usePinch.ts';
-import { hasZoomKey, isZooming } from '../../ui/wheel.ts';
-import { firstView, fitView, frameAround, panToShow, SCALES, zoomAt, type Viewport } from './viewport.ts';
+import { attachZoom } from './attachZoom.ts';
+import { createZoom, firstView, fitView, frameAround, panToShow, transformOf, type Viewport } from './viewport.ts';
 
 /** How the figure lies in its pane, and the gestures that move it. */
 export interface ViewportControls {
@@ -14,7 +12,6 @@ export interface ViewportControls {
   readonly zoomBy: (factor: number) => void;
   /** So many pixels of the screen for a point of the figure. */
   readonly zoomTo: (scale: number) => void;
-  readonly panBy: (dx: number, dy: number) => void;
   /** Moves a part of the figure, in its points, into view; what is in view stays where it is. */
   readonly show: (frame: Drawing['view']) => void;
 }
@@ -23,7 +20,7 @@ export interface ViewportControls {
  * Shows as much of the figure as can be read until the user moves it; from then on it stays where it is put, until it is fitted
  * to its pane as a whole.
  */
-export function useViewport(pane: RefObject<HTMLDivElement | null>, drawing: Drawing | undefined): ViewportControls {
+export function useViewport(paneRef: RefObject<HTMLDivElement | null>, drawing: Drawing | undefined): ViewportControls {
   const [size, setSize] = useState({ width: 0, height: 0 });
   const [own, setOwn] = useState<Viewport | 'whole'>();
   const fitted = useMemo(
@@ -32,46 +29,48 @@ export function useViewport(pane: RefObject<HTMLDivElement | null>, drawing: Dra
   );
   const viewport = own === undefined || own === 'whole' ? fitted : own;
   const latest = useRef(viewport);
+  const [behavior] = useState(createZoom);
   useLayoutEffect(() => {
+    // Any other viewport came from d3-zoom, which may already be a step ahead.
+    if (viewport !== fitted) return;
     latest.current = viewport;
-  }, [viewport]);
-  /** What follows before the next picture goes on from here, so that no step of a gesture is lost. */
-  const put = useCallback((next: Viewport): void => {
-    latest.current = next;
-    setOwn(next);
-  }, []);
-  usePinch(pane, (from, to) => put(pinched(latest.current, from, to, SCALES)));
+    // Sets the starting point of the next gesture without a zoom event, which would end automatic fitting.
+    select(paneRef.current).property('__zoom', transformOf(viewport));
+  }, [paneRef, fitted, viewport]);
+  const put = useCallback(
+    (next: Viewport): void => {
+      if (paneRef.current) behavior.transform(select<HTMLElement, unknown>(paneRef.current), transformOf(next));
+    },
+    [paneRef, behavior],
+  );
 
   useEffect(() => {
-    const element = pane.current;
+    const element = paneRef.current;
     if (!element) return undefined;
     const observer = new ResizeObserver(([entry]) => {
       if (entry) setSize({ width: entry.contentRect.width, height: entry.contentRect.height });
     });
     observer.observe(element);
-    const onWheel = (event: WheelEvent): void => {
-      if (isFramed && !document.fullscreenElement && !hasZoomKey(event)) return;
-      event.preventDefault();
-      if (isZooming(event)) {
-        const box = element.getBoundingClientRect();
-        const at = { x: event.clientX - box.left, y: event.clientY - box.top };
-        put(zoomAt(latest.current, Math.exp(-event.deltaY / 300), at));
-      } else {
-        const { x, y, scale } = latest.current;
-        put({ x: x - event.deltaX, y: y - event.deltaY, scale });
-      }
-    };
-    // React listens for wheel events passively, and the page would zoom.
-    element.addEventListener('wheel', onWheel, { passive: false });
+    const detach = attachZoom(
+      element,
+      behavior,
+      () => latest.current,
+      (next) => {
+        latest.current = next;
+        setOwn(next);
+      },
+    );
     return () => {
       observer.disconnect();
-      element.removeEventListener('wheel', onWheel);
+      detach();
     };
-  }, [pane, put]);
+  }, [paneRef, behavior]);
 
   const zoomBy = useCallback(
-    (factor: number) => put(zoomAt(latest.current, factor, { x: size.width / 2, y: size.height / 2 })),
-    [size, put],
+    (factor: number) => {
+      if (paneRef.current) behavior.scaleBy(select<HTMLElement, unknown>(paneRef.current), factor);
+    },
+    [paneRef, behavior],
   );
   return {
     viewport,
@@ -92,13 +91,6 @@ export function useViewport(pane: RefObject<HTMLDivElement | null>, drawing: Dra
         if (dx !== 0 || dy !== 0) put({ x: x + dx, y: y + dy, scale });
       },
       [size, put],
-    ),
-    panBy: useCallback(
-      (dx: number, dy: number) => {
-        const { x, y, scale } = latest.current;
-        put({ x: x + dx, y: y + dy, scale });
-      },
-      [put],
     ),
   };
 }

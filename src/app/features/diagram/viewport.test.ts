@@ -1,7 +1,21 @@
+import { select } from 'd3-selection';
+import { zoomTransform } from 'd3-zoom';
 import { expect, test } from 'vitest';
-import { firstView, fitView, panToShow, zoomAt } from './viewport.ts';
+import { createZoom, firstView, fitView, panToShow, transformOf, type Viewport } from './viewport.ts';
 
 const view = { x: -16, y: -16, width: 400, height: 200 };
+
+function zoomAt(from: Viewport, factor: number, at: { x: number; y: number }): Viewport {
+  const pane = {} as HTMLElement;
+  const behavior = createZoom().extent([
+    [0, 0],
+    [200, 200],
+  ]);
+  behavior.transform(select(pane), transformOf(from));
+  behavior.scaleBy(select(pane), factor, [at.x, at.y]);
+  const { x, y, k } = zoomTransform(pane);
+  return { x, y, scale: k };
+}
 
 test('a figure is fitted into the middle of its pane', () => {
   const { x, y, scale } = fitView(view, { width: 200, height: 200 });

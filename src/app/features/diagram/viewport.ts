@@ -1,5 +1,5 @@
+import { zoom, zoomIdentity, type ZoomBehavior, type ZoomTransform } from 'd3-zoom';
 import type { Drawing } from '../../../diagram/drawing/drawing.ts';
-import { pinched } from '../../ui/pinched.ts';
 
 /** Where the figure's origin lies in the pane, in CSS pixels, and how many pixels a point takes. */
 export interface Viewport {
@@ -9,7 +9,7 @@ export interface Viewport {
 }
 
 /** The smallest and the largest scale. */
-export const SCALES = [0.02, 8] as const;
+const SCALES: [number, number] = [0.02, 8];
 /** The figure is never blown up further than this when it is fitted. */
 const LARGEST_FIT = 1.5;
 
@@ -64,9 +64,14 @@ export function firstView(
   return { x: left - view.x * READABLE, y: top - view.y * READABLE, scale: READABLE };
 }
 
-/** Zooms so that the point of the figure under `at` (pane pixels) stays there. */
-export function zoomAt(viewport: Viewport, factor: number, at: { readonly x: number; readonly y: number }): Viewport {
-  return pinched(viewport, { ...at, apart: 1 }, { ...at, apart: factor }, SCALES);
+/** The zoom behavior of the diagram, with its scale limits. */
+export function createZoom(): ZoomBehavior<HTMLElement, unknown> {
+  return zoom<HTMLElement, unknown>().scaleExtent(SCALES);
+}
+
+/** The viewport as a d3-zoom transform. */
+export function transformOf({ x, y, scale }: Viewport): ZoomTransform {
+  return zoomIdentity.translate(x, y).scale(scale);
 }
 
 /** By how many pixels the figure has to be moved for a part of it (in points) to be seen; 0, 0 if it is seen. */

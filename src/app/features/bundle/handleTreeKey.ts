@@ -1,4 +1,5 @@
 import type { KeyboardEvent } from 'react';
+import { navigateTree } from '../../ui/navigateTree.ts';
 import { continueTypeAhead, typeAhead } from '../../ui/typeAhead.ts';
 import { openFile, openFolder } from './bundleView.ts';
 import type { FileRow } from './fileRows.ts';
@@ -14,46 +15,23 @@ export function handleTreeKey(event: KeyboardEvent<HTMLElement>, rows: readonly 
   // Within a word "m" is a letter; by itself it leads to marked lines.
   const within = continueTypeAhead(event, names, at);
   const named = within ?? (/^[^\sm/*]$/i.test(event.key) ? typeAhead(event, names, at) : undefined);
+  const treeRows = rows.map(({ path, parent, isOpen }) => ({ id: path, parentId: parent, isOpen }));
   const next =
     named === undefined
-      ? (walk(event.key, at, rows) ?? (act(event.key, row, rows) ? row.path : undefined))
+      ? (activate(event.key, row) ?? navigateTree(event.nativeEvent, treeRows, row.path, openFolders))
       : rows[named]?.path;
   if (next !== undefined) event.preventDefault();
   return next;
 }
 
-function walk(key: string, at: number, rows: readonly FileRow[]): string | undefined {
-  const row = rows[at];
-  switch (key) {
-    case 'ArrowDown':
-      return rows[Math.min(rows.length - 1, at + 1)]?.path;
-    case 'ArrowUp':
-      return rows[Math.max(0, at - 1)]?.path;
-    case 'ArrowRight':
-      return row?.isOpen === true ? rows[at + 1]?.path : undefined;
-    case 'ArrowLeft':
-      return row?.isOpen === true ? undefined : row?.parent;
-    case 'Home':
-      return rows[0]?.path;
-    case 'End':
-      return rows.at(-1)?.path;
-    default:
-      return undefined;
-  }
+function openFolders(paths: readonly string[], open: boolean): void {
+  for (const path of paths) openFolder(path, open);
 }
 
-/** Opens or closes the row, or with "*" all folders beside it; true if the key asked for that. */
-function act(key: string, { path, isOpen, parent }: FileRow, rows: readonly FileRow[]): boolean {
-  if (key === '*') {
-    for (const row of rows) if (row.parent === parent && row.isOpen === false) openFolder(row.path, true);
-    return true;
-  }
-  if (key === 'ArrowRight' || key === 'ArrowLeft') {
-    if (isOpen !== undefined) openFolder(path, key === 'ArrowRight');
-    return true;
-  }
-  if (key !== 'Enter' && key !== ' ') return false;
+/** Enter and Space open a file or toggle a folder. Returns its path, or undefined for any other key. */
+function activate(key: string, { path, isOpen }: FileRow): string | undefined {
+  if (key !== 'Enter' && key !== ' ') return undefined;
   if (isOpen === undefined) openFile(path);
   else openFolder(path, !isOpen);
-  return true;
+  return path;
 }

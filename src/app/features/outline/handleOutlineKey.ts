@@ -6,13 +6,14 @@ import type { OutlineRow } from '../../commands/outlineRows.ts';
 import { previousRemainingRow } from '../../commands/previousRemainingRow.ts';
 import { selectedElements } from '../../state/selection.ts';
 import { currentDesign, select, useEditor } from '../../state/store.ts';
+import { navigateTree } from '../../ui/navigateTree.ts';
 import { hasSingleKeys } from '../../ui/singleKeys.ts';
 import { continueTypeAhead, typeAhead } from '../../ui/typeAhead.ts';
 
 /** What the keys of the outline act upon. */
 export interface OutlineKeys {
   readonly rows: readonly OutlineRow[];
-  setOpen(ids: readonly ElementId[], open: boolean): void;
+  readonly setOpen: (ids: readonly ElementId[], open: boolean) => void;
 }
 
 /**
@@ -44,7 +45,11 @@ export function handleOutlineKey(event: KeyboardEvent<HTMLElement>, keys: Outlin
   // Digits and signs zoom and search, where single keys are commands.
   const isLetter = hasSingleKeys() ? /^\p{L}$/u.test(event.key) : /^[^ *]$/u.test(event.key);
   const named = within ?? (isLetter ? typeAhead(event, names, at) : undefined);
-  const next = named === undefined ? walk(event.key, at, keys) : keys.rows[named]?.element.id;
+  const treeRows = keys.rows.map(({ element: { id }, parentId, isOpen }) => ({ id, parentId, isOpen }));
+  const next =
+    named === undefined
+      ? navigateTree(event.nativeEvent, treeRows, row.element.id, keys.setOpen)
+      : keys.rows[named]?.element.id;
   if (event.key === ' ' && next === undefined) toggleSelected(row.element.id);
   // A letter that begins no name must not become a command, which it is elsewhere.
   else if (next === undefined && !isLetter) return;
@@ -52,39 +57,6 @@ export function handleOutlineKey(event: KeyboardEvent<HTMLElement>, keys: Outlin
   if (next === undefined) return;
   select(event.shiftKey ? [...new Set([...selectedElements(), next])] : [next]);
   focusRow(next);
-}
-
-function walk(key: string, at: number, { rows, setOpen }: OutlineKeys): ElementId | undefined {
-  const row = rows[at];
-  if (!row) return undefined;
-  const here = row.element.id;
-  switch (key) {
-    case 'ArrowDown':
-      return rows[Math.min(rows.length - 1, at + 1)]?.element.id;
-    case 'ArrowUp':
-      return rows[Math.max(0, at - 1)]?.element.id;
-    case 'ArrowRight':
-      if (row.isOpen === true) return rows[at + 1]?.element.id;
-      if (row.isOpen === false) setOpen([here], true);
-      return here;
-    case 'ArrowLeft':
-      if (row.isOpen === true) setOpen([here], false);
-      return row.isOpen === true ? here : (row.parentId ?? here);
-    case 'Home':
-      return rows[0]?.element.id;
-    case 'End':
-      return rows.at(-1)?.element.id;
-    case '*':
-      setOpen(
-        rows
-          .filter((other) => other.parentId === row.parentId && other.isOpen !== undefined)
-          .map((other) => other.element.id),
-        true,
-      );
-      return here;
-    default:
-      return undefined;
-  }
 }
 
 function toggleSelected(id: ElementId): void {

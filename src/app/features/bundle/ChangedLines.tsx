@@ -1,10 +1,9 @@
 import { structuredPatch } from 'diff';
 import { FileDiff } from 'lucide-react';
-import { useMemo, useRef } from 'react';
-import { chunksOf } from '../../ui/chunksOf.ts';
+import { useMemo } from 'react';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
-import { RowChunk } from '../../ui/RowChunk.tsx';
 import { testIds } from '../../ui/testIds.ts';
+import { VirtualRows } from '../../ui/VirtualRows.tsx';
 import { LINE_HEIGHT } from './CodeLine.tsx';
 
 /** A row of a unified diff: a line with its numbers before and after, counted from 1, or the gap before a hunk. */
@@ -36,7 +35,8 @@ function range(start: number, count: number): string {
   return `${count === 0 ? start - 1 : start},${count}`;
 }
 
-const CHUNK = 100;
+/** Diffs with up to this many rows are rendered in full, so that any part can be selected. */
+const FULL_UP_TO = 600;
 
 const LOOKS = {
   same: { sign: ' ', word: '', row: '' },
@@ -54,14 +54,11 @@ export function ChangedLines({
   readonly before: string | undefined;
   readonly now: string | undefined;
 }) {
-  const scroller = useRef<HTMLDivElement>(null);
   const rows = useMemo(() => diffRows(before ?? '', now ?? ''), [before, now]);
   if (!rows) return <EmptyPanel icon={FileDiff}>The entire file has changed.</EmptyPanel>;
   if (rows.length === 0) return <EmptyPanel icon={FileDiff}>This file has not changed.</EmptyPanel>;
-  const chunks = chunksOf(rows, CHUNK);
   return (
     <div
-      ref={scroller}
       role="region"
       tabIndex={0}
       aria-label={`Changes in ${path}`}
@@ -69,11 +66,9 @@ export function ChangedLines({
       className="min-h-0 min-w-0 flex-1 overflow-auto py-1 font-mono text-xs focus-visible:-outline-offset-2"
     >
       <div className="w-max min-w-full">
-        {chunks.map((some, at) => (
-          <RowChunk key={at} scroller={scroller} heights={some.map(() => LINE_HEIGHT)} isAlways={chunks.length <= 6}>
-            {() => some.map((row, offset) => <ChangedLine key={offset} row={row} />)}
-          </RowChunk>
-        ))}
+        <VirtualRows keys={[...rows.keys()]} rowHeight={LINE_HEIGHT} fullUpTo={FULL_UP_TO}>
+          {(at) => rows[at] && <ChangedLine row={rows[at]} />}
+        </VirtualRows>
       </div>
     </div>
   );

@@ -1,17 +1,16 @@
 import { LocateFixed } from 'lucide-react';
-import { useEffect, useRef, type KeyboardEvent, type MouseEvent } from 'react';
+import { useEffect, useMemo, useRef, type KeyboardEvent, type MouseEvent } from 'react';
 import type { ElementId } from '../../../core/model/element.ts';
 import { jumpToElement } from '../../commands/jumpToElement.ts';
 import { currentDesign, select, useEditor } from '../../state/store.ts';
-import { RowChunk } from '../../ui/RowChunk.tsx';
 import { testIds } from '../../ui/testIds.ts';
+import { VirtualRows } from '../../ui/VirtualRows.tsx';
 import { useBundleView } from './bundleView.ts';
 import { CodeLine, LINE_HEIGHT } from './CodeLine.tsx';
 import type { Hit } from './searchFiles.ts';
 import type { ReadFile } from './service/readBundle.ts';
 import { useColors } from './useColors.ts';
 
-const CHUNK = 100;
 /** Files up to this many lines are drawn whole, so that any stretch of them can be selected. */
 const DRAWN_WHOLE = 600;
 const NO_HITS: readonly Hit[] = [];
@@ -39,7 +38,7 @@ export function FileText({
   const line = Math.min(wanted, Math.max(0, file.count - 1));
   const markedLines = new Set(marked);
   const hitsByLine = byLineOf(hits);
-  const chunks = Array.from({ length: Math.ceil(file.count / CHUNK) }, (_, at) => at * CHUNK);
+  const keys = useMemo(() => Array.from({ length: file.count }, (_, at) => `${file.path}:${at}`), [file]);
   useEffect(() => showLine(scroller.current, useBundleView.getState().line), [jump]);
   useEffect(() => {
     if (scroller.current) scroller.current.scrollLeft = 0;
@@ -66,31 +65,22 @@ export function FileText({
         className="group min-h-0 min-w-0 flex-1 overflow-auto py-1 font-mono text-xs focus-visible:-outline-offset-2"
       >
         {/* A new file brings new lines into the same box, which so keeps the focus. */}
-        <div key={file.path} role="presentation" className="w-max min-w-full">
-          {chunks.map((from) => {
-            const lines = Array.from({ length: Math.min(CHUNK, file.count - from) }, (_, at) => from + at);
-            const isAlways = file.count <= DRAWN_WHOLE || (line >= from && line < from + CHUNK);
-            return (
-              <RowChunk key={from} scroller={scroller} heights={lines.map(() => LINE_HEIGHT)} isAlways={isAlways}>
-                {() =>
-                  lines.map((at) => (
-                    <CodeLine
-                      key={at}
-                      id={idOf(at)}
-                      file={file}
-                      at={at}
-                      colours={colours}
-                      hits={hitsByLine.get(at) ?? NO_HITS}
-                      current={current?.line === at ? current : undefined}
-                      isMarked={markedLines.has(at)}
-                      isCursor={at === line}
-                      elements={elements}
-                    />
-                  ))
-                }
-              </RowChunk>
-            );
-          })}
+        <div role="presentation" className="w-max min-w-full">
+          <VirtualRows keys={keys} rowHeight={LINE_HEIGHT} fullUpTo={DRAWN_WHOLE} pinned={[line]}>
+            {(at) => (
+              <CodeLine
+                id={idOf(at)}
+                file={file}
+                at={at}
+                colours={colours}
+                hits={hitsByLine.get(at) ?? NO_HITS}
+                current={current?.line === at ? current : undefined}
+                isMarked={markedLines.has(at)}
+                isCursor={at === line}
+                elements={elements}
+              />
+            )}
+          </VirtualRows>
         </div>
       </div>
       <LineOrigin file={file} line={line} />

@@ -1,11 +1,11 @@
 import { useEffect, useRef, type KeyboardEvent } from 'react';
-import { RowChunk } from '../../ui/RowChunk.tsx';
 import { testIds } from '../../ui/testIds.ts';
+import { VirtualRows } from '../../ui/VirtualRows.tsx';
 import { goToHit, useBundleView } from './bundleView.ts';
 import type { Hit } from './searchFiles.ts';
 import type { ReadFile } from './service/readBundle.ts';
 
-const CHUNK = 40;
+const FULL_UP_TO = 40;
 const ROW_HEIGHT = 40;
 /** So much of a line is shown before the hit, in characters. */
 const BEFORE = 18;
@@ -37,33 +37,26 @@ export function HitList({
     requestAnimationFrame(() => rowOf(scroller.current, at)?.focus());
   };
   if (hits.length === 0) return <p className="p-3 text-sm text-muted">No files match the search.</p>;
-  const chunks = Array.from({ length: Math.ceil(hits.length / CHUNK) }, (_, at) => at * CHUNK);
+  const keys = hits.map(({ path, start }) => `${path} ${start}`);
   return (
     <div ref={scroller} className="min-h-0 flex-1 overflow-y-auto p-1" data-test={testIds.fileHits}>
       {/* The keys come from the buttons in it. */}
       {/* eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <div role="list" aria-label="Search results" onKeyDown={walk}>
-        {chunks.map((from) => {
-          const some = hits.slice(from, from + CHUNK);
-          const isAlways = hits.length <= CHUNK || (stop >= from && stop < from + CHUNK);
-          return (
-            <RowChunk key={from} scroller={scroller} heights={some.map(() => ROW_HEIGHT)} isAlways={isAlways}>
-              {() =>
-                some.map((hit, offset) => (
-                  <HitRow
-                    key={`${hit.path} ${hit.start}`}
-                    hit={hit}
-                    file={byPath.get(hit.path)}
-                    at={from + offset}
-                    isCurrent={from + offset === current}
-                    isTabStop={from + offset === stop}
-                    onPick={(at) => goToHit(hits, at)}
-                  />
-                ))
-              }
-            </RowChunk>
-          );
-        })}
+        <VirtualRows keys={keys} rowHeight={ROW_HEIGHT} fullUpTo={FULL_UP_TO} pinned={[stop]}>
+          {(at) =>
+            hits[at] && (
+              <HitRow
+                hit={hits[at]}
+                file={byPath.get(hits[at].path)}
+                at={at}
+                isCurrent={at === current}
+                isTabStop={at === stop}
+                onPick={(picked) => goToHit(hits, picked)}
+              />
+            )
+          }
+        </VirtualRows>
       </div>
       {isCut && (
         <p className="p-2 text-xs text-muted">More results are available. Add a search term to narrow them down.</p>

@@ -1,41 +1,30 @@
-import { useMemo, useRef } from 'react';
+import { useMemo } from 'react';
 import type { FindingRow } from '../../state/findings/findingRows.ts';
 import { useFindingsView } from '../../state/findings/findingsView.ts';
-import { chunksOf } from '../../ui/chunksOf.ts';
-import { RowChunk } from '../../ui/RowChunk.tsx';
+import { VirtualRows } from '../../ui/VirtualRows.tsx';
 import { FindingItem } from './FindingItem.tsx';
 import { GroupHeader } from './GroupHeader.tsx';
 import { handleFindingKey } from './handleFindingKey.ts';
 
-const CHUNK = 24;
+const FULL_UP_TO = 24;
+const ROW_HEIGHT = 70;
 
 /**
- * The rows of the panel. One of them is reached by the tab key, arrows walk on. They are drawn in chunks, of which only
- * those near the view are on the page: a bad design of a thousand elements has thousands of findings.
+ * The rows of the panel. One of them is reached by the tab key, arrows walk on. Only those near the viewport are
+ * rendered: a design with a thousand elements can have thousands of findings.
  */
 export function FindingList({ rows }: { readonly rows: readonly FindingRow[] }) {
-  const scroller = useRef<HTMLDivElement>(null);
   const current = useFindingsView((state) => state.current);
-  const isKnown = useMemo(() => rows.some(({ key }) => key === current), [rows, current]);
-  const stop = isKnown ? current : rows[0]?.key;
-  const chunks = useMemo(() => chunksOf(rows, CHUNK), [rows]);
+  const keys = useMemo(() => rows.map(({ key }) => key), [rows]);
+  const stopAt = Math.max(0, keys.indexOf(current ?? ''));
   return (
-    <div ref={scroller} className="@container min-h-0 flex-1 overflow-y-auto">
+    <div className="@container min-h-0 flex-1 overflow-y-auto">
       {/* The keys come from the buttons in it. */}
       {/* eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <div role="list" aria-label="Findings" onKeyDown={(event) => handleFindingKey(event, rows)}>
-        {chunks.map((chunk, at) => (
-          <RowChunk
-            key={at}
-            scroller={scroller}
-            heights={chunk.map(({ kind }) => (kind === 'group' ? 33 : 70))}
-            isAlways={chunks.length === 1 || chunk.some(({ key }) => key === stop)}
-          >
-            {() =>
-              chunk.map((row, offset) => drawRow(row, { place: at * CHUNK + offset + 1, total: rows.length, stop }))
-            }
-          </RowChunk>
-        ))}
+        <VirtualRows keys={keys} rowHeight={ROW_HEIGHT} fullUpTo={FULL_UP_TO} pinned={[stopAt]}>
+          {(at) => rows[at] && drawRow(rows[at], { place: at + 1, total: rows.length, stop: keys[stopAt] })}
+        </VirtualRows>
       </div>
     </div>
   );
@@ -47,11 +36,10 @@ function drawRow(
 ) {
   const isTabStop = row.key === stop;
   if (row.kind === 'group') {
-    return <GroupHeader key={row.key} rowKey={row.key} group={row.group} isOpen={row.isOpen} isTabStop={isTabStop} />;
+    return <GroupHeader rowKey={row.key} group={row.group} isOpen={row.isOpen} isTabStop={isTabStop} />;
   }
   return (
     <FindingItem
-      key={row.key}
       entry={row}
       place={place}
       total={total}

@@ -8,11 +8,10 @@ import { openMenu } from '../../state/elementUi.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { activeTool } from '../../state/tool.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
-import { chunksOf } from '../../ui/chunksOf.ts';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
-import { RowChunk } from '../../ui/RowChunk.tsx';
 import { outlineTestId } from '../../ui/testIds.ts';
 import { useLongPress } from '../../ui/useLongPress.ts';
+import { VirtualRows } from '../../ui/VirtualRows.tsx';
 import { handleOutlineKey } from './handleOutlineKey.ts';
 import { OutlineRowView } from './OutlineRowView.tsx';
 
@@ -32,8 +31,8 @@ function useOpenRows(elementCount: number): {
   };
 }
 
-/** Rows that are drawn together, where there are more: those far outside the view are not on the page. */
-const CHUNK = 100;
+/** Outlines with up to this many rows are rendered in full. */
+const FULL_UP_TO = 100;
 
 /** Pixels. */
 const ROW_HEIGHT = 28;
@@ -51,7 +50,7 @@ export function Outline() {
   // Keys that add to what is selected go on from the one that came last.
   const lastId = selection.at(-1);
   const area = useRef<HTMLDivElement>(null);
-  const scroller = useRef<HTMLElement>(null);
+  const ids = rows.map((row) => row.element.id);
   useLongPress(area, openHeld);
   const latest = useRef({ rows, setOpen });
   useEffect(() => {
@@ -62,28 +61,22 @@ export function Outline() {
   const onKey = useCallback((event: KeyboardEvent<HTMLElement>) => handleOutlineKey(event, latest.current), []);
   const onPick = useCallback((event: MouseEvent, row: OutlineRow) => pick(event, row, latest.current.rows), []);
   return (
-    <div
-      ref={(element) => {
-        area.current = element;
-        scroller.current = element?.parentElement ?? null;
-      }}
-      className="flex flex-col p-2.5"
-    >
+    <div ref={area} className="flex flex-col p-2.5">
       <h2 className="px-1.5 pb-1 text-xs font-semibold text-muted">Outline</h2>
       {rows.length === 0 && <EmptyPanel icon={ListTree}>Elements that you add are listed here.</EmptyPanel>}
       {rows.length > 0 && (
         <div role="tree" aria-label="Design elements" aria-multiselectable="true" tabIndex={-1} className="select-none">
-          {chunksOf(rows, CHUNK).map((chunk, at) => (
-            <RowChunk
-              key={at}
-              scroller={scroller}
-              heights={chunk.map(() => ROW_HEIGHT)}
-              isAlways={rows.length <= CHUNK || chunk.some(({ element: { id } }) => id === stopId || id === lastId)}
-            >
-              {() =>
-                chunk.map((row) => (
+          <VirtualRows
+            keys={ids}
+            rowHeight={ROW_HEIGHT}
+            fullUpTo={FULL_UP_TO}
+            pinned={[stopId, lastId].map((id) => ids.indexOf(id ?? ''))}
+          >
+            {(at) => {
+              const row = rows[at];
+              return (
+                row && (
                   <OutlineRowView
-                    key={row.element.id}
                     row={row}
                     analysis={analysis}
                     isSelected={selection.includes(row.element.id)}
@@ -93,10 +86,10 @@ export function Outline() {
                     onPick={onPick}
                     onMenu={openMenuOf}
                   />
-                ))
-              }
-            </RowChunk>
-          ))}
+                )
+              );
+            }}
+          </VirtualRows>
         </div>
       )}
     </div>

@@ -34,7 +34,7 @@ export async function makeRoom(page: Page): Promise<void> {
 }
 
 /** Puts something into the browser's store that is no design, in the place of the one that is open. */
-export async function damageSaved(page: Page, value: unknown = 'damaged'): Promise<void> {
+export async function corruptSavedDesign(page: Page, value: unknown = 'damaged'): Promise<void> {
   await page.evaluate(
     (broken) =>
       new Promise<void>((resolve, reject) => {

@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { damageSaved, fillStore, makeRoom } from './browserStore.ts';
+import { corruptSavedDesign, fillStore, makeRoom } from './browserStore.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 const NAME = 'Design name';
@@ -54,7 +54,7 @@ test.describe('S-31: an edit for which there was no room', () => {
 });
 
 test('S-32: a damaged design is opened in its last whole version', async ({ workbench, page }) => {
-  await damageSaved(page);
+  await corruptSavedDesign(page);
   await page.reload();
   await page.getByRole('button', { name: 'Open this version' }).press('Enter');
   await expect(workbench.box(/^bob, Server/)).toBeVisible();

@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { damageSaved } from './browserStore.ts';
+import { corruptSavedDesign } from './browserStore.ts';
 import { example } from './examples.ts';
 import { BROKEN, openFindings } from './findings.ts';
 import { at, expect, test, Workbench } from './workbench.ts';
@@ -67,7 +67,7 @@ test('axe finds nothing, however the page looks and whatever is on the screen @f
   await second.expectAccessibleInAllLooks();
   await second.page.close();
 
-  await damageSaved(page);
+  await corruptSavedDesign(page);
   await page.reload();
   await expect(dialog).toHaveAccessibleName('Cannot open the saved design');
   await expect(dialog).toContainText('is intact');

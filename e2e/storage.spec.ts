@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { everyNth, sample } from '../tests/support/full.ts';
-import { damageSaved, fillStore, makeRoom, waitUntilRefused } from './browserStore.ts';
+import { corruptSavedDesign, fillStore, makeRoom, waitUntilRefused } from './browserStore.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 const NAME = 'Design name';
@@ -80,7 +80,7 @@ test.describe('S-32: a kept copy that cannot be opened is shown, can be saved an
     test(what, async ({ workbench, page }) => {
       await workbench.startFrom('NAS');
       await workbench.waitUntilSaved();
-      await damageSaved(page, value);
+      await corruptSavedDesign(page, value);
       await page.reload();
       const dialog = page.getByRole('dialog', { name: 'Cannot open the saved design' });
       await expect(dialog).toBeVisible();

@@ -64,7 +64,7 @@ function isBuildCurrent() {
     entry.isFile() ? entry.name : [],
   );
   return [...rootFiles, ...['src', 'public', 'scripts', 'docs'].flatMap(below)]
-    .filter((path) => !/\.test\.ts$/.test(path))
+    .filter((path) => !path.endsWith('.test.ts'))
     .every((path) => statSync(join(project, path)).mtimeMs < built);
 }
 

@@ -1,6 +1,5 @@
 // Declared here because the engine is compiled without vite/client, which needs the DOM.
 declare module '*.sh?raw' {
   const text: string;
-  // oxlint-disable-next-line import/no-default-export
   export default text;
 }

@@ -4,7 +4,7 @@ import { soundDesign } from '../arbitraries/nearDesign.ts';
 import { isFull } from '../support/full.ts';
 import { hasTools } from './hasTools.ts';
 import { fastValidators, offlineValidators } from './offline/index.ts';
-import { bundleFiles, validatorFiles } from './offline/validateBundle.ts';
+import { bundleFiles, validateFiles } from './offline/validateBundle.ts';
 
 /** Designs without errors that are drawn; `npm run judges -- --runs N` draws as many as one has time for. */
 const RUNS = Number(process.env['QUORATE_RUNS'] ?? (isFull ? 1_000 : 4));
@@ -27,7 +27,7 @@ describe.skipIf(!hasTools(...tools))('any design', () => {
           const judges = SLOW_EVERY > 0 && drawn % SLOW_EVERY === 0 ? offlineValidators : fastValidators;
           drawn += 1;
           for (const { id, appliesTo } of judges) if (appliesTo(files)) judged.set(id, (judged.get(id) ?? 0) + 1);
-          expect(await validatorFiles(files, judges)).toEqual([]);
+          expect(await validateFiles(files, judges)).toEqual([]);
         }),
         { numRuns: RUNS, endOnFailure: process.env['QUORATE_RUNS'] !== undefined },
       );

@@ -5,7 +5,7 @@ import { everyNth, isFull, sample } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
 import { hasTools } from './hasTools.ts';
 import { fastValidators, offlineValidators } from './offline/index.ts';
-import { bundleFiles, validatorFiles } from './offline/validateBundle.ts';
+import { bundleFiles, validateFiles } from './offline/validateBundle.ts';
 
 /** Together they have all types of elements that write into files. */
 const GROUNDS = ['drbd-two-sites', 'san', 'nas', 'glusterfs', 'ha-nfs-ganesha', 'reactor-tie-breaker'];
@@ -30,7 +30,7 @@ describe.skipIf(!hasTools(...tools))(
     test.each(cases)('$what in $id', async ({ text, design }) => {
       const hostile = writeEverywhere(design(), text);
       expect(JSON.stringify(hostile).split(JSON.stringify(text).slice(1, -1)).length).toBeGreaterThan(10);
-      expect(await validatorFiles(bundleFiles(hostile), judges)).toEqual([]);
+      expect(await validateFiles(bundleFiles(hostile), judges)).toEqual([]);
     });
   },
 );

@@ -4,7 +4,7 @@ import { variants } from '../variants/index.ts';
 import { variantBundle } from '../variants/variantBundle.ts';
 import { hasTools } from './hasTools.ts';
 import { offlineValidators } from './offline/index.ts';
-import { validatorFiles } from './offline/validateBundle.ts';
+import { validateFiles } from './offline/validateBundle.ts';
 
 /** A mistake in one sort of file that is accepted without it (variants.judge.ts), for each judge: variant, files, and what stands where what should stand. */
 const MISTAKES: Readonly<Record<string, readonly [variant: string, path: RegExp, right: RegExp, wrong: string][]>> = {
@@ -129,6 +129,6 @@ describe.skipIf(!hasTools(...tools))('a judge notices a mistake', () => {
       path.test(file.path) ? { ...file, text: file.text.replace(right, wrong) } : file,
     );
     expect(changed.some(({ text }, at) => text !== files[at]?.text)).toBe(true);
-    expect(await validatorFiles(changed, [judge])).not.toEqual([]);
+    expect(await validateFiles(changed, [judge])).not.toEqual([]);
   });
 });

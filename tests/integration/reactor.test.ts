@@ -17,7 +17,7 @@ import type { BundleFile } from './offline/offlineValidator.ts';
 import { reactor } from './offline/reactor.ts';
 import { shellcheck, shellSyntax } from './offline/scripts.ts';
 import { systemdUnits } from './offline/systemdUnits.ts';
-import { bundleFiles, validatorFiles } from './offline/validateBundle.ts';
+import { bundleFiles, validateFiles } from './offline/validateBundle.ts';
 
 const fileValidators = [drbd, reactor, systemdUnits];
 const judges = [...fileValidators, shellcheck, shellSyntax];
@@ -40,7 +40,7 @@ describe.skipIf(!hasTools(...judges.flatMap(({ tools }) => tools)))('clusters th
     ['with a tie-breaker that is a member', votingMember],
   ] as const;
   test.each(sample(examples, everyNth(4)))('%s', async (_, design) => {
-    expect(await validatorFiles(bundleFiles(design()), judges)).toEqual([]);
+    expect(await validateFiles(bundleFiles(design()), judges)).toEqual([]);
   });
 
   test.each([
@@ -64,7 +64,7 @@ describe.skipIf(!hasTools(...judges.flatMap(({ tools }) => tools)))('clusters th
     const path = 'hosts/alice/etc/drbd-reactor.d/r0.toml';
     const files = bundleFiles(reactorTieBreakerDesign());
     const spoilt = files.map((file): BundleFile => (file.path === path ? { ...file, text: spoil(file.text) } : file));
-    const verdicts = await validatorFiles(spoilt, [reactor]);
+    const verdicts = await validateFiles(spoilt, [reactor]);
     expect(verdicts.map((verdict) => verdict.words).join('\n')).toMatch(words);
   });
 
@@ -78,7 +78,7 @@ describe.skipIf(!hasTools(...judges.flatMap(({ tools }) => tools)))('clusters th
         if (analysis.findings.some(isBlocking) || !analysis.managers.some(({ decidesBy }) => decidesBy === 'data'))
           return;
         asked += 1;
-        expect(await validatorFiles(bundleFiles(design), fileValidators)).toEqual([]);
+        expect(await validateFiles(bundleFiles(design), fileValidators)).toEqual([]);
       });
       await fc.assert(property, { numRuns: RUNS });
       expect(asked).toBeGreaterThan(RUNS / 10);

@@ -5,7 +5,7 @@ import { variants } from '../variants/index.ts';
 import { variantBundle } from '../variants/variantBundle.ts';
 import { hasTools } from './hasTools.ts';
 import { fastValidators, offlineValidators } from './offline/index.ts';
-import { validatorFiles } from './offline/validateBundle.ts';
+import { validateFiles } from './offline/validateBundle.ts';
 
 const tools = [...new Set(offlineValidators.flatMap((judge) => judge.tools))];
 
@@ -29,6 +29,6 @@ const cases = variants
 
 describe.skipIf(!hasTools(...tools))('every judge that has something to judge is content with', () => {
   test.each(cases)('$title', async (variant) => {
-    expect(await validatorFiles(variantBundle(variant), variant.judges)).toEqual([]);
+    expect(await validateFiles(variantBundle(variant), variant.judges)).toEqual([]);
   });
 });

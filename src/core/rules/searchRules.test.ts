@@ -25,7 +25,7 @@ test.each([
 test('a word that is only on a page is found, after the rules that have it in their title', async () => {
   const found = await findRules(engine.rules, 'arbiter');
   const inTitle = found.map(({ id, title }) => /arbiter/i.test(id + title));
-  expect(inTitle).toEqual(inTitle.toSorted().toReversed());
+  expect(inTitle).toEqual(inTitle.toSorted((a, b) => Number(b) - Number(a)));
   expect(found.some(({ id, title, remedy }) => !/arbiter/i.test(id + title + remedy))).toBe(true);
 });
 

@@ -20,7 +20,7 @@ export function bundleFiles(design: Design): readonly BundleFile[] {
 }
 
 /** What the judges that have something to judge say against the files; all at once, so that they share the hosts. */
-export async function validatorFiles(
+export async function validateFiles(
   files: readonly BundleFile[],
   judges: readonly OfflineValidator[],
 ): Promise<readonly Verdict[]> {

@@ -15,7 +15,7 @@ import { corosync } from '../offline/corosync.ts';
 import { crm } from '../offline/crm.ts';
 import { textOf } from '../offline/offlineValidator.ts';
 import { pcs } from '../offline/pcs.ts';
-import { bundleFiles, validatorFiles } from '../offline/validateBundle.ts';
+import { bundleFiles, validateFiles } from '../offline/validateBundle.ts';
 
 const MIB = 1024 ** 2;
 const FS = 'filesystem-drbd-data-volume-0';
@@ -58,7 +58,7 @@ describe.skipIf(!hasTools(...ofLevels.flatMap(({ tools }) => tools)))('fencing l
   test.each(ofLevels)('by $id', async (judge) => {
     const files = bundleFiles(levels());
     expect(textOf(files, 'cluster/cib.xml')).toContain('fencing-level');
-    expect(await validatorFiles(files, [judge])).toEqual([]);
+    expect(await validateFiles(files, [judge])).toEqual([]);
   });
 });
 
@@ -74,7 +74,7 @@ describe.skipIf(!hasTools(...corosync.tools))('corosync takes the options', () =
       change(threeMembers, { 'cluster-kolab': { encryption: 'off', token: 5000, consensus: 7000, waitForAll: 'on' } }),
     ],
   ])('%s', async (_case, make) => {
-    expect(await validatorFiles(bundleFiles(make()), [corosync])).toEqual([]);
+    expect(await validateFiles(bundleFiles(make()), [corosync])).toEqual([]);
   });
 });
 

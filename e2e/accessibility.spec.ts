@@ -3,14 +3,7 @@ import { everyNth, sample } from '../tests/support/full.ts';
 import { expect, test } from './workbench.ts';
 
 const TABS = ['Findings', 'DOT', 'Files'] as const;
-const TEMPLATES = [
-  'Kolab on DRBD, GlusterFS and NAS',
-  'DRBD, single-primary',
-  'DRBD, dual-primary',
-  'SAN',
-  'NAS',
-  'GlusterFS',
-];
+const TEMPLATES = ['Kolab on all of them', 'DRBD, single-primary', 'DRBD, dual-primary', 'SAN', 'NAS', 'GlusterFS'];
 
 test.describe('axe finds nothing, however the page looks', () => {
   test('on the start page and the empty canvas', async ({ workbench }) => {

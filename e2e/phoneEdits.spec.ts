@@ -168,7 +168,7 @@ test('a larger deployment is printed and given away as a page by taps @full', as
   await workbench
     .part(testIds.start)
     .getByRole('region', { name: 'Production examples' })
-    .getByRole('button', { name: /^Kolab on DRBD, GlusterFS and NAS/ })
+    .getByRole('button', { name: /^Kolab on all of them/ })
     .tap();
   await expect(workbench.part(testIds.canvas)).toBeVisible();
   await page.getByRole('button', { name: 'File', exact: true }).tap();
@@ -177,7 +177,7 @@ test('a larger deployment is printed and given away as a page by taps @full', as
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).tap();
   const exporting = page.getByRole('dialog', { name: 'Export' });
   const { bytes } = await workbench.download(() => exporting.getByRole('button', { name: 'Download HTML page' }).tap());
-  expect(bytes.toString('utf8')).toContain('Kolab on DRBD, GlusterFS and NAS');
+  expect(bytes.toString('utf8')).toContain('Kolab on all of them');
 });
 
 test('DOT is pasted, looked at and taken over by taps @full', async ({ workbench, page }) => {

@@ -7,7 +7,7 @@ test('a larger deployment is opened from the start page, by keyboard, without an
 }) => {
   const gallery = workbench.part(testIds.start).getByRole('region', { name: 'Production examples' });
   await expect(gallery.getByRole('button')).toHaveCount(6);
-  const card = gallery.getByRole('button', { name: /^Kolab on DRBD, GlusterFS and NAS/ });
+  const card = gallery.getByRole('button', { name: /^Kolab on all of them/ });
   await expect(card).toContainText('5 servers');
   await card.press('Enter');
   await expect(workbench.drawn(/^Data Disk, .*no access, in bob/)).toBeVisible();

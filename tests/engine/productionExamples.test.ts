@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import { blankDesign } from '../../src/engine/blankDesign.ts';
@@ -48,3 +49,11 @@ test('the lists of the start page tell what the designs hold', () => {
 test('the page begins with the design that the engine would make', () => {
   expect(blankDesign('x')).toEqual(engine.newDesign('x'));
 });
+
+test.each([...engine.templates, ...productionExamples])(
+  '$id has its released title, which names the bundle folder',
+  ({ id, title }) => {
+    const released = new URL(`../fixtures/released/81006b82/templates/${id}.quorate.json`, import.meta.url);
+    expect(title).toBe(JSON.parse(readFileSync(released, 'utf8')).title);
+  },
+);

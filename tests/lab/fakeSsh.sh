@@ -13,4 +13,4 @@ address=$1
 shift
 pid=$(awk -v address="$address" '$1 == address { print $2 }' "$LAB_MACHINES")
 [ -n "$pid" ] || { echo "no machine has $address" >&2; exit 255; }
-exec nsenter -t "$pid" -n -m -u -i -p --wdns=/root -- env -i HOME=/root PATH=/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin LC_ALL=C.UTF-8 bash -c "$*"
+exec nsenter -t "$pid" -n -m -u -i -p --wdns=/root -- env -i HOME=/root PATH=/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin LC_ALL=C.UTF-8 bash --norc -c "$*"

@@ -55,7 +55,8 @@ export async function openLab(): Promise<Lab> {
   const run: Lab['run'] = (name, command, seconds = 60) => {
     const pid = machines.get(name) ?? 0;
     const inside = ['-t', `${pid}`, '-n', '-m', '-u', '-i', '-p', '--wdns=/', '--'];
-    return execute('nsenter', [...inside, 'timeout', '-k', '2', `${seconds}`, 'bash', '-c', command]);
+    // Bash reads ~/.bashrc if its input is a socket, as Node.js pipes are, and whatever that runs can block a test.
+    return execute('nsenter', [...inside, 'timeout', '-k', '2', `${seconds}`, 'bash', '--norc', '-c', command]);
   };
 
   return {

@@ -52,7 +52,7 @@ export function tieBreakerDesign(fencing: 'dont-care' | 'resource-and-stonith' =
   const mount = build.mount('/srv/r0', build.filesystem(volume, 'xfs'), [alice, bob]);
   build.floatingAddress('192.0.2.10', client, clusterId, mount);
   build.service('imap', '/srv/r0/imap', [alice, bob]);
-  const design = putElements(engine.newDesign('Tiebreaker'), build.elements);
+  const design = putElements(engine.newDesign('Tie-breaker'), build.elements);
   return patchElement(design, 'drbd-r0', { quorum: 'majority', fencing });
 }
 

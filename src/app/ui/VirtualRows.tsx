@@ -1,4 +1,10 @@
-import { defaultRangeExtractor, measureElement, observeElementRect, useVirtualizer } from '@tanstack/react-virtual';
+import {
+  defaultRangeExtractor,
+  measureElement,
+  observeElementRect,
+  useVirtualizer,
+  type Range,
+} from '@tanstack/react-virtual';
 import { useRef, useState, type ReactNode } from 'react';
 
 /** Rows within this many pixels of the viewport, or of a pinned row, are rendered. */
@@ -22,7 +28,7 @@ export function VirtualRows({ keys, rowHeight, fullUpTo, pinned = [], children }
   const scroller = useRef<HTMLElement>(null);
   const [focused, setFocused] = useState<string | number>();
   const isVirtual = keys.length > fullUpTo;
-  const kept = [...pinned, focused === undefined ? -1 : keys.indexOf(focused)].filter((index) => index >= 0);
+  const kept = [...pinned, focused === undefined ? -1 : keys.indexOf(focused)];
   // The build does not use React Compiler, and the virtualizer stays in this component.
   // eslint-disable-next-line react/incompatible-library
   const virtualizer = useVirtualizer({
@@ -33,11 +39,7 @@ export function VirtualRows({ keys, rowHeight, fullUpTo, pinned = [], children }
     initialOffset: () => scroller.current?.scrollTop ?? 0,
     estimateSize: () => rowHeight,
     overscan: Math.ceil(OVERSCAN / rowHeight),
-    // Pinned rows include their neighbors, so that measuring those does not push a row out of view after a jump.
-    rangeExtractor: (range) => {
-      const ranges = [range, ...kept.map((index) => ({ ...range, startIndex: index, endIndex: index }))];
-      return [...new Set(ranges.flatMap(defaultRangeExtractor))].sort((a, b) => a - b);
-    },
+    rangeExtractor: (range) => rowsToRender(range, kept),
     // At height 0 (not yet mounted, or hidden) the virtualizer would drop all rows, including the pinned ones.
     initialRect: { width: 0, height: 1 },
     observeElementRect: (instance, report) =>
@@ -74,4 +76,11 @@ export function VirtualRows({ keys, rowHeight, fullUpTo, pinned = [], children }
 function scrollParentOf(element: HTMLElement | null): HTMLElement | null {
   if (!element || getComputedStyle(element).overflowY === 'auto') return element;
   return scrollParentOf(element.parentElement);
+}
+
+/** Pinned rows include their neighbors, so that measuring those does not push a row out of view after a jump. */
+export function rowsToRender(visible: Range, pinned: readonly number[]): number[] {
+  const existing = pinned.filter((index) => index >= 0 && index < visible.count);
+  const ranges = [visible, ...existing.map((index) => ({ ...visible, startIndex: index, endIndex: index }))];
+  return [...new Set(ranges.flatMap(defaultRangeExtractor))].sort((a, b) => a - b);
 }

@@ -9,7 +9,7 @@ export interface ExampleInfo extends TemplateInfo {
 export const about = {
   quorumThreeNodes: {
     id: 'drbd-tie-breaker',
-    title: 'Three nodes with a tiebreaker',
+    title: 'Three nodes with a tie-breaker',
     summary:
       'Two replicas and a diskless third node in three racks. DRBD and Pacemaker both retain quorum with two of three votes.',
     servers: 3,
@@ -43,7 +43,7 @@ export const about = {
   },
   groupware: {
     id: 'groupware',
-    title: 'Kolab on DRBD, GlusterFS and NAS',
+    title: 'Kolab on all of them',
     summary:
       'Mail and database on cross-linked DRBD, attachments on three GlusterFS nodes, and the archive on a NAS filer.',
     servers: 5,

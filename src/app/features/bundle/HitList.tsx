@@ -24,7 +24,8 @@ export function HitList({
   const scroller = useRef<HTMLDivElement>(null);
   const current = useBundleView((view) => view.hit);
   const byPath = new Map(files.map((file) => [file.path, file]));
-  const stop = current ?? 0;
+  // The current match may be gone after an edit.
+  const stop = Math.min(current ?? 0, hits.length - 1);
   useEffect(() => {
     if (current !== undefined) rowOf(scroller.current, current)?.scrollIntoView({ block: 'nearest' });
   }, [current]);

@@ -108,7 +108,7 @@ export const Cluster = defineElement(
     }),
     preferredNodesPolicy: field(z.enum(['start-only', 'always']).optional(), {
       label: 'Preferred nodes policy',
-      help: 'When the preferred server of a service applies. Default: at start only. drbd-reactor before 1.9 always fails back.',
+      help: 'Controls whether a service fails back to its preferred server. Default: at start only. drbd-reactor before 1.9 always fails back.',
       source: 'drbd-reactor.promoter(5), preferred-nodes-policy',
       options: { 'start-only': 'At start only', always: 'Always (fail back)' },
       when: UNDER_REACTOR,

@@ -33,6 +33,6 @@ export function group(workbench: Workbench, name: string | RegExp): Locator {
   return workbench.part(testIds.findingGroup).filter({ hasText: name });
 }
 
-export async function groupBy(page: Page, order: 'By element' | 'By rule'): Promise<void> {
+export async function groupBy(page: Page, order: 'By severity' | 'By element' | 'By rule'): Promise<void> {
   await page.getByLabel('Sort and group').selectOption({ label: order });
 }

@@ -95,7 +95,7 @@ function brickLines(): string {
   const { view } = engine.analyze(DESIGN);
   const steps = generators
     .flatMap((kind) => kind.deploy(view).steps ?? [])
-    .filter(({ hostIds, title }) => hostIds.includes('server-n1') && /^(Make xfs on|Mount the bricks)/.test(title))
+    .filter(({ hostIds, title }) => hostIds.includes('server-n1') && /^(Create xfs on|Mount the bricks)/.test(title))
     .toSorted(byStepOrder);
   expect(steps).toHaveLength(2);
   return steps

@@ -67,7 +67,7 @@ function bash(folder: string, lines: string): { status: number | null } {
 
 function loopbackStep() {
   const steps = nameSteps(engine.analyze(templateDesign('drbd-single-primary')).index);
-  const step = steps.find(({ title }) => title === 'Let the host name not stand for the loopback');
+  const step = steps.find(({ title }) => title === 'Remove the hostname from the loopback entries in /etc/hosts');
   if (step === undefined) throw new Error('The step is gone.');
   return step;
 }

@@ -76,7 +76,7 @@ describe('a volume group that moves', () => {
   test('has no property against activation at boot where LVM is too old for it', () => {
     const prepare = fileOf({ ...sanFcHaLvmDesign(), targetOs: 'ubuntu-22.04' }, 'san/prepare-kolab.sh');
     expect(prepare).toContain('\nvgcreate vg_kolab "$disk"\n');
-    expect(prepare).toContain('# LVM of Ubuntu 22.04 LTS knows no --setautoactivation');
+    expect(prepare).toContain('# LVM on Ubuntu 22.04 LTS does not support --setautoactivation');
   });
 
   test('is put on the list of devices of each server where LVM has one', () => {

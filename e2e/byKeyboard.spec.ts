@@ -25,7 +25,7 @@ test('one server is exported with a title by keyboard alone @full', async ({ wor
   await workbench.startFrom('DRBD, single-primary');
   await workbench.box(/^bob, Server/).focus();
   await page.keyboard.press('Space');
-  await run(workbench, 'export figure');
+  await run(workbench, 'export diagram');
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.getByLabel('Export scope').focus();
   await page.keyboard.type('Sel');

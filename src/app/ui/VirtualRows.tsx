@@ -9,6 +9,7 @@ import { useRef, useState, type ReactNode } from 'react';
 
 /** Rows within this many pixels of the viewport, or of a pinned row, are rendered. */
 const OVERSCAN = 700;
+const MIN_OVERSCAN_ROWS = 20;
 
 interface Props {
   /** One stable key per row. */
@@ -38,7 +39,7 @@ export function VirtualRows({ keys, rowHeight, fullUpTo, pinned = [], children }
     getScrollElement: () => (scroller.current ??= scrollParentOf(list.current)),
     initialOffset: () => scroller.current?.scrollTop ?? 0,
     estimateSize: () => rowHeight,
-    overscan: Math.ceil(OVERSCAN / rowHeight),
+    overscan: Math.max(MIN_OVERSCAN_ROWS, Math.ceil(OVERSCAN / rowHeight)),
     rangeExtractor: (range) => rowsToRender(range, kept),
     // At height 0 (not yet mounted, or hidden) the virtualizer would drop all rows, including the pinned ones.
     initialRect: { width: 0, height: 1 },

@@ -33,6 +33,16 @@ export interface ViewSettings {
   readonly lines?: 'curved' | 'straight' | 'angular';
   /** How what surrounds others is drawn: filled, if nothing is said. */
   readonly frames?: 'filled' | 'outlined';
+  /** Whether identical clients share one card in the diagram. By default they do when there are more than four. */
+  readonly clients?: 'collapsed' | 'separate';
+  /** Where the author put top-level boxes on the canvas. The diagram follows their order from left to right. */
+  readonly positions?: Readonly<Record<ElementId, Position>>;
+}
+
+/** The top left corner of a box on the canvas, in pixels. */
+export interface Position {
+  readonly x: number;
+  readonly y: number;
 }
 
 /** The author accepts one finding, and says why. */
@@ -50,6 +60,8 @@ export interface Design {
   /** Schema version of each kind that the design was written with. */
   readonly versions: Readonly<Record<string, number>>;
   readonly title: string;
+  /** The author's annotation of the whole design. */
+  readonly note?: string;
   readonly targetOs: TargetOs;
   readonly profile: Profile;
   /** How far copies, votes and heads have to stand apart. */

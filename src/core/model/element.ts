@@ -1,5 +1,5 @@
 import { z } from '../schema.ts';
-import { MAX_NAME_LENGTH } from './nameLength.ts';
+import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from './nameLength.ts';
 import { ELEMENT_ID, referencePaths, type ReferencePath } from './reference.ts';
 
 export type ElementId = string;
@@ -12,6 +12,8 @@ export interface ElementBase {
   readonly name: string;
   /** Rank among its siblings; ties are broken by id. */
   readonly order: number;
+  /** The author's annotation. It appears in diagrams and reports, and has no effect on the configuration. */
+  readonly note?: string;
 }
 
 /** A type of element: its schema and the words for it. */
@@ -47,6 +49,7 @@ const baseShape = {
   id: z.string().regex(ELEMENT_ID),
   name: z.string().max(MAX_NAME_LENGTH),
   order: z.int().min(-1_000_000).max(1_000_000),
+  note: z.string().max(MAX_NOTE_LENGTH).exactOptional(),
 };
 
 /** Declares a type of element. Unknown fields are refused, so that a misspelt one is never lost silently. */

@@ -3,7 +3,7 @@ import { z } from '../schema.ts';
 import { SEPARATION, TARGET_OS, type Design, type Separation, type TargetOs } from './design.ts';
 import { checkIntegrity, type LoadProblem } from './integrity.ts';
 import { findJsonError } from './jsonError.ts';
-import { MAX_NAME_LENGTH } from './nameLength.ts';
+import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from './nameLength.ts';
 import { parseLeniently } from './parseLeniently.ts';
 import { failAt, formatBadId, MAX_PROBLEMS, problemsOf, readElements, type LoadContext } from './readElements.ts';
 import { ELEMENT_ID } from './reference.ts';
@@ -11,12 +11,15 @@ import { ELEMENT_ID } from './reference.ts';
 /** The largest design text that is read, in characters. Real designs of 1,000 servers stay under 4 million. */
 export const MAX_DESIGN_LENGTH = 16_000_000;
 
+const coordinate = z.int().min(-1_000_000).max(1_000_000);
+
 /** A design file around its elements, each of which has a schema of its own. */
 export const designEnvelope = z.strictObject({
   $schema: z.string().max(2_000).exactOptional(),
   format: z.literal('cluster-design'),
   versions: z.record(z.string().regex(/^[a-z-]{1,30}$/), z.int().min(1).max(1_000)),
   title: z.string().max(MAX_NAME_LENGTH),
+  note: z.string().max(MAX_NOTE_LENGTH).exactOptional(),
   targetOs: z.enum(Object.keys(TARGET_OS) as [TargetOs, ...TargetOs[]]),
   profile: z.enum(['production', 'lab']),
   separation: z.enum(Object.keys(SEPARATION) as [Separation, ...Separation[]]).default('rack'),
@@ -26,6 +29,8 @@ export const designEnvelope = z.strictObject({
     titles: z.enum(['names', 'roles']),
     lines: z.enum(['curved', 'straight', 'angular']).exactOptional(),
     frames: z.enum(['filled', 'outlined']).exactOptional(),
+    clients: z.enum(['collapsed', 'separate']).exactOptional(),
+    positions: z.record(z.string().regex(ELEMENT_ID), z.strictObject({ x: coordinate, y: coordinate })).exactOptional(),
   }),
   elements: z.record(z.string(), z.unknown()),
   waivers: z.record(

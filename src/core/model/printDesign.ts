@@ -12,6 +12,7 @@ export function printDesign(design: Design): string {
     format,
     versions: sortKeys(versions),
     title,
+    ...(design.note === undefined ? {} : { note: design.note }),
     targetOs,
     profile,
     separation,

@@ -116,6 +116,16 @@ test('an author draws one server with a title and a legend', () => {
   expect(svg).not.toContain('<metadata>');
 });
 
+test('render omits finding badges and the embedded design on request', () => {
+  const design = quorate(['new', 'drbd-dual-primary']).out.replace('"gfs2"', '"ext4"');
+  const svg = (...flags: string[]): string =>
+    quorate(['render', '-', '--format', 'svg', '--style', 'workbench', ...flags], design).out;
+  expect(svg('--no-embed')).toContain('has an error');
+  expect(svg('--no-embed')).not.toContain('<metadata>');
+  expect(svg('--no-badges')).toContain('<metadata>');
+  expect(svg('--no-badges')).not.toContain('has an error');
+});
+
 test('an engineer reads the catalogue and the page of a rule', () => {
   const rules = JSON.parse(quorate(['rules', '--format', 'json']).out) as Record<string, unknown>[];
   expect(rules.length).toBeGreaterThanOrEqual(220);

@@ -40,3 +40,24 @@ test('an author exports one server, and the failure or good health, with a title
   expect(png.bytes.includes('server-alice')).toBe(false);
   await workbench.expectAccessibleInAllLooks();
 });
+
+test('finding badges and the embedded design can be switched off, and stay off', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  const svg = async (): Promise<string> => (await workbench.exportAs('SVG')).bytes.toString('utf8');
+  const finding = /has (an error|a warning|an info finding)/;
+  const dialog = page.getByRole('dialog', { name: 'Export' });
+  expect(await svg()).toMatch(finding);
+  await expect(dialog).toContainText('the whole design, including fence (IPMI) addresses, hidden layers and notes');
+
+  await dialog.getByLabel('Finding badges').uncheck();
+  const withoutBadges = await svg();
+  expect(withoutBadges).not.toMatch(finding);
+  expect(withoutBadges).toContain('10.3.1.31');
+
+  await dialog.getByLabel('Embed design').uncheck();
+  await expect(dialog).toContainText('The design is not embedded.');
+  await page.keyboard.press('Escape');
+  await expect(dialog).toBeHidden();
+  expect(await svg()).not.toMatch(/<metadata>|10\.3\.1\.31/);
+  expect((await workbench.exportAs('PNG')).bytes.includes('cluster-design')).toBe(false);
+});

@@ -118,6 +118,7 @@ test('no command replaces its input with another format', ({ folder }) => {
     'render d.json -o link',
     'render - -o d.json < d.json',
     'render d.svg --only alice -o d.svg',
+    'render d.svg --no-embed -o d.svg',
     'render d.svg --view power -o d.svg',
     'check d.json --fix -o d.svg',
     'new nas -o d.svg',

@@ -55,6 +55,31 @@ test('render gives DOT, and images that carry the design unless they show a part
   await expect(render(design, { format: 'png', scale: Number.NaN })).rejects.toThrow(/^scale: /);
 });
 
+test('embed: false leaves the design out of SVG and PNG images', async () => {
+  const design = load(TEXT);
+  expect(await render(design)).toContain('10.3.1.31');
+  const svg = await render(design, { embed: false });
+  expect(svg).not.toMatch(/<metadata|10\.3\.1\.31/);
+  const png = await render(design, { format: 'png', scale: 1, embed: false });
+  for (const image of [svg, png]) expect(() => load(image)).toThrow(/has no embedded design/);
+  await expect(render(design, { embed: 'false' as never })).rejects.toThrow('embed: expected true or false');
+});
+
+test('badges: false draws a design with findings like one whose findings are all waived', async () => {
+  const design = load(BROKEN);
+  const waivers = Object.fromEntries(
+    check(design, { includeWaived: true }).map(({ ruleId, elementId }) => [
+      `${ruleId} ${elementId}`,
+      { ruleId, elementId, reason: 'Accepted' },
+    ]),
+  );
+  const waived = load(JSON.stringify({ ...design, waivers }));
+  const options = { style: 'workbench', legend: true, embed: false } as const;
+  const clean = await render(waived, options);
+  expect(await render(design, options)).not.toBe(clean);
+  expect(await render(design, { ...options, badges: false })).toBe(clean);
+});
+
 test('a PNG draws the text of every built-in script, and warns of other characters', async () => {
   const warnings: string[] = [];
   const paint = async (title: string) => {

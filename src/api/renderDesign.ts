@@ -6,6 +6,7 @@ import { printImage, type ImageExtras, type SvgImage } from '../diagram/image/pr
 import type { Diagram } from '../diagram/model/diagram.ts';
 import { hiddenIn, VIEW_NAMES } from '../diagram/model/namedViews.ts';
 import type { DiagramAppearance } from '../diagram/model/theme.ts';
+import { withoutFindings } from '../diagram/model/withoutFindings.ts';
 import { engine } from '../engine/engine.ts';
 import { layoutDiagram } from '../platform/layout/layoutDiagram.ts';
 import { QuorateError } from './errors.ts';
@@ -31,9 +32,12 @@ export async function renderDesign(source: Design, options: UncheckedRenderOptio
     hasLegend: options.legend === true,
   };
   const design = withView(source, options.view);
-  const diagram = diagramOf(design, options.only);
+  const hasBadges = isEnabled('badges', options.badges);
+  const embedsDesign = isEnabled('embed', options.embed) && options.only === undefined;
+  const drawn = diagramOf(design, options.only);
+  const diagram = hasBadges ? drawn : withoutFindings(drawn);
   if (format === 'dot') return printDiagramDot(diagram, look);
-  const metadata = options.only === undefined ? printDesign(design) : undefined;
+  const metadata = embedsDesign ? printDesign(design) : undefined;
   if (format === 'svg') {
     return (await drawSvg(diagram, look, metadata === undefined ? extras : { ...extras, metadata })).text;
   }
@@ -46,6 +50,12 @@ export async function drawSvg(diagram: Diagram, look: DiagramAppearance, extras:
   const layout = await layoutDiagram(diagram, look.style);
   if (!layout.ok) throw new QuorateError('cannot-generate', [{ place: '', message: layout.error }]);
   return printImage(layout.value, diagram, look, extras);
+}
+
+/** An option that is on by default. Other types are refused: `embed: 'false'` must not disclose the design. */
+function isEnabled(option: string, value: unknown): boolean {
+  if (value !== undefined && typeof value !== 'boolean') throw invalidOption(option, 'expected true or false.');
+  return value !== false;
 }
 
 function withView(design: Design, view: string | undefined): Design {

@@ -69,7 +69,7 @@ export interface SimulationEvent {
 }
 
 export interface RenderOptions {
-  /** Default: `svg`. SVG and PNG images of a whole design carry the design and can be opened again. */
+  /** Default: `svg`. SVG and PNG images of a whole design can be opened again, unless `embed` is false. */
   readonly format?: 'dot' | 'svg' | 'png' | undefined;
   /** Default: `docs`. */
   readonly style?: 'docs' | 'workbench' | undefined;
@@ -85,6 +85,10 @@ export interface RenderOptions {
   readonly title?: boolean | undefined;
   /** SVG and PNG: put a legend below the diagram. */
   readonly legend?: boolean | undefined;
+  /** SVG and PNG: mark elements that have findings (`workbench` style). Default: true. */
+  readonly badges?: boolean | undefined;
+  /** SVG and PNG: embed the whole design, including fence addresses, hidden layers and notes. Default: true. */
+  readonly embed?: boolean | undefined;
   /** PNG: image pixels per diagram pixel, from 0.1 to 8. Default: 2. */
   readonly scale?: number | undefined;
   /** PNG: contents of font files for scripts other than Latin, Greek, Cyrillic and Hebrew. */

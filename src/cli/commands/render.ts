@@ -23,9 +23,9 @@ const OTHER_IMAGES = /^(?:avif|bmp|emf|eps|gif|jpe?g|pdf|ps|svgz|tiff?|webp)$/;
 export const render: Command = {
   name: 'render',
   usage:
-    'render FILE [--format dot|svg|png] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view everything|storage|replication|services|network|power] [--background theme|transparent] [--title] [--legend] [--scale N] [--font FILE] [-o FILE]',
+    'render FILE [--format dot|svg|png] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view everything|storage|replication|services|network|power] [--background theme|transparent] [--title] [--legend] [--no-badges] [--no-embed] [--scale N] [--font FILE] [-o FILE]',
   summary:
-    'Render a diagram of a design or of selected elements. The format is DOT unless the output file ends in .svg or .png. --background, --title and --legend apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
+    'Render a diagram of a design or of selected elements. The format is DOT unless the output file ends in .svg or .png. --background, --title, --legend, --no-badges (omit finding badges) and --no-embed (do not embed the design, which includes fence addresses, hidden layers and notes) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
   run: async (args) => {
     const read = readArguments(args, {
       format: { type: 'string' },
@@ -36,6 +36,8 @@ export const render: Command = {
       background: { type: 'string' },
       title: { type: 'boolean' },
       legend: { type: 'boolean' },
+      'no-badges': { type: 'boolean' },
+      'no-embed': { type: 'boolean' },
       scale: { type: 'string' },
       font: { type: 'string' },
       output: { type: 'string', short: 'o' },
@@ -45,9 +47,10 @@ export const render: Command = {
     const path = singleArgument(read, 'FILE');
     const input = await readDesignFile(path);
     const only = listOption(read, 'only');
+    const embed = read.options['no-embed'] !== true;
     // An image may be drawn again in place, as long as it still carries the design.
     if (input.format !== format) refuseToReplaceInput([path], output, `a diagram in ${format.toUpperCase()} format`);
-    if (only) refuseToReplaceInput([path], output, 'an image without an embedded design');
+    if (only || !embed) refuseToReplaceInput([path], output, 'an image without an embedded design');
     if (read.options['view'] !== undefined)
       refuseToReplaceInput([path], output, 'an image whose embedded design has different layers');
     const font = textOption(read, 'font');
@@ -61,6 +64,8 @@ export const render: Command = {
       background: textOption(read, 'background'),
       title: read.options['title'] === true,
       legend: read.options['legend'] === true,
+      badges: read.options['no-badges'] !== true,
+      embed,
       scale: read.options['scale'] === undefined ? undefined : Number(read.options['scale']),
       fonts: await readFont(font),
       onWarning: (message) => printError(`warning: ${message}`),
@@ -81,7 +86,8 @@ function formatOf(read: Arguments, output = ''): Format {
   const format = isImage ? extension : choose(read, 'format', ['dot', 'svg', 'png']);
   const given = (...options: readonly string[]): string | undefined =>
     options.find((option) => read.options[option] !== undefined);
-  const [forImages, forPng] = [given('background', 'title', 'legend'), given('scale', 'font')];
+  const forImages = given('background', 'title', 'legend', 'no-badges', 'no-embed');
+  const forPng = given('scale', 'font');
   if (format === 'dot' && forImages !== undefined) throw new UsageError(`--${forImages} applies only to SVG and PNG.`);
   if (format !== 'png' && forPng !== undefined) throw new UsageError(`--${forPng} applies only to PNG.`);
   return format;

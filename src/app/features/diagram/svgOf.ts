@@ -4,6 +4,7 @@ import { fail, succeed, type Result } from '../../../core/result.ts';
 import { printImage, type ImageExtras, type SvgImage } from '../../../diagram/image/printImage.ts';
 import { layoutJobs } from '../../../diagram/layout/layoutJobs.ts';
 import type { DiagramAppearance } from '../../../diagram/model/theme.ts';
+import { withoutFindings } from '../../../diagram/model/withoutFindings.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
 import { engine } from '../../../engine/engine.ts';
 import { layoutService } from '../../../platform/layout/layoutService.ts';
@@ -12,6 +13,10 @@ import { layoutService } from '../../../platform/layout/layoutService.ts';
 export interface ImageOptions extends DiagramAppearance, Pick<ImageExtras, 'background' | 'hasTitle' | 'hasLegend'> {
   /** The figure is about these elements alone. */
   readonly only?: readonly ElementId[] | undefined;
+  /** Default: true. */
+  readonly hasBadges?: boolean;
+  /** Default: true. An image of a part never embeds the design. */
+  readonly embedsDesign?: boolean;
 }
 
 /**
@@ -20,13 +25,20 @@ export interface ImageOptions extends DiagramAppearance, Pick<ImageExtras, 'back
  */
 export async function svgOf(
   analysis: Analysis,
-  { style, theme, only, ...extras }: ImageOptions,
+  { style, theme, only, hasBadges = true, embedsDesign = true, ...extras }: ImageOptions,
   asker?: string,
 ): Promise<Result<SvgImage, string>> {
   const diagram = only === undefined ? engine.draw(analysis) : engine.drawPart(analysis, only);
   if (!diagram) return fail('None of the selected elements is shown in the diagram.');
   const layout = await layoutService.layout(layoutJobs(diagram, style), asker);
   if (!layout.ok) return fail(layout.error ?? 'Rendering was superseded by a newer diagram.');
-  const metadata = only === undefined ? { metadata: printDesign(analysis.design) } : {};
-  return succeed(printImage(layout.value, diagram, { style, theme }, { ...extras, ...metadata }));
+  const metadata = embedsDesign && only === undefined ? { metadata: printDesign(analysis.design) } : {};
+  return succeed(
+    printImage(
+      layout.value,
+      hasBadges ? diagram : withoutFindings(diagram),
+      { style, theme },
+      { ...extras, ...metadata },
+    ),
+  );
 }

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { ElementId } from '../../../core/model/element.ts';
 import { printAsciidoc, printMarkdownImage, printRest } from '../../../diagram/dot/printRest.ts';
 import type { DrawingStyle } from '../../../diagram/model/theme.ts';
+import { withoutFindings } from '../../../diagram/model/withoutFindings.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
 import { engine } from '../../../engine/engine.ts';
 import { downloadFile } from '../../../platform/files.ts';
@@ -15,6 +16,7 @@ import { useDiagramOptions } from './diagramOptions.ts';
 import { ScopeChoice, useDiagramScope } from './diagramScope.tsx';
 import { dotOf } from './dotOf.ts';
 import { fileStem } from './fileStem.ts';
+import { useImageContent } from './imageContent.ts';
 import { ImageRows } from './ImageRows.tsx';
 import { StyleChoice } from './StyleChoice.tsx';
 
@@ -99,7 +101,8 @@ function PageRow({
     const drawn = await svgOf(analysis, { style, theme: 'light', only });
     if (!diagram || !drawn.ok) return notify(drawn.ok ? 'There is no diagram.' : drawn.error, 'bad');
     const { pageOf } = await import('../print/pageOf.tsx');
-    const page = pageOf({ analysis, diagram, isPart: only !== undefined, style });
+    const shown = useImageContent.getState().hasBadges ? diagram : withoutFindings(diagram);
+    const page = pageOf({ analysis, diagram: shown, isPart: only !== undefined, style });
     downloadFile(`${fileStem(analysis.design, only)}.html`, page, 'text/html');
   };
   return (

@@ -14,6 +14,7 @@ import { svgOf, type ImageOptions } from '../diagram/svgOf.ts';
 import { BOX } from '../inspector/TextBox.tsx';
 import { copyAsPng } from './copyDiagram.ts';
 import { fileStem } from './fileStem.ts';
+import { useImageContent } from './imageContent.ts';
 
 const PAPER = { light: 'bg-white', dark: 'bg-[#14181d]' };
 /** Squares, as image editors show that there is nothing. */
@@ -21,6 +22,10 @@ const SQUARES = {
   light: 'bg-[repeating-conic-gradient(#e6e9ee_0_25%,#ffffff_0_50%)] bg-size-[16px_16px]',
   dark: 'bg-[repeating-conic-gradient(#232932_0_25%,#14181d_0_50%)] bg-size-[16px_16px]',
 };
+
+const EMBEDDED =
+  'SVG and PNG files contain the whole design, including fence (IPMI) addresses, hidden layers and notes. Anyone who has the file can read it.';
+const NOT_EMBEDDED = 'The design is not embedded. SVG and PNG files cannot be reopened in Quorate.';
 
 /** How long an image may take to read a picture that it no longer shows. */
 const READING_MS = 30_000;
@@ -66,15 +71,16 @@ export function ImageRows({
   const [isTransparent, setTransparent] = useState(false);
   const [hasTitle, setTitle] = useState(false);
   const [hasLegend, setLegend] = useState(false);
+  const { hasBadges, embedsDesign } = useImageContent();
   const background = isTransparent ? 'transparent' : 'theme';
-  const latest = useSvgImage(analysis, { ...choice, background, only, hasTitle, hasLegend });
+  const latest = useSvgImage(analysis, { ...choice, background, only, hasTitle, hasLegend, hasBadges, embedsDesign });
   if (!latest) return <p className="pb-2 text-sm text-muted">Rendering the image…</p>;
   const { drawn, isOld } = latest;
   if (!drawn.ok) return <p className="pb-2 text-sm text-bad">{drawn.error}</p>;
   const picture = drawn.value;
   const name = fileStem(analysis.design, only);
   // Who gives away a part gives away no more than is seen.
-  const held = only === undefined ? analysis.design : undefined;
+  const held = embedsDesign && only === undefined ? analysis.design : undefined;
   const savePng = async (): Promise<void> => {
     const png = await pngOf(picture, held, scale);
     if (!png.ok) return notify(png.error, 'bad');
@@ -87,7 +93,22 @@ export function ImageRows({
         <Tick label="Title" checked={hasTitle} onChange={setTitle} />
         <Tick label="Legend" checked={hasLegend} onChange={setLegend} />
         <Tick label="Transparent background" checked={isTransparent} onChange={setTransparent} />
+        <Tick
+          label="Finding badges"
+          checked={hasBadges}
+          onChange={(checked) => useImageContent.setState({ hasBadges: checked })}
+        />
+        {only === undefined && (
+          <Tick
+            label="Embed design"
+            checked={embedsDesign}
+            onChange={(checked) => useImageContent.setState({ embedsDesign: checked })}
+          />
+        )}
       </div>
+      <p aria-live="polite" className="pb-2 text-xs text-muted">
+        {held ? EMBEDDED : NOT_EMBEDDED}
+      </p>
       <Row
         label="SVG"
         hint={`Vector image, ${formatKilobytes(picture.text)}${held ? '; can be reopened in Quorate' : ''}`}
@@ -155,8 +176,8 @@ function useSvgImage(
   analysis: Analysis,
   wish: ImageOptions,
 ): { readonly drawn: Result<SvgImage, string>; readonly isOld: boolean } | undefined {
-  const { style, theme, background, only, hasTitle, hasLegend } = wish;
-  const asked = [analysis, style, theme, background, only, hasTitle, hasLegend];
+  const { style, theme, background, only, hasTitle, hasLegend, hasBadges, embedsDesign } = wish;
+  const asked = [analysis, style, theme, background, only, hasTitle, hasLegend, hasBadges, embedsDesign];
   const [picture, setPicture] = useState<{
     readonly drawn: Result<SvgImage, string>;
     readonly asked: readonly unknown[];

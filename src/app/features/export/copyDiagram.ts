@@ -5,13 +5,17 @@ import { copyPng } from '../../../platform/clipboard.ts';
 import { notify } from '../../state/store.ts';
 import { pngOf } from '../diagram/pngOf.ts';
 import { svgOf } from '../diagram/svgOf.ts';
+import { useImageContent } from './imageContent.ts';
 
 /** Twice the size on the screen, as in the export dialog. */
 const SCALE = 2;
 
 /** Copies the whole figure as a plain picture: browsers paint a PNG anew for the clipboard, and a design in it would be lost. */
 export async function copyDiagram(analysis: Analysis, look: DiagramAppearance): Promise<void> {
-  await copyAsPng(svgOf(analysis, look).then((svg) => (svg.ok ? pngOf(svg.value, undefined, SCALE) : svg)));
+  const { hasBadges } = useImageContent.getState();
+  await copyAsPng(
+    svgOf(analysis, { ...look, hasBadges }).then((svg) => (svg.ok ? pngOf(svg.value, undefined, SCALE) : svg)),
+  );
 }
 
 /** Copies a picture that is still being painted, and tells whether it could be done. */

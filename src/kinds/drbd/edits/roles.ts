@@ -8,15 +8,13 @@ import { Volume, type Replica, type Resource } from '../model/elements.ts';
 /** "Make dual-primary", or back; the filesystem and the protocol stay as they are, for the rules to judge. */
 export function modeAction(resource: Resource, index: DesignIndex): Action[] {
   const replicas = diskfulReplicas(resource.id, index);
-  const primary = replicas.find((replica) => replica.role === 'primary') ?? replicas[0];
-  if (!primary || replicas.length < 2) return [];
+  if (replicas.length < 2) return [];
   const toDual = resource.mode === 'single-primary';
   if (toDual && replicas.length > 2) return [];
   const edit = buildEdit(index.catalog, (sketch) => {
-    sketch.patch(resource, { mode: toDual ? 'dual-primary' : 'single-primary' });
-    for (const replica of replicas) {
-      sketch.patch(replica, { role: toDual || replica.id === primary.id ? 'primary' : 'secondary' });
-    }
+    const mode = toDual ? 'dual-primary' : 'single-primary';
+    sketch.patch(resource, { mode });
+    assignRoles(sketch, { ...resource, mode });
   });
   return [
     {
@@ -25,6 +23,24 @@ export function modeAction(resource: Resource, index: DesignIndex): Action[] {
       edit,
     },
   ];
+}
+
+/**
+ * Leaves as many primaries as the mode of the resource allows. Current primaries come first, and among those the servers that
+ * mount the resource.
+ */
+export function assignRoles(sketch: EditBuilder, resource: Resource): void {
+  const { index } = sketch;
+  const mounts = index.by(Volume, 'resourceId', resource.id).flatMap((volume) => mountsOf(index, volume.id));
+  const mountCount = (replica: Replica): number => mounts.filter((mount) => mount.serverId === replica.serverId).length;
+  const ranked = diskfulReplicas(resource.id, index).toSorted(
+    (a, b) => Number(b.role === 'primary') - Number(a.role === 'primary') || mountCount(b) - mountCount(a),
+  );
+  const primaryCount = resource.mode === 'dual-primary' ? 2 : 1;
+  for (const [rank, replica] of ranked.entries()) {
+    const role = rank < primaryCount ? 'primary' : 'secondary';
+    if (replica.role !== role) sketch.patch(replica, { role });
+  }
 }
 
 /** "Make bob the primary": the roles change places, and mounts and services that may move come along. */

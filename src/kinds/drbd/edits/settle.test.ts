@@ -71,3 +71,35 @@ test.each(['dragged', 'chosen in its field'])(
     expect(hand.errors()).toEqual(errors);
   },
 );
+
+const rolesOf = (hand: Hand): string[] =>
+  hand.all<{ role: string }>('drbd-replica').map(({ name, role }) => `${name}: ${role}`);
+
+test('the Mode field promotes both replicas for dual-primary', () => {
+  const hand = startHand(engine.fromTemplate('drbd-single-primary'));
+  const resource = hand.all('drbd-resource')[0]!;
+  const verdict = engine.fieldVerdict(hand.design, resource.id, 'mode', 'dual-primary');
+  if (!verdict.ok) throw new Error(verdict.why);
+  const dual = startHand(verdict.edit(hand.design, (type) => type));
+  expect(rolesOf(dual)).toEqual(['kolab on alice: primary', 'kolab on bob: primary']);
+  expect(dual.errors().join()).not.toContain('drbd/dual-primary-with-one-primary');
+  expect(dual.errors().join()).toContain('drbd/dual-primary-with-local-filesystem');
+});
+
+test.each(['alice', 'bob'])('single-primary keeps the server with the mount as the primary: %s', (server) => {
+  const hand = startHand();
+  for (let count = 0; count < 2; count += 1) hand.drop('disk-data', hand.drop('server').name);
+  hand.link(`vdb on ${server}`, `vdb on ${server === 'alice' ? 'bob' : 'alice'}`);
+  hand.act('r0', 'mount');
+  const other = hand.all('server').find(({ name }) => name !== server)!;
+  hand.act('r0', `make-primary-${other.id}`);
+  hand.fill(hand.all('mount')[0]!.name, 'serverId', other.id);
+  const before = rolesOf(hand);
+  expect(before).toEqual([`r0 on ${server}: secondary`, `r0 on ${other.name}: primary`]);
+  hand.fill('r0', 'mode', 'dual-primary');
+  hand.fill('r0', 'mode', 'single-primary');
+  expect(rolesOf(hand)).toEqual(before);
+  hand.act('r0', 'make-dual-primary');
+  hand.act('r0', 'make-single-primary');
+  expect(rolesOf(hand)).toEqual(before);
+});

@@ -11,12 +11,24 @@ import { replicaOn } from '../model/replicaOn.ts';
 import { resourceUnder } from '../model/resourceUnder.ts';
 import { usesDrbdQuorumManager } from '../model/usesDrbdQuorumManager.ts';
 import { replicasOf } from './resources.ts';
-import { swapPrimary } from './roles.ts';
+import { assignRoles, swapPrimary } from './roles.ts';
 
-/** What goes along with another manager, and with another home of what is mounted. */
+/** The follow-up changes for a new cluster manager, mode or preferred server. */
 export function settle(before: ManagerInfo, after: ManagerInfo): Edit {
-  const [manager, home] = [followManager(before, after), followPreferredServer(before.index, after.index)];
-  return (design, newId) => home(manager(design, newId), newId);
+  const edits = [
+    followManager(before, after),
+    followMode(before.index, after.index),
+    followPreferredServer(before.index, after.index),
+  ];
+  return (design, newId) => edits.reduce((current, edit) => edit(current, newId), design);
+}
+
+/** A resource that changes its mode gets the matching number of primaries. */
+function followMode(before: DesignIndex, after: DesignIndex): Edit {
+  const changed = after.all(Resource).filter(({ id, mode }) => (before.find(Resource, id)?.mode ?? mode) !== mode);
+  return buildEdit(after.catalog, (sketch) => {
+    for (const resource of changed) assignRoles(sketch, resource);
+  });
 }
 
 /**

@@ -3,7 +3,7 @@ import { placementOf } from '../../core/model/simulationState.ts';
 import type { Severity } from '../../core/rules/rule.ts';
 import type { Analysis } from '../../engine/createEngine.ts';
 import { engine } from '../../engine/engine.ts';
-import { Replica } from '../../kinds/drbd/index.ts';
+import { primariesOf, Replica, Resource } from '../../kinds/drbd/index.ts';
 import { ownFindings } from './findings/findingCounts.ts';
 
 /** How an element is now: what canvas and outline show beside its name, each with a word. */
@@ -68,14 +68,11 @@ function roleOf(analysis: Analysis, element: ElementBase): string | undefined {
   return analysis.design.view.titles === 'roles' ? (status?.roleTitle ?? status?.role) : status?.role;
 }
 
-/** The role in the world on the screen, which after a failover is not the one that the design plans. */
-function replicaRole({ managed, simulation }: Analysis, replica: Replica): string {
-  if (replica.role === 'tie-breaker') return 'tie-breaker';
-  const manager = managed.find(
-    ({ form, elementIds }) => form.type === 'promotable' && elementIds.includes(replica.resourceId),
-  );
-  if (!manager) return replica.role;
-  return placementOf(simulation, manager.id).promotedOn.includes(replica.serverId) ? 'primary' : 'secondary';
+/** The role in the simulated state, which after a failover differs from the role in the design. */
+function replicaRole({ index, simulation }: Analysis, replica: Replica): string {
+  const resource = index.find(Resource, replica.resourceId);
+  if (!resource || replica.role === 'tie-breaker') return replica.role;
+  return primariesOf(resource, simulation).includes(replica.serverId) ? 'primary' : 'secondary';
 }
 
 function runningPlace({ managed, simulation, index }: Analysis, element: ElementBase): string | undefined {

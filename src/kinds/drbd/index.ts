@@ -30,3 +30,4 @@ export const drbd = defineKind({
 });
 
 export * from './model/elements.ts';
+export { primariesOf } from './simulation/primaries.ts';

@@ -144,7 +144,25 @@ test('no address is given twice', () => {
   for (const server of ['alice', 'bob']) hand.link(server, 'client');
   hand.fill('192.0.2.32', 'ip', '192.0.2.159');
   hand.fill('client', 'cidr', '192.0.2.128/25');
-  expect(hand.all('address').map(({ ip }) => ip)).toEqual(['192.0.2.31', '192.0.2.159']);
+  expect(hand.all('address').map(({ ip }) => ip)).toEqual(['192.0.2.130', '192.0.2.159']);
+});
+
+test.each([
+  ['172.16.9.4/30', ['172.16.9.5', '172.16.9.6']],
+  ['10.1.1.0/30', ['10.1.1.1', '10.1.1.2']],
+  ['172.16.9.4/31', ['172.16.9.4', '172.16.9.5']],
+  ['172.16.9.16/28', ['172.16.9.18', '172.16.9.19']],
+  // 10.1.1.31 is the broadcast address of this subnet.
+  ['10.1.1.0/27', ['10.1.1.2', '10.1.1.3']],
+  ['fd00:1::/64', ['fd00:1::2', 'fd00:1::3']],
+  // There is room for only one of them.
+  ['172.16.9.4/32', ['172.16.9.4', '10.1.1.32']],
+])('addresses whose host numbers do not fit into %s get free ones', (cidr, expected) => {
+  const hand = from('drbd-single-primary');
+  hand.fill('replication', 'cidr', cidr);
+  const addresses = hand.all('address').filter(({ networkId }) => networkId === hand.find('replication').id);
+  expect(addresses.map(({ ip }) => ip)).toEqual(expected);
+  expect(addresses.map(({ name }) => name)).toEqual(expected);
 });
 
 test('addresses stay where the new subnet holds them, or is none yet', () => {

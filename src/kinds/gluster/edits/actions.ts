@@ -8,6 +8,7 @@ import { bricksOf } from '../model/brickSets.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 import { brickVerdict, mountGluster } from './bricks.ts';
 import { dropMoved, dropNew } from './drop.ts';
+import { brickAdditions } from './newBricks.ts';
 import { fillBrickSet } from './volumes.ts';
 
 /** What can be done with pools, volumes and bricks, and with the disks that may become bricks. */
@@ -43,6 +44,7 @@ function volumeActions(volume: GlusterVolume, index: DesignIndex): Action[] {
   const clients = index.all(Server).filter((server) => !peers.has(server.id));
   const disks = index.all(Server).flatMap((server) => freeDataDisks(index, server.id));
   return [
+    ...brickAdditions(volume, index),
     ...clients
       .slice(0, MAX_TARGETS)
       .flatMap((server) => actionOf(`mount-${server.id}`, mountGluster(volume, server, index))),

@@ -7,6 +7,7 @@ import type { EditContext } from '../../contract/kind.ts';
 import { bricksOf } from '../model/brickSets.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 import { brickVerdict, linkMount, mountGluster } from './bricks.ts';
+import { dropBrick } from './newBricks.ts';
 import { addBrick, addGlusterVolume, addPeer, addPool, isGrowing, joinPool, leavePool, modelDisk } from './volumes.ts';
 
 /** What dropping an item of the palette onto the target makes. */
@@ -15,6 +16,8 @@ export function dropNew(item: string, target: ElementBase | undefined, context: 
   switch (item) {
     case 'gluster-volume':
       return dropVolume(target, index);
+    case 'brick':
+      return dropBrick(target, index);
     case 'server':
       return isA(Pool, target) ? addServerTo(target, index) : undefined;
     case 'disk-data':

@@ -9,4 +9,11 @@ export const palette: readonly PaletteItem[] = [
     section: 'Replication',
     hint: 'A filesystem built from bricks on several servers. Drag servers into its pool, then drag the volume to the servers that mount it.',
   },
+  {
+    id: 'brick',
+    label: 'Brick',
+    icon: 'brick',
+    section: 'Replication',
+    hint: 'Stores a part of a GlusterFS volume. Drop it onto a volume, a server or a data disk.',
+  },
 ];

@@ -6,7 +6,7 @@ export const rule = defineRule({
   id: 'gluster/brick-count',
   title: 'Brick count is not a multiple of the set size',
   severity: 'error',
-  remedy: 'Add bricks to complete the set, or remove the extra bricks.',
+  remedy: 'Complete the set with Brick in the palette or from the menu of the volume, or remove the extra bricks.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',

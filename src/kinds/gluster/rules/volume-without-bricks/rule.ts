@@ -6,7 +6,7 @@ export const rule = defineRule({
   id: 'gluster/volume-without-bricks',
   title: 'Volume has no bricks',
   severity: 'error',
-  remedy: 'Add bricks to the volume.',
+  remedy: 'Add bricks with Brick in the palette or from the menu of the volume.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',

@@ -83,6 +83,7 @@ describe('every item of the palette can be dropped somewhere', () => {
     hand.drop('disk-data', 'Kolab Server 1');
     hand.drop('disk-data', 'Kolab Server 2');
     hand.drop('server');
+    hand.drop('gluster-volume');
     const targets = [undefined, ...Object.keys(hand.design.elements)];
     expect(targets.some((id) => engine.dropVerdict(hand.design, { new: item }, id).ok)).toBe(true);
   });

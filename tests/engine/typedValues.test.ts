@@ -8,7 +8,7 @@ import type { Finding } from '../../src/core/rules/rule.ts';
 import { isBlocking } from '../../src/core/rules/runRules.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
-import { sheetRow } from '../../src/kinds/san/generate/config/sheetRow.ts';
+import { sheetRow } from '../../src/formats/sheetRow.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
 import { sanFcHaLvmDesign } from '../support/sharedVolumeDesigns.ts';
 

@@ -1,7 +1,7 @@
 import { isInSubnet, parseIp, parseSubnet, printIp, type Subnet } from './subnet.ts';
 
 /** The lowest host number that is handed out; the ones below are left to routers, floating addresses and devices. */
-const FIRST_HOST = 31;
+export const FIRST_HOST = 31;
 /** So many are tried before a subnet counts as full. */
 const MAX_TRIED = 10_000;
 

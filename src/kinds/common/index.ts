@@ -99,7 +99,16 @@ export {
   addMountStandby,
   setPreferredServer,
 } from './edits/mounts.ts';
-export { addNetwork, assignAddress, hasAddress, joinNetwork, spareAddress, spareHostName } from './edits/networks.ts';
+export { addressParts, COLUMN_RANK, hostNameCell, hostRow } from './edits/hostTableParts.ts';
+export {
+  addNetwork,
+  assignAddress,
+  hasAddress,
+  isDefaultAddress,
+  joinNetwork,
+  spareAddress,
+  spareHostName,
+} from './edits/networks.ts';
 export { addServer } from './edits/servers.ts';
 export { canonicalAddress } from './generate/config/canonicalAddress.ts';
 export { FSTAB_ORDER, fstabLine, isFixed } from './generate/config/fstabLines.ts';

@@ -12,6 +12,7 @@ import type { DiagramLayer, DiagramPart } from '../../diagram/model/diagram.ts';
 import type { DotGraph } from '../../formats/dot/dotGraph.ts';
 import type { Draft } from '../../import/draft.ts';
 import type { DraftBuilder } from '../../import/draftBuilder.ts';
+import type { HostCell } from './hostCell.ts';
 
 /** A design and who manages what in it. */
 export interface ManagerInfo {
@@ -41,6 +42,8 @@ export interface KindEdits {
   surplus?(index: DesignIndex, copyIds: ReadonlySet<ElementId>): readonly ElementId[];
   /** What the canvas shows of this kind. */
   canvas?(index: DesignIndex): readonly CanvasPart[];
+  /** The hostnames, addresses and device names of this kind, for the host table. */
+  hostCells?(index: DesignIndex): readonly HostCell[];
 }
 
 /** What drawing and configuration may look at. */

@@ -2,6 +2,7 @@ import { editsOf } from '../../contract/editsOf.ts';
 import { actions } from './actions.ts';
 import { canvas } from './canvas.ts';
 import { dropMoved, dropNew } from './drop.ts';
+import { hostCells } from './hostCells.ts';
 import { palette } from './palette.ts';
 
 /** What may be dropped, connected and done with the elements of this kind. */
@@ -12,4 +13,5 @@ export const edits = editsOf({
   connectPair: (from, to, context) => dropMoved(from, to, context) ?? dropMoved(to, from, context),
   actions,
   canvas,
+  hostCells,
 });

@@ -13,11 +13,12 @@ import { dropMoved } from './dropMoved.ts';
 import { dropNew } from './dropNew.ts';
 import { followMounts } from './followMounts.ts';
 import { followSubnets } from './followSubnets.ts';
+import { hostCells } from './hostCells.ts';
 import { servicesOf } from './mounts.ts';
 import { palette } from './palette.ts';
 
 /** What may be dropped, connected and done with the elements of this kind. */
-export const edits = editsOf({ palette, dropNew, dropMoved, connectPair, actions, settle, surplus, canvas });
+export const edits = editsOf({ palette, dropNew, dropMoved, connectPair, actions, settle, surplus, canvas, hostCells });
 
 /** What goes along when a mount gets another home or path, or a network another subnet. */
 function settle({ index: before }: ManagerInfo, { index: after }: ManagerInfo): Edit {

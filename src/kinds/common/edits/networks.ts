@@ -2,7 +2,7 @@ import type { EditBuilder } from '../../../core/edits/editBuilder.ts';
 import { firstFree, textsIn } from '../../../core/edits/unused.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { nextAddress } from '../../../core/network/addressAllocation.ts';
+import { defaultSubnet, FIRST_HOST, nextAddress } from '../../../core/network/addressAllocation.ts';
 import { canonicalIp } from '../../../core/network/subnet.ts';
 import { perIndex } from '../../../core/rules/perIndex.ts';
 import { Address, Network, Server } from '../model/elements/index.ts';
@@ -20,6 +20,21 @@ const NEW_NETWORKS: Readonly<Record<Purpose, { readonly name: string; readonly c
   management: { name: 'management', cidr: (at) => `10.3.${at + 1}.0/24` },
   storage: { name: 'storage', cidr: (at) => `10.10.${at + 1}.0/24` },
 };
+
+/** The subnets of the first three new networks of each purpose. */
+const DEFAULT_SUBNETS = new Set(Object.values(NEW_NETWORKS).flatMap(({ cidr }) => [0, 1, 2].map(cidr)));
+
+/** True for a subnet that new networks get. */
+export function isDefaultSubnet(cidr: string): boolean {
+  return DEFAULT_SUBNETS.has(cidr);
+}
+
+/** True for an address in a default subnet that is handed out to one of `count` elements, from the host number `first` on. */
+export function isDefaultAddress(ip: string, count: number, first = FIRST_HOST): boolean {
+  const offset = Number(ip.split('.')[3]) - first;
+  // Deleted elements leave gaps in the numbering.
+  return isDefaultSubnet(defaultSubnet(ip) ?? '') && offset >= 0 && offset < count + 5;
+}
 
 /** Adds a network with a subnet that no other network has. */
 export function addNetwork(sketch: EditBuilder, purpose: Purpose): Network {

@@ -18,7 +18,7 @@ import { networkIdOf, nfsHostOf } from '../model/nfsHosts.ts';
 import { ownServersOn } from '../model/ownServersOn.ts';
 
 /** Host number from which storage devices get addresses. */
-const FIRST_DEVICE = 41;
+export const FIRST_DEVICE = 41;
 const TIB = 1024 ** 4;
 
 /** Adds a filer with two heads and an address in the storage network, which is made if there is none. */

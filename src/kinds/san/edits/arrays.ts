@@ -5,7 +5,7 @@ import { addNetwork, Network, spareAddress } from '../../common/index.ts';
 import { Lun, SanArray, SanController, SanSwitch } from '../model/elements.ts';
 
 /** Host number from which storage devices get addresses. */
-const FIRST_DEVICE = 41;
+export const FIRST_DEVICE = 41;
 const TIB = 1024 ** 4;
 
 /** Adds an iSCSI array with two controllers, one in each fabric; makes the two fabrics if there are none. */

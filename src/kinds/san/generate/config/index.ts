@@ -13,7 +13,7 @@ import { iscsidConf } from './iscsidConf.ts';
 import { lioScript, lioScriptPath } from './lioScript.ts';
 import { joinLunScript, lunScript } from './lunScript.ts';
 import { multipathConf } from './multipathConf.ts';
-import { sheetRow } from './sheetRow.ts';
+import { sheetRow } from '../../../../formats/sheetRow.ts';
 import { zoningSheet } from './zoningSheet.ts';
 
 /**

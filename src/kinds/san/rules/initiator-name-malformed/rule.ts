@@ -3,7 +3,7 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { Initiator } from '../../model/elements.ts';
 import { isIscsiName, isLioName } from '../../model/isIscsiName.ts';
 import { arraysOf } from '../arraysOf.ts';
-import { isWwpn } from '../isWwpn.ts';
+import { isWwpn } from '../../model/isWwpn.ts';
 
 export const rule = defineRule({
   id: 'san/initiator-name-malformed',

@@ -5,7 +5,7 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { Address } from '../../../common/index.ts';
 import { SanController } from '../../model/elements.ts';
 import { isWildcardPortal } from '../isWildcardPortal.ts';
-import { isWwpn } from '../isWwpn.ts';
+import { isWwpn } from '../../model/isWwpn.ts';
 
 export const rule = defineRule({
   id: 'san/port-duplicate',

@@ -2,7 +2,7 @@ import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
 import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { SanArray, SanController } from '../../model/elements.ts';
-import { isWwpn } from '../isWwpn.ts';
+import { isWwpn } from '../../model/isWwpn.ts';
 
 export const rule = defineRule({
   id: 'san/port-malformed',

@@ -1,0 +1,21 @@
+import type { Design } from '../../core/model/design.ts';
+import { productionExamples } from '../../templates/production/index.ts';
+import type { Engine } from '../createEngine.ts';
+import { cellValue, type HostTable, type TableCell } from './hostTable.ts';
+
+const templateDesigns = new WeakMap<Engine, readonly Design[]>();
+
+/**
+ * The cells that still hold a made-up value: the default of a new element, or what a template has for the same element. They
+ * are not findings, because any of them can also be a real value.
+ */
+export function exampleValues(engine: Engine, table: HostTable): readonly TableCell[] {
+  const designs =
+    templateDesigns.get(engine) ??
+    [...engine.templates, ...productionExamples].map((template) => engine.startFrom(template));
+  templateDesigns.set(engine, designs);
+  return table.cells.filter((cell) => {
+    if (cell.isInformational === true || cell.value === '') return false;
+    return cell.isDefault || designs.some((design) => cellValue(design, cell) === cell.value);
+  });
+}

@@ -1,0 +1,76 @@
+import { groupBy } from '../../core/model/groupBy.ts';
+import { intendedSubnet } from '../../core/network/addressAllocation.ts';
+import { isInSubnet, parseIp, parseSubnet, printIp } from '../../core/network/subnet.ts';
+import type { CellChanges, HostTable, TableCell } from './hostTable.ts';
+
+/** A new subnet that makes room for the addresses entered in a network. */
+export interface SubnetProposal {
+  /** The cell of the subnet. */
+  readonly cell: TableCell;
+  readonly cidr: string;
+  /** True if the addresses leave no doubt: they state their prefix length, or all hosts move to one subnet of the old size. */
+  readonly isCertain: boolean;
+}
+
+/** Addresses that need a subnet of more than this many host bits are more likely a typo than neighbors. */
+const MAX_HOST_BITS = { 32: 16, 128: 80 } as const;
+
+/** Proposes a subnet for each network whose entered addresses do not fit it, unless its subnet was entered too. */
+export function inferSubnets(
+  table: HostTable,
+  changes: CellChanges,
+  normalizeSubnet: (cell: TableCell, text: string) => string,
+): readonly SubnetProposal[] {
+  return [...groupBy(table.cells, (cell) => cell.network?.id).values()].flatMap((cells) => {
+    const cell = cells.find(({ network }) => network?.role === 'subnet');
+    if (!cell || changes.has(cell.key)) return [];
+    const [hosts = [], shared = [], routed = []] = (['host', 'shared', 'routed'] as const).map((role) =>
+      cells.filter(({ network }) => network?.role === role),
+    );
+    // Routed addresses determine the subnet only if the network holds nothing else.
+    const anchors = [hosts, shared, routed].find((group) => group.length > 0) ?? [];
+    const entered = [...new Set([...anchors, ...shared])].flatMap(({ key }) => changes.get(key) ?? []);
+    const stated = statedSubnet(entered, (text) => normalizeSubnet(cell, text));
+    if (stated !== undefined) return stated === cell.value ? [] : [{ cell, cidr: stated, isCertain: true }];
+    const addresses = entered.filter((text) => parseIp(text) !== undefined);
+    if (addresses.every((address) => isInSubnet(address, cell.value))) return [];
+    const covering = coveringSubnet(addresses, cell.value);
+    if (!covering) return [];
+    const isCertain = !covering.isWidened && anchors.every(({ key }) => changes.has(key));
+    return [{ cell, cidr: covering.cidr, isCertain }];
+  });
+}
+
+/** The subnet of the first address that is written with a prefix length or a netmask. */
+function statedSubnet(entered: readonly string[], normalizeSubnet: (text: string) => string): string | undefined {
+  for (const text of entered) {
+    const [, address = '', prefix] = /^([^/]+)\/(\d{1,3})$/.exec(normalizeSubnet(text)) ?? [];
+    const cidr = subnetAround(address, Number(prefix));
+    if (cidr !== undefined) return cidr;
+  }
+  return undefined;
+}
+
+/** The subnet of the current size in which all addresses are valid hosts, or else the smallest larger one. */
+function coveringSubnet(
+  addresses: readonly string[],
+  current: string,
+): { readonly cidr: string; readonly isWidened: boolean } | undefined {
+  const [first = ''] = addresses;
+  const [bits, old] = [parseIp(first)?.bits, parseSubnet(current)];
+  if (bits === undefined) return undefined;
+  const start = old?.bits === bits ? old.prefix : bits === 32 ? 24 : 64;
+  for (let prefix = start; prefix >= Math.min(start, bits - MAX_HOST_BITS[bits]); prefix -= 1) {
+    const cidr = subnetAround(first, prefix) ?? '';
+    const fits = addresses.every((address) => isInSubnet(address, cidr) && intendedSubnet(address, cidr) === undefined);
+    if (fits) return { cidr, isWidened: prefix < start };
+  }
+  return undefined;
+}
+
+function subnetAround(address: string, prefix: number): string | undefined {
+  const ip = parseIp(address);
+  if (!ip || prefix > ip.bits) return undefined;
+  const hostBits = BigInt(ip.bits - prefix);
+  return `${printIp({ bits: ip.bits, value: (ip.value >> hostBits) << hostBits })}/${prefix}`;
+}

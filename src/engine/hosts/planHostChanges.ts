@@ -1,0 +1,71 @@
+import type { Edit } from '../../core/edits/edit.ts';
+import type { Design } from '../../core/model/design.ts';
+import type { DesignIndex } from '../../core/model/designIndex.ts';
+import type { Engine } from '../createEngine.ts';
+import { withFollowUpEdits } from '../withFollowUpEdits.ts';
+import { findConflicts, type CellProblem } from './findConflicts.ts';
+import { cellValue, hostTable, type CellChanges, type TableCell } from './hostTable.ts';
+import { inferSubnets, type SubnetProposal } from './inferSubnets.ts';
+import { normalizeCell, readCell } from './readCell.ts';
+import { writeCells } from './writeCells.ts';
+
+/** What changes to the host table would do. */
+export interface HostPlan {
+  /** Applies all valid changes. Use it only if there are no problems. */
+  readonly edit: Edit;
+  /** In reading order, at most one per cell. */
+  readonly problems: readonly CellProblem[];
+  /** Subnets that would resolve problems, but need confirmation. */
+  readonly proposals: readonly SubnetProposal[];
+  /** The cells that the edit changes although nothing was entered in them: inferred subnets and renumbered addresses. */
+  readonly followed: readonly TableCell[];
+}
+
+/** Validates texts entered in the host table together, so that values can be swapped and a whole network can move at once. */
+export function planHostChanges(engine: Engine, design: Design, entered: CellChanges): HostPlan {
+  const table = hostTable(engine, design);
+  const { index } = engine.analyze(design);
+  const changes = new Map(
+    table.cells.flatMap(({ key, value }) => {
+      const text = entered.get(key)?.trim() ?? value;
+      return text === value || entered.get(key) === value ? [] : [[key, text] as const];
+    }),
+  );
+  const inferred = inferSubnets(table, changes, (cell, text) => normalizeCell(index, cell, text).text);
+  const given = new Set(changes.keys());
+  for (const { cell, cidr, isCertain } of inferred) if (isCertain) changes.set(cell.key, cidr);
+
+  const values = new Map<TableCell, string>();
+  const invalid = new Map<TableCell, CellProblem>();
+  const read = (cells: readonly TableCell[], context: DesignIndex): void => {
+    for (const cell of cells) {
+      const result = readCell(context, cell, changes.get(cell.key) ?? '');
+      if (!result.ok) invalid.set(cell, { cell, message: result.error });
+      else if (result.value !== cell.value) values.set(cell, result.value);
+    }
+  };
+  const changed = table.cells.filter(({ key }) => changes.has(key));
+  // Subnets come first, because the prefix length of an address is checked against them.
+  read(changed.filter(isSubnet), index);
+  read(
+    changed.filter((cell) => !isSubnet(cell)),
+    engine.analyze(writeCells(engine.catalog, design, values)).index,
+  );
+
+  const edit = withFollowUpEdits(engine.kinds, engine.analyze).edit((current) =>
+    writeCells(engine.catalog, current, values),
+  );
+  const after = edit(design, (type) => `${type}-trial`);
+  const conflicts = findConflicts(table, after).map((problem) => [problem.cell, problem] as const);
+  const problems = new Map([...conflicts, ...invalid]);
+  return {
+    edit,
+    problems: table.cells.flatMap((cell) => problems.get(cell) ?? []),
+    proposals: inferred.filter(({ isCertain }) => !isCertain),
+    followed: table.cells.filter((cell) => !given.has(cell.key) && cellValue(after, cell) !== cell.value),
+  };
+}
+
+function isSubnet(cell: TableCell): boolean {
+  return cell.network?.role === 'subnet';
+}

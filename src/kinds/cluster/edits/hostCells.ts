@@ -1,0 +1,61 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import { isHostName } from '../../../core/network/isHostName.ts';
+import { isIpAddress } from '../../../core/network/isIpAddress.ts';
+import { isInSubnet } from '../../../core/network/subnet.ts';
+import {
+  addressParts,
+  COLUMN_RANK,
+  FloatingAddress,
+  hostRow,
+  isDefaultAddress,
+  Network,
+  Server,
+} from '../../common/index.ts';
+import type { HostCell, HostColumn } from '../../contract/hostCell.ts';
+import { FenceDevice } from '../model/elements.ts';
+import { LOGIN_AGENTS } from '../model/fenceDevice.ts';
+import { FIRST_FLOATING } from './guards.ts';
+
+const FENCE_COLUMN: HostColumn = {
+  key: 'fence-address',
+  title: 'Fence address',
+  rank: COLUMN_RANK.fencing,
+  aliases: ['Fencing', 'Fence device', 'STONITH', 'IPMI', 'BMC', 'iLO', 'iDRAC'],
+};
+
+/** The addresses of fence devices, and the virtual IP addresses. */
+export function hostCells(index: DesignIndex): readonly HostCell[] {
+  const devices = index.all(FenceDevice).filter(({ agent }) => LOGIN_AGENTS.some((login) => login === agent));
+  return [
+    ...devices.map((device) => fenceCell(device, index)),
+    ...index.all(FloatingAddress).map((address) => virtualIpCell(address, index)),
+  ];
+}
+
+/** A device for one server is in the row of that server. A shared device has its own row. */
+function fenceCell(device: FenceDevice, index: DesignIndex): HostCell {
+  const server = device.targetIds.length === 1 ? index.find(Server, device.targetIds[0]) : undefined;
+  const network = index.all(Network).find(({ cidr }) => isInSubnet(device.ip, cidr));
+  return {
+    elementId: device.id,
+    field: 'ip',
+    row: hostRow(server ?? device),
+    column: FENCE_COLUMN,
+    syntax: { expected: 'an IP address or a hostname', test: (text) => isIpAddress(text) || isHostName(text) },
+    // Several devices can be outlets of one PDU, or guests of one hypervisor.
+    uniqueIn: device.agent === 'fence_ipmilan' ? 'addresses' : undefined,
+    network: network && { id: network.id, role: 'routed' },
+    isDefault: isDefaultAddress(device.ip, index.all(FenceDevice).length + index.all(Server).length),
+  };
+}
+
+function virtualIpCell(address: FloatingAddress, index: DesignIndex): HostCell {
+  const followed = index.get(address.followsId);
+  return {
+    elementId: address.id,
+    field: 'ip',
+    row: hostRow(address, followed ? `Virtual IP for ${followed.name}` : 'Virtual IP'),
+    ...addressParts(index, address.networkId, 'shared'),
+    isDefault: isDefaultAddress(address.ip, index.all(FloatingAddress).length, FIRST_FLOATING),
+  };
+}

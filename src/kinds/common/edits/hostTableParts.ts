@@ -1,0 +1,59 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { ElementBase, ElementId } from '../../../core/model/element.ts';
+import { isHostName } from '../../../core/network/isHostName.ts';
+import { isIpAddress } from '../../../core/network/isIpAddress.ts';
+import type { HostAxis, HostCell, HostColumn, NetworkRole } from '../../contract/hostCell.ts';
+import { Network, Server } from '../model/elements/index.ts';
+
+/** The order of the columns of the host table, for all kinds. */
+export const COLUMN_RANK = {
+  hostName: 0,
+  address: 1,
+  fencing: 2,
+  device: 3,
+  storageName: 4,
+  informational: 5,
+} as const;
+
+/** The row of an element in the host table. Servers come first, so that a list of hosts can be pasted at the top. */
+export function hostRow(element: ElementBase, title = element.name): HostAxis {
+  return { key: element.id, title, rank: element.type === Server.type ? 0 : 1 };
+}
+
+/** The column with the subnet and the addresses of a network. */
+export function networkColumn({ id, name, purpose }: Network): HostColumn {
+  return { key: id, title: `${name} network`, rank: COLUMN_RANK.address, aliases: [purpose] };
+}
+
+/** The cell for the `hostName` field of an element. `defaults` matches the names that new elements get. */
+export function hostNameCell(element: ElementBase & { readonly hostName: string }, defaults: RegExp): HostCell {
+  return {
+    elementId: element.id,
+    field: 'hostName',
+    row: hostRow(element),
+    column: {
+      key: 'hostName',
+      title: 'Hostname',
+      rank: COLUMN_RANK.hostName,
+      aliases: ['Host', 'Name', 'Server', 'Server name', 'Node', 'Node name', 'FQDN'],
+    },
+    syntax: { expected: 'a hostname (letters, digits, inner hyphens and dots)', test: isHostName },
+    uniqueIn: 'hostnames',
+    isDefault: defaults.test(element.hostName),
+  };
+}
+
+/** What the cells of all IP addresses have in common. */
+export function addressParts(
+  index: DesignIndex,
+  networkId: ElementId | undefined,
+  role: NetworkRole,
+): Pick<HostCell, 'column' | 'syntax' | 'uniqueIn' | 'network'> {
+  const network = index.find(Network, networkId);
+  return {
+    column: network ? networkColumn(network) : { key: 'address', title: 'Other address', rank: COLUMN_RANK.address },
+    syntax: { expected: 'an IP address', test: isIpAddress },
+    uniqueIn: 'addresses',
+    network: network && { id: network.id, role },
+  };
+}

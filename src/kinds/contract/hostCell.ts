@@ -1,0 +1,48 @@
+import type { ElementId } from '../../core/model/element.ts';
+
+/** A row or a column of the host table. Cells with the same key share it. */
+export interface HostAxis {
+  readonly key: string;
+  readonly title: string;
+  /** Lower ranks come first; equal ranks keep the order of their cells. */
+  readonly rank: number;
+}
+
+export interface HostColumn extends HostAxis {
+  /** Other titles that a pasted header row may use for it. */
+  readonly aliases?: readonly string[];
+}
+
+/** The syntax of a cell's text. */
+export interface CellSyntax {
+  /** With its article: "an IP address". */
+  readonly expected: string;
+  test(text: string): boolean;
+}
+
+/**
+ * How a cell relates to a network: it holds the `subnet`, the address of a `host`, a `shared` address such as a virtual IP, or
+ * a `routed` address, which is in the subnet now but does not have to be.
+ */
+export type NetworkRole = 'subnet' | 'host' | 'shared' | 'routed';
+
+/**
+ * A site-specific text that a kind contributes to the host table. If a row has several cells for one column, the table adds
+ * numbered columns.
+ */
+export interface HostCell {
+  readonly elementId: ElementId;
+  readonly field: string;
+  /** The position of the text, if the field is a list. */
+  readonly entry?: number;
+  readonly row: HostAxis;
+  readonly column: HostColumn;
+  readonly syntax: CellSyntax;
+  /** Cells with the same scope must have different values. */
+  readonly uniqueIn?: string | undefined;
+  readonly network?: { readonly id: ElementId; readonly role: NetworkRole } | undefined;
+  /** True if the value is one that the kind makes up for new elements. */
+  readonly isDefault: boolean;
+  /** True if no generated file uses the value, so that an example value does no harm. */
+  readonly isInformational?: boolean;
+}

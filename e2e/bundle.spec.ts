@@ -31,7 +31,9 @@ test('the zip is the bundle that the command writes, with a picture in pixels be
   const expected = bundleOf(example('san'));
   await workbench.openDesign(example('san'));
   await workbench.openTab('Files');
-  const zip = await workbench.download(() => page.getByRole('button', { name: 'Download bundle' }).click());
+  const zip = await workbench.download(() =>
+    page.getByRole('button', { name: 'Download bundle', exact: true }).click(),
+  );
   const packed = Object.entries(unzipSync(zip.bytes)).map(
     ([name, bytes]) => [name.replace(/^[^/]+\//, ''), Buffer.from(bytes).toString('utf8')] as const,
   );

@@ -53,7 +53,7 @@ test('a download of the bundle is no save: what has changed stays listed @full',
   const before = (await toggle.textContent()) ?? '';
   await toggle.click();
   await expect(page.getByText('Changed since “Start from DRBD, single-primary”')).toBeVisible();
-  await workbench.download(() => page.getByRole('button', { name: 'Download bundle' }).click());
+  await workbench.download(() => page.getByRole('button', { name: 'Download bundle', exact: true }).click());
   await expect(page.getByText(/Downloaded mail\.zip \(\d+ files\)/)).toBeVisible();
   await expect(toggle).toHaveText(before);
 });

@@ -23,14 +23,16 @@ test('Ctrl+K shows a tab with the focus in it, adds elements, and finds the bund
     /Server/,
   );
   await run('zip', 'Download bundle…');
-  const exporting = page.getByRole('dialog', { name: 'Export' });
-  const bundle = exporting.getByRole('button', { name: 'Download bundle' });
+  const bundle = page.getByRole('dialog', { name: 'Download bundle' }).getByRole('button', { name: 'Download' });
   await expect(bundle).toBeFocused();
-  await expect(exporting.getByRole('img', { name: 'Preview of the exported diagram' })).toBeAttached();
-  await expect(bundle, 'the picture that comes later does not push it away').toBeInViewport();
+  await expect(bundle).toBeInViewport();
   await page.keyboard.press('Escape');
   await run('copy link', 'Copy link…');
-  await expect(exporting.getByRole('button', { name: 'Copy link' })).toBeFocused();
+  const exporting = page.getByRole('dialog', { name: 'Export' });
+  const link = exporting.getByRole('button', { name: 'Copy link' });
+  await expect(link).toBeFocused();
+  await expect(exporting.getByRole('img', { name: 'Preview of the exported diagram' })).toBeAttached();
+  await expect(link, 'the preview that loads later does not push it away').toBeInViewport();
   await page.keyboard.press('Escape');
   await run('earlier', 'Version history…');
   await expect(page.getByRole('dialog', { name: 'Version history' })).toBeVisible();

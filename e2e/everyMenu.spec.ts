@@ -69,6 +69,9 @@ const OPENINGS: Readonly<Record<string, readonly Opening[]>> = {
     ['dialog', 'Commands', keys(bob, 'Control+k', ...'zzz')],
     ['dialog', 'Help and shortcuts', keys(bob, '?')],
     ['dialog', 'Export', button('Export')],
+    ['dialog', 'Hosts and addresses', button('Hosts')],
+    ['dialog', 'Download bundle', button('Download bundle…')],
+    ['dialog', 'Create a design', command('Create a design with the wizard')],
     ['dialog', 'Insert into this design', command('Insert a deployment')],
     ['dialog', 'Paste DOT or a design', command('Paste DOT or a design')],
     [

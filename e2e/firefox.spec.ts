@@ -86,7 +86,7 @@ test('Firefox opens a template, draws it, shows its findings and downloads the b
 
     await click(page, '[role="tab"]', 'Files');
     await find(page, at(testIds.fileRow), 'README.md');
-    await click(page, 'button:enabled', 'Download bundle');
+    await click(page, `${at(testIds.files)} button:enabled`, 'Download bundle');
     // Firefox writes to a .part file and renames it when the download is complete.
     const zip = join(downloads, 'drbd-single-primary.zip');
     const isComplete = (): boolean =>

@@ -68,10 +68,21 @@ test('the steps of docs/guide/first-design.md', async ({ workbench, page }, test
     await workbench.part(testIds.failure).getByRole('button', { name: 'Reset' }).click();
     expect((await workbench.exportAs('SVG')).bytes.toString()).toContain('<svg');
     await screenshot('export');
-    const files = Object.entries(unzipSync((await workbench.exportAs('bundle')).bytes));
+    expect((await workbench.exportAs('design file')).bytes.toString()).toContain('"hostName": "mail1"');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('6. Enter your addresses and download the bundle', async () => {
+    await page.getByRole('button', { name: 'Hosts', exact: true }).click();
+    await page.getByRole('textbox', { name: 'Subnet, client network' }).fill('172.20.1.0/24');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('textbox', { name: 'mail1, client network' })).toHaveValue('172.20.1.31');
+    await page.getByRole('dialog').getByRole('button', { name: 'Download bundle…' }).click();
+    await expect(page.getByRole('region', { name: 'Example values' })).toContainText('10.3.1.31');
+    const zip = await workbench.download(() => page.getByRole('button', { name: 'Download', exact: true }).click());
+    const files = Object.entries(unzipSync(zip.bytes));
     const resource = files.find(([path]) => path.endsWith('hosts/mail1/etc/drbd.d/kolab.res'));
     expect(strFromU8(resource![1])).toContain('on mail1');
-    expect((await workbench.exportAs('design file')).bytes.toString()).toContain('"hostName": "mail1"');
   });
 });
 

@@ -19,7 +19,8 @@ export function Dialog({
   children,
 }: {
   readonly title: string;
-  readonly wide?: boolean;
+  /** `table` takes nearly the whole width of a laptop screen. */
+  readonly wide?: boolean | 'table';
   /** It is there to be read: the text has the focus, so that keys scroll it. */
   readonly isText?: boolean;
   /** Its height changes with what is typed or chosen: it hangs from the top, so that nothing slips from under the hand. */
@@ -56,7 +57,7 @@ export function Dialog({
         if (event.currentTarget.isConnected) onClose();
       }}
       closedby="any"
-      className={`m-auto ${isSteady ? 'mt-[max(7vh,50vh-27rem)]' : ''} max-h-[min(86vh,54rem)] ${wide ? 'w-[min(94vw,56rem)]' : 'w-[min(94vw,34rem)]'} overflow-hidden rounded-xl border border-line bg-raised p-0 text-ink shadow-raised`}
+      className={`m-auto ${isSteady ? 'mt-[max(7vh,50vh-27rem)]' : ''} max-h-[min(86vh,54rem)] ${wide === 'table' ? 'w-[min(96vw,80rem)]' : wide ? 'w-[min(94vw,56rem)]' : 'w-[min(94vw,34rem)]'} overflow-hidden rounded-xl border border-line bg-raised p-0 text-ink shadow-raised`}
     >
       <div className="flex max-h-[min(86vh,54rem)] flex-col">
         <header className="flex items-center gap-3 border-b border-line py-2 pr-2 pl-4">

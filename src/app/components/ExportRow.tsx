@@ -54,17 +54,14 @@ export function CopyButton({
 export function DownloadButton({
   name,
   disabled = false,
-  isWanted = false,
   onClick,
 }: {
   readonly name: string;
   readonly disabled?: boolean;
-  readonly isWanted?: boolean;
   readonly onClick: () => void;
 }) {
-  const button = useInitialFocus(isWanted);
   return (
-    <Button ref={button} aria-label={`Download ${name}`} disabled={disabled} onClick={onClick}>
+    <Button aria-label={`Download ${name}`} disabled={disabled} onClick={onClick}>
       <Download aria-hidden="true" size={14} /> Download
     </Button>
   );

@@ -17,11 +17,8 @@ const SHOWN = { good: 5_000, bad: 12_000 };
 /** The notice that has been shown long enough. */
 const useGone = create<{ readonly serial: number }>(() => ({ serial: 0 }));
 
-/**
- * Where notices are shown: clear of what stands at the right of the canvas, at the foot of any page, in a dialog, or over the
- * figure that has the full screen.
- */
-type Place = 'canvas' | 'page' | 'dialog' | 'figure';
+/** Where notices are shown: in the free part of the status bar, at the bottom of a page, in a dialog, or over the full-screen diagram. */
+type Place = 'status bar' | 'page' | 'dialog' | 'figure';
 
 /**
  * Shows the last notice for a while, and has screen readers read it. An open dialog or a figure that has the full screen
@@ -35,16 +32,14 @@ export function Notices({ place = 'page' }: { readonly place?: Place }) {
   const card = useRef<HTMLDivElement>(null);
   const coversFocus = useCoversFocus(card, shown?.serial);
   // At the foot of the full screen stands the finding that is looked at.
-  const height =
-    coversFocus || place === 'figure'
-      ? 'top-14'
-      : `bottom-10 max-lg:bottom-0 ${place === 'canvas' ? 'lg:bottom-24' : ''}`;
+  const position =
+    coversFocus || place === 'figure' ? 'top-14' : place === 'status bar' ? 'bottom-0 lg:absolute lg:px-0' : 'bottom-0';
   return (
     <div
       data-test={testIds.status}
-      className={`pointer-events-none fixed inset-x-0 z-40 flex justify-center px-3 max-sm:px-0 ${height} ${place === 'canvas' ? 'lg:right-[40%]' : ''}`}
+      className={`pointer-events-none fixed inset-x-0 z-40 flex justify-center px-3 whitespace-normal text-ink max-sm:px-0 ${position}`}
     >
-      <NoticeCard card={card} notice={shown} canUndo={place !== 'dialog'} />
+      <NoticeCard card={card} notice={shown} isInDialog={place === 'dialog'} />
     </div>
   );
 }
@@ -66,15 +61,18 @@ function useIsReady(place: Place): boolean {
   return isReady && isReached;
 }
 
-/** Stays while the pointer or the focus is on it; the focus goes back to where it came from. */
+/**
+ * Stays while the pointer or the focus is on one of its buttons, and returns the focus afterward. Clicks on its text reach the
+ * page below, except in a dialog, where they would hit the backdrop and close it.
+ */
 function NoticeCard({
   card,
   notice,
-  canUndo,
+  isInDialog,
 }: {
   readonly card: RefObject<HTMLDivElement | null>;
   readonly notice: Notice | undefined;
-  readonly canUndo: boolean;
+  readonly isInDialog: boolean;
 }) {
   const [isPointedAt, setPointedAt] = useState(false);
   const [hasFocus, setHasFocus] = useState(false);
@@ -111,7 +109,7 @@ function NoticeCard({
       onBlur={() => setHasFocus(false)}
       className={
         notice
-          ? 'pointer-events-auto flex max-w-lg items-center gap-2 rounded-lg border border-line bg-raised py-1 pr-1 pl-3 text-sm shadow-raised max-sm:w-full max-sm:rounded-none max-sm:border-x-0 max-sm:border-b-0'
+          ? `flex max-w-3xl items-center gap-2 rounded-md border border-line-strong bg-raised pr-1 pl-3 text-sm max-sm:w-full max-sm:rounded-none max-sm:border-x-0 max-sm:border-b-0 [&_button]:pointer-events-auto ${isInDialog ? 'pointer-events-auto' : ''}`
           : ''
       }
     >
@@ -121,13 +119,18 @@ function NoticeCard({
       <div role="status" className="min-w-0 flex-1 break-words">
         {notice && <span key={serial}>{notice.text}</span>}
       </div>
-      {notice && canUndo && isLastStep && (
-        <Button look="word" onClick={leave(undoStep)}>
+      {notice && !isInDialog && isLastStep && (
+        <Button look="word" className="lg:min-h-6 lg:py-0" onClick={leave(undoStep)}>
           <Undo2 aria-hidden="true" size={14} /> Undo
         </Button>
       )}
       {notice && (
-        <IconButton icon={X} label="Dismiss" onClick={leave(() => useGone.setState({ serial: notice.serial }))} />
+        <IconButton
+          icon={X}
+          label="Dismiss"
+          className="lg:size-6"
+          onClick={leave(() => useGone.setState({ serial: notice.serial }))}
+        />
       )}
     </div>
   );

@@ -10,8 +10,14 @@ const CorruptDesignDialog = lazyWithPreload(() =>
 const PasteDialog = lazyWithPreload(() =>
   import('../features/import/PasteDialog.tsx').then((module) => module.PasteDialog),
 );
-const InsertDialog = lazyWithPreload(() =>
-  import('../features/wizards/InsertDialog.tsx').then((module) => module.InsertDialog),
+const WizardDialog = lazyWithPreload(() =>
+  import('../features/wizards/WizardDialog.tsx').then((module) => module.WizardDialog),
+);
+const HostsDialog = lazyWithPreload(() =>
+  import('../features/hosts/HostsDialog.tsx').then((module) => module.HostsDialog),
+);
+const BundleDialog = lazyWithPreload(() =>
+  import('../features/bundle/BundleDialog.tsx').then((module) => module.BundleDialog),
 );
 const ProblemsDialog = lazyWithPreload(() =>
   import('../features/import/ProblemsDialog.tsx').then((module) => module.ProblemsDialog),
@@ -55,8 +61,12 @@ export function Dialogs() {
       return <ExportDialog at={dialog.at} onClose={closeDialog} />;
     case 'paste':
       return <PasteDialog onClose={closeDialog} />;
-    case 'insert':
-      return <InsertDialog onClose={closeDialog} />;
+    case 'wizard':
+      return <WizardDialog target={dialog.target} onClose={closeDialog} />;
+    case 'hosts':
+      return <HostsDialog cellKey={dialog.cellKey} onClose={closeDialog} />;
+    case 'bundle':
+      return <BundleDialog onClose={closeDialog} />;
     case 'versions':
       return <VersionsDialog onClose={closeDialog} />;
     case 'waive':

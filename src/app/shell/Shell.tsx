@@ -1,5 +1,4 @@
 import { useEffect, useState } from 'react';
-import { Notices } from '../components/Notices.tsx';
 import { DropZone } from '../features/import/DropZone.tsx';
 import { FileInput } from '../features/import/FileInput.tsx';
 import { usePasteKey } from '../features/import/usePasteKey.ts';
@@ -21,6 +20,7 @@ import { Editor } from './LazyEditor.tsx';
 import { StartPanel } from './start/StartPanel.tsx';
 import { StatusBar } from './StatusBar.tsx';
 import { TopBar } from './TopBar.tsx';
+import { useIsStartPage } from './useIsStartPage.ts';
 
 /** The whole screen. */
 export function Shell() {
@@ -39,7 +39,6 @@ export function Shell() {
         <StatusBar />
       </div>
       <Dialogs />
-      <Notices place="canvas" />
       {!dialogOpen && <LazyTour />}
       <FileInput />
       {!isBlank && <LazyPrintSheet />}
@@ -54,13 +53,6 @@ function Middle() {
   if (!restoring && isStartPage && !hasStarted) setHasStarted(true);
   if (restoring) return <Skeleton label="Opening your design" />;
   return isStartPage ? <StartPanel /> : <Editor afterStart={hasStarted} />;
-}
-
-function useIsStartPage(): boolean {
-  const elements = useEditor((state) => state.history.present.elements);
-  const { startedEmpty, startOver } = useShell();
-  const isEmpty = Object.keys(elements).length === 0;
-  return (isEmpty && !startedEmpty) || startOver === elements;
 }
 
 /** The title of the page; a dot before it says that the file of the design is behind. */

@@ -1,6 +1,7 @@
 import { BadgeCheck, Check, CloudOff, Eye, FileCheck, FilePen, LoaderCircle, WifiOff } from 'lucide-react';
 import { useSyncExternalStore } from 'react';
 import { lazyWithPreload } from '../components/lazyWithPreload.tsx';
+import { Notices } from '../components/Notices.tsx';
 import { useSaving } from '../state/saving.ts';
 import { useEditor } from '../state/store.ts';
 import { useFileStatus } from '../state/useFileStatus.ts';
@@ -14,7 +15,9 @@ export function StatusBar() {
   return (
     <footer className="flex min-h-7 items-center gap-3 border-t border-line bg-surface px-3 text-xs whitespace-nowrap text-muted max-lg:min-h-9">
       {size === 0 ? <NothingToValidator /> : <DesignStatus />}
-      <span className="flex-1" />
+      <div className="relative flex-1 self-stretch">
+        <Notices place="status bar" />
+      </div>
       <span className="max-sm:hidden">{size === 1 ? '1 element' : `${size} elements`}</span>
       <OfflineIndicator />
       <FileState />

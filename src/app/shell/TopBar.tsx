@@ -7,6 +7,7 @@ import {
   History,
   LayoutGrid,
   LayoutTemplate,
+  PackageCheck,
   Printer,
   Redo2,
   Save,
@@ -15,6 +16,7 @@ import {
   SlidersHorizontal,
   SquarePen,
   Stamp,
+  Table2,
   Undo2,
 } from 'lucide-react';
 import { MAX_NAME_LENGTH } from '../../core/model/nameLength.ts';
@@ -43,6 +45,7 @@ import { testIds } from '../ui/testIds.ts';
 import { chooseWheel, useWheelChoice } from '../ui/wheel.ts';
 import { pageCommands } from './commands/pageCommands.ts';
 import { TopologyThumbnail } from './start/TopologyThumbnail.tsx';
+import { useIsStartPage } from './useIsStartPage.ts';
 
 const THEMES = [
   ['system', 'System default'],
@@ -87,20 +90,33 @@ function PreferencesMenu() {
 
 /** Name, undo, templates, files, export, theme and help. */
 export function TopBar() {
+  const isEditing = !useIsStartPage();
   return (
-    <header className="flex min-h-11 flex-wrap items-center gap-x-1 border-b border-line bg-surface px-2 max-lg:py-1 max-sm:gap-x-0 max-sm:px-1">
+    <header className="flex min-h-11 flex-wrap items-center gap-x-1 border-b border-line bg-surface px-2 max-lg:py-1 max-xl:gap-x-0.5 max-sm:gap-x-0 max-sm:px-1">
       <img src="./icon.svg" alt="" width={22} height={22} className="ml-1 max-lg:mr-1" />
-      <h1 className="mr-2 ml-1 text-sm font-semibold tracking-tight max-md:sr-only">Quorate</h1>
+      <h1 className="mr-2 ml-1 text-sm font-semibold tracking-tight max-lg:sr-only">Quorate</h1>
       <DesignName />
       <UndoButtons />
       <div className="mx-1 h-5 w-px bg-line max-lg:hidden" />
       <DesignsButton />
+      {isEditing && <BundleButton className="ml-1 sm:hidden" />}
       <div className="basis-full sm:hidden" />
       <TemplatesMenu />
       <FileMenu />
+      {isEditing && (
+        <Button
+          look="quiet"
+          className="max-sm:px-1 max-[24rem]:hidden sm:max-md:hidden"
+          title="Edit hosts and addresses"
+          onClick={() => openDialog({ name: 'hosts' })}
+        >
+          <Table2 aria-hidden="true" size={15} className="max-lg:hidden" /> Hosts
+        </Button>
+      )}
       <Button look="quiet" className="max-sm:px-1" onClick={() => openDialog({ name: 'export' })}>
         <Download aria-hidden="true" size={15} className="max-lg:hidden" /> Export
       </Button>
+      {isEditing && <BundleButton className="max-sm:hidden" />}
       <div className="flex-1 sm:max-lg:hidden" />
       <Button look="quiet" className="text-muted max-xl:hidden" onClick={() => openDialog({ name: 'commands' })}>
         <Search aria-hidden="true" size={14} /> Commands <kbd className="font-sans text-xs">Ctrl+K</kbd>
@@ -114,6 +130,23 @@ export function TopBar() {
       <PreferencesMenu />
       <IconButton icon={CircleHelp} label="Help and shortcuts" onClick={() => openDialog({ name: 'help' })} />
     </header>
+  );
+}
+
+/** A phone has it in the first row of the bar, where there is more room. */
+function BundleButton({ className }: { readonly className: string }) {
+  return (
+    <Button
+      look="accent"
+      aria-label="Download bundle…"
+      title="Download bundle…"
+      className={className}
+      onClick={() => openDialog({ name: 'bundle' })}
+    >
+      <PackageCheck aria-hidden="true" size={15} className="max-sm:hidden" />
+      <span className="max-xl:hidden">Download bundle…</span>
+      <span className="sm:max-md:hidden xl:hidden">Bundle</span>
+    </Button>
   );
 }
 
@@ -181,7 +214,7 @@ function TemplatesMenu() {
         icon={<Stamp size={15} />}
         label="Insert into this design…"
         hint="Add a customized cluster or volume to the current design"
-        onSelect={() => openDialog({ name: 'insert' })}
+        onSelect={() => openDialog({ name: 'wizard', target: 'open design' })}
       />
     </Menu>
   );
@@ -244,7 +277,7 @@ function DesignName() {
       data-live
       onBlur={draft.leave}
       onKeyDown={draft.press}
-      className="mr-1 h-8 w-64 min-w-0 shrink rounded-md border border-transparent bg-transparent px-2 text-sm font-medium text-ink placeholder:text-faint hover:border-line focus:border-line-strong max-lg:h-9 max-lg:flex-[1_1_5rem]"
+      className="mr-1 h-8 w-20 min-w-0 flex-[100_1_5rem] lg:max-w-64 rounded-md border border-transparent bg-transparent px-2 text-sm font-medium text-ink placeholder:text-faint hover:border-line focus:border-line-strong max-lg:h-9"
     />
   );
 }

@@ -14,9 +14,12 @@ export type OpenDialog =
   | { readonly name: 'words' }
   /** `typed`: letters that came before the list of commands was there; `isEntered`: and Enter after them. */
   | { readonly name: 'commands'; readonly typed?: string; readonly isEntered?: boolean }
-  | { readonly name: 'export'; readonly at?: 'bundle' | 'link' }
+  | { readonly name: 'export'; readonly at?: 'link' }
   | { readonly name: 'paste' }
-  | { readonly name: 'insert' }
+  | { readonly name: 'wizard'; readonly target: 'new design' | 'open design' }
+  /** `cellKey`: the cell of the host table that gets the focus. */
+  | { readonly name: 'hosts'; readonly cellKey?: string }
+  | { readonly name: 'bundle' }
   | { readonly name: 'versions' }
   | { readonly name: 'waive'; readonly finding: Finding }
   | { readonly name: 'fix'; readonly plan: FixPlan }

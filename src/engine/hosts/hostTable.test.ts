@@ -132,6 +132,12 @@ describe('pasting', () => {
     expect(column(paste(pair, 'Hostname\ndb1\ndb2').after, 'Hostname')).toEqual(['db1', 'db2']);
   });
 
+  test('the address of a surplus host does not replace the virtual IP', () => {
+    const { after, errors } = paste(pair, `${rows}db3\t172.20.1.13`);
+    expect(errors).toEqual(['Pasted row 3: the design has no host left for "db3". Add a server, then paste again.']);
+    expect(column(after, 'client network')).toEqual(['172.20.1.11', '172.20.1.12', '172.20.1.10', '172.20.1.0/24']);
+  });
+
   test('values can be swapped', () => {
     const { after, errors } = paste(pair, '10.2.1.0/24\t10.1.1.0/24', 3, 2);
     expect(errors).toEqual([]);
@@ -181,10 +187,10 @@ describe('pasting', () => {
       'Row 3 (Virtual IP for /srv/kolab), column client network: 172.20.1.0/30 has no free address to replace 192.0.2.10. Enter a larger subnet.',
     ],
     [
-      'db1\ndb2\ndb3',
+      '10.1.1.1\n10.1.1.2\n10.1.1.3',
       0,
-      0,
-      'Pasted row 3, column 1: "db3" has no cell, because row 3 (Virtual IP for /srv/kolab) has no value in column Hostname.',
+      2,
+      'Pasted row 3, column 1: "10.1.1.3" has no cell, because row 3 (Virtual IP for /srv/kolab) has no value in column replication network.',
     ],
     ['/dev/sdc\tx', 0, 6, 'Pasted row 1, column 2: "x" has no cell, because it is beyond the last column.'],
     ['\nx', 3, 1, 'Pasted row 2, column 1: "x" has no cell, because the table ends at row 4.'],

@@ -6,7 +6,7 @@ import { matchHeader, type ColumnTarget } from './matchHeader.ts';
 /** Pasted text, distributed over the table. */
 export interface Paste {
   readonly changes: CellChanges;
-  /** One message for each pasted value that has no cell. */
+  /** One message for each pasted value or row that has no cell. */
   readonly unplaced: readonly string[];
 }
 
@@ -19,26 +19,36 @@ export function readPaste(table: HostTable, text: string, start: TableCell): Pas
   const body = header ? sheet.slice(1) : sheet;
   const matchedRows = header && matchRows(table, header, body);
   const firstRow = header?.includes('row title') === true ? 0 : start.rowIndex;
+  const hostColumn = hostNameColumn(table);
   const changes = new Map<string, string>();
   const unplaced: string[] = [];
   for (const [line, values] of body.entries()) {
     const rowIndex = matchedRows?.[line] ?? firstRow + line;
+    const targets = values.map((_, at) => (header ? header[at] : start.columnIndex + at));
+    const pastedRow = `Pasted row ${line + (header ? 2 : 1)}`;
+    // The addresses of a surplus host must not end up in the next row, which may be that of a virtual IP.
+    const hostName = values[targets.indexOf(hostColumn)] ?? '';
+    if (hostName !== '' && !table.cellAt(rowIndex, hostColumn)) {
+      unplaced.push(
+        `${pastedRow}: the design has no host left for ${quoteValue(hostName)}. Add a server, then paste again.`,
+      );
+      continue;
+    }
     for (const [at, value] of values.entries()) {
-      const target = header ? header[at] : start.columnIndex + at;
+      const target = targets[at];
       if (value === '' || target === 'row title') continue;
       const cell = target === undefined ? undefined : table.cellAt(rowIndex, target);
       if (cell) changes.set(cell.key, value);
       else {
-        const place = `Pasted row ${line + (header ? 2 : 1)}, column ${at + 1}`;
         const cause = whyNoCell(table, rowIndex, target, header && sheet[0]?.[at]);
-        unplaced.push(`${place}: ${quoteValue(value)} has no cell, because ${cause}.`);
+        unplaced.push(`${pastedRow}, column ${at + 1}: ${quoteValue(value)} has no cell, because ${cause}.`);
       }
     }
   }
   return { changes, unplaced };
 }
 
-/** The table row of each pasted row, if all of them name an existing row by its title or by its value in the first column. */
+/** The table row of each pasted row, if all of them name an existing row by its title or by its hostname. */
 function matchRows(table: HostTable, header: readonly ColumnTarget[], body: Rows): readonly number[] | undefined {
   const matchBy = (target: ColumnTarget, names: readonly (string | undefined)[]): number[] | undefined => {
     const at = header.indexOf(target);
@@ -49,8 +59,13 @@ function matchRows(table: HostTable, header: readonly ColumnTarget[], body: Rows
     return matched.includes(-1) ? undefined : matched;
   };
   const titles = table.rows.map(({ title }) => title);
-  const firstValues = table.rows.map((_, rowIndex) => table.cellAt(rowIndex, 0)?.value);
-  return matchBy('row title', titles) ?? matchBy(0, firstValues);
+  const hostNames = table.rows.map((_, rowIndex) => table.cellAt(rowIndex, hostNameColumn(table))?.value);
+  return matchBy('row title', titles) ?? matchBy(hostNameColumn(table), hostNames);
+}
+
+/** The index of the column with the hostnames; -1 in a design without hosts. */
+function hostNameColumn({ columns }: HostTable): number {
+  return columns.findIndex(({ key }) => key === 'hostName');
 }
 
 function whyNoCell(

@@ -1,6 +1,8 @@
-import { FileDiff, PackageCheck } from 'lucide-react';
+import { FileDiff, FlaskConical, PackageCheck } from 'lucide-react';
 import type { Design } from '../../../core/model/design.ts';
+import { openDialog } from '../../state/shellState.ts';
 import { Button } from '../../ui/Button.tsx';
+import { countExamples, useHostTable } from '../hosts/useHostTable.ts';
 import { BuildProgress } from './BuildProgress.tsx';
 import { showChanges, useBundleView } from './bundleView.ts';
 import { downloadBundle } from './downloadBundle.ts';
@@ -23,6 +25,7 @@ export function BundleHeader({
   const packing = usePacking((one) => one.progress);
   const progress = state.phase === 'building' ? state.progress : packing;
   const showsChanges = useBundleView((view) => view.showsChanges);
+  const { examples } = useHostTable(design);
   return (
     <div className="flex min-h-11 shrink-0 flex-wrap items-center gap-x-2 gap-y-1 border-b border-line px-3 py-1.5">
       {progress ? (
@@ -30,10 +33,21 @@ export function BundleHeader({
       ) : (
         <span
           role="status"
-          className="min-w-0 basis-full truncate text-sm text-muted tabular-nums @sm:flex-1 @sm:basis-0"
+          className="min-w-0 basis-full truncate text-sm text-muted tabular-nums @md:flex-1 @md:basis-0"
         >
-          {count === 1 ? '1 file' : `${count} files`}, plus images
+          {count === 1 ? '1 file' : `${count} files`}
+          <span className="@md:@max-xl:sr-only">, plus images</span>
         </span>
+      )}
+      {examples.length > 0 && (
+        <Button
+          title={`Review ${countExamples(examples)}`}
+          aria-label={`Review ${countExamples(examples)}`}
+          onClick={() => openDialog({ name: 'bundle' })}
+        >
+          <FlaskConical aria-hidden="true" size={14} className="text-warn" /> {examples.length}
+          <span className="@max-2xl:hidden">{examples.length === 1 ? 'example' : 'examples'}</span>
+        </Button>
       )}
       <Button
         aria-pressed={showsChanges}

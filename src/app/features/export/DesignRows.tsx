@@ -8,12 +8,13 @@ import { BlockingList } from '../bundle/BlockingList.tsx';
 import { BuildProgress } from '../bundle/BuildProgress.tsx';
 import { downloadBundle } from '../bundle/downloadBundle.ts';
 import { usePacking } from '../bundle/packing.ts';
+import { ExampleValueList } from '../hosts/ExampleValueList.tsx';
 import { WaivedFindings } from '../inspector/WaivedFindings.tsx';
 
 const LinkRows = lazyWithPreload(() => import('./LinkRows.tsx').then((module) => module.LinkRows), <></>);
 
 /** The design as a file and as a link, and its bundle with what blocks it. `at`: what the dialog was opened for. */
-export function DesignRows({ design, at }: { readonly design: Design; readonly at: 'bundle' | 'link' | undefined }) {
+export function DesignRows({ design, at }: { readonly design: Design; readonly at: 'link' | undefined }) {
   const packing = usePacking((state) => state.progress);
   // The bundle is that of the design in good health, whatever is being played.
   const { findings } = engine.analyze(design);
@@ -25,6 +26,7 @@ export function DesignRows({ design, at }: { readonly design: Design; readonly a
         <DownloadButton name="design file" onClick={saveDesignFile} />
       </Row>
       <LinkRows design={design} isWanted={at === 'link'} />
+      <ExampleValueList design={design} />
       <Row
         label="Bundle"
         hint={
@@ -35,12 +37,7 @@ export function DesignRows({ design, at }: { readonly design: Design; readonly a
           )
         }
       >
-        <DownloadButton
-          name="bundle"
-          isWanted={at === 'bundle'}
-          disabled={blocking.length > 0}
-          onClick={() => void downloadBundle(design)}
-        />
+        <DownloadButton name="bundle" disabled={blocking.length > 0} onClick={() => void downloadBundle(design)} />
       </Row>
       {waived.length > 0 && (
         <div className="border-t border-line pt-2">
@@ -50,7 +47,7 @@ export function DesignRows({ design, at }: { readonly design: Design; readonly a
           <WaivedFindings findings={waived} />
         </div>
       )}
-      {blocking.length > 0 && <BlockingList blocking={blocking} isWanted={at === 'bundle'} />}
+      {blocking.length > 0 && <BlockingList blocking={blocking} />}
     </>
   );
 }

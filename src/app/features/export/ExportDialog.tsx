@@ -21,13 +21,7 @@ import { ImageRows } from './ImageRows.tsx';
 import { StyleChoice } from './StyleChoice.tsx';
 
 /** Everything that leaves the workbench: figures, text for documentation, the design, the bundle. `at`: what it was opened for. */
-export function ExportDialog({
-  at,
-  onClose,
-}: {
-  readonly at: 'bundle' | 'link' | undefined;
-  readonly onClose: () => void;
-}) {
+export function ExportDialog({ at, onClose }: { readonly at: 'link' | undefined; readonly onClose: () => void }) {
   const shown = useAnalysis();
   const choice = useDiagramOptions();
   const scope = useDiagramScope(shown);

@@ -45,7 +45,7 @@ export const STEPS: readonly TourStep[] = [
   },
   {
     title: 'Generate',
-    text: 'The configuration for every host is generated as you edit. Use “Export” for the diagram, the bundle and links that contain the design. All data stays in this browser.',
+    text: 'The configuration for every host is generated as you edit. Enter your own addresses under “Hosts”, then download the bundle. Use “Export” for the diagram and for links. All data stays in this browser.',
     mark: testIds.files,
     show: () => showTab('files'),
   },

@@ -5,7 +5,6 @@ import { engine } from '../../../engine/engine.ts';
 import { newId } from '../../../platform/newId.ts';
 import { wizardVerdict, type WizardRequest } from '../../../templates/wizards/wizard.ts';
 import { countFindings } from '../../state/findings/countFindings.ts';
-import { useEditor } from '../../state/store.ts';
 import { formatTypes } from '../../ui/formatTypes.ts';
 import { SEVERITIES, SEVERITY } from '../../ui/severity.ts';
 
@@ -14,9 +13,8 @@ export type Preview =
   | { readonly ok: true; readonly text: string; readonly findings: string }
   | { readonly ok: false; readonly text: string; readonly parameter: string | undefined };
 
-/** Tries the stamp on the open design; while somebody types, the answer may be about what stood there before. */
-export function usePreview(wanted: WizardRequest): Preview {
-  const design = useEditor((state) => state.history.present);
+/** Tries the wizard on a design. While the user types, the result may lag behind. */
+export function usePreview(design: Design, wanted: WizardRequest): Preview {
   const latest = useDeferredValue(wanted);
   return useMemo(() => previewOf(design, latest), [design, latest]);
 }

@@ -50,7 +50,22 @@ const FILE: readonly Command[] = [
     label: 'Insert a deployment…',
     words: 'into this design template wizard add DRBD cluster GlusterFS SAN NAS',
     keys: [],
-    run: () => openDialog({ name: 'insert' }),
+    run: () => openDialog({ name: 'wizard', target: 'open design' }),
+  },
+  {
+    id: 'wizard',
+    group: 'File',
+    label: 'Create a design with the wizard…',
+    keys: [],
+    run: () => openDialog({ name: 'wizard', target: 'new design' }),
+  },
+  {
+    id: 'hosts',
+    group: 'File',
+    label: 'Edit hosts and addresses…',
+    words: 'table spreadsheet hostnames subnets renumber',
+    keys: [],
+    run: () => openDialog({ name: 'hosts' }),
   },
   { id: 'paste', group: 'File', label: 'Paste DOT or a design…', keys: [], run: () => openDialog({ name: 'paste' }) },
   {
@@ -61,14 +76,13 @@ const FILE: readonly Command[] = [
     keys: [],
     run: () => openDialog({ name: 'export' }),
   },
-  // The dialog tells the errors that block the bundle, and the length of the link.
   {
     id: 'bundle',
     group: 'File',
     label: 'Download bundle…',
     words: 'zip configuration files',
     keys: [],
-    run: () => openDialog({ name: 'export', at: 'bundle' }),
+    run: () => openDialog({ name: 'bundle' }),
   },
   {
     id: 'link',

@@ -1,4 +1,4 @@
-import { ArrowLeft, ClipboardPaste, FolderOpen, Server as ServerIcon, SquareDashed } from 'lucide-react';
+import { ArrowLeft, ClipboardPaste, FolderOpen, Server as ServerIcon, SquareDashed, WandSparkles } from 'lucide-react';
 import { useEffect } from 'react';
 import { shownTitle } from '../../../core/model/design.ts';
 import { onFirstInteraction } from '../../../platform/onFirstInteraction.ts';
@@ -26,7 +26,7 @@ export function StartPanel() {
         <header className="text-center">
           <h2 className="text-2xl font-semibold tracking-tight text-balance">Design highly available storage</h2>
           <p className="mt-1.5 text-sm text-balance text-muted">
-            Start from a template and adapt it. The diagram, findings and configuration update as you edit.
+            Use the wizard, or adapt a template. The diagram, findings and configuration update as you edit.
           </p>
         </header>
         <OtherWays />
@@ -71,11 +71,14 @@ function BackButton() {
   );
 }
 
-/** The ways in that are no deployment. */
+/** The ways to start other than a template. */
 function OtherWays() {
   return (
     <div className="flex flex-col gap-2">
       <div className="flex flex-wrap justify-center gap-2">
+        <Button look="accent" onClick={() => openDialog({ name: 'wizard', target: 'new design' })}>
+          <WandSparkles aria-hidden="true" size={15} /> Create with the wizard
+        </Button>
         <Button onClick={startOver}>
           <SquareDashed aria-hidden="true" size={15} /> Start with an empty design
         </Button>

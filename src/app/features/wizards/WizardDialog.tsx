@@ -1,19 +1,37 @@
 import { useId, useRef, useState, type FormEvent } from 'react';
+import { blankDesign } from '../../../engine/blankDesign.ts';
 import { wizards } from '../../../templates/wizards/index.ts';
 import type { WizardRequest } from '../../../templates/wizards/wizard.ts';
 import { Dialog } from '../../components/Dialog.tsx';
+import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { testIds } from '../../ui/testIds.ts';
+import { createWithWizard } from './createWithWizard.ts';
 import { insertWizard } from './insertWizard.ts';
 import { usePreview } from './usePreview.ts';
 import { parameterId, WizardFields } from './WizardFields.tsx';
 import { WizardPreview } from './WizardPreview.tsx';
 
-/** Puts a deployment made to measure into the open design, after a look at what it adds. */
-export function InsertDialog({ onClose }: { readonly onClose: () => void }) {
+const TARGETS = {
+  'new design': { title: 'Create a design', verb: 'Create', run: createWithWizard },
+  'open design': { title: 'Insert into this design', verb: 'Insert', run: insertWizard },
+} as const;
+
+const BLANK = blankDesign();
+
+/** Builds a deployment from a few parameters, with a preview of what it adds. */
+export function WizardDialog({
+  target,
+  onClose,
+}: {
+  readonly target: keyof typeof TARGETS;
+  readonly onClose: () => void;
+}) {
+  const { title, verb, run } = TARGETS[target];
+  const design = useEditor((state) => (target === 'new design' ? BLANK : state.history.present));
   const [wanted, want] = useState<WizardRequest>({ wizard: wizards[0], values: {} });
-  const preview = usePreview(wanted);
+  const preview = usePreview(design, wanted);
   const form = useRef<HTMLFormElement>(null);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -22,11 +40,11 @@ export function InsertDialog({ onClose }: { readonly onClose: () => void }) {
     const blamed = preview.ok ? undefined : parameterId(wanted.wizard, preview.parameter ?? '');
     const unread = wrong.find(({ id }) => id !== blamed);
     if (unread) unread.focus();
-    else if (insertWizard(wanted)) onClose();
+    else if (run(wanted)) onClose();
     else wrong[0]?.focus();
   };
   return (
-    <Dialog title="Insert into this design" wide isSteady onClose={onClose}>
+    <Dialog title={title} wide isSteady onClose={onClose}>
       <form ref={form} onSubmit={submit} data-test={testIds.insert} className="@container flex flex-col gap-4">
         <div className="grid gap-4 @xl:grid-cols-[15rem_minmax(0,1fr)]">
           <fieldset className="flex flex-col gap-1">
@@ -52,7 +70,7 @@ export function InsertDialog({ onClose }: { readonly onClose: () => void }) {
         <DialogActions>
           <Button onClick={onClose}>Cancel</Button>
           <Button type="submit" look="accent">
-            Insert
+            {verb}
           </Button>
         </DialogActions>
       </form>

@@ -1,0 +1,62 @@
+import { PackageCheck, Table2 } from 'lucide-react';
+import { isBlocking } from '../../../core/rules/runRules.ts';
+import { engine } from '../../../engine/engine.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { openDialog } from '../../state/shellState.ts';
+import { useEditor } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+import { DialogActions } from '../../ui/DialogActions.tsx';
+import { ExampleValueList } from '../hosts/ExampleValueList.tsx';
+import { hasPendingChanges, usePendingChanges } from '../hosts/pendingChanges.ts';
+import { WaivedFindings } from '../inspector/WaivedFindings.tsx';
+import { BlockingList } from './BlockingList.tsx';
+import { BuildProgress } from './BuildProgress.tsx';
+import { downloadBundle } from './downloadBundle.ts';
+import { usePacking } from './packing.ts';
+
+/** The last check before a download: blocking errors, leftover example values and waived findings. */
+export function BundleDialog({ onClose }: { readonly onClose: () => void }) {
+  const design = useEditor((state) => state.history.present);
+  const packing = usePacking((state) => state.progress);
+  const isPending = hasPendingChanges(usePendingChanges());
+  const { findings } = engine.analyze(design);
+  const blocking = findings.filter(isBlocking);
+  const isEmpty = Object.keys(design.elements).length === 0;
+  return (
+    <Dialog title="Download bundle" isSteady onClose={onClose}>
+      <div className="flex flex-col gap-3">
+        <p className="text-sm text-muted">
+          {isEmpty
+            ? 'The design is empty. Add a server or start from a template first.'
+            : 'A ZIP archive with the configuration of all hosts, the runbook, the diagram and the findings.'}
+        </p>
+        {blocking.length > 0 && <BlockingList blocking={blocking} isWanted />}
+        {isPending && (
+          <p className="rounded-lg bg-bad-soft p-3 text-sm">
+            The host table has changes that are not applied yet. The bundle does not include them.
+          </p>
+        )}
+        <ExampleValueList design={design} />
+        <WaivedFindings findings={findings.filter((finding) => finding.waived !== undefined)} />
+        <DialogActions>
+          {packing && (
+            <div className="flex basis-full">
+              <BuildProgress progress={packing} isFirst={false} />
+            </div>
+          )}
+          <Button onClick={() => openDialog({ name: 'hosts' })}>
+            <Table2 aria-hidden="true" size={14} /> Edit hosts
+          </Button>
+          <Button
+            look="accent"
+            data-autofocus
+            disabled={isEmpty || blocking.length > 0}
+            onClick={() => void downloadBundle(design)}
+          >
+            <PackageCheck aria-hidden="true" size={14} /> Download
+          </Button>
+        </DialogActions>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,159 @@
+import { Copy, FlaskConical, PackageCheck, Undo2 } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { engine } from '../../../engine/engine.ts';
+import type { CellChanges, TableCell } from '../../../engine/hosts/hostTable.ts';
+import { planHostChanges } from '../../../engine/hosts/planHostChanges.ts';
+import { printHostTable } from '../../../engine/hosts/printHostTable.ts';
+import { readPaste } from '../../../engine/hosts/readPaste.ts';
+import { copyAndNotify } from '../../commands/copyAndNotify.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { openDialog } from '../../state/shellState.ts';
+import { undoStep, useEditor } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+import { DialogActions } from '../../ui/DialogActions.tsx';
+import { focusCell, verticalNeighbor } from './cellFocus.ts';
+import { CellInput, type CellHandlers, type CellStatus } from './CellInput.tsx';
+import { HostGrid } from './HostGrid.tsx';
+import { discardPendingChanges, enterChanges, hasPendingChanges, usePendingChanges } from './pendingChanges.ts';
+import { PendingProblems, problemId } from './PendingProblems.tsx';
+import { countExamples, useHostTable } from './useHostTable.ts';
+
+const EXAMPLE_HINT_ID = 'host-table-example';
+
+/** Edits all hostnames, addresses and devices of the design in one table. `cellKey` is the cell that gets the focus. */
+export function HostsDialog({
+  cellKey,
+  onClose,
+}: {
+  readonly cellKey: string | undefined;
+  readonly onClose: () => void;
+}) {
+  const design = useEditor((state) => state.history.present);
+  const [designAtOpen] = useState(design);
+  const [followedKeys, setFollowedKeys] = useState<readonly string[]>([]);
+  const { table, examples } = useHostTable(design);
+  const pending = usePendingChanges();
+  const isPending = hasPendingChanges(pending);
+  const plan = useMemo(() => planHostChanges(engine, design, pending.changes), [design, pending]);
+  const initial = table.cells.find(({ key }) => key === cellKey) ?? table.cells[0];
+  const followed = table.cells.filter(({ key }) => followedKeys.includes(key));
+  const canUndo = isPending || design !== designAtOpen;
+
+  const enter = (changes: CellChanges, unplaced?: readonly string[]): void =>
+    setFollowedKeys(enterChanges(changes, unplaced));
+  const handlers: CellHandlers = {
+    onEnter: (cell, text) => enter(new Map([[cell.key, text]])),
+    onPaste: (cell, text) => {
+      const { changes, unplaced } = readPaste(table, text, cell);
+      enter(changes, unplaced);
+    },
+    onMove: (cell, step) => focusCell(verticalNeighbor(table, cell, step) ?? cell),
+    onUndo: () => {
+      setFollowedKeys([]);
+      if (isPending) discardPendingChanges();
+      else if (canUndo) undoStep();
+    },
+  };
+  /** For buttons that disappear or are disabled when they are used. */
+  const thenFocus = (cell: TableCell | undefined, action: () => void): void => {
+    action();
+    if (cell) focusCell(cell);
+  };
+
+  const invalidKeys = new Set(plan.problems.map(({ cell }) => cell.key));
+  const exampleCells = new Set(examples);
+  const statusOf = (cell: TableCell): CellStatus => {
+    if (invalidKeys.has(cell.key)) return 'invalid';
+    if ((pending.changes.get(cell.key) ?? cell.value) !== cell.value) return 'pending';
+    if (exampleCells.has(cell)) return 'example';
+    return followedKeys.includes(cell.key) ? 'followed' : 'normal';
+  };
+  const renderCell = (cell: TableCell) => {
+    const status = statusOf(cell);
+    return (
+      <CellInput
+        cell={cell}
+        text={pending.changes.get(cell.key) ?? cell.value}
+        status={status}
+        describedBy={status === 'invalid' ? problemId(cell) : status === 'example' ? EXAMPLE_HINT_ID : undefined}
+        hasInitialFocus={cell === initial}
+        handlers={handlers}
+      />
+    );
+  };
+
+  return (
+    <Dialog title="Hosts and addresses" wide="table" isSteady onClose={onClose}>
+      <div className="flex flex-col gap-3">
+        {initial ? (
+          <>
+            <p className="text-sm text-muted">
+              Type in a cell, or paste rows from a spreadsheet, with or without a header row. Subnets follow pasted
+              addresses.
+            </p>
+            <HostGrid table={table} isCompact={isPending} renderCell={renderCell} />
+            <span id={EXAMPLE_HINT_ID} hidden>
+              Example value
+            </span>
+            {!isPending && <Summary examples={examples} followed={followed} />}
+          </>
+        ) : (
+          <p className="text-sm text-muted">This design has no hosts yet. Add a server from the palette.</p>
+        )}
+        {isPending && (
+          <PendingProblems
+            plan={plan}
+            unplaced={pending.unplaced}
+            onEnter={(cell, text) => thenFocus(cell, () => handlers.onEnter(cell, text))}
+            onApplyRest={() => thenFocus(initial, () => enter(new Map(), []))}
+            onDiscard={() => thenFocus(initial, discardPendingChanges)}
+          />
+        )}
+        <DialogActions>
+          <Button
+            disabled={!initial}
+            onClick={() => void copyAndNotify(printHostTable(table, pending.changes), 'the table')}
+          >
+            <Copy aria-hidden="true" size={14} /> Copy table
+          </Button>
+          <Button className="sm:mr-auto" disabled={!canUndo} onClick={() => thenFocus(initial, handlers.onUndo)}>
+            <Undo2 aria-hidden="true" size={14} /> Undo
+          </Button>
+          <Button onClick={onClose}>Done</Button>
+          <Button look="accent" disabled={isPending || !initial} onClick={() => openDialog({ name: 'bundle' })}>
+            <PackageCheck aria-hidden="true" size={14} /> Download bundle…
+          </Button>
+        </DialogActions>
+      </div>
+    </Dialog>
+  );
+}
+
+/** So many of the values that followed a change are named. */
+const MAX_NAMED = 6;
+
+function Summary({
+  examples,
+  followed,
+}: {
+  readonly examples: readonly TableCell[];
+  readonly followed: readonly TableCell[];
+}) {
+  const named = followed.slice(0, MAX_NAMED).map(({ row, value }) => `${row.title} to ${value}`);
+  const more = followed.length > MAX_NAMED ? `, and ${followed.length - MAX_NAMED} more` : '';
+  // The height is reserved, so that the buttons do not move when a click on one of them leaves a cell.
+  return (
+    <div role="status" className="min-h-16 text-sm">
+      <p className="flex items-center gap-1.5">
+        {examples.length > 0 && <FlaskConical aria-hidden="true" size={14} className="shrink-0 text-warn" />}
+        {examples.length === 0 ? 'No example values left.' : `${countExamples(examples)} left.`}
+      </p>
+      {followed.length > 0 && (
+        <p className="mt-1 rounded bg-info-soft px-1.5">
+          Also changed: {named.join(', ')}
+          {more}.
+        </p>
+      )}
+    </div>
+  );
+}

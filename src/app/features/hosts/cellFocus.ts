@@ -1,0 +1,20 @@
+import type { HostTable, TableCell } from '../../../engine/hosts/hostTable.ts';
+
+/** The DOM id of a cell's text box. */
+export function cellId({ rowIndex, columnIndex }: TableCell): string {
+  return `host-cell-${rowIndex}-${columnIndex}`;
+}
+
+/** Focuses a cell and selects its text, so that typing replaces it. */
+export function focusCell(cell: TableCell): void {
+  const input = document.getElementById(cellId(cell));
+  if (!(input instanceof HTMLInputElement)) return;
+  input.focus();
+  input.select();
+}
+
+/** The nearest cell above (-1) or below (1) in the same column. */
+export function verticalNeighbor(table: HostTable, cell: TableCell, step: -1 | 1): TableCell | undefined {
+  const column = table.cells.filter(({ columnIndex }) => columnIndex === cell.columnIndex);
+  return column[column.indexOf(cell) + step];
+}

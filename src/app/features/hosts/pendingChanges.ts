@@ -1,0 +1,44 @@
+import { create } from 'zustand';
+import { allow } from '../../../core/edits/verdict.ts';
+import { engine } from '../../../engine/engine.ts';
+import type { CellChanges } from '../../../engine/hosts/hostTable.ts';
+import { planHostChanges } from '../../../engine/hosts/planHostChanges.ts';
+import type { Paste } from '../../../engine/hosts/readPaste.ts';
+import { applyVerdict, currentDesign, useEditor } from '../../state/store.ts';
+
+/** What was entered in the host table and is not applied yet, because some of it is invalid. */
+export type PendingChanges = Paste;
+
+const NONE: PendingChanges = { changes: new Map(), unplaced: [] };
+
+/** By design id. They outlive the dialog, so that closing it loses nothing. */
+const usePending = create<Readonly<Record<string, PendingChanges>>>(() => ({}));
+
+/** The pending changes of the open design. */
+export function usePendingChanges(): PendingChanges {
+  const designId = useEditor((state) => state.designId);
+  return usePending((pending) => pending[designId] ?? NONE);
+}
+
+export function hasPendingChanges({ changes, unplaced }: PendingChanges): boolean {
+  return changes.size > 0 || unplaced.length > 0;
+}
+
+export function discardPendingChanges(): void {
+  usePending.setState({ [useEditor.getState().designId]: NONE });
+}
+
+/**
+ * Adds to the pending changes, and applies all of them as one undo step if they are valid together. `unplaced` replaces the
+ * pending values that have no cell. Returns the keys of the cells that changed as a consequence.
+ */
+export function enterChanges(added: CellChanges, unplaced?: readonly string[]): readonly string[] {
+  const { designId } = useEditor.getState();
+  const earlier = usePending.getState()[designId] ?? NONE;
+  const pending = { changes: new Map([...earlier.changes, ...added]), unplaced: unplaced ?? earlier.unplaced };
+  const plan = planHostChanges(engine, currentDesign(), pending.changes);
+  const isValid = plan.problems.length === 0 && pending.unplaced.length === 0;
+  const isApplied = isValid && applyVerdict(allow('Change hosts and addresses', plan.edit));
+  usePending.setState({ [designId]: isApplied ? NONE : pending });
+  return isApplied ? plan.followed.map(({ key }) => key) : [];
+}

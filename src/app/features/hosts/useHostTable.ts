@@ -1,0 +1,18 @@
+import { useMemo } from 'react';
+import type { Design } from '../../../core/model/design.ts';
+import { engine } from '../../../engine/engine.ts';
+import { exampleValues } from '../../../engine/hosts/exampleValues.ts';
+import { hostTable, type HostTable, type TableCell } from '../../../engine/hosts/hostTable.ts';
+
+/** The host table of a design, and the cells that still hold example values. */
+export function useHostTable(design: Design): { readonly table: HostTable; readonly examples: readonly TableCell[] } {
+  return useMemo(() => {
+    const table = hostTable(engine, design);
+    return { table, examples: exampleValues(engine, table) };
+  }, [design]);
+}
+
+/** "1 example value", "3 example values". */
+export function countExamples(examples: readonly TableCell[]): string {
+  return examples.length === 1 ? '1 example value' : `${examples.length} example values`;
+}

@@ -1,5 +1,6 @@
 import { strToU8 } from 'fflate';
 import { shownTitle, TARGET_OS, type Design } from '../core/model/design.ts';
+import type { ElementNote } from '../core/model/listNotes.ts';
 import { VERSION } from '../core/model/version.ts';
 import type { Finding, Severity } from '../core/rules/rule.ts';
 import { plainFindings } from '../formats/findings/printFindings.ts';
@@ -51,6 +52,7 @@ export interface BundleContents {
   readonly files: readonly ConfigFile[];
   /** The number of rules that checked the design. */
   readonly rules: number;
+  readonly notes?: readonly ElementNote[];
   /** The diagram in DOT format. */
   readonly dot: string;
   /** `later` for a preview: the README refers to images that are rendered only for the final bundle. */
@@ -79,6 +81,8 @@ export function assembleBundle(contents: BundleContents): BundleEntry[] {
     files,
     findings,
     hasSvg: isLater || svg !== undefined,
+    designNote: design.note,
+    notes: contents.notes ?? [],
   });
   const entries: BundleEntry[] = [
     ...configs,

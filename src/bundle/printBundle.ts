@@ -1,5 +1,6 @@
 import type { Design } from '../core/model/design.ts';
 import type { ElementId } from '../core/model/element.ts';
+import type { ElementNote } from '../core/model/listNotes.ts';
 import { printDesign } from '../core/model/printDesign.ts';
 import { fail, succeed, type Result } from '../core/result.ts';
 import type { Finding } from '../core/rules/rule.ts';
@@ -23,6 +24,7 @@ export interface BundleSource {
   readonly design: Design;
   /** The number of rules that check the design. */
   readonly rules: number;
+  readonly notes: readonly ElementNote[];
   findings(): readonly Finding[];
   files(onDrill: OnDrill): readonly ConfigFile[];
   diagram(): Diagram;
@@ -83,6 +85,7 @@ export function printBundle(
       findings,
       files,
       rules: source.rules,
+      notes: source.notes,
       dot,
       pictures,
       onChecksum,

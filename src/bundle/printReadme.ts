@@ -1,5 +1,6 @@
+import type { ElementNote } from '../core/model/listNotes.ts';
 import type { Finding } from '../core/rules/rule.ts';
-import { escapeMarkdown } from '../formats/markdown.ts';
+import { escapeMarkdown, escapeMarkdownLines } from '../formats/markdown.ts';
 import type { ConfigFile } from './files/configFragment.ts';
 
 /** The inputs for the README of a bundle. */
@@ -9,10 +10,12 @@ export interface ReadmeFacts {
   readonly files: readonly ConfigFile[];
   readonly findings: readonly Finding[];
   readonly hasSvg: boolean;
+  readonly designNote: string | undefined;
+  readonly notes: readonly ElementNote[];
 }
 
 /** The README of a bundle: target OS, contents and order of the steps. */
-export function printReadme({ title, targetOs, files, findings, hasSvg }: ReadmeFacts): string {
+export function printReadme({ title, targetOs, files, findings, hasSvg, designNote, notes }: ReadmeFacts): string {
   const standing = findings.filter((finding) => finding.waived === undefined).length;
   const waived = findings.length - standing;
   const hosts = [...new Set(files.flatMap(({ path }) => /^hosts\/([^/]+)\//.exec(path)?.[1] ?? []))].sort();
@@ -54,7 +57,16 @@ export function printReadme({ title, targetOs, files, findings, hasSvg }: Readme
     '',
     'This bundle contains no secrets. Files contain `CHANGE_ME_` placeholders instead, which `secrets/README.md` describes.',
     '',
+    ...noteLines(designNote, notes),
   ].join('\n');
+}
+
+function noteLines(designNote: string | undefined, notes: readonly ElementNote[]): readonly string[] {
+  const list = notes.map(
+    ({ subject, text }) => `- **${escapeMarkdown(subject).trim()}**: ${escapeMarkdownLines(text, '  ')}`,
+  );
+  const blocks = [escapeMarkdownLines(designNote ?? ''), list.join('\n')].filter((block) => block !== '');
+  return blocks.length === 0 ? [] : ['## Notes', '', ...blocks.flatMap((block) => [block, ''])];
 }
 
 /** Pages that are deployment steps and are listed among the scripts. The other pages are for later use. */

@@ -1,6 +1,7 @@
 import type { ConfigFile } from '../bundle/files/configFragment.ts';
 import { printBundle, type Bundle, type BundleOptions, type BundleRefusal } from '../bundle/printBundle.ts';
 import type { OnDrill } from '../bundle/runbook/runbookContext.ts';
+import { listNotes } from '../core/model/listNotes.ts';
 import type { Result } from '../core/result.ts';
 import type { KindGenerator } from '../kinds/contract/kindGenerator.ts';
 import { generators } from '../kinds/generators.ts';
@@ -33,6 +34,7 @@ function createGenerator(engine: Engine, printing: readonly KindGenerator[]): Ge
       const source = {
         design,
         rules: engine.rules.length,
+        notes: listNotes(healthy.index),
         findings: () => healthy.findings,
         files: (onDrill: OnDrill) => configs(healthy, onDrill),
         diagram: () => engine.draw(healthy),

@@ -48,11 +48,15 @@ export function duplicateSelected(): void {
   else notify('Select an element first.', 'bad');
 }
 
-/** Makes a second one of these. */
-export function duplicate(ids: readonly ElementId[], place: PastePlace): void {
+/** Makes a second one of these. `adjust` adds to the edit, in the same undo step. */
+export function duplicate(
+  ids: readonly ElementId[],
+  place: PastePlace,
+  adjust = (verdict: Verdict): Verdict => verdict,
+): void {
   const design = currentDesign();
   takeCopies(
-    engine.duplicateVerdict(design, ids, place),
+    adjust(engine.duplicateVerdict(design, ids, place)),
     ids.flatMap((id) => design.elements[id] ?? []),
   );
 }

@@ -7,6 +7,7 @@ import { selectedElement } from '../state/selection.ts';
 import { showTab } from '../state/shellState.ts';
 import { applyVerdict, currentDesign, notify, select, useEditor } from '../state/store.ts';
 import { isWide } from '../ui/useWide.ts';
+import { nudgeSelected } from './arrangeBoxes.ts';
 import type { Command } from './command.ts';
 import { deleteByKey } from './deleteSelected.ts';
 import { boxElement } from './focusBox.ts';
@@ -18,9 +19,16 @@ import { showFindingsOf } from './showFindingsOf.ts';
 import { ungroup } from './ungroup.ts';
 
 /** Something that is done with one element, where its user works on it. */
-interface ElementCommand extends Pick<Command, 'id' | 'label' | 'words' | 'takesAway' | 'keys'> {
+interface ElementCommand extends Pick<Command, 'id' | 'label' | 'words' | 'takesAway' | 'keys' | 'isHeld'> {
   act(id: ElementId, place: Place): void;
 }
+
+const ARROWS = [
+  ['left', '←'],
+  ['right', '→'],
+  ['up', '↑'],
+  ['down', '↓'],
+] as const;
 
 const COMMANDS: readonly ElementCommand[] = [
   { id: 'rename', label: 'Rename', keys: ['F2', 'Enter'], act: startRenaming },
@@ -78,6 +86,14 @@ const COMMANDS: readonly ElementCommand[] = [
     keys: ['Alt+Shift+→'],
     act: (id) => move(id, moveIntoSibling(currentDesign(), id)),
   },
+  ...ARROWS.map(([direction, arrow]): ElementCommand => ({
+    id: `nudge-${direction}`,
+    label: `Nudge ${direction}`,
+    words: 'position canvas',
+    keys: [`Ctrl+Shift+${arrow}`],
+    isHeld: true,
+    act: () => nudgeSelected(direction),
+  })),
   {
     id: 'findings-of',
     label: 'Show findings for the selection',

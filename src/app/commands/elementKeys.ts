@@ -4,9 +4,9 @@ import { findCommand } from './findCommand.ts';
 
 const COMMANDS = [deleteCommand, ...elementCommands];
 
-/** The keys that canvas, outline and figure share for what is selected. True if it was one of them; held down, it acts once. */
+/** The keys that canvas, outline and figure share for what is selected. True if it was one of them; held down, most act once. */
 export function runElementKey(event: KeyPress & { readonly repeat: boolean }): boolean {
   const command = findCommand(COMMANDS, event);
-  if (!event.repeat) command?.run();
+  if (!event.repeat || command?.isHeld === true) command?.run();
   return command !== undefined;
 }

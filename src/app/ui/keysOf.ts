@@ -17,14 +17,15 @@ export function keysOf(press: KeyPress): string {
   const isArrow = key.startsWith('Arrow');
   // Which signs need Shift differs between keyboards; on French ones the digits do.
   const isSign = key.length === 1 && !/[A-Z]/.test(key);
+  const isHistoryKey = metaKey && isArrow && !shiftKey;
   const parts = [
-    ctrlKey || (metaKey && !isArrow) ? 'Ctrl' : '',
+    ctrlKey || (metaKey && !isHistoryKey) ? 'Ctrl' : '',
     // Cmd with an arrow goes back and forth in the browser.
-    metaKey && isArrow ? 'Cmd' : '',
+    isHistoryKey ? 'Cmd' : '',
     altKey ? 'Alt' : '',
     shiftKey && !isSign ? 'Shift' : '',
     // With Ctrl alone all arrows do the same.
-    isArrow && ctrlKey ? 'arrow' : (NAMES[key] ?? key),
+    isArrow && ctrlKey && !shiftKey ? 'arrow' : (NAMES[key] ?? key),
   ];
   return parts.filter((part) => part !== '').join('+');
 }

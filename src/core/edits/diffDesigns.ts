@@ -1,4 +1,4 @@
-import { SEPARATION, TARGET_OS, type Design, type ViewSettings } from '../model/design.ts';
+import { memberLayoutOf, SEPARATION, TARGET_OS, type Design, type ViewSettings } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
 import { metadataOf } from '../model/field.ts';
@@ -9,6 +9,8 @@ const DIRECTIONS = { LR: 'Left to right', TB: 'Top to bottom' } as const;
 const TITLES = { names: 'Names', roles: 'Roles (Master, Slave)' } as const;
 const LINES = { curved: 'Curved', straight: 'Straight', angular: 'Orthogonal' } as const;
 const FRAMES = { filled: 'Filled', outlined: 'Outlined' } as const;
+const CLIENTS = { automatic: 'Automatic', collapsed: 'Collapsed', separate: 'Separate' } as const;
+const MEMBER_LAYOUTS = { automatic: 'Automatic', row: 'Side by side', column: 'Stacked' } as const;
 
 /** What differs in the settings of the figure, in the words of the inspector. */
 function viewChanges(before: ViewSettings, after: ViewSettings): FieldChange[] {
@@ -17,13 +19,36 @@ function viewChanges(before: ViewSettings, after: ViewSettings): FieldChange[] {
     ['Server labels', TITLES[view.titles]],
     ['Line style', LINES[view.lines ?? 'curved']],
     ['Frame style', FRAMES[view.frames ?? 'filled']],
+    ['Identical clients', CLIENTS[view.clients ?? 'automatic']],
   ];
   const now = new Map(told(after));
   return [
     ...told(before).map(([label, value]) => ({ label, before: value, after: now.get(label) })),
+    positionChange(before, after),
     { label: 'Hidden layers', before: undefined, after: addedLayers(before, after) },
     { label: 'Restored layers', before: undefined, after: addedLayers(after, before) },
   ].filter((change) => change.before !== change.after);
+}
+
+/** One line for all positions, because the first manual move stores every top-level box. */
+function positionChange({ positions: before }: ViewSettings, { positions: after }: ViewSettings): FieldChange {
+  const label = 'Canvas layout';
+  if (!before || !after)
+    return { label, before: before ? 'Manual' : 'Automatic', after: after ? 'Manual' : 'Automatic' };
+  const moved = Object.entries(after).filter(([id, { x, y }]) => {
+    const old = Object.hasOwn(before, id) ? before[id] : undefined;
+    return old !== undefined && (old.x !== x || old.y !== y);
+  }).length;
+  return {
+    label,
+    before: undefined,
+    after: moved === 0 ? undefined : `${moved} ${moved === 1 ? 'box' : 'boxes'} moved`,
+  };
+}
+
+function memberLayoutChanges(before: Design, after: Design, id: ElementId): FieldChange[] {
+  const [was, is] = [before, after].map(({ view }) => MEMBER_LAYOUTS[memberLayoutOf(view, id) ?? 'automatic']);
+  return was === is ? [] : [{ label: 'Member layout', before: was, after: is }];
 }
 
 /** Layers that only the second view hides. */
@@ -69,7 +94,12 @@ function elementChange(
   const shown = now ?? old;
   if (!shown) return [];
   const place = old && now && isMoved(id) ? [placeChange(before, after, id)] : [];
-  const fields = [...fieldChanges(before, after, id), ...place, ...waiverChanges(before.design, after.design, id)];
+  const fields = [
+    ...fieldChanges(before, after, id),
+    ...place,
+    ...memberLayoutChanges(before.design, after.design, id),
+    ...waiverChanges(before.design, after.design, id),
+  ];
   const kind = !old ? 'added' : !now ? 'removed' : 'changed';
   if (kind === 'changed' && fields.length === 0) return [];
   const typeLabel = after.catalog.get(shown.type)?.label ?? shown.type;
@@ -99,7 +129,7 @@ function fieldChanges(before: DesignIndex, after: DesignIndex, id: ElementId): F
   const fields = after.catalog.get(String((now ?? old)?.['type']))?.fields ?? {};
   // The name stands in the heading of what is added.
   const names = new Set([...(old ? ['name'] : []), ...Object.keys(fields)]);
-  return [...names].flatMap((name): FieldChange[] => {
+  const changes = [...names].flatMap((name): FieldChange[] => {
     const [was, is] = [old?.[name], now?.[name]];
     if (isSame(was, is)) return [];
     const schema = fields[name];
@@ -107,6 +137,8 @@ function fieldChanges(before: DesignIndex, after: DesignIndex, id: ElementId): F
     if (!old && change.after === undefined) return [];
     return [{ label: (schema && metadataOf(schema)?.label) ?? (name === 'name' ? 'Name' : name), ...change }];
   });
+  const note = { label: 'Note', before: before.get(id)?.note, after: after.get(id)?.note };
+  return note.before === note.after ? changes : [...changes, note];
 }
 
 function placeChange(before: DesignIndex, after: DesignIndex, id: ElementId): FieldChange {
@@ -137,6 +169,7 @@ const PROFILES = { production: 'Production', lab: 'Lab' } as const;
 function settingChanges(before: Design, after: Design): FieldChange[] {
   const settings = [
     { label: 'Title', before: before.title, after: after.title },
+    { label: 'Note', before: before.note, after: after.note },
     { label: 'Target OS', before: TARGET_OS[before.targetOs], after: TARGET_OS[after.targetOs] },
     { label: 'Profile', before: PROFILES[before.profile], after: PROFILES[after.profile] },
     { label: 'Failure domain level', before: SEPARATION[before.separation], after: SEPARATION[after.separation] },

@@ -2,6 +2,7 @@ import type { Design } from '../model/design.ts';
 import { indexDesign, type Referrer } from '../model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../model/element.ts';
 import { referencesIn } from '../model/reference.ts';
+import { withoutCanvasSettings } from './patchView.ts';
 
 /** Makes a new id for an element of the type; passed in, because the engine has no randomness of its own. */
 export type NewId = (type: string) => ElementId;
@@ -35,7 +36,7 @@ export function nextOrder(design: Design): number {
 
 /**
  * Deletes elements and repairs every reference to them as the schemas declare: referrers are deleted with them, the
- * reference is cleared, or its entry is dropped. Waivers of deleted elements go too.
+ * reference is cleared, or its entry is dropped. Waivers and canvas positions of deleted elements go too.
  */
 export function removeElements(catalog: ElementCatalog, design: Design, ids: readonly ElementId[]): Design {
   const index = indexDesign(design, catalog);
@@ -56,7 +57,7 @@ export function removeElements(catalog: ElementCatalog, design: Design, ids: rea
     .filter((element) => !doomed.has(element.id))
     .map((element) => (touched.has(element.id) ? withoutTargets(element, catalog, doomed) : element));
   return {
-    ...design,
+    ...withoutCanvasSettings(design, doomed),
     elements: Object.fromEntries(kept.map((element) => [element.id, element])),
     waivers: Object.fromEntries(Object.entries(design.waivers).filter(([, waiver]) => !doomed.has(waiver.elementId))),
   };

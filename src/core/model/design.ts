@@ -37,7 +37,15 @@ export interface ViewSettings {
   readonly clients?: 'collapsed' | 'separate';
   /** Where the author put top-level boxes on the canvas. The diagram follows their order from left to right. */
   readonly positions?: Readonly<Record<ElementId, Position>>;
+  /** How the members of a cluster or pool are arranged on the canvas, where the author has chosen. */
+  readonly memberLayouts?: Readonly<Record<ElementId, MemberLayout>>;
 }
+
+/** Side by side, or stacked. */
+export type MemberLayout = 'row' | 'column';
+
+/** The largest distance of a position from the origin, on either axis. */
+export const MAX_COORDINATE = 1_000_000;
 
 /** The top left corner of a box on the canvas, in pixels. */
 export interface Position {
@@ -107,4 +115,9 @@ export function titleWith(design: Design, ending: string): string {
     .slice(0, MAX_NAME_LENGTH - ending.length)
     .replace(/[\ud800-\udbff]$/, '');
   return `${start}${ending}`;
+}
+
+/** The member layout that the author chose for a cluster or pool. */
+export function memberLayoutOf({ memberLayouts = {} }: ViewSettings, id: ElementId): MemberLayout | undefined {
+  return Object.hasOwn(memberLayouts, id) ? memberLayouts[id] : undefined;
 }

@@ -1,6 +1,6 @@
 import { fail, succeed, type Result } from '../result.ts';
 import { z } from '../schema.ts';
-import { SEPARATION, TARGET_OS, type Design, type Separation, type TargetOs } from './design.ts';
+import { MAX_COORDINATE, SEPARATION, TARGET_OS, type Design, type Separation, type TargetOs } from './design.ts';
 import { checkIntegrity, type LoadProblem } from './integrity.ts';
 import { findJsonError } from './jsonError.ts';
 import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from './nameLength.ts';
@@ -11,7 +11,7 @@ import { ELEMENT_ID } from './reference.ts';
 /** The largest design text that is read, in characters. Real designs of 1,000 servers stay under 4 million. */
 export const MAX_DESIGN_LENGTH = 16_000_000;
 
-const coordinate = z.int().min(-1_000_000).max(1_000_000);
+const coordinate = z.int().min(-MAX_COORDINATE).max(MAX_COORDINATE);
 
 /** A design file around its elements, each of which has a schema of its own. */
 export const designEnvelope = z.strictObject({
@@ -31,6 +31,7 @@ export const designEnvelope = z.strictObject({
     frames: z.enum(['filled', 'outlined']).exactOptional(),
     clients: z.enum(['collapsed', 'separate']).exactOptional(),
     positions: z.record(z.string().regex(ELEMENT_ID), z.strictObject({ x: coordinate, y: coordinate })).exactOptional(),
+    memberLayouts: z.record(z.string().regex(ELEMENT_ID), z.enum(['row', 'column'])).exactOptional(),
   }),
   elements: z.record(z.string(), z.unknown()),
   waivers: z.record(

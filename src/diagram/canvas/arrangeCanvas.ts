@@ -1,3 +1,4 @@
+import { memberLayoutOf, type MemberLayout, type Position } from '../../core/model/design.ts';
 import type { DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import type { CanvasBox, CanvasLine, CanvasPart } from './canvasPart.ts';
@@ -10,6 +11,8 @@ export interface CanvasNode {
   readonly form: CanvasBox['form'];
   readonly parentId: ElementId | undefined;
   readonly children: readonly CanvasNode[];
+  /** Only for a cluster or pool with several members: the author's choice, if any. */
+  readonly memberLayout?: MemberLayout | 'automatic';
 }
 
 /** A line whose ends are boxes on the canvas. */
@@ -18,10 +21,12 @@ export interface CanvasLink extends CanvasLine {
   readonly id: string;
 }
 
-/** Who stands in what on the canvas, and the lines between them; no positions yet. */
+/** Who stands in what on the canvas, and the lines between them, before layout. */
 export interface CanvasTree {
   readonly roots: readonly CanvasNode[];
   readonly links: readonly CanvasLink[];
+  /** The stored positions. Those of anything but a top-level box have no effect. */
+  readonly positions: ReadonlyMap<ElementId, Position>;
   node(id: ElementId | undefined): CanvasNode | undefined;
   /** The container in which the element is shown; undefined at the root, and for what has no box. */
   containerOf(id: ElementId): ElementId | undefined;
@@ -38,6 +43,8 @@ export function arrangeCanvas(index: DesignIndex, parts: readonly CanvasPart[]):
     const parentId = parents.get(element.id);
     childIds.set(parentId, [...(childIds.get(parentId) ?? []), element.id]);
   }
+  const { view } = index.design;
+  const groups = new Set(parts.flatMap((part) => (part.part === 'place' ? [part.insideId] : [])));
   const nodes = new Map<ElementId, CanvasNode>();
   const grow = (parentId: ElementId | undefined): CanvasNode[] =>
     (childIds.get(parentId) ?? [])
@@ -46,10 +53,18 @@ export function arrangeCanvas(index: DesignIndex, parts: readonly CanvasPart[]):
         if (!box) return [];
         const children = grow(id);
         const elsewhere = children.length > 0 || box.form !== 'container' ? [] : containersOf(index, id, boxes);
+        const hasMembers = groups.has(id) && children.filter(({ form }) => form === 'container').length > 1;
         const node: CanvasNode =
           elsewhere.length > 0
             ? { id, box: { ...box, detail: elsewhere.join(', ') }, form: 'chip', parentId, children }
-            : { id, box, form: box.form, parentId, children };
+            : {
+                id,
+                box,
+                form: box.form,
+                parentId,
+                children,
+                ...(hasMembers ? { memberLayout: memberLayoutOf(view, id) ?? 'automatic' } : {}),
+              };
         nodes.set(id, node);
         return [node];
       })
@@ -58,6 +73,7 @@ export function arrangeCanvas(index: DesignIndex, parts: readonly CanvasPart[]):
   return {
     roots,
     links: tieLines(parts, parents, (id) => nodes.has(id)),
+    positions: new Map(Object.entries(view.positions ?? {})),
     node: (id) => (id === undefined ? undefined : nodes.get(id)),
     containerOf: (id) => nodes.get(id)?.parentId,
   };

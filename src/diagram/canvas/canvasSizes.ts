@@ -11,4 +11,6 @@ export const CANVAS_SIZES = {
   laneWidth: 12,
   /** What a pill on a line takes up beside a column. */
   pillRoom: 140,
+  /** The height of the lane for a line that passes below a row of members. */
+  underpassHeight: 28,
 };

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { startHand } from '../../../tests/support/editor.ts';
+import { patchView } from '../../core/edits/patchView.ts';
+import type { MemberLayout } from '../../core/model/design.ts';
 import { engine } from '../../engine/engine.ts';
 import { productionExamples } from '../../templates/production/index.ts';
 import type { CanvasTree } from './arrangeCanvas.ts';
@@ -18,6 +20,13 @@ function layoutOf(id: string): CanvasLayout {
   return layoutCanvas(treeOf(id));
 }
 
+/** The layout with every cluster and pool set to one member layout. */
+function layoutWith(id: string, layout: MemberLayout): CanvasLayout {
+  const design = designs.get(id)!;
+  const memberLayouts = Object.fromEntries(Object.keys(design.elements).map((key) => [key, layout]));
+  return layoutCanvas(engine.canvas(patchView(design, { memberLayouts })));
+}
+
 function boxIn({ boxes }: CanvasLayout, id: string): PlacedBox {
   const found = boxes.find((box) => box.id === id);
   if (!found) throw new Error(`${id} is not on the canvas`);
@@ -28,8 +37,12 @@ function overlaps(a: PlacedBox, b: PlacedBox): boolean {
   return a.left < b.left + b.width && b.left < a.left + a.width && a.top < b.top + b.height && b.top < a.top + a.height;
 }
 
-describe.each([...designs.keys()])('%s', (templateId) => {
-  const { boxes } = layoutOf(templateId);
+const cases = [...designs.keys()].flatMap((id) =>
+  (['automatic', 'row', 'column'] as const).map((layout) => [id, layout] as const),
+);
+
+describe.each(cases)('%s, member layout %s', (templateId, layout) => {
+  const { boxes, links } = layout === 'automatic' ? layoutOf(templateId) : layoutWith(templateId, layout);
   const byId = new Map(boxes.map((box) => [box.id, box]));
 
   test('siblings never overlap', () => {
@@ -56,8 +69,7 @@ describe.each([...designs.keys()])('%s', (templateId) => {
   });
 
   test('every line has both ends on the canvas', () => {
-    for (const link of layoutOf(templateId).links)
-      expect([byId.has(link.fromId), byId.has(link.toId)]).toEqual([true, true]);
+    for (const link of links) expect([byId.has(link.fromId), byId.has(link.toId)]).toEqual([true, true]);
   });
 });
 
@@ -140,9 +152,49 @@ test('a hundred servers make a picture that is not much wider than high', () => 
 });
 
 test('no line runs behind the pill of another', () => {
-  const { links } = layoutOf('drbd-cross-link');
+  const { links } = layoutWith('drbd-cross-link', 'column');
   const lanes = links.filter(({ side }) => side === 'right');
   expect(lanes).toHaveLength(2);
   const pills = lanes.map(({ pillOff }) => pillOff + CANVAS_SIZES.pillRoom / 2);
   for (const { standOff } of lanes) expect(standOff).toBeGreaterThanOrEqual(Math.max(...pills));
+});
+
+test('a DRBD pair is side by side, with room for the pill between its servers', () => {
+  const layout = layoutOf('drbd-single-primary');
+  const [alice, bob] = [boxIn(layout, 'server-alice'), boxIn(layout, 'server-bob')];
+  expect([bob.top, bob.height]).toEqual([alice.top, alice.height]);
+  expect(bob.left - alice.left - alice.width).toBeGreaterThanOrEqual(CANVAS_SIZES.pillRoom);
+});
+
+test.each([...designs.keys()])('the members in %s are side by side or stacked on request', (id) => {
+  for (const [choice, shared] of [
+    ['row', 'top'],
+    ['column', 'left'],
+  ] as const) {
+    const { boxes } = layoutWith(id, choice);
+    const groups = boxes.filter((box) => treeOf(id).node(box.id)?.memberLayout !== undefined);
+    const lines = groups.map((group) => {
+      const members = boxes.filter(({ parentId, form }) => parentId === group.id && form === 'container');
+      return new Set(members.map((member) => member[shared])).size;
+    });
+    expect(lines).toEqual(groups.map(() => 1));
+  }
+});
+
+test('a line that skips a member passes below the row and above the chips', () => {
+  const hand = startHand();
+  hand.drop('cluster');
+  for (const name of ['alice', 'bob', 'charlie']) {
+    hand.drop('server', 'Cluster 1');
+    if (name !== 'bob') hand.drop('disk-data', name);
+  }
+  hand.link('vdb on alice', 'vdb on charlie');
+  const layout = layoutCanvas(
+    engine.canvas(patchView(hand.design, { memberLayouts: { [hand.find('Cluster 1').id]: 'row' } })),
+  );
+  const link = layout.links.find(({ meaning }) => meaning === 'replication')!;
+  const y = boxIn(layout, link.fromId).top + link.drop!;
+  const bob = boxIn(layout, hand.find('bob').id);
+  expect(y).toBeGreaterThan(bob.top + bob.height);
+  expect(y).toBeLessThan(boxIn(layout, hand.find('fence_bob').id).top);
 });

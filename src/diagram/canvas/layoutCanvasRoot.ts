@@ -12,13 +12,15 @@ const STEP = 1.2;
 const WORTH = 1.05;
 const FEWEST_CHIPS = 3;
 
-interface Sized {
+/** A top-level box with its size. */
+export interface Sized {
   readonly node: CanvasNode;
   readonly width: number;
   readonly height: number;
 }
 
-interface Placed<T> {
+/** A top-level box with its top left corner. */
+export interface Placed<T> {
   readonly sized: T;
   readonly x: number;
   readonly y: number;

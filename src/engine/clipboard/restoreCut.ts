@@ -1,6 +1,7 @@
 import { putElements } from '../../core/edits/edit.ts';
+import { patchView } from '../../core/edits/patchView.ts';
 import type { Design } from '../../core/model/design.ts';
-import type { ElementBase, ElementCatalog } from '../../core/model/element.ts';
+import type { ElementBase, ElementCatalog, ElementId } from '../../core/model/element.ts';
 import { fieldValue } from '../../core/model/fieldValue.ts';
 import { assignUniqueValues } from './assignUniqueValues.ts';
 
@@ -11,7 +12,7 @@ export interface Cut {
 }
 
 /**
- * Gives a design back all that a cut took: elements, their waivers, and what others said of them. Edits since then stay.
+ * Gives a design back all that a cut took: elements, their waivers and canvas positions, and what others said of them. Edits since then stay.
  * Undefined if something of it is there again. References are not checked: their targets may have gone meanwhile.
  */
 export function restoreCut(catalog: ElementCatalog, design: Design, { before, after }: Cut): Design | undefined {
@@ -26,8 +27,13 @@ export function restoreCut(catalog: ElementCatalog, design: Design, { before, af
   const beside = assignUniqueValues(catalog, { ...design, elements: Object.fromEntries(newer) }, taken);
   const back = JSON.stringify(beside) === JSON.stringify(taken) ? taken : assignUniqueValues(catalog, design, taken);
   const waivers = Object.entries(before.waivers).filter(([key]) => !Object.hasOwn(after.waivers, key));
+  const ofTaken = <T>(record: Readonly<Record<ElementId, T>> = {}): Record<ElementId, T> =>
+    Object.fromEntries(Object.entries(record).filter(([id]) => !Object.hasOwn(after.elements, id)));
   return {
-    ...putElements(design, [...back, ...mended]),
+    ...patchView(putElements(design, [...back, ...mended]), {
+      positions: { ...design.view.positions, ...ofTaken(before.view.positions) },
+      memberLayouts: { ...design.view.memberLayouts, ...ofTaken(before.view.memberLayouts) },
+    }),
     waivers: { ...design.waivers, ...Object.fromEntries(waivers) },
   };
 }

@@ -21,6 +21,7 @@ import { useLongPress } from '../../ui/useLongPress.ts';
 import { useWheelChoice } from '../../ui/wheel.ts';
 import type { BoxNode, LinkEdgeType } from './canvasNodes.ts';
 import { ContainerNode } from './ContainerNode.tsx';
+import { DesignNoteButton } from './DesignNoteButton.tsx';
 import { setGesture, useGesture } from './gestures/gesture.ts';
 import { finishLink, linkSource } from './gestures/linking.ts';
 import { endMarquee, prepareMarquee } from './gestures/marquee.ts';
@@ -55,6 +56,7 @@ const FAR = 0.55;
 const FARTHER = 0.25;
 /** With more boxes than this, what does not take a dragged thing is not dimmed: it would be felt. */
 const MANY = 150;
+const THICKEST_LINE = 8;
 const PAN_BUTTONS = [1];
 /** With one of these the wheel zooms, whatever it does alone. */
 const ZOOM_KEYS = ['Control', 'Meta', 'Alt'];
@@ -158,6 +160,7 @@ export function CanvasSurface() {
       >
         <Background variant={BackgroundVariant.Dots} gap={20} size={1.4} />
         <ZoomTools />
+        <DesignNoteButton />
         <LandingLine />
       </ReactFlow>
       {frame !== undefined && <div className={`pointer-events-none absolute inset-0 border-2 ${frame}`} />}
@@ -235,7 +238,7 @@ function askForEnd(): string {
     : 'Click or drop on the target element. Press Esc to cancel.';
 }
 
-/** The line between two boxes where the dragged one would stand if it were let go. */
+/** The line between two boxes where the dragged one would be inserted, or the outline of the free place that it would take. */
 function LandingLine() {
   const landing = useGesture(({ gesture }) => gesture?.over?.landing);
   if (!landing) return null;
@@ -243,7 +246,7 @@ function LandingLine() {
   return (
     <ViewportPortal>
       <div
-        className="pointer-events-none absolute rounded-full bg-accent"
+        className={`pointer-events-none absolute ${Math.min(width, height) > THICKEST_LINE ? 'rounded-xl border-2 border-dashed border-accent' : 'rounded-full bg-accent'}`}
         style={{ transform: `translate(${left}px, ${top}px)`, width, height, zIndex: 210 }}
       />
     </ViewportPortal>

@@ -9,6 +9,7 @@ import { select, useEditor } from '../../state/store.ts';
 import { canvasTestId } from '../../ui/testIds.ts';
 import { FindingsBadge } from '../findings/FindingsBadge.tsx';
 import type { BoxNode, LinkEdgeType } from './canvasNodes.ts';
+import { NoteMarker } from './NoteMarker.tsx';
 import { arrowHead, routeLink, type Rectangle } from './routeLink.ts';
 
 const LINES = {
@@ -44,7 +45,13 @@ export const LinkEdge = memo(function LinkEdge({
       {hasHeadAt.end && <path d={arrowHead(route.end)} className={`link-head ${look}`} />}
       {hasHeadAt.start && <path d={arrowHead(route.start)} className={`link-head ${look}`} />}
       {link.whole?.pill !== undefined && (
-        <Pill elementId={link.whole.elementId} text={link.whole.pill} at={route.label} findings={data.pillFindings} />
+        <Pill
+          elementId={link.whole.elementId}
+          text={link.whole.pill}
+          at={route.label}
+          findings={data.pillFindings}
+          note={data.pillNote}
+        />
       )}
     </g>
   );
@@ -56,11 +63,13 @@ function Pill({
   text,
   at: [x, y],
   findings,
+  note,
 }: {
   readonly elementId: string;
   readonly text: string;
   readonly at: readonly [number, number];
   readonly findings: FindingCount | undefined;
+  readonly note: string | undefined;
 }) {
   const isSelected = useEditor((state) => state.selection.includes(elementId));
   const standsIn = useEditor(({ history, selection }) => proxiesFor(history.present, selection).has(elementId));
@@ -71,7 +80,7 @@ function Pill({
         tabIndex={-1}
         data-test={canvasTestId(elementId)}
         data-element={elementId}
-        aria-label={`${text}, DRBD resource${findings ? `, ${findings.count} ${findings.count === 1 ? 'finding' : 'findings'}` : ''}`}
+        aria-label={`${text}, DRBD resource${note === undefined ? '' : ', has a note'}${findings ? `, ${findings.count} ${findings.count === 1 ? 'finding' : 'findings'}` : ''}`}
         aria-pressed={isSelected}
         onClick={(event) => {
           // The pill is drawn elsewhere, but its events would go on to its line.
@@ -88,6 +97,7 @@ function Pill({
       >
         <ArrowLeftRight aria-hidden="true" size={11} className="shrink-0" />
         <span className="truncate">{text}</span>
+        <NoteMarker note={note} />
         <FindingsBadge elementId={elementId} findings={findings} className="-my-0.5 -mr-1" />
       </button>
     </EdgeLabelRenderer>

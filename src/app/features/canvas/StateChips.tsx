@@ -2,6 +2,7 @@ import { Ban, Lock, LockOpen, PowerOff, Zap } from 'lucide-react';
 import type { ElementState } from '../../state/elementState.ts';
 import { FindingsBadge } from '../findings/FindingsBadge.tsx';
 import type { BoxContent } from './canvasNodes.ts';
+import { NoteMarker } from './NoteMarker.tsx';
 
 const CHIP =
   'box-detail inline-flex shrink-0 items-center gap-0.5 rounded-sm px-1 py-px text-[11px] leading-tight font-medium';
@@ -20,6 +21,7 @@ export function StateChips({ data }: { readonly data: BoxContent }) {
       ) : (
         !data.isAway && (data.showsAccess || state.access !== 'read-write') && <Access access={state.access} />
       )}
+      <NoteMarker note={data.note} />
       <FindingsBadge elementId={data.element.id} findings={findings} />
     </span>
   );

@@ -1,6 +1,7 @@
 import { Panel, useReactFlow } from '@xyflow/react';
-import { Hand, Maximize, Minus, Plus, SquareDashedMousePointer, type LucideIcon } from 'lucide-react';
+import { Hand, LayoutGrid, Maximize, Minus, Plus, SquareDashedMousePointer, type LucideIcon } from 'lucide-react';
 import { useEffect } from 'react';
+import { autoArrange } from '../../commands/arrangeBoxes.ts';
 import { setTool, useTool, type Tool } from '../../state/tool.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { registerView } from '../../ui/imageView.ts';
@@ -32,6 +33,7 @@ export function ZoomTools() {
           label="Multi-select tool: click or tap to add elements"
         />
         <ToolButton tool="hand" icon={Hand} label="Pan tool: drag to move the view" />
+        <IconButton icon={LayoutGrid} label="Auto-arrange" onClick={autoArrange} />
       </div>
     </Panel>
   );

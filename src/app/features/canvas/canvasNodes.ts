@@ -1,6 +1,7 @@
 import type { Edge, Node } from '@xyflow/react';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '../../../core/model/element.ts';
+import { listNotes } from '../../../core/model/listNotes.ts';
 import type { CanvasBox } from '../../../diagram/canvas/canvasPart.ts';
 import type { PlacedLink } from '../../../diagram/canvas/chooseLanes.ts';
 import type { PlacedBox } from '../../../diagram/canvas/layoutCanvas.ts';
@@ -18,6 +19,8 @@ export interface BoxContent extends Record<string, unknown> {
   readonly state: ElementState;
   /** Findings of itself and of things inside or behind it that have no box of their own. */
   readonly findings: FindingCount | undefined;
+  /** Its note, and those of the elements without a box that it represents. */
+  readonly note: string | undefined;
   /** For screen readers: name, type, place, state. */
   readonly label: string;
   /** Shown green while it can be read and written, as in the Kolab diagrams; services only tell when they cannot. */
@@ -36,6 +39,7 @@ export type LinkEdgeType = Edge<
     /** After a failover data flow the other way. */
     readonly isTurned: boolean;
     readonly pillFindings: FindingCount | undefined;
+    readonly pillNote: string | undefined;
   } & Record<string, unknown>,
   'link'
 >;
@@ -43,6 +47,7 @@ export type LinkEdgeType = Edge<
 /** React Flow's nodes of the boxes; parents come before their children. */
 export function boxNodes(analysis: Analysis, boxes: readonly PlacedBox[]): BoxNode[] {
   const findings = findingsByBox(analysis);
+  const notes = notesByBox(analysis);
   const depths = new Map<ElementId, number>();
   return boxes.flatMap((placed, at): BoxNode[] => {
     const depth = placed.parentId === undefined ? 0 : (depths.get(placed.parentId) ?? 0) + 1;
@@ -67,7 +72,8 @@ export function boxNodes(analysis: Analysis, boxes: readonly PlacedBox[]): BoxNo
           box: node.box,
           state,
           findings: findings.get(placed.id),
-          label: describe(analysis.index, element, state),
+          note: notes.get(placed.id),
+          label: `${describe(analysis.index, element, state)}${notes.has(placed.id) ? ', has a note' : ''}`,
           showsAccess: !isA(Service, element),
           isEmpty: node.children.length === 0,
           isAway: state.runsOn !== undefined && state.runsOn !== 'nowhere',
@@ -81,6 +87,7 @@ export function boxNodes(analysis: Analysis, boxes: readonly PlacedBox[]): BoxNo
 /** React Flow's edges of the lines. */
 export function linkEdges(analysis: Analysis, links: readonly PlacedLink[]): LinkEdgeType[] {
   const findings = findingsByBox(analysis);
+  const notes = notesByBox(analysis);
   return links.map((link) => ({
     id: link.id,
     type: 'link',
@@ -97,6 +104,7 @@ export function linkEdges(analysis: Analysis, links: readonly PlacedLink[]): Lin
         accessOf(analysis, link.fromId) === 'none' &&
         accessOf(analysis, link.toId) === 'read-write',
       pillFindings: findings.get(link.whole?.elementId ?? ''),
+      pillNote: notes.get(link.whole?.elementId ?? ''),
     },
   }));
 }
@@ -125,6 +133,18 @@ function describe(index: DesignIndex, element: ElementBase, state: ElementState)
   const type = index.catalog.get(element.type)?.label ?? element.type;
   const parent = index.get(engine.canvas(index.design).containerOf(element.id));
   return [element.name, `${type}${parent ? ` in ${parent.name}` : ''}`, ...stateLabels(state)].join(', ');
+}
+
+/** The note of an element without a box is shown, with its subject, at the nearest box or pill. */
+function notesByBox({ index, design }: Analysis): ReadonlyMap<ElementId, string> {
+  const notes = new Map<ElementId, string>();
+  for (const { elementId, subject, text } of listNotes(index)) {
+    const boxId = boxOf(design, elementId);
+    if (boxId === undefined) continue;
+    const note = boxId === elementId ? text : `${subject}: ${text}`;
+    notes.set(boxId, notes.has(boxId) ? `${notes.get(boxId)}\n\n${note}` : note);
+  }
+  return notes;
 }
 
 const byBox = new WeakMap<Analysis, ReadonlyMap<ElementId, FindingCount>>();

@@ -42,3 +42,13 @@ test('a box that is dragged away from its column is reached straight across', ()
 test('the tip of an arrow head touches the box', () => {
   expect(arrowHead({ x: 10, y: 5, heading: 1 }, 4)).toBe('M 10 5 L 6 3 L 6 7 Z');
 });
+
+test('a line that skips a member passes below it, with its pill', () => {
+  const route = routeLink(box(0, 0), box(400, 0), { standOff: 20, drop: 150 });
+  expect(route.label).toEqual([250, 150]);
+  expect([route.start.x, route.end.x]).toEqual([100, 400]);
+});
+
+test('a line from a member to a box below the row runs down beside that member', () => {
+  expect(routeLink(box(300, 0), box(0, 200), { side: 'right', standOff: 30, indent: 300 }).path).toContain('Q 430 20');
+});

@@ -1,12 +1,7 @@
 import { CANVAS_SIZES } from '../../../diagram/canvas/canvasSizes.ts';
+import type { Rectangle } from '../../../diagram/canvas/freeSpace.ts';
 
-/** A rectangle on the canvas, in its own pixels. */
-export interface Rectangle {
-  readonly left: number;
-  readonly top: number;
-  readonly width: number;
-  readonly height: number;
-}
+export type { Rectangle };
 
 /** How a line runs: SVG path, the place of its pill, and the direction in which it arrives at each end. */
 export interface Route {
@@ -29,13 +24,18 @@ export interface RouteOptions {
   readonly standOff: number;
   /** How far the pill of a line beside a column stands off, on the way to it. */
   readonly pillOff?: number;
+  /** How far the start of a line beside a row is laid out to the right of its end. */
+  readonly indent?: number;
+  /** How far below the top of its start the line passes under a row of members. */
+  readonly drop?: number;
 }
 
 const CORNER = 8;
 
 /** Finds the way from one box to the other; boxes that are dragged around keep a sensible line. */
 export function routeLink(from: Rectangle, to: Rectangle, wish: RouteOptions): Route {
-  const isColumn = Math.abs(from.left - to.left) < from.width / 2 && wish.side !== undefined;
+  if (wish.drop !== undefined) return underRow(from, to, wish.standOff, from.top + wish.drop);
+  const isColumn = Math.abs(from.left - to.left - (wish.indent ?? 0)) < from.width / 2 && wish.side !== undefined;
   return isColumn ? aroundColumn(from, to, wish) : across(from, to);
 }
 
@@ -57,6 +57,19 @@ function aroundColumn(from: Rectangle, to: Rectangle, { side, standOff, pillOff 
     start: { x: x1, y: y1, heading },
     end: { x: x2, y: y2, heading },
   };
+}
+
+/** Down beside the first box, along below the members between the two, and up beside the second. */
+function underRow(from: Rectangle, to: Rectangle, standOff: number, y: number): Route {
+  const { start, end } = across(from, to);
+  const { heading } = end;
+  const [first, second] = [start.x + heading * standOff, end.x - heading * standOff];
+  const turn = heading * CORNER;
+  const path =
+    `M ${start.x} ${start.y} H ${first - turn} Q ${first} ${start.y} ${first} ${start.y + CORNER} ` +
+    `V ${y - CORNER} Q ${first} ${y} ${first + turn} ${y} H ${second - turn} Q ${second} ${y} ${second} ${y - CORNER} ` +
+    `V ${end.y + CORNER} Q ${second} ${end.y} ${second + turn} ${end.y} H ${end.x}`;
+  return { path, label: [(first + second) / 2, y], start, end };
 }
 
 function across(from: Rectangle, to: Rectangle): Route {

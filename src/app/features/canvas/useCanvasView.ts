@@ -1,15 +1,23 @@
 import { useReactFlow, useStoreApi } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
+import type { ViewSettings } from '../../../core/model/design.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import type { CanvasLayout } from '../../../diagram/canvas/layoutCanvas.ts';
 import { boxOf } from '../../state/boxOf.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
 import type { Rectangle } from './routeLink.ts';
 import { isAsFitted, TOOLS_HEIGHT, useFit } from './useFit.ts';
-import { boundsOf, isInViewport, offsetToReveal, type View } from './viewBounds.ts';
+import { boundsOf, isInViewport, isPartlyInViewport, offsetToReveal, type View } from './viewBounds.ts';
 
 /** While the pane is made larger or smaller, the view waits; this many milliseconds later it follows. */
 const AFTER_RESIZE = 120;
+
+/** What the canvas showed last. */
+interface Shown {
+  readonly designId: string | undefined;
+  readonly bounds: Rectangle | undefined;
+  readonly positions: ViewSettings['positions'];
+}
 
 /**
  * Fits the view when a design is opened, and again when the pane changes its size, unless somebody has zoomed or moved
@@ -20,25 +28,33 @@ export function useCanvasView(layout: CanvasLayout): () => void {
   const { setViewport } = useReactFlow();
   const fit = useFit();
   const store = useStoreApi();
-  const known = useRef<{ readonly designId: string | undefined; readonly bounds: Rectangle | undefined }>({
-    designId: undefined,
-    bounds: undefined,
-  });
+  const known = useRef<Shown>({ designId: undefined, bounds: undefined, positions: undefined });
   const selectedId = useEditor((state) => state.selection[0]);
 
   useEffect(() => {
     const view = readView(store.getState());
     const before = known.current;
-    const { designId } = useEditor.getState();
+    const { designId, selection } = useEditor.getState();
+    const { positions } = currentDesign().view;
     const bounds = boundsOf(layout);
-    known.current = { designId, bounds };
+    known.current = { designId, bounds, positions };
     if (!bounds) return undefined;
+    const isRearranged = designId === before.designId && positions !== before.positions;
+    if (isRearranged && positions !== undefined) {
+      // Fitting would take a box away from where it was just dropped. The view only follows one that has left it.
+      const box = placeOf(layout, selection[0]);
+      if (box && !isPartlyInViewport(box, view)) {
+        const { x, y } = offsetToReveal(box, view);
+        void setViewport({ x: view.x + x, y: view.y + y, zoom: view.zoom });
+      }
+      if (box || (before.bounds && isPartlyInViewport(bounds, view))) return undefined;
+    }
     const isOther = before.bounds === undefined || (designId !== before.designId && !isSame(bounds, before.bounds));
     const outgrew = before.bounds !== undefined && isInViewport(before.bounds, view) && !isInViewport(bounds, view);
-    if (!isOther && !outgrew) return undefined;
+    if (!isOther && !outgrew && !isRearranged) return undefined;
     const frame = requestAnimationFrame(() => fit());
     return () => cancelAnimationFrame(frame);
-  }, [layout, store, fit]);
+  }, [layout, store, fit, setViewport]);
 
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;

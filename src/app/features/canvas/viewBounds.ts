@@ -43,6 +43,12 @@ export function isInViewport(box: Rectangle, view: View): boolean {
   return x === 0 && y === 0;
 }
 
+/** Whether any of the rectangle is seen. */
+export function isPartlyInViewport(box: Rectangle, { x, y, zoom, width, height }: View): boolean {
+  const [left, top] = [box.left * zoom + x, box.top * zoom + y];
+  return left < width && top < height && left + box.width * zoom > 0 && top + box.height * zoom > 0;
+}
+
 function shift(start: number, length: number, room: number): number {
   const before = MARGIN - start;
   const behind = room - MARGIN - (start + length);

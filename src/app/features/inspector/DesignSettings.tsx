@@ -1,4 +1,4 @@
-import { useId } from 'react';
+import { patchView, type ViewPatch } from '../../../core/edits/patchView.ts';
 import {
   SEPARATION,
   TARGET_OS,
@@ -14,7 +14,9 @@ import { describeView, VIEW_NAMES, type NamedView } from '../../../diagram/model
 import { LAYERS, showView, viewOf } from '../../commands/showView.ts';
 import { commit } from '../../state/store.ts';
 import { FieldRow } from './FieldRow.tsx';
-import { BOX, TextBox } from './TextBox.tsx';
+import { LabeledSelect } from './LabeledSelect.tsx';
+import { NoteField } from './NoteField.tsx';
+import { TextBox } from './TextBox.tsx';
 
 /** The named views, and what one's own choice of layers is called. */
 const VIEWS = {
@@ -26,8 +28,7 @@ const VIEWS = {
 export function DesignSettings({ design }: { readonly design: Design }) {
   const change = (label: string, part: Partial<Design>, key?: string): void =>
     commit(label, (present) => ({ ...present, ...part }), key);
-  const changeView = (label: string, part: Partial<ViewSettings>): void =>
-    commit(label, (present) => ({ ...present, view: { ...present.view, ...part } }));
+  const changeView = (label: string, part: ViewPatch): void => commit(label, (present) => patchView(present, part));
   return (
     <div className="flex flex-col gap-4">
       <header>
@@ -69,6 +70,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
             change(`Set failure domain level to ${SEPARATION[separation].toLowerCase()}`, { separation })
           }
         />
+        <NoteField note={design.note} />
       </div>
       <section className="flex flex-col gap-2.5 border-t border-line pt-3">
         <h3 className="text-xs font-semibold text-muted">Diagram</h3>
@@ -96,6 +98,15 @@ export function DesignSettings({ design }: { readonly design: Design }) {
           options={{ filled: 'Filled', outlined: 'Outlined' }}
           onChoose={(frames: NonNullable<ViewSettings['frames']>) =>
             changeView(`Set frame style to ${frames}`, { frames })
+          }
+        />
+        <LabeledSelect
+          label="Identical clients"
+          help="Collapsed clients share one card. Automatic collapses more than four."
+          value={design.view.clients ?? 'automatic'}
+          options={{ automatic: 'Automatic', collapsed: 'Collapsed', separate: 'Separate' }}
+          onChoose={(choice: NonNullable<ViewSettings['clients']> | 'automatic') =>
+            changeView(`Set identical clients to ${choice}`, { clients: choice === 'automatic' ? undefined : choice })
           }
         />
         <LabeledSelect
@@ -147,43 +158,5 @@ function LayerChoice({
         })}
       </div>
     </fieldset>
-  );
-}
-
-/** A labelled choice among a few words. */
-function LabeledSelect<T extends string>({
-  label,
-  help,
-  value,
-  options,
-  onChoose,
-}: {
-  readonly label: string;
-  readonly help?: string;
-  readonly value: T;
-  readonly options: Readonly<Record<T, string>>;
-  readonly onChoose: (value: T) => void;
-}) {
-  const id = useId();
-  const keys = Object.keys(options) as T[];
-  return (
-    <FieldRow id={id} label={label} note={help === undefined ? undefined : { label, help }}>
-      <select
-        id={id}
-        aria-describedby={help === undefined ? undefined : `${id}-note`}
-        className={BOX}
-        value={value}
-        onChange={(event) => {
-          const chosen = keys.find((key) => key === event.target.value);
-          if (chosen !== undefined) onChoose(chosen);
-        }}
-      >
-        {keys.map((key) => (
-          <option key={key} value={key}>
-            {options[key]}
-          </option>
-        ))}
-      </select>
-    </FieldRow>
   );
 }

@@ -10,6 +10,8 @@ import { currentDesign, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { SEVERITY } from '../../ui/severity.ts';
 import { ElementForm } from './ElementForm.tsx';
+import { MemberLayoutField } from './MemberLayoutField.tsx';
+import { NoteField } from './NoteField.tsx';
 import { Relations } from './Relations.tsx';
 import { WaivedFindings } from './WaivedFindings.tsx';
 
@@ -46,6 +48,10 @@ export function ElementPage({ element, analysis }: { readonly element: ElementBa
       )}
       <WaivedFindings findings={own.filter((finding) => finding.waived !== undefined)} />
       <ElementForm element={element} type={type} index={analysis.index} />
+      <div className="flex flex-col gap-2.5">
+        <MemberLayoutField design={analysis.design} element={element} />
+        <NoteField element={element} note={element.note} />
+      </div>
       <ElementActions element={element} canFail={type.canFail} />
       <Relations element={element} index={analysis.index} />
     </div>

@@ -1,4 +1,5 @@
 import { shownTitle, TARGET_OS } from '../../../core/model/design.ts';
+import { listNotes } from '../../../core/model/listNotes.ts';
 import type { Finding } from '../../../core/rules/rule.ts';
 import { FONT_FAMILY } from '../../../diagram/drawing/drawing.ts';
 import { makeDrawing } from '../../../diagram/drawing/makeDrawing.ts';
@@ -35,6 +36,7 @@ export function Sheet({ analysis, diagram, isPart = false, style }: SheetProps) 
           (isPart ? ', during a failure scenario' : '; the diagram shows the failures listed below')}
       </p>
       <SheetDiagram diagram={diagram} style={style} />
+      {!isPart && <SheetNotes analysis={analysis} />}
       {events.length > 0 && !isPart && <SheetScenario analysis={analysis} />}
       {!isPart && <SheetFindings findings={findings} />}
     </>
@@ -65,6 +67,29 @@ function SheetDiagram({ diagram, style }: { readonly diagram: Diagram; readonly 
       ))}
       <Shapes shapes={drawing.around ?? []} />
     </svg>
+  );
+}
+
+/** The notes of the design and its elements; nothing if there are none. */
+function SheetNotes({ analysis: { design, index } }: { readonly analysis: Analysis }) {
+  const general = design.note?.trim() ?? '';
+  const notes = listNotes(index);
+  if (general === '' && notes.length === 0) return null;
+  return (
+    <section>
+      <h2>Notes</h2>
+      <ul>
+        {general !== '' && <li className="note">{general}</li>}
+        {notes.map(({ elementId, subject, text }) => (
+          <li key={elementId}>
+            <p>
+              <strong>{subject}</strong>
+            </p>
+            <p className="note">{text}</p>
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }
 

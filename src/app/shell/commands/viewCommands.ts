@@ -1,4 +1,5 @@
 import { describeView, NAMED_VIEWS, VIEW_NAMES } from '../../../diagram/model/namedViews.ts';
+import { autoArrange } from '../../commands/arrangeBoxes.ts';
 import type { Command } from '../../commands/command.ts';
 import { showView } from '../../commands/showView.ts';
 import { stepFinding } from '../../commands/stepFinding.ts';
@@ -87,6 +88,14 @@ export const viewCommands: readonly Command[] = [
     words: 'canvas diagram fit',
     keys: ['2', 'Shift+2'],
     run: () => activeView()?.fit(useEditor.getState().selection),
+  },
+  {
+    id: 'auto-arrange',
+    group: 'View',
+    label: 'Auto-arrange',
+    words: 'canvas layout positions reset',
+    keys: [],
+    run: autoArrange,
   },
   {
     id: 'fit-figure',

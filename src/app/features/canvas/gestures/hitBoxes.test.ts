@@ -42,15 +42,21 @@ test('what is dragged up to the header of its own container stands first there',
   expect(siblingBehind(boxes, { x: 20, y: 20 }, { parentId: 'cluster', exceptId: 'bob' })).toBe('alice');
 });
 
+const member = (id: string, left: number): PlacedBox => ({ ...box(id, left, 40, 100, 'pool'), form: 'container' });
+const row = [
+  box('pool', 0, 0, 400),
+  member('a', 10),
+  member('b', 130),
+  member('c', 250),
+  box('volume', 10, 160, 40, 'pool'),
+];
+
 test.each([
-  [{ x: 50, y: 20 }, 'a'],
-  [{ x: 50, y: 120 }, 'b'],
-  [{ x: 50, y: 400 }, 'c'],
-  [{ x: 250, y: 20 }, 'c'],
-  [{ x: 250, y: 400 }, undefined],
-])('on the canvas itself, column by column, something dropped at %j stands before %s', (point, expected) => {
-  const columns = [box('a', 0, 0, 100), box('b', 0, 120, 100), box('c', 200, 0, 100)];
-  expect(siblingBehind(columns, point, { parentId: undefined })).toBe(expected);
+  [{ x: 20, y: 130 }, 'a'],
+  [{ x: 100, y: 20 }, 'b'],
+  [{ x: 200, y: 50 }, undefined],
+])('a member that is dropped in its row at %j goes before %s', (point, expected) => {
+  expect(siblingBehind(row, point, { parentId: 'pool', exceptId: 'c' })).toBe(expected);
 });
 
 test.each([
@@ -61,7 +67,8 @@ test.each([
   expect(line).toMatchObject({ left, width: 100, top: middle - 2 });
 });
 
-test('the line at the end of a column is below it, not at the head of the next', () => {
-  const columns = [box('a', 0, 0, 100), box('b', 0, 120, 100), box('c', 200, 0, 100)];
-  expect(landingLine(columns, { parentId: undefined, exceptId: 'a' }, 'c')).toMatchObject({ left: 0, top: 222 });
+test('the line between members in a row is vertical', () => {
+  const spot = { parentId: 'pool', exceptId: 'a' };
+  expect(landingLine(row, spot, 'c')).toEqual({ left: 244, top: 40, width: 4, height: 100 });
+  expect(landingLine(row, spot, undefined)).toEqual({ left: 352, top: 40, width: 4, height: 100 });
 });

@@ -27,7 +27,7 @@ export function hitBoxes(boxes: readonly PlacedBox[], { x, y }: Point, exceptId?
 
 /** Where in its container something is to stand; what is dragged there is no sibling of itself. */
 interface Spot {
-  readonly parentId: ElementId | undefined;
+  readonly parentId: ElementId;
   readonly exceptId?: ElementId;
 }
 
@@ -41,16 +41,21 @@ export function siblingBehind(boxes: readonly PlacedBox[], { x, y }: Point, spot
   if (parent && !isAtHome && y < parent.top + CANVAS_SIZES.header) return undefined;
   const siblings = siblingsAt(boxes, spot);
   const isBehind = (box: PlacedBox): boolean => y < box.top + box.height / 2;
-  if (parent) return siblings.find(isBehind)?.id;
-  const isInRow = siblings[0]?.form === 'chip';
-  return siblings.find((box) =>
-    isInRow
-      ? y < box.top || (y <= box.top + box.height && x < box.left + box.width / 2)
-      : x < box.left || (x <= box.left + box.width && isBehind(box)),
-  )?.id;
+  const isRightOf = (box: PlacedBox): boolean => x < box.left + box.width / 2;
+  return siblings.find((box) => {
+    if (!isInRow(boxes, box)) return isBehind(box);
+    // Members form one row, chips may form several.
+    if (box.form === 'container') return isRightOf(box);
+    return y < box.top - HALF_GAP || (y <= box.top + box.height + HALF_GAP && isRightOf(box));
+  })?.id;
 }
 
-/** The line that shows where a dragged box would stand: before this sibling, or behind the last. Chips of the root have none. */
+/** Whether the box and its siblings of the same form are side by side. */
+function isInRow(boxes: readonly PlacedBox[], { parentId, form, left }: PlacedBox): boolean {
+  return boxes.some((box) => box.parentId === parentId && box.form === form && box.left !== left);
+}
+
+/** The line that shows where a dragged box would stand: before this sibling, or behind the last. */
 export function landingLine(
   boxes: readonly PlacedBox[],
   spot: Spot,
@@ -59,17 +64,26 @@ export function landingLine(
   const siblings = siblingsAt(boxes, spot);
   const at = siblings.findIndex((box) => box.id === beforeId);
   const behind = siblings[at];
-  const ahead = siblings.at(at === -1 ? -1 : at - 1);
-  const isFirst = at === 0;
-  const beside = behind && (isFirst || ahead?.left === behind.left) ? behind : ahead;
-  if (!beside || (spot.parentId === undefined && beside.form === 'chip')) return undefined;
-  const { left, width } = beside;
+  const ahead = siblings.at(-1);
+  const beside = behind ?? ahead;
+  if (!beside) return undefined;
+  const { left, top, width, height } = beside;
+  if (isInRow(boxes, beside)) {
+    const center = beside === behind ? left - HALF_GAP : left + width + HALF_GAP;
+    return { left: center - LINE / 2, width: LINE, top, height };
+  }
   const middle = beside === behind ? behind.top - HALF_GAP : beside.top + beside.height + HALF_GAP;
   return { left, width, top: middle - LINE / 2, height: LINE };
 }
 
 /** Boxes in the same container that stand together with the dragged one: chips are at the foot. */
 function siblingsAt(boxes: readonly PlacedBox[], { parentId, exceptId }: Spot): readonly PlacedBox[] {
-  const isChip = boxes.find((box) => box.id === exceptId)?.form === 'chip';
-  return boxes.filter((box) => box.parentId === parentId && box.id !== exceptId && (box.form === 'chip') === isChip);
+  const dragged = boxes.find((box) => box.id === exceptId);
+  const siblings = boxes.filter(
+    (box) => box.parentId === parentId && box.id !== exceptId && (box.form === 'chip') === (dragged?.form === 'chip'),
+  );
+  // What is below a row of members has no place in that row.
+  const isBesideRow =
+    dragged?.parentId === parentId && siblings.some((box) => isInRow(boxes, box) || isInRow(boxes, dragged));
+  return isBesideRow ? siblings.filter((box) => box.form === dragged.form) : siblings;
 }

@@ -6,7 +6,6 @@ import type { CanvasLayout } from '../../../../diagram/canvas/layoutCanvas.ts';
 import { applyAddition } from '../../../commands/applyAddition.ts';
 import { duplicate } from '../../../commands/copyElements.ts';
 import { findTargets } from '../../../commands/findTargets.ts';
-import { moveTogether } from '../../../commands/moveTogether.ts';
 import { closeMenu, openTargets } from '../../../state/elementUi.ts';
 import { applyVerdict, currentDesign, select } from '../../../state/store.ts';
 import type { BoxNode, LinkEdgeType } from '../canvasNodes.ts';
@@ -63,13 +62,10 @@ function dragProps(plans: Plans, snapBack: () => void): GestureProps {
       if (!plan) return;
       const ids = nodes.map(({ id }) => id);
       if (event.altKey) {
-        duplicate(ids, { into: plan.targetId });
+        duplicate(ids, { into: plans.copyAt(node.id, at) }, (verdict) => plans.placeCopy(node.id, verdict));
         return;
       }
-      const verdict = plan.reorder
-        ? plan.verdict
-        : moveTogether(currentDesign(), plan.verdict, gesture?.along ?? [], plan.targetId);
-      if (applyVerdict(verdict) && currentDesign().elements[node.id]) select(ids);
+      if (applyVerdict(plan.verdict) && currentDesign().elements[node.id]) select(ids);
     },
   };
 }

@@ -7,12 +7,19 @@ import type { CanvasLayout } from '../../../../diagram/canvas/layoutCanvas.ts';
 import { engine } from '../../../../engine/engine.ts';
 import { currentDesign } from '../../../state/store.ts';
 import { setOver, useGesture } from './gesture.ts';
-import { hitBoxes, landingLine, siblingBehind, type Point } from './hitBoxes.ts';
-import { planDrop, type DropPlan } from './planDrop.ts';
+import { hitBoxes, type Point } from './hitBoxes.ts';
+import { placeOnCanvas } from './placeOnCanvas.ts';
+import { planDrop } from './planDrop.ts';
+import { planGesture, type GesturePlan } from './planGesture.ts';
+import { dragDistance } from './usePointer.ts';
 
 /** What would happen at a point of the window. */
 export interface Plans {
-  planAt(payload: Payload, at: Point): DropPlan;
+  planAt(payload: Payload, at: Point): GesturePlan;
+  /** The box that a copy would go into; undefined is the empty canvas. */
+  copyAt(id: ElementId, at: Point): ElementId | undefined;
+  /** Adds to a duplication that a top-level copy of this box stays where it was dragged. */
+  placeCopy(id: ElementId, verdict: Verdict): Verdict;
   chainAt(at: Point): readonly ElementId[];
   /** Tells it, without doing it; nothing would happen beside the canvas. */
   hover(payload: Payload, at: Point, isCopy?: boolean): void;
@@ -23,10 +30,10 @@ export interface Plans {
 
 /** The same plans until something is laid out anew. */
 export function useDropPlans(layout: CanvasLayout, pane: RefObject<HTMLDivElement | null>): Plans {
-  const { screenToFlowPosition } = useReactFlow();
+  const { screenToFlowPosition, getZoom } = useReactFlow();
   return useMemo(
-    () => plansFor(layout, screenToFlowPosition, (at) => isWithin(pane.current, at)),
-    [layout, screenToFlowPosition, pane],
+    () => plansFor(layout, { toCanvas: screenToFlowPosition, getZoom, isOver: (at) => isWithin(pane.current, at) }),
+    [layout, screenToFlowPosition, getZoom, pane],
   );
 }
 
@@ -35,19 +42,26 @@ function isWithin(element: Element | null, { x, y }: Point): boolean {
   return area !== undefined && x >= area.left && x <= area.right && y >= area.top && y <= area.bottom;
 }
 
-function plansFor({ boxes }: CanvasLayout, toCanvas: (at: Point) => Point, isOver: (at: Point) => boolean): Plans {
+interface Viewport {
+  toCanvas(at: Point): Point;
+  getZoom(): number;
+  isOver(at: Point): boolean;
+}
+
+function plansFor({ boxes }: CanvasLayout, { toCanvas, getZoom, isOver }: Viewport): Plans {
   let last: { readonly payload: Payload; readonly at: Point } | undefined;
-  const planAt = (payload: Payload, at: Point): DropPlan => {
-    const point = toCanvas(at);
-    const exceptId = 'move' in payload ? payload.move : undefined;
-    const except = exceptId === undefined ? {} : { exceptId };
-    const isPutBack = exceptId !== undefined && hitBoxes(boxes, point).includes(exceptId);
-    return planDrop(currentDesign(), {
+  const planAt = (payload: Payload, at: Point): GesturePlan =>
+    planGesture(currentDesign(), boxes, {
       payload,
-      along: isPutBack ? [] : (useGesture.getState().gesture?.along ?? []),
-      chain: hitBoxes(boxes, point, exceptId),
-      beforeIn: (parentId) => siblingBehind(boxes, point, { parentId, ...except }),
+      along: useGesture.getState().gesture?.along ?? [],
+      point: toCanvas(at),
+      distance: dragDistance(toCanvas),
+      zoom: getZoom(),
     });
+  const copyAt: Plans['copyAt'] = (id, at) => {
+    const point = toCanvas(at);
+    const chain = hitBoxes(boxes, point, id);
+    return planDrop(currentDesign(), { payload: { move: id }, chain, beforeIn: () => undefined }).targetId;
   };
   const hover = (payload: Payload, at: Point, isCopy = false): void => {
     last = { payload, at };
@@ -55,18 +69,23 @@ function plansFor({ boxes }: CanvasLayout, toCanvas: (at: Point) => Point, isOve
       setOver(undefined);
       return;
     }
-    const { targetId, verdict, reorder } = planAt(payload, at);
     if (isCopy && 'move' in payload) {
+      const targetId = copyAt(payload.move, at);
       const copy = copyVerdict(payload.move, targetId);
       setOver({ targetId, ok: copy.ok, text: wordsOf(copy), isCopy });
-    } else if (reorder && 'move' in payload) {
-      const spot = { parentId: targetId, exceptId: payload.move };
-      const landing = reorder.isChange ? landingLine(boxes, spot, reorder.beforeId) : undefined;
-      setOver({ targetId, ok: true, text: reorder.isChange ? wordsOf(verdict) : '', landing });
-    } else setOver({ targetId, ok: verdict.ok, text: wordsOf(verdict) });
+      return;
+    }
+    const { targetId, verdict, hint, landing } = planAt(payload, at);
+    setOver({ targetId, ok: verdict.ok, text: hint, landing });
   };
   return {
     planAt,
+    copyAt,
+    placeCopy: (id, verdict) => {
+      const { left = 0, top = 0 } = boxes.find((box) => box.id === id) ?? {};
+      const { x, y } = dragDistance(toCanvas);
+      return placeOnCanvas(verdict, { boxes, cornerOf: () => ({ x: left + x, y: top + y }) });
+    },
     chainAt: (at) => hitBoxes(boxes, toCanvas(at)),
     hover,
     hoverAgain: (isCopy) => {

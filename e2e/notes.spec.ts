@@ -1,0 +1,43 @@
+import { testIds } from '../src/app/ui/testIds.ts';
+import { expect, test } from './workbench.ts';
+
+test('notes are edited in the inspector, marked on the canvas and exported as text', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  const note = workbench.part(testIds.inspector).getByLabel('Note', { exact: true });
+  await note.fill('For <b>ACME</b>');
+  const alice = workbench.box(/^alice, Server/);
+  await alice.click({ position: { x: 60, y: 8 } });
+  await expect(note).toHaveValue('');
+  await note.pressSequentially('Rack A\nUnit 12');
+  await expect(alice).toHaveAccessibleName(/has a note$/);
+  await expect(alice.getByTitle(/Rack A\s+Unit 12/)).toBeVisible();
+  await page.keyboard.press('Control+z');
+  await expect(note).toHaveValue('');
+  await page.keyboard.press('Control+Shift+z');
+  await expect(note).toHaveValue('Rack A\nUnit 12');
+
+  await note.fill('x'.repeat(1_001));
+  await expect(page.getByText('Enter at most 1,000 characters. The note was not saved.')).toBeVisible();
+  await page.getByRole('button', { name: 'Show design note' }).click();
+  await expect(note).toHaveValue('For <b>ACME</b>');
+  await workbench.expectAccessible();
+
+  const html = (await workbench.exportAs('HTML page')).bytes.toString();
+  expect(html).toContain('<li class="note">For &lt;b&gt;ACME&lt;/b&gt;</li>');
+  expect(html).toContain('<strong>alice (Server)</strong></p><p class="note">Rack A\nUnit 12</p>');
+  await page.keyboard.press('Escape');
+  await note.fill('');
+  await expect(page.getByRole('button', { name: 'Show design note' })).toHaveCount(0);
+});
+
+test('the automatic setting for identical clients is not stored', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  const storedAfter = async (choice: string): Promise<string> => {
+    await page.getByLabel('Identical clients', { exact: true }).selectOption(choice);
+    const svg = (await workbench.exportAs('SVG')).bytes.toString();
+    await page.keyboard.press('Escape');
+    return svg.replaceAll('&quot;', '"');
+  };
+  expect(await storedAfter('Separate')).toContain('"clients": "separate"');
+  expect(await storedAfter('Automatic')).not.toContain('"clients":');
+});

@@ -1,0 +1,30 @@
+import { patchView } from '../../../core/edits/patchView.ts';
+import type { Design, MemberLayout } from '../../../core/model/design.ts';
+import type { ElementBase } from '../../../core/model/element.ts';
+import { engine } from '../../../engine/engine.ts';
+import { commit } from '../../state/store.ts';
+import { LabeledSelect } from './LabeledSelect.tsx';
+
+const OPTIONS = { automatic: 'Automatic', row: 'Side by side', column: 'Stacked' } as const;
+
+/** How the members of a cluster or pool are arranged on the canvas; nothing for other elements. */
+export function MemberLayoutField({ design, element }: { readonly design: Design; readonly element: ElementBase }) {
+  const layout = engine.canvas(design).node(element.id)?.memberLayout;
+  if (layout === undefined) return null;
+  const choose = (choice: MemberLayout | 'automatic'): void =>
+    commit(`Set member layout of ${element.name} to ${OPTIONS[choice].toLowerCase()}`, (current) => {
+      const { [element.id]: _previous, ...others } = current.view.memberLayouts ?? {};
+      return patchView(current, {
+        memberLayouts: choice === 'automatic' ? others : { ...others, [element.id]: choice },
+      });
+    });
+  return (
+    <LabeledSelect
+      label="Member layout"
+      help="Applies only to the canvas."
+      value={layout}
+      options={OPTIONS}
+      onChoose={choose}
+    />
+  );
+}

@@ -1,0 +1,25 @@
+import type { Design, ViewSettings } from '../model/design.ts';
+import type { ElementId } from '../model/element.ts';
+
+/** New values for view settings; undefined removes an optional one. */
+export type ViewPatch = {
+  readonly [K in keyof ViewSettings]?: ViewSettings[K] | (undefined extends ViewSettings[K] ? undefined : never);
+};
+
+/** Changes view settings. An empty record by element is removed, so that a reset design prints as it did before. */
+export function patchView(design: Design, patch: ViewPatch): Design {
+  const entries = Object.entries({ ...design.view, ...patch }).filter(
+    ([key, value]) => value !== undefined && !(BY_ELEMENT.has(key) && Object.keys(value).length === 0),
+  );
+  const view = Object.fromEntries(entries) as unknown as ViewSettings;
+  return JSON.stringify(view) === JSON.stringify(design.view) ? design : { ...design, view };
+}
+
+const BY_ELEMENT: ReadonlySet<string> = new Set(['positions', 'memberLayouts']);
+
+/** Removes the canvas settings of these elements. */
+export function withoutCanvasSettings(design: Design, ids: ReadonlySet<ElementId>): Design {
+  const kept = <T>(record: Readonly<Record<ElementId, T>> = {}): Record<ElementId, T> =>
+    Object.fromEntries(Object.entries(record).filter(([id]) => !ids.has(id)));
+  return patchView(design, { positions: kept(design.view.positions), memberLayouts: kept(design.view.memberLayouts) });
+}

@@ -46,7 +46,7 @@ test('a server from the palette and its Alt-dragged copy stay where they are dro
   page,
 }) => {
   const cluster = await areaOf(workbench.box(CLUSTER));
-  const at = { x: cluster.x + 110, y: cluster.y - 110 };
+  const at = { x: cluster.x + 110, y: cluster.y - 95 };
   await dragTo(page, await restOf(workbench.palette('server')), at);
   const server = await restOf(workbench.box(/^charlie, Server/));
   expect(server.x).toBeCloseTo(at.x, -0.5);

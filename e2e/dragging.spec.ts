@@ -47,7 +47,7 @@ test('a server that is let go beside the canvas stays where it was, in sight @fu
 
 test('another button does not let go of what is carried @full', async ({ workbench, page }) => {
   const { x, y } = await pickUp(page, workbench.box(BOB));
-  await page.mouse.move(x + 260, y, { steps: 5 });
+  await page.mouse.move(x, y - 140, { steps: 5 });
   await expect(workbench.part(testIds.gesture)).toContainText('from kolab');
   for (const button of ['right', 'middle'] as const) {
     await page.mouse.down({ button });
@@ -160,7 +160,7 @@ test.describe('on a touch screen', () => {
     const bob = await restOf(workbench.box(BOB));
     const at = { x: bob.x, y: bob.top + 8 };
     await fingers.tap(at);
-    await fingers.carry(at, { x: at.x + 250, y: at.y + 30 });
+    await fingers.carry(at, { x: at.x - 30, y: at.y - 70 });
     await expect(workbench.part(testIds.gesture)).not.toBeEmpty();
     await fingers.cancel();
     await expectNothingDone(workbench);

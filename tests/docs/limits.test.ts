@@ -2,8 +2,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { MAX_DESIGNS } from '../../src/app/features/saved-designs/backupFile.ts';
 import { MAX_JSON_DEPTH } from '../../src/core/model/jsonError.ts';
+import { MAX_COORDINATE } from '../../src/core/model/design.ts';
 import { MAX_DESIGN_LENGTH } from '../../src/core/model/loadDesign.ts';
-import { MAX_NAME_LENGTH } from '../../src/core/model/nameLength.ts';
+import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from '../../src/core/model/nameLength.ts';
 import { MAX_PNG_SIDE } from '../../src/diagram/image/pngSize.ts';
 import { MAX_DOT_DEPTH } from '../../src/formats/dot/parseDot.ts';
 import { MAX_LINK_LENGTH, MAX_LINKED_BYTES, MAX_LINKED_ELEMENTS } from '../../src/formats/link/designLink.ts';
@@ -19,6 +20,8 @@ test('the reference page states the limits that the code enforces', () => {
     'Characters in a design, or in a document with graphs': MAX_DESIGN_LENGTH,
     'Nesting levels in JSON': MAX_JSON_DEPTH,
     'Characters in a title or element name': MAX_NAME_LENGTH,
+    'Characters in a note': MAX_NOTE_LENGTH,
+    'Distance of a canvas position from the origin, in pixels on each axis': MAX_COORDINATE,
     'DOT graphs in one file': limits.MAX_GRAPHS,
     'Characters in all DOT graphs of one file': limits.MAX_DOT_LENGTH,
     'Nesting levels of braces in DOT': MAX_DOT_DEPTH,

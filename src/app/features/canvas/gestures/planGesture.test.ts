@@ -107,7 +107,8 @@ describe('leaving a frame', () => {
   ])('a server leaves a %s only when dragged well past it', (_type, item) => {
     const hand = startHand();
     const group = hand.drop(item);
-    hand.drop('server', group.name);
+    hand.drop('server');
+    hand.move('alice', group.name);
     const payload = { move: hand.find('alice').id };
     const frame = boxIn(hand.design, group.id);
     const near = drop(hand.design, payload, around(frame, 90)[0]!);

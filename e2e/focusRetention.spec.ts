@@ -246,8 +246,18 @@ test('a notice makes way for what has the focus @full', async ({ workbench, page
   const notice = page.getByRole('status').filter({ hasText: 'Rack 1 is already at the top level.' });
   await expect(notice).toBeVisible();
   await expect(rack).toBeFocused();
-  const { y } = await restOf(notice);
-  expect(y, 'it would lie over the rack at its usual place').toBeLessThan((await restOf(rack)).top - 100);
+  const rackBox = (await rack.boundingBox())!;
+  expect((await restOf(notice)).top, 'it is below the rack').toBeGreaterThan(rackBox.y + rackBox.height);
+
+  // On a phone, the notice covers the status bar.
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(page.getByRole('tablist', { name: 'Panels' })).toBeVisible();
+  await restOf(rack);
+  await rack.press('Alt+Shift+ArrowLeft');
+  await expect(notice).toBeVisible();
+  const count = workbench.part(testIds.findingsCount);
+  await count.focus();
+  expect((await restOf(notice)).y, 'it moves away from the focus').toBeLessThan((await restOf(count)).top - 100);
 });
 
 test('what is cut leaves the focus on its neighbour, and the figure has the keys of the table @full', async ({

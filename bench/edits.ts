@@ -1,9 +1,8 @@
 import type { Browser, Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { printDesign } from '../src/core/model/printDesign.ts';
-import { toDotAst } from '../src/diagram/dot/toDotAst.ts';
+import { printDiagramDot } from '../src/diagram/dot/printDiagramDot.ts';
 import { engine } from '../src/engine/engine.ts';
-import { printDot } from '../src/formats/dot/printDot.ts';
 import { designOfPairs } from './designs.ts';
 import { timeNativeDot } from './native.ts';
 import { percentile } from './statistics.ts';
@@ -29,7 +28,7 @@ const ROUNDS = 15;
 export async function benchEdits(browser: Browser, url: string, servers: number): Promise<EditTimes> {
   const design = designOfPairs(servers);
   const diagram = engine.draw(engine.analyze(design));
-  const native = await timeNativeDot(printDot(toDotAst(diagram, { style: 'workbench', theme: 'light', ids: true })));
+  const native = await timeNativeDot(printDiagramDot(diagram, { style: 'workbench', theme: 'light' }));
 
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
   const page = await context.newPage();

@@ -16,7 +16,7 @@ test.describe('axe finds nothing, however the page looks', () => {
     test.slow();
     await workbench.startFrom('DRBD, cross-link');
     await workbench.expectAccessibleInAllLooks();
-    await workbench.drawn(/^Data Disk, 50 GiB, no access/).click();
+    await workbench.drawn(/^Data Disk, 50 GiB, .*Secondary/).click();
     await workbench.expectAccessibleInAllLooks('[role="tabpanel"]');
     for (const tab of sample(TABS, everyNth(3, 1))) {
       await workbench.openTab(tab);
@@ -56,7 +56,7 @@ test('the narrow page is worked by keys alone, as one enlarged four times @full'
     .press('Enter');
   const tabs = page.getByRole('tablist', { name: 'Panels' });
   await tabs.getByRole('tab', { name: 'Build' }).press('ArrowRight');
-  const disk = workbench.drawn(/^Data Disk, 50 GiB, read-write/);
+  const disk = workbench.drawn(/^Data Disk, 50 GiB, .*Primary/);
   await disk.focus();
   await page.keyboard.press('m');
   await expect(workbench.part(testIds.menu)).toBeFocused();

@@ -32,9 +32,9 @@ test('an architect builds master and slave from an empty page by mouse', async (
     await handleOf(workbench, /^Data Disk, Disk in alice/),
     await restOf(workbench.box(/^Data Disk, Disk in bob/)),
   );
-  await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(1);
-  await expect(workbench.drawn(/^Data Disk, .*read-write, in alice/)).toBeVisible();
-  await expect(workbench.drawn(/^Data Disk, .*no access, in bob/)).toBeVisible();
+  await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
+  await expect(workbench.drawn(/^Data Disk, .*Primary, in alice/)).toBeVisible();
+  await expect(workbench.drawn(/^Data Disk, .*Secondary, in bob/)).toBeVisible();
   await expect(workbench.box(/^Data Disk, Disk in bob, not accessible/)).toBeVisible();
   await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');
 });
@@ -91,9 +91,9 @@ test('an architect builds master and slave by keyboard alone @full', async ({ wo
   await page.keyboard.type('Data Disk');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(1);
-  await expect(workbench.drawn(/^Data Disk, .*read-write, in alice/)).toBeVisible();
-  await expect(workbench.drawn(/^Data Disk, .*no access, in bob/)).toBeVisible();
+  await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
+  await expect(workbench.drawn(/^Data Disk, .*Primary, in alice/)).toBeVisible();
+  await expect(workbench.drawn(/^Data Disk, .*Secondary, in bob/)).toBeVisible();
 });
 
 test('what the menu of a row adds is the next that a key acts on @full', async ({ workbench, page }) => {
@@ -122,9 +122,9 @@ test('two disks are linked by clicks; dual-primary with ext4 is an error there, 
   await page.mouse.move(other.x, other.y);
   await expect(workbench.part(testIds.gesture)).toContainText('Replicate Data Disk on alice to Data Disk on bob');
   await page.mouse.click(other.x, other.y);
-  await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(1);
+  await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
 
-  await workbench.drawn(/^One-Way Replication/).click();
+  await workbench.drawn(/^DRBD \w+, protocol/).click();
   await workbench.openTab('Inspector');
   const inspector = workbench.part(testIds.inspector);
   const act = (name: string | RegExp) => inspector.getByRole('button', { name }).click();
@@ -134,9 +134,9 @@ test('two disks are linked by clicks; dual-primary with ext4 is an error there, 
     .first()
     .click();
   await act('Format with ext4');
-  await workbench.drawn(/^One-Way Replication/).click();
+  await workbench.drawn(/^DRBD \w+, protocol/).click();
   await act('Switch to dual-primary');
-  await expect(workbench.drawn(/^Two-Way Replication/)).toHaveCount(1);
+  await expect(workbench.drawn(/^DRBD \w+, protocol C, between/)).toHaveCount(1);
 
   await workbench.openTab('Findings');
   const error = workbench.finding('drbd/dual-primary-with-local-filesystem');
@@ -159,7 +159,7 @@ test('menus replicate a server, add a peer and make a volume 2+1, and all of it 
   await choose(/^Kolab Server 1, Server/, 'Add a data disk');
   await choose(/^Kolab Server 1, Server/, 'Replicate Kolab Server 1 to Kolab Server 2');
   await expect(workbench.box(/^Data Disk, Disk in Kolab Server 2/)).toBeVisible();
-  await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(1);
+  await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
 
   const peers = workbench.box(/, Server in GlusterFS/);
   const volume = workbench.box(/^gv0, /);

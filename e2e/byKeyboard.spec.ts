@@ -13,7 +13,7 @@ test('a failure is played and taken back by keyboard alone', async ({ workbench,
   await workbench.box(/^alice, Server/).focus();
   await page.keyboard.press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Simulate failure' }).press('Enter');
-  await expect(workbench.drawn(/^Data Disk, 500 GiB, read-write, in Master/)).toBeVisible();
+  await expect(workbench.drawn(/^Data Disk, 500 GiB, .*Primary, in bob/)).toBeVisible();
   await expect(workbench.box(/^alice, Server/)).toBeFocused();
   await page.keyboard.press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Recover' }).press('Enter');
@@ -31,8 +31,8 @@ test('one server is exported with a title by keyboard alone @full', async ({ wor
   await page.keyboard.type('Sel');
   await dialog.getByLabel('Title', { exact: true }).press('Space');
   const { bytes } = await workbench.download(() => dialog.getByRole('button', { name: 'Download SVG' }).press('Enter'));
-  expect(bytes.toString('utf8')).toMatch(/>Slave<\/text>/);
-  expect(bytes.toString('utf8')).not.toContain('>Master<');
+  expect(bytes.toString('utf8')).toMatch(/>bob<\/text>/);
+  expect(bytes.toString('utf8')).not.toContain('>alice<');
   await page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);
 });
@@ -84,7 +84,7 @@ test('keys act on what is selected, whether it was added, clicked in the figure 
   await page.keyboard.press('F2');
   await expect(page.getByRole('textbox', { name: 'New name for charlie' })).toBeFocused();
   await page.keyboard.press('Escape');
-  await workbench.drawn(/^Slave/).click();
+  await workbench.clickCard(/^bob,/);
   await page.keyboard.press('F2');
   await expect(page.getByRole('textbox', { name: 'New name for bob' })).toBeFocused();
   await page.keyboard.press('Escape');

@@ -65,9 +65,9 @@ test('the hand moves the view wherever it is laid; the wheel does what its user 
   await page.mouse.move(figure.x, figure.y);
   await page.mouse.wheel(0, -100);
   await expect.poll(shownAt).toBeGreaterThan(first);
-  const master = await restOf(workbench.drawn(/^Master/).first());
+  const master = await restOf(workbench.drawn(/^alice,/).first());
   await dragTo(page, figure, { x: figure.x + 50, y: figure.y - 30 });
-  const moved = await restOf(workbench.drawn(/^Master/).first());
+  const moved = await restOf(workbench.drawn(/^alice,/).first());
   expect([Math.round(moved.x - master.x), Math.round(moved.y - master.y)]).toEqual([50, -30]);
   await page.getByRole('button', { name: 'Preferences' }).click();
   await page.getByRole('menuitemradio', { name: 'Comfortable' }).click();

@@ -14,7 +14,7 @@ test('an author chooses what the figure shows, and copies it for any text: by mo
   await tabTo(layers.getByLabel('Fence devices'));
   await page.keyboard.press('Space');
   await layers.getByLabel('Virtual IP addresses').tap();
-  await expect(workbench.drawn(/^fence_alice/).first()).toBeVisible();
+  await expect(workbench.drawn(/^IPMI fencing, .*in alice/).first()).toBeVisible();
 
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Export' });

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
+import { templateNamed } from '../tests/diagrams/drawingOf.ts';
 import { restOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
@@ -24,12 +25,14 @@ test('lines and frames of the figure are chosen for the design, and go into what
   workbench,
   page,
 }) => {
-  await workbench.startFrom('SAN');
+  await workbench.openDesign(templateNamed('drbd-two-sites'));
   await workbench.openTab('Inspector');
   const frame = workbench
-    .drawn(/^Kolab Server 1, in Kolab/)
+    .drawn(/^Groupware/)
     .locator('rect')
     .last();
+  // With the networks, some lines have corners.
+  await workbench.part(testIds.inspector).getByLabel('View', { exact: true }).selectOption('Everything');
   await expect(frame).not.toHaveAttribute('fill', PAPER);
   expect(await workbench.bow()).toBeGreaterThan(2);
   await workbench.part(testIds.inspector).getByLabel('Line style').selectOption('Straight');
@@ -54,15 +57,15 @@ test('a new layout glides into place, briefly, and not for those who want no mot
 }) => {
   await workbench.startFrom('SAN');
   const movements = await watchMovements(page);
-  const turn = async (direction: string): Promise<void> => {
+  const show = async (view: string): Promise<void> => {
     const before = await workbench.drawn(/^LUN 0,/).boundingBox();
-    await workbench.part(testIds.inspector).getByLabel('Direction').selectOption(direction);
+    await workbench.part(testIds.inspector).getByLabel('View', { exact: true }).selectOption(view);
     await expect.poll(() => workbench.drawn(/^LUN 0,/).boundingBox()).not.toEqual(before);
   };
-  await turn('Left to right');
+  await show('everything');
   expect(await movements()).toEqual([]);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await turn('Top to bottom');
+  await show('storage');
   const glides = await movements();
   expect(glides.length).toBeGreaterThan(3);
   expect(Math.max(...glides)).toBeLessThanOrEqual(300);

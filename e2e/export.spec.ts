@@ -22,7 +22,7 @@ test('an architect exports the figure as DOT, SVG and PNG', async ({ workbench, 
   expect(root.name).toBe('svg');
   expect(root.forbidden).toBe(0);
   expect(root.texts.filter((text) => text === 'Data Disk')).toHaveLength(4);
-  expect(root.texts.filter((text) => text === 'One-Way Replication')).toHaveLength(2);
+  expect(root.texts.filter((text) => text === 'protocol C')).toHaveLength(2);
 
   const dialog = page.getByRole('dialog', { name: 'Export' });
   const preview = dialog.getByRole('img', { name: 'Preview of the exported diagram' });

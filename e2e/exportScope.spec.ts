@@ -5,7 +5,7 @@ test('an author exports one server, and the failure or good health, with a title
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  await workbench.drawn(/^Master/).click();
+  await workbench.clickCard(/^alice,/);
   // Exports take the style of the screen; the docs style writes no states into the figure, only into its legend.
   await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').click();
   await workbench.openTab('Simulation');

@@ -41,7 +41,7 @@ test('from the start page to a template, an element in canvas and figure, and th
   await start(workbench, 'DRBD, single-primary');
   const bob = await goToBox(workbench, /^bob, Server/);
   await tabTo(workbench.figure().getByRole('button'));
-  const drawn = workbench.drawn(/^Master/);
+  const drawn = workbench.drawn(/^alice,/);
   await walkTo(drawn, 'ArrowRight');
   await page.keyboard.press('Enter');
   await expect(drawn).toHaveAttribute('aria-pressed', 'true');
@@ -52,7 +52,7 @@ test('from the start page to a template, an element in canvas and figure, and th
   const download = page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Download SVG' });
   await tabTo(download);
   const { bytes } = await workbench.download(() => page.keyboard.press('Enter'));
-  expect(bytes.toString('utf8')).toContain('>Master</text>');
+  expect(bytes.toString('utf8')).toContain('>alice</text>');
 });
 
 test('Backspace deletes, both keys of redo do it again; keys zoom, fit and search @full', async ({
@@ -258,7 +258,7 @@ test('the next key acts on what has the focus: a server just added, and what und
 test('in the figure, too, the focus goes to what undo brings back @full', async ({ workbench, page }) => {
   await start(workbench, 'DRBD, single-primary');
   await tabTo(workbench.figure().getByRole('button'));
-  const slave = workbench.drawn(/^Slave/);
+  const slave = workbench.drawn(/^bob,/);
   await walkTo(slave, 'ArrowRight');
   await page.keyboard.press('Enter');
   await page.keyboard.press('Delete');

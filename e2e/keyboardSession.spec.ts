@@ -47,7 +47,7 @@ test('an architect selects, renames, replicates, adds a peer and makes room by k
   await expect(workbench.part(testIds.targets).getByText('would fail together')).toBeVisible();
   await page.keyboard.press('Escape');
   await choose(workbench, mail, 'replicate mail');
-  await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(1);
+  await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
   // The focus goes to what is new; a key that is pressed before belongs to that.
   await expect(workbench.box(/^r0\b.*DRBD resource/)).toBeFocused();
   await choose(workbench, workbench.box(/^GlusterFS, /), 'add a server');
@@ -89,14 +89,14 @@ test('an author sets the figure up and gives it away by keys alone @full', async
   await pick(settings.getByLabel('Frame style'), 'Outlined');
   await expect(server.locator('rect').first()).not.toHaveAttribute('fill', filled ?? '');
   const arrow = workbench
-    .drawn(/^One-Way/)
+    .drawn(/^DRBD \w+, protocol/)
     .locator('path')
     .first();
   const curved = await arrow.getAttribute('d');
   await pick(settings.getByLabel('Direction'), 'Top');
   await expect(arrow).not.toHaveAttribute('d', curved ?? '');
   await page.getByRole('button', { name: 'Legend' }).press('Enter');
-  await expect(page.getByRole('list', { name: 'Legend' })).toContainText('no access or stopped');
+  await expect(page.getByRole('list', { name: 'Legend' })).toContainText('standby');
   const fitted = await restOf(server);
   await page.getByRole('button', { name: 'Zoom in', exact: true }).last().press('Enter');
   expect(await restOf(server)).not.toEqual(fitted);

@@ -6,8 +6,8 @@ import { expect, test } from './workbench.ts';
 
 test.describe('the DOT graphs of the Kolab documentation become designs', () => {
   const seeds = [
-    ['drbd-master-slave.gv', /^Data Disk, .*no access, in Slave/, 1],
-    ['drbd-cross-link.gv', /^Data Disk, .*no access/, 2],
+    ['drbd-master-slave.gv', /^Data Disk, .*Secondary, in server-2/, 1],
+    ['drbd-cross-link.gv', /^Data Disk, .*Secondary/, 2],
     ['glusterfs.gv', /^GFS Mount,/, 2],
   ] as const;
   test.skip(() => !seeds.every(([file]) => hasShared('seed', file)), 'the Kolab graphs are missing');

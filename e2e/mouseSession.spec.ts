@@ -29,7 +29,7 @@ test('an architect moves, cuts, replicates, links and resizes without a key @ful
   await expect(workbench.box(/^Kolab Server 2, Server/), 'so does this').toHaveCSS('outline-style', 'dashed');
   await expect(workbench.box(/^\/export\/kolab, /), 'this does not').toHaveCSS('opacity', '0.4');
   await page.mouse.up();
-  await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(1);
+  await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
 
   // Both disks and one more are taken, and that one is left out again.
   await first!.click();
@@ -43,7 +43,7 @@ test('an architect moves, cuts, replicates, links and resizes without a key @ful
 
   await choose(workbench, /^Data Disk, Disk in Kolab Server 1/, 'Link to…');
   await targets.getByRole('button', { name: /^NFS Mount/ }).click();
-  await expect(workbench.drawn(/^NFS Mount to Data Disk/)).toHaveCount(1);
+  await expect(workbench.drawn(/^NFS Mount, .*on (DRBD|Data Disk).*read-write/)).toHaveCount(1);
 });
 
 test('a reader makes room, chooses what the figure tells and saves it, without a key @full', async ({
@@ -68,21 +68,25 @@ test('a reader makes room, chooses what the figure tells and saves it, without a
   await page.reload();
   await expect.poll(() => widthOf(testIds.diagram)).toBe(figure + 80);
 
-  const master = workbench.drawn(/^Master/).first();
-  const fitted = await restOf(master);
+  const alice = workbench.drawn(/^alice,/).first();
+  const fitted = await restOf(alice);
   await page.getByRole('button', { name: 'Zoom in', exact: true }).last().click();
-  expect((await restOf(master)).x).not.toBe(fitted.x);
+  expect((await restOf(alice)).x).not.toBe(fitted.x);
   await page.getByRole('button', { name: 'Fit diagram' }).click();
-  expect(await restOf(master)).toEqual(fitted);
+  expect(await restOf(alice)).toEqual(fitted);
 
   const settings = workbench.part(testIds.inspector);
+  const styles = page.getByRole('radiogroup', { name: 'Diagram style' });
+  await styles.getByText('Docs').click();
+  await expect(workbench.drawn(/^Master/)).toBeVisible();
   await settings.getByLabel('Server labels').selectOption({ label: 'Names' });
   await expect(workbench.drawn(/^alice/).first()).toBeVisible();
-  await expect(master).toHaveCount(0);
+  await expect(workbench.drawn(/^Master/)).toHaveCount(0);
+  await styles.getByText('Workbench').click();
   for (const [about, shown, hidden] of [
     ['Replication: replicas and roles', /^kolab/, /^OS Disk/],
     ['Storage: data locations and mounts', /^OS Disk/, /^kolab/],
-    ['Services and dependencies', /^LDAP, running/, /^OS Disk/],
+    ['Services and dependencies', /^LDAP, .*running/, /^OS Disk/],
   ] as const) {
     await settings.getByLabel('View', { exact: true }).selectOption({ label: about });
     await expect(workbench.drawn(shown).first()).toBeVisible();

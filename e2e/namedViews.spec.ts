@@ -12,11 +12,11 @@ test('the figure is about one thing at a time: by the settings, by a command, an
   await about.focus();
   await about.selectOption({ label: 'Network: networks and addresses' });
   await expect(workbench.drawn(/192\.0\.2\.10/).first()).toBeVisible();
-  await expect(workbench.drawn(/^fence_alice/)).toHaveCount(0);
+  await expect(workbench.drawn(/^IPMI fencing, .*in alice/)).toHaveCount(0);
   await page.keyboard.press('Control+k');
   await page.keyboard.type('diagram locations');
   await page.keyboard.press('Enter');
-  await expect(workbench.drawn(/^fence_alice/).first()).toBeVisible();
+  await expect(workbench.drawn(/^IPMI fencing, .*in alice/).first()).toBeVisible();
   await expect(about.locator('option:checked')).toHaveText('Locations, power and fencing');
   await workbench.expectAccessible(testIds.inspector);
   await page.getByRole('button', { name: /^Undo: Show locations, power and fencing/ }).click();

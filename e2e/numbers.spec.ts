@@ -5,7 +5,7 @@ test.use({ locale: 'de-DE' });
 
 test('sizes are typed and shown as in the country of the reader, and figures keep the point', async ({ workbench }) => {
   await workbench.startFrom('DRBD, single-primary');
-  await workbench.drawn(/^Data Disk, 500 GiB, no access/).click();
+  await workbench.drawn(/^Data Disk, 500 GiB, .*Secondary/).click();
   const inspector = workbench.part(testIds.inspector);
   const size = inspector.getByLabel('Size', { exact: true });
   await expect(size).toHaveAccessibleDescription('≈ 537 GB');

@@ -69,7 +69,7 @@ test.describe('a bad file is refused with its place, and the open design stays',
 test('hostile names are shown as text everywhere @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const name = '</script><img src=x onerror="document.title=1">"\\n{__proto__}';
-  await workbench.drawn(/^Kolab Server 1/).click();
+  await workbench.clickCard(/^Kolab Server 1/);
   await workbench.openTab('Inspector');
   const box = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });
   await box.fill(name);

@@ -67,7 +67,7 @@ test('a failure is played and the picture saved by taps', async ({ workbench, pa
   await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).tap();
   await expect(workbench.failureSteps().first()).toContainText('alice');
   await show(workbench, 'Diagram');
-  await expect(workbench.drawn(/^Slave, .*failed|^Master, .*failed/)).toBeVisible();
+  await expect(workbench.drawn(/^(alice|bob), failed/)).toBeVisible();
   await expectToFit(workbench);
   await page.getByRole('button', { name: 'Export', exact: true }).tap();
   const exporting = page.getByRole('dialog', { name: 'Export' });
@@ -85,7 +85,7 @@ test('a finger moves the figure under it, and a tap there shows the fields of wh
   await startFrom(workbench, 'DRBD, single-primary');
   const fingers = await Fingers.on(page);
   await show(workbench, 'Diagram');
-  const master = workbench.drawn(/^Data Disk, .*read-write/).first();
+  const master = workbench.drawn(/^Data Disk, .*Primary/).first();
   const before = await restOf(master);
   await fingers.drag(before, { x: before.x + 40, y: before.y + 50 });
   await expect.poll(async () => Math.round((await restOf(master)).y - before.y)).toBe(50);

@@ -9,7 +9,7 @@ test('an architect prints the figure, the failure being played and the findings,
   await workbench.openTab('Simulation');
   await page.getByLabel('Element to fail').selectOption({ label: 'alice' });
   await page.getByRole('button', { name: 'Simulate failure', exact: true }).click();
-  await expect(workbench.drawn(/^Data Disk, 500 GiB, read-write, in Master/)).toBeVisible();
+  await expect(workbench.drawn(/^Data Disk, 500 GiB, .*Primary, in alice/)).toBeVisible();
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
 
   // Chromium tells the page as before any print, and takes what is there then; what is hidden on paper has no inner text.
@@ -51,7 +51,7 @@ test('an author gives away a page that stands alone, and no name in it runs @ful
   await expect(other.getByRole('heading', { level: 1 })).toHaveText(hostile);
   await expect(
     other.getByRole('img', {
-      name: /^Master \(alice, active\) contains .* from Data Disk on alice to Data Disk on bob\./,
+      name: /^alice \(active\) has .* DRBD kolab from alice to bob\./,
     }),
   ).toBeVisible();
   await expect(other.getByRole('heading', { name: 'Findings' })).toBeVisible();

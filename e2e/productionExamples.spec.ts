@@ -10,7 +10,7 @@ test('a larger deployment is opened from the start page, by keyboard, without an
   const card = gallery.getByRole('button', { name: /^Kolab on all of them/ });
   await expect(card).toContainText('5 servers');
   await card.press('Enter');
-  await expect(workbench.drawn(/^Data Disk, .*no access, in bob/)).toBeVisible();
+  await expect(workbench.drawn(/^Data Disk, .*Secondary, in bob/)).toBeVisible();
   await workbench.openTab('Findings');
   await expect(page.getByRole('tabpanel')).toContainText('0 errors 0 warnings');
 });

@@ -11,7 +11,7 @@ test('S-33: a second tab reads along, takes over, and nothing is lost @full', as
   await second.open();
   await expect(second.part(testIds.banners)).toContainText('being edited in another tab');
   await expect(second.part(testIds.saveState)).toHaveText('read-only');
-  await second.drawn(/^Kolab Server 1/).click();
+  await second.clickCard(/^Kolab Server 1/);
   await second.page.keyboard.press('Delete');
   await expect(second.part(testIds.status)).toContainText('Select “Edit in this tab”');
   await expect(second.drawn(/^Kolab Server 1/)).toBeVisible();

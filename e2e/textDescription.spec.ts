@@ -27,7 +27,7 @@ test('the legend says what is in the figure now, and leads to the words @full', 
   await workbench.startFrom('DRBD, single-primary');
   await page.getByRole('button', { name: 'Legend' }).click();
   const legend = page.getByRole('list', { name: 'Legend' });
-  await expect(legend).toContainText('no access or stopped');
+  await expect(legend).toContainText('standby');
   await expect(legend).not.toContainText('failed');
   await workbench.openTab('Simulation');
   await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).click();

@@ -203,13 +203,13 @@ test('a finger links from the handle of a box: to another box, and to what it ad
   await fingers.carry(dot, other);
   await expect(hint).toContainText('would fail together');
   await fingers.lift();
-  await expect(workbench.drawn(/Replication/)).toHaveCount(0);
+  await expect(workbench.drawn(/^DRBD/)).toHaveCount(0);
   // A finger meets 44 pixels, of which the dot is the middle of the left half.
   await fingers.tap({ x: dot.x + 24, y: dot.y + 16 });
   await expect(hint).toContainText('Tap or drop on the target element');
   const first = await restOf(workbench.box(/^Kolab Server 1, Server/));
   await fingers.tap({ x: first.x, y: first.top + 8 });
-  await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(1);
+  await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
 
   await fingers.drag(await restOf(handle), await freePlace(workbench));
   await page

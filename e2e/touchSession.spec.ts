@@ -36,7 +36,7 @@ test.describe('on a tablet', () => {
       await restOf(workbench.box(/^Data Disk, Disk in mail/)),
       await restOf(workbench.box(/^Data Disk, Disk in Kolab Server 2/)),
     );
-    await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(1);
+    await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
 
     const volume = workbench.box(/^gv0, /);
     await choose(/^GlusterFS, /, /^Add a server/);

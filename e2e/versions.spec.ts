@@ -12,7 +12,7 @@ test('an earlier version is looked at, restored as one step, and undone: by mous
   await workbench.startFrom('NAS');
   await workbench.waitUntilSaved();
   await page.clock.fastForward(61_000);
-  await workbench.drawn(/^Kolab Server 1/).click();
+  await workbench.clickCard(/^Kolab Server 1/);
   await page.keyboard.press('Delete');
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(1);
   await page.clock.runFor(1_000);

@@ -29,7 +29,7 @@ test('a colleague looks at a design by a view-only link: findings and failures, 
   const viewer = new Workbench(await context.newPage());
   await viewer.page.goto(link);
   await expect(viewer.page.getByRole('heading', { level: 1 })).toHaveText('Mail </script> for Köln');
-  await expect(viewer.drawn(/^Data Disk, .*no access, in Slave/)).toBeVisible();
+  await expect(viewer.drawn(/^Data Disk, .*Secondary, in bob/)).toBeVisible();
   await expect(viewer.part(testIds.finding).first()).toBeVisible();
   await expect(viewer.part(testIds.findings).getByRole('button', { name: /…$/ })).toHaveCount(0);
   await viewer.expectAccessibleInAllLooks();
@@ -41,7 +41,7 @@ test('a colleague looks at a design by a view-only link: findings and failures, 
   await viewer.page.keyboard.press('ArrowRight');
   await viewer.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).click();
   await expect(viewer.failureSteps().first()).toContainText('alice');
-  await expect(viewer.drawn('Slave, failed')).toBeVisible();
+  await expect(viewer.drawn('alice, failed')).toBeVisible();
   await viewer.expectAccessibleInAllLooks();
   const kept = await viewer.page.evaluate(async () => [(await indexedDB.databases()).length, localStorage.length]);
   expect(kept).toEqual([0, 0]);

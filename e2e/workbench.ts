@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test as base, type Download, type Locator, type Page } from '@playwright/test';
 import { paletteTestId, testIds } from '../src/app/ui/testIds.ts';
+import { restOf } from './gestures.ts';
 import { isFull } from '../tests/support/full.ts';
 
 const AXE_TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
@@ -72,9 +73,16 @@ export class Workbench {
     return this.part(testIds.canvas).getByRole('button', { name });
   }
 
-  /** A part of the figure by its spoken label: "Data Disk, 500 GiB, no access, in Slave". */
+  /** A part of the figure by its spoken label: "Data Disk, 500 GiB, DRBD kolab, Secondary, in bob". */
   drawn(label: string | RegExp, exact = false): Locator {
     return this.figure().getByRole('button', { name: label, exact });
+  }
+
+  /** Clicks the title of a card; its middle belongs to a row. */
+  async clickCard(label: RegExp): Promise<void> {
+    const card = this.drawn(label).first();
+    await restOf(card);
+    await card.click({ position: { x: 30, y: 10 } });
   }
 
   /** How far lines of the figure bow out between their corners, at most and in its points: 0 if all are straight. */

@@ -29,9 +29,12 @@ export function simulate(design: Design, options: SimulateOptions = {}): Simulat
   return simulateDesign(validated(design), options);
 }
 
-/** Draws the diagram: text for DOT and SVG, bytes for PNG. */
+/** Draws the diagram: text for DOT, SVG and draw.io, bytes for PNG. */
 export function render(design: Design, options: RenderOptions & { readonly format: 'png' }): Promise<Uint8Array>;
-export function render(design: Design, options?: RenderOptions & { readonly format?: 'dot' | 'svg' }): Promise<string>;
+export function render(
+  design: Design,
+  options?: RenderOptions & { readonly format?: 'dot' | 'svg' | 'drawio' },
+): Promise<string>;
 export function render(design: Design, options?: RenderOptions): Promise<string | Uint8Array>;
 export async function render(design: Design, options: RenderOptions = {}): Promise<string | Uint8Array> {
   return renderDesign(validated(design), options);

@@ -2,7 +2,8 @@ import type { Design } from '../core/model/design.ts';
 import { printDesign } from '../core/model/printDesign.ts';
 import { printDiagramDot } from '../diagram/dot/printDiagramDot.ts';
 import { embedDesignInPng } from '../diagram/image/designInPng.ts';
-import { printImage, type ImageExtras, type SvgImage } from '../diagram/image/printImage.ts';
+import { printDrawio, printImage, type ImageExtras, type SvgImage } from '../diagram/image/printImage.ts';
+import type { Layout } from '../diagram/layout/layout.ts';
 import type { Diagram } from '../diagram/model/diagram.ts';
 import { hiddenIn, VIEW_NAMES } from '../diagram/model/namedViews.ts';
 import type { DiagramAppearance } from '../diagram/model/theme.ts';
@@ -19,11 +20,11 @@ export type UncheckedRenderOptions = Omit<RenderOptions, Choice> &
   Partial<Readonly<Record<Choice, string | undefined>>>;
 type Choice = 'format' | 'style' | 'theme' | 'view' | 'background';
 
-/** Draws a design as DOT, SVG or PNG. An image of a part does not carry the design: it must reveal only what it shows. */
+/** Draws a design as DOT, SVG, PNG or draw.io. An image of a part does not carry the design: it must reveal only what it shows. */
 export async function renderDesign(source: Design, options: UncheckedRenderOptions): Promise<string | Uint8Array> {
-  const format = oneOf('format', options.format, ['svg', 'dot', 'png']);
+  const format = oneOf('format', options.format, ['svg', 'dot', 'png', 'drawio']);
   const look: DiagramAppearance = {
-    style: oneOf('style', options.style, ['docs', 'workbench']),
+    style: oneOf('style', options.style, format === 'drawio' ? ['workbench', 'docs'] : ['docs', 'workbench']),
     theme: oneOf('theme', options.theme, ['light', 'dark']),
   };
   const extras: ImageExtras = {
@@ -37,6 +38,7 @@ export async function renderDesign(source: Design, options: UncheckedRenderOptio
   const drawn = diagramOf(design, options.only);
   const diagram = hasBadges ? drawn : withoutFindings(drawn);
   if (format === 'dot') return printDiagramDot(diagram, look);
+  if (format === 'drawio') return printDrawio(await layoutOf(diagram, look), diagram, look);
   const metadata = embedsDesign ? printDesign(design) : undefined;
   if (format === 'svg') {
     return (await drawSvg(diagram, look, metadata === undefined ? extras : { ...extras, metadata })).text;
@@ -47,9 +49,13 @@ export async function renderDesign(source: Design, options: UncheckedRenderOptio
 
 /** Lays out a diagram and draws it. */
 export async function drawSvg(diagram: Diagram, look: DiagramAppearance, extras: ImageExtras): Promise<SvgImage> {
-  const layout = await layoutDiagram(diagram, look.style);
+  return printImage(await layoutOf(diagram, look), diagram, look, extras);
+}
+
+async function layoutOf(diagram: Diagram, { style }: DiagramAppearance): Promise<Layout> {
+  const layout = await layoutDiagram(diagram, style);
   if (!layout.ok) throw new QuorateError('cannot-generate', [{ place: '', message: layout.error }]);
-  return printImage(layout.value, diagram, look, extras);
+  return layout.value;
 }
 
 /** An option that is on by default. Other types are refused: `embed: 'false'` must not disclose the design. */

@@ -70,8 +70,8 @@ export interface SimulationEvent {
 
 export interface RenderOptions {
   /** Default: `svg`. SVG and PNG images of a whole design can be opened again, unless `embed` is false. */
-  readonly format?: 'dot' | 'svg' | 'png' | undefined;
-  /** Default: `docs`. */
+  readonly format?: 'dot' | 'svg' | 'png' | 'drawio' | undefined;
+  /** Default: `docs`, or `workbench` for draw.io. */
   readonly style?: 'docs' | 'workbench' | undefined;
   /** Default: `light`. */
   readonly theme?: 'light' | 'dark' | undefined;

@@ -12,11 +12,10 @@ import type { Rule } from '../core/rules/rule.ts';
 import type { StorageLayers } from '../core/storage/offer.ts';
 import { arrangeCanvas, type CanvasTree } from '../diagram/canvas/arrangeCanvas.ts';
 import type { Diagram } from '../diagram/model/diagram.ts';
-import { drawnFor } from '../diagram/model/drawnFor.ts';
-import { filterDiagram } from '../diagram/model/filterDiagram.ts';
 import type { DotGraph } from '../formats/dot/dotGraph.ts';
 import type { Draft } from '../import/draft.ts';
 import { createDraftBuilder } from '../import/draftBuilder.ts';
+import { expandCards } from '../import/expandCards.ts';
 import type { EditContext, Kind } from '../kinds/contract/kind.ts';
 import { createBuilder, type DesignEditor } from '../templates/builder.ts';
 import type { Template } from '../templates/template.ts';
@@ -26,6 +25,7 @@ import type { Part } from './clipboard/part.ts';
 import { readPart } from './clipboard/partText.ts';
 import { describeTopology, type DescriptionSection } from './describeTopology.ts';
 import { drawDiagram } from './drawDiagram.ts';
+import { drawPart } from './drawPart.ts';
 import { fieldVerdict } from './fieldVerdict.ts';
 import { withFollowUpEdits } from './withFollowUpEdits.ts';
 
@@ -168,9 +168,9 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
     analyze,
     draw,
     drawSmall: (design) => drawDiagram(kinds, analyze(design).view, design, []),
-    drawPart: (analysis, ids) => filterDiagram(draw(analysis), drawnFor(draw(analysis), analysis.index, ids)),
+    drawPart: (analysis, ids) => drawPart(draw(analysis), analysis.index, ids),
     tell: (analysis) => describeTopology(kinds, analysis, draw(analysis)),
-    importDot: (graph, newId, earlier) => importDot(kinds, graph, newId, earlier),
+    importDot: (graph, newId, earlier) => importDot(kinds, expandCards(graph), newId, earlier),
     openDraft: (draft) => {
       const empty = emptyDesign(draft.title, versions);
       return putElements({ ...empty, view: { ...empty.view, ...draft.view } }, draft.elements);

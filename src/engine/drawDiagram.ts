@@ -1,13 +1,16 @@
 import type { Design } from '../core/model/design.ts';
-import type { DesignIndex } from '../core/model/designIndex.ts';
 import type { ElementId } from '../core/model/element.ts';
-import { nearestShown } from '../core/model/nearestShown.ts';
 import type { Finding } from '../core/rules/rule.ts';
+import { markFootnotes } from '../diagram/cards/footnotes.ts';
+import { elementsIn } from '../diagram/model/cardDiagram.ts';
 import type { Diagram, DiagramBox, DiagramMark, DiagramPart, DiagramStatus } from '../diagram/model/diagram.ts';
 import { nestParts } from '../diagram/model/nestParts.ts';
 import { placeArrows } from '../diagram/model/placeArrows.ts';
 import { reverseArrows } from '../diagram/model/reverseArrows.ts';
 import type { Kind, ViewContext } from '../kinds/contract/kind.ts';
+import { collectNotes } from './collectNotes.ts';
+import { drawCards } from './drawCards.ts';
+import { placeFindings } from './placeFindings.ts';
 
 /**
  * The picture of a design in the world that `view` holds: parts of all kinds, without hidden layers, nested, with the
@@ -40,6 +43,14 @@ export function drawDiagram(
   const lines = design.view.direction === 'LR' ? reverseArrows(arrows, nesting) : arrows;
   const drawn = new Set([...nesting.groups, ...nesting.boxes, ...lines].map(({ elementId }) => elementId));
   const named = perKind.findLast((entry) => entry.kind.graphName !== undefined && entry.parts.some(isVisibleOwn));
+  const status = mergeStatus(marks, view, placeFindings(findings, view.index, drawn));
+  const standIns = perKind.flatMap((entry) => entry.parts).filter((part) => part.part === 'stand-in');
+  const cardParts = kinds.flatMap((kind) => kind.cards(view));
+  const cards = drawCards({ parts: cardParts, standIns, status, hiddenLayers: hidden }, view.index, findings);
+  const notes = collectNotes(view.index, {
+    docs: { drawn, parts: perKind.flatMap((entry) => entry.parts) },
+    cards: { drawn: elementsIn(cards), parts: cardParts },
+  });
   return {
     name: named?.kind.graphName ?? 'design',
     title: design.title,
@@ -55,7 +66,9 @@ export function drawDiagram(
     fillers: parts
       .filter((part) => part.part === 'filler')
       .filter(({ below, groupId }) => homes.get(below) === groupId),
-    status: mergeStatus(marks, view, placeFindings(findings, view.index, drawn)),
+    status,
+    cards: markFootnotes(cards, notes),
+    notes,
   };
 }
 
@@ -73,36 +86,16 @@ function isVisibleOwn(part: DiagramPart): boolean {
   return part.part !== 'mark';
 }
 
-/** Findings of what is not drawn stand where it belongs, as on the page. */
-function placeFindings(
-  findings: readonly Finding[],
-  index: DesignIndex,
-  drawn: ReadonlySet<ElementId>,
-): readonly Finding[] {
-  const find = (id: ElementId): ElementId | undefined => (drawn.has(id) ? id : undefined);
-  return findings.map((finding) => ({
-    ...finding,
-    elementId: nearestShown(index, finding.elementId, find) ?? finding.elementId,
-  }));
-}
-
-const RANK = { error: 0, warning: 1, info: 2 } as const;
-
 function mergeStatus(
   marks: readonly DiagramMark[],
   { simulation }: ViewContext,
-  findings: readonly Finding[],
+  findings: ReadonlyMap<ElementId, Finding['severity']>,
 ): ReadonlyMap<ElementId, DiagramStatus> {
   const status = new Map<ElementId, DiagramStatus>();
   const add = (id: ElementId, more: DiagramStatus): unknown => status.set(id, { ...status.get(id), ...more });
   for (const { part: _part, elementId, inside: _inside, ...mark } of marks) add(elementId, mark);
   for (const id of simulation.failed) add(id, { failed: true });
   for (const id of simulation.fenced) add(id, { fenced: true });
-  for (const finding of findings) {
-    if (finding.waived !== undefined) continue;
-    const worst = status.get(finding.elementId)?.worst;
-    if (worst === undefined || RANK[finding.severity] < RANK[worst])
-      add(finding.elementId, { worst: finding.severity });
-  }
+  for (const [id, worst] of findings) add(id, { worst });
   return status;
 }

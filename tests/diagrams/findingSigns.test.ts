@@ -7,7 +7,7 @@ import { templateDesign } from '../support/drbdVariants.ts';
 
 test.each([
   // The notes of the resource stand at its line.
-  ['drbd-single-primary', ['arrow drbd-kolab~', 'caption server-alice']],
+  ['drbd-single-primary', ['caption server-alice', 'arrow drbd-kolab~']],
   // The initiator of the server and the filesystem on the LUN are not drawn.
   ['san', ['caption cluster-kolab', 'caption server-kolab1', 'box lun-0']],
 ])('%s shows where findings are; on the page, which has badges, nothing is shown twice', async (id, places) => {

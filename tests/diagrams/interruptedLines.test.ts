@@ -1,24 +1,27 @@
 import { expect, test } from 'vitest';
-import { makeDrawing } from '../../src/diagram/drawing/makeDrawing.ts';
-import { findInterrupted } from '../../src/diagram/model/findInterrupted.ts';
-import { engine } from '../../src/engine/engine.ts';
-import { layoutDiagram } from '../../src/platform/layout/layoutDiagram.ts';
-import { productionExamples } from '../../src/templates/production/index.ts';
+import { drawingOf, templateNamed } from './drawingOf.ts';
 
-test('just the lines are dotted through which nothing passes', async () => {
-  const fabrics = productionExamples.find(({ id }) => id === 'san-fabrics');
-  if (!fabrics) throw new Error('no such design');
-  const design = engine.startFrom(fabrics);
-  const failed = Object.values(design.elements).filter(({ name }) => name === 'Controller 1, port B');
-  const events = failed.map(({ id }) => ({ type: 'fail', elementId: id }) as const);
-  const diagram = engine.draw(engine.analyze(design, events));
-  const layout = await layoutDiagram(diagram, 'workbench');
-  if (!layout.ok) throw new Error(layout.error);
-  const { items } = makeDrawing(layout.value, diagram, { style: 'workbench', theme: 'light' });
-  const dotted = items.filter(({ shapes }) =>
-    shapes.some((shape) => shape.tag === 'path' && shape.strokeDasharray === '2 4'),
-  );
-  const interrupted = [...findInterrupted(diagram)].map(({ id }) => `arrow ${id}`);
-  expect(interrupted).toHaveLength(4);
-  expect(dotted.map(({ key }) => key).sort()).toEqual(interrupted.sort());
+const design = templateNamed('san-fabrics');
+
+async function dottedAfter(...failed: string[]): Promise<string[]> {
+  const { items } = await drawingOf(design, failed);
+  return items
+    .filter(({ shapes }) => shapes.some((shape) => shape.tag === 'path' && shape.strokeDasharray === '2 4'))
+    .map(({ label }) => label);
+}
+
+test('a line that represents several paths is dotted only when none of them works', async () => {
+  expect(await dottedAfter()).toEqual([]);
+  expect(await dottedAfter('san-controller-1b')).toEqual([]);
+  expect(await dottedAfter('server-mail1')).toEqual([]);
+  const fabricB = ['Mail to Switch B, interrupted', '2 ports, Switch B to SAN Array, interrupted'];
+  expect((await dottedAfter('san-controller-1b', 'san-controller-2b')).sort()).toEqual(fabricB.toSorted());
+  expect((await dottedAfter('san-switch-b')).sort()).toEqual(fabricB.toSorted());
+});
+
+test('each server shows how many of its paths are down', async () => {
+  const { items } = await drawingOf(design, ['san-path-2b1']);
+  expect(items.map(({ label }) => label).filter((label) => label.includes('down'))).toEqual([
+    '2 paths, via Switch B, 1 down, in Mail 2',
+  ]);
 });

@@ -2,9 +2,8 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
 import { printDesign } from '../../src/core/model/printDesign.ts';
-import { toDotAst } from '../../src/diagram/dot/toDotAst.ts';
+import { printDiagramDot } from '../../src/diagram/dot/printDiagramDot.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { printDot } from '../../src/formats/dot/printDot.ts';
 import { readDot } from '../../src/platform/layout/readDot.ts';
 import { hasShared, sharedPath } from '../support/shared.ts';
 import { canonicalGraph, type CanonicalGraph } from './canonicalGraph.ts';
@@ -34,7 +33,7 @@ async function names(dot: string): Promise<string[]> {
 }
 
 function docsDot(design: Design): string {
-  return printDot(toDotAst(engine.draw(engine.analyze(design)), { style: 'docs', theme: 'light', ids: false }));
+  return printDiagramDot(engine.draw(engine.analyze(design)), { style: 'docs', theme: 'light' });
 }
 
 function template(id: string): Design {

@@ -9,10 +9,6 @@ import { engine } from '../../src/engine/engine.ts';
 import { loadGraphviz } from '../../src/platform/layout/graphviz.ts';
 import { layoutDiagram } from '../../src/platform/layout/layoutDiagram.ts';
 
-const CASES = engine.templates.flatMap(({ id }) =>
-  (['docs', 'workbench'] as const).map((style) => [id, style] as const),
-);
-
 function diagramOf(id: string): Diagram {
   const design = engine.fromTemplate(id);
   if (!design) throw new Error(`no template ${id}`);
@@ -40,7 +36,25 @@ function coordinates(body: string): number[] {
 }
 
 describe("places are those of Graphviz's own SVG", () => {
-  test.each(CASES)('%s, %s', async (id, style) => {
+  test.each(engine.templates.map(({ id }) => id))('the blocks of %s in the workbench style', async (id) => {
+    const diagram = diagramOf(id);
+    const layout = await layoutOf(diagram, 'workbench');
+    const [job, ...others] = layoutJobs(diagram, 'workbench');
+    expect(others).toEqual([]);
+    // The plain format has centers and sizes in inches, with the origin at the lower left.
+    const plain = (await loadGraphviz()).layout(job?.dot ?? '', 'plain', 'dot');
+    const nodes = [...plain.matchAll(/^node "?([^" ]+)"? (\S+) (\S+) (\S+) (\S+)/gm)];
+    expect(nodes.map((match) => match[1]!).sort()).toEqual(job?.needs.boxes.toSorted());
+    for (const [, name = '', ...numbers] of nodes) {
+      const { x, y, width, height } = layout.boxes[name]!;
+      [x + width / 2, layout.height - y - height / 2, width, height].forEach((value, at) =>
+        expect(value).toBeCloseTo(72 * Number(numbers[at]), 1),
+      );
+    }
+  });
+
+  test.each(engine.templates.map(({ id }) => id))('%s in the docs style', async (id) => {
+    const style = 'docs';
     const diagram = diagramOf(id);
     const layout = unwrap(await layoutDiagram(diagram, style));
     const [job, ...others] = layoutJobs(diagram, style);
@@ -60,12 +74,7 @@ describe("places are those of Graphviz's own SVG", () => {
       const { x, y, width, height } = place;
       const [top, bottom] = [y - layout.height, y + height - layout.height];
       const wanted = own.get(box.elementId);
-      if (style === 'docs') near([x + width / 2, (top + bottom) / 2, width / 2, height / 2], wanted);
-      else
-        near([Math.min(...(wanted ?? [])), x + width, top].slice(1), [
-          Math.max(...evens(wanted)),
-          Math.min(...odds(wanted)),
-        ]);
+      near([x + width / 2, (top + bottom) / 2, width / 2, height / 2], wanted);
     }
     for (const group of diagram.groups) {
       const place = layout.groups[group.elementId];
@@ -92,20 +101,23 @@ function odds(numbers: readonly number[] = []): number[] {
   return numbers.filter((_value, at) => at % 2 === 1);
 }
 
-test.each(CASES)('the drawing of %s in %s keeps to these places', async (id, style) => {
-  const diagram = diagramOf(id);
-  const layout = await layoutOf(diagram, style);
-  const drawing = makeDrawing(layout, diagram, { style, theme: 'light' });
-  const keys = drawing.items.filter((item) => !item.isCaption).map((item) => item.key);
-  expect(new Set(keys).size).toBe(diagram.groups.length + diagram.boxes.length + diagram.arrows.length);
-  if (style === 'workbench') return;
-  for (const arrow of diagram.arrows) {
-    const shapes = drawing.items.find((item) => item.key === `arrow ${arrow.id}`)?.shapes ?? [];
-    const place = layout.arrows[arrow.id];
-    expect(shapes[0]).toMatchObject({ tag: 'path', d: curvePath(place?.curve ?? []) });
-    if (place?.heads[0]) expect(shapes[1]).toMatchObject({ points: polygonPoints(place.heads[0]) });
-  }
-});
+test.each(engine.templates.map(({ id }) => id))(
+  'the drawing of %s in the docs style keeps to these places',
+  async (id) => {
+    const style = 'docs';
+    const diagram = diagramOf(id);
+    const layout = await layoutOf(diagram, style);
+    const drawing = makeDrawing(layout, diagram, { style, theme: 'light' });
+    const keys = drawing.items.filter((item) => !item.isCaption).map((item) => item.key);
+    expect(new Set(keys).size).toBe(diagram.groups.length + diagram.boxes.length + diagram.arrows.length);
+    for (const arrow of diagram.arrows) {
+      const shapes = drawing.items.find((item) => item.key === `arrow ${arrow.id}`)?.shapes ?? [];
+      const place = layout.arrows[arrow.id];
+      expect(shapes[0]).toMatchObject({ tag: 'path', d: curvePath(place?.curve ?? []) });
+      if (place?.heads[0]) expect(shapes[1]).toMatchObject({ points: polygonPoints(place.heads[0]) });
+    }
+  },
+);
 
 describe('changes that move nothing', () => {
   test('a failover in a figure without services asks for no layout', () => {

@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import type { ViewSettings } from '../../src/core/model/design.ts';
 import { printDiagramDot } from '../../src/diagram/dot/printDiagramDot.ts';
+import type { Drawing } from '../../src/diagram/drawing/drawing.ts';
 import { makeDrawing } from '../../src/diagram/drawing/makeDrawing.ts';
 import type { Diagram } from '../../src/diagram/model/diagram.ts';
 import { paletteOf } from '../../src/diagram/model/theme.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { layoutDiagram } from '../../src/platform/layout/layoutDiagram.ts';
+import { drawingOf, templateNamed } from './drawingOf.ts';
 
 const CASES = engine.templates.flatMap(({ id }) =>
   (['straight', 'angular'] as const).flatMap((lines) =>
@@ -23,13 +25,45 @@ test.each(CASES)('%s with %s lines in the style %s shows everything', async (id,
   const diagram = diagramOf(id, { lines });
   const layout = await layoutDiagram(diagram, style);
   if (!layout.ok) throw new Error(layout.error);
-  expect(Object.keys(layout.value.boxes)).toHaveLength(diagram.boxes.length);
-  expect(Object.keys(layout.value.arrows)).toHaveLength(diagram.arrows.length);
+  if (style === 'docs') {
+    expect(Object.keys(layout.value.boxes)).toHaveLength(diagram.boxes.length);
+    expect(Object.keys(layout.value.arrows)).toHaveLength(diagram.arrows.length);
+  }
+  const keysOf = ({ items }: Drawing): string[] => items.map(({ key }) => key);
+  expect(keysOf(makeDrawing(layout.value, diagram, { style, theme: 'light' }))).toEqual(
+    keysOf(await drawingOf(templateNamed(id), [], style)),
+  );
 });
 
-test('straight lines are straight, and curved ones are what is drawn if nothing is said', async () => {
+test('in the workbench style, lines turn with round corners, with sharp ones, or run diagonally', async () => {
+  const design = templateNamed('drbd-two-sites');
+  const slants = async (lines: ViewSettings['lines']): Promise<number> => {
+    const { items } = await drawingOf({
+      ...design,
+      view: { ...design.view, hiddenLayers: [], ...(lines && { lines }) },
+    });
+    const paths = items.flatMap(({ kind, shapes: [line] }) =>
+      kind === 'arrow' && line?.tag === 'path' ? [line.d] : [],
+    );
+    // The longest piece that is neither horizontal nor vertical.
+    const pieces = paths.flatMap((d) => {
+      const joints = [...d.matchAll(/([\d.]+),([\d.]+)/g)].filter((_match, at) => at % 3 === 0);
+      return joints
+        .slice(1)
+        .map(([, x, y], at) => Math.min(Math.abs(+x! - +joints[at]![1]!), Math.abs(+y! - +joints[at]![2]!)));
+    });
+    return Math.max(...pieces);
+  };
+  expect(await slants('angular')).toBe(0);
+  expect(await slants(undefined)).toBe(await slants('curved'));
+  expect(await slants('curved')).toBeGreaterThan(0);
+  expect(await slants('curved')).toBeLessThanOrEqual(7);
+  expect(await slants('straight')).toBeGreaterThan(7);
+});
+
+test('in the docs style, straight lines are straight, and curved ones are what is drawn if nothing is said', async () => {
   const bends = async (view: Partial<ViewSettings>): Promise<boolean> => {
-    const layout = await layoutDiagram(diagramOf('san', view), 'workbench');
+    const layout = await layoutDiagram(diagramOf('san', view), 'docs');
     if (!layout.ok) throw new Error(layout.error);
     return Object.values(layout.value.arrows).some(({ curve }) => {
       const [[x0, y0], [x1, y1]] = [curve[0] ?? [0, 0], curve.at(-1) ?? [0, 0]];
@@ -44,7 +78,7 @@ test('straight lines are straight, and curved ones are what is drawn if nothing 
 
 describe('DOT says the same', () => {
   const dot = (view: Partial<ViewSettings>): string =>
-    printDiagramDot(diagramOf('drbd-single-primary', view), { style: 'workbench', theme: 'light' });
+    printDiagramDot(diagramOf('san', view), { style: 'workbench', theme: 'light' });
 
   test.each([
     [{}, undefined],
@@ -63,7 +97,7 @@ describe('DOT says the same', () => {
 });
 
 test.each(['docs', 'workbench'] as const)('outlined frames show the paper in the style %s', async (style) => {
-  const diagram = diagramOf('drbd-single-primary', { frames: 'outlined' });
+  const diagram = diagramOf('glusterfs', { frames: 'outlined' });
   const layout = await layoutDiagram(diagram, style);
   if (!layout.ok) throw new Error(layout.error);
   const { items, paper } = makeDrawing(layout.value, diagram, { style, theme: 'light' });

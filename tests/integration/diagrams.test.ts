@@ -1,16 +1,18 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
-import { toDotAst } from '../../src/diagram/dot/toDotAst.ts';
+import { arrangeCards } from '../../src/diagram/cards/arrangeCards.ts';
+import { printDiagramDot } from '../../src/diagram/dot/printDiagramDot.ts';
 import { makeDrawing } from '../../src/diagram/drawing/makeDrawing.ts';
+import { printDrawio } from '../../src/diagram/image/printImage.ts';
 import { writeSvg } from '../../src/diagram/image/writeSvg.ts';
 import type { Diagram } from '../../src/diagram/model/diagram.ts';
 import type { DrawingStyle, DrawingTheme } from '../../src/diagram/model/theme.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { printDot } from '../../src/formats/dot/printDot.ts';
 import { loadGraphviz } from '../../src/platform/layout/graphviz.ts';
 import { layoutDiagram } from '../../src/platform/layout/layoutDiagram.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
+import { generatedDesigns } from '../diagrams/generatedDesigns.ts';
 
 const STYLES = ['docs', 'workbench'] as const;
 const CASES = engine.templates.flatMap(({ id }) =>
@@ -30,7 +32,7 @@ function diagramOf(design: Design, failing: readonly string[]): Diagram {
 }
 
 function dotOf(diagram: Diagram, style: DrawingStyle, theme: DrawingTheme = 'light'): string {
-  return printDot(toDotAst(diagram, { style, theme, ids: false }));
+  return printDiagramDot(diagram, { style, theme });
 }
 
 /** How many visible nodes, clusters and edges an SVG of Graphviz shows. */
@@ -42,8 +44,18 @@ function countSvg(svg: string): { nodes: number; clusters: number; edges: number
   return { nodes: count('node'), clusters: count('cluster'), edges: count('edge') };
 }
 
-function countDiagram({ boxes, groups, arrows }: Diagram): ReturnType<typeof countSvg> {
-  return { nodes: boxes.length, clusters: groups.length, edges: arrows.length };
+function countDiagram({ boxes, groups, arrows, cards }: Diagram, style: DrawingStyle): ReturnType<typeof countSvg> {
+  if (style === 'docs') return { nodes: boxes.length, clusters: groups.length, edges: arrows.length };
+  const parts = arrangeCards(cards);
+  const blocks = parts.flatMap((part) => part.blocks);
+  const buses = blocks.flatMap((block) => block.buses);
+  return {
+    nodes: blocks.flatMap((block) => block.cards).length + buses.length,
+    clusters: blocks.flatMap((block) =>
+      block.spans.filter(({ first, last }) => last - first + 1 === block.cards.length),
+    ).length,
+    edges: [...blocks, ...buses].flatMap((one) => one.links).length + parts.flatMap((part) => part.edges).length,
+  };
 }
 
 function native(dot: string): { svg: string; warnings: string } {
@@ -59,9 +71,9 @@ describe('every Graphviz draws all of every figure', () => {
     const dot = dotOf(diagram, style);
     const { svg, warnings } = native(dot);
     expect(warnings).toBe('');
-    expect(countSvg(svg)).toEqual(countDiagram(diagram));
-    expect(countSvg((await loadGraphviz()).layout(dot, 'svg', 'dot'))).toEqual(countDiagram(diagram));
-    expect(countSvg((await loadGraphviz()).layout(dot, 'svg', 'dot'))).toEqual(countDiagram(diagram));
+    expect(countSvg(svg)).toEqual(countDiagram(diagram, style));
+    expect(countSvg((await loadGraphviz()).layout(dot, 'svg', 'dot'))).toEqual(countDiagram(diagram, style));
+    expect(countSvg((await loadGraphviz()).layout(dot, 'svg', 'dot'))).toEqual(countDiagram(diagram, style));
   });
 
   const ways = [...engine.templates, ...productionExamples].flatMap((template) =>
@@ -76,8 +88,42 @@ describe('every Graphviz draws all of every figure', () => {
     for (const style of STYLES) {
       const { svg, warnings } = native(dotOf(diagram, style));
       expect(warnings).toBe('');
-      expect(countSvg(svg)).toEqual(countDiagram(diagram));
+      expect(countSvg(svg)).toEqual(countDiagram(diagram, style));
       expect(await layoutDiagram(diagram, style)).toMatchObject({ ok: true });
+    }
+  });
+});
+
+describe('native Graphviz gives the workbench style the same structure', () => {
+  const templates = [...engine.templates, ...productionExamples].map((one) => engine.startFrom(one));
+  const everything = templates.map((design) => ({ ...design, view: { ...design.view, hiddenLayers: [] } }));
+  const designs = [...templates, ...everything, ...generatedDesigns(12, 1)];
+
+  test.each(designs.map((design, at) => [at, design.title, design] as const))('%i: %s', (_at, _title, design) => {
+    const diagram = diagramOf(design, []);
+    const run = spawnSync('dot', ['-Tjson'], { input: dotOf(diagram, 'workbench'), encoding: 'utf8', maxBuffer: 1e8 });
+    const graph = JSON.parse(run.stdout) as {
+      objects: { name: string; pos?: string }[];
+      edges?: { dir?: string; style?: string; _hdraw_?: unknown; _tdraw_?: unknown }[];
+    };
+    const centerOf = (id: string) =>
+      graph.objects
+        .find(({ name }) => name === id)!
+        .pos!.split(',')
+        .map(Number);
+    for (const { blocks, edges } of arrangeCards(diagram.cards)) {
+      for (const { cards } of blocks) {
+        const centers = cards.map(({ elementId }) => centerOf(elementId));
+        expect(new Set(centers.map(([, y]) => y)).size).toBe(1);
+        expect(centers).toEqual(centers.toSorted((a, b) => a[0]! - b[0]!));
+      }
+      // Graphviz counts y upward.
+      for (const { upper, lower } of edges)
+        expect(centerOf(upper.blockId)[1]).toBeGreaterThan(centerOf(lower.blockId)[1]!);
+    }
+    for (const { dir, _hdraw_, _tdraw_ } of (graph.edges ?? []).filter(({ style }) => style !== 'invis')) {
+      const drawn = _hdraw_ ? (_tdraw_ ? 'both' : 'forward') : _tdraw_ ? 'back' : 'none';
+      expect(drawn).toBe(dir);
     }
   });
 });
@@ -110,6 +156,9 @@ test('the SVG of a design with hostile names is well-formed XML without anything
     const lint = spawnSync('xmllint', ['--noout', '-'], { input: svg, encoding: 'utf8' });
     if (lint.error) throw lint.error;
     expect(lint.stderr).toBe('');
+    const drawio = printDrawio(layout.value, diagram, { style, theme: 'light' });
+    expect(spawnSync('xmllint', ['--noout', '-'], { input: drawio, encoding: 'utf8' }).stderr).toBe('');
+    expect(native(dotOf(diagram, style)).warnings).toBe('');
     const markup = svg.replace(/>[^<]*</g, '><');
     expect(markup).not.toMatch(/<(script|style|foreignObject|image|use|a)\b|href|\son\w+=|style=/);
   }

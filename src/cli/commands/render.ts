@@ -15,7 +15,7 @@ import { readDesignFile } from '../io/input.ts';
 import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
 import { reasonOf } from '../io/systemError.ts';
 
-type Format = 'dot' | 'svg' | 'png';
+type Format = 'dot' | 'svg' | 'png' | 'drawio';
 
 /** File types that users expect of a diagram tool and that Quorate does not write. */
 const OTHER_IMAGES = /^(?:avif|bmp|emf|eps|gif|jpe?g|pdf|ps|svgz|tiff?|webp)$/;
@@ -23,9 +23,9 @@ const OTHER_IMAGES = /^(?:avif|bmp|emf|eps|gif|jpe?g|pdf|ps|svgz|tiff?|webp)$/;
 export const render: Command = {
   name: 'render',
   usage:
-    'render FILE [--format dot|svg|png] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view everything|storage|replication|services|network|power] [--background theme|transparent] [--title] [--legend] [--no-badges] [--no-embed] [--scale N] [--font FILE] [-o FILE]',
+    'render FILE [--format dot|svg|png|drawio] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view everything|storage|replication|services|network|power] [--background theme|transparent] [--title] [--legend] [--no-badges] [--no-embed] [--scale N] [--font FILE] [-o FILE]',
   summary:
-    'Render a diagram of a design or of selected elements. The format is DOT unless the output file ends in .svg or .png. --background, --title, --legend, --no-badges (omit finding badges) and --no-embed (do not embed the design, which includes fence addresses, hidden layers and notes) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
+    'Render a diagram of a design or of selected elements. The format is DOT unless the output file ends in .svg, .png or .drawio. The style is docs, or workbench for draw.io. --background, --title, --legend, --no-badges (omit finding badges) and --no-embed (do not embed the design, which includes fence addresses, hidden layers and notes) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
   run: async (args) => {
     const read = readArguments(args, {
       format: { type: 'string' },
@@ -80,15 +80,19 @@ function formatOf(read: Arguments, output = ''): Format {
   const extension = extname(output).slice(1).toLowerCase();
   const isExplicit = read.options['format'] !== undefined;
   if (!isExplicit && OTHER_IMAGES.test(extension)) {
-    throw new UsageError(`${output}: Quorate does not write ${extension.toUpperCase()} files. Use .svg, .png or .dot.`);
+    throw new UsageError(
+      `${output}: Quorate does not write ${extension.toUpperCase()} files. Use .svg, .png, .drawio or .dot.`,
+    );
   }
-  const isImage = !isExplicit && (extension === 'svg' || extension === 'png');
-  const format = isImage ? extension : choose(read, 'format', ['dot', 'svg', 'png']);
+  const isImage = !isExplicit && (extension === 'svg' || extension === 'png' || extension === 'drawio');
+  const format = isImage ? extension : choose(read, 'format', ['dot', 'svg', 'png', 'drawio']);
   const given = (...options: readonly string[]): string | undefined =>
     options.find((option) => read.options[option] !== undefined);
   const forImages = given('background', 'title', 'legend', 'no-badges', 'no-embed');
   const forPng = given('scale', 'font');
-  if (format === 'dot' && forImages !== undefined) throw new UsageError(`--${forImages} applies only to SVG and PNG.`);
+  if ((format === 'dot' || format === 'drawio') && forImages !== undefined) {
+    throw new UsageError(`--${forImages} applies only to SVG and PNG.`);
+  }
   if (format !== 'png' && forPng !== undefined) throw new UsageError(`--${forPng} applies only to PNG.`);
   return format;
 }

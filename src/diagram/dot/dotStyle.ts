@@ -21,6 +21,4 @@ export interface DotStyle {
   readonly steady: boolean;
   /** Keep columns in figures from left to right too, where the Kolab documentation leaves them to Graphviz. */
   readonly columns: boolean;
-  /** Heads are drawn later and are no business of the layout. */
-  readonly headless: boolean;
 }

@@ -1,9 +1,26 @@
+import type { DotStatement } from '../../formats/dot/dotAst.ts';
+import { dotText } from '../../formats/dot/dotText.ts';
 import { printDot } from '../../formats/dot/printDot.ts';
 import type { Diagram } from '../model/diagram.ts';
+import { notesOf } from '../model/notesOf.ts';
 import type { DiagramAppearance } from '../model/theme.ts';
-import { toDotAst } from './toDotAst.ts';
+import { cardsDot } from './cardsDot.ts';
+import { docsDot } from './docsDot.ts';
 
-/** The figure as DOT text for readers: named as a person would name things. */
+/** The diagram as DOT text. The notes are the label of the graph. */
 export function printDiagramDot(diagram: Diagram, { style, theme }: DiagramAppearance): string {
-  return printDot(toDotAst(diagram, { style, theme, ids: false }));
+  const graph = style === 'docs' ? docsDot(diagram) : cardsDot(diagram, theme);
+  const lines = notesOf(diagram, style).flatMap((note) => note.split('\n').flatMap(breakLine));
+  // Last, so that the clusters do not inherit it.
+  const label: DotStatement = {
+    statement: 'assignment',
+    name: 'label',
+    value: lines.map((line) => `${dotText(line)}\\l`).join(''),
+  };
+  return printDot(lines.length === 0 ? graph : { ...graph, statements: [...graph.statements, label] });
+}
+
+/** Graphviz does not wrap text. */
+function breakLine(line: string): string[] {
+  return line.match(/\S.{0,79}(?=\s|$)|\S{1,80}/gu) ?? [''];
 }

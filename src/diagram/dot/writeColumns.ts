@@ -1,24 +1,22 @@
 import type { ElementId } from '../../core/model/element.ts';
-import type { DotAttributes, DotStatement } from '../../formats/dot/dotAst.ts';
+import type { DotStatement } from '../../formats/dot/dotAst.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { fillerId } from './diagramTree.ts';
 import type { DotNames } from './dotNames.ts';
 
 const INVISIBLE = [['style', 'invis']] as const;
-/** More than what pulls copies to one height. */
-const LEVEL = [['weight', '30']] as const;
 
 /** Invisible lines that keep boxes in columns: from top to bottom along the ranks, from left to right within one. */
 export function writeColumns(
-  { direction, stacks, fillers, levels = [] }: Diagram,
+  { direction, stacks, fillers }: Diagram,
   names: DotNames,
   columns: boolean,
 ): DotStatement[] {
-  const line = (tail: string, head: string, more: DotAttributes = []): DotStatement => ({
+  const line = (tail: string, head: string): DotStatement => ({
     statement: 'edge',
     tail,
     head,
-    attributes: [...INVISIBLE, ...more],
+    attributes: INVISIBLE,
   });
   if (direction === 'TB') {
     return [
@@ -28,10 +26,7 @@ export function writeColumns(
   }
   // From left to right, Graphviz draws the later of two nodes of one rank above the earlier one.
   if (!columns) return [];
-  return [
-    ...stacks.map(({ elementIds: [upper, lower] }) => line(names.nodeOf(lower), names.nodeOf(upper))),
-    ...levels.map(([left, right]) => line(names.nodeOf(left), names.nodeOf(right), LEVEL)),
-  ];
+  return stacks.map(({ elementIds: [upper, lower] }) => line(names.nodeOf(lower), names.nodeOf(upper)));
 }
 
 /** The rank sets of one group in figures from left to right. Sets within one group are safe in every Graphviz. */
@@ -46,11 +41,7 @@ export function writeRankSets(groupId: ElementId, diagram: Diagram, names: DotNa
   }));
 }
 
-function columnsIn(groupId: ElementId, { boxes, stacks, columns }: Diagram): (readonly ElementId[])[] {
-  if (columns) {
-    const own = columns.filter((column) => column.groupId === groupId && column.elementIds.length > 1);
-    return own.map(({ elementIds }) => elementIds);
-  }
+function columnsIn(groupId: ElementId, { boxes, stacks }: Diagram): (readonly ElementId[])[] {
   const inside = new Set(boxes.filter((box) => box.parentId === groupId).map((box) => box.elementId));
   const members = new Set(stacks.flatMap(({ elementIds }) => elementIds.filter((id) => inside.has(id))));
   return members.size === 0 ? [] : [[...members]];

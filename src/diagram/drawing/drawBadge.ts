@@ -3,10 +3,19 @@ import type { Point } from '../layout/layout.ts';
 import type { Palette } from '../model/theme.ts';
 import type { Shape } from './drawing.ts';
 
+export type Severity = 'error' | 'warning' | 'info';
+
+/** What a screen reader says in place of a badge. */
+export function describeFinding(worst: Severity | undefined): string {
+  return worst === undefined
+    ? ''
+    : `has ${{ error: 'an error', warning: 'a warning', info: 'an info finding' }[worst]}`;
+}
+
 const SIGNS = { error: '!', warning: '!', info: 'i' } as const;
 
 /** A small sign for the worst finding: a red octagon, a yellow triangle or a blue disc, so that shape tells it too. */
-export function drawBadge(worst: 'error' | 'warning' | 'info', centre: Point, palette: Palette): Shape[] {
+export function drawBadge(worst: Severity, centre: Point, palette: Palette): Shape[] {
   const tone = { error: palette.bad, warning: palette.caution, info: palette.note }[worst];
   const [cx, cy] = [short(centre[0]), short(centre[1])];
   const paint = { fill: palette.paper, stroke: tone.line, strokeWidth: 1.6, strokeLinejoin: 'round' } as const;

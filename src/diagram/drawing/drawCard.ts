@@ -1,113 +1,117 @@
-import { cleanText } from '../../formats/dot/dotText.ts';
-import { CARD, detailOf } from '../layout/cardSize.ts';
 import { short } from '../layout/geometry.ts';
-import type { LayoutBox } from '../layout/layout.ts';
-import { fitText, measureText } from '../layout/measureText.ts';
-import type { DrawnBox } from '../model/diagram.ts';
-import { accessLabel, toneOf } from '../model/statusLabels.ts';
-import { drawBadge } from './drawBadge.ts';
-import type { Shape } from './drawing.ts';
-import type { RenderContext } from './renderer.ts';
+import type { Point } from '../layout/layout.ts';
+import type { Font } from '../layout/measureText.ts';
+import type { PlacedCard, PlacedRow, Rect } from '../layout/scene.ts';
+import { CARD, FONTS, pillWidth, type TextLine } from '../layout/typesetCard.ts';
+import type { Card } from '../model/cardDiagram.ts';
+import { rowTone, seriesColor, type Palette, type Tone } from '../model/theme.ts';
+import { drawBadge, type Severity } from './drawBadge.ts';
+import { drawIcon } from './drawIcon.ts';
+import type { Paint, Shape } from './drawing.ts';
 
-/**
- * Icons on a square of 16, as lists of strokes: a cylinder for disks and LUNs, a folder for mounts and exports, a gear
- * wheel's hub for services, and so on. Each is drawn by relative moves, so that it can be put anywhere.
- */
-const ICONS: Readonly<Record<DrawnBox['shape'], string>> = {
-  disk: 'm2,4c0,-1.7 2.7,-3 6,-3s6,1.3 6,3s-2.7,3 -6,3s-6,-1.3 -6,-3v8c0,1.7 2.7,3 6,3s6,-1.3 6,-3v-8m-12,4c0,1.7 2.7,3 6,3s6,-1.3 6,-3',
-  lun: 'm2,4c0,-1.7 2.7,-3 6,-3s6,1.3 6,3s-2.7,3 -6,3s-6,-1.3 -6,-3v8c0,1.7 2.7,3 6,3s6,-1.3 6,-3v-8',
-  mount: 'm1,4.5v9h14v-7h-7l-2,-2.500h-5z',
-  export: 'm1,4.5v9h14v-7h-7l-2,-2.500h-5zm7,7.500v-4m-1.800,1.600l1.800,-1.800l1.800,1.800',
-  service: 'm3,2h10c1,0 2,1 2,2v8c0,1 -1,2 -2,2h-10c-1,0 -2,-1 -2,-2v-8c0,-1 1,-2 2,-2zm3.500,3.500v5l4,-2.500z',
-  controller:
-    'm3.500,3.500h9v9h-9zm2.500,2.500h4v4h-4zm0.500,-2.500v-2.500m3,0v2.500m-3,9v2.500m3,0v-2.500m-6,-6h-2.500m0,3h2.500m9,-3h2.500m0,3h-2.500',
-  switch:
-    'm1,4h14v8h-14zm2.500,3h3m0,0l-1.200,-1.200m1.200,1.200l-1.200,1.200m7.200,0.800h-3m0,0l1.200,-1.200m-1.200,1.200l1.200,1.200',
-  network: 'm8,1a7,7 0 1 0 0.01,0zm-7,7h14m-7,-7c-4.500,4 -4.500,10 0,14c4.500,-4 4.500,-10 0,-14',
-  fence: 'm8,1v6m-3.500,-4a6,6 0 1 0 7,0',
-  quorum: 'm2,8.500l4,4l8,-9',
-  address: 'm8,15c-4,-4.500 -5,-6.500 -5,-9a5,5 0 0 1 10,0c0,2.500 -1,4.500 -5,9zm0,-10.500a1.800,1.800 0 1 0 0.01,0z',
-};
+const RADIUS = 6;
 
-/** The icon of a shape with its left upper corner at the point, 16 points wide and high. */
-function drawIcon(shape: DrawnBox['shape'], x: number, y: number, stroke: string): Shape[] {
+export function drawRect({ x, y, width, height }: Rect, paint: Paint & { readonly rx?: number }): Shape {
+  return { tag: 'rect', x: short(x), y: short(y), width: short(width), height: short(height), ...paint };
+}
+
+export function drawText(text: string, [x, y]: Point, font: keyof typeof FONTS, fill: string): Shape & { tag: 'text' } {
+  const { size, weight }: Font = FONTS[font];
+  return { tag: 'text', x: short(x), y: short(y), text, fontSize: size, ...(weight && { fontWeight: weight }), fill };
+}
+
+function isDown({ state }: Card): boolean {
+  return state === 'failed' || state === 'fenced';
+}
+
+function outlineOf(card: Card, palette: Palette): string {
+  if (isDown(card)) return palette.bad.line;
+  return card.color === undefined ? palette.active.line : seriesColor(palette, card.color);
+}
+
+/** The outline of a card and the background of its header. */
+export function drawCardBody({ card, rect, headerHeight }: PlacedCard, palette: Palette): Shape[] {
+  const header = isDown(card) ? palette.bad.fill : palette.active.fill;
+  const hasRows = headerHeight < rect.height;
+  const body = drawRect(rect, {
+    rx: RADIUS,
+    fill: hasRows ? palette.card.fill : header,
+    stroke: outlineOf(card, palette),
+    strokeWidth: card.color === undefined ? 1.2 : 1.8,
+    ...(isDown(card) && { strokeDasharray: '5 3' }),
+  });
+  if (!hasRows) return [body];
+  const inner = { x: rect.x + 0.6, y: rect.y + 0.6, width: rect.width - 1.2, height: headerHeight - 0.6 };
   return [
-    {
-      tag: 'path',
-      d: `M${short(x)},${short(y)}${ICONS[shape]}`,
-      fill: 'none',
-      stroke,
-      strokeWidth: 1.3,
-      strokeLinecap: 'round',
-      strokeLinejoin: 'round',
-    },
+    body,
+    drawRect(inner, { rx: RADIUS - 0.6, fill: header }),
+    drawRect({ ...inner, y: inner.y + RADIUS, height: inner.height - RADIUS }, { fill: header }),
   ];
 }
 
-/** A box as a card: an icon for what it is, its name, and below it details and its state in words. */
-export function drawCard(box: DrawnBox, place: LayoutBox, { palette, status }: RenderContext): Shape[] {
-  const tone = toneOf(status, palette);
-  const { x, y, width, height } = place;
-  const room = width - CARD.iconRoom - CARD.padding + 4;
-  const word = accessLabel(box, status);
-  const whole = oneLine(detailOf(box.detail, word));
-  // The state counts more than an address or a path.
-  const detail = word !== '' && measureText(whole, CARD.detailSize) > room ? word : whole;
-  const middle = y + height / 2;
-  const isOut = status.failed === true || status.access === 'none';
-  const text = { tag: 'text', x: short(x + CARD.iconRoom) } as const;
+/** The icon, the title and the state of a card. */
+export function drawCardHeader(
+  { card, rect, lines }: PlacedCard,
+  palette: Palette,
+  worst: Severity | undefined,
+): Shape[] {
+  const ink = card.color === undefined ? palette.softInk : seriesColor(palette, card.color);
   return [
-    {
-      tag: 'rect',
-      x: short(x),
-      y: short(y),
-      width: short(width),
-      height: short(height),
-      rx: box.shape === 'service' || box.shape === 'address' ? short(Math.min(16, height / 2)) : 6,
-      fill: tone.fill,
-      stroke: tone.line,
-      strokeWidth: 1.2,
-      ...(isOut ? { strokeDasharray: '5 3' } : {}),
-    },
-    ...(status.failed ? drawCross(place, palette.bad.line) : []),
-    ...drawIcon(box.shape, x + 10, middle - 8, tone.line),
-    {
-      ...text,
-      y: short(detail === '' ? middle + 4.5 : middle - 3),
-      text: fitText(oneLine(box.label), room, CARD.labelSize, 'bold'),
-      fontSize: CARD.labelSize,
-      fontWeight: 'bold',
-      fill: palette.ink,
-    },
-    ...(detail === ''
-      ? []
-      : [
-          {
-            ...text,
-            y: short(middle + 13),
-            text: fitText(detail, room, CARD.detailSize),
-            fontSize: CARD.detailSize,
-            fill: status.access === undefined ? palette.softInk : tone.ink,
-          } satisfies Shape,
-        ]),
-    ...(status.worst === undefined ? [] : drawBadge(status.worst, [x + width - 4, y + 3], palette)),
+    drawIcon(card.icon, [rect.x + 16, rect.y + 15], 14, ink),
+    ...drawLines(lines, rect, palette.ink, palette.softInk),
+    ...(card.state === undefined ? [] : drawPill(card.state, rect, palette)),
+    ...(worst === undefined ? [] : drawBadge(worst, [rect.x + rect.width - 3, rect.y + 1], palette)),
   ];
 }
 
-function oneLine(text: string): string {
-  return cleanText(text).replace(/\s+/g, ' ').trim();
+function drawPill(state: NonNullable<Card['state']>, card: Rect, palette: Palette): Shape[] {
+  const tones: Readonly<Record<typeof state, Tone>> = {
+    active: palette.good,
+    passive: { ...palette.card, ink: palette.softInk },
+    failed: { ...palette.bad, fill: palette.paper },
+    fenced: { ...palette.bad, fill: palette.paper },
+  };
+  const { fill, line, ink } = tones[state];
+  const width = pillWidth(state);
+  const x = card.x + card.width - CARD.padding - width;
+  return [
+    drawRect({ x, y: card.y + 7, width, height: 16 }, { rx: 8, fill, stroke: line, strokeWidth: 1 }),
+    { ...drawText(state, [x + width / 2, card.y + 18.6], 'state', ink), textAnchor: 'middle' },
+  ];
 }
 
-function drawCross({ x, y, width, height }: LayoutBox, stroke: string): Shape[] {
-  const [right, bottom] = [short(x + width), short(y + height)];
+/** A row: its icon, or the badge of a finding in its place, its label and details, and its state as a word. */
+export function drawRow(
+  { row, rect, lines }: PlacedRow,
+  card: PlacedCard,
+  palette: Palette,
+  worst?: Severity,
+): Shape[] {
+  const tone = rowTone(row.state.tone, palette);
+  const isFact = row.section === 'fact';
+  const isLast = rect.y + rect.height >= card.rect.y + card.rect.height;
+  const inner = { x: rect.x + 0.6, y: rect.y, width: rect.width - 1.2, height: rect.height - (isLast ? 0.6 : 0) };
+  const baseline = rect.y + (lines[0]?.y ?? 16);
+  const center: Point = [rect.x + 16, baseline - 4];
+  const header = isDown(card.card) ? palette.bad.fill : palette.active.fill;
+  const iconColor = row.color === undefined ? tone.line : seriesColor(palette, row.color);
+  const state = drawText(row.state.word, [rect.x + rect.width - CARD.padding, baseline], 'state', tone.ink);
   return [
-    {
-      tag: 'path',
-      d: `M${short(x)},${short(y)}L${right},${bottom}M${right},${short(y)}L${short(x)},${bottom}`,
-      fill: 'none',
-      stroke,
-      strokeWidth: 1.2,
-      opacity: 0.55,
-    },
+    isFact
+      ? drawRect({ ...inner, x: rect.x + 2, width: rect.width - 4 }, { fill: header })
+      : drawRect(inner, { fill: tone.fill, ...(isLast && { rx: RADIUS - 0.6 }) }),
+    ...(isLast && !isFact ? [drawRect({ ...inner, height: inner.height - RADIUS }, { fill: tone.fill })] : []),
+    ...(isFact ? [] : [drawRect({ ...inner, height: 0.7 }, { fill: palette.group.line })]),
+    ...(worst === undefined
+      ? [drawIcon(row.icon, center, isFact ? 11 : 14, iconColor)]
+      : drawBadge(worst, center, palette)),
+    ...drawLines(lines, rect, row.isStandby ? palette.softInk : palette.ink, palette.softInk),
+    ...(row.state.tone === 'plain' ? [] : [{ ...state, textAnchor: 'end' } as const]),
   ];
+}
+
+function drawLines(lines: readonly TextLine[], { x, y }: Rect, ink: string, softInk: string): Shape[] {
+  return lines.map((line, at) =>
+    drawText(line.text, [x + line.x, y + line.y], line.font, line.font === 'detail' && at > 0 ? softInk : ink),
+  );
 }

@@ -1,71 +1,103 @@
-import { CARD } from '../layout/cardSize.ts';
-import { curvePath, pointOnCurve, polygonPoints, short } from '../layout/geometry.ts';
-import type { LayoutArrow, Point } from '../layout/layout.ts';
-import { fitText } from '../layout/measureText.ts';
-import type { DrawnArrow } from '../model/diagram.ts';
-import { isReversedInLayout } from '../model/isReversedInLayout.ts';
-import type { Palette } from '../model/theme.ts';
-import { headAt, shortenCurve } from './arrowHead.ts';
-import { drawBadge } from './drawBadge.ts';
+import { between, curvePath, distance, polygonPoints, short } from '../layout/geometry.ts';
+import type { Point } from '../layout/layout.ts';
+import { busLabel } from '../layout/lineLabels.ts';
+import type { PlacedBus, PlacedLink } from '../layout/scene.ts';
+import { widthOf } from '../layout/typesetCard.ts';
+import { linkColor, seriesColor, type Palette } from '../model/theme.ts';
+import { drawBadge, type Severity } from './drawBadge.ts';
+import { drawRect, drawText } from './drawCard.ts';
 import type { Shape } from './drawing.ts';
-import type { RenderContext } from './renderer.ts';
 
-const HEAD = 9;
-const WIDEST_LABEL = CARD.widest;
-/** Graphviz sets labels so close that a "y" touches the line below it. */
-const LABEL_LIFT = 3;
-const SIGN_DROP = 11;
+const HEAD = 8;
+const CORNER = 7;
 
-/** An arrow with heads of its own: the layout knows only the line, so that a change of direction moves nothing. */
-export function drawLink(arrow: DrawnArrow, place: LayoutArrow, { palette, status }: RenderContext): Shape[] {
-  const stroke = strokeOf(arrow, palette);
-  const turned = isReversedInLayout(arrow);
-  const atEnd = arrow.heads === 'both' || (arrow.heads === 'forward' && !turned);
-  const atStart = arrow.heads === 'both' || (arrow.heads === 'forward' && turned);
-  const curve = shortenCurve(place.curve, { start: atStart ? HEAD - 1 : 0, end: atEnd ? HEAD - 1 : 0 });
-  const heads = [
-    ...(atEnd ? [headAt(place.curve, 'end', HEAD)] : []),
-    ...(atStart ? [headAt(place.curve, 'start', HEAD)] : []),
-  ];
-  const middle = pointOnCurve(place.curve, 0.5);
+interface LinkLook {
+  readonly palette: Palette;
+  readonly isRounded: boolean;
+  readonly worst: Severity | undefined;
+}
+
+/** A line with its arrowheads and label. An interrupted line is dotted, and a vote is dashed. */
+export function drawLink({ link, points, label, badge }: PlacedLink, { palette, isRounded, worst }: LinkLook): Shape[] {
+  const stroke = linkColor(link, palette);
+  const atEnd = link.heads === 'none' ? undefined : headAt(points);
+  const atStart = link.heads === 'both' ? headAt(points.toReversed()) : undefined;
+  const line = [atStart?.base ?? points[0] ?? badge, ...points.slice(1, -1), atEnd?.base ?? points.at(-1) ?? badge];
+  const dashes = link.isInterrupted ? '2 4' : link.meaning === 'vote' ? '5 4' : undefined;
+  const [cx, cy] = (points.at(-1) ?? badge).map(short);
+  const junction: Shape = { tag: 'ellipse', cx: cx ?? 0, cy: cy ?? 0, rx: 3.2, ry: 3.2, fill: stroke };
   return [
     {
       tag: 'path',
-      d: curvePath(curve),
+      d: curvePath(toCurve(line, isRounded ? CORNER : 0)),
       fill: 'none',
       stroke,
-      strokeWidth: arrow.meaning === 'replication' ? 2.2 : 1.4,
-      ...(status.failed ? { strokeDasharray: '2 4' } : arrow.meaning === 'access' ? { strokeDasharray: '5 4' } : {}),
+      strokeWidth: { replication: 2.2, path: 1.8, use: 1.4, vote: 1.4, network: 1.2 }[link.meaning],
+      ...(dashes !== undefined && { strokeDasharray: dashes }),
     },
-    ...heads.map((head): Shape => ({
-      tag: 'polygon',
-      points: polygonPoints(head),
-      fill: stroke,
-      stroke,
-      strokeLinejoin: 'round',
-    })),
-    ...drawLabel(arrow.label ?? '', place.lines[0]?.at, palette),
-    // The label stands above the line.
-    ...(status.worst && middle ? drawBadge(status.worst, [middle[0], middle[1] + SIGN_DROP], palette) : []),
+    ...[atEnd, atStart].flatMap((head): Shape[] =>
+      head ? [{ tag: 'polygon', points: polygonPoints(head.corners), fill: stroke }] : [],
+    ),
+    ...(link.meaning === 'network' ? [junction] : []),
+    ...label.map((at, line) => drawText(link.label[line] ?? '', at, 'detail', palette.ink)),
+    ...(worst === undefined ? [] : drawBadge(worst, badge, palette)),
   ];
 }
 
-function strokeOf({ meaning }: DrawnArrow, palette: Palette): string {
-  if (meaning === 'replication') return palette.replication;
-  return meaning === 'path' ? palette.path : palette.use;
+/** An arrowhead at the last point, and the point at which the line ends inside it. */
+function headAt(points: readonly Point[]): { readonly corners: readonly Point[]; readonly base: Point } | undefined {
+  const [before, tip] = points.slice(-2);
+  if (!before || !tip || distance(before, tip) === 0) return undefined;
+  const share = HEAD / distance(before, tip);
+  const [x, y] = between(tip, before, share);
+  const [dx, dy] = [(x - tip[0]) * 0.48, (y - tip[1]) * 0.48];
+  return { corners: [tip, [x - dy, y + dx], [x + dy, y - dx]], base: between(tip, before, Math.min(1, share * 0.8)) };
 }
 
-function drawLabel(label: string, at: Point | undefined, palette: Palette): Shape[] {
-  if (label === '' || !at) return [];
+/** A polyline as a Bézier curve, with corners rounded by up to `radius`. */
+function toCurve(points: readonly Point[], radius: number): Point[] {
+  const curve = points.slice(0, 1);
+  const lineTo = (to: Point): void => {
+    const from = curve.at(-1) ?? to;
+    curve.push(between(from, to, 1 / 3), between(from, to, 2 / 3), to);
+  };
+  points.slice(1).forEach((corner, at) => {
+    const [before = corner, after] = [points[at], points[at + 2]];
+    const size = after ? Math.min(radius, distance(before, corner) / 2, distance(corner, after) / 2) : 0;
+    if (!after || size === 0) return lineTo(corner);
+    lineTo(between(corner, before, size / distance(before, corner)));
+    curve.push(corner, corner, between(corner, after, size / distance(corner, after)));
+  });
+  return curve;
+}
+
+/** A network as a thick line with its name and subnet. */
+export function drawBus(
+  { network, from, to, label }: PlacedBus,
+  palette: Palette,
+  worst: Severity | undefined,
+): Shape[] {
+  const color = seriesColor(palette, network.color ?? 0);
+  const isFailed = network.state === 'failed';
+  const text = busLabel(network);
+  const isInline = label.y + label.height > from[1];
+  const [x, baseline] = [label.x + (isInline ? 10 : 0), label.y + label.height / 2 + 4];
   return [
+    ...(isInline
+      ? [drawRect(label, { rx: label.height / 2, fill: palette.paper, stroke: color, strokeWidth: 1.2 })]
+      : []),
     {
-      tag: 'text',
-      x: short(at[0]),
-      y: short(at[1] - LABEL_LIFT),
-      text: fitText(label, WIDEST_LABEL, CARD.detailSize),
-      fontSize: CARD.detailSize,
-      textAnchor: 'middle',
-      fill: palette.ink,
+      tag: 'path',
+      d: curvePath(toCurve([from, to], 0)),
+      fill: 'none',
+      stroke: color,
+      strokeWidth: 3,
+      ...(isFailed ? { strokeDasharray: '2 4' } : { strokeLinecap: 'round' }),
     },
+    drawText(text, [x, baseline], 'detail', palette.ink),
+    ...(isFailed ? [drawText('failed', [x + widthOf(text, 'detail') + 6, baseline], 'state', palette.bad.ink)] : []),
+    ...(worst === undefined
+      ? []
+      : drawBadge(worst, [label.x + label.width - (isInline ? 0 : 9), label.y + (isInline ? 0 : 7)], palette)),
   ];
 }

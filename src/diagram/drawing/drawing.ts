@@ -1,4 +1,5 @@
 import type { ElementId } from '../../core/model/element.ts';
+import type { Point } from '../layout/layout.ts';
 
 /** How a shape looks, in the attributes of SVG; colours are hex or "none". */
 export interface Paint {
@@ -28,7 +29,7 @@ export type Shape =
       readonly rx: number;
       readonly ry: number;
     } & Paint)
-  | ({ readonly tag: 'path'; readonly d: string } & Paint)
+  | ({ readonly tag: 'path'; readonly d: string; readonly transform?: string } & Paint)
   | ({ readonly tag: 'polygon'; readonly points: string } & Paint)
   | ({
       readonly tag: 'text';
@@ -45,14 +46,29 @@ export interface DrawingItem {
   /** Unique in the drawing, the same as long as the element is drawn. */
   readonly key: string;
   readonly elementId: ElementId;
+  /** Further elements that the item represents, such as the other clients of a collapsed card. */
+  readonly alsoIds?: readonly ElementId[];
   readonly kind: 'group' | 'box' | 'arrow';
   /** What a screen reader says: "Data Disk, read-write, in alice". */
   readonly label: string;
   /** What is hit by the pointer and framed when selected: left upper corner and size. Arrows are hit along their line. */
   readonly frame?: { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
   readonly shapes: readonly Shape[];
-  /** A second item of the same element: no stop for the keyboard, nothing to read out. */
+  /** The title of another item, or a decoration: it cannot be selected, and is not read out. */
   readonly isCaption?: boolean;
+  /** The row of an element on a server that could take it over. */
+  readonly isStandby?: boolean;
+  /** The item that contains it. */
+  readonly parentKey?: string;
+  /** The ends of the line, if the item is a network. */
+  readonly bus?: readonly [Point, Point];
+  /** What an arrow connects, and its corners from the first end to the second. */
+  readonly connector?: {
+    readonly fromKey: string;
+    readonly toKey: string;
+    readonly points: readonly Point[];
+    readonly heads: 'forward' | 'both' | 'none';
+  };
 }
 
 /** The finished picture: the same list is drawn by the page and written to files. */

@@ -1,10 +1,18 @@
 import { cleanText } from '../../formats/dot/dotText.ts';
 import { curvePath, polygonPoints, short } from '../layout/geometry.ts';
 import type { LayoutArrow, LayoutBox, TextPlace } from '../layout/layout.ts';
-import type { DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
-import type { Tone } from '../model/theme.ts';
+import type { DiagramStatus, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
+import type { Palette, Tone } from '../model/theme.ts';
 import type { Paint, Shape } from './drawing.ts';
-import type { RenderContext } from './renderer.ts';
+
+/** What a part of the docs style depends on besides itself. */
+export interface RenderContext {
+  readonly palette: Palette;
+  readonly status: DiagramStatus;
+  readonly title: string;
+  /** Frames have no fill. */
+  readonly isOutlined: boolean;
+}
 
 /** The size of Graphviz's own text. */
 const FONT_SIZE = 14;

@@ -4,6 +4,8 @@ import { addTitleAndLegend } from '../legend/addTitleAndLegend.ts';
 import { legendOf } from '../legend/legendOf.ts';
 import type { Diagram } from '../model/diagram.ts';
 import type { DiagramAppearance } from '../model/theme.ts';
+import { withoutFindings } from '../model/withoutFindings.ts';
+import { writeDrawio } from './writeDrawio.ts';
 import { writeSvg, type SvgExtras } from './writeSvg.ts';
 
 /** What is to be in the file of a picture besides its figure. */
@@ -19,6 +21,11 @@ export interface SvgImage {
   readonly text: string;
   readonly width: number;
   readonly height: number;
+}
+
+/** A diagram that was laid out, as a draw.io file. */
+export function printDrawio(layout: Layout, diagram: Diagram, look: DiagramAppearance): string {
+  return writeDrawio(makeDrawing(layout, withoutFindings(diagram), look));
 }
 
 /** The picture of a diagram that was laid out, as an SVG file. */

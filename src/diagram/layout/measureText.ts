@@ -35,3 +35,36 @@ export function fitText(text: string, width: number, size: number, weight: 'norm
   while (letters.length > 0 && measureText(`${letters.join('')}…`, size, weight) > width) letters.pop();
   return `${letters.join('').trimEnd()}…`;
 }
+
+/** A font, as far as measuring needs it. */
+export interface Font {
+  readonly size: number;
+  readonly weight?: 'bold';
+}
+
+/**
+ * Breaks text into lines of at most `width` points: at spaces, or after a slash, dot or hyphen, or else within a word.
+ * Text beyond `maxLines` is replaced by an ellipsis.
+ */
+export function wrapText(text: string, width: number, { size, weight }: Font, maxLines: number): string[] {
+  const lines: string[] = [];
+  let rest = [...text.trim()];
+  while (rest.length > 0) {
+    let [fitting, used] = [0, 0];
+    for (const character of rest) {
+      used += measureText(character, size, weight);
+      if (used > width + 0.01 && fitting > 0) break;
+      fitting += 1;
+    }
+    if (fitting === rest.length) return [...lines, rest.join('')];
+    if (lines.length === maxLines - 1) {
+      return [...lines, fitText(rest.slice(0, fitting + 1).join(''), width, size, weight)];
+    }
+    const head = rest.slice(0, fitting + 1);
+    const breaks = [head.lastIndexOf(' '), head.slice(0, -1).findLastIndex((one) => '/.-:'.includes(one)) + 1];
+    const end = breaks.find((at) => at > fitting / 3) ?? fitting;
+    lines.push(rest.slice(0, end).join('').trimEnd());
+    rest = [...rest.slice(end).join('').trimStart()];
+  }
+  return lines;
+}

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { putElements } from '../../core/edits/edit.ts';
 import { engine } from '../../engine/engine.ts';
 import { emptyBuilder } from '../../../tests/support/builder.ts';
-import { arrangeDiagram } from '../model/arrangeDiagram.ts';
+import { arrangeCards } from '../cards/arrangeCards.ts';
 import { splitDiagram } from './splitDiagram.ts';
 
 test('pairs that do not replicate with each other are laid out apart', () => {
@@ -24,12 +24,10 @@ test('pairs that do not replicate with each other are laid out apart', () => {
   ]);
   expect(parts.map((part) => part.arrows.length)).toEqual([1, 1]);
   expect(parts.flatMap((part) => part.stacks)).toHaveLength(diagram.stacks.length);
-  const arranged = splitDiagram(arrangeDiagram(diagram, 'workbench'));
-  const inside = arranged.map((part) => new Set(part.boxes.map((box) => box.elementId)));
-  expect(arranged.map((part, at) => part.levels?.map((level) => level.every((id) => inside[at]?.has(id))))).toEqual([
-    [true],
-    [true],
-  ]);
+  const cards = arrangeCards(diagram.cards).map((part) =>
+    part.blocks.flatMap((block) => block.cards.map((card) => card.title)),
+  );
+  expect(cards).toEqual(parts.map((part) => part.groups.map((group) => group.label)));
 });
 
 test('a connected diagram is one part', () => {

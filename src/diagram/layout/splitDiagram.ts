@@ -2,11 +2,12 @@ import type { ElementId } from '../../core/model/element.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
 import { diagramTree } from '../dot/diagramTree.ts';
 import type { Diagram } from '../model/diagram.ts';
+import { createDisjointSets } from '../model/disjointSets.ts';
 
 /** The connected parts of a diagram, in the order of their first group or box. A group holds together what is in it. */
 export function splitDiagram(diagram: Diagram): Diagram[] {
   const { outermostOf } = diagramTree(diagram);
-  const { join, find } = createSets();
+  const { join, find } = createDisjointSets();
   for (const arrow of diagram.arrows) join(outermostOf(arrow.from), outermostOf(arrow.to));
   for (const { elementIds } of diagram.stacks) join(outermostOf(elementIds[0]), outermostOf(elementIds[1]));
 
@@ -23,30 +24,12 @@ export function splitDiagram(diagram: Diagram): Diagram[] {
   if (parts.size <= 1) return [diagram];
   const arrows = groupBy(diagram.arrows, (arrow) => partOf(arrow.from));
   const stacks = groupBy(diagram.stacks, (stack) => partOf(stack.elementIds[0]));
-  const levels = groupBy(diagram.levels ?? [], ([left]) => partOf(left));
   const fillers = groupBy(diagram.fillers, (filler) => partOf(filler.below));
   return [...parts].map(([key, part]) => ({
     ...diagram,
     ...part,
     arrows: arrows.get(key) ?? [],
     stacks: stacks.get(key) ?? [],
-    levels: levels.get(key) ?? [],
     fillers: fillers.get(key) ?? [],
   }));
-}
-
-function createSets(): { join(a: string, b: string): void; find(id: string): string } {
-  const heads = new Map<string, string>();
-  const find = (id: string): string => {
-    let at = id;
-    for (let head = heads.get(at); head !== undefined; head = heads.get(at)) at = head;
-    return at;
-  };
-  return {
-    find,
-    join: (a, b) => {
-      const [first, second] = [find(a), find(b)];
-      if (first !== second) heads.set(second, first);
-    },
-  };
 }

@@ -37,7 +37,7 @@ describe('the legend explains what the figure shows, and nothing else', () => {
 
   test('with lines in the workbench style', () => {
     expect(wordsOf('drbd-single-primary', 'workbench')).toContain('replication');
-    expect(wordsOf('san', 'workbench')).toContain('path');
+    expect(wordsOf('san', 'workbench')).toContain('storage path');
     expect(wordsOf('nas', 'docs')).not.toContain('replication');
   });
 

@@ -50,19 +50,21 @@ export function drawSample(
       return patch(palette.good);
     case 'read-only':
       return patch(palette.caution);
+    case 'standby':
+      return patch({ ...palette.card, fill: palette.standby });
     case 'none':
-      return patch(palette.bad, style === 'docs' ? undefined : '5 3');
+      return patch(palette.bad);
     case 'failed':
-      return style === 'docs'
-        ? patch({ ...palette.card, line: palette.ink }, '2 3')
-        : [...patch(palette.bad, '5 3'), ...line(palette.bad.line, 1.2)];
+      return style === 'docs' ? patch({ ...palette.card, line: palette.ink }, '2 3') : patch(palette.bad, '5 3');
     case 'replication':
       return line(palette.replication, 2.2);
     case 'use':
       return line(palette.use, 1.4);
     case 'path':
       return line(palette.path, 1.4);
-    case 'access':
+    case 'network':
+      return line(palette.series[0], 3);
+    case 'vote':
       return line(palette.use, 1.4, '5 4');
     case 'interrupted':
       return line(palette.use, 1.4, '2 4');

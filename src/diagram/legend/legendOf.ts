@@ -1,21 +1,30 @@
-import type { Diagram, DiagramStatus, DrawnArrow } from '../model/diagram.ts';
-import { findInterrupted } from '../model/findInterrupted.ts';
+import type { CardDiagram, Link } from '../model/cardDiagram.ts';
+import type { RowState } from '../model/cardParts.ts';
+import type { Diagram, DiagramStatus } from '../model/diagram.ts';
 import type { DrawingStyle } from '../model/theme.ts';
+import { arrangeCards } from '../cards/arrangeCards.ts';
+import { elementsIn } from '../model/cardDiagram.ts';
 
-/** What a colour or a line of a figure means. */
+/** What a color or a line of a diagram means. */
 export interface LegendEntry {
   readonly sample:
     | 'active'
     | 'read-write'
     | 'read-only'
+    | 'standby'
     | 'none'
     | 'failed'
     | 'error'
     | 'warning'
     | 'info'
     | 'interrupted'
-    | DrawnArrow['meaning'];
+    | Link['meaning'];
   readonly words: string;
+}
+
+/** The symbols that occur in a diagram, in the order in which they are explained. */
+export function legendOf(diagram: Diagram, style: DrawingStyle): readonly LegendEntry[] {
+  return style === 'docs' ? docsLegend(diagram) : cardsLegend(diagram.cards);
 }
 
 const STATES: readonly (readonly [LegendEntry['sample'], string, (status: DiagramStatus) => boolean])[] = [
@@ -26,46 +35,54 @@ const STATES: readonly (readonly [LegendEntry['sample'], string, (status: Diagra
   ['failed', 'failed', ({ failed }) => failed === true],
 ];
 
-const FINDINGS: readonly (readonly ['error' | 'warning' | 'info', string])[] = [
-  ['error', 'has an error'],
-  ['warning', 'has a warning'],
-  ['info', 'has an info finding'],
-];
-
-const LINES: readonly (readonly [DrawnArrow['meaning'], string])[] = [
-  ['replication', 'replication'],
-  ['use', 'uses'],
-  ['path', 'path'],
-  ['access', 'network access'],
-];
-
-const INTERRUPTED: LegendEntry = { sample: 'interrupted', words: 'interrupted' };
-
-/** The signs that occur in a figure, in the order in which they are explained. The docs style has one kind of line. */
-export function legendOf(diagram: Diagram, style: DrawingStyle): readonly LegendEntry[] {
-  const isPlain = style === 'docs';
+/** The docs style has one kind of line, and no badges. */
+function docsLegend(diagram: Diagram): LegendEntry[] {
   const groups = new Set(diagram.groups.map(({ elementId }) => elementId));
   const boxes = new Set(diagram.boxes.map(({ elementId }) => elementId));
-  const lines = new Set(diagram.arrows.map(({ elementId }) => elementId));
   const shown = [...diagram.status].filter(([id]) => groups.has(id) || boxes.has(id));
   const isSeen = (sample: LegendEntry['sample'], [id, status]: (typeof shown)[number]): boolean => {
     if (sample === 'failed') return true;
-    return sample === 'active' ? groups.has(id) : boxes.has(id) && (!isPlain || status.fillInDocs === true);
+    return sample === 'active' ? groups.has(id) : boxes.has(id) && status.fillInDocs === true;
   };
+  return STATES.flatMap(([sample, words, holds]) =>
+    shown.some((entry) => holds(entry[1]) && isSeen(sample, entry)) ? [{ sample, words }] : [],
+  );
+}
+
+const TONES: readonly (readonly [RowState['tone'], LegendEntry])[] = [
+  ['active', { sample: 'read-write', words: 'active' }],
+  ['standby', { sample: 'standby', words: 'standby' }],
+  ['caution', { sample: 'read-only', words: 'degraded' }],
+  ['bad', { sample: 'none', words: 'unavailable' }],
+];
+
+const LINES: readonly LegendEntry[] = [
+  { sample: 'replication', words: 'replication' },
+  { sample: 'use', words: 'uses' },
+  { sample: 'path', words: 'storage path' },
+  { sample: 'vote', words: 'quorum vote' },
+  { sample: 'network', words: 'network' },
+];
+
+const FINDINGS: readonly LegendEntry[] = [
+  { sample: 'error', words: 'has an error' },
+  { sample: 'warning', words: 'has a warning' },
+  { sample: 'info', words: 'has an info finding' },
+];
+
+function cardsLegend(diagram: CardDiagram): LegendEntry[] {
+  const tones = new Set(diagram.cards.flatMap((card) => card.rows.map((row) => row.state.tone)));
+  const links = arrangeCards(diagram).flatMap(({ blocks, edges }) => [
+    ...blocks.flatMap((block) => [...block.links, ...block.buses.flatMap((bus) => bus.links)]),
+    ...edges.map((edge) => edge.link),
+  ]);
+  const severities = new Set<string | undefined>([...elementsIn(diagram)].map((id) => diagram.findings.get(id)));
+  const hasFailed = diagram.cards.some(({ state }) => state === 'failed' || state === 'fenced');
   return [
-    ...STATES.flatMap(([sample, words, holds]) =>
-      shown.some((entry) => holds(entry[1]) && isSeen(sample, entry)) ? [{ sample, words }] : [],
-    ),
-    ...(isPlain ? [] : LINES).flatMap(([sample, words]) =>
-      diagram.arrows.some(({ meaning }) => meaning === sample) ? [{ sample, words }] : [],
-    ),
-    ...(!isPlain && findInterrupted(diagram).size > 0 ? [INTERRUPTED] : []),
-    ...(isPlain ? [] : FINDINGS).flatMap(([sample, words]) =>
-      [...diagram.status].some(
-        ([id, { worst }]) => worst === sample && [groups, boxes, lines].some((ids) => ids.has(id)),
-      )
-        ? [{ sample, words }]
-        : [],
-    ),
+    ...TONES.flatMap(([tone, entry]) => (tones.has(tone) ? [entry] : [])),
+    ...(hasFailed ? [{ sample: 'failed', words: 'failed' } as const] : []),
+    ...LINES.filter(({ sample }) => links.some(({ meaning }) => meaning === sample)),
+    ...(links.some((link) => link.isInterrupted) ? [{ sample: 'interrupted', words: 'interrupted' } as const] : []),
+    ...FINDINGS.filter(({ sample }) => severities.has(sample)),
   ];
 }

@@ -1,5 +1,6 @@
 import type { ViewSettings } from '../../core/model/design.ts';
 import type { ElementId } from '../../core/model/element.ts';
+import type { CardDiagram } from './cardDiagram.ts';
 import type { NamedView } from './namedViews.ts';
 
 /** A box around other things: server, cluster, pool, site, array. Its id is the element's id. */
@@ -158,20 +159,18 @@ export interface DrawnArrow extends DiagramArrow {
   readonly toWhole?: boolean;
   /** Its end is drawn before its beginning. */
   readonly backward: boolean;
-  /** From top to bottom, its beginning stands above its end, also where that is a group. */
-  readonly isAbove?: boolean;
-  /** How many columns further on its end stands, if not the next one: it steps over columns of its own server. */
-  readonly reach?: number;
 }
 
-/** Boxes of one group that stand one above the other. */
-export interface DiagramColumn {
-  readonly groupId: ElementId;
-  readonly elementIds: readonly ElementId[];
+/** A note of the author, listed below the diagram. */
+export interface DiagramNote {
+  /** The number and the name of the element; absent for the note on the design. */
+  readonly number?: number;
+  readonly subject?: string;
+  readonly text: string;
+  /** The element that shows the note's subject, in each style; absent where the style does not show it. */
+  readonly cardAnchorId?: ElementId;
+  readonly docsAnchorId?: ElementId;
 }
-
-/** Two boxes of different columns that stand at one height, the one on the left first. */
-export type DiagramLevel = readonly [ElementId, ElementId];
 
 /** The picture in terms of the field: what is drawn, in which order, and the state of each element. */
 export interface Diagram {
@@ -187,9 +186,9 @@ export interface Diagram {
   readonly boxes: readonly DrawnBox[];
   readonly arrows: readonly DrawnArrow[];
   readonly stacks: readonly DiagramStack[];
-  /** Boxes that stand one above the other in their group, from left to right; without them, those of `stacks` do. */
-  readonly columns?: readonly DiagramColumn[];
-  readonly levels?: readonly DiagramLevel[];
   readonly fillers: readonly DiagramFiller[];
   readonly status: ReadonlyMap<ElementId, DiagramStatus>;
+  /** The same design in the workbench style. Groups, boxes, arrows, stacks and fillers belong to the docs style. */
+  readonly cards: CardDiagram;
+  readonly notes: readonly DiagramNote[];
 }

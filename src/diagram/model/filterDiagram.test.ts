@@ -2,14 +2,10 @@ import { expect, test } from 'vitest';
 import { templateDesign, threeReplicaDesign } from '../../../tests/support/drbdVariants.ts';
 import type { Design } from '../../core/model/design.ts';
 import { engine } from '../../engine/engine.ts';
-import { drawnFor } from './drawnFor.ts';
-import { filterDiagram } from './filterDiagram.ts';
 
 /** Names of what is drawn when only these elements are wanted: groups and boxes, then arrows by their ends. */
 function cut(design: Design, ids: readonly string[]): { parts: string[]; arrows: string[] } | undefined {
-  const analysis = engine.analyze(design);
-  const diagram = engine.draw(analysis);
-  const part = filterDiagram(diagram, drawnFor(diagram, analysis.index, ids));
+  const part = engine.drawPart(engine.analyze(design), ids);
   if (!part) return undefined;
   return {
     parts: [...part.groups, ...part.boxes].map(({ elementId }) => elementId),

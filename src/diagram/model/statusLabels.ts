@@ -1,5 +1,4 @@
 import type { DiagramStatus, DrawnBox } from './diagram.ts';
-import type { Palette, Tone } from './theme.ts';
 
 /** The state of a box as a word, so that colour never stands alone; empty where there is nothing to say. */
 export function accessLabel(box: Pick<DrawnBox, 'shape'>, { access, failed, partial }: DiagramStatus): string {
@@ -15,11 +14,4 @@ export function roleLabel({ role, failed, fenced }: DiagramStatus): string {
   if (fenced) return 'fenced';
   if (failed) return 'failed';
   return role ?? '';
-}
-
-/** Line, surface and ink for a box in this state. */
-export function toneOf({ access, failed, partial }: DiagramStatus, palette: Palette): Tone {
-  if (failed || access === 'none') return palette.bad;
-  if (access === 'read-only') return palette.caution;
-  return access === 'read-write' && partial === undefined ? palette.good : palette.card;
 }

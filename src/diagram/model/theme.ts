@@ -1,3 +1,5 @@
+import type { LinkPart, RowState } from './cardParts.ts';
+
 /** The drawing style: plain, as in the Kolab documentation, or modern. */
 export type DrawingStyle = 'docs' | 'workbench';
 /** Light or dark paper. */
@@ -32,6 +34,10 @@ export interface Palette {
   readonly caution: Tone;
   readonly bad: Tone;
   readonly note: Tone;
+  /** The background of a standby row. */
+  readonly standby: string;
+  /** Colors that tell networks and SAN fabrics apart. */
+  readonly series: readonly [string, ...string[]];
   readonly replication: string;
   readonly use: string;
   readonly path: string;
@@ -50,6 +56,8 @@ const docsLight: Palette = {
   caution: { line: '#ffd700', fill: '#ffd700', ink: BLACK },
   bad: { line: '#ff5c5c', fill: '#ff5c5c', ink: BLACK },
   note: { line: BLACK, fill: '#d3d3d3', ink: BLACK },
+  standby: 'none',
+  series: [BLACK],
   replication: BLACK,
   use: BLACK,
   path: BLACK,
@@ -65,6 +73,7 @@ const docsDark: Palette = {
   group: { line: CHALK, fill: 'none', ink: CHALK },
   active: { line: '#4a525c', fill: '#4a525c', ink: CHALK },
   card: { line: CHALK, fill: 'none', ink: CHALK },
+  series: [CHALK],
   replication: CHALK,
   use: CHALK,
   path: CHALK,
@@ -81,6 +90,8 @@ const workbenchLight: Palette = {
   caution: { line: '#a87400', fill: '#fff6dc', ink: '#6f4b00' },
   bad: { line: '#cf3636', fill: '#fdeeee', ink: '#a31d1d' },
   note: { line: '#2f68b8', fill: '#eaf2fc', ink: '#1d4f96' },
+  standby: '#f0f2f5',
+  series: ['#0b7285', '#b3560f', '#7048b8', '#5f7014', '#a32d72'],
   replication: '#2257a0',
   use: '#4d5866',
   path: '#66717f',
@@ -97,6 +108,8 @@ const workbenchDark: Palette = {
   caution: { line: '#d6a72c', fill: '#332908', ink: '#f5d373' },
   bad: { line: '#ec6a6a', fill: '#3b191b', ink: '#ffaeae' },
   note: { line: '#6aa3ee', fill: '#15283f', ink: '#a9cdfb' },
+  standby: '#161c25',
+  series: ['#5ccfe0', '#f5a462', '#b9a0f5', '#b9cc5c', '#f08fc6'],
   replication: '#8db9f5',
   use: '#b0bbc8',
   path: '#93a0af',
@@ -122,6 +135,8 @@ function strengthen(palette: Palette, theme: DrawingTheme): Palette {
     caution: drawn(palette.caution, inks.caution),
     bad: drawn(palette.bad, inks.bad),
     note: drawn(palette.note, inks.note),
+    standby: palette.standby,
+    series: palette.series,
     replication: inks.note,
     use: ink,
     path: ink,
@@ -133,4 +148,22 @@ export function paletteOf(style: DrawingStyle, theme: DrawingTheme, contrast?: '
   if (style === 'docs') return theme === 'dark' ? docsDark : docsLight;
   const palette = theme === 'dark' ? workbenchDark : workbenchLight;
   return contrast === 'more' ? strengthen(palette, theme) : palette;
+}
+
+/** The color of the network or fabric with this index. */
+export function seriesColor({ series }: Palette, index: number): string {
+  return series[index % series.length] ?? series[0];
+}
+
+export function linkColor({ meaning, color }: Pick<LinkPart, 'meaning' | 'color'>, palette: Palette): string {
+  if (color !== undefined) return seriesColor(palette, color);
+  if (meaning === 'replication') return palette.replication;
+  return meaning === 'path' ? palette.path : palette.use;
+}
+
+/** The colors of a row in a state. */
+export function rowTone(tone: RowState['tone'], palette: Palette): Tone {
+  const plain = { ...palette.card, line: palette.softInk, ink: palette.softInk };
+  const standby = { ...plain, fill: palette.standby };
+  return { plain, standby, active: palette.good, caution: palette.caution, bad: palette.bad }[tone];
 }

@@ -19,6 +19,8 @@ export interface DotNodeStatement {
   readonly statement: 'node';
   readonly name: string;
   readonly attributes: DotAttributes;
+  /** An HTML-like label. Text in it goes through `dotHtml` first. */
+  readonly html?: string;
 }
 
 export interface DotEdgeStatement {
@@ -42,3 +44,6 @@ export interface DotAst {
   readonly name: string;
   readonly statements: readonly DotStatement[];
 }
+
+/** The attribute in which the parser keeps the markup of an HTML-like label. `label` itself is then empty. */
+export const HTML_LABEL = 'label:html';

@@ -53,3 +53,20 @@ function decodeEntity(match: string, name: string): string {
   const code = /^#x/i.test(name) ? Number.parseInt(name.slice(2), 16) : Number(name.slice(1));
   return code > 0x10ffff ? match : String.fromCodePoint(code);
 }
+
+/** Clean text on one line, with single spaces. */
+export function singleLine(text: string): string {
+  return cleanText(text).replace(/\s+/g, ' ').trim();
+}
+
+/** Text inside an HTML-like label. Graphviz expands `\N` and similar escapes there too, so a backslash is doubled. */
+export function dotHtml(text: string): string {
+  const entities: Readonly<Record<string, string>> = {
+    '&': '&amp;',
+    '<': '&lt;',
+    '>': '&gt;',
+    '"': '&quot;',
+    '\\': '\\\\',
+  };
+  return singleLine(text).replace(/[&<>"\\]/g, (character) => entities[character] ?? character);
+}

@@ -1,5 +1,5 @@
 import { fail, succeed, type Result } from '../../core/result.ts';
-import type { DotAst, DotAttributes, DotStatement } from './dotAst.ts';
+import { HTML_LABEL, type DotAst, type DotAttributes, type DotStatement } from './dotAst.ts';
 import { readDotTokens, type DotToken } from './dotTokens.ts';
 
 /** Deepest nesting that is read; Graphviz itself dies somewhere above 200 (measured with 16.1). */
@@ -100,7 +100,6 @@ function parseStatement(reader: Reader, depth: number): DotStatement[] {
   }
   const name = reader.name();
   if (reader.takes('=')) return [{ statement: 'assignment', name, value: reader.name() }];
-  skipPort(reader);
   return parseEdges(reader, name);
 }
 
@@ -121,9 +120,10 @@ function parseSubgraph(reader: Reader, depth: number): DotStatement {
 
 function parseEdges(reader: Reader, first: string): DotStatement[] {
   const stops = [first];
+  const ports = [parsePort(reader)];
   while (reader.takes('->') || reader.takes('--')) {
     stops.push(reader.name());
-    skipPort(reader);
+    ports.push(parsePort(reader));
   }
   const attributes = parseAttributes(reader);
   if (stops.length === 1) {
@@ -131,13 +131,18 @@ function parseEdges(reader: Reader, first: string): DotStatement[] {
     reader.takes(',');
     return [{ statement: 'node', name: first, attributes }];
   }
-  return stops
-    .slice(1)
-    .map((head, at): DotStatement => ({ statement: 'edge', tail: stops[at] ?? first, head, attributes }));
+  return stops.slice(1).map((head, at): DotStatement => {
+    const ends = Object.entries({ tailport: ports[at] ?? '', headport: ports[at + 1] ?? '' });
+    const given = ends.filter(([, port]) => port !== '');
+    return { statement: 'edge', tail: stops[at] ?? first, head, attributes: [...given, ...attributes] };
+  });
 }
 
-function skipPort(reader: Reader): void {
-  while (reader.takes(':')) reader.name();
+/** The port after a node's name, as in `a:port:e`; empty if there is none. */
+function parsePort(reader: Reader): string {
+  const parts: string[] = [];
+  while (reader.takes(':')) parts.push(reader.name());
+  return parts.join(':');
 }
 
 function parseAttributes(reader: Reader): DotAttributes {
@@ -145,7 +150,10 @@ function parseAttributes(reader: Reader): DotAttributes {
   while (reader.takes('[')) {
     while (!reader.takes(']')) {
       const name = reader.name();
-      attributes.push([name, reader.takes('=') ? reader.name() : 'true']);
+      const hasValue = reader.takes('=');
+      const value = reader.peek();
+      if (hasValue && name === 'label' && value?.kind === 'html') attributes.push([HTML_LABEL, value.text]);
+      attributes.push([name, hasValue ? reader.name() : 'true']);
       if (!reader.takes(',')) reader.takes(';');
     }
   }

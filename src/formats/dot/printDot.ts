@@ -12,8 +12,10 @@ function printStatement(statement: DotStatement, indent: string): string {
       return `${indent}${quoteDot(statement.name)}=${quoteDot(statement.value)};\n`;
     case 'defaults':
       return `${indent}${statement.of} ${printAttributes(statement.attributes) || '[]'};\n`;
-    case 'node':
-      return `${indent}${quoteDot(statement.name)}${spaced(statement.attributes)};\n`;
+    case 'node': {
+      const label = statement.html === undefined ? '' : ` [label=<${statement.html.replaceAll('\n', `\n${indent}`)}>]`;
+      return `${indent}${quoteDot(statement.name)}${spaced(statement.attributes)}${label};\n`;
+    }
     case 'edge':
       return `${indent}${quoteDot(statement.tail)} -> ${quoteDot(statement.head)}${spaced(statement.attributes)};\n`;
     case 'subgraph': {

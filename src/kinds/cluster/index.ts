@@ -1,4 +1,5 @@
 import { defineKind } from '../contract/kind.ts';
+import { cards } from './diagram/cards.ts';
 import { diagram, layers } from './diagram/index.ts';
 import { edits } from './edits/index.ts';
 import { completeDraft } from './import/completeDraft.ts';
@@ -22,6 +23,7 @@ export const cluster = defineKind({
   edits,
   layers,
   diagram,
+  cards,
   describeState,
   managed,
   managers,

@@ -1,4 +1,5 @@
 import { defineKind } from '../contract/kind.ts';
+import { cards } from './diagram/cards.ts';
 import { diagram, layers } from './diagram/index.ts';
 import { edits } from './edits/index.ts';
 import {
@@ -31,6 +32,7 @@ export const common = defineKind({
   edits,
   layers,
   diagram,
+  cards,
   describeState,
   managed,
   migrations: [],
@@ -69,6 +71,7 @@ export {
   mountAround,
 } from './model/dataMount.ts';
 export { currentHost } from './simulation/currentHost.ts';
+export { cardAddress, floatingRows, isLayerShown, sizeDetail } from './diagram/cards.ts';
 export { drawAddress } from './diagram/drawNetworks.ts';
 export { mountsOf } from './model/mountsOf.ts';
 export { FloatingAddress, floatingAddressesOf } from './model/floatingAddresses.ts';

@@ -8,6 +8,7 @@ import type { Rule } from '../../core/rules/rule.ts';
 import type { SimulationBehavior } from '../../core/simulation/behavior.ts';
 import type { Offer, PathContext, StorageLayers } from '../../core/storage/offer.ts';
 import type { CanvasPart } from '../../diagram/canvas/canvasPart.ts';
+import type { CardDiagramPart } from '../../diagram/model/cardParts.ts';
 import type { DiagramLayer, DiagramPart } from '../../diagram/model/diagram.ts';
 import type { DotGraph } from '../../formats/dot/dotGraph.ts';
 import type { Draft } from '../../import/draft.ts';
@@ -80,7 +81,10 @@ export interface Kind {
   readonly layers: readonly DiagramLayer[];
   /** Name of the DOT graph when this kind takes part; the most specific kind comes last in the list of kinds. */
   readonly graphName?: string;
+  /** Its parts of a diagram in the docs style, and the stand-ins and marks that both styles use. */
   diagram(context: ViewContext): readonly DiagramPart[];
+  /** Its parts of a diagram in the workbench style. */
+  cards(context: ViewContext): readonly CardDiagramPart[];
   /** How its elements stand now, one sentence for each thing: for readers who cannot see the figure. */
   describeState(context: ViewContext): readonly string[];
   managed?(index: DesignIndex, paths: PathContext): readonly ManagedResource[];

@@ -1,4 +1,5 @@
 import { defineKind } from '../contract/kind.ts';
+import { cards } from './diagram/cards.ts';
 import { diagram, layers } from './diagram/index.ts';
 import { edits } from './edits/index.ts';
 import { importDot } from './import/index.ts';
@@ -22,6 +23,7 @@ export const drbd = defineKind({
   layers,
   graphName: 'drbd',
   diagram,
+  cards,
   describeState,
   managed,
   importDot,

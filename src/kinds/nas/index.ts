@@ -1,4 +1,5 @@
 import { defineKind } from '../contract/kind.ts';
+import { cards } from './diagram/cards.ts';
 import { diagram, layers } from './diagram/index.ts';
 import { edits } from './edits/index.ts';
 import { Export, Filer, NfsServer } from './model/elements.ts';
@@ -21,6 +22,7 @@ export const nas = defineKind({
   layers,
   graphName: 'nas',
   diagram,
+  cards,
   describeState,
   managed,
   migrations: [],

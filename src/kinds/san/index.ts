@@ -1,4 +1,5 @@
 import { defineKind } from '../contract/kind.ts';
+import { cards } from './diagram/cards.ts';
 import { diagram, layers } from './diagram/index.ts';
 import { edits } from './edits/index.ts';
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from './model/elements.ts';
@@ -21,6 +22,7 @@ export const san = defineKind({
   layers,
   graphName: 'san',
   diagram,
+  cards,
   describeState,
   managed,
   migrations: [],

@@ -46,7 +46,10 @@ export function DiagramView({ drawing, controls: { viewport, show }, selection, 
           <DrawnItem
             key={item.key}
             item={item}
-            isSelected={selected.has(item.elementId)}
+            isSelected={
+              selected.has(item.elementId) ||
+              (item.kind !== 'arrow' && item.alsoIds?.some((id) => selected.has(id)) === true)
+            }
             isTabStop={item === current}
             onSelect={onSelect}
           />

@@ -26,10 +26,13 @@ export function placeInDiagram(drawing: Drawing, index: DesignIndex, id: Element
 function itemsOf(drawing: Drawing): ReadonlyMap<ElementId, DrawingItem> {
   let items = known.get(drawing);
   if (!items) {
-    const all = drawing.items.filter((item) => !item.isCaption).toReversed();
+    const all = drawing.items.filter((item) => !item.isCaption && !item.isStandby).toReversed();
     // Lines may stand for an element besides its box, which wins; of several lines the first does.
     const inRank = [...all.filter((item) => item.kind === 'arrow'), ...all.filter((item) => item.kind !== 'arrow')];
-    known.set(drawing, (items = new Map(inRank.map((item) => [item.elementId, item] as const))));
+    const entries = inRank.flatMap((item) =>
+      [item.elementId, ...(item.alsoIds ?? [])].map((id) => [id, item] as const),
+    );
+    known.set(drawing, (items = new Map(entries)));
   }
   return items;
 }

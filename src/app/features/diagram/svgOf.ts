@@ -2,7 +2,9 @@ import type { ElementId } from '../../../core/model/element.ts';
 import { printDesign } from '../../../core/model/printDesign.ts';
 import { fail, succeed, type Result } from '../../../core/result.ts';
 import { printImage, type ImageExtras, type SvgImage } from '../../../diagram/image/printImage.ts';
+import type { Layout } from '../../../diagram/layout/layout.ts';
 import { layoutJobs } from '../../../diagram/layout/layoutJobs.ts';
+import type { Diagram } from '../../../diagram/model/diagram.ts';
 import type { DiagramAppearance } from '../../../diagram/model/theme.ts';
 import { withoutFindings } from '../../../diagram/model/withoutFindings.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
@@ -28,17 +30,24 @@ export async function svgOf(
   { style, theme, only, hasBadges = true, embedsDesign = true, ...extras }: ImageOptions,
   asker?: string,
 ): Promise<Result<SvgImage, string>> {
+  const laidOut = await layOut(analysis, { style, only }, asker);
+  if (!laidOut.ok) return laidOut;
+  const { diagram, layout } = laidOut.value;
+  const metadata = embedsDesign && only === undefined ? { metadata: printDesign(analysis.design) } : {};
+  const shown = hasBadges ? diagram : withoutFindings(diagram);
+  return succeed(printImage(layout, shown, { style, theme }, { ...extras, ...metadata }));
+}
+
+/** The diagram, or the part of it that is about `only`, with its layout. */
+export async function layOut(
+  analysis: Analysis,
+  { style, only }: Pick<ImageOptions, 'style' | 'only'>,
+  asker?: string,
+): Promise<Result<{ readonly diagram: Diagram; readonly layout: Layout }, string>> {
   const diagram = only === undefined ? engine.draw(analysis) : engine.drawPart(analysis, only);
   if (!diagram) return fail('None of the selected elements is shown in the diagram.');
   const layout = await layoutService.layout(layoutJobs(diagram, style), asker);
-  if (!layout.ok) return fail(layout.error ?? 'Rendering was superseded by a newer diagram.');
-  const metadata = embedsDesign && only === undefined ? { metadata: printDesign(analysis.design) } : {};
-  return succeed(
-    printImage(
-      layout.value,
-      hasBadges ? diagram : withoutFindings(diagram),
-      { style, theme },
-      { ...extras, ...metadata },
-    ),
-  );
+  return layout.ok
+    ? succeed({ diagram, layout: layout.value })
+    : fail(layout.error ?? 'Rendering was superseded by a newer diagram.');
 }

@@ -2,7 +2,7 @@ import { Copy } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { ElementId } from '../../../core/model/element.ts';
 import type { Result } from '../../../core/result.ts';
-import type { SvgImage } from '../../../diagram/image/printImage.ts';
+import { printDrawio, type SvgImage } from '../../../diagram/image/printImage.ts';
 import type { DiagramAppearance } from '../../../diagram/model/theme.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
 import { downloadFile } from '../../../platform/files.ts';
@@ -10,7 +10,7 @@ import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx'
 import { notify } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { PNG_SCALES, pngOf } from '../diagram/pngOf.ts';
-import { svgOf, type ImageOptions } from '../diagram/svgOf.ts';
+import { layOut, svgOf, type ImageOptions } from '../diagram/svgOf.ts';
 import { BOX } from '../inspector/TextBox.tsx';
 import { copyAsPng } from './copyDiagram.ts';
 import { fileStem } from './fileStem.ts';
@@ -86,6 +86,12 @@ export function ImageRows({
     if (!png.ok) return notify(png.error, 'bad');
     downloadFile(`${name}.png`, png.value, 'image/png');
   };
+  const saveDrawio = async (): Promise<void> => {
+    const laidOut = await layOut(analysis, { style: choice.style, only });
+    if (!laidOut.ok) return notify(laidOut.error, 'bad');
+    const { layout, diagram } = laidOut.value;
+    downloadFile(`${name}.drawio`, printDrawio(layout, diagram, choice), 'application/vnd.jgraph.mxfile');
+  };
   return (
     <>
       <ImagePreview picture={picture} look={choice} isTransparent={isTransparent} />
@@ -140,6 +146,9 @@ export function ImageRows({
           <Copy aria-hidden="true" size={14} /> Copy
         </Button>
         <DownloadButton name="PNG" disabled={isOld} onClick={() => void savePng()} />
+      </Row>
+      <Row label="draw.io" hint="Editable shapes and connectors; the design is not embedded">
+        <DownloadButton name="draw.io file" onClick={() => void saveDrawio()} />
       </Row>
     </>
   );

@@ -76,12 +76,14 @@ export function DesignSettings({ design }: { readonly design: Design }) {
         <h3 className="text-xs font-semibold text-muted">Diagram</h3>
         <LabeledSelect
           label="Direction"
+          help="Applies to the docs style."
           value={design.view.direction}
           options={{ LR: 'Left to right', TB: 'Top to bottom' }}
           onChoose={(direction: ViewSettings['direction']) => changeView('Change diagram direction', { direction })}
         />
         <LabeledSelect
           label="Server labels"
+          help="Applies to the docs style, the canvas and the outline."
           value={design.view.titles}
           options={{ names: 'Names', roles: 'Roles (Master, Slave)' }}
           onChoose={(titles: ViewSettings['titles']) => changeView(`Label servers with ${titles}`, { titles })}

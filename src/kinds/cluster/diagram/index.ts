@@ -4,9 +4,9 @@ import { drawAddress, FloatingAddress } from '../../common/index.ts';
 import type { ViewContext } from '../../contract/kind.ts';
 import { Cluster, FenceDevice, QuorumDevice } from '../model/elements.ts';
 import { fenceAddress } from '../model/fenceAddress.ts';
-import { isReactor } from '../model/managers.ts';
 import { memberServers } from '../model/memberServers.ts';
 import { frameCluster } from './frameCluster.ts';
+import { isUsed } from './isUsed.ts';
 
 /** Layers of the figure that the author may hide. */
 export const layers: readonly DiagramLayer[] = [
@@ -24,14 +24,6 @@ export function diagram({ index }: ViewContext): readonly DiagramPart[] {
     ...index.all(QuorumDevice).filter(isUsed(index)).flatMap(drawQuorumDevice),
     ...index.all(FloatingAddress).flatMap((address) => drawFloatingAddress(address, index)),
   ];
-}
-
-/** drbd-reactor neither fences nor asks a quorum device, so a figure that showed them would promise too much. */
-function isUsed(index: DesignIndex): (device: FenceDevice | QuorumDevice) => boolean {
-  return ({ clusterId }) => {
-    const cluster = index.find(Cluster, clusterId);
-    return !cluster || !isReactor(cluster);
-  };
 }
 
 /** A cluster stands around its members and the places that are theirs alone; where places are hidden, around all members. */

@@ -12,7 +12,7 @@ const SHAPES: Readonly<Record<FailureDomain['sort'], DiagramBox['shape']>> = {
   enclosure: 'controller',
 };
 
-const WORDS: Readonly<Record<FailureDomain['sort'], string>> = {
+export const DOMAIN_WORDS: Readonly<Record<FailureDomain['sort'], string>> = {
   'power-feed': 'power feed',
   switch: 'switch',
   hypervisor: 'hypervisor',
@@ -26,7 +26,7 @@ export function drawFailureDomains({ index }: ViewContext): DiagramPart[] {
       part: 'box',
       elementId: domain.id,
       label: domain.name,
-      detail: WORDS[domain.sort],
+      detail: DOMAIN_WORDS[domain.sort],
       shape: SHAPES[domain.sort],
       inside: domain.siteId === undefined ? [] : [domain.siteId],
       order: domain.order,

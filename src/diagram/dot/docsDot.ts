@@ -1,15 +1,12 @@
 import type { ElementId } from '../../core/model/element.ts';
 import type { DotAst, DotAttributes, DotStatement } from '../../formats/dot/dotAst.ts';
 import { dotText } from '../../formats/dot/dotText.ts';
-import { arrangeDiagram } from '../model/arrangeDiagram.ts';
 import type { Diagram, DiagramStatus, DrawnArrow, DrawnGroup } from '../model/diagram.ts';
 import { isReversedInLayout } from '../model/isReversedInLayout.ts';
-import type { DrawingStyle, DrawingTheme } from '../model/theme.ts';
 import { titleOf } from '../model/titleOf.ts';
 import { diagramTree, type DiagramTree } from './diagramTree.ts';
 import { namesById, readableNames, type DotNames } from './dotNames.ts';
 import type { DotStyle } from './dotStyle.ts';
-import { workbenchDotStyle } from './workbenchDotStyle.ts';
 import { writeColumns, writeFiller, writeRankSets } from './writeColumns.ts';
 
 /** The color names of the Kolab diagrams: green can be read and written, red cannot be reached. */
@@ -30,7 +27,6 @@ const docsDotStyle: DotStyle = {
   arrow: (arrow) => (arrow.label === undefined ? [] : [['label', dotText(arrow.label)]]),
   steady: false,
   columns: false,
-  headless: false,
 };
 
 function docsFrame(group: DrawnGroup, { direction, status, groups, frames }: Diagram): DotAttributes {
@@ -49,23 +45,14 @@ function docsFill({ fillInDocs, access }: DiagramStatus, isFilled: boolean): Dot
 }
 
 /** Graphviz's words (attribute `splines`). `ortho` would put labels anywhere. */
-const SPLINES = { curved: undefined, straight: 'line', angular: 'polyline' } as const;
+export const SPLINES = { curved: undefined, straight: 'line', angular: 'polyline' } as const;
 
-/** How a diagram is written as DOT. */
-export interface DotOptions {
-  readonly style: DrawingStyle;
-  readonly theme: DrawingTheme;
-  /** Name everything by element id and print `id` attributes, so that a drawing leads back to the design. */
-  readonly ids: boolean;
+/** The docs style in the DOT language. All edges are at the top level, which every Graphviz since 2.42 draws correctly. */
+export function docsDot(diagram: Diagram): DotAst {
+  return writeDot(diagram, docsDotStyle, false);
 }
 
-/** The graph in the DOT language. All edges stand at the top, which every Graphviz from 2.42 on draws right. */
-export function toDotAst(diagram: Diagram, { style, theme, ids }: DotOptions): DotAst {
-  const pen = style === 'docs' ? docsDotStyle : workbenchDotStyle(theme);
-  return writeDot(arrangeDiagram(diagram, style), pen, ids);
-}
-
-/** The graph as a pen of one's own writes it. */
+/** With `ids`, everything is named by element id and has an `id` attribute, so that a layout leads back to the design. */
 export function writeDot(diagram: Diagram, pen: DotStyle, ids: boolean): DotAst {
   const names = ids ? namesById : readableNames(diagram);
   const writer: Writer = { diagram, pen, ids, names, tree: diagramTree(diagram) };
@@ -155,11 +142,10 @@ function writeArrow(arrow: DrawnArrow, { diagram, pen, ids, names, tree }: Write
   const attributes: DotAttributes = [
     ...idAttribute(arrow.id, ids),
     ...pen.arrow(arrow),
-    ...optional('dir', pen.headless ? 'none' : heads === 'forward' ? undefined : heads),
+    ...optional('dir', heads === 'forward' ? undefined : heads),
     ...optional('ltail', cluster(border(tail), names)),
     ...optional('lhead', cluster(border(head), names)),
     ...pull(arrow, diagram),
-    ...optional('minlen', arrow.reach?.toString()),
   ];
   return {
     statement: 'edge',
@@ -172,14 +158,12 @@ function writeArrow(arrow: DrawnArrow, { diagram, pen, ids, names, tree }: Write
 /**
  * How an arrow moves its ends. Peers stand side by side; so do, from top to bottom, groups of which one uses the other as
  * a whole: the rows of both then stand level, as the Kolab documentation's rank sets want it. A use whose way is drawn pulls at nothing.
- * Between columns, copies are to stand level before anything else.
  */
-function pull(arrow: DrawnArrow, { direction, arrows, columns }: Diagram): DotAttributes {
-  const isLevel = arrow.toBorderOf !== undefined && arrow.isAbove !== true && direction === 'TB';
+function pull(arrow: DrawnArrow, { direction, arrows }: Diagram): DotAttributes {
+  const isLevel = arrow.toBorderOf !== undefined && direction === 'TB';
   if (arrow.sideBySide || isLevel) return [['constraint', 'false']];
   const hasWay = arrow.meaning === 'use' && arrows.some((other) => other.meaning === 'path' && other.to === arrow.to);
-  if (hasWay) return [['weight', '0']];
-  return arrow.meaning === 'replication' && columns ? [['weight', '8']] : [];
+  return hasWay ? [['weight', '0']] : [];
 }
 
 function cluster(id: ElementId | undefined, names: DotNames): string | undefined {

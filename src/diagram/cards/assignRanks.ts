@@ -1,0 +1,60 @@
+import type { ElementId } from '../../core/model/element.ts';
+import { groupBy } from '../../core/model/groupBy.ts';
+import type { Peers } from './findPeers.ts';
+import type { SharedEdge } from './mergeLinks.ts';
+
+/**
+ * The rank of each block. A block is one tier below the lowest block that uses it, and a block that nothing uses is directly
+ * above the highest one that it uses. That gives clients, servers, fabric and storage, with few edges that skip a tier.
+ * Tiers have even ranks. A network gets an odd rank among the blocks that it connects.
+ */
+export function assignRanks(blocks: readonly Peers[], edges: readonly SharedEdge[]): ReadonlyMap<ElementId, number> {
+  const idOf = ({ cards }: Peers): ElementId => cards[0].elementId;
+  const networks = new Set(blocks.filter(({ cards }) => cards[0].role === 'network').map(idOf));
+  const ids = blocks.map(idOf).filter((id) => !networks.has(id));
+  const downward = edges.filter((edge) => !networks.has(edge.to.blockId));
+  const order = usersFirst(ids, downward);
+  const position = new Map(order.map((id, at) => [id, at]));
+  // In a cycle, the edge that leads back counts as if it were reversed.
+  const steps = downward.map(({ from: { blockId: a }, to: { blockId: b } }) =>
+    (position.get(a) ?? 0) < (position.get(b) ?? 0) ? { upper: a, lower: b } : { upper: b, lower: a },
+  );
+  const [above, below] = [groupBy(steps, (step) => step.lower), groupBy(steps, (step) => step.upper)];
+  const tiers = new Map<ElementId, number>();
+  const tierOf = (id: ElementId): number => tiers.get(id) ?? 0;
+  const storage = new Set(blocks.filter(({ cards }) => cards[0].role === 'storage').map(idOf));
+  for (const id of order) {
+    const least = storage.has(id) ? 1 : 0;
+    tiers.set(id, Math.max(least, ...(above.get(id) ?? []).map((step) => tierOf(step.upper) + 1)));
+  }
+  for (const id of order.toReversed()) {
+    const lower = below.get(id);
+    if (lower && !above.has(id)) tiers.set(id, Math.min(...lower.map((step) => tierOf(step.lower))) - 1);
+  }
+  // Storage that is used directly joins the other storage, at the bottom.
+  const bottom = Math.max(0, ...tiers.values());
+  for (const id of storage) if (!below.has(id)) tiers.set(id, bottom);
+
+  const ranks = new Map(ids.map((id) => [id, 2 * tierOf(id) + 2]));
+  const attached = groupBy(edges, (edge) => edge.to.blockId);
+  for (const id of networks) {
+    const own = (attached.get(id) ?? []).map((edge) => ranks.get(edge.from.blockId) ?? 0);
+    const [top, lowest] = [Math.min(...own), Math.max(...own)];
+    ranks.set(id, own.length === 0 ? 1 : top === lowest ? top - 1 : top + 1);
+  }
+  return ranks;
+}
+
+/** A topological order, by depth-first search. */
+function usersFirst(ids: readonly ElementId[], edges: readonly SharedEdge[]): ElementId[] {
+  const usersOf = groupBy(edges, (edge) => edge.to.blockId);
+  const [visited, order] = [new Set<ElementId>(), [] as ElementId[]];
+  const visit = (id: ElementId): void => {
+    if (visited.has(id)) return;
+    visited.add(id);
+    for (const edge of usersOf.get(id) ?? []) visit(edge.from.blockId);
+    order.push(id);
+  };
+  ids.forEach(visit);
+  return order;
+}

@@ -1,0 +1,38 @@
+import { groupBy } from '../../core/model/groupBy.ts';
+import type { Row } from '../model/cardDiagram.ts';
+import { SECTIONS } from '../model/cardParts.ts';
+import { createDisjointSets } from '../model/disjointSets.ts';
+import type { Block } from './arrangement.ts';
+
+/** The rows at one height of a block, by the index of their card. */
+export type Slot = readonly (Row | undefined)[];
+
+/** Aligns the rows of a block, from top to bottom: rows of one element, and rows that are linked, share a slot. */
+export function assignSlots({ cards, links }: Pick<Block, 'cards' | 'links'>): Slot[] {
+  const { join, find } = createDisjointSets();
+  for (const { from, to } of links) if (from.rowId !== undefined && to.rowId !== undefined) join(from.rowId, to.rowId);
+  const entries = cards.flatMap((card, column) => card.rows.map((row, position) => ({ row, column, position })));
+  return SECTIONS.flatMap((section) => {
+    const slots: (Row | undefined)[][] = [];
+    const own = entries.filter(({ row }) => row.section === section);
+    // Going across the cards first keeps the order of each card as far as possible.
+    const firstOf = new Map(own.map(({ column, position }) => [column, position] as const).reverse());
+    const depthOf = (entry: (typeof own)[number]): number => entry.position - (firstOf.get(entry.column) ?? 0);
+    const groups = groupBy(
+      own.toSorted((a, b) => depthOf(a) - depthOf(b)),
+      ({ row }) => find(row.slotKey),
+    );
+    const deepest = (group: readonly (typeof own)[number][]): number => Math.max(...group.map(depthOf));
+    for (const group of [...groups.values()].sort((a, b) => deepest(a) - deepest(b))) {
+      // Two linked rows of one card cannot share a slot.
+      for (let rest = [...group]; rest.length > 0;) {
+        const taken = [...groupBy(rest, (entry) => entry.column).values()].map(([first]) => first);
+        let slot = slots.find((one) => taken.every(({ column }) => one[column] === undefined));
+        if (!slot) slots.push((slot = cards.map(() => undefined)));
+        for (const { row, column } of taken) slot[column] = row;
+        rest = rest.filter((entry) => !taken.includes(entry));
+      }
+    }
+    return slots;
+  });
+}

@@ -1,0 +1,57 @@
+import type { ElementId } from '../../core/model/element.ts';
+import { groupBy } from '../../core/model/groupBy.ts';
+import type { Card, CardDiagram, Link } from '../model/cardDiagram.ts';
+import { createDisjointSets } from '../model/disjointSets.ts';
+import { collapseClients } from './collapseClients.ts';
+
+/** Cards that are drawn side by side. */
+export interface Peers {
+  readonly cards: readonly [Card, ...Card[]];
+  /** They are servers outside any cluster that use storage elsewhere. */
+  readonly isClients: boolean;
+}
+
+/**
+ * Members of a cluster or pool are peers, and so are cards that replicate to each other. Other servers are peers if they
+ * follow each other in the design and are linked to the same cards.
+ */
+export function findPeers({ cards, frames, links, clients }: CardDiagram): Peers[] {
+  const { join, find } = createDisjointSets();
+  const bound = new Set<ElementId>();
+  const bind = (ids: readonly ElementId[]): void => {
+    for (const id of ids) {
+      bound.add(id);
+      join(ids[0] ?? id, id);
+    }
+  };
+  for (const frame of frames) bind(frame.memberIds);
+  for (const { meaning, from, to } of links) {
+    const isBetweenRows = from.rowId !== undefined && to.rowId !== undefined;
+    if (meaning === 'replication' || (meaning === 'vote' && isBetweenRows)) bind([from.cardId, to.cardId]);
+  }
+
+  const linksFrom = groupBy(links, (link) => link.from.cardId);
+  const linksOf = (card: Card): readonly Link[] => linksFrom.get(card.elementId) ?? [];
+  const targets = new Set(links.map((link) => link.to.cardId));
+  const singles = cards.filter(({ role, elementId }) => role === 'server' && !bound.has(elementId));
+  const signatures = singles.map((card) =>
+    [...new Set(linksOf(card).map(({ meaning, to }) => `${meaning} ${to.cardId}`))].sort().join('\n'),
+  );
+  singles.forEach((card, at) => {
+    const previous = singles[at - 1];
+    const isAlike = signatures[at] !== '' && signatures[at] === signatures[at - 1];
+    if (previous && isAlike && !targets.has(card.elementId) && !targets.has(previous.elementId)) {
+      join(previous.elementId, card.elementId);
+    }
+  });
+
+  return [...groupBy(cards, (card) => find(card.elementId)).values()].map((group): Peers => {
+    const [first] = group;
+    const isClients =
+      first.role === 'server' &&
+      !bound.has(first.elementId) &&
+      !targets.has(first.elementId) &&
+      linksOf(first).some(({ meaning }) => meaning === 'use' || meaning === 'path');
+    return { cards: isClients ? collapseClients(group, clients, linksOf) : group, isClients };
+  });
+}

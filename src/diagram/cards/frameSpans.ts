@@ -1,0 +1,54 @@
+import type { ElementId } from '../../core/model/element.ts';
+import { groupBy } from '../../core/model/groupBy.ts';
+import type { Card, Frame } from '../model/cardDiagram.ts';
+import type { FrameSpan } from './arrangement.ts';
+
+/** The frames of one block. With `outerTitle`, a plain frame is added unless a frame surrounds all cards anyway. */
+type SpanFinder = (cards: readonly Card[], outerTitle: string | undefined) => FrameSpan[];
+
+/**
+ * Nests frames by how many cards of the block they hold: a site can surround a cluster, and a cluster can surround racks.
+ * The finder is used once for each block of a diagram, and keeps the ids of the spans unique.
+ */
+export function createSpanFinder(frames: readonly Frame[]): SpanFinder {
+  const shown = new Map(frames.filter((frame) => !frame.isHidden).map((frame) => [frame.elementId, frame]));
+  const memberships = groupBy(
+    [...shown.values()].flatMap(({ elementId, memberIds }) => [...new Set(memberIds)].map((id) => ({ id, elementId }))),
+    (membership) => membership.id,
+  );
+  const used = new Set<ElementId>();
+  return (cards, outerTitle) => {
+    const around = cards.map((card) => [
+      ...card.siteIds,
+      ...(memberships.get(card.elementId) ?? []).map((membership) => membership.elementId),
+    ]);
+    const counts = groupBy(around.flat(), (id) => id);
+    const sizeOf = (id: ElementId): number => counts.get(id)?.length ?? 0;
+    const chains = around.map((ids) => ids.toSorted((a, b) => sizeOf(b) - sizeOf(a)));
+    const isFramed = chains.every(([outer]) => outer !== undefined && outer === chains[0]?.[0]);
+    const spans: FrameSpan[] = [];
+    if (outerTitle !== undefined && !isFramed) {
+      const id = `${cards[0]?.elementId ?? ''}~peers`;
+      spans.push({ id, frame: undefined, title: outerTitle, level: 0, first: 0, last: cards.length - 1 });
+    }
+    const base = spans.length;
+    const addSpans = (depth: number, start: number, end: number): void => {
+      for (let first = start, last = start; first <= end; first = last += 1) {
+        const frame = shown.get(chains[first]?.[depth] ?? '');
+        if (!frame) continue;
+        while (last < end && chains[last + 1]?.[depth] === frame.elementId) last += 1;
+        const id = used.has(frame.elementId) ? `${frame.elementId}~${cards[first]?.elementId ?? ''}` : frame.elementId;
+        used.add(frame.elementId);
+        spans.push({ id, frame, title: frame.title, level: base + depth, first, last });
+        addSpans(depth + 1, first, last);
+      }
+    };
+    addSpans(0, 0, cards.length - 1);
+    return spans;
+  };
+}
+
+/** The title as it is drawn. */
+export function spanTitle({ title, frame }: FrameSpan): string {
+  return frame?.isFailed === true ? `${title} (failed)` : title;
+}

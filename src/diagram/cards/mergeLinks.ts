@@ -1,0 +1,47 @@
+import type { ElementId } from '../../core/model/element.ts';
+import { groupBy } from '../../core/model/groupBy.ts';
+import type { Card, Link } from '../model/cardDiagram.ts';
+import type { EdgeEnd } from './arrangement.ts';
+
+const MOST_LABEL_LINES = 4;
+
+/** One link in place of several. It is interrupted only if all of them are. */
+export function mergeLinks([first, ...others]: readonly [Link, ...Link[]]): Link {
+  if (others.length === 0) return first;
+  const all = [first, ...others];
+  const lines = [...new Set(all.flatMap((link) => link.label))];
+  const shown = lines.length > MOST_LABEL_LINES ? lines.slice(0, MOST_LABEL_LINES - 1) : lines;
+  return {
+    ...first,
+    alsoIds: [...first.alsoIds, ...others.flatMap((link) => [link.elementId, ...link.alsoIds])],
+    label: shown === lines ? lines : [...shown, `and ${lines.length - shown.length} more`],
+    isInterrupted: all.every((link) => link.isInterrupted),
+  };
+}
+
+/** A link between blocks. */
+export interface SharedEdge {
+  readonly link: Link;
+  readonly from: EdgeEnd;
+  readonly to: EdgeEnd;
+}
+
+/** Merges the links between two cards, and then those that all cards of a block have to the same end. */
+export function shareEdges(links: readonly Link[], peersOf: (cardId: ElementId) => readonly Card[]): SharedEdge[] {
+  const endAt = (cardId: ElementId): EdgeEnd => ({ blockId: peersOf(cardId)[0]?.elementId ?? cardId, cardId });
+  const perPair = groupBy(links, ({ from, to, meaning }) => `${from.cardId} ${to.cardId} ${meaning}`);
+  const edges = [...perPair.values()]
+    .map(mergeLinks)
+    .map((link): SharedEdge => ({ link, from: endAt(link.from.cardId), to: endAt(link.to.cardId) }));
+  const share = (all: readonly SharedEdge[], side: 'from' | 'to'): SharedEdge[] => {
+    const keyOf = (edge: SharedEdge): string =>
+      JSON.stringify([edge[side].blockId, edge[side === 'from' ? 'to' : 'from'], edge.link.meaning]);
+    return [...groupBy(all, keyOf).values()].flatMap(([first, ...others]) => {
+      const { blockId } = first[side];
+      if (others.length === 0 || others.length + 1 < peersOf(blockId).length) return [first, ...others];
+      const link = mergeLinks([first.link, ...others.map((edge) => edge.link)]);
+      return [{ ...first, link, [side]: { blockId, cardId: undefined } }];
+    });
+  };
+  return share(share(edges, 'from'), 'to');
+}

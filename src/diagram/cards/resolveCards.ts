@@ -1,0 +1,210 @@
+import type { ElementId } from '../../core/model/element.ts';
+import { groupBy } from '../../core/model/groupBy.ts';
+import type { Card, CardDiagram, Frame, Link, LinkEnd, Row } from '../model/cardDiagram.ts';
+import type {
+  AnnotationPart,
+  CardDiagramPart,
+  CardPart,
+  FramePart,
+  LinkPart,
+  RowPart,
+  RowState,
+} from '../model/cardParts.ts';
+import type { DiagramProxy, DiagramStatus } from '../model/diagram.ts';
+import { accessLabel } from '../model/statusLabels.ts';
+
+export interface CardSources {
+  readonly parts: readonly CardDiagramPart[];
+  readonly standIns: readonly DiagramProxy[];
+  readonly status: ReadonlyMap<ElementId, DiagramStatus>;
+  readonly hiddenLayers: ReadonlySet<string>;
+}
+
+/** A card or a row at which a link can end. */
+interface Target extends LinkEnd {
+  readonly usedAs: string;
+  readonly isDown: boolean;
+}
+
+/** Turns the parts of all kinds into cards with their rows, frames, and links whose ends are drawn. */
+export function resolveCards(sources: CardSources): Pick<CardDiagram, 'cards' | 'frames' | 'links'> {
+  const { status, hiddenLayers } = sources;
+  const isShown = ({ layer }: CardDiagramPart): boolean => layer === undefined || !hiddenLayers.has(layer);
+  const parts = sources.parts.filter(isShown);
+  const ownCards = parts.filter((part) => part.part === 'card');
+  const hosts = new Set(ownCards.filter(({ role }) => role !== 'network').map((card) => card.elementId));
+  const rowsByRef = groupBy(
+    parts.filter((part) => part.part === 'row'),
+    refOf,
+  );
+  const annotations = groupBy(
+    parts.filter((part) => part.part === 'annotation'),
+    (part) => part.elementId,
+  );
+
+  const cardParts = [...ownCards];
+  const rows: (Row & { readonly cardId: ElementId })[] = [];
+  const targets = new Map<string, Target>();
+  for (const [ref, all] of rowsByRef) {
+    const placed = onePerCard(all.filter(({ cardId }) => cardId !== undefined && hosts.has(cardId)));
+    const main = placed.find((row) => row.isStandby !== true) ?? placed[0];
+    if (!main && all[0].key === undefined) cardParts.push(cardInsteadOf(all[0]));
+    for (const part of placed) {
+      const cardId = part.cardId ?? '';
+      const added = annotations.get(ref) ?? [];
+      const row = toRow(part, part === main ? ref : `${ref}~${cardId}`, added, status);
+      rows.push({ ...row, cardId });
+      if (part !== main) continue;
+      const usedAs = added.find((one) => one.usedAs !== undefined)?.usedAs ?? part.usedAs ?? part.label;
+      const isDown = [part.elementId, cardId].some((id) => status.get(id)?.failed === true);
+      targets.set(ref, { cardId, rowId: ref, usedAs, isDown });
+    }
+  }
+  for (const { elementId, title } of cardParts) {
+    targets.set(elementId, { cardId: elementId, usedAs: title, isDown: status.get(elementId)?.failed === true });
+  }
+
+  const { links, uses } = resolveLinks(
+    parts.filter((part) => part.part === 'link'),
+    createFollower(sources.standIns, targets),
+    status,
+  );
+  const rowsOn = groupBy(rows, (row) => row.cardId);
+  const frameParts = sources.parts.filter((part) => part.part === 'frame');
+  const sites = new Map(frameParts.filter(isShown).map((frame) => [frame.elementId, frame]));
+  const cards = cardParts.map(({ part: _part, layer: _layer, siteId, ...card }): Card => ({
+    ...card,
+    alsoIds: [],
+    siteIds: sitesAround(siteId, sites),
+    state: cardState(status.get(card.elementId) ?? {}),
+    rows: (rowsOn.get(card.elementId) ?? []).map(({ cardId: _cardId, ...row }) => ({
+      ...row,
+      details: [...row.details, ...(uses.get(row.slotKey) ?? [])],
+    })),
+  }));
+  const occupied = new Set(cards.flatMap((card) => card.siteIds));
+  const frames = frameParts
+    .filter(({ elementId, memberIds }) => memberIds.length > 0 || occupied.has(elementId))
+    .map((frame): Frame => {
+      const { elementId, role, name, title, memberIds } = frame;
+      const isFailed = status.get(elementId)?.failed === true;
+      return { elementId, role, name, title, memberIds, isHidden: !isShown(frame), isFailed };
+    });
+  return { cards, frames, links };
+}
+
+function refOf({ elementId, key }: RowPart): string {
+  return key === undefined ? elementId : `${elementId}~${key}`;
+}
+
+function onePerCard(rows: readonly RowPart[]): RowPart[] {
+  return [...groupBy(rows, (row) => row.cardId).values()].map(([first]) => first);
+}
+
+function cardInsteadOf({ elementId, icon, label, details }: RowPart): CardPart {
+  return { part: 'card', elementId, role: 'other', icon, name: label, title: label, subtitles: details, order: 0 };
+}
+
+function toRow(part: RowPart, id: string, annotations: readonly AnnotationPart[], status: CardSources['status']): Row {
+  const { elementId, section, icon, label, color } = part;
+  const isCardDown = status.get(part.cardId ?? '')?.failed === true;
+  const standby: RowState = isCardDown ? { word: 'unavailable', tone: 'plain' } : { word: 'standby', tone: 'standby' };
+  return {
+    id,
+    elementId,
+    alsoIds: [...(part.alsoIds ?? []), ...annotations.flatMap((one) => one.alsoId ?? [])],
+    slotKey: refOf(part),
+    section,
+    icon,
+    label,
+    details: [...part.details, ...annotations.map((one) => one.detail)].filter((detail) => detail !== ''),
+    state: part.isStandby === true ? standby : rowState(part, annotations, status.get(elementId) ?? {}),
+    isStandby: part.isStandby === true,
+    isGroup: part.isGroup === true,
+    color,
+  };
+}
+
+const URGENCY: readonly RowState['tone'][] = ['bad', 'caution', 'active', 'standby', 'plain'];
+
+function rowState(part: RowPart, annotations: readonly AnnotationPart[], status: DiagramStatus): RowState {
+  // A row that represents several elements knows better whether one failure matters.
+  if (status.failed === true && (part.alsoIds ?? []).length === 0) return { word: 'failed', tone: 'bad' };
+  const [stated] = [...annotations, part]
+    .flatMap((one) => one.state ?? [])
+    .sort((a, b) => URGENCY.indexOf(a.tone) - URGENCY.indexOf(b.tone));
+  if (stated) return stated;
+  const word = accessLabel({ shape: part.icon === 'service' ? 'service' : 'disk' }, status);
+  if (status.access === 'none') return { word, tone: 'bad' };
+  if (status.access === 'read-only') return { word, tone: 'caution' };
+  return { word, tone: status.access === undefined || part.section === 'disk' ? 'plain' : 'active' };
+}
+
+function cardState({ fenced, failed, role }: DiagramStatus): Card['state'] {
+  if (fenced === true) return 'fenced';
+  return failed === true ? 'failed' : role;
+}
+
+function sitesAround(siteId: ElementId | undefined, sites: ReadonlyMap<ElementId, FramePart>): ElementId[] {
+  const chain: ElementId[] = [];
+  // Locations that contain each other are reported by a rule; here they must only not loop.
+  for (let at = sites.get(siteId ?? ''); at && !chain.includes(at.elementId); at = sites.get(at.siteId ?? '')) {
+    chain.unshift(at.elementId);
+  }
+  return chain;
+}
+
+type Follower = (id: string, serverId: ElementId | undefined) => Target | undefined;
+
+/** Follows stand-ins, such as from a filesystem to its disk, until it reaches something that is drawn. */
+function createFollower(standIns: readonly DiagramProxy[], targets: ReadonlyMap<string, Target>): Follower {
+  const known = new Map(standIns.map((one) => [`${one.elementId} ${one.serverId ?? ''}`, one.drawnAs]));
+  return (start, serverId) => {
+    const visited = new Set<string>();
+    let id: string | undefined = start;
+    while (id !== undefined && !targets.has(id) && !visited.has(id)) {
+      visited.add(id);
+      id = known.get(`${id} ${serverId ?? ''}`) ?? known.get(`${id} `);
+    }
+    return targets.get(id ?? '');
+  };
+}
+
+/** The links between different cards, and for each row the text that names what it uses. */
+function resolveLinks(
+  parts: readonly LinkPart[],
+  follow: Follower,
+  status: CardSources['status'],
+): { readonly links: Link[]; readonly uses: ReadonlyMap<string, readonly string[]> } {
+  const links: Link[] = [];
+  const uses = new Map<string, readonly string[]>();
+  for (const part of parts) {
+    const [from, to] = [follow(part.from, part.serverId), follow(part.to, part.serverId)];
+    if (!from || !to) continue;
+    const { elementId, meaning, heads, label, color } = part;
+    const isUse = meaning === 'use';
+    if (isUse && from.rowId !== undefined && to.cardId + (to.rowId ?? '') !== from.cardId) {
+      uses.set(from.rowId, [`on ${to.usedAs}`]);
+    }
+    if (from.cardId === to.cardId) continue;
+    const isRefused = isUse && status.get(part.from)?.access === 'none';
+    links.push({
+      id: `${elementId}~${part.key ?? 'line'}`,
+      elementId,
+      alsoIds: [],
+      from: endOf(from),
+      to: endOf(to),
+      meaning,
+      heads,
+      label,
+      color,
+      isInterrupted:
+        part.isCut === true || isRefused || from.isDown || to.isDown || status.get(elementId)?.failed === true,
+    });
+  }
+  return { links, uses };
+}
+
+function endOf({ cardId, rowId }: Target): LinkEnd {
+  return rowId === undefined ? { cardId } : { cardId, rowId };
+}

@@ -1,0 +1,250 @@
+import type { DotAst, DotAttributes, DotStatement } from '../../formats/dot/dotAst.ts';
+import { dotHtml, dotText, singleLine } from '../../formats/dot/dotText.ts';
+import { arrangeCards } from '../cards/arrangeCards.ts';
+import type { Arrangement, Block, Edge, EdgeEnd, FrameSpan } from '../cards/arrangement.ts';
+import { assignSlots, type Slot } from '../cards/assignSlots.ts';
+import { spanTitle } from '../cards/frameSpans.ts';
+import type { Card, Link, Row } from '../model/cardDiagram.ts';
+import type { Diagram } from '../model/diagram.ts';
+import { linkColor, paletteOf, rowTone, seriesColor, type DrawingTheme, type Palette } from '../model/theme.ts';
+import { SPLINES } from './docsDot.ts';
+
+/** Graphviz 2.43 ignores `dir` on an edge between ports of one rank, unless these are the first attributes of edges. */
+const FIRST_EDGE_DEFAULTS = { arrowsize: '0.8', color: 'black', dir: 'forward' } as const;
+const TOP_DOWN: DotAttributes = [['tailport', 's']];
+
+interface Writer {
+  readonly palette: Palette;
+  readonly isOutlined: boolean;
+}
+
+/**
+ * The workbench style for native Graphviz: cards are tables, frames around a whole block are clusters, and tiers are ranks.
+ * Graphviz reorders peers that are in different clusters, so a frame around only some of them is part of their tables.
+ */
+export function cardsDot(diagram: Diagram, theme: DrawingTheme): DotAst {
+  const palette = paletteOf('workbench', theme);
+  const writer = { palette, isOutlined: diagram.frames === 'outlined' };
+  const splines = SPLINES[diagram.lines ?? 'curved'];
+  const font = { fontname: 'Helvetica', fontcolor: palette.ink };
+  return {
+    name: diagram.name,
+    statements: [
+      ...assignments({
+        compound: 'true',
+        remincross: 'false',
+        nodesep: '0.4',
+        ranksep: '0.3',
+        bgcolor: palette.paper,
+        ...font,
+        ...(splines && { splines }),
+      }),
+      { statement: 'defaults', of: 'node', attributes: Object.entries({ ...font, fontsize: '12', shape: 'plain' }) },
+      {
+        statement: 'defaults',
+        of: 'edge',
+        attributes: Object.entries({ ...FIRST_EDGE_DEFAULTS, ...font, fontsize: '11' }),
+      },
+      ...arrangeCards(diagram.cards).flatMap((part) => writePart(part, writer)),
+    ],
+  };
+}
+
+function writePart({ blocks, edges }: Arrangement, writer: Writer): DotStatement[] {
+  const byId = new Map(blocks.map((block) => [block.id, block]));
+  return [
+    ...blocks.flatMap((block) => writeBlock(block, writer)),
+    ...edges.map((edge) => writeEdge(edge, byId, writer)),
+  ];
+}
+
+function sameRank(cards: readonly Card[]): DotStatement[] {
+  if (cards.length < 2) return [];
+  const nodes = cards.map((card): DotStatement => ({ statement: 'node', name: card.elementId, attributes: [] }));
+  return [{ statement: 'subgraph', statements: [...assignments({ rank: 'same' }), ...nodes] }];
+}
+
+function invisible(left: Card, right: Card): DotStatement {
+  return { statement: 'edge', tail: left.elementId, head: right.elementId, attributes: [['style', 'invis']] };
+}
+
+function writeBlock(block: Block, writer: Writer): DotStatement[] {
+  const { cards, spans, links, buses } = block;
+  const slots = assignSlots(block);
+  const whole = spans.filter((span) => span.first === 0 && span.last === cards.length - 1);
+  const nodes = cards.map((card, column): DotStatement => {
+    if (card.role === 'network') return writeBus(card, writer);
+    const around = spans.filter((span) => !whole.includes(span) && span.first <= column && column <= span.last);
+    const html = around.reduceRight(
+      (inner, span) => frameTable(span, inner, writer),
+      cardTable(card, column, slots, writer),
+    );
+    return { statement: 'node', name: card.elementId, attributes: [['class', card.role]], html };
+  });
+  const framed = whole.reduceRight<DotStatement[]>(
+    (inside, span) => [
+      { statement: 'subgraph', name: clusterName(span), statements: [...frameStyle(span, writer), ...inside] },
+    ],
+    [...nodes, ...sameRank(cards), ...buses.map((bus) => writeBus(bus.network, writer))],
+  );
+  const columnOf = (cardId: string): number => cards.findIndex((card) => card.elementId === cardId);
+  const portOf = (rowId: string | undefined): string =>
+    portName(
+      slots,
+      slots.findIndex((rows) => rows.some((row) => row?.id === rowId)),
+    );
+  const linked = new Set<number>();
+  const lines = links.map((link): DotStatement => {
+    const isBack = columnOf(link.from.cardId) > columnOf(link.to.cardId);
+    const [left, right] = isBack ? [link.to, link.from] : [link.from, link.to];
+    const isFacing =
+      columnOf(right.cardId) - columnOf(left.cardId) === 1 && left.rowId !== undefined && right.rowId !== undefined;
+    if (isFacing) linked.add(columnOf(left.cardId));
+    // A label would bend an edge within a rank; an external label does not.
+    const [east, west] = isFacing ? [':e', ':w'] : ['', ''];
+    const ports =
+      left.rowId !== undefined && right.rowId !== undefined
+        ? { tailport: `${portOf(left.rowId)}${east}`, headport: `${portOf(right.rowId)}${west}` }
+        : {};
+    const text = link.label.length === 0 ? {} : { xlabel: dotText(singleLine(link.label.join(', '))) };
+    const room = isFacing && link.label.length > 0 ? { minlen: '6' } : {};
+    const attributes = [...Object.entries({ ...ports, ...text, ...room }), ...lineStyle(link, isBack, writer)];
+    return { statement: 'edge', tail: left.cardId, head: right.cardId, attributes };
+  });
+  return [
+    ...framed,
+    ...cards.slice(1).flatMap((card, at) => (linked.has(at) ? [] : [invisible(cards[at] ?? card, card)])),
+    ...lines,
+    ...buses.flatMap((bus) =>
+      bus.links.map((link): DotStatement => {
+        return {
+          statement: 'edge',
+          tail: link.from.cardId,
+          head: link.to.cardId,
+          attributes: [...TOP_DOWN, ...lineStyle(link, false, writer)],
+        };
+      }),
+    ),
+  ];
+}
+
+/** The import reads the section of a row from its port, and the role of a card from its class. */
+function portName(slots: readonly Slot[], slot: number): string {
+  return `${slots[slot]?.find((row) => row !== undefined)?.section ?? ''}${slot}`;
+}
+
+function clusterName(span: FrameSpan): string {
+  return `cluster_${span.id}`;
+}
+
+function frameStyle(span: FrameSpan, { palette, isOutlined }: Writer): DotStatement[] {
+  const { frame } = span;
+  const tone = frame?.isFailed === true ? palette.bad : palette.group;
+  const isSite = frame?.role === 'site';
+  return assignments({
+    label: dotText(singleLine(spanTitle(span))),
+    labeljust: 'l',
+    labelloc: 't',
+    style: ['rounded', ...(isSite ? ['dashed'] : []), ...(isOutlined ? [] : ['filled'])].join(','),
+    color: tone.line,
+    ...(!isOutlined && { fillcolor: tone.fill }),
+    margin: '12',
+  });
+}
+
+function writeBus(network: Card, { palette }: Writer): DotStatement {
+  const text = [network.title, ...network.subtitles, ...(network.state === undefined ? [] : [network.state])].join(
+    ' · ',
+  );
+  const color = seriesColor(palette, network.color ?? 0);
+  const attributes = {
+    shape: 'underline',
+    height: '0.25',
+    fontsize: '11',
+    penwidth: '3',
+    color,
+    label: dotText(singleLine(text)),
+  };
+  return { statement: 'node', name: network.elementId, attributes: Object.entries(attributes) };
+}
+
+function frameTable(span: FrameSpan, inner: string, { palette }: Writer): string {
+  const title = `<tr><td align="left">${dotHtml(spanTitle(span)) || ' '}</td></tr>`;
+  const color = span.frame?.isFailed === true ? palette.bad.line : palette.active.line;
+  return `<table border="1" style="dashed" color="${color}" cellspacing="0" cellpadding="5">${title}<tr><td>${inner}</td></tr></table>`;
+}
+
+function cardTable(card: Card, column: number, slots: readonly Slot[], { palette }: Writer): string {
+  const isDown = card.state === 'failed' || card.state === 'fenced';
+  const header = isDown ? palette.bad.fill : palette.active.fill;
+  const small = (text: string, color: string): string =>
+    `<font point-size="10" color="${color}">${dotHtml(text) || ' '}</font>`;
+  const cell = (content: string, fill: string, port = ''): string =>
+    `\n    <tr><td${port} align="left" balign="left" width="170" bgcolor="${fill}">${content}</td></tr>`;
+  const title = `<b>${dotHtml(card.title) || ' '}</b><br/>${small([...card.subtitles, ...(card.state === undefined ? [] : [card.state])].join(' · '), palette.softInk)}`;
+  const rowCell = (row: Row | undefined, slot: number): string => {
+    const isFact = slots[slot]?.some((one) => one?.section === 'fact') === true;
+    const tone = rowTone(row?.state.tone ?? 'plain', palette);
+    const state = row === undefined || row.state.tone === 'plain' ? [] : [row.state.word];
+    const details = [...(row?.details ?? []), ...state];
+    const content = isFact
+      ? small([row?.label ?? '', ...details].join(' · '), palette.ink)
+      : `${dotHtml(row?.label ?? '') || ' '}<br/>${small(details.join(' · '), tone.ink)}`;
+    return cell(content, isFact ? header : tone.fill, ` port="${portName(slots, slot)}"`);
+  };
+  const border = isDown
+    ? palette.bad.line
+    : card.color === undefined
+      ? palette.card.line
+      : seriesColor(palette, card.color);
+  const rows = [cell(title, header), ...slots.map((own, slot) => rowCell(own[column], slot))].join('');
+  return `<table border="0" cellborder="1" cellspacing="0" cellpadding="5" color="${border}">${rows}\n</table>`;
+}
+
+function writeEdge(
+  { link, upper, lower, isUpward }: Edge,
+  blocks: ReadonlyMap<string, Block>,
+  writer: Writer,
+): DotStatement {
+  const resolve = (
+    { blockId, cardId }: EdgeEnd,
+    attribute: 'ltail' | 'lhead',
+  ): { node: string; rank: number; border: DotAttributes } => {
+    const { cards = [], spans = [], rank = 0 } = blocks.get(blockId) ?? {};
+    const [outer] = spans;
+    const node = cardId ?? cards[Math.floor((cards.length - 1) / 2)]?.elementId ?? blockId;
+    return { node, rank, border: cardId === undefined && outer ? [[attribute, clusterName(outer)]] : [] };
+  };
+  const [tail, head] = [resolve(upper, 'ltail'), resolve(lower, 'lhead')];
+  const label: DotAttributes = link.label.length === 0 ? [] : [['label', labelOf(link)]];
+  const length: DotAttributes = [
+    ['minlen', String(head.rank - tail.rank + (blocks.get(upper.blockId)?.buses.length ? 1 : 0))],
+  ];
+  const attributes = [
+    ...TOP_DOWN,
+    ...tail.border,
+    ...head.border,
+    ...label,
+    ...length,
+    ...lineStyle(link, isUpward, writer),
+  ];
+  return { statement: 'edge', tail: tail.node, head: head.node, attributes };
+}
+
+function labelOf({ label }: Link): string {
+  return dotText(label.map((line) => ` ${singleLine(line)}`).join('\n'));
+}
+
+function lineStyle(link: Link, isBack: boolean, { palette }: Writer): DotAttributes {
+  const style = link.isInterrupted ? 'dotted' : link.meaning === 'vote' ? 'dashed' : undefined;
+  return Object.entries({
+    dir: link.heads === 'forward' && isBack ? 'back' : link.heads,
+    color: linkColor(link, palette),
+    ...(link.meaning === 'replication' && { penwidth: '2' }),
+    ...(style && { style }),
+  });
+}
+
+function assignments(values: Readonly<Record<string, string>>): DotStatement[] {
+  return Object.entries(values).map(([name, value]) => ({ statement: 'assignment', name, value }));
+}

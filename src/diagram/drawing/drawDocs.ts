@@ -1,0 +1,85 @@
+import type { ElementId } from '../../core/model/element.ts';
+import type { Layout, LayoutBox } from '../layout/layout.ts';
+import type { Diagram, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
+import { isReversedInLayout } from '../model/isReversedInLayout.ts';
+import { accessLabel, roleLabel } from '../model/statusLabels.ts';
+import type { Palette } from '../model/theme.ts';
+import { titleOf } from '../model/titleOf.ts';
+import { describeFinding } from './drawBadge.ts';
+import type { DrawingItem } from './drawing.ts';
+import { drawPlainArrow, drawPlainBox, drawPlainGroup, type RenderContext } from './plain.ts';
+
+/** The items of a diagram in the docs style, in painting order. */
+export function drawDocs(layout: Layout, diagram: Diagram, palette: Palette): DrawingItem[] {
+  const label = createLabeler(diagram);
+  const look = (id: ElementId, title: string): RenderContext => ({
+    palette,
+    title,
+    isOutlined: diagram.frames === 'outlined',
+    status: diagram.status.get(id) ?? {},
+  });
+  const groupIds = new Set(diagram.groups.map((group) => group.elementId));
+  const keyOf = (id: ElementId): string => `${groupIds.has(id) ? 'group' : 'box'} ${id}`;
+  const placeOf = (part: DrawnGroup | DrawnBox, { x, y, width, height }: LayoutBox): Omit<DrawingItem, 'shapes'> => ({
+    key: keyOf(part.elementId),
+    elementId: part.elementId,
+    kind: part.part,
+    label: label(part),
+    frame: { x, y, width, height },
+    ...(part.parentId !== undefined && { parentKey: keyOf(part.parentId) }),
+  });
+  const groups = diagram.groups.flatMap((group): DrawingItem[] => {
+    const place = placeIn(layout.groups, group.elementId);
+    const context = look(group.elementId, titleOf(group, diagram));
+    return place ? [{ ...placeOf(group, place), shapes: drawPlainGroup(group, place, context) }] : [];
+  });
+  const arrows = diagram.arrows.flatMap((arrow): DrawingItem[] => {
+    const place = placeIn(layout.arrows, arrow.id);
+    if (!place) return [];
+    const { elementId, from, to, toBorderOf, heads } = arrow;
+    const joints = place.curve.filter((_point, at) => at % 3 === 0);
+    const points = isReversedInLayout(arrow) ? joints.toReversed() : joints;
+    const connector = { fromKey: keyOf(from), toKey: keyOf(toBorderOf ?? to), points, heads };
+    const shapes = drawPlainArrow(arrow, place, look(elementId, arrow.label ?? ''));
+    return [{ key: `arrow ${arrow.id}`, elementId, kind: 'arrow', label: label(arrow), shapes, connector }];
+  });
+  const boxes = diagram.boxes.flatMap((box): DrawingItem[] => {
+    const place = placeIn(layout.boxes, box.elementId);
+    return place ? [{ ...placeOf(box, place), shapes: drawPlainBox(box, place, look(box.elementId, box.label)) }] : [];
+  });
+  return [...groups, ...arrows, ...boxes];
+}
+
+function placeIn<T>(record: Readonly<Record<string, T>>, id: string): T | undefined {
+  return Object.hasOwn(record, id) ? record[id] : undefined;
+}
+
+/** What a screen reader says of a part: name, state, place, and whether something is wrong with it. */
+function createLabeler(diagram: Diagram): (part: DrawnGroup | DrawnBox | DrawnArrow) => string {
+  const names = new Map([
+    ...diagram.groups.map((group) => [group.elementId, titleOf(group, diagram)] as const),
+    ...diagram.boxes.map((box) => [box.elementId, box.label] as const),
+  ]);
+  const inside = (id: ElementId | undefined): string => (id === undefined ? '' : `in ${names.get(id) ?? ''}`);
+  return (part) => {
+    const status = diagram.status.get(part.elementId) ?? {};
+    if (part.part === 'arrow') {
+      const ends = `${names.get(part.from) ?? ''} to ${names.get(part.to) ?? ''}`;
+      return phrase(part.label ?? '', ends, names.has(part.elementId) ? '' : describeFinding(status.worst));
+    }
+    if (part.part === 'group') {
+      return phrase(titleOf(part, diagram), roleLabel(status), inside(part.parentId), describeFinding(status.worst));
+    }
+    return phrase(
+      part.label,
+      part.detail ?? '',
+      accessLabel(part, status),
+      inside(part.parentId),
+      describeFinding(status.worst),
+    );
+  };
+}
+
+function phrase(...words: readonly string[]): string {
+  return words.filter((word) => word !== '').join(', ');
+}

@@ -1,0 +1,168 @@
+import type { ElementId } from '../../core/model/element.ts';
+import type { FrameSpan } from '../cards/arrangement.ts';
+import type { Anchor, PlacedCard, Scene } from '../layout/scene.ts';
+import type { Card, CardDiagram, LinkEnd, Row } from '../model/cardDiagram.ts';
+import type { Palette } from '../model/theme.ts';
+import { describeFinding, type Severity } from './drawBadge.ts';
+import { drawCardBody, drawCardHeader, drawRow } from './drawCard.ts';
+import { drawFrame, drawFrameTitle } from './drawFrame.ts';
+import type { DrawingItem } from './drawing.ts';
+import { drawBus, drawLink } from './drawLink.ts';
+
+export interface SceneLook {
+  readonly palette: Palette;
+  readonly isOutlined: boolean;
+  readonly isRounded: boolean;
+  readonly findings: CardDiagram['findings'];
+  /** False where the page draws its own badges. Screen readers are told of findings either way. */
+  readonly hasBadges: boolean;
+}
+
+interface Represents {
+  readonly elementId: ElementId;
+  readonly alsoIds?: readonly ElementId[];
+}
+
+const SEVERITIES: readonly Severity[] = ['error', 'warning', 'info'];
+
+/** The items of a diagram in the workbench style, in painting order. */
+export function drawScene(
+  scene: Scene,
+  { palette, isOutlined, isRounded, findings, hasBadges }: SceneLook,
+): DrawingItem[] {
+  // The findings of an element are shown once, at the first part that represents it.
+  const shown = new Set<ElementId>();
+  const takeWorst = ({ elementId, alsoIds = [] }: Represents): Severity | undefined => {
+    const own = [elementId, ...alsoIds].filter((id) => !shown.has(id));
+    for (const id of own) shown.add(id);
+    return SEVERITIES.find((severity) => own.some((id) => findings.get(id) === severity));
+  };
+  const badge = (worst: Severity | undefined): Severity | undefined => (hasBadges ? worst : undefined);
+
+  const frames = scene.spans.flatMap((placed): DrawingItem[] => {
+    const { span, rect, parent } = placed;
+    const worst = span.frame && takeWorst(span.frame);
+    const common = { elementId: span.frame?.elementId ?? span.id, kind: 'group' } as const;
+    const label = phrase(
+      span.frame?.name,
+      span.frame?.isFailed === true ? 'failed' : '',
+      within(parent),
+      describeFinding(worst),
+    );
+    const shapes = drawFrame(placed, palette, isOutlined);
+    const title = drawFrameTitle(placed, palette, badge(worst));
+    return [
+      {
+        ...common,
+        key: spanKey(span),
+        label,
+        frame: rect,
+        shapes,
+        ...parentOf(parent),
+        ...(!span.frame && { isCaption: true }),
+      },
+      { ...common, key: `caption ${span.id}`, label: span.title, shapes: title, isCaption: true },
+    ];
+  });
+  const cards = scene.cards.flatMap((placed): DrawingItem[] => {
+    const { card, rect, parent } = placed;
+    const worst = takeWorst(card);
+    const common = { elementId: card.elementId, alsoIds: card.alsoIds, kind: kindOf(card) };
+    const title = card.title.toLowerCase() === card.name.toLowerCase() ? '' : card.title;
+    const label = phrase(card.name, title, card.state, within(parent), describeFinding(worst));
+    const header = drawCardHeader(placed, palette, badge(worst));
+    return [
+      { ...common, key: cardKey(card), label, frame: rect, shapes: drawCardBody(placed, palette), ...parentOf(parent) },
+      { ...common, key: `caption ${card.elementId}`, label: card.title, shapes: header, isCaption: true },
+      ...drawRows(placed),
+    ];
+  });
+  function drawRows(placed: PlacedCard): DrawingItem[] {
+    return placed.rows.map((one): DrawingItem => {
+      const { elementId, alsoIds, label, details, state, isStandby } = one.row;
+      const worst = isStandby ? undefined : takeWorst(one.row);
+      return {
+        key: rowKey(one.row),
+        elementId,
+        alsoIds,
+        kind: 'box',
+        label: phrase(label, ...details, state.word, `in ${placed.card.name}`, describeFinding(worst)),
+        frame: one.rect,
+        shapes: drawRow(one, placed, palette, badge(worst)),
+        parentKey: cardKey(placed.card),
+        ...(isStandby && { isStandby }),
+      };
+    });
+  }
+  const buses = scene.buses.map((bus): DrawingItem => {
+    const { network, parent } = bus;
+    const worst = takeWorst(network);
+    return {
+      key: cardKey(network),
+      elementId: network.elementId,
+      kind: 'box',
+      label: phrase(network.name, ...network.subtitles, network.state, describeFinding(worst)),
+      frame: bus.label,
+      shapes: drawBus(bus, palette, badge(worst)),
+      bus: [bus.from, bus.to],
+      ...parentOf(parent),
+    };
+  });
+  const names = new Map(
+    [...scene.cards.map(({ card }) => card), ...scene.buses.map((bus) => bus.network)].map((card) => [
+      card.elementId,
+      card.name,
+    ]),
+  );
+  const nameOf = (anchor: Anchor, { cardId }: LinkEnd): string =>
+    'span' in anchor ? (anchor.span.frame?.name ?? (anchor.span.title || 'All servers')) : (names.get(cardId) ?? '');
+  const links = scene.links.map((placed): DrawingItem => {
+    const { link, points, ends } = placed;
+    const worst = takeWorst(link);
+    const [from, to] = [nameOf(ends[0], link.from), nameOf(ends[1], link.to)];
+    const text = link.heads === 'both' ? `between ${from} and ${to}` : `${from} to ${to}`;
+    return {
+      key: `arrow ${link.id}`,
+      elementId: link.elementId,
+      alsoIds: link.alsoIds,
+      kind: 'arrow',
+      label: phrase(...link.label, text, link.isInterrupted ? 'interrupted' : '', describeFinding(worst)),
+      shapes: drawLink(placed, { palette, isRounded, worst: badge(worst) }),
+      connector: { fromKey: keyOf(ends[0]), toKey: keyOf(ends[1]), points, heads: link.heads },
+    };
+  });
+  return [...frames, ...cards, ...buses, ...links];
+}
+
+function kindOf({ role }: Card): 'group' | 'box' {
+  return role === 'server' || role === 'storage' ? 'group' : 'box';
+}
+
+function cardKey(card: Card): string {
+  return `${kindOf(card)} ${card.elementId}`;
+}
+
+function rowKey({ id, isGroup }: Row): string {
+  return `${isGroup ? 'group' : 'box'} ${id}`;
+}
+
+function spanKey(span: FrameSpan): string {
+  return `group ${span.id}`;
+}
+
+function keyOf(anchor: Anchor): string {
+  if ('span' in anchor) return spanKey(anchor.span);
+  return 'card' in anchor ? cardKey(anchor.card) : rowKey(anchor.row);
+}
+
+function parentOf(span: FrameSpan | undefined): Pick<DrawingItem, 'parentKey'> {
+  return span ? { parentKey: spanKey(span) } : {};
+}
+
+function within(span: FrameSpan | undefined): string {
+  return span?.frame ? `in ${span.frame.name}` : '';
+}
+
+function phrase(...words: readonly (string | undefined)[]): string {
+  return words.filter((word) => word !== undefined && word !== '').join(', ');
+}

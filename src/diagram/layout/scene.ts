@@ -1,0 +1,116 @@
+import type { FrameSpan } from '../cards/arrangement.ts';
+import type { Card, Link, Row } from '../model/cardDiagram.ts';
+import type { Point } from './layout.ts';
+import { widthOf, type TextLine } from './typesetCard.ts';
+
+export interface Rect {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface PlacedSpan {
+  readonly span: FrameSpan;
+  readonly rect: Rect;
+  /** The span around it. */
+  readonly parent: FrameSpan | undefined;
+}
+
+export interface PlacedRow {
+  readonly row: Row;
+  readonly rect: Rect;
+  readonly lines: readonly TextLine[];
+}
+
+export interface PlacedCard {
+  readonly card: Card;
+  readonly rect: Rect;
+  readonly parent: FrameSpan | undefined;
+  /** The height of the title and the facts. */
+  readonly headerHeight: number;
+  readonly lines: readonly TextLine[];
+  readonly rows: readonly PlacedRow[];
+}
+
+/** A network: a horizontal line with its name above it or, between tiers, at its left end. */
+export interface PlacedBus {
+  readonly network: Card;
+  readonly from: Point;
+  readonly to: Point;
+  readonly label: Rect;
+  readonly parent: FrameSpan | undefined;
+}
+
+/** What a line is attached to. */
+export type Anchor = { readonly span: FrameSpan } | { readonly card: Card } | { readonly row: Row };
+
+export interface PlacedLink {
+  readonly link: Link;
+  /** The corners of the line, from `link.from` to `link.to`. */
+  readonly points: readonly Point[];
+  readonly ends: readonly [Anchor, Anchor];
+  /** The start of the baseline of each line of the label. */
+  readonly label: readonly Point[];
+  /** A point on the line that is clear of the label. */
+  readonly badge: Point;
+}
+
+/** A diagram in the workbench style with everything in its place, in points. */
+export interface Scene {
+  readonly spans: readonly PlacedSpan[];
+  readonly cards: readonly PlacedCard[];
+  readonly buses: readonly PlacedBus[];
+  readonly links: readonly PlacedLink[];
+}
+
+export function moveScene({ spans, cards, buses, links }: Scene, dx: number, dy: number): Scene {
+  const point = ([x, y]: Point): Point => [x + dx, y + dy];
+  const rect = (one: Rect): Rect => ({ ...one, x: one.x + dx, y: one.y + dy });
+  return {
+    spans: spans.map((one) => ({ ...one, rect: rect(one.rect) })),
+    cards: cards.map((one) => ({
+      ...one,
+      rect: rect(one.rect),
+      rows: one.rows.map((row) => ({ ...row, rect: rect(row.rect) })),
+    })),
+    buses: buses.map((one) => ({ ...one, from: point(one.from), to: point(one.to), label: rect(one.label) })),
+    links: links.map((one) => ({
+      ...one,
+      points: one.points.map(point),
+      label: one.label.map(point),
+      badge: point(one.badge),
+    })),
+  };
+}
+
+export function joinScenes(scenes: readonly Scene[]): Scene {
+  return {
+    spans: scenes.flatMap((scene) => scene.spans),
+    cards: scenes.flatMap((scene) => scene.cards),
+    buses: scenes.flatMap((scene) => scene.buses),
+    links: scenes.flatMap((scene) => scene.links),
+  };
+}
+
+/** The smallest rectangle around a scene, including the labels of its lines. */
+export function boundsOf({ spans, cards, buses, links }: Scene): Rect {
+  const corners = ({ x, y, width, height }: Rect): Point[] => [
+    [x, y],
+    [x + width, y + height],
+  ];
+  const points = [
+    ...[...spans, ...cards].flatMap(({ rect }) => corners(rect)),
+    ...buses.flatMap((bus) => [...corners(bus.label), bus.from, bus.to]),
+    ...links.flatMap(({ link, points: line, label }) => [
+      ...line,
+      ...label.map(([x, y], at): Point => [x + widthOf(link.label[at] ?? '', 'detail'), y]),
+    ]),
+  ];
+  let [left, top] = points[0] ?? [0, 0];
+  let [right, bottom] = [left, top];
+  for (const [x, y] of points) {
+    [left, top, right, bottom] = [Math.min(left, x), Math.min(top, y), Math.max(right, x), Math.max(bottom, y)];
+  }
+  return { x: left, y: top, width: right - left, height: bottom - top };
+}

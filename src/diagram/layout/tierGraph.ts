@@ -1,0 +1,173 @@
+import type { ElementId } from '../../core/model/element.ts';
+import { groupBy } from '../../core/model/groupBy.ts';
+import type { DotAst, DotStatement } from '../../formats/dot/dotAst.ts';
+import type { Arrangement, Block, Edge, EdgeEnd } from '../cards/arrangement.ts';
+import { keepsOrder } from '../cards/keepsOrder.ts';
+import { PORT_PITCH } from './lanes.ts';
+import { layoutBlock, type BlockLayout } from './layoutBlock.ts';
+import { busLabelWidth, labelWidth, withWrappedLabel } from './lineLabels.ts';
+
+export const LABEL_LINE_HEIGHT = 14;
+export const BUS_HEIGHT = 20;
+/** The least distance between two nodes of a rank. */
+export const NODE_GAP = 28;
+
+interface NodeBase {
+  readonly id: string;
+  readonly rank: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** What Graphviz places: a block, a bus, or the place where an edge passes a rank, with the edge's label on its right. */
+export type TierNode =
+  | (NodeBase & { readonly kind: 'block'; readonly block: Block; readonly layout: BlockLayout })
+  | (NodeBase & { readonly kind: 'bus'; readonly block: Block; readonly labelWidth: number })
+  | (NodeBase & { readonly kind: 'waypoint'; readonly hasLabel: boolean });
+
+/** An edge and the nodes that it passes, one per rank, from the upper end to the lower one. */
+export interface Chain {
+  readonly edge: Edge;
+  readonly nodes: readonly TierNode[];
+}
+
+export interface TierGraph {
+  readonly nodes: readonly TierNode[];
+  readonly chains: readonly Chain[];
+  /** The height of the tallest node of each rank, and of the channel below the rank. */
+  readonly ranks: ReadonlyMap<number, { readonly height: number; readonly channel: number }>;
+}
+
+const graphs = new WeakMap<Arrangement, TierGraph>();
+
+/** The graph of one connected part. Every edge has a node in each rank that it passes, so no line needs to cross a node. */
+export function tierGraph(part: Arrangement): TierGraph {
+  let graph = graphs.get(part);
+  if (!graph) graphs.set(part, (graph = buildGraph(part)));
+  return graph;
+}
+
+function buildGraph({ blocks, edges }: Arrangement): TierGraph {
+  const count = (ends: readonly EdgeEnd[]): ReadonlyMap<ElementId, number> =>
+    new Map([...groupBy(ends, (end) => end.cardId ?? '')].map(([id, own]) => [id, own.length]));
+  const exits = { top: count(edges.map((edge) => edge.lower)), bottom: count(edges.map((edge) => edge.upper)) };
+  const ends = new Map(
+    blocks.map((block): [ElementId, TierNode] => {
+      const { id, rank, cards } = block;
+      if (cards[0].role !== 'network') {
+        const layout = layoutBlock(block, exits);
+        return [id, { kind: 'block', id, rank, width: layout.width, height: layout.height, block, layout }];
+      }
+      const label = busLabelWidth(cards[0]);
+      const line = PORT_PITCH * (Math.max(exits.top.get(id) ?? 0, exits.bottom.get(id) ?? 0) + 2);
+      return [id, { kind: 'bus', id, rank, width: label + line, height: BUS_HEIGHT, block, labelWidth: label }];
+    }),
+  );
+  const chains = edges.flatMap((original): Chain[] => {
+    const edge = { ...original, link: withWrappedLabel(original.link) };
+    const [upper, lower] = [ends.get(edge.upper.blockId), ends.get(edge.lower.blockId)];
+    if (!upper || !lower) return [];
+    const { id, label } = edge.link;
+    const waypoints = Array.from({ length: lower.rank - upper.rank - 1 }, (_, at): TierNode => {
+      const hasLabel = at === 0 && label.length > 0;
+      const size = hasLabel
+        ? { width: labelWidth(label) + 10, height: label.length * LABEL_LINE_HEIGHT }
+        : { width: 2, height: 0 };
+      return { kind: 'waypoint', id: `${id}~~${at}`, rank: upper.rank + at + 1, hasLabel, ...size };
+    });
+    return [{ edge, nodes: [upper, ...waypoints, lower] }];
+  });
+  const nodes = [...ends.values(), ...chains.flatMap((chain) => chain.nodes.slice(1, -1))];
+  const leaving = groupBy(
+    chains.flatMap((chain) => chain.nodes.slice(0, -1)),
+    (node) => node.rank,
+  );
+  const ranks = [...groupBy(nodes, (node) => node.rank)].map(([rank, own]) => {
+    const lines = leaving.get(rank)?.length ?? 0;
+    const channel = lines === 0 ? 0 : Math.min(72, 16 + 4 * lines);
+    return [rank, { height: Math.max(2, ...own.map((node) => node.height)), channel }] as const;
+  });
+  return { nodes, chains, ranks: new Map(ranks) };
+}
+
+/** The x at which an edge meets a node, from the node's left side; undefined where it may end anywhere along the side. */
+export function fixedPorts(node: TierNode, end: EdgeEnd, side: 'top' | 'bottom'): readonly number[] | undefined {
+  if (node.kind === 'waypoint') return [1];
+  if (node.kind === 'bus' || end.cardId === undefined) return undefined;
+  // Above a card in a frame is the frame's title.
+  const isFree = node.block.cards.length === 1 && (side === 'bottom' || node.block.spans.length === 0);
+  return isFree ? undefined : node.layout.portsOf(end.cardId, side);
+}
+
+/** The graph as Graphviz gets it. It holds sizes and no text, so that it stays the same when a name or a state changes. */
+export function tierDot({ nodes, chains, ranks }: TierGraph): DotAst {
+  const ports = new Map<TierNode, Set<number>>(nodes.map((node) => [node, new Set()]));
+  const portAt = (node: TierNode, end: EdgeEnd, side: 'top' | 'bottom'): string => {
+    const fixed = fixedPorts(node, end, side) ?? [
+      node.kind === 'bus' ? (node.labelWidth + node.width) / 2 : node.width / 2,
+    ];
+    const x = 2 * Math.floor(((fixed[0] ?? 0) + (fixed.at(-1) ?? 0)) / 4);
+    ports.get(node)?.add(x);
+    return `p${x}`;
+  };
+  const edges = chains.flatMap(({ edge, nodes: passed }) =>
+    passed.slice(1).map((head, at): DotStatement => {
+      const tail = passed[at] ?? head;
+      const slides = [!fixedPorts(tail, edge.upper, 'bottom'), !fixedPorts(head, edge.lower, 'top')];
+      // A line should be straight at its narrow or fixed end; along a wide side its end can slide.
+      const slack = Math.max(...[tail, head].map((node, side) => (slides[side] ? node.width : 0)));
+      const weight = Math.max(1, Math.round((edge.link.meaning === 'network' ? 4 : 12) / (1 + slack / 120)));
+      return {
+        statement: 'edge',
+        tail: tail.id,
+        head: head.id,
+        attributes: [
+          ['tailport', portAt(tail, edge.upper, 'bottom')],
+          ['headport', portAt(head, edge.lower, 'top')],
+          ['weight', String(weight)],
+        ],
+      };
+    }),
+  );
+  const tiers = [...groupBy(nodes, (node) => node.rank)].sort(([a], [b]) => a - b);
+  return {
+    name: 'tiers',
+    statements: [
+      { statement: 'assignment', name: 'nodesep', value: String(Math.round((NODE_GAP / 72) * 100) / 100) },
+      { statement: 'assignment', name: 'ranksep', value: '0.02' },
+      { statement: 'assignment', name: 'splines', value: 'none' },
+      { statement: 'defaults', of: 'node', attributes: [['shape', 'plain']] },
+      ...tiers.map(([rank, own]): DotStatement => {
+        const { height = 0, channel = 0 } = ranks.get(rank) ?? {};
+        const declared = own.map((node): DotStatement => {
+          const label = portTable(node.width, height + channel, [...(ports.get(node) ?? [])]);
+          return { statement: 'node', name: node.id, attributes: [['id', node.id]], html: label };
+        });
+        const ordered = keepsOrder(own.flatMap((node) => (node.kind === 'block' ? [node.block] : [])));
+        const order = ordered.map(([left, right]): DotStatement => {
+          return { statement: 'edge', tail: left.id, head: right.id, attributes: [['weight', '0']] };
+        });
+        return {
+          statement: 'subgraph',
+          statements: [{ statement: 'assignment', name: 'rank', value: 'same' }, ...declared, ...order],
+        };
+      }),
+      ...edges,
+    ],
+  };
+}
+
+/** An empty table of a given size, with a cell of 2 points at each port. */
+function portTable(width: number, height: number, ports: readonly number[]): string {
+  const cell = (size: number, port = ''): string =>
+    size > 0 ? `<td${port} width="${size}" height="${height}"></td>` : '';
+  let x = 0;
+  const cells = ports
+    .toSorted((a, b) => a - b)
+    .map((port) => {
+      const before = port - x;
+      x = port + 2;
+      return cell(before) + cell(2, ` port="p${port}"`);
+    });
+  return `<table border="0" cellspacing="0" cellpadding="0"><tr>${cells.join('')}${cell(Math.ceil(width) - x)}</tr></table>`;
+}

@@ -1,0 +1,65 @@
+import type { ElementId } from '../../core/model/element.ts';
+import type { CardPart, FramePart, Icon, LinkPart, RowState, Section } from './cardParts.ts';
+
+export interface Row {
+  /** Unique in the diagram. It is the element's id for the row on the card where the element is now. */
+  readonly id: string;
+  readonly elementId: ElementId;
+  readonly alsoIds: readonly ElementId[];
+  /** Rows with the same value are drawn at the same height. */
+  readonly slotKey: string;
+  readonly section: Section;
+  readonly icon: Icon;
+  readonly label: string;
+  readonly details: readonly string[];
+  readonly state: RowState;
+  readonly isStandby: boolean;
+  readonly isGroup: boolean;
+  readonly color: number | undefined;
+}
+
+export interface Card extends Omit<CardPart, 'part' | 'layer' | 'siteId'> {
+  readonly alsoIds: readonly ElementId[];
+  /** The drawn locations around it, outermost first. */
+  readonly siteIds: readonly ElementId[];
+  readonly state: 'active' | 'passive' | 'failed' | 'fenced' | undefined;
+  readonly rows: readonly Row[];
+}
+
+export interface Frame extends Pick<FramePart, 'elementId' | 'role' | 'name' | 'title' | 'memberIds'> {
+  readonly isHidden: boolean;
+  readonly isFailed: boolean;
+}
+
+export interface LinkEnd {
+  readonly cardId: ElementId;
+  readonly rowId?: string;
+}
+
+export interface Link extends Pick<LinkPart, 'elementId' | 'meaning' | 'heads' | 'label' | 'color'> {
+  /** Unique in the diagram: the element's id, `~` and the key. */
+  readonly id: string;
+  readonly alsoIds: readonly ElementId[];
+  readonly from: LinkEnd;
+  readonly to: LinkEnd;
+  readonly isInterrupted: boolean;
+}
+
+/** The content of a diagram in the workbench style. Cards are in the order in which they are drawn. */
+export interface CardDiagram {
+  readonly cards: readonly Card[];
+  readonly frames: readonly Frame[];
+  readonly links: readonly Link[];
+  /** The worst finding of each drawn element, including the findings of its parts that are not drawn. */
+  readonly findings: ReadonlyMap<ElementId, 'error' | 'warning' | 'info'>;
+  readonly clients: 'collapsed' | 'separate' | 'automatic';
+}
+
+/** The elements that a card, a row, a frame or a link represents. */
+export function elementsIn({ cards, frames, links }: Pick<CardDiagram, 'cards' | 'frames' | 'links'>): Set<ElementId> {
+  const parts = [...cards, ...cards.flatMap((card) => card.rows), ...links];
+  return new Set([
+    ...parts.flatMap(({ elementId, alsoIds }) => [elementId, ...alsoIds]),
+    ...frames.filter((frame) => !frame.isHidden).map((frame) => frame.elementId),
+  ]);
+}

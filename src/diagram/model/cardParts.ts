@@ -1,0 +1,119 @@
+import type { ElementId } from '../../core/model/element.ts';
+
+/** The symbol in front of a row or a card title. */
+export type Icon =
+  | 'server'
+  | 'disk'
+  | 'lun'
+  | 'service'
+  | 'mount'
+  | 'export'
+  | 'controller'
+  | 'switch'
+  | 'network'
+  | 'fence'
+  | 'power'
+  | 'quorum'
+  | 'address';
+
+/** The state of a row. The word of a `plain` state is read by screen readers, but not drawn. */
+export interface RowState {
+  readonly word: string;
+  readonly tone: 'plain' | 'active' | 'standby' | 'caution' | 'bad';
+}
+
+/** The sections of a card, from top to bottom. Facts are the small lines under the title. */
+export const SECTIONS = ['fact', 'service', 'mount', 'disk'] as const;
+export type Section = (typeof SECTIONS)[number];
+
+interface PartBase {
+  readonly elementId: ElementId;
+  /** The part is left out while this layer is hidden. */
+  readonly layer?: string;
+}
+
+/** A machine, a switch, a GlusterFS volume or a network. A network is drawn as a bus. */
+export interface CardPart extends PartBase {
+  readonly part: 'card';
+  readonly role: 'server' | 'storage' | 'fabric' | 'network' | 'other';
+  readonly icon: Icon;
+  /** The name of the element. */
+  readonly name: string;
+  readonly title: string;
+  readonly subtitles: readonly string[];
+  readonly order: number;
+  /** The frame of its location. */
+  readonly siteId?: ElementId | undefined;
+  /** An index into the palette's series, for a fabric or a network. */
+  readonly color?: number;
+}
+
+/** A frame around cards: a cluster or a pool, which lists its members, or a location, which cards refer to. */
+export interface FramePart extends PartBase {
+  readonly part: 'frame';
+  readonly role: 'group' | 'site';
+  readonly name: string;
+  readonly title: string;
+  /** Members are laid out side by side even while the frame is hidden. */
+  readonly memberIds: readonly ElementId[];
+  /** The enclosing location of a location. */
+  readonly siteId?: ElementId | undefined;
+}
+
+/** A line on a card. An element may have a row on several cards; those rows are drawn at the same height. */
+export interface RowPart extends PartBase {
+  readonly part: 'row';
+  /** Tells apart several rows of one element on a card. Links refer to the row as `<elementId>~<key>`. */
+  readonly key?: string;
+  /** An element with no row on any drawn card gets a card of its own. */
+  readonly cardId: ElementId | undefined;
+  readonly section: Section;
+  readonly icon: Icon;
+  readonly label: string;
+  readonly details: readonly string[];
+  /** By default, the state follows from the element's access mark. */
+  readonly state?: RowState;
+  /** The element could run on this card, but does not now. */
+  readonly isStandby?: boolean;
+  /** Its id in an SVG starts with `group` and not with `box`, as it does in the docs style. */
+  readonly isGroup?: boolean;
+  /** How its users refer to it; by default, the label. */
+  readonly usedAs?: string;
+  /** Further elements that the row represents. */
+  readonly alsoIds?: readonly ElementId[];
+  readonly color?: number | undefined;
+}
+
+/** Adds to a row that another kind draws. */
+export interface AnnotationPart extends PartBase {
+  readonly part: 'annotation';
+  readonly detail: string;
+  readonly state?: RowState;
+  readonly usedAs?: string;
+  /** An element that the annotated row also represents. */
+  readonly alsoId?: ElementId;
+}
+
+/**
+ * A relation between two cards or rows; `from` is in the upper tier. A `use` link also adds its target to the details of
+ * its row, and is drawn as a line only where no other line shows the connection.
+ */
+export interface LinkPart extends PartBase {
+  readonly part: 'link';
+  /** Tells apart several links of one element. */
+  readonly key?: string;
+  readonly from: string;
+  readonly to: string;
+  /** Selects the stand-in for an end that is not drawn. */
+  readonly serverId?: ElementId;
+  readonly meaning: 'replication' | 'use' | 'path' | 'network' | 'vote';
+  readonly heads: 'forward' | 'both' | 'none';
+  /** The lines of the label. */
+  readonly label: readonly string[];
+  /** Nothing passes now, although both ends may work. */
+  readonly isCut?: boolean;
+  readonly color?: number | undefined;
+}
+
+/** What a kind contributes to the workbench style. */
+export type CardDiagramPart = CardPart | FramePart | RowPart | AnnotationPart | LinkPart;

@@ -1,0 +1,53 @@
+import type { DesignIndex } from '../core/model/designIndex.ts';
+import type { ElementBase, ElementId } from '../core/model/element.ts';
+import { nearestShown } from '../core/model/nearestShown.ts';
+import type { DiagramNote } from '../diagram/model/diagram.ts';
+
+/** What one style has for the elements. */
+interface StyleContent {
+  readonly drawn: ReadonlySet<ElementId>;
+  /** Including those of hidden layers. */
+  readonly parts: readonly { readonly part: string; readonly elementId?: ElementId; readonly layer?: string }[];
+}
+
+/**
+ * The note on the design, then those on elements. A note is hidden with its element's layer. The note on an element that
+ * is never drawn, such as a filesystem, belongs to the nearest one that is.
+ */
+export function collectNotes(
+  index: DesignIndex,
+  styles: Readonly<Record<'docs' | 'cards', StyleContent>>,
+): DiagramNote[] {
+  const { note = '', elements } = index.design;
+  const own = note.trim() === '' ? [] : [{ text: note }];
+  const annotated = Object.values(elements)
+    .filter((element) => (element.note ?? '').trim() !== '')
+    .sort((a, b) => a.order - b.order || (a.id < b.id ? -1 : 1));
+  if (annotated.length === 0) return own;
+  const [inDocs, inCards] = [createAnchorFinder(index, styles.docs), createAnchorFinder(index, styles.cards)];
+  const shown = annotated.flatMap((element) => {
+    const [docsAnchorId, cardAnchorId] = [inDocs(element.id), inCards(element.id)];
+    if (docsAnchorId === undefined && cardAnchorId === undefined) return [];
+    const anchors = {
+      ...(docsAnchorId !== undefined && { docsAnchorId }),
+      ...(cardAnchorId !== undefined && { cardAnchorId }),
+    };
+    return [{ subject: subjectOf(element, index), text: element.note ?? '', ...anchors }];
+  });
+  return [...own, ...shown.map((one, at) => ({ ...one, number: at + 1 }))];
+}
+
+function createAnchorFinder(
+  index: DesignIndex,
+  { drawn, parts }: StyleContent,
+): (id: ElementId) => ElementId | undefined {
+  const layered = new Set(parts.filter((part) => part.layer !== undefined).map((part) => part.elementId));
+  const find = (id: ElementId): ElementId | undefined => (drawn.has(id) ? id : undefined);
+  return (id) => find(id) ?? (layered.has(id) ? undefined : nearestShown(index, id, find));
+}
+
+/** "Data Disk (alice)": names repeat, so a part is named with its owner. */
+function subjectOf(element: ElementBase, index: DesignIndex): string {
+  const parent = index.parentOf(element);
+  return parent && index.children(element.id).length === 0 ? `${element.name} (${parent.name})` : element.name;
+}

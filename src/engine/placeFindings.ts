@@ -1,0 +1,21 @@
+import type { DesignIndex } from '../core/model/designIndex.ts';
+import type { ElementId } from '../core/model/element.ts';
+import { nearestShown } from '../core/model/nearestShown.ts';
+import type { Finding, Severity } from '../core/rules/rule.ts';
+
+const RANK = { error: 0, warning: 1, info: 2 } as const;
+
+/** The worst finding of each element that is not waived. That of an element that is not drawn goes to the nearest that is. */
+export function placeFindings(
+  findings: readonly Finding[],
+  index: DesignIndex,
+  drawn: ReadonlySet<ElementId>,
+): ReadonlyMap<ElementId, Severity> {
+  const worst = new Map<ElementId, Severity>();
+  for (const { elementId, severity, waived } of findings) {
+    if (waived !== undefined) continue;
+    const id = nearestShown(index, elementId, (one) => (drawn.has(one) ? one : undefined)) ?? elementId;
+    if (RANK[severity] <= RANK[worst.get(id) ?? 'info']) worst.set(id, severity);
+  }
+  return worst;
+}

@@ -1,0 +1,200 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import { isA, type ElementId } from '../../../core/model/element.ts';
+import { printSize } from '../../../core/model/size.ts';
+import { perIndex } from '../../../core/rules/perIndex.ts';
+import type { CardDiagramPart, Icon, RowPart } from '../../../diagram/model/cardParts.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
+import {
+  Address,
+  Disk,
+  FailureDomain,
+  Filesystem,
+  Mount,
+  Network,
+  Server,
+  Service,
+  Site,
+} from '../model/elements/index.ts';
+import { dependentsOf } from '../model/failureDomains.ts';
+import { currentHost } from '../simulation/currentHost.ts';
+import { DOMAIN_WORDS } from './drawFailureDomains.ts';
+
+/** Servers as cards with their addresses, services, mounts and disks; locations as frames; networks as buses. */
+export function cards(context: ViewContext): readonly CardDiagramPart[] {
+  const { index } = context;
+  const networks = index.all(Network);
+  return [
+    ...index.all(Site).map(siteFrame),
+    ...index.all(Server).map(serverCard),
+    ...networks.map((network, color) => networkBus(network, color, index)),
+    ...index
+      .all(Address)
+      .toSorted((a, b) => networkColor(a.networkId, index) - networkColor(b.networkId, index))
+      .flatMap((address) => cardAddress({ ...address, elementId: address.id, cardId: address.serverId }, index)),
+    ...index.all(FailureDomain).flatMap((domain) => domainRows(domain, index)),
+    ...index.all(Service).flatMap((service) => serviceParts(service, context)),
+    ...index.all(Mount).flatMap((mount) => mountParts(mount, context)),
+    ...index.all(Disk).map((disk) => diskRow(disk, index)),
+  ];
+}
+
+/** The size as a detail of a row; none while sizes are hidden. */
+export function sizeDetail(size: number | undefined, index: DesignIndex): string[] {
+  return size === undefined || !isLayerShown('sizes', index) ? [] : [printSize(size)];
+}
+
+export function isLayerShown(layer: string, { design }: DesignIndex): boolean {
+  return !design.view.hiddenLayers.includes(layer);
+}
+
+/** The row on the server that runs the element now, and a standby row on each server that could take over. */
+export function floatingRows(
+  row: Omit<RowPart, 'part' | 'cardId'>,
+  currentId: ElementId | undefined,
+  candidateIds: readonly ElementId[],
+): RowPart[] {
+  return [
+    { ...row, part: 'row', cardId: currentId },
+    ...candidateIds
+      .filter((id) => id !== currentId)
+      .map((cardId): RowPart => ({ ...row, part: 'row', cardId, isStandby: true })),
+  ];
+}
+
+interface CardAddress {
+  readonly elementId: ElementId;
+  readonly cardId: ElementId;
+  readonly networkId?: ElementId | undefined;
+  readonly ip: string;
+}
+
+/** An address as a fact on its card, and the link from the card to the network. */
+export function cardAddress({ elementId, cardId, networkId, ip }: CardAddress, index: DesignIndex): CardDiagramPart[] {
+  const network = index.find(Network, networkId);
+  const color = network && networkColor(network.id, index);
+  const fact: RowPart = {
+    part: 'row',
+    elementId,
+    ...(elementId === cardId && { key: 'address' }),
+    cardId,
+    section: 'fact',
+    icon: 'network',
+    label: ip,
+    details: network ? [network.name] : [],
+    color,
+    layer: 'addresses',
+  };
+  const facts = ip === '' ? [] : [fact];
+  if (!network) return facts;
+  const ends = { from: cardId, to: network.id, meaning: 'network', heads: 'none' } as const;
+  return [...facts, { part: 'link', elementId, key: 'network', ...ends, label: [], color, layer: 'networks' }];
+}
+
+const networkColors = perIndex((index) => new Map(index.all(Network).map((network, at) => [network.id, at])));
+
+function networkColor(id: ElementId | undefined, index: DesignIndex): number {
+  return networkColors(index).get(id ?? '') ?? 0;
+}
+
+function siteFrame({ id, name, siteId }: Site): CardDiagramPart {
+  return { part: 'frame', elementId: id, role: 'site', name, title: name, memberIds: [], siteId, layer: 'sites' };
+}
+
+function serverCard({ id, name, hostName, order, siteId }: Server): CardDiagramPart {
+  const title = hostName === '' ? name : hostName;
+  const subtitles = name.toLowerCase() === title.toLowerCase() ? [] : [name];
+  return { part: 'card', elementId: id, role: 'server', icon: 'server', name, title, subtitles, order, siteId };
+}
+
+function networkBus(
+  { id, name, cidr, order, domainIds = [] }: Network,
+  color: number,
+  index: DesignIndex,
+): CardDiagramPart {
+  const domains = isLayerShown('failure-domains', index) ? domainIds.flatMap((one) => index.get(one) ?? []) : [];
+  return {
+    part: 'card',
+    elementId: id,
+    role: 'network',
+    icon: 'network',
+    name,
+    title: name,
+    subtitles: [cidr, ...domains.map((domain) => `via ${domain.name}`)].filter((text) => text !== ''),
+    order,
+    color,
+    layer: 'networks',
+  };
+}
+
+const DOMAIN_ICONS: Readonly<Record<FailureDomain['sort'], Icon>> = {
+  'power-feed': 'power',
+  switch: 'switch',
+  hypervisor: 'controller',
+  enclosure: 'controller',
+};
+
+/** A power feed, switch, hypervisor or enclosure is a fact on each card that depends on it. */
+function domainRows(domain: FailureDomain, index: DesignIndex): RowPart[] {
+  const owners = dependentsOf(domain, index).map((element) => (isA(Disk, element) ? element.serverId : element.id));
+  return [undefined, ...owners].map((cardId) => ({
+    part: 'row',
+    elementId: domain.id,
+    cardId,
+    section: 'fact',
+    icon: DOMAIN_ICONS[domain.sort],
+    label: domain.name,
+    details: [DOMAIN_WORDS[domain.sort]],
+    layer: 'failure-domains',
+  }));
+}
+
+function serviceParts(service: Service, context: ViewContext): CardDiagramPart[] {
+  const { serverId } = currentHost(service, context);
+  const { id: elementId, name: label } = service;
+  const layer = `service-${service.role}`;
+  const rows = floatingRows(
+    { elementId, section: 'service', icon: 'service', label, details: [], layer },
+    serverId,
+    candidateServersOf(service),
+  );
+  const mount = dataMountOf(service, serverId, context.index);
+  if (!mount) return rows;
+  const ends = { from: elementId, to: mount.id, serverId };
+  return [...rows, { part: 'link', elementId, ...ends, meaning: 'use', heads: 'forward', label: [], layer }];
+}
+
+function mountParts(mount: Mount, context: ViewContext): CardDiagramPart[] {
+  const { serverId } = currentHost(mount, context);
+  const { id: elementId, name, path, sourceId } = mount;
+  const filesystem = context.index.find(Filesystem, sourceId);
+  const details = [...(path === name ? [] : [path]), ...(filesystem ? [FILESYSTEM_NAMES[filesystem.fsType]] : [])];
+  const row = { elementId, section: 'mount', icon: 'mount', label: name, details, usedAs: path } as const;
+  const rows = floatingRows({ ...row, layer: 'mounts' }, serverId, candidateServersOf(mount));
+  if (sourceId === undefined) return rows;
+  const ends = { from: elementId, to: sourceId, serverId };
+  return [
+    ...rows,
+    { part: 'link', elementId, ...ends, meaning: 'use', heads: 'forward', label: [path], layer: 'mounts' },
+  ];
+}
+
+const FILESYSTEM_NAMES: Readonly<Record<Filesystem['fsType'], string>> = {
+  ext4: 'ext4',
+  xfs: 'XFS',
+  gfs2: 'GFS2',
+  ocfs2: 'OCFS2',
+};
+
+function diskRow({ id, serverId, name, size, purpose }: Disk, index: DesignIndex): RowPart {
+  return {
+    part: 'row',
+    elementId: id,
+    cardId: serverId,
+    section: 'disk',
+    icon: 'disk',
+    label: name,
+    details: sizeDetail(size, index),
+    ...(purpose === 'os' && { layer: 'os-disks' }),
+  };
+}

@@ -1,0 +1,76 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import type { CardDiagramPart, RowState } from '../../../diagram/model/cardParts.ts';
+import { Disk } from '../../common/index.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Replica, Resource, Volume } from '../model/elements.ts';
+import { resourceFacts } from '../simulation/facts.ts';
+import { primariesOf } from '../simulation/primaries.ts';
+import { isDisconnected, replicationOf } from './replicationOf.ts';
+
+/** The backing disks show the DRBD resource and its role, and a link joins them. */
+export function cards(context: ViewContext): readonly CardDiagramPart[] {
+  return context.index.all(Volume).flatMap((volume) => {
+    const resource = context.index.find(Resource, volume.resourceId);
+    return resource ? volumeParts(volume, resource, context) : [];
+  });
+}
+
+function volumeParts(volume: Volume, resource: Resource, context: ViewContext): CardDiagramPart[] {
+  const { index } = context;
+  const hasSeveral = index.by(Volume, 'resourceId', resource.id).length > 1;
+  const name = `DRBD ${resource.resourceName}${hasSeveral ? `/${volume.number}` : ''}`;
+  const backingOf = (replica: Replica): ElementId | undefined =>
+    replica.disks.find((disk) => disk.volumeId === volume.id)?.backingId;
+  const ownDiskOf = (replica: Replica): ElementId | undefined => index.find(Disk, backingOf(replica))?.id;
+  const rowOf = (replica: Replica): string => ownDiskOf(replica) ?? `${replica.id}~${volume.id}`;
+
+  const rows = index.by(Replica, 'resourceId', resource.id).flatMap((replica): CardDiagramPart[] => {
+    const state = stateOf(replica, { volume, resource }, context);
+    const [diskId, backingId] = [ownDiskOf(replica), backingOf(replica)];
+    if (diskId !== undefined) return [{ part: 'annotation', elementId: diskId, detail: name, usedAs: name, state }];
+    // A tiebreaker has no disk, and a LUN is on another card: the replica gets a row of its own.
+    const own = { elementId: replica.id, key: volume.id };
+    const details = backingId === undefined ? ['diskless'] : [];
+    const row = { ...own, cardId: replica.serverId, section: 'disk', icon: 'disk', label: name, details } as const;
+    if (backingId === undefined) return [{ part: 'row', ...row, state }];
+    const ends = { from: rowOf(replica), to: backingId, serverId: replica.serverId };
+    return [
+      { part: 'row', ...row, state },
+      { part: 'link', ...own, key: `${volume.id}~backing`, ...ends, meaning: 'use', heads: 'forward', label: [] },
+    ];
+  });
+  const holders = index.by(Replica, 'resourceId', resource.id).filter((replica) => backingOf(replica) !== undefined);
+  const orderOf = (replica: Replica): number => index.get(replica.serverId)?.order ?? 0;
+  const links = replicationOf(volume, resource, context).map(({ source, target, ...line }): CardDiagramPart => {
+    const common = { ...line, part: 'link', to: rowOf(target) } as const;
+    if (target.role !== 'tie-breaker') {
+      return { ...common, from: rowOf(source), meaning: 'replication', label: [name, `protocol ${resource.protocol}`] };
+    }
+    // A tiebreaker is connected to every replica. The line goes to the nearest one that it still reaches.
+    const distanceTo = (replica: Replica): number => Math.abs(orderOf(replica) - orderOf(target));
+    const nearestFirst = holders.toSorted((a, b) => distanceTo(a) - distanceTo(b));
+    const reached = nearestFirst.find((replica) => !isDisconnected(replica, target, context.simulation));
+    return {
+      ...common,
+      from: rowOf(reached ?? nearestFirst[0] ?? source),
+      meaning: 'vote',
+      label: [],
+      isCut: !reached,
+    };
+  });
+  return [...rows, ...links];
+}
+
+function stateOf(
+  { serverId, role }: Replica,
+  { volume, resource }: { readonly volume: Volume; readonly resource: Resource },
+  { simulation, offerOf }: ViewContext,
+): RowState {
+  if (simulation.failed.has(serverId) || simulation.fenced.has(serverId)) return { word: 'offline', tone: 'bad' };
+  if (role === 'tie-breaker') return { word: 'Tiebreaker', tone: 'standby' };
+  const disk = resourceFacts(simulation, resource.id)?.replicas[serverId]?.disk ?? 'UpToDate';
+  const isPrimary = primariesOf(resource, simulation).includes(serverId);
+  if (isPrimary && offerOf(volume.id, serverId).access === 'none') return { word: 'no access', tone: 'bad' };
+  if (disk !== 'UpToDate') return { word: disk, tone: 'caution' };
+  return isPrimary ? { word: 'Primary', tone: 'active' } : { word: 'Secondary', tone: 'standby' };
+}

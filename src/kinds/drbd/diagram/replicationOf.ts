@@ -1,0 +1,60 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import type { SimulationState } from '../../../core/model/simulationState.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Replica, type Resource, type Volume } from '../model/elements.ts';
+import { pairOf, resourceFacts } from '../simulation/facts.ts';
+import { primariesOf } from '../simulation/primaries.ts';
+
+/** A connection from the replica that is written to another one. */
+export interface Replication {
+  /** The resource, or the replica if that is a tiebreaker. */
+  readonly elementId: ElementId;
+  /** The same for both directions, so that a failover reverses the line and does not replace it. */
+  readonly key: string;
+  readonly source: Replica;
+  readonly target: Replica;
+  readonly heads: 'forward' | 'both' | 'none';
+  readonly isCut: boolean;
+}
+
+/** True if two replicas of a resource have lost their connection. */
+export function isDisconnected(one: Replica, other: Replica, simulation: SimulationState): boolean {
+  return resourceFacts(simulation, one.resourceId)?.connected.includes(pairOf(one.serverId, other.serverId)) === false;
+}
+
+/** The connections of one volume. Without a primary, they have the direction that the design intends. */
+export function replicationOf(volume: Volume, resource: Resource, { index, simulation }: ViewContext): Replication[] {
+  const facts = resourceFacts(simulation, resource.id);
+  const replicas = index.by(Replica, 'resourceId', resource.id);
+  const holders = replicas.filter((replica) => replica.disks.some((disk) => disk.volumeId === volume.id));
+  const primaries = primariesOf(resource, simulation);
+  const source =
+    holders.find((replica) => primaries.includes(replica.serverId)) ??
+    holders.find((replica) => replica.role === 'primary') ??
+    holders[0];
+  if (!source) return [];
+  const isApart = (target: Replica): boolean => isDisconnected(source, target, simulation);
+  const isDetached = ({ serverId }: Replica): boolean => facts?.replicas[serverId]?.disk === 'Diskless';
+  return [
+    ...holders
+      .filter((target) => target !== source)
+      .map((target): Replication => ({
+        elementId: resource.id,
+        key: [volume.id, ...[target.id, source.id].sort()].join('~'),
+        source,
+        target,
+        heads: resource.mode === 'dual-primary' && target.role === 'primary' ? 'both' : 'forward',
+        isCut: isApart(target) || isDetached(source) || isDetached(target),
+      })),
+    ...replicas
+      .filter((replica) => replica.role === 'tie-breaker')
+      .map((target): Replication => ({
+        elementId: target.id,
+        key: volume.id,
+        source,
+        target,
+        heads: 'none',
+        isCut: isApart(target),
+      })),
+  ];
+}

@@ -1,0 +1,112 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import type { CardDiagramPart, RowState } from '../../../diagram/model/cardParts.ts';
+import { Disk, isConnected, Server, sizeDetail } from '../../common/index.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { brickSetsOf, bricksOf, type BrickSet } from '../model/brickSets.ts';
+import { GlusterVolume, Peer, Pool, type Brick } from '../model/elements.ts';
+import { usableSize } from '../model/usableSize.ts';
+import { stopsBricks } from '../simulation/serverQuorum.ts';
+
+/** A pool is a frame. A volume is a card between its clients and the pool, and its bricks are named on their disks. */
+export function cards(context: ViewContext): readonly CardDiagramPart[] {
+  const { index } = context;
+  const serverRanks = new Map(index.all(Server).map((server, at) => [server.id, at]));
+  return [
+    ...index.all(Pool).map(({ id, name }): CardDiagramPart => ({
+      part: 'frame',
+      elementId: id,
+      role: 'group',
+      name,
+      title: /gluster/i.test(name) ? name : `GlusterFS pool ${name}`,
+      memberIds: index.by(Peer, 'poolId', id).map((peer) => peer.serverId),
+      layer: 'gluster-pools',
+    })),
+    ...index.all(GlusterVolume).flatMap((volume) => volumeParts(volume, serverRanks, context)),
+  ];
+}
+
+function volumeParts(
+  volume: GlusterVolume,
+  serverRanks: ReadonlyMap<ElementId, number>,
+  context: ViewContext,
+): CardDiagramPart[] {
+  const { index, paths, simulation } = context;
+  const wiring = { index, failed: simulation.failed };
+  const networkId = index.find(Pool, volume.poolId)?.networkId;
+  const sets = brickSetsOf(index, volume);
+  const rowOf = (brick: Brick): ElementId => index.find(Disk, brick.backingId)?.id ?? brick.id;
+  const isDown = ({ id, serverId, backingId }: Brick): boolean =>
+    [id, serverId, backingId ?? id].some((one) => simulation.failed.has(one)) || stopsBricks(volume, serverId, wiring);
+
+  const brickParts = (brick: Brick, set: BrickSet, number: number): CardDiagramPart[] => {
+    const name =
+      sets.length > 1 && volume.form !== 'distribute' ? `${volume.volumeName}, set ${number}` : volume.volumeName;
+    const healthy: RowState =
+      brick === set.arbiter ? { word: 'arbiter', tone: 'standby' } : { word: 'brick', tone: 'active' };
+    const state: RowState = isDown(brick) ? { word: 'offline', tone: 'bad' } : healthy;
+    const { id, serverId, backingId } = brick;
+    if (rowOf(brick) !== id) return [{ part: 'annotation', elementId: rowOf(brick), detail: name, state, alsoId: id }];
+    const row = { elementId: id, cardId: serverId, section: 'disk', icon: 'disk', label: brick.name } as const;
+    const use = { elementId: id, key: 'backing', from: id, serverId, meaning: 'use', heads: 'forward' } as const;
+    return [
+      { part: 'row', ...row, details: [name], state },
+      ...(backingId === undefined ? [] : [{ part: 'link', ...use, to: backingId, label: [] } as const]),
+    ];
+  };
+  // Each brick of a set is linked to its neighbor on the left.
+  const setLinks = (set: BrickSet): CardDiagramPart[] => {
+    const rankOf = (brick: Brick): number => serverRanks.get(brick.serverId) ?? 0;
+    const bricks = set.bricks.toSorted((a, b) => rankOf(a) - rankOf(b));
+    return bricks.slice(1).map((brick, at) => {
+      const left = bricks[at] ?? brick;
+      return {
+        part: 'link',
+        elementId: brick.id,
+        from: rowOf(left),
+        to: rowOf(brick),
+        meaning: 'replication',
+        heads: 'both',
+        label: [],
+        isCut: isDown(brick) || isDown(left) || !isConnected(wiring, brick.serverId, left.serverId, networkId),
+      };
+    });
+  };
+  const usable = sizeDetail(usableSize(volume, paths), index).map((size) => `${size} usable`);
+  return [
+    {
+      part: 'card',
+      elementId: volume.id,
+      role: 'fabric',
+      icon: 'export',
+      name: volume.name,
+      title: `Volume ${volume.volumeName}`,
+      subtitles: [describeLayout(volume), ...(sets.length > 1 ? [countSets(volume, sets.length)] : []), ...usable],
+      order: volume.order,
+    },
+    ...sets.flatMap((set, at) => set.bricks.flatMap((brick) => brickParts(brick, set, at + 1))),
+    ...sets.flatMap(setLinks),
+    ...bricksOf(index, volume).map((brick): CardDiagramPart => ({
+      part: 'link',
+      elementId: volume.id,
+      key: brick.id,
+      from: volume.id,
+      to: brick.serverId,
+      meaning: 'path',
+      heads: 'none',
+      label: [],
+      isCut: isDown(brick),
+    })),
+  ];
+}
+
+/** The layout in the words of `gluster volume create`. */
+function describeLayout({ form, setSize, redundancy }: GlusterVolume): string {
+  if (form === 'distribute') return 'distributed';
+  if (form === 'arbiter') return 'replica 3 arbiter 1';
+  return form === 'disperse' ? `disperse ${setSize} redundancy ${redundancy}` : `replica ${setSize}`;
+}
+
+function countSets({ form }: GlusterVolume, count: number): string {
+  if (form === 'distribute') return `${count} bricks`;
+  return `${count} ${form === 'disperse' ? 'disperse' : 'replica'} sets`;
+}

@@ -1,0 +1,61 @@
+import type { CardDiagramPart, RowPart } from '../../../diagram/model/cardParts.ts';
+import { cardAddress, candidateServersOf, currentHost, floatingRows, Mount, sizeDetail } from '../../common/index.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Export, Filer, NfsServer } from '../model/elements.ts';
+import { placesOfServing } from '../simulation/serving.ts';
+
+/** A filer is a card with its exports. An NFS server and its exports are rows on the servers that can run it. */
+export function cards(context: ViewContext): readonly CardDiagramPart[] {
+  const { index } = context;
+  return [
+    ...index.all(Filer).flatMap((filer) => filerParts(filer, context)),
+    ...index.all(NfsServer).flatMap((server) => serverParts(server, context)),
+  ];
+}
+
+function filerParts(filer: Filer, context: ViewContext): CardDiagramPart[] {
+  const { id, name, hostName, heads, order, siteId } = filer;
+  const title = hostName === '' ? name : hostName;
+  const subtitles = [...(title === name ? [] : [name]), heads === 'pair' ? '2 heads' : '1 head'];
+  return [
+    { part: 'card', elementId: id, role: 'storage', icon: 'server', name, title, subtitles, order, siteId },
+    ...cardAddress({ ...filer, elementId: id, cardId: id }, context.index),
+    ...context.index
+      .by(Export, 'filerId', id)
+      .map((item): CardDiagramPart => ({ ...exportRow(item, filer, context), part: 'row', cardId: id })),
+  ];
+}
+
+function serverParts(server: NfsServer, context: ViewContext): CardDiagramPart[] {
+  const { index } = context;
+  const mount = index.find(Mount, server.mountId);
+  const serverId = mount && currentHost(mount, context).serverId;
+  const candidates = mount ? candidateServersOf(mount) : [];
+  const isRunning = (placesOfServing(server, context).places[0]?.offer.access ?? 'none') !== 'none';
+  const row: Omit<RowPart, 'part' | 'cardId'> = {
+    elementId: server.id,
+    section: 'service',
+    icon: 'service',
+    label: server.name,
+    details: [server.hostName],
+    isGroup: true,
+    state: isRunning ? { word: 'running', tone: 'active' } : { word: 'stopped', tone: 'bad' },
+  };
+  return [
+    ...floatingRows(row, serverId, candidates),
+    ...index
+      .by(Export, 'filerId', server.id)
+      .flatMap((item) => floatingRows(exportRow(item, server, context), serverId, candidates)),
+  ];
+}
+
+function exportRow(item: Export, host: Filer | NfsServer, { index }: ViewContext): Omit<RowPart, 'part' | 'cardId'> {
+  return {
+    elementId: item.id,
+    section: 'mount',
+    icon: 'export',
+    label: item.name,
+    details: [`NFS ${item.version}`, ...sizeDetail(item.size, index)],
+    usedAs: `${host.hostName}:${item.path}`,
+  };
+}

@@ -1,0 +1,120 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import { groupBy } from '../../../core/model/groupBy.ts';
+import type { CardDiagramPart, RowState } from '../../../diagram/model/cardParts.ts';
+import { isLayerShown, Network, sizeDetail } from '../../common/index.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { Lun, SanArray, SanController, SanPath, SanSwitch } from '../model/elements.ts';
+import { isAlive } from '../model/sanPaths.ts';
+
+const LAYER = 'san-paths';
+
+/** An array is a card with its controllers and LUNs. Each switch is a card with a color that its paths share. */
+export function cards(context: ViewContext): readonly CardDiagramPart[] {
+  const { index } = context;
+  const switches = index.all(SanSwitch);
+  // An iSCSI fabric has the color of its network.
+  const networkIds = index.all(Network).map((network) => network.id);
+  const colors = new Map(
+    switches.map(({ id, networkId }, at) => [
+      id,
+      networkId === undefined ? networkIds.length + at : networkIds.indexOf(networkId),
+    ]),
+  );
+  return [
+    ...index.all(SanArray).map(({ id, name, transport, order, siteId }): CardDiagramPart => ({
+      part: 'card',
+      elementId: id,
+      role: 'storage',
+      icon: 'server',
+      name,
+      title: name,
+      subtitles: [transport === 'fc' ? 'Fibre Channel' : 'iSCSI'],
+      order,
+      siteId,
+    })),
+    ...switches.flatMap((item) => switchParts(item, colors.get(item.id) ?? 0, context)),
+    ...index.all(SanController).map((controller) => controllerRow(controller, colors, context)),
+    ...index.all(Lun).map(({ id, arrayId, name, size }): CardDiagramPart => ({
+      part: 'row',
+      elementId: id,
+      cardId: arrayId,
+      section: 'disk',
+      icon: 'lun',
+      label: name,
+      details: sizeDetail(size, index),
+    })),
+  ];
+}
+
+function switchParts(item: SanSwitch, color: number, { index, simulation }: ViewContext): CardDiagramPart[] {
+  const { id, name, order, siteId } = item;
+  const paths = index.by(SanPath, 'switchId', id);
+  const works = (path: SanPath): boolean => isAlive(path, { index, failed: simulation.failed });
+  const line = { part: 'link', meaning: 'path', heads: 'none', color, layer: LAYER } as const;
+  const perController = groupBy(paths, (path) => path.controllerId);
+  const ports = groupBy(perController.keys(), (one) => index.find(SanController, one)?.arrayId);
+  const card = { elementId: id, role: 'fabric', icon: 'switch', name, title: name, order, siteId, color } as const;
+  return [
+    { part: 'card', ...card, subtitles: [], layer: LAYER },
+    ...[...groupBy(paths, (path) => path.serverId)].map(([serverId, own]): CardDiagramPart => ({
+      part: 'row',
+      elementId: own[0].id,
+      alsoIds: own.slice(1).map((path) => path.id),
+      cardId: serverId,
+      section: 'fact',
+      icon: 'switch',
+      label: count(own.length, 'path'),
+      details: [`via ${name}`],
+      state: pathState(own.filter(works).length, own.length),
+      color,
+      layer: LAYER,
+    })),
+    ...paths.map((path): CardDiagramPart => ({
+      ...line,
+      elementId: path.id,
+      key: 'switch',
+      from: path.serverId,
+      to: id,
+      label: [],
+      isCut: !works(path),
+    })),
+    ...[...ports.values()].flatMap((controllerIds) =>
+      controllerIds.map((to): CardDiagramPart => ({
+        ...line,
+        elementId: id,
+        key: to,
+        from: id,
+        to,
+        label: [count(controllerIds.length, 'port')],
+        isCut: perController.get(to)?.some(works) !== true,
+      })),
+    ),
+  ];
+}
+
+function pathState(working: number, all: number): RowState {
+  if (working === all) return { word: '', tone: 'plain' };
+  return working === 0 ? { word: 'down', tone: 'bad' } : { word: `${all - working} down`, tone: 'caution' };
+}
+
+function controllerRow(
+  { id, arrayId, name, port }: SanController,
+  colors: ReadonlyMap<ElementId, number>,
+  { index }: ViewContext,
+): CardDiagramPart {
+  const [switchId, ...others] = new Set(index.by(SanPath, 'controllerId', id).map((path) => path.switchId));
+  return {
+    part: 'row',
+    elementId: id,
+    cardId: arrayId,
+    section: 'fact',
+    icon: 'controller',
+    label: name,
+    details: isLayerShown('addresses', index) ? [port] : [],
+    color: others.length === 0 && isLayerShown(LAYER, index) ? colors.get(switchId ?? '') : undefined,
+  };
+}
+
+function count(number: number, noun: string): string {
+  return `${number} ${noun}${number === 1 ? '' : 's'}`;
+}

@@ -12,6 +12,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html',
   '.css': 'text/css',
   '.png': 'image/png',
+  '.svg': 'image/svg+xml',
 };
 
 /** Publishes the guide and the reference as HTML beside the app, so that its help can link to them, also offline. */
@@ -36,7 +37,7 @@ function manualFiles(): ReadonlyMap<string, string | Uint8Array> {
     readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) => posix.join(folder, ...path.split(sep))),
   );
   const pages = new Set(sources.filter((path) => path.endsWith('.md')));
-  const assets = [STYLE, ...sources.filter((path) => path.endsWith('.png'))];
+  const assets = [STYLE, ...sources.filter((path) => /\.(png|svg)$/.test(path))];
   return new Map<string, string | Uint8Array>([
     ...[...pages].map((path) => [htmlName(path), renderPage(path, pages)] as const),
     ...assets.map((path) => [path, readFileSync(path)] as const),

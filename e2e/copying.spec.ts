@@ -38,7 +38,7 @@ test('an author chooses what the figure shows, and copies it for any text: by mo
     await copied('SVG'),
   );
   expect(picture).toMatchObject({ title: 'DRBD, single-primary', paper: '#10151c' });
-  expect(picture.words).toEqual(expect.arrayContaining(['fence_alice', '192.0.2.10']));
+  expect(picture.words).toEqual(expect.arrayContaining(['IPMI fencing', '192.0.2.10']));
   expect(picture.words).not.toContain('OS Disk');
 
   await dialog.getByLabel('PNG size').selectOption('1×');
@@ -54,7 +54,7 @@ test('an author chooses what the figure shows, and copies it for any text: by mo
   await tabTo(dialog.getByRole('button', { name: 'Copy DOT' }));
   await page.keyboard.press('Enter');
   const dot = await copied('DOT');
-  expect(dot).toMatch(/^digraph \w+ \{\n[^]*bgcolor="#10151c"[^]*fence_alice[^]*\n\}\n$/);
+  expect(dot).toMatch(/^digraph \w+ \{\n[^]*bgcolor="#10151c"[^]*IPMI fencing[^]*\n\}\n$/);
   await tabTo(dialog.getByRole('button', { name: 'Copy reST block' }));
   await page.keyboard.press('Space');
   expect(await copied('reST block')).toMatch(/^\.\. graphviz::\n {3}:alt: DRBD, single-primary\n.*\n\n {3}digraph /);

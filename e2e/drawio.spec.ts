@@ -31,6 +31,8 @@ test('the draw.io export opens in mxGraph with containers, attached connectors a
     const { mxGraph, mxCodec, mxUtils } = window as any;
     const graph = new mxGraph(document.getElementById('graph'));
     graph.setHtmlLabels(true);
+    // Plain mxGraph would load an icon for each container.
+    graph.foldingEnabled = false;
     const file = mxUtils.parseXml(xml);
     const model = graph.getModel();
     new mxCodec(file).decode(file.querySelector('mxGraphModel'), model);
@@ -40,7 +42,7 @@ test('the draw.io export opens in mxGraph with containers, attached connectors a
     const ancestors = [];
     for (let cell = replication.target; cell.vertex; cell = cell.parent) ancestors.push(cell.id);
     const before = end();
-    graph.moveCells([model.getCell('group-server-bob')], 50, 0);
+    graph.moveCells([model.getCell('group-server-bob')], -50, 0);
     return {
       attached: edges.filter((edge: { source: unknown; target: unknown }) => edge.source && edge.target).length,
       ancestors,
@@ -51,7 +53,7 @@ test('the draw.io export opens in mxGraph with containers, attached connectors a
   expect(seen).toEqual({
     attached: lines,
     ancestors: ['box-disk-bob-ldap', 'group-server-bob', 'group-cluster-kolab'],
-    moved: 50,
+    moved: -50,
   });
   await expect(editor.locator('#graph')).toContainText('<img src=x');
   await expect(editor.locator('#graph img')).toHaveCount(0);

@@ -22,6 +22,7 @@ const FILES: Readonly<Record<string, readonly [name: string, start: string]>> = 
   SVG: ['nas.svg', '<?xml'],
   PNG: ['nas.png', '\x89PNG'],
   'HTML page': ['nas.html', '<!doctype html>'],
+  'draw.io file': ['nas.drawio', '<?xml'],
   DOT: ['nas.dot', 'digraph'],
   'reST block': ['nas.rst', '.. graphviz::'],
   'design file': ['nas.quorate.json', '{'],

@@ -195,7 +195,7 @@ test('the menu of an element opens over the figure that has the full screen; a n
   await expect.poll(isFull).toBe(true);
   await workbench.figure().locator(':focus').press('m');
   await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Simulate failure' }).click();
-  await expect(workbench.drawn(/^alice, failed/)).toBeVisible();
+  await expect(workbench.drawn(/^bob, failed/)).toBeVisible();
   expect(await isFull()).toBe(true);
   await workbench.figure().locator(':focus').press('F2');
   await expect(page.getByRole('textbox', { name: 'New name for bob' })).toBeFocused();

@@ -79,11 +79,14 @@ function labelOf(texts: readonly Text[]): string {
   return escapeXml([...lines.values()].map((line) => line.map(run).join('&nbsp; ')).join('<br>'));
 }
 
-function shapeStyle({ shapes: [outline, header], kind }: DrawingItem, isContainer: boolean): Style {
+function shapeStyle({ shapes, kind }: DrawingItem, isContainer: boolean): Style {
+  const [outline, header] = shapes;
+  // The rule above a row becomes its border.
+  const rule = shapes.find((shape) => shape.tag === 'rect' && shape.height < 1);
   if (outline === undefined || outline.tag === 'text') return { fillColor: 'none', strokeColor: 'none' };
   const paint = {
     fillColor: outline.fill,
-    strokeColor: outline.stroke ?? 'none',
+    strokeColor: outline.stroke ?? rule?.fill ?? 'none',
     strokeWidth: outline.strokeWidth,
     dashed: outline.strokeDasharray === undefined ? undefined : 1,
   };
@@ -111,7 +114,7 @@ function textStyle([first]: readonly Text[], { x, y }: Rect): Style {
     fontSize: Math.min(11, first.fontSize),
     verticalAlign: 'top',
     spacing: 0,
-    spacingTop: short(first.y - y - first.fontSize - 5),
+    spacingTop: short(first.y - y - first.fontSize - 2),
   };
   return first.textAnchor === 'middle'
     ? { ...top, align: 'center' }
@@ -147,6 +150,7 @@ function writeBus(item: DrawingItem, area: Rect, parent: Parent): string[] {
   const { stroke, strokeWidth, strokeDasharray } = item.shapes.find((shape) => shape.tag === 'path') ?? {};
   const line = {
     shape: 'line',
+    collapsible: 0,
     strokeColor: stroke,
     strokeWidth,
     dashed: strokeDasharray === undefined ? undefined : 1,

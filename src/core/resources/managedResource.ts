@@ -7,7 +7,8 @@ import type { Need } from '../storage/offer.ts';
 export interface ManagedOperation {
   readonly name: string;
   readonly interval: string;
-  readonly timeout?: string;
+  /** At least what the agent's metadata advises. Pacemaker ignores that advice and defaults to 20 s. */
+  readonly timeout: string;
   readonly role?: 'Promoted' | 'Unpromoted';
   readonly onFail?: 'restart' | 'fence';
   /** How closely the agent looks: its own levels, 0 unless told otherwise (OCF_CHECK_LEVEL). */

@@ -32,7 +32,7 @@ function manageLocks(index: DesignIndex): readonly ManagedResource[] {
       operations: [
         { name: 'start', interval: '0s', timeout: '90s' },
         { name: 'stop', interval: '0s', timeout: '100s' },
-        { name: 'monitor', interval: '60s', onFail: 'fence' },
+        { name: 'monitor', interval: '60s', timeout: '60s', onFail: 'fence' },
       ],
       form: { type: 'clone', interleave: true },
       serverIds: [...new Set(mounts.flatMap((mount) => candidateServersOf(mount)))],
@@ -59,9 +59,9 @@ function manageAddresses(index: DesignIndex): readonly ManagedResource[] {
         agent: { standard: 'ocf', provider: 'heartbeat', type: 'IPaddr2' } as const,
         parameters: { ip: address.ip, ...(prefix === undefined ? {} : { cidr_netmask: String(prefix) }) },
         operations: [
-          { name: 'start', interval: '0s', timeout: '20s' },
-          { name: 'stop', interval: '0s', timeout: '20s' },
-          { name: 'monitor', interval: '10s' },
+          { name: 'start', interval: '0s', timeout: '60s' },
+          { name: 'stop', interval: '0s', timeout: '60s' },
+          { name: 'monitor', interval: '10s', timeout: '60s' },
         ],
         form: { type: 'member', group: group.id, rank: GROUP_RANK.address + count - 1 } as const,
         serverIds: group.serverIds,

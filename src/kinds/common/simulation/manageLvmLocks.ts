@@ -21,7 +21,7 @@ export function manageLvmLocks(index: DesignIndex): readonly ManagedResource[] {
       operations: [
         { name: 'start', interval: '0s', timeout: '90s' },
         { name: 'stop', interval: '0s', timeout: '90s' },
-        { name: 'monitor', interval: '30s', onFail: 'fence' },
+        { name: 'monitor', interval: '30s', timeout: '90s', onFail: 'fence' },
       ],
       form: { type: 'clone', interleave: true },
       serverIds: [...serverIds],

@@ -37,7 +37,7 @@ function manageClone({ id, mounts }: ClusterMounts, index: DesignIndex, paths: P
   return {
     id,
     ...filesystemOf(mounts[0], index, paths),
-    operations: [...START_STOP, { name: 'monitor', interval: '20s', onFail: 'fence' }],
+    operations: [...START_STOP, { name: 'monitor', interval: '20s', timeout: `${MONITOR_TIMEOUT}s`, onFail: 'fence' }],
     form: { type: 'clone', interleave: true },
     serverIds,
     prefersFirst: false,
@@ -70,14 +70,18 @@ function manageMount(
 /** Seconds that a look at a device may take, beside what its storage makes it wait. */
 const LOOK = 30;
 
+/** The minimum timeout of a filesystem monitor, in seconds. The agent advises 40. */
+const MONITOR_TIMEOUT = 60;
+
 /**
  * By itself the agent looks whether the filesystem is mounted, which it still is when the server has lost its storage: there it
  * reads the device as well (ocf_heartbeat_Filesystem(7), OCF_CHECK_LEVEL). To write a file would find a filesystem that has shut
  * itself down, too, but stop the services on a full one. `waits`: how long the storage may make each server wait.
  */
 function watchMount(waits: readonly number[]): ManagedOperation {
-  const common = { name: 'monitor', interval: '20s', onFail: 'restart' } as const;
-  return waits.length === 0 ? common : { ...common, timeout: `${Math.max(...waits) + LOOK}s`, checkLevel: 10 };
+  const seconds = Math.max(MONITOR_TIMEOUT, ...waits.map((wait) => wait + LOOK));
+  const common = { name: 'monitor', interval: '20s', timeout: `${seconds}s`, onFail: 'restart' } as const;
+  return waits.length === 0 ? common : { ...common, checkLevel: 10 };
 }
 
 const START_STOP: readonly ManagedOperation[] = [
@@ -120,7 +124,7 @@ function manageService(
     operations: [
       { name: 'start', interval: '0s', timeout: '300s' },
       { name: 'stop', interval: '0s', timeout: '180s' },
-      { name: 'monitor', interval: '30s', timeout: '60s' },
+      { name: 'monitor', interval: '30s', timeout: '100s' },
     ],
     form: { type: 'member', group: group.id, rank: GROUP_RANK.service + at },
     serverIds: group.serverIds,

@@ -18,7 +18,10 @@ export function managed(index: DesignIndex, paths: PathContext): readonly Manage
   ];
 }
 
-/** Timings: ocf_linbit_drbd(7). The two monitors differ, because Pacemaker tells operations apart by interval. */
+/**
+ * Timeouts are from ocf_linbit_drbd(7), except for the monitors, which exceed the advised 20 s on a busy host. Their
+ * intervals differ, because Pacemaker identifies operations by name and interval.
+ */
 function manageResource(resource: Resource, index: DesignIndex): ManagedResource {
   const replicas = index.by(Replica, 'resourceId', resource.id);
   const primaryFirst = [...replicas].sort((a, b) => rankOf(a) - rankOf(b));
@@ -34,8 +37,8 @@ function manageResource(resource: Resource, index: DesignIndex): ManagedResource
       { name: 'demote', interval: '0s', timeout: '90s' },
       { name: 'notify', interval: '0s', timeout: '90s' },
       { name: 'reload', interval: '0s', timeout: '30s' },
-      { name: 'monitor', interval: '29s', role: 'Promoted' },
-      { name: 'monitor', interval: '31s', role: 'Unpromoted' },
+      { name: 'monitor', interval: '29s', timeout: '60s', role: 'Promoted' },
+      { name: 'monitor', interval: '31s', timeout: '60s', role: 'Unpromoted' },
     ],
     form: { type: 'promotable', promotedMax: dual ? 2 : 1, cloneMax: replicas.length, interleave: true },
     serverIds: primaryFirst.map((replica) => replica.serverId),

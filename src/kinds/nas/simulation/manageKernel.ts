@@ -10,7 +10,7 @@ import { stateDirOf } from '../model/stateDir.ts';
 import type { PlaceInGroup } from './placeInGroup.ts';
 
 const START: ManagedOperation = { name: 'start', interval: '0s', timeout: '40s' };
-const MONITOR: ManagedOperation = { name: 'monitor', interval: '10s', timeout: '20s' };
+const MONITOR: ManagedOperation = { name: 'monitor', interval: '10s', timeout: '60s' };
 
 /** What the kernel waits for a silent client unless it is told otherwise, in seconds (nfs.conf(5), lease-time). */
 const LEASE_SECONDS = 90;

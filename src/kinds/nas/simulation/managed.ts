@@ -25,9 +25,9 @@ function manageGanesha(server: NfsServer, { index, id, member }: PlaceInGroup): 
     agent: { standard: 'systemd', type: 'nfs-ganesha' },
     parameters: {},
     operations: [
-      { name: 'start', interval: '0s', timeout: '90s' },
+      { name: 'start', interval: '0s', timeout: '100s' },
       { name: 'stop', interval: '0s', timeout: '100s' },
-      { name: 'monitor', interval: '30s' },
+      { name: 'monitor', interval: '30s', timeout: '100s' },
     ],
     elementIds: [server.id, ...exports.map((served) => served.id)],
     title: server.name,

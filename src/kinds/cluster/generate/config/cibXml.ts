@@ -1,11 +1,11 @@
 import type { ConfigLine } from '../../../../bundle/files/configFragment.ts';
 import { xmlLines, type XmlNode } from '../../../../bundle/files/xmlLines.ts';
-import type { ManagedOperation, ManagedResource } from '../../../../core/resources/managedResource.ts';
+import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
 import type { Unit } from '../../model/units.ts';
 import { cloneOptions } from './cloneOptions.ts';
 import type { OwnedConstraint } from './constraints.ts';
 import { fenceLevels, type FenceLevel } from './fenceLevels.ts';
-import { checkLevelOf, operationAttributes } from './operations.ts';
+import { checkLevelOf, operationAttributes, type CibOperation } from './operations.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import type { FencePlan } from './planFence.ts';
 import { fenceMeta, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
@@ -113,7 +113,7 @@ function primitiveNode(resource: ManagedResource): XmlNode {
   return { ...node('primitive', { id, class: agent.standard, ...provider, type: agent.type }, children), elementIds };
 }
 
-function operationNode(owner: string, operation: ManagedOperation): XmlNode {
+function operationNode(owner: string, operation: CibOperation): XmlNode {
   const { name, interval, checkLevel } = operation;
   const id = `${owner}-${name}-interval-${interval}`;
   const children = checkLevel === undefined ? [] : [nvset('instance_attributes', id, checkLevelOf(checkLevel))];

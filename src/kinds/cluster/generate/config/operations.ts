@@ -10,8 +10,11 @@ export function operationWords(operation: ManagedOperation): readonly string[] {
   return ['op', name, ...Object.entries(options).map(([option, value]) => `${option}=${value}`)];
 }
 
+/** An operation in the CIB. That of a fence device has no timeout, because `pcmk_monitor_timeout` takes precedence. */
+export type CibOperation = Omit<ManagedOperation, 'timeout'> & { readonly timeout?: string };
+
 /** The attributes of an operation that Pacemaker reads, other than its name. */
-export function operationAttributes(operation: ManagedOperation): Readonly<Record<string, string>> {
+export function operationAttributes(operation: CibOperation): Readonly<Record<string, string>> {
   const { interval, timeout, role, onFail } = operation;
   return {
     interval,

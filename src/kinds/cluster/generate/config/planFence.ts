@@ -23,6 +23,12 @@ export interface FencePlan {
   readonly avoids: string | undefined;
 }
 
+/**
+ * The parameter that sets the timeout of a device's start, probe and recurring monitor, which otherwise get the 20 s of any
+ * operation (pacemaker-fenced(7)).
+ */
+export const MONITOR_TIMEOUT = 'pcmk_monitor_timeout';
+
 /** A node that a device fences. */
 export interface FenceTarget {
   readonly serverId: ElementId;
@@ -60,7 +66,7 @@ export function planFence(
     hosts,
     id,
     agent: isDiskless(device) ? 'fence_watchdog' : device.agent,
-    parameters: { ...parameters[device.agent](), ...delaysOf(device) },
+    parameters: { ...parameters[device.agent](), ...delaysOf(device), [MONITOR_TIMEOUT]: '60s' },
     avoids: hosts.length === 1 && !isDiskless(device) ? hosts[0] : undefined,
   };
 }

@@ -27,9 +27,12 @@ export function resourceDefaults(cluster: Cluster): Readonly<Record<string, stri
   };
 }
 
-/** The meta attributes of a fence device. It does not count toward node priority. */
+/**
+ * The meta attributes of a fence device. It does not count toward node priority. Failures expire, because one failed start
+ * would otherwise keep the device stopped, and no longer monitored, until someone cleans it up.
+ */
 export function fenceMeta(cluster: Cluster): Readonly<Record<string, string>> {
-  return cluster.priorityDelay === undefined ? {} : { priority: '0' };
+  return { 'failure-timeout': '300s', ...(cluster.priorityDelay === undefined ? {} : { priority: '0' }) };
 }
 
 /** The meta attributes of a resource (Pacemaker Explained, resource meta-attributes). */

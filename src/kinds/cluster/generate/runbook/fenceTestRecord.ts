@@ -2,6 +2,7 @@ import { strToU8 } from 'fflate';
 import { sha256 } from '../../../../formats/sha256.ts';
 import { fenceLevels } from '../config/fenceLevels.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
+import { MONITOR_TIMEOUT } from '../config/planFence.ts';
 
 /** The configuration for which a node's fencing test is valid. */
 export interface FenceTestRecord {
@@ -11,12 +12,17 @@ export interface FenceTestRecord {
   readonly digest: string;
 }
 
-/** A test stays valid while the node is fenced by the same devices with the same parameters. */
+/**
+ * A test stays valid while the node is fenced by the same devices with the same parameters. The monitor timeout does not
+ * affect fencing, so it is no reason to power-cycle a node again.
+ */
 export function fenceTestRecord(plan: ClusterPlan, host: string): FenceTestRecord {
   const own = plan.fences.filter(({ hosts }) => hosts.includes(host));
   const devices = [
     ...own.map(({ id, agent, parameters }) => {
-      const pairs = Object.entries(parameters).map(([name, value]) => `${name}=${value}`);
+      const pairs = Object.entries(parameters)
+        .filter(([name]) => name !== MONITOR_TIMEOUT)
+        .map(([name, value]) => `${name}=${value}`);
       return [id, agent, ...pairs.sort()].join(' ');
     }),
     ...fenceLevels(plan).flatMap((level) =>

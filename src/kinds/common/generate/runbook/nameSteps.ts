@@ -55,7 +55,7 @@ hosts=$(awk -v host="$HOST" -v address="$address" '${LOOPBACK_NAMES} {
   if (mine != " " host && !said[mine]++) print address mine
   if (others != "") print $1 others
 }' /etc/hosts)
-printf '%s\n' "$hosts" >/etc/hosts`,
+printf '%s\\n' "$hosts" >/etc/hosts`,
       elementIds: [],
     },
   ];

@@ -1,0 +1,26 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { engine } from '../../src/engine/engine.ts';
+import { generator } from '../../src/engine/generator.ts';
+import { templateDesign } from '../support/drbdVariants.ts';
+import { scratchHost } from '../support/scratchHost.ts';
+
+test('/etc/hosts ends with a newline and has no stray blanks after the loopback entry is removed', () => {
+  const host = scratchHost(templateDesign('drbd-single-primary'), 'bob', 'keep_old() { :; }');
+  host.put('hosts/bob/etc/hosts', '192.0.2.32 bob\n');
+  host.put('local-hosts', '127.0.0.1 localhost\n127.0.1.1 bob.example.org bob\n');
+  const step = host.steps('15-files.sh', /loopback entries/).replaceAll(/(?<!HOST)\/etc\/hosts/g, 'local-hosts');
+  expect(host.run(step).status).toBe(0);
+  expect(readFileSync(join(host.root, 'local-hosts'), 'utf8')).toBe(
+    '127.0.0.1 localhost\n192.0.2.32 bob.example.org bob\n',
+  );
+});
+
+test.each(engine.templates.map(({ id }) => id))(
+  'no printf format of %s spans lines, where it would be indented',
+  (id) => {
+    const lines = generator.configs(engine.analyze(templateDesign(id))).flatMap((file) => file.lines);
+    expect(lines.map(({ text }) => text).filter((text) => /printf '[^']*$/.test(text))).toEqual([]);
+  },
+);

@@ -23,9 +23,17 @@ export function allOnline(hosts: readonly ClusterHost[]): string {
   return hosts.map(({ host }) => `crm_node --list | grep ' ${host} member' >/dev/null`).join(' && ');
 }
 
+/**
+ * A shell test for whether Pacemaker has completed the join of this host. After a boot, a host is a Corosync member well
+ * before that.
+ */
+export function hasJoined({ host }: ClusterHost): string {
+  return `crm_mon -1 --output-as=xml | grep '<node name="${host}" .* online="true" .* pending="false"' >/dev/null`;
+}
+
 /** Waits for all nodes to join the cluster, and exits the script on timeout. */
 export function awaitMembers(hosts: readonly ClusterHost[], seconds: number): string {
-  return `wait_for ${seconds} ${quoteShell(allOnline(hosts))} 'all nodes to join the cluster' ||
+  return `wait_for ${seconds} ${quoteShell(hosts.map(hasJoined).join(' && '))} 'all nodes to join the cluster' ||
   fail 'not all nodes have joined the cluster. Check crm_mon -1 and corosync-cfgtool -s'`;
 }
 

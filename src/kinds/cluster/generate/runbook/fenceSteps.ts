@@ -4,7 +4,7 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import { NEEDS_TARGET } from '../../model/needsTarget.ts';
 import { isDiskless } from '../../model/sbdTimings.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
-import { awaitMembers, clusterHosts, type ClusterHost } from './clusterHosts.ts';
+import { awaitMembers, clusterHosts, hasJoined, type ClusterHost } from './clusterHosts.ts';
 import { fenceTestRecord } from './fenceTestRecord.ts';
 import { fenceTests, PROVEN, provenLine, type FenceTest } from './fenceTests.ts';
 
@@ -29,7 +29,10 @@ export function fenceSteps(plan: ClusterPlan, index: DesignIndex): readonly Runb
   ];
 }
 
-/** Queries each device from the nodes that can use it. A watchdog cannot be queried. */
+/**
+ * Queries each device from the nodes that can use it. A watchdog cannot be queried. A node that has just booted registers its
+ * devices late, and until then a query fails although the credentials are correct.
+ */
 export function answerSteps(
   phase: 'fencing' | 'verify',
   { cluster, fences }: ClusterPlan,
@@ -41,7 +44,9 @@ export function answerSteps(
     stage: 'fence-status',
     title: `Check the status of the fence device ${id}`,
     hostIds: hosts.flatMap(({ id: hostId, host }) => (host === avoids ? [] : [hostId])),
-    run: `wait_for 90 'stonith_admin --query ${id} --timeout 60' 'fence device ${id} to respond' ||
+    run: `wait_for 300 'stonith_admin --list-registered | grep -Fw ${id}' 'Pacemaker to register the fence device ${id}' ||
+  fail 'Pacemaker has not registered ${id} on this node. Check crm_mon -1 -rf and journalctl -u pacemaker'
+wait_for 90 'stonith_admin --query ${id} --timeout 60' 'fence device ${id} to respond' ||
   fail '${id} does not respond. Check its address, username and password'`,
     elementIds: [device.id],
   }));
@@ -76,7 +81,7 @@ function fenceStep(
       `wait_for 120 ${gone} '${target.host} to leave the cluster' || fail '${target.host} is still in the cluster, so the fence device did not power it off'`,
       // Fencing is verified at this point. Membership is checked again before the next node is fenced.
       `printf '%s\\n' ${proof} >${mark}`,
-      `wait_for ${BOOT} ${quoteShell(`crm_node --list | grep -q ' ${target.host} member'`)} '${target.host} to boot and rejoin the cluster' ||
+      `wait_for ${BOOT} ${quoteShell(hasJoined(target))} '${target.host} to boot and rejoin the cluster' ||
   fail '${target.host} did not rejoin the cluster. Check its console, and check that corosync and pacemaker are enabled at boot'`,
     ].join('\n'),
     // Recorded as an attribute, because a node that rejoins does not receive the fencing history.

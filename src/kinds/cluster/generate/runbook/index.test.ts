@@ -118,7 +118,9 @@ test('members share keys, and a key for messages only where they are encrypted',
 test('the configuration is loaded in maintenance, on the last member, when all are there', () => {
   const load = lastOf(pair(), 'cluster');
   expect(load?.hostIds).toEqual(['server-bob']);
-  expect(load?.run).toMatch(/' alice member'.*' bob member'[^]*maintenance-mode --update true[^]*cibadmin --replace/);
+  expect(load?.run).toMatch(
+    /"alice" \S+ online.*"bob" \S+ online[^]*maintenance-mode --update true[^]*cibadmin --replace/,
+  );
   expect(stepsOf(pair(), 'resources')[0]?.run).toContain('maintenance-mode --delete');
 });
 

@@ -23,6 +23,9 @@ const BEFORE = [
   '35-shared-storage',
 ];
 
+/** Output that looks like a fault on a healthy cluster. */
+const MISLEADING = /Stack: unknown|Multiple attributes match/;
+
 const labFile = (name: string): string =>
   readFileSync(fileURLToPath(new URL(`../lab/${name}`, import.meta.url)), 'utf8');
 
@@ -82,7 +85,7 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
       const outcomes: string[] = [];
       for (const host of hosts) {
         const { code, output } = await runScript(lab, host, script, confirm);
-        if (code !== 0) outcomes.push(`${script} on ${host}: ${output}`);
+        if (code !== 0 || MISLEADING.test(output)) outcomes.push(`${script} on ${host}: ${output}`);
       }
       return outcomes.join('');
     };
@@ -149,6 +152,7 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
         'true',
       );
       expect(await ask('alice', 'crm_resource --resource p_ip_kolab --locate 2>&1')).toContain('NOT running');
+      expect(await ask('alice', 'crm_mon -1')).toContain('Stack: corosync');
       expect(await faults(HOSTS, '40-cluster.sh')).toBe('');
     });
 

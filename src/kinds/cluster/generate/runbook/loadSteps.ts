@@ -1,6 +1,7 @@
 import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import type { PlacedPlan } from '../config/clusterPlans.ts';
+import type { ClusterPlan } from '../config/planCluster.ts';
 import { awaitMembers, clusterHosts, ownName } from './clusterHosts.ts';
 import { fenceTests, PROVEN } from './fenceTests.ts';
 import { heldServices } from './heldServices.ts';
@@ -65,6 +66,7 @@ export function loadSteps({ plan, folder }: PlacedPlan, context: ViewContext): r
         `trap 'rm -f "$cib"' EXIT`,
         `(filled ${source}) >"$cib"`,
         'CIB_file="$cib" crm_attribute --type crm_config --name maintenance-mode --update true',
+        keepProperties(plan),
         ...hold,
         ...fenceTests(plan, context.index).map(({ target }) => keepProof(target.host)),
         // Compare after our own target roles are set, to detect any other stopped resource that would start.
@@ -79,6 +81,14 @@ export function loadSteps({ plan, folder }: PlacedPlan, context: ViewContext): r
   ];
 }
 
+/** Preserves the properties that Pacemaker sets itself. With SBD, the bundle has its own have-watchdog. */
+function keepProperties({ sbd }: ClusterPlan): string {
+  return `for property in cluster-infrastructure cluster-name dc-version${sbd ? '' : ' have-watchdog'}; do
+  ! value=$(crm_attribute --type crm_config --name "$property" --query --quiet 2>/dev/null) ||
+    CIB_file="$cib" crm_attribute --type crm_config --name "$property" --update "$value"
+done`;
+}
+
 /** Preserves a node's fencing test result. It stays valid unless the devices change. */
 function keepProof(host: string): string {
   return `! proof=$(crm_attribute --node ${host} --name ${PROVEN} --query --quiet 2>/dev/null) ||
@@ -87,9 +97,10 @@ function keepProof(host: string): string {
 
 /**
  * A shell command that marks a resource as stopped in the file `$cib`. `holder` is its clone, if any. Running resources
- * are left alone, because the configuration can be reloaded in production.
+ * are left alone, because the configuration can be reloaded in production. Without --force, crm_resource searches the
+ * whole group first and reports the attributes of other members as duplicates.
  */
 function holdLine(id: string, holder: string = id): string {
   return `crm_resource --resource ${id} --locate 2>/dev/null | grep 'running on: ' >/dev/null ||
-  CIB_file="$cib" crm_resource --resource ${holder} --meta --set-parameter target-role --parameter-value Stopped`;
+  CIB_file="$cib" crm_resource --resource ${holder} --meta --set-parameter target-role --parameter-value Stopped --force`;
 }

@@ -39,7 +39,8 @@ crm_attribute --node "$HOST" --name ${attributeOf(id)} --update "$owner"`,
       run: [
         AGREE,
         ...held.map((own) => agreeLine(own, taking)),
-        ...held.map(({ id }) => `crm_resource --resource ${id} --meta --delete-parameter target-role`),
+        // Without --force, the attributes of the group's other members are reported as duplicates.
+        ...held.map(({ id }) => `crm_resource --resource ${id} --meta --delete-parameter target-role --force`),
         SETTLE_COMMAND,
       ].join('\n'),
       elementIds,

@@ -21,6 +21,7 @@ const STAND_INS: Readonly<Record<string, string>> = {
   drbdadm: DRBDADM,
   // Nothing runs but what the files say.
   drbdsetup: '#!/bin/sh\n[ "$1" = show ] || exec /usr/sbin/drbdsetup "$@"\n',
+  dscreate: '#!/bin/sh\nmkdir -p /etc/dirsrv/slapd-kolab && : >/etc/dirsrv/slapd-kolab/dse.ldif\n',
   modinfo: '#!/bin/sh\necho 9.2.12\n',
   // Nothing is installed until it was asked for.
   'dpkg-query': '#!/bin/bash\ngrep -qxF -- "${*: -1}" /run/packages && printf installed\n',
@@ -146,11 +147,7 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'drbdmeta', 'mkfs.xfs'))('the ru
     await ask('alice', 'mv /run/kept /etc/quorate/secrets/drbd_secret');
   });
 
-  test('a service is not sent to the storage before it has an instance, and not without a word', async () => {
-    const start = 'Run dscreate interactive';
-    expect(await faults(HOSTS, '15-files.sh', UNITS)).toContain(start);
-    for (const host of HOSTS)
-      await ask(host, 'mkdir -p /etc/dirsrv/slapd-kolab && : >/etc/dirsrv/slapd-kolab/dse.ldif');
+  test('the LDAP instance is created, but no data is moved without confirmation', async () => {
     expect(await faults(['alice'], '15-files.sh', 'mariadb')).toMatch(/CONFIRM=(?!mariadb)/);
     expect(await ask('alice', 'ls /etc/dirsrv')).toBe('slapd-kolab');
   });

@@ -19,6 +19,7 @@ const STAGES = {
     'drbd-source',
     'other-drbd',
     'nfs-server',
+    'service-instance',
   ],
   secrets: ['qdevice-tools', 'built-in', 'gluster-tls'],
   packages: [
@@ -37,6 +38,7 @@ const STAGES = {
     'hostnames',
     'cyrus-services',
     'service-instance',
+    'service-addresses',
     'disable-sockets',
     'stop-sockets',
     'disable-services',
@@ -148,6 +150,7 @@ const STAGES = {
     'sctp',
     'cyrus-services',
     'services-running',
+    'service-addresses',
     'nfs-exports',
     'units-disabled',
   ],

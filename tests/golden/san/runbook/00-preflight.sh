@@ -172,4 +172,27 @@ if on kolab1; then
   set -e
 fi
 
+if on kolab1 kolab2; then
+  begin 'Check that no other LDAP instance conflicts with dirsrv@kolab'
+  set +e
+  (
+    set -e
+    if {
+      [ -e /etc/dirsrv/slapd-kolab/dse.ldif ] ||
+      directories_of false /etc/dirsrv/slapd-kolab /var/lib/dirsrv/slapd-kolab |
+        lead_to /srv/kolab
+    } >/dev/null 2>&1; then
+      say "  nothing left to do"
+    else
+      for other in /etc/dirsrv/slapd-*/dse.ldif; do
+        case $other in *.removed/dse.ldif | *.before-quorate/dse.ldif) continue ;; esac
+        [ ! -e "$other" ] ||
+          fail "this host has the LDAP instance $(dirname "$other"), but the design uses dirsrv@kolab. Migrate its data to an instance named kolab, or remove it"
+      done
+    fi
+  )
+  noted $?
+  set -e
+fi
+
 end_phase

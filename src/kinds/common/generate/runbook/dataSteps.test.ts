@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { queueStep } from './dataSteps.ts';
 
 const SETTINGS = {
+  'apparmor.d/postfix-common': '  /var/spool/postfix/etc/* r,\n',
   'default/saslauthd': 'OPTIONS="-c -m /var/spool/postfix/var/run/saslauthd"\n',
   'default/opendkim': '# SOCKET=local:/var/spool/postfix/opendkim/opendkim.sock\n',
   'network/postfix': 'cp /etc/resolv.conf /var/spool/postfix/etc/resolv.conf\n',
@@ -17,7 +18,7 @@ const SETTINGS = {
 /** What the step says on a host; `chroot` as in master.cf. */
 function cautions(hasRsyslog: boolean, chroot: 'y' | 'n'): string {
   const etc = mkdtempSync(join(tmpdir(), 'quorate-etc-'));
-  for (const folder of ['default', 'network', 'postfix', 'rsyslog.d']) mkdirSync(join(etc, folder));
+  for (const folder of ['apparmor.d', 'default', 'network', 'postfix', 'rsyslog.d']) mkdirSync(join(etc, folder));
   for (const [path, text] of Object.entries(SETTINGS)) writeFileSync(join(etc, path), text);
   const host = `set -euo pipefail
 postconf() { if [ "$1" = -h ]; then echo /var/spool/postfix; else printf 'n\\n${chroot}\\n'; fi; }

@@ -21,9 +21,6 @@ export function dataSteps(context: ViewContext): readonly RunbookStep[] {
     const common = { hostIds: [at.hostId], elementIds: [at.service.id, at.mount.id] };
     const byHand = at.mountedBy === 'hand';
     return [
-      ...(at.service.role === 'ldap'
-        ? [{ ...common, phase: 'files' as const, stage: 'service-instance' as const, ...instancePart(words) }]
-        : []),
       { ...common, phase: 'files', stage: 'link-data', ...linkPart(words, at.isHome) },
       ...(at.isHome
         ? [
@@ -92,16 +89,6 @@ type Part = Omit<RunbookStep, 'phase' | 'stage' | 'hostIds' | 'elementIds'>;
 /** Shell that checks all directories with a library function and reports those that fail. */
 function testOf({ list, mount }: Words, look: 'lead_to' | 'lie_on'): string {
   return `${list} |\n  ${look} ${quoteShell(mount)}`;
-}
-
-/** The administrator creates the instance, because it needs a suffix and passwords (dscreate(8)). */
-function instancePart(words: Words): Part {
-  const why = `${words.name} has no instance "kolab" on this host. Run dscreate interactive and create an instance named kolab`;
-  return {
-    title: `Check that ${words.unit} has an instance`,
-    done: testOf(words, 'lead_to'),
-    run: `[ -e /etc/dirsrv/slapd-kolab/dse.ldif ] ||\n  fail ${quoteShell(why)}`,
-  };
 }
 
 function linkPart(words: Words, isHome: boolean): Part {
@@ -200,7 +187,7 @@ export function queueStep(common: Pick<RunbookStep, 'hostIds' | 'elementIds'>): 
     stage: 'postfix-queue',
     title: 'Check that no other service uses the Postfix queue directory',
     run: `queue=$(postconf -h queue_directory)
-grep -rlsE --exclude-dir=postfix --exclude-dir=selinux --exclude=postfix --exclude=postfix.conf -- "^[^#]*$queue/" /etc |
+grep -rlsE --exclude-dir=postfix --exclude-dir=selinux --exclude-dir='apparmor*' --exclude='*.before-quorate' --exclude=postfix --exclude=postfix.conf -- "^[^#]*$queue/" /etc |
   while read -r file; do
     caution "$file refers to a path in $queue, which fails over without that service. Use a socket under /run instead. If Postfix runs in a chroot, disable the chroot (postconf -F '*/*/chroot = n', postfix reload)"
   done || true

@@ -165,10 +165,11 @@ describe('the data of a service', () => {
     expect(steps[1]?.run).toContain('mount /dev/drbd0 "$point"');
   });
 
-  test('of LDAP needs an instance that only its administrator can make', () => {
-    const step = stepOf(pair(), /^Check that dirsrv@kolab has an instance$/);
+  test('of LDAP gets an instance on each host', () => {
+    const step = stepOf(pair(), /^Create the LDAP instance kolab$/);
     expect(step?.hostIds).toEqual(['server-alice', 'server-bob']);
-    expect(step?.run).toMatch(/slapd-kolab\/dse\.ldif[^]*dscreate interactive/);
+    expect(step?.done).toContain('slapd-kolab/dse.ldif');
+    expect(step?.run).toContain('dscreate from-file');
   });
 
   test('that lies on no mount of the design is left where it is', () => {

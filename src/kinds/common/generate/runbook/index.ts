@@ -9,6 +9,8 @@ import { serviceUnit } from '../../model/serviceUnits.ts';
 import { cyrusSteps } from './cyrusSteps.ts';
 import { dataSteps } from './dataSteps.ts';
 import { diskSteps } from './diskSteps.ts';
+import { ldapSecrets, ldapSteps } from './ldapSteps.ts';
+import { listenerSteps } from './listenerSteps.ts';
 import { mountSteps } from './mountSteps.ts';
 import { nameSteps } from './nameSteps.ts';
 import { packages } from './packages.ts';
@@ -52,6 +54,7 @@ export function deploy(context: ViewContext): DeploymentPart {
     hostIds: index.all(Server).map(({ id }) => id),
     packages: packages(index),
     ports: ports(index),
+    secrets: ldapSecrets(index),
     steps: [
       ...systemSteps(index),
       ...nameSteps(index),
@@ -59,6 +62,8 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...mountSteps(context),
       ...dataSteps(context),
       ...cyrusSteps(index),
+      ...ldapSteps(context),
+      ...listenerSteps(context),
       ...serviceSteps(context),
     ],
     sections: teardownSection(context),

@@ -21,6 +21,11 @@ const FOR_SERVICES: Readonly<Partial<Record<Service['role'], readonly string[]>>
   database: ['3306'],
 };
 
+/** The TCP ports on which a service may listen. */
+export function servicePorts(role: Service['role']): readonly string[] {
+  return FOR_ALL[role] ?? FOR_SERVICES[role] ?? [];
+}
+
 /**
  * The ports of each service, on every server that it can fail over to. Directories and databases are open to the
  * servers of the services that call them, or of all services if the design specifies no callers. A directory is also

@@ -313,6 +313,36 @@ test('a dual-primary pair that loses its replication link keeps one writer', () 
   expect(cut.offers.offerOf('drbd-data-volume-0', 'server-bob').access).toBe('none');
 });
 
+describe('the loser of the fence-peer race between two primaries', () => {
+  const pair = patchElement(templateDesign('drbd-dual-primary'), 'drbd-data', { networkIds: ['network-replication'] });
+
+  test('stays suspended and is fenced before its services move', () => {
+    const { steps, fenced } = play(pair, ...fail('network-replication')).simulation;
+    expect([...fenced]).toEqual(['server-bob']);
+    expect(steps.map(({ text, why }) => `${text} ${why}`).join('\n')).toMatch(
+      /Writes are suspended[^]*cannot be stopped on bob.*either one can lose[^]*fences bob[^]*IMAP/,
+    );
+  });
+
+  test('keeps its services if it cannot be fenced', () => {
+    const cut = play(pair, ...fail('fence-bob', 'network-replication'));
+    expect([...cut.simulation.fenced]).toEqual([]);
+    expect(runsOn(cut, 'p_imap')).toBe('bob');
+    expect(cut.offers.offerOf('drbd-data-volume-0', 'server-bob').access).toBe('none');
+  });
+
+  test('is only demoted if the fencing policy does not suspend I/O', () => {
+    const cut = play(patchElement(pair, 'drbd-data', { fencing: 'resource-only' }), ...fail('network-replication'));
+    expect([...cut.simulation.fenced]).toEqual([]);
+    expect(primaries(cut, 'p_drbd_data')).toBe('alice');
+  });
+
+  test('is primary again after the link and the node have recovered', () => {
+    const back = ['network-replication', 'server-bob'].map((elementId) => ({ type: 'recover' as const, elementId }));
+    expect(primaries(play(pair, ...fail('network-replication'), ...back), 'p_drbd_data')).toBe('alice bob');
+  });
+});
+
 function withoutCluster(): Design {
   return removeElements(engine.catalog, single, ['cluster-kolab']);
 }

@@ -69,13 +69,35 @@ test.skipIf(!hasTools('crm_simulate'))(
 );
 
 test.skipIf(!hasTools('crm_simulate'))(
-  'a rival primary that loses the replication link is demoted, and its services move',
+  'with resource-only, a rival primary that loses the replication link is demoted, and its services move',
+  () => {
+    const design = patchElement(templateDesign('drbd-dual-primary'), 'drbd-data', {
+      networkIds: ['network-replication'],
+      fencing: 'resource-only',
+    });
+    const { app, pacemaker } = followCourse(design, [fail('network-replication'), recover('network-replication')]);
+    expect(pacemaker).toEqual(app);
+  },
+);
+
+test.skipIf(!hasTools('crm_simulate'))(
+  'a rival primary whose suspended filesystem cannot be unmounted is fenced',
   () => {
     const design = patchElement(templateDesign('drbd-dual-primary'), 'drbd-data', {
       networkIds: ['network-replication'],
     });
-    const { app, pacemaker } = followCourse(design, [fail('network-replication'), recover('network-replication')]);
-    expect(pacemaker).toEqual(app);
+    withFolder((folder) => {
+      const healthy = engine.analyze(design);
+      const cut = engine.analyze(design, [fail('network-replication')]);
+      writeBundleTo(folder, generator.configs(healthy));
+      const simulator = openSimulator(join(folder, 'cluster/cib.xml'), nodeIds(healthy), folder);
+      simulator.settle(appScores(healthy));
+      simulator.settle(appScores(healthy));
+      simulator.failStop(appScores(cut), 'p_fs_data', 'bob');
+      const roles = simulator.settle(appScores(cut));
+      expect(simulator.fenced()).toEqual(['bob']);
+      expect(roles).toMatchObject(appRoles(cut));
+    });
   },
 );
 

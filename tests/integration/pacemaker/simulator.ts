@@ -17,6 +17,8 @@ export interface Simulator {
   settle(scores: Scores): Roles;
   /** The host crashes, is fenced, and the scheduler reacts. */
   crash(host: string): Roles;
+  /** Runs the next transition with these scores, in which the resource fails to stop on the host. */
+  failStop(scores: Scores, resource: string, host: string): void;
   /** The host comes back. */
   start(host: string): Roles;
   /** The partition of the cluster manager gains or loses quorum. */
@@ -48,10 +50,14 @@ export function openSimulator(cibPath: string, hosts: Readonly<Record<string, st
     cib = readFileSync(after, 'utf8');
     return readRoles(report);
   };
+  const runWith = (scores: Scores, ...args: string[]): Roles => {
+    for (const [host, id] of Object.entries(hosts)) cib = withScores(cib, id, scoresOn(host, scores));
+    return run(...args);
+  };
   return {
-    settle: (scores) => {
-      for (const [host, id] of Object.entries(hosts)) cib = withScores(cib, id, scoresOn(host, scores));
-      return run();
+    settle: (scores) => runWith(scores),
+    failStop: (scores, resource, host) => {
+      runWith(scores, '--op-fail', `${resource}_stop_0@${host}=1`);
     },
     crash: (host) => run('-f', host),
     start: (host) => run('-u', host),

@@ -70,6 +70,9 @@ const placePromotable: Placer = (unit, candidates, _placed, task) => {
   );
   const before = placementOf(task.simulation, resource.id).promotedOn;
   const scored = candidates.flatMap((serverId) => {
+    // A node that cannot stop the resource cannot demote it either.
+    if (before.includes(serverId) && whyStuck(resource, serverId, task.simulation) !== undefined)
+      return [{ serverId, score: Number.MAX_SAFE_INTEGER }];
     const score = resource.eligible?.(serverId, task.simulation, task.index).score ?? null;
     if (score === null || (task.frozen && !before.includes(serverId))) return [];
     const wishes = dependents.map((unit2) => preferenceFor(unit2, serverId) + stickinessOf(unit2, serverId, task));

@@ -18,7 +18,11 @@ export function connectReplicas(scene: ResourceContext): void {
     const key = pairOf(a, b);
     if (connected.includes(key) || !before.includes(key) || !isUp(scene, a) || !isUp(scene, b)) continue;
     const text = `${serverName(scene, a)} and ${serverName(scene, b)} stop replicating ${scene.resource.resourceName}.`;
-    logEvent(scene, { text, why: 'The replication link is down.', mood: 'bad' }, [a, b]);
+    const pause =
+      scene.resource.fencing === 'resource-and-stonith'
+        ? ' Writes are suspended until the fence-peer handler succeeds.'
+        : '';
+    logEvent(scene, { text, why: `The replication link is down.${pause}`, mood: 'bad' }, [a, b]);
   }
 }
 

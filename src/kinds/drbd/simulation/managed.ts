@@ -6,6 +6,7 @@ import { managedIdOf, promotionNeeds } from '../model/drbdDevice.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
 import { quorumPolicyOf } from '../model/quorumPolicy.ts';
 import { promotionEligibility } from './eligibility.ts';
+import { whySuspended } from './whySuspended.ts';
 
 /**
  * What the cluster manager has to start for the elements of this kind: each resource as a promotable clone, and the volume
@@ -47,6 +48,7 @@ function manageResource(resource: Resource, index: DesignIndex): ManagedResource
     elementIds: [resource.id, ...replicas.map((replica) => replica.id)],
     title: resource.resourceName,
     ownQuorum: ownQuorumOf(resource, replicas.filter(({ role }) => role !== 'tie-breaker').length),
+    whyStuck: (serverId, simulation) => whySuspended(resource, serverId, simulation),
     eligible: (serverId, simulation, ownIndex) => promotionEligibility(resource, serverId, simulation, ownIndex),
   };
 }

@@ -65,7 +65,7 @@ function hasFencing({ resource, context }: ResourceContext): boolean {
   return resource.fencing !== 'dont-care' && isManaged(resource, context.simulation) && placement.apart !== true;
 }
 
-/** Two primaries that lose each other: the fence-peer handler of one wins, and the cluster demotes the other. */
+/** Two primaries that lose each other: the fence-peer handler of one wins, and the cluster demotes or fences the other. */
 function holdBackRival(scene: ResourceContext): void {
   const [winner, ...rivals] = diskful(scene)
     .map((replica) => replica.serverId)

@@ -16,6 +16,8 @@ const ACTIONS = new Set(['start', 'stop', 'monitor', 'promote', 'demote', 'notif
 /** Pacemaker's metadata for systemd units, which it prints only while systemd is running. */
 const SYSTEMD = ['start', 'stop', 'monitor'].map((name) => `<action name="${name}" timeout="100"/>`).join('');
 
+const SCHEDULER = 'crm_simulate';
+
 const metadata = new Map<string, string>();
 
 function advisedTimeouts({
@@ -35,7 +37,7 @@ function advisedTimeouts({
   );
 }
 
-describe.skipIf(!hasTools('crm_resource', 'crm_simulate'))('operation timeouts', () => {
+describe.skipIf(!hasTools('crm_resource', SCHEDULER))('operation timeouts', () => {
   test('every operation of every variant has at least the timeout that its agent advises', () => {
     const resources = variants.flatMap((variant) => engine.analyze(variant.design()).view.managed);
     const tooShort = resources.flatMap(({ agent, operations }) => {
@@ -57,7 +59,7 @@ describe.skipIf(!hasTools('crm_resource', 'crm_simulate'))('operation timeouts',
     const [file, graph] = [join(folder, 'cluster/cib.xml'), join(folder, 'graph.xml')];
     const cib = readFileSync(file, 'utf8');
     writeFileSync(file, withOnlineNodes(cib));
-    execFileSync('crm_simulate', ['--xml-file', file, '--run', '--save-graph', graph], { env: ENVIRONMENT });
+    execFileSync(SCHEDULER, ['--xml-file', file, '--run', '--save-graph', graph], { env: ENVIRONMENT });
     const start = /operation_key="fence_bob_start_0"[^>]*[^/]>[^]*?CRM_meta_timeout="(\d+)"/;
     expect(start.exec(readFileSync(graph, 'utf8'))?.[1]).toBe('60000');
     expect(cib).toContain('id="fence_bob-meta_attributes-failure-timeout" name="failure-timeout" value="300s"');

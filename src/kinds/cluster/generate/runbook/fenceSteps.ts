@@ -44,7 +44,7 @@ export function answerSteps(
     stage: 'fence-status',
     title: `Check the status of the fence device ${id}`,
     hostIds: hosts.flatMap(({ id: hostId, host }) => (host === avoids ? [] : [hostId])),
-    run: `wait_for 300 'stonith_admin --list-registered | grep -Fw ${id}' 'Pacemaker to register the fence device ${id}' ||
+    run: `device=${id} wait_for 300 'stonith_admin --list-registered | grep -Fw "$device"' 'Pacemaker to register the fence device ${id}' ||
   fail 'Pacemaker has not registered ${id} on this node. Check crm_mon -1 -rf and journalctl -u pacemaker'
 wait_for 90 'stonith_admin --query ${id} --timeout 60' 'fence device ${id} to respond' ||
   fail '${id} does not respond. Check its address, username and password'`,

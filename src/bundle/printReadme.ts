@@ -2,6 +2,7 @@ import type { ElementNote } from '../core/model/listNotes.ts';
 import type { Finding } from '../core/rules/rule.ts';
 import { escapeMarkdown, escapeMarkdownLines } from '../formats/markdown.ts';
 import type { ConfigFile } from './files/configFragment.ts';
+import { PREREQUISITES_HEADING } from './runbook/printPrerequisites.ts';
 
 /** The inputs for the README of a bundle. */
 export interface ReadmeFacts {
@@ -57,8 +58,15 @@ export function printReadme({ title, targetOs, files, findings, hasSvg, designNo
     '',
     'This bundle contains no secrets. Files contain `CHANGE_ME_` placeholders instead, which `secrets/README.md` describes.',
     '',
+    ...prerequisiteLines(files),
     ...noteLines(designNote, notes),
   ].join('\n');
+}
+
+function prerequisiteLines(files: readonly ConfigFile[]): readonly string[] {
+  const lines = files.find(({ path }) => path === 'runbook/README.md')?.lines.map(({ text }) => text) ?? [];
+  const start = lines.indexOf(PREREQUISITES_HEADING);
+  return start === -1 ? [] : [...lines.slice(start), ''];
 }
 
 function noteLines(designNote: string | undefined, notes: readonly ElementNote[]): readonly string[] {

@@ -68,6 +68,8 @@ export interface RunbookStep extends StepPosition {
   readonly destroys?: { readonly name: string; readonly what: string };
   /** A prerequisite for the administrator, as a Markdown sentence for the table of scripts. */
   readonly wants?: string;
+  /** For a preflight check: what the administrator must prepare, as plain sentences for the README. Defaults to the title. */
+  readonly requires?: string;
   readonly run: string;
   /** Must succeed afterward, whether the step ran or was skipped. */
   readonly check?: string;

@@ -5,6 +5,7 @@ import { linesOf, type ConfigLine } from '../files/configFragment.ts';
 import type { Deployment } from './deployment.ts';
 import { PHASES, SUPERVISED_PHASES, type Phase } from './phases.ts';
 import type { PhaseBody } from './printPhase.ts';
+import { printPrerequisites } from './printPrerequisites.ts';
 import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 import { secretsOf } from './secretsOf.ts';
 
@@ -51,6 +52,7 @@ name shown. Separate multiple names with spaces.
             ),
           ),
         ]),
+    ...printPrerequisites(context),
   ];
 }
 

@@ -31,6 +31,7 @@ export function conflictSteps(plan: ClusterPlan, index: DesignIndex): readonly R
       phase: 'preflight',
       stage: 'other-cluster',
       title: `Check that this host is in no cluster other than ${name}`,
+      requires: `Remove the host from any cluster other than ${name}.`,
       done: `is_ours ${CONF}`,
       run: `${READERS}
 found=$(name_in)

@@ -128,6 +128,7 @@ function reachabilitySteps(plan: ClusterPlan, index: DesignIndex): readonly Runb
         phase: 'preflight',
         stage: 'fence-reachable',
         title: `Check that ${id} at ${address} is reachable`,
+        requires: `Set up the fence device ${id} at ${address}, and a route to it. The fencing test checks its credentials.`,
         hostIds: hosts.flatMap(({ id: hostId, host }) => (host === avoids ? [] : [hostId])),
         run: `need_reach ${quoteShell(address)}`,
         elementIds: [device.id],

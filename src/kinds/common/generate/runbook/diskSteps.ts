@@ -4,6 +4,7 @@ import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { Disk, Filesystem, Mount } from '../../model/elements/index.ts';
+import { formatBytes } from '../../model/formatBytes.ts';
 import { isFixed } from '../config/fstabLines.ts';
 import { formatStep, mkfsLine } from './formatStep.ts';
 
@@ -34,6 +35,7 @@ function lookStep(disk: Disk): RunbookStep {
     phase: 'preflight',
     stage: 'disks',
     title: `Check that ${device} exists${isToBeEmpty(disk) ? ' and is empty' : ''}`,
+    requires: `Provide the ${isToBeEmpty(disk) ? 'empty ' : ''}${isVolume ? 'logical volume' : 'block device'} ${device} with at least ${size} bytes (${formatBytes(size)}).`,
     hostIds: [serverId],
     run: [
       `[ -b ${word} ] || fail ${quoteShell(`${device} is not a block device${hint}`)}`,

@@ -56,6 +56,7 @@ done`;
           phase: 'preflight',
           stage: 'service-instance',
           title: `Check that no other LDAP instance conflicts with ${unit}`,
+          requires: `If the host already has an LDAP instance, it must be named ${instance}. If it has none, the runbook creates one.`,
           run: refuseOthers,
         },
         {

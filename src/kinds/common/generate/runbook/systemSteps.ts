@@ -21,6 +21,7 @@ export function systemSteps(index: DesignIndex): readonly RunbookStep[] {
       phase: 'preflight',
       stage: 'target-os',
       title: `Check that the operating system is ${TARGET_OS[targetOs]}`,
+      requires: `Install ${TARGET_OS[targetOs]}, and set the hostname (uname -n) to the one in the design.`,
       run: `{ ${isSystem(targetOs)}; } || fail ${quoteShell(`this bundle was generated for ${TARGET_OS[targetOs]}`)}`,
     },
     {
@@ -28,6 +29,7 @@ export function systemSteps(index: DesignIndex): readonly RunbookStep[] {
       phase: 'preflight',
       stage: 'free-space',
       title: 'Check free disk space for packages',
+      requires: `Keep ${ROOM} MiB free in /usr and /var.`,
       run: `for directory in /usr /var; do
   free=$(df --output=avail -B 1M "$directory" | tail -n 1)
   [ "$free" -ge ${ROOM} ] || fail "$directory has $free MiB free, but packages and logs require ${ROOM} MiB"
@@ -38,6 +40,7 @@ done`,
       phase: 'preflight',
       stage: 'clock',
       title: 'Check time synchronization',
+      requires: 'Make an NTP server reachable. The preflight only warns if the clock is not synchronized yet.',
       run: `timedatectl show -p NTPSynchronized --value 2>/dev/null | grep -qx yes ||
   caution 'the clock is not synchronized with an NTP server yet. 10-packages.sh installs chrony, and 20-network-firewall.sh waits for synchronization'`,
     },

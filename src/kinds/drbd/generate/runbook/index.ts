@@ -16,6 +16,7 @@ import type { ViewContext } from '../../../contract/kind.ts';
 import { Resource } from '../../model/elements.ts';
 import { usedNetworkIds } from '../../model/usedNetworkIds.ts';
 import { planResource, type ResourcePlan } from '../config/planResource.ts';
+import { withModuleSource } from './moduleSource.ts';
 import { moduleSteps, packages } from './packages.ts';
 import { recordResource, resourceStateKey } from './recordResource.ts';
 import { serversOf, withDisk } from './resourceHosts.ts';
@@ -34,7 +35,7 @@ export function deploy(context: ViewContext): DeploymentPart {
     ports: plans.flatMap((plan) => ports(plan, context.index)),
     secrets: sharedSecret(plans),
     steps: [
-      ...moduleSteps(plans, context),
+      ...moduleSteps(plans, context).map((step) => withModuleSource(step, context.index)),
       ...storageSteps(plans, context),
       ...plans.flatMap(conflictSteps),
       ...plans.flatMap((plan) => [
@@ -82,6 +83,7 @@ function conflictSteps(plan: ResourcePlan): readonly RunbookStep[] {
       phase: 'preflight',
       stage: 'other-drbd',
       title: `Check that no existing DRBD resource conflicts with ${name}`,
+      requires: `Keep the name and the minor numbers of the DRBD resource ${name} free.`,
       hostIds: serversOf(replicas),
       done: `is_ours /etc/drbd.d/${name}.res`,
       run: [

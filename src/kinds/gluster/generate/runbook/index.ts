@@ -149,6 +149,7 @@ function conflictSteps(index: DesignIndex): readonly RunbookStep[] {
       phase: 'preflight',
       stage: 'other-pool',
       title: 'Check that this host is not in another trusted pool',
+      requires: 'Detach the host from any other GlusterFS trusted pool.',
       hostIds,
       run: `others=$(cat /var/lib/glusterd/peers/* 2>/dev/null | sed -n 's/^hostname[0-9]*=//p' | grep -vxF ${ours.join(' ')}) || true
 [ -z "$others" ] ||

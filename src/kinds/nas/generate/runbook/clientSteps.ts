@@ -48,6 +48,7 @@ function answerStep({ mount, host, served }: ExportMount, index: DesignIndex): R
       phase: isGiven ? 'preflight' : 'clients',
       stage: 'nfs-server',
       title: `Check that ${host.name} serves NFS`,
+      requires: `Enable NFS on ${host.name} at ${ip}.`,
       hostIds: candidateServersOf(mount),
       run: `wait_for ${isGiven ? 10 : 300} ${quoteShell(ask)} ${quoteShell(`NFS at ${ip}`)} || fail ${quoteShell(why)}`,
       elementIds: [host.id, served.id],

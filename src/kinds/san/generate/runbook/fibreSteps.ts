@@ -15,6 +15,7 @@ export function fibreSteps({ server, arrays, initiators }: SanClient): readonly 
       phase: 'preflight',
       stage: 'fc-ports',
       title: 'Check that the Fibre Channel ports match the design',
+      requires: 'Install the Fibre Channel ports with the WWPNs in the design.',
       run: ports.map(portTest).join('\n'),
     },
     {

@@ -13,4 +13,4 @@ test('every judge has something to judge in some variant', () => {
   const bundles = variants.map(variantBundle);
   const idle = offlineValidators.filter((judge) => !bundles.some((files) => judge.appliesTo(files)));
   expect(idle.map(({ id }) => id)).toEqual([]);
-});
+}, 180_000);

@@ -128,6 +128,12 @@ export const mixedVariants: readonly Variant[] = [
   { id: 'san-el-9', title: 'SAN on RHEL 9', design: on('el-9', 'san') },
   { id: 'glusterfs-ubuntu', title: 'GlusterFS on Ubuntu 24.04', design: on('ubuntu-24.04', 'glusterfs') },
   { id: 'nas-ubuntu', title: 'NAS on Ubuntu 24.04', design: on('ubuntu-24.04', 'nas') },
+  {
+    id: 'drbd-ubuntu-22.04',
+    title: 'DRBD, dual-primary, on Ubuntu 22.04',
+    design: on('ubuntu-22.04', 'drbd-dual-primary'),
+  },
+  { id: 'nas-el-8', title: 'NAS on RHEL 8', design: on('el-8', 'nas') },
   { id: 'drbd-sles-15', title: 'DRBD, cross-link, on SLES 15', design: on('sles-15', 'drbd-cross-link') },
   { id: 'nas-sles-15', title: 'NAS on SLES 15', design: on('sles-15', 'nas') },
 ];

@@ -25,6 +25,7 @@ const STAGES = {
   packages: [
     'ha-repositories',
     'gluster-repository',
+    'dnf-modules',
     'built-in',
     'disable-lock-daemons',
     'sctp',

@@ -49,7 +49,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
         </FieldRow>
         <LabeledSelect
           label="Target OS"
-          help="Determines the packages, paths and service names in the bundle."
+          help="Determines the packages, paths and service names in the bundle. Only Debian 12 was tried on booted hosts; the others are checked offline."
           value={design.targetOs}
           options={TARGET_OS}
           onChoose={(targetOs: TargetOs) => change(`Set target OS to ${TARGET_OS[targetOs]}`, { targetOs })}

@@ -39,6 +39,10 @@ const SOURCES = {
     title: 'SUSE Linux Enterprise High Availability 15, administration guide',
     url: 'https://documentation.suse.com/sle-ha/15-SP5/html/SLE-HA-all/book-administration.html',
   },
+  suse16: {
+    title: 'SUSE Linux Enterprise High Availability 16.0, release notes',
+    url: 'https://github.com/SUSE/release-notes/blob/main/adoc/sleha/version160.adoc',
+  },
   gfs2Debian: { title: 'Debian, package gfs2-utils', url: 'https://packages.debian.org/src:gfs2-utils' },
   gfs2Ubuntu: { title: 'Ubuntu, package gfs2-utils', url: 'https://packages.ubuntu.com/noble/gfs2-utils' },
   gfs2RedHat: {
@@ -129,6 +133,7 @@ export const STACKS: Readonly<Record<Stack, Statuses>> = {
       source: SOURCES.gfs2Gone,
     },
     'sles-15': { have: 'included', where: 'with the High Availability extension', source: SOURCES.suse },
+    'sles-16': { have: 'included', where: 'with the High Availability extension', source: SOURCES.suse16 },
   },
   ocfs2: {
     'debian-12': { have: 'included', where: 'as ocfs2-tools', source: SOURCES.ocfs2Debian },
@@ -139,6 +144,7 @@ export const STACKS: Readonly<Record<Stack, Statuses>> = {
     'el-9': noOcfs2,
     'el-10': noOcfs2,
     'sles-15': { have: 'included', where: 'with the High Availability extension', source: SOURCES.suse },
+    'sles-16': { have: 'absent', where: 'no longer supported; SLES 16 has GFS2 instead', source: SOURCES.suse16 },
   },
   glusterfs: {
     'debian-12': gluster('10.3', SOURCES.glusterDebian),

@@ -1,7 +1,7 @@
 import type { TargetOs } from '../../../core/model/design.ts';
 import { quoteShell } from '../../../formats/shell.ts';
 import type { Service } from './elements/index.ts';
-import { systemFamily, type SystemFamily } from './systemFamily.ts';
+import { systemFamily, type SystemFamily } from './targetSystems.ts';
 
 /** What the programs of a service write, as their packages come. */
 interface ServiceData {

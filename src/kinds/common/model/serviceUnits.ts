@@ -1,12 +1,13 @@
 import type { TargetOs } from '../../../core/model/design.ts';
 import type { Service } from './elements/index.ts';
+import { TARGET_SYSTEMS } from './targetSystems.ts';
 
 /**
  * The systemd unit by which people start a service of a Kolab server, now and at boot. Sources: unit files of the packages
  * 389-ds-base, cyrus-imapd, postfix, apache2 (httpd on RHEL) and mariadb-server.
  */
 export function serviceUnit(role: Service['role'], targetOs: TargetOs): string {
-  if (role === 'web') return targetOs.startsWith('el-') ? 'httpd' : 'apache2';
+  if (role === 'web') return TARGET_SYSTEMS[targetOs].family === 'red-hat' ? 'httpd' : 'apache2';
   return UNITS[role];
 }
 
@@ -16,15 +17,13 @@ export function serviceUnit(role: Service['role'], targetOs: TargetOs): string {
  * postfix of Debian 12; Debian 13 has one unit).
  */
 export function daemonUnit(role: Service['role'], targetOs: TargetOs): string {
-  return role === 'smtp' && WITH_INSTANCES.has(targetOs) ? 'postfix@-' : serviceUnit(role, targetOs);
+  return role === 'smtp' && TARGET_SYSTEMS[targetOs].hasPostfixInstances ? 'postfix@-' : serviceUnit(role, targetOs);
 }
 
 /** The socket unit that starts the service on demand. Debian's mariadb-server enables it on installation. */
 export function socketUnit(role: Service['role']): string | undefined {
   return role === 'database' ? 'mariadb.socket' : undefined;
 }
-
-const WITH_INSTANCES: ReadonlySet<TargetOs> = new Set(['debian-12', 'ubuntu-22.04', 'ubuntu-24.04']);
 
 const UNITS: Readonly<Record<Exclude<Service['role'], 'web'>, string>> = {
   ldap: 'dirsrv@kolab',

@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ManagedResource, OwnQuorum } from '../../../core/resources/managedResource.ts';
 import type { PathContext } from '../../../core/storage/offer.ts';
-import { manageVolumeGroup } from '../../common/index.ts';
+import { manageVolumeGroup, TARGET_SYSTEMS } from '../../common/index.ts';
 import { managedIdOf, promotionNeeds } from '../model/drbdDevice.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
 import { quorumPolicyOf } from '../model/quorumPolicy.ts';
@@ -27,6 +27,11 @@ function manageResource(resource: Resource, index: DesignIndex): ManagedResource
   const replicas = index.by(Replica, 'resourceId', resource.id);
   const primaryFirst = [...replicas].sort((a, b) => rankOf(a) - rankOf(b));
   const dual = resource.mode === 'dual-primary';
+  // A promotion runs the fence handler, whose timeout is 90 s. DRBD 9 comes with LINBIT's newer tools.
+  const waitsForHandler =
+    TARGET_SYSTEMS[index.design.targetOs].hasSlowFenceHandler &&
+    resource.generation !== '9' &&
+    resource.fencing !== 'dont-care';
   return {
     id: managedIdOf(resource),
     agent: { standard: 'ocf', provider: 'linbit', type: 'drbd' },
@@ -34,7 +39,7 @@ function manageResource(resource: Resource, index: DesignIndex): ManagedResource
     operations: [
       { name: 'start', interval: '0s', timeout: '240s' },
       { name: 'stop', interval: '0s', timeout: '100s' },
-      { name: 'promote', interval: '0s', timeout: '90s' },
+      { name: 'promote', interval: '0s', timeout: waitsForHandler ? '180s' : '90s' },
       { name: 'demote', interval: '0s', timeout: '90s' },
       { name: 'notify', interval: '0s', timeout: '90s' },
       { name: 'reload', interval: '0s', timeout: '30s' },

@@ -1,4 +1,5 @@
 import type { ConfigLine } from '../../../../bundle/files/configFragment.ts';
+import type { TargetOs } from '../../../../core/model/design.ts';
 import { xmlLines, type XmlNode } from '../../../../bundle/files/xmlLines.ts';
 import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
 import type { Unit } from '../../model/units.ts';
@@ -9,13 +10,19 @@ import { checkLevelOf, operationAttributes, type CibOperation } from './operatio
 import type { ClusterPlan } from './planCluster.ts';
 import type { FencePlan } from './planFence.ts';
 import { fenceMeta, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
+import { TARGET_SYSTEMS } from '../../../common/index.ts';
 
 /**
- * The CIB, for the schema and feature set of Pacemaker 2.1.5, the oldest version on the target systems. Newer versions
+ * The CIB, for the schema and feature set of the oldest Pacemaker of the target system. Newer versions
  * upgrade it (Pacemaker Explained, validate-with). Ids follow the conventions of pcs.
  */
-export function cibXml(plan: ClusterPlan, constraints: readonly OwnedConstraint[]): readonly ConfigLine[] {
+export function cibXml(
+  plan: ClusterPlan,
+  constraints: readonly OwnedConstraint[],
+  targetOs: TargetOs,
+): readonly ConfigLine[] {
   const { cluster, members } = plan;
+  const { schema, featureSet } = TARGET_SYSTEMS[targetOs].cib;
   const levels = fenceLevels(plan);
   const configuration = [
     node('crm_config', {}, [nvset('cluster_property_set', 'cib-bootstrap-options', propertiesInCib(plan), '')]),
@@ -36,8 +43,8 @@ export function cibXml(plan: ClusterPlan, constraints: readonly OwnedConstraint[
     node('rsc_defaults', {}, [nvset('meta_attributes', 'rsc_defaults', resourceDefaults(cluster))]),
   ];
   const attributes = {
-    crm_feature_set: '3.16.1',
-    'validate-with': 'pacemaker-3.9',
+    crm_feature_set: featureSet,
+    'validate-with': schema,
     epoch: '1',
     num_updates: '0',
     admin_epoch: '0',

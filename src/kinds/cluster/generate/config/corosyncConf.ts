@@ -3,7 +3,7 @@ import { ConfigProblem, requireGrammar } from '../../../../bundle/files/configPr
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
-import { Address } from '../../../common/index.ts';
+import { Address, TARGET_SYSTEMS } from '../../../common/index.ts';
 import type { Member, QuorumDevice } from '../../model/elements.ts';
 import { quorumDeviceAddress } from '../../model/quorumDeviceAddress.ts';
 import { quorumOptions } from '../../model/quorumOptions.ts';
@@ -21,7 +21,7 @@ export function corosyncConf(plan: ClusterPlan, index: DesignIndex): readonly Co
   const totem = [
     'version: 2',
     `cluster_name: ${plan.name}`,
-    'transport: knet',
+    ...transportLines(cluster.ringNetworkIds.length, index),
     ...(cluster.encryption === 'off' ? NO_CRYPTO : CRYPTO),
     ...(cluster.token === undefined ? [] : [`token: ${cluster.token}`]),
     ...(cluster.consensus === undefined ? [] : [`consensus: ${cluster.consensus}`]),
@@ -41,6 +41,12 @@ export function corosyncConf(plan: ClusterPlan, index: DesignIndex): readonly Co
     ...section('quorum', quorumLines(plan, index), cluster.id),
     ...section('logging', logging.map(plain), cluster.id),
   ];
+}
+
+/** Corosync 2 has no knet. It uses multicast by default, and refuses a second ring without `rrp_mode`. */
+function transportLines(rings: number, { design }: DesignIndex): readonly string[] {
+  if (TARGET_SYSTEMS[design.targetOs].corosync === 3) return ['transport: knet'];
+  return ['transport: udpu', ...(rings > 1 ? ['rrp_mode: passive'] : [])];
 }
 
 /** Writes the specified options even with a quorum device, where a rule reports them as errors. */

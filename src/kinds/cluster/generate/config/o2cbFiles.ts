@@ -3,6 +3,7 @@ import { ConfigProblem, requireGrammar } from '../../../../bundle/files/configPr
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { HIGHEST_O2CB_NUMBER, isO2cbName, o2cbAddress, o2cbMembers } from '../../model/o2cb.ts';
 import type { ClusterPlan } from './planCluster.ts';
+import { TARGET_SYSTEMS } from '../../../common/index.ts';
 
 /** TCP port of O2CB (ocfs2.cluster.conf(5), ip_port). */
 export const O2CB_PORT = 7777;
@@ -40,7 +41,7 @@ export function o2cbFiles(plan: ClusterPlan, index: DesignIndex): readonly Confi
   const head = stanza('cluster', [`name = ${name}`, 'heartbeat_mode = local', `node_count = ${members.length}`]);
   const lines = [...linesOf(head, cluster.id), ...nodes];
   // Debian and Ubuntu keep service settings in a different folder than SUSE.
-  const start = index.design.targetOs.startsWith('sles') ? 'etc/sysconfig/o2cb' : 'etc/default/o2cb';
+  const start = `${TARGET_SYSTEMS[index.design.targetOs].defaultsFolder}/o2cb`;
   return members.flatMap(({ serverId: hostId }) => [
     { hostId, path: 'etc/ocfs2/cluster.conf', exclusive: true, lines },
     { hostId, path: start, exclusive: true, lines: linesOf(startLines(name), cluster.id) },

@@ -4,6 +4,7 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import type { SbdPlan } from './planSbd.ts';
 import { sbdScript } from './sbdScript.ts';
+import { TARGET_SYSTEMS } from '../../../common/index.ts';
 
 /** The default start timeout of systemd, in seconds (systemd-system.conf(5)). */
 const USUAL_START = 90;
@@ -21,7 +22,7 @@ export function sbdFiles({ sbd, members }: ClusterPlan, folder: string, targetOs
 
 /** The environment file of the service. Debian and Ubuntu use a different folder (sbd(8), ENVIRONMENT). */
 function variablesPath(targetOs: TargetOs): string {
-  return /^(debian|ubuntu)-/.test(targetOs) ? 'etc/default/sbd' : 'etc/sysconfig/sbd';
+  return `${TARGET_SYSTEMS[targetOs].defaultsFolder}/sbd`;
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { PackageNeed, PackageSource, RunbookStep } from '../../../../bundle/runbook/deployment.ts';
 import type { TargetOs } from '../../../../core/model/design.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
-import { systemFamily, type SystemFamily } from '../../../common/index.ts';
+import { systemFamily, type SystemFamily, TARGET_SYSTEMS } from '../../../common/index.ts';
 import type { FenceDevice } from '../../model/elements.ts';
 import { isReactor } from '../../model/managers.ts';
 import { usesLocks } from '../config/dlmFiles.ts';
@@ -50,12 +50,12 @@ const REACTOR_SOURCE: PackageSource = {
 export function packages(plan: ClusterPlan, index: DesignIndex): readonly PackageNeed[] {
   const { cluster, device } = plan;
   const { targetOs } = index.design;
-  const family = systemFamily(targetOs);
+  const { family, resourceAgents } = TARGET_SYSTEMS[targetOs];
   const hostIds = clusterHosts(plan, index).map(({ id }) => id);
   const told = SOURCE[family];
   const source = told ? { source: told } : {};
   if (isReactor(cluster)) {
-    const agents = family === 'debian' ? resourceAgents(targetOs) : ['resource-agents', 'psmisc'];
+    const agents = family === 'debian' ? resourceAgents : ['resource-agents', 'psmisc'];
     return [
       { hostIds, packages: ['drbd-reactor'], source: REACTOR_SOURCE, elementIds: [cluster.id] },
       // No step enables a repository only for the agents.
@@ -63,7 +63,7 @@ export function packages(plan: ClusterPlan, index: DesignIndex): readonly Packag
     ];
   }
   return [
-    { hostIds, packages: [...MANAGER[family], ...resourceAgents(targetOs)], ...source, elementIds: [cluster.id] },
+    { hostIds, packages: [...MANAGER[family], ...resourceAgents], ...source, elementIds: [cluster.id] },
     ...(usesLocks(plan) ? [{ hostIds, packages: LOCKS[family], ...source, elementIds: [cluster.id] }] : []),
     ...(cluster.fencing === 'off' ? [] : plan.fences).map(({ device: fence }) => ({
       hostIds,
@@ -80,19 +80,10 @@ export function packages(plan: ClusterPlan, index: DesignIndex): readonly Packag
   ];
 }
 
-/** Ubuntu packages supported and unsupported agents separately. */
-function resourceAgents(targetOs: TargetOs): readonly string[] {
-  // The Filesystem agent calls fuser, but these packages do not depend on psmisc.
-  if (targetOs.startsWith('ubuntu-')) return ['resource-agents-base', 'resource-agents-extra', 'psmisc'];
-  return targetOs.startsWith('debian-') ? ['resource-agents', 'psmisc'] : [];
-}
-
-/** RHEL has one package per agent, Ubuntu has two packages, and the others have one. */
 function fenceAgents(agent: FenceDevice['agent'], targetOs: TargetOs): readonly string[] {
-  if (targetOs.startsWith('ubuntu-')) return ['fence-agents-base', 'fence-agents-extra'];
-  return targetOs.startsWith('el-')
-    ? [agent.replace('fence_', 'fence-agents-').replaceAll('_', '-')]
-    : ['fence-agents'];
+  const { packages: shared, separate } = TARGET_SYSTEMS[targetOs].fenceAgents;
+  const isSeparate = separate === 'all' || separate.includes(agent);
+  return isSeparate ? [agent.replace('fence_', 'fence-agents-').replaceAll('_', '-')] : shared;
 }
 
 /** Enables the cluster repositories, which are disabled by default on RHEL and its rebuilds. */

@@ -1,14 +1,15 @@
 import type { OpenPort } from '../../../../bundle/runbook/deployment.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import { Address, canonicalAddress, systemFamily } from '../../../common/index.ts';
+import { Address, canonicalAddress, systemFamily, TARGET_SYSTEMS } from '../../../common/index.ts';
 import { isReactor } from '../../model/managers.ts';
 import { locksOverSctp, usesLocks } from '../config/dlmFiles.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import { clusterHosts } from './clusterHosts.ts';
 
 /**
- * The Corosync port of the first ring. Each further ring uses the next port (corosync.conf(5), mcastport, with knet).
+ * The Corosync port of the first ring. With knet each further ring uses the next port; Corosync 2 uses this one for
+ * both (corosync.conf(5), mcastport).
  */
 const COROSYNC = 5405;
 const PCSD = '2224';
@@ -41,7 +42,7 @@ export function ports(plan: ClusterPlan, index: DesignIndex): readonly OpenPort[
       ...rings.map((ring, at) => ({
         hostId,
         protocol: 'udp' as const,
-        ports: String(COROSYNC + at),
+        ports: String(TARGET_SYSTEMS[index.design.targetOs].corosync === 3 ? COROSYNC + at : COROSYNC),
         from: others.flatMap((id) => addressIn(id, ring)),
         why: `Corosync, ring ${at}`,
         elementIds: [cluster.id, ring],

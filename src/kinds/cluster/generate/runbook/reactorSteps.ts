@@ -6,6 +6,10 @@ import type { ClusterPlan } from '../config/planCluster.ts';
 import { drbdNameOf } from '../config/promoterToml.ts';
 import { clusterHosts } from './clusterHosts.ts';
 
+const CHECKSUMS = "find /etc/drbd-reactor.d -name '*.toml' -exec sha256sum {} + | sort";
+/** The checksums of the files that drbd-reactor is known to use on this host. */
+const LOADED = '"$STATE/$DESIGN/drbd-reactor.sha256"';
+
 /** Starts drbd-reactor on each node. It needs only its configuration files and relies on DRBD quorum. */
 export function reactorSteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookStep[] {
   const hostIds = clusterHosts(plan, index).map(({ id }) => id);
@@ -19,6 +23,18 @@ export function reactorSteps(plan: ClusterPlan, index: DesignIndex): readonly Ru
       done: isEnabledCheck('drbd-reactor'),
       run: 'systemctl enable --now drbd-reactor',
       check: isEnabledCheck('drbd-reactor'),
+    },
+    {
+      ...common,
+      phase: 'cluster',
+      stage: 'drbd-reactor',
+      rank: 1,
+      title: 'Reload drbd-reactor if its configuration has changed',
+      // It reads its files only at startup and on a reload.
+      done: `cmp -s <(${CHECKSUMS}) ${LOADED}`,
+      run: `systemctl reload drbd-reactor
+mkdir -p "$STATE/$DESIGN"
+${CHECKSUMS} >${LOADED}`,
     },
     ...votingSteps(plan),
     ...startLists(plan.units).map(({ data, serverIds }) => ({

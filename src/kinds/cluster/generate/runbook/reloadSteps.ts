@@ -13,7 +13,7 @@ const USED = '"$STATE/$DESIGN/corosync.conf"';
  * (votequorum(5)). wait_for_all is omitted because it only matters at startup.
  */
 const FIXED = String.raw`fixed_lines() {
-  grep -E '^ *(transport|cluster_name|crypto_[a-z]+|provider|auto_tie_breaker(_node)?|last_man_standing):' "$1" || true
+  grep -E '^ *(transport|rrp_mode|cluster_name|crypto_[a-z]+|provider|auto_tie_breaker(_node)?|last_man_standing):' "$1" || true
 }
 renumbered='
   $1 == "name:" { name = $2 }

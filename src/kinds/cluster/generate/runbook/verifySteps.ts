@@ -5,6 +5,7 @@ import type { ClusterPlan } from '../config/planCluster.ts';
 import { allOnline, clusterHosts } from './clusterHosts.ts';
 import { answerSteps } from './fenceSteps.ts';
 import { placedLines } from './placedLines.ts';
+import { TARGET_SYSTEMS } from '../../../common/index.ts';
 
 /** Checks that must pass on every node of a healthy cluster, including after a failover. */
 export function verifySteps(plan: ClusterPlan, context: ViewContext): readonly RunbookStep[] {
@@ -35,7 +36,7 @@ export function verifySteps(plan: ClusterPlan, context: ViewContext): readonly R
       title: 'Check that all Corosync links are connected',
       run: `rings=$(corosync-cfgtool -s)
 say "$rings"
-! grep disconnected <<<"$rings" >/dev/null ||
+! grep ${TARGET_SYSTEMS[context.index.design.targetOs].corosync === 3 ? 'disconnected' : 'FAULTY'} <<<"$rings" >/dev/null ||
   fail 'a Corosync link to a node is disconnected. Check that the address of the node is up, and that the firewall and the switch allow the traffic'`,
       elementIds: [cluster.id, ...cluster.ringNetworkIds],
     },

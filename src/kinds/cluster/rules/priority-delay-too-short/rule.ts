@@ -10,7 +10,7 @@ export const rule = definePacemakerRule({
   sources: [
     {
       title: 'Pacemaker Explained, priority-fencing-delay',
-      url: 'https://clusterlabs.org/projects/pacemaker/doc/2.1/Pacemaker_Explained/html/options.html',
+      url: 'https://clusterlabs.org/projects/pacemaker/doc/2.1/Pacemaker_Explained/html/cluster-options.html',
     },
   ],
   appliesTo: [Cluster],

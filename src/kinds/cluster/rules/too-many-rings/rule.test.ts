@@ -20,8 +20,19 @@ ruleCases(rule, {
       reports: ['cluster-kolab'],
       message: /9 Corosync links/,
     },
+    'three on SLES 15': {
+      design: () => ({
+        ...change('drbd-single-primary', {
+          'cluster-kolab': { ringNetworkIds: ['network-ring', 'network-replication', 'network-client'] },
+        })(),
+        targetOs: 'sles-15',
+      }),
+      reports: ['cluster-kolab'],
+      message: /at most two/,
+    },
   },
   good: {
+    'two on SLES 15': () => ({ ...template('drbd-single-primary')(), targetOs: 'sles-15' }),
     two: template('drbd-single-primary'),
     eight: () => {
       const design = extend('drbd-single-primary', (build) => {

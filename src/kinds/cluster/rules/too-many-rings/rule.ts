@@ -1,17 +1,22 @@
+import { TARGET_OS } from '../../../../core/model/design.ts';
 import { Cluster } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
+import { TARGET_SYSTEMS } from '../../../common/index.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/too-many-rings',
-  title: 'More than eight Corosync links',
+  title: 'Too many Corosync links',
   severity: 'error',
-  remedy: 'Use at most eight Corosync links.',
+  remedy: 'Use at most eight Corosync links, or two with Corosync 2.',
   sources: [{ title: 'corosync.conf(5), linknumber' }],
   appliesTo: [Cluster],
-  check(cluster) {
+  check(cluster, { design }) {
     const count = cluster.ringNetworkIds.length;
-    return count <= 8
-      ? []
-      : [{ message: `${cluster.name} has ${count} Corosync links, but Corosync supports at most eight.` }];
+    const isOld = TARGET_SYSTEMS[design.targetOs].corosync === 2;
+    if (count <= (isOld ? 2 : 8)) return [];
+    const limit = isOld
+      ? `Corosync 2 on ${TARGET_OS[design.targetOs]} supports at most two`
+      : 'Corosync supports at most eight';
+    return [{ message: `${cluster.name} has ${count} Corosync links, but ${limit}.` }];
   },
 });

@@ -3,6 +3,7 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import { LOGICAL_VOLUME, type VolumeGroupUse } from '../../model/volumeGroups.ts';
 import { LVMLOCKD_ID } from '../../simulation/manageLvmLocks.ts';
 import { activationId } from '../../simulation/manageVolumeGroup.ts';
+import { TARGET_SYSTEMS } from '../../model/targetSystems.ts';
 
 /** A device that a script prepares. All strings are validated. */
 export interface PreparedDevice {
@@ -93,12 +94,12 @@ export function joinGroup(
 
 /** True if LVM uses a devices file instead of filters by default (lvmdevices(8)). */
 export function hasDevicesFile(targetOs: TargetOs): boolean {
-  return targetOs === 'el-9' || targetOs === 'el-10';
+  return TARGET_SYSTEMS[targetOs].lvm.hasDevicesFile;
 }
 
 /** False if LVM is older than 2.03.12, which introduced the property. */
 function hasAutoactivation(targetOs: TargetOs): boolean {
-  return targetOs !== 'ubuntu-22.04';
+  return TARGET_SYSTEMS[targetOs].lvm.hasAutoactivation;
 }
 
 function demandSetting(setting: string, value: string): string {

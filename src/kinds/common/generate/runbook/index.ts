@@ -13,7 +13,7 @@ import { ldapSecrets, ldapSteps } from './ldapSteps.ts';
 import { listenerSteps } from './listenerSteps.ts';
 import { mountSteps } from './mountSteps.ts';
 import { nameSteps } from './nameSteps.ts';
-import { packages } from './packages.ts';
+import { moduleSteps, packages } from './packages.ts';
 import { ports } from './ports.ts';
 import { serviceSteps } from './serviceSteps.ts';
 import { systemSteps } from './systemSteps.ts';
@@ -56,6 +56,7 @@ export function deploy(context: ViewContext): DeploymentPart {
     ports: ports(index),
     secrets: ldapSecrets(index),
     steps: [
+      ...moduleSteps(index),
       ...systemSteps(index),
       ...nameSteps(index),
       ...diskSteps(context),

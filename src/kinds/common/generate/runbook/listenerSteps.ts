@@ -5,7 +5,7 @@ import type { ViewContext } from '../../../contract/kind.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
 import type { Service } from '../../model/elements/index.ts';
 import { daemonUnit, serviceUnit } from '../../model/serviceUnits.ts';
-import { systemFamily } from '../../model/systemFamily.ts';
+import { systemFamily } from '../../model/targetSystems.ts';
 import { serviceEndpoints } from '../../simulation/serviceEndpoints.ts';
 import { servicePorts } from './ports.ts';
 

@@ -1,9 +1,10 @@
-import type { PackageNeed } from '../../../../bundle/runbook/deployment.ts';
+import type { PackageNeed, PackageSource, RunbookStep } from '../../../../bundle/runbook/deployment.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
+import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
 import { Filesystem, Mount, Server, Service } from '../../model/elements/index.ts';
 import { mountsOf } from '../../model/mountsOf.ts';
-import { systemFamily, type SystemFamily } from '../../model/systemFamily.ts';
+import { TARGET_SYSTEMS, type SystemFamily } from '../../model/targetSystems.ts';
 import { groupedStorage, volumeGroupUse } from '../../model/volumeGroups.ts';
 
 /** The packages with mkfs and fsck. GFS2 and OCFS2 are available on few systems, under the same names. */
@@ -25,17 +26,21 @@ const SERVICES: Readonly<Record<Service['role'], Readonly<Record<SystemFamily, s
 
 /** The packages for time synchronization, filesystems and services. */
 export function packages(index: DesignIndex): readonly PackageNeed[] {
-  const family = systemFamily(index.design.targetOs);
+  const { family, hasKmpPackages, ldapModule } = TARGET_SYSTEMS[index.design.targetOs];
   return [
     { hostIds: index.all(Server).map(({ id }) => id), packages: ['chrony'], elementIds: [] },
     ...index.all(Filesystem).map((filesystem) => ({
       hostIds: [...new Set(index.by(Mount, 'sourceId', filesystem.id).flatMap(candidateServersOf))],
-      packages: [MAKERS[filesystem.fsType]],
+      packages: [
+        MAKERS[filesystem.fsType],
+        ...(hasKmpPackages && isClusterFilesystem(filesystem) ? [`${filesystem.fsType}-kmp-default`] : []),
+      ],
       elementIds: [filesystem.id],
     })),
     ...index.all(Service).map((service) => ({
       hostIds: candidateServersOf(service),
       packages: [SERVICES[service.role][family]],
+      ...(service.role === 'ldap' && ldapModule !== undefined && { source: moduleSource(ldapModule) }),
       elementIds: [service.id],
     })),
     ...groupedStorage(index).map((storage) => ({
@@ -43,5 +48,27 @@ export function packages(index: DesignIndex): readonly PackageNeed[] {
       packages: volumeGroupUse(storage.id, index) === 'shared' ? ['lvm2', 'lvm2-lockd'] : ['lvm2'],
       elementIds: [storage.id],
     })),
+  ];
+}
+
+function moduleSource(name: string): PackageSource {
+  return { hint: `Enable the AppStream repository, which has the module ${name}`, comes: `dnf -q module list ${name}` };
+}
+
+/** Enables the DNF module of 389 Directory Server. It has no default stream, so its packages are hidden until then. */
+export function moduleSteps(index: DesignIndex): readonly RunbookStep[] {
+  const { ldapModule } = TARGET_SYSTEMS[index.design.targetOs];
+  const services = index.all(Service).filter((service) => service.role === 'ldap');
+  if (ldapModule === undefined || services.length === 0) return [];
+  return [
+    {
+      phase: 'packages',
+      stage: 'dnf-modules',
+      title: `Enable the module ${ldapModule}`,
+      hostIds: [...new Set(services.flatMap(candidateServersOf))],
+      done: 'rpm -q 389-ds-base || dnf -q list --available 389-ds-base',
+      run: `dnf module enable -y ${ldapModule}`,
+      elementIds: services.map((service) => service.id),
+    },
   ];
 }

@@ -3,7 +3,7 @@ import { TARGET_OS, type TargetOs } from '../../../../core/model/design.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
 import { Server } from '../../model/elements/index.ts';
-import { systemFamily } from '../../model/systemFamily.ts';
+import { systemFamily } from '../../model/targetSystems.ts';
 import { isEnabledCheck } from './isEnabledCheck.ts';
 
 /** Free space for packages and their logs, in MiB. This exceeds what any design needs. */

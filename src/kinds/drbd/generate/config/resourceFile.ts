@@ -148,8 +148,8 @@ function diskLines(resource: Resource): readonly ConfigLine[] {
 /**
  * The options section of a resource with `disks` diskful nodes. on-no-data-accessible takes precedence over
  * on-no-quorum, so both get the same value unless specified otherwise; DRBD 8.4 has only the former (drbd.conf(5)). A
- * manager that relies on DRBD quorum needs a returning outdated primary to be demoted. Only suspended I/O can prevent
- * that, so the option is not needed with io-error (drbd.conf(5), on-suspended-primary-outdated, since DRBD 9.1.7).
+ * manager that relies on DRBD quorum needs a returning outdated primary to be demoted, and drbd-reactor warns if that is
+ * not set (drbd.conf(5), on-suspended-primary-outdated, since DRBD 9.1.7; drbd-reactor.promoter(5)).
  */
 function optionLines(resource: Resource, disks: number, decidesItself: boolean): readonly ConfigLine[] {
   const { generation, onNoQuorum, onNoData, minimumRedundancy, autoPromote = 'no' } = resource;
@@ -159,9 +159,7 @@ function optionLines(resource: Resource, disks: number, decidesItself: boolean):
     ...optionalStatement('quorum-minimum-redundancy', minimumRedundancy),
     `on-no-quorum ${onNoQuorum};`,
     `on-no-data-accessible ${onNoData ?? onNoQuorum};`,
-    ...(decidesItself && onNoQuorum === 'suspend-io' && resource.release !== '9.0'
-      ? ['on-suspended-primary-outdated force-secondary;']
-      : []),
+    ...(decidesItself && resource.release !== '9.0' ? ['on-suspended-primary-outdated force-secondary;'] : []),
   ];
   return [
     ...(generation === '9' ? [`auto-promote ${autoPromote};`] : []),

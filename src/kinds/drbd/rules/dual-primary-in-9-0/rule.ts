@@ -8,10 +8,6 @@ export const rule = defineRule({
   remedy: 'Use a newer DRBD version, or make the resource single-primary.',
   sources: [
     {
-      title: "DRBD user's guide, dual-primary mode",
-      url: 'https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/#s-dual-primary-mode',
-    },
-    {
       title: "DRBD user's guide, enabling dual-primary mode",
       url: 'https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/#s-enable-dual-primary',
     },

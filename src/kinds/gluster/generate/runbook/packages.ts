@@ -2,7 +2,7 @@ import type { PackageNeed, PackageSource, RunbookStep } from '../../../../bundle
 import type { TargetOs } from '../../../../core/model/design.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import { candidateServersOf, Mount } from '../../../common/index.ts';
+import { candidateServersOf, Mount, systemFamily, TARGET_SYSTEMS, type SystemFamily } from '../../../common/index.ts';
 import { Brick, GlusterVolume, Peer } from '../../model/elements.ts';
 
 /** The package names for glusterd and the mount helper. */
@@ -17,24 +17,14 @@ const OF_RED_HAT: PackageNames = { server: ['glusterfs-server'], client: ['glust
 /** SUSE Package Hub has a single package. */
 const IN_ONE: PackageNames = { server: ['glusterfs'], client: ['glusterfs'] };
 
-const NAMES: Readonly<Record<TargetOs, PackageNames>> = {
-  'debian-12': APART,
-  'debian-13': APART,
-  'ubuntu-22.04': APART,
-  'ubuntu-24.04': APART,
-  'el-8': OF_RED_HAT,
-  'el-9': OF_RED_HAT,
-  'el-10': OF_RED_HAT,
-  'sles-15': IN_ONE,
-  'sles-16': IN_ONE,
-};
+const NAMES: Readonly<Record<SystemFamily, PackageNames>> = { debian: APART, 'red-hat': OF_RED_HAT, suse: IN_ONE };
 
 /** The packages that create brick filesystems. */
 const MAKERS = { xfs: 'xfsprogs', ext4: 'e2fsprogs', btrfs: 'btrfs-progs' } as const;
 
 /** The packages for the pool's hosts and its clients. */
 export function packages(index: DesignIndex): readonly PackageNeed[] {
-  const { server, client } = NAMES[index.design.targetOs];
+  const { server, client } = NAMES[systemFamily(index.design.targetOs)];
   const bricks = index.all(Brick);
   return [
     ...needs(poolHosts(index), server, sourceOf(index.design.targetOs)),
@@ -62,7 +52,7 @@ function needs(
 }
 
 function btrfsPrograms(targetOs: TargetOs): string {
-  return targetOs.startsWith('sles') ? 'btrfsprogs' : MAKERS.btrfs;
+  return systemFamily(targetOs) === 'suse' ? 'btrfsprogs' : MAKERS.btrfs;
 }
 
 /** The servers that run glusterd, with their peer and brick elements. */
@@ -85,19 +75,17 @@ function gather(pairs: readonly (readonly [ElementId, ElementId])[]): ReadonlyMa
 /** The repository package of the CentOS Storage SIG. AlmaLinux and Rocky Linux have it in extras. */
 const STORAGE_GROUP = 'centos-release-gluster11';
 
-/** Systems that get GlusterFS only from the CentOS Storage SIG. */
-const OF_STORAGE_GROUP: ReadonlySet<TargetOs> = new Set(['el-8', 'el-9']);
-
 /** The repository for systems that do not include GlusterFS. */
 function sourceOf(targetOs: TargetOs): PackageSource | undefined {
-  if (OF_STORAGE_GROUP.has(targetOs)) {
+  const { glusterSource } = TARGET_SYSTEMS[targetOs];
+  if (glusterSource === 'storage-sig') {
     return {
       hint: `Add a repository that provides GlusterFS; ${STORAGE_GROUP} is not available on this system`,
       comes: `dnf -q repoquery --whatprovides ${STORAGE_GROUP} | grep . >/dev/null`,
     };
   }
-  if (targetOs.startsWith('el-')) return { hint: 'Add a repository that provides GlusterFS' };
-  return targetOs.startsWith('sles-')
+  if (glusterSource === 'unknown') return { hint: 'Add a repository that provides GlusterFS' };
+  return glusterSource === 'package-hub'
     ? { hint: 'Enable SUSE Package Hub. For instructions, run SUSEConnect --list-extensions' }
     : undefined;
 }
@@ -105,7 +93,7 @@ function sourceOf(targetOs: TargetOs): PackageSource | undefined {
 /** Enables the GlusterFS repository. */
 export function repositorySteps(index: DesignIndex): readonly RunbookStep[] {
   const hostIds = [...new Set([...poolHosts(index).keys(), ...clientHosts(index).keys()])];
-  if (!OF_STORAGE_GROUP.has(index.design.targetOs) || hostIds.length === 0) return [];
+  if (TARGET_SYSTEMS[index.design.targetOs].glusterSource !== 'storage-sig' || hostIds.length === 0) return [];
   return [
     {
       phase: 'packages',

@@ -10,10 +10,7 @@ export const rule = defineRule({
   severity: 'error',
   remedy: 'Move the brick to a directory outside all other bricks.',
   sources: [
-    {
-      title: 'Gluster docs, Brick naming conventions',
-      url: 'https://docs.gluster.org/en/latest/Administrator-Guide/Brick-Naming-Conventions/',
-    },
+    { title: 'glusterd 10, error "Brick may be containing or be contained by an existing brick"' },
     { title: 'gluster(8), volume create' },
   ],
   appliesTo: [Brick],

@@ -16,10 +16,6 @@ export const rule = defineRule({
       title: 'Gluster docs, Network configuration techniques',
       url: 'https://docs.gluster.org/en/latest/Administrator-Guide/Network-Configurations-Techniques/',
     },
-    {
-      title: 'Gluster docs, Arbiter volumes and quorum options',
-      url: 'https://docs.gluster.org/en/latest/Administrator-Guide/arbiter-volumes-and-quorum/',
-    },
   ],
   appliesTo: [Mount],
   check(mount, { index }) {

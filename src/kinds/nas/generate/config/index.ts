@@ -5,7 +5,14 @@ import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { isA, type ElementId } from '../../../../core/model/element.ts';
 import { isHostName } from '../../../../core/network/isHostName.ts';
 import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
-import { HOSTS_ORDER, hostsLines, LOOPBACK_LINES, Server, systemFamily } from '../../../common/index.ts';
+import {
+  HOSTS_ORDER,
+  hostsLines,
+  LOOPBACK_LINES,
+  Server,
+  systemFamily,
+  TARGET_SYSTEMS,
+} from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { Export, Filer, NfsServer } from '../../model/elements.ts';
 import { KERNEL_PORTS } from '../../model/helperPorts.ts';
@@ -125,7 +132,7 @@ function trackerLines({ id }: NfsHost, { design }: DesignIndex): readonly Config
  * A drop-in that preserves the distribution's file, which sets the pipefs location. RHEL 8 does not support drop-ins.
  */
 function nfsConfPath({ design }: DesignIndex): string {
-  return design.targetOs === 'el-8' ? 'etc/nfs.conf' : 'etc/nfs.conf.d/quorate.conf';
+  return TARGET_SYSTEMS[design.targetOs].nfs.confPath;
 }
 
 /** A file that only this kind writes. Omitted if it has no lines. */

@@ -1,0 +1,116 @@
+import type { TargetOs } from '../../../core/model/design.ts';
+
+/** Systems that name most packages and services alike. */
+export type SystemFamily = 'debian' | 'red-hat' | 'suse';
+
+/** What differs between the target systems, beyond the names that a whole family shares. */
+export interface TargetSystem {
+  readonly family: SystemFamily;
+  /** The major version of Corosync. Version 2 has no knet, and at most two rings. */
+  readonly corosync: 2 | 3;
+  /** What the oldest Pacemaker of the system accepts. It refuses a newer CIB, and upgrades an older one. */
+  readonly cib: { readonly schema: string; readonly featureSet: string };
+  /** Packages with the OCF agents and the programs that they call, if the cluster packages do not include them. */
+  readonly resourceAgents: readonly string[];
+  /** Packages with the fence agents, and the agents that have a package of their own instead. */
+  readonly fenceAgents: { readonly packages: readonly string[]; readonly separate: 'all' | readonly string[] };
+  /** The kernel modules of GFS2 and OCFS2 are packages of their own. */
+  readonly hasKmpPackages: boolean;
+  /**
+   * The DRBD tools of the system are older than 9.28, and its Pacemaker is 2.1.7 or newer. The fence handler then cannot
+   * read the state of the peer, and always waits for its full timeout.
+   */
+  readonly hasSlowFenceHandler: boolean;
+  /** The DNF module that has to be enabled for 389 Directory Server. */
+  readonly ldapModule: string | undefined;
+  /** postfix.service only runs `/bin/true`; the daemon is the instance `postfix@-`. */
+  readonly hasPostfixInstances: boolean;
+  /** The folder with the environment files of services. */
+  readonly defaultsFolder: 'etc/default' | 'etc/sysconfig';
+  readonly lvm: { readonly hasDevicesFile: boolean; readonly hasAutoactivation: boolean };
+  /** Whether the nfsserver agent has `nfs_server_scope` (since 4.10), and where the NFS server reads its settings. */
+  readonly nfs: { readonly hasServerScope: boolean; readonly confPath: string };
+  /** The repository that provides GlusterFS, if that is not the system's own. */
+  readonly glusterSource: 'own' | 'storage-sig' | 'package-hub' | 'unknown';
+}
+
+const PACEMAKER_2_1_2 = { schema: 'pacemaker-3.7', featureSet: '3.11.0' } as const;
+const PACEMAKER_2_1_5 = { schema: 'pacemaker-3.9', featureSet: '3.16.1' } as const;
+
+const DEBIAN: TargetSystem = {
+  family: 'debian',
+  corosync: 3,
+  cib: PACEMAKER_2_1_5,
+  // The Filesystem agent calls fuser, but its package does not depend on psmisc.
+  resourceAgents: ['resource-agents', 'psmisc'],
+  fenceAgents: { packages: ['fence-agents'], separate: [] },
+  hasKmpPackages: false,
+  hasSlowFenceHandler: false,
+  ldapModule: undefined,
+  hasPostfixInstances: true,
+  defaultsFolder: 'etc/default',
+  lvm: { hasDevicesFile: false, hasAutoactivation: true },
+  nfs: { hasServerScope: true, confPath: 'etc/nfs.conf.d/quorate.conf' },
+  glusterSource: 'own',
+};
+
+/** Ubuntu packages supported and unsupported agents separately. */
+const UBUNTU: TargetSystem = {
+  ...DEBIAN,
+  resourceAgents: ['resource-agents-base', 'resource-agents-extra', 'psmisc'],
+  fenceAgents: { packages: ['fence-agents-base', 'fence-agents-extra'], separate: [] },
+};
+
+const RED_HAT: TargetSystem = {
+  ...DEBIAN,
+  family: 'red-hat',
+  resourceAgents: [],
+  fenceAgents: { packages: [], separate: 'all' },
+  hasPostfixInstances: false,
+  defaultsFolder: 'etc/sysconfig',
+  lvm: { hasDevicesFile: true, hasAutoactivation: true },
+  glusterSource: 'storage-sig',
+};
+
+const SUSE: TargetSystem = {
+  ...DEBIAN,
+  family: 'suse',
+  resourceAgents: [],
+  hasKmpPackages: true,
+  hasPostfixInstances: false,
+  defaultsFolder: 'etc/sysconfig',
+  glusterSource: 'package-hub',
+};
+
+/** Which storage stacks each system provides is in `lifeCycle.ts`, with the sources that the rules cite. */
+export const TARGET_SYSTEMS: Readonly<Record<TargetOs, TargetSystem>> = {
+  'debian-12': DEBIAN,
+  'debian-13': {
+    ...DEBIAN,
+    // fence-agents leads to fence-agents-all, which only suggests the package of fence_sbd.
+    fenceAgents: { packages: ['fence-agents'], separate: ['fence_sbd'] },
+    hasSlowFenceHandler: true,
+    hasPostfixInstances: false,
+  },
+  'ubuntu-22.04': {
+    ...UBUNTU,
+    cib: PACEMAKER_2_1_2,
+    lvm: { ...UBUNTU.lvm, hasAutoactivation: false },
+    nfs: { ...UBUNTU.nfs, hasServerScope: false },
+  },
+  'ubuntu-24.04': UBUNTU,
+  'el-8': {
+    ...RED_HAT,
+    ldapModule: '389-ds:1.4',
+    lvm: { ...RED_HAT.lvm, hasDevicesFile: false },
+    nfs: { hasServerScope: false, confPath: 'etc/nfs.conf' },
+  },
+  'el-9': RED_HAT,
+  'el-10': { ...RED_HAT, glusterSource: 'unknown' },
+  'sles-15': { ...SUSE, corosync: 2 },
+  'sles-16': SUSE,
+};
+
+export function systemFamily(targetOs: TargetOs): SystemFamily {
+  return TARGET_SYSTEMS[targetOs].family;
+}

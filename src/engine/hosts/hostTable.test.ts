@@ -105,7 +105,7 @@ describe('pasting', () => {
   test.each([
     ['no header', rows],
     ['a header', `Host name\tClient IP\treplication\r\n${rows}`],
-    ['unknown titles', `Machine\tLAN\tDRBD link\r\n${rows}`],
+    ['common synonyms as titles', `Machine\tLAN\tDRBD link\r\n${rows}`],
     ['reordered columns', 'replication\tServer\tclient\n172.20.2.11\tdb1\t172.20.1.11\n172.20.2.12\tdb2\t172.20.1.12'],
   ])('hosts in other subnets move the subnets and the virtual IP: %s', (_, text) => {
     const { after, errors, followed } = paste(pair, text);
@@ -136,6 +136,29 @@ describe('pasting', () => {
     const { after, errors } = paste(pair, `${rows}db3\t172.20.1.13`);
     expect(errors).toEqual(['Pasted row 3: the design has no host left for "db3". Add a server, then paste again.']);
     expect(column(after, 'client network')).toEqual(['172.20.1.11', '172.20.1.12', '172.20.1.10', '172.20.1.0/24']);
+  });
+
+  test('surplus hosts do not replace the filer', () => {
+    const nas = engine.fromTemplate('nas')!;
+    const { after, errors } = paste(
+      nas,
+      ['Host\tstorage', ...[1, 2, 3, 4].map((n) => `app${n}\t10.10.1.${n}`)].join('\n'),
+    );
+    expect(errors).toEqual([expect.stringContaining('"app3"'), expect.stringContaining('"app4"')]);
+    expect(column(after, 'Hostname')).toEqual(['app1', 'app2', 'nas1']);
+  });
+
+  test('a column with an unknown title is reported, and not placed by its position', () => {
+    const { after, errors } = paste(
+      pair,
+      'Host\tVLAN 12\tOOB\ndb1\t172.20.1.11\t172.20.9.11\ndb2\t172.20.1.12\t172.20.9.12',
+    );
+    expect(errors).toEqual([
+      expect.stringContaining('no column "VLAN 12"'),
+      expect.stringContaining('no column "VLAN 12"'),
+    ]);
+    expect(column(after, 'client network')).toEqual(column(pair, 'client network'));
+    expect(column(after, 'Fence address')).toEqual(['172.20.9.11', '172.20.9.12']);
   });
 
   test('values can be swapped', () => {
@@ -198,7 +221,7 @@ describe('pasting', () => {
       'Rack\tHost\tIPMI\nA1\tdb1\t172.20.9.1',
       0,
       0,
-      'Pasted row 2, column 1: "A1" has no cell, because the table has no column "Rack".',
+      'Pasted row 2, column 1: "A1" has no cell, because the table has no column "Rack". Give it one of the table\'s titles, or paste it without its title.',
     ],
   ])('%j is reported with its place and cause', (text, rowIndex, columnIndex, error) => {
     expect(paste(pair, text, rowIndex, columnIndex).errors).toEqual([error]);

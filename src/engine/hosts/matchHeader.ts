@@ -8,7 +8,7 @@ export type ColumnTarget = number | 'row title' | undefined;
 
 /**
  * The target of each pasted column if the first pasted row is a header, and undefined if it is data. Columns are matched by
- * title. Unknown titles are matched by position from `start` on, provided that no known title contradicts that order.
+ * title only: a guess by position would put the addresses of an unknown column into the wrong network.
  */
 export function matchHeader(
   table: HostTable,
@@ -25,11 +25,7 @@ export function matchHeader(
       ? hasKnownTitle && (named[0] === start.columnIndex || isAboveValues)
       : named.filter((target) => target !== undefined).length > 1 ||
         (isAboveValues && (hasKnownTitle || !/\d/.test(first[0] ?? '')));
-  if (!isHeader) return undefined;
-  const isInOrder = named.every((target, at) => target === undefined || target === start.columnIndex + at);
-  const byPosition = (at: number): ColumnTarget =>
-    isInOrder && start.columnIndex + at < table.columns.length ? start.columnIndex + at : undefined;
-  return named.map((target, at) => target ?? byPosition(at));
+  return isHeader ? named : undefined;
 }
 
 /** Each column is matched once, by its title before its aliases. */
@@ -54,7 +50,7 @@ function matchTitles(columns: readonly HostColumn[], titles: readonly string[]):
 /** "Client IP", "client_address" and "client network" are the same title, and so are "Disk 1" and "Disk". */
 function simplify(title: string): string {
   const words = title.toLowerCase().split(/[^\p{L}\p{N}]+/u);
-  const significant = words.filter((word) => !['', 'ip', 'address', 'network'].includes(word));
+  const significant = words.filter((word) => !['', 'ip', 'address', 'network', 'link'].includes(word));
   return significant.join(' ').replace(/ 1$/, '').replaceAll(' ', '');
 }
 

@@ -22,13 +22,17 @@ export function readPaste(table: HostTable, text: string, start: TableCell): Pas
   const hostColumn = hostNameColumn(table);
   const changes = new Map<string, string>();
   const unplaced: string[] = [];
+  // A list of hosts that starts at a server is a list of servers, until a row without a hostname ends it.
+  const isServer = (rowIndex: number): boolean => table.rows[rowIndex]?.rank === 0;
+  let listsServers = !matchedRows && isServer(firstRow);
   for (const [line, values] of body.entries()) {
     const rowIndex = matchedRows?.[line] ?? firstRow + line;
     const targets = values.map((_, at) => (header ? header[at] : start.columnIndex + at));
     const pastedRow = `Pasted row ${line + (header ? 2 : 1)}`;
-    // The addresses of a surplus host must not end up in the next row, which may be that of a virtual IP.
+    // The addresses of a surplus host must not end up in a later row, such as that of a virtual IP or a filer.
     const hostName = values[targets.indexOf(hostColumn)] ?? '';
-    if (hostName !== '' && !table.cellAt(rowIndex, hostColumn)) {
+    if (hostName === '' && !isServer(rowIndex)) listsServers = false;
+    if (hostName !== '' && (!table.cellAt(rowIndex, hostColumn) || (listsServers && !isServer(rowIndex)))) {
       unplaced.push(
         `${pastedRow}: the design has no host left for ${quoteValue(hostName)}. Add a server, then paste again.`,
       );
@@ -78,5 +82,7 @@ function whyNoCell(
   const column = columnIndex === undefined ? undefined : table.columns[columnIndex];
   if (!row) return `the table ends at row ${table.rows.length}`;
   if (column) return `row ${rowIndex + 1} (${row.title}) has no value in column ${column.title}`;
-  return title === undefined ? 'it is beyond the last column' : `the table has no column ${quoteValue(title)}`;
+  return title === undefined
+    ? 'it is beyond the last column'
+    : `the table has no column ${quoteValue(title)}. Give it one of the table's titles, or paste it without its title`;
 }

@@ -20,7 +20,7 @@ const FENCE_COLUMN: HostColumn = {
   key: 'fence-address',
   title: 'Fence address',
   rank: COLUMN_RANK.fencing,
-  aliases: ['Fencing', 'Fence device', 'STONITH', 'IPMI', 'BMC', 'iLO', 'iDRAC'],
+  aliases: ['Fencing', 'Fence device', 'STONITH', 'IPMI', 'BMC', 'iLO', 'iDRAC', 'OOB'],
 };
 
 /** The addresses of fence devices, and the virtual IP addresses. */

@@ -20,9 +20,22 @@ export function hostRow(element: ElementBase, title = element.name): HostAxis {
   return { key: element.id, title, rank: element.type === Server.type ? 0 : 1 };
 }
 
+const NETWORK_ALIASES: Readonly<Record<Network['purpose'], readonly string[]>> = {
+  client: ['LAN', 'Public', 'Prod', 'Production', 'Frontend'],
+  replication: ['DRBD', 'Sync'],
+  cluster: ['Corosync', 'Heartbeat', 'Ring'],
+  storage: [],
+  management: ['Mgmt'],
+};
+
 /** The column with the subnet and the addresses of a network. */
 export function networkColumn({ id, name, purpose }: Network): HostColumn {
-  return { key: id, title: `${name} network`, rank: COLUMN_RANK.address, aliases: [purpose] };
+  return {
+    key: id,
+    title: `${name} network`,
+    rank: COLUMN_RANK.address,
+    aliases: [purpose, ...NETWORK_ALIASES[purpose]],
+  };
 }
 
 /** The cell for the `hostName` field of an element. `defaults` matches the names that new elements get. */
@@ -35,7 +48,7 @@ export function hostNameCell(element: ElementBase & { readonly hostName: string 
       key: 'hostName',
       title: 'Hostname',
       rank: COLUMN_RANK.hostName,
-      aliases: ['Host', 'Name', 'Server', 'Server name', 'Node', 'Node name', 'FQDN'],
+      aliases: ['Host', 'Name', 'Server', 'Server name', 'Node', 'Node name', 'Machine', 'FQDN'],
     },
     syntax: { expected: 'a hostname (letters, digits, inner hyphens and dots)', test: isHostName },
     uniqueIn: 'hostnames',

@@ -35,7 +35,7 @@ test('an architect builds master and slave from an empty page by mouse', async (
   await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
   await expect(workbench.drawn(/^Data Disk, .*Primary, in alice/)).toBeVisible();
   await expect(workbench.drawn(/^Data Disk, .*Secondary, in bob/)).toBeVisible();
-  await expect(workbench.box(/^Data Disk, Disk in bob, not accessible/)).toBeVisible();
+  await expect(workbench.box(/^Data Disk, Disk in bob, secondary/)).toBeVisible();
   await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');
 });
 

@@ -33,9 +33,10 @@ test('an architect exports the figure as DOT, SVG and PNG', async ({ workbench, 
     return { size: image.naturalWidth, corner: painted?.getImageData(0, 0, 1, 1).data[3] };
   });
   expect(shown).toEqual({ size: expect.any(Number), corner: 255 });
+  expect(svg.bytes.toString('utf8')).toMatch(/<\/metadata>\n<rect /);
   await dialog.getByLabel('Transparent background').check();
   const clear = await workbench.exportAs('SVG');
-  expect(clear.bytes.toString('utf8')).not.toMatch(/<rect [^>]*fill="#ffffff"/);
+  expect(clear.bytes.toString('utf8')).not.toMatch(/<\/metadata>\n<rect /);
   await dialog.getByLabel('Transparent background').uncheck();
 
   const width = (bytes: Buffer): number => bytes.readUInt32BE(16);

@@ -3,6 +3,9 @@ import { expect, test } from './workbench.ts';
 
 test('what is not accessible stands out more where high contrast is asked for @full', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, cross-link');
+  await workbench.openTab('Simulation');
+  await page.getByLabel('Element to fail').selectOption({ label: 'alice' });
+  await page.getByRole('button', { name: 'Simulate failure', exact: true }).click();
   for (const [colorScheme, strong] of [
     ['light', 'rgb(125, 10, 18)'],
     ['dark', 'rgb(255, 194, 194)'],

@@ -83,20 +83,22 @@ test('an author sets the figure up and gives it away by keys alone @full', async
     await page.keyboard.type(words);
   };
   const settings = workbench.part(testIds.inspector);
+  // The direction and the labels apply to the docs style.
+  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByRole('radio', { name: 'Docs' }).press('Space');
   const server = workbench.drawn(/^alice/).first();
   await pick(settings.getByLabel('Server labels'), 'Names');
-  const filled = await server.locator('rect').first().getAttribute('fill');
+  const filled = await server.locator('rect').last().getAttribute('fill');
   await pick(settings.getByLabel('Frame style'), 'Outlined');
-  await expect(server.locator('rect').first()).not.toHaveAttribute('fill', filled ?? '');
+  await expect(server.locator('rect').last()).not.toHaveAttribute('fill', filled ?? '');
   const arrow = workbench
-    .drawn(/^DRBD \w+, protocol/)
+    .drawn(/^One-Way/)
     .locator('path')
     .first();
   const curved = await arrow.getAttribute('d');
   await pick(settings.getByLabel('Direction'), 'Top');
   await expect(arrow).not.toHaveAttribute('d', curved ?? '');
   await page.getByRole('button', { name: 'Legend' }).press('Enter');
-  await expect(page.getByRole('list', { name: 'Legend' })).toContainText('standby');
+  await expect(page.getByRole('list', { name: 'Legend' })).toContainText('no access or stopped');
   const fitted = await restOf(server);
   await page.getByRole('button', { name: 'Zoom in', exact: true }).last().press('Enter');
   expect(await restOf(server)).not.toEqual(fitted);

@@ -76,7 +76,7 @@ test('hostile names are shown as text everywhere @full', async ({ workbench, pag
   await box.press('Enter');
   await expect(workbench.figure()).toContainText('</script>');
   await workbench.openTab('DOT');
-  await expect(workbench.part(testIds.dotText)).toContainText('\\"document.title=1\\"');
+  await expect(workbench.part(testIds.dotText)).toContainText('&quot;document.title=1&quot;');
   expect(await page.title()).not.toBe('1');
   await workbench.expectAccessibleInAllLooks();
 });

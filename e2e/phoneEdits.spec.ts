@@ -153,6 +153,8 @@ test('the figure is laid out anew, and shows one view, by taps @full', async ({ 
   await settings.getByLabel('View', { exact: true }).selectOption({ label: 'Network: networks and addresses' });
   await settings.getByLabel('Line style').selectOption('Straight');
   await show(workbench, 'Diagram');
+  // A pair has only straight lines in the workbench style.
+  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').tap();
   await expect(workbench.drawn(/192\.0\.2\.10/).first()).toBeVisible();
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
   await page.getByRole('button', { name: /^Undo: Set line style to straight/ }).tap();

@@ -9,7 +9,7 @@ test('an architect prints the figure, the failure being played and the findings,
   await workbench.openTab('Simulation');
   await page.getByLabel('Element to fail').selectOption({ label: 'alice' });
   await page.getByRole('button', { name: 'Simulate failure', exact: true }).click();
-  await expect(workbench.drawn(/^Data Disk, 500 GiB, .*Primary, in alice/)).toBeVisible();
+  await expect(workbench.drawn(/^Data Disk, 500 GiB, .*Primary, in bob/)).toBeVisible();
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
 
   // Chromium tells the page as before any print, and takes what is there then; what is hidden on paper has no inner text.

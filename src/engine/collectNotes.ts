@@ -34,7 +34,8 @@ export function collectNotes(
     };
     return [{ subject: subjectOf(element, index), text: element.note ?? '', ...anchors }];
   });
-  return [...own, ...shown.map((one, at) => ({ ...one, number: at + 1 }))];
+  let count = 0;
+  return [...own, ...shown.map((one) => (one.cardAnchorId === undefined ? one : { ...one, number: (count += 1) }))];
 }
 
 function createAnchorFinder(
@@ -43,7 +44,12 @@ function createAnchorFinder(
 ): (id: ElementId) => ElementId | undefined {
   const layered = new Set(parts.filter((part) => part.layer !== undefined).map((part) => part.elementId));
   const find = (id: ElementId): ElementId | undefined => (drawn.has(id) ? id : undefined);
-  return (id) => find(id) ?? (layered.has(id) ? undefined : nearestShown(index, id, find));
+  return (id) => {
+    if (drawn.has(id) || layered.has(id)) return find(id);
+    // A membership or a replica is about its server, and not about the other members.
+    const { serverId } = (index.get(id) ?? {}) as { readonly serverId?: ElementId };
+    return find(serverId ?? id) ?? nearestShown(index, id, find);
+  };
 }
 
 /** "Data Disk (alice)": names repeat, so a part is named with its owner. */

@@ -1,11 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { renderDesign } from '../../src/api/renderDesign.ts';
+import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design, ViewSettings } from '../../src/core/model/design.ts';
 import type { Drawing } from '../../src/diagram/drawing/drawing.ts';
 import { writeSvg } from '../../src/diagram/image/writeSvg.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { Member } from '../../src/kinds/cluster/index.ts';
 import { nasClients } from '../../src/templates/wizards/nasClients.ts';
+import { variants } from '../variants/index.ts';
 import { drawingOf, templateNamed, TEMPLATES } from './drawingOf.ts';
 import { fromWizard, withGlusterClients, withPool } from './generatedDesigns.ts';
 import { defects, readPicture } from './svgGeometry.ts';
@@ -130,11 +133,48 @@ describe('a GlusterFS pool of six nodes', () => {
       expect(await clients(withView(withGlusterClients(pool, 2), { clients: 'collapsed' }))).toEqual(['web1 … web2']);
     });
 
+    test('states a range only for names and addresses that count up', async () => {
+      const odd = patchElement(patchElement(design, 'server-web40', { hostName: 'mail' }), 'address-web3', {
+        ip: '10.10.1.7',
+      });
+      const texts = textsOf(await drawingOf(odd));
+      expect(texts).toEqual(expect.arrayContaining(['web1 … web39', '39 addresses', 'mail']));
+      expect(textsOf(await drawingOf(design))).toContain('10.10.1.101 … 10.10.1.140');
+      const forced = textsOf(await drawingOf(withView(odd, { clients: 'collapsed' })));
+      expect(forced).toContain('40 identical clients');
+      expect(forced.join(' ')).toMatch(/web1 · web2.* mail/);
+    });
+
     test('keeps a card for a client that has failed or has a note', async () => {
       expect(await clients(design, ['server-web7'])).toEqual(['web1 … web6', 'web7', 'web8 … web40']);
       expect(await clients(withNotes(design, { 'server-web40': 'Spare' }))).toEqual(['web1 … web39', 'web40 [1]']);
     });
   });
+});
+
+test('when the middle node of a replica set fails, the other two are still joined by a labeled line', async () => {
+  const design = withPool(engine.newDesign('Pool'), 3, 1);
+  const lines = arrowsOf(await drawingOf(design, ['server-p0-node2'])).filter((label) => label.includes('between'));
+  expect(lines).toEqual(['between p0-node1 and p0-node2, interrupted', 'files, between p0-node1 and p0-node3']);
+});
+
+test('a server that runs services is active, although all its replicas are secondary', async () => {
+  const design = withView(variants.find(({ id }) => id === 'san-and-drbd')!.design(), { hiddenLayers: ['mounts'] });
+  expect(item(await drawingOf(design), 'group server-kolab1').label).toContain(', active');
+});
+
+test('a location without servers is drawn', async () => {
+  const design = engine.remove(templateNamed('drbd-two-sites'), ['server-witness']);
+  expect(item(await drawingOf(design), 'group site-east').label).toMatch(/^East/);
+});
+
+test('the note on a cluster membership is exported only with its server', async () => {
+  const design = templateNamed('san');
+  const member = Object.values(design.elements).find(({ type, id }) => type === Member.type && id.includes('kolab1'))!;
+  const render = (host: string) =>
+    renderDesign(withNotes(design, { [member.id]: 'Leased' }), { style: 'workbench', only: [`server-${host}`] });
+  expect(await render('kolab1')).toContain('Leased');
+  expect(await render('kolab2')).not.toContain('Leased');
 });
 
 test('cards follow the positions of their boxes on the canvas', async () => {

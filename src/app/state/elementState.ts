@@ -52,7 +52,8 @@ function readState(analysis: Analysis, element: ElementBase): ElementState {
   const status = engine.draw(analysis).status.get(element.id);
   const own = ownFindings(analysis).get(element.id);
   return {
-    access: status?.access,
+    // A healthy secondary is a standby, and must not look like a failure.
+    access: status?.isSecondary === true ? undefined : status?.access,
     failed: analysis.simulation.failed.has(element.id),
     fenced: analysis.simulation.fenced.has(element.id),
     role: roleOf(analysis, element),
@@ -65,6 +66,7 @@ function readState(analysis: Analysis, element: ElementBase): ElementState {
 function roleOf(analysis: Analysis, element: ElementBase): string | undefined {
   if (isA(Replica, element)) return replicaRole(analysis, element);
   const status = engine.draw(analysis).status.get(element.id);
+  if (status?.isSecondary === true) return 'secondary';
   return analysis.design.view.titles === 'roles' ? (status?.roleTitle ?? status?.role) : status?.role;
 }
 

@@ -6,7 +6,8 @@ type Cards = readonly [Card, ...Card[]];
 /** By default, up to this many clients keep their own cards. */
 const MOST_SEPARATE = 4;
 
-/** Replaces each run of identical clients by one card. A client in a different state keeps its own. */
+/** Replaces each run of identical clients by one card. A client in a different state keeps its own. By default, a run also ends
+ * where the names stop counting up, so that "web1 … web40" hides no name. */
 export function collapseClients(
   cards: Cards,
   setting: CardDiagram['clients'],
@@ -27,7 +28,8 @@ export function collapseClients(
   let [run, signature] = [firstRun, signatureOf(first)];
   for (const card of rest) {
     const own = signatureOf(card);
-    if (own === signature) run.push(card);
+    const isNext = setting === 'collapsed' || isSequence([run.at(-1)?.title ?? '', card.title]);
+    if (own === signature && isNext) run.push(card);
     else otherRuns.push((run = [card]));
     signature = own;
   }
@@ -38,26 +40,43 @@ function isAddress(row: Row): boolean {
   return row.section === 'fact' && row.icon === 'network';
 }
 
-function collapse([first, ...others]: Cards): Card {
-  const last = others.at(-1);
-  if (!last) return first;
+function collapse(cards: Cards): Card {
+  const [first, ...others] = cards;
+  if (others.length === 0) return first;
+  const count = `${cards.length} identical clients`;
+  const titles = cards.map((card) => card.title);
+  const title = rangeOf(titles);
   return {
     ...first,
-    name: range(first.name, last.name),
-    title: range(first.title, last.title),
-    subtitles: [`${others.length + 1} identical clients`],
+    name: rangeOf(cards.map((card) => card.name)) ?? title ?? count,
+    title: title ?? count,
+    subtitles: title === undefined ? titles : [count],
     alsoIds: others.map((card) => card.elementId),
-    rows: first.rows.map((row, at) => ({
-      ...row,
-      label: range(row.label, last.rows[at]?.label ?? row.label),
-      alsoIds: [
-        ...row.alsoIds,
-        ...others.flatMap(({ rows: { [at]: same } }) => (same ? [same.elementId, ...same.alsoIds] : [])),
-      ],
-    })),
+    rows: first.rows.map((row, at) => {
+      const same = cards.flatMap((card) => card.rows[at] ?? []);
+      return {
+        ...row,
+        label: rangeOf(same.map((one) => one.label)) ?? `${same.length} addresses`,
+        alsoIds: [...row.alsoIds, ...same.slice(1).flatMap((one) => [one.elementId, ...one.alsoIds])],
+      };
+    }),
   };
 }
 
-function range(first: string, last: string): string {
-  return first === last ? first : `${first} … ${last}`;
+/** The texts as one, if they are equal or count up. */
+function rangeOf(texts: readonly string[]): string | undefined {
+  const [first = '', last = ''] = [texts[0], texts.at(-1)];
+  if (texts.every((text) => text === first)) return first;
+  return isSequence(texts) ? `${first} … ${last}` : undefined;
+}
+
+/** True if each text differs from the one before in a single number, which is greater by one. */
+function isSequence(texts: readonly string[]): boolean {
+  const split = texts.map((text) => text.split(/(\d+)/));
+  return split.slice(1).every((parts, at) => {
+    const before = split[at] ?? [];
+    const [changed, ...more] = parts.flatMap((part, place) => (part === before[place] ? [] : [place]));
+    if (parts.length !== before.length || changed === undefined || more.length > 0) return false;
+    return Number(parts[changed]) === Number(before[changed]) + 1;
+  });
 }

@@ -42,6 +42,8 @@ export function resolveCards(sources: CardSources): Pick<CardDiagram, 'cards' | 
     (part) => part.elementId,
   );
 
+  const frameParts = sources.parts.filter((part) => part.part === 'frame');
+  const sites = new Map(frameParts.filter(isShown).map((frame) => [frame.elementId, frame]));
   const cardParts = [...ownCards];
   const rows: (Row & { readonly cardId: ElementId })[] = [];
   const targets = new Map<string, Target>();
@@ -60,6 +62,7 @@ export function resolveCards(sources: CardSources): Pick<CardDiagram, 'cards' | 
       targets.set(ref, { cardId, rowId: ref, usedAs, isDown });
     }
   }
+  cardParts.push(...emptySites(cardParts, sites));
   for (const { elementId, title } of cardParts) {
     targets.set(elementId, { cardId: elementId, usedAs: title, isDown: status.get(elementId)?.failed === true });
   }
@@ -70,13 +73,12 @@ export function resolveCards(sources: CardSources): Pick<CardDiagram, 'cards' | 
     status,
   );
   const rowsOn = groupBy(rows, (row) => row.cardId);
-  const frameParts = sources.parts.filter((part) => part.part === 'frame');
-  const sites = new Map(frameParts.filter(isShown).map((frame) => [frame.elementId, frame]));
+  const working = workingServers(sources);
   const cards = cardParts.map(({ part: _part, layer: _layer, siteId, ...card }): Card => ({
     ...card,
     alsoIds: [],
     siteIds: sitesAround(siteId, sites),
-    state: cardState(status.get(card.elementId) ?? {}),
+    state: cardState(status.get(card.elementId) ?? {}, working.has(card.elementId)),
     rows: (rowsOn.get(card.elementId) ?? []).map(({ cardId: _cardId, ...row }) => ({
       ...row,
       details: [...row.details, ...(uses.get(row.slotKey) ?? [])],
@@ -101,8 +103,40 @@ function onePerCard(rows: readonly RowPart[]): RowPart[] {
   return [...groupBy(rows, (row) => row.cardId).values()].map(([first]) => first);
 }
 
-function cardInsteadOf({ elementId, icon, label, details }: RowPart): CardPart {
-  return { part: 'card', elementId, role: 'other', icon, name: label, title: label, subtitles: details, order: 0 };
+function cardInsteadOf({ elementId, icon, label: name, details: subtitles, siteId }: RowPart): CardPart {
+  return { part: 'card', elementId, role: 'other', icon, name, title: name, subtitles, order: 0, siteId };
+}
+
+/** A frame needs cards, so the innermost locations without any are cards themselves. */
+function emptySites(cards: readonly CardPart[], frames: ReadonlyMap<ElementId, FramePart>): CardPart[] {
+  const used = new Set([...cards, ...frames.values()].map((part) => part.siteId));
+  return [...frames.values()]
+    .filter(({ role, elementId }) => role === 'site' && !used.has(elementId))
+    .map(({ elementId, name, title, siteId }) => ({
+      part: 'card',
+      elementId,
+      role: 'other',
+      isGroup: true,
+      icon: 'address',
+      name,
+      title,
+      subtitles: ['no servers'],
+      order: 0,
+      siteId,
+    }));
+}
+
+/** The servers that run a service or a mount that can fail over, whether or not its layer is shown. */
+function workingServers({ parts, status }: CardSources): ReadonlySet<ElementId | undefined> {
+  const rows = parts.filter((part) => part.part === 'row');
+  const floating = new Set(rows.filter((row) => row.isStandby === true).map((row) => row.elementId));
+  const running = rows.filter(
+    ({ elementId, section, isStandby }) =>
+      isStandby !== true &&
+      (section === 'service' || floating.has(elementId)) &&
+      status.get(elementId)?.access === 'read-write',
+  );
+  return new Set(running.map((row) => row.cardId));
 }
 
 function toRow(part: RowPart, id: string, annotations: readonly AnnotationPart[], status: CardSources['status']): Row {
@@ -140,9 +174,11 @@ function rowState(part: RowPart, annotations: readonly AnnotationPart[], status:
   return { word, tone: status.access === undefined || part.section === 'disk' ? 'plain' : 'active' };
 }
 
-function cardState({ fenced, failed, role }: DiagramStatus): Card['state'] {
+/** A server without a primary replica is passive only if it runs nothing else. */
+function cardState({ fenced, failed, role }: DiagramStatus, isWorking: boolean): Card['state'] {
   if (fenced === true) return 'fenced';
-  return failed === true ? 'failed' : role;
+  if (failed === true) return 'failed';
+  return role === 'passive' && isWorking ? 'active' : role;
 }
 
 function sitesAround(siteId: ElementId | undefined, sites: ReadonlyMap<ElementId, FramePart>): ElementId[] {
@@ -181,7 +217,7 @@ function resolveLinks(
   for (const part of parts) {
     const [from, to] = [follow(part.from, part.serverId), follow(part.to, part.serverId)];
     if (!from || !to) continue;
-    const { elementId, meaning, heads, label, color } = part;
+    const { elementId, meaning, heads, label, detourLabel, color } = part;
     const isUse = meaning === 'use';
     if (isUse && from.rowId !== undefined && to.cardId + (to.rowId ?? '') !== from.cardId) {
       uses.set(from.rowId, [`on ${to.usedAs}`]);
@@ -197,6 +233,7 @@ function resolveLinks(
       meaning,
       heads,
       label,
+      detourLabel,
       color,
       isInterrupted:
         part.isCut === true || isRefused || from.isDown || to.isDown || status.get(elementId)?.failed === true,

@@ -134,8 +134,8 @@ export function drawScene(
   return [...frames, ...cards, ...buses, ...links];
 }
 
-function kindOf({ role }: Card): 'group' | 'box' {
-  return role === 'server' || role === 'storage' ? 'group' : 'box';
+function kindOf({ role, isGroup }: Card): 'group' | 'box' {
+  return role === 'server' || role === 'storage' || isGroup === true ? 'group' : 'box';
 }
 
 function cardKey(card: Card): string {

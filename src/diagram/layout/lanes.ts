@@ -1,4 +1,5 @@
 import type { ElementId } from '../../core/model/element.ts';
+import { singleLine } from '../../formats/dot/dotText.ts';
 import type { Block, FrameSpan, LocalBus } from '../cards/arrangement.ts';
 import type { Link } from '../model/cardDiagram.ts';
 import type { Point } from './layout.ts';
@@ -45,7 +46,8 @@ export function planLanes(
     ids.map((id) => columnOf.get(id) ?? 0).sort((a, b) => a - b);
   const wanted = [
     ...links.map((link) => {
-      const label = link.label.length === 0 ? [] : [link.label.join(', ')];
+      const text = singleLine(link.label.join(', ') || (link.detourLabel ?? ''));
+      const label = text === '' ? [] : [text];
       const columns = columnsOf([link.from.cardId, link.to.cardId]);
       return { content: { ...link, label }, columns, labelWidth: labelWidth(label) + 20 };
     }),

@@ -36,7 +36,7 @@ export interface LinkEnd {
   readonly rowId?: string;
 }
 
-export interface Link extends Pick<LinkPart, 'elementId' | 'meaning' | 'heads' | 'label' | 'color'> {
+export interface Link extends Pick<LinkPart, 'elementId' | 'meaning' | 'heads' | 'label' | 'detourLabel' | 'color'> {
   /** Unique in the diagram: the element's id, `~` and the key. */
   readonly id: string;
   readonly alsoIds: readonly ElementId[];

@@ -42,6 +42,8 @@ export interface CardPart extends PartBase {
   readonly title: string;
   readonly subtitles: readonly string[];
   readonly order: number;
+  /** Its id in an SVG starts with `group`, as that of a machine does. */
+  readonly isGroup?: boolean;
   /** The frame of its location. */
   readonly siteId?: ElementId | undefined;
   /** An index into the palette's series, for a fabric or a network. */
@@ -67,6 +69,8 @@ export interface RowPart extends PartBase {
   readonly key?: string;
   /** An element with no row on any drawn card gets a card of its own. */
   readonly cardId: ElementId | undefined;
+  /** The location of that card of its own. */
+  readonly siteId?: ElementId | undefined;
   readonly section: Section;
   readonly icon: Icon;
   readonly label: string;
@@ -110,6 +114,8 @@ export interface LinkPart extends PartBase {
   readonly heads: 'forward' | 'both' | 'none';
   /** The lines of the label. */
   readonly label: readonly string[];
+  /** The label in place of an empty one, where the line does not run straight between its rows. */
+  readonly detourLabel?: string | undefined;
   /** Nothing passes now, although both ends may work. */
   readonly isCut?: boolean;
   readonly color?: number | undefined;

@@ -108,6 +108,8 @@ export interface DiagramMark {
   readonly roleTitle?: string;
   /** Access that the element's own server has to it now; shown as colour and word. */
   readonly access?: 'read-write' | 'read-only' | 'none';
+  /** It has no access only because it is a healthy secondary. */
+  readonly isSecondary?: boolean;
   /** What it is instead of a full copy ("arbiter, names only"); said in the place of its access while that is good. */
   readonly partial?: string;
   /** True if the docs style fills it, as the Kolab documentation does where DRBD roles are at stake. */
@@ -132,6 +134,7 @@ export interface DiagramStatus {
   readonly role?: 'active' | 'passive';
   readonly roleTitle?: string;
   readonly access?: 'read-write' | 'read-only' | 'none';
+  readonly isSecondary?: boolean;
   readonly partial?: string;
   readonly fillInDocs?: boolean;
   readonly failed?: boolean;
@@ -163,8 +166,9 @@ export interface DrawnArrow extends DiagramArrow {
 
 /** A note of the author, listed below the diagram. */
 export interface DiagramNote {
-  /** The number and the name of the element; absent for the note on the design. */
+  /** Its mark in the workbench style. */
   readonly number?: number;
+  /** The name of the element; absent for the note on the design. */
   readonly subject?: string;
   readonly text: string;
   /** The element that shows the note's subject, in each style; absent where the style does not show it. */

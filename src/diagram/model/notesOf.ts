@@ -6,8 +6,8 @@ import type { DrawingStyle } from './theme.ts';
 export function notesOf({ notes }: Diagram, style: DrawingStyle): string[] {
   return notes.flatMap(({ number, subject, text, cardAnchorId, docsAnchorId }) => {
     const body = cleanText(text).trim();
-    if (number === undefined) return [body];
+    if (subject === undefined) return [body];
     if ((style === 'docs' ? docsAnchorId : cardAnchorId) === undefined) return [];
-    return [`${style === 'docs' ? '' : `[${number}] `}${cleanText(subject ?? '')}: ${body}`];
+    return [`${style === 'docs' ? '' : `[${number ?? ''}] `}${cleanText(subject)}: ${body}`];
   });
 }

@@ -36,13 +36,21 @@ export function placeBadges(drawing: Drawing, badges: readonly Badge[]): readonl
 
 /** Where along a line, from the middle outwards. */
 const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
+/** The height of a label above or below a line. */
+const LABEL_ROOM = 19;
 
 function wishesOf({ item, width, height }: Badge): readonly Point[] {
   const { frame } = item;
   if (!frame) {
     const points = SHARES.map((share) => pointOnLine(item, share)).filter((point) => point !== undefined);
     const beside = (gap: number): readonly Point[] => points.map(([x, y]) => [x, y + gap]);
-    return [...beside(height / 2 + 3), ...beside(-height / 2 - 3), ...points];
+    return [
+      ...beside(height / 2 + 3),
+      ...beside(-height / 2 - 3),
+      ...beside(height / 2 + LABEL_ROOM),
+      ...beside(-height / 2 - LABEL_ROOM),
+      ...points,
+    ];
   }
   const [right, bottom] = [frame.x + frame.width, frame.y + frame.height];
   return [

@@ -103,7 +103,9 @@ function PageRow({
     <Row
       label="HTML page"
       hint={
-        only === undefined ? 'Diagram, scenario and findings in a standalone page that works offline' : 'Diagram only'
+        only === undefined
+          ? 'Diagram, scenario, and all findings and notes, including those of hidden layers, in a standalone page'
+          : 'Diagram only'
       }
     >
       <DownloadButton name="HTML page" onClick={() => void save()} />

@@ -32,7 +32,7 @@ function clusterFrame(cluster: Cluster, index: DesignIndex): CardDiagramPart {
   const title = /cluster/i.test(name) ? `${name} (${manager})` : `${manager} cluster ${name}`;
   const common = { elementId, name, title, layer: 'clusters' };
   return memberIds.length === 0
-    ? { ...common, part: 'card', role: 'other', icon: 'server', subtitles: ['no members'], order }
+    ? { ...common, part: 'card', role: 'other', isGroup: true, icon: 'server', subtitles: ['no members'], order }
     : { ...common, part: 'frame', role: 'group', memberIds };
 }
 

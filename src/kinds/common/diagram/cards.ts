@@ -141,6 +141,7 @@ function domainRows(domain: FailureDomain, index: DesignIndex): RowPart[] {
     part: 'row',
     elementId: domain.id,
     cardId,
+    siteId: domain.siteId,
     section: 'fact',
     icon: DOMAIN_ICONS[domain.sort],
     label: domain.name,

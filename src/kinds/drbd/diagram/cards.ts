@@ -55,6 +55,7 @@ function volumeParts(volume: Volume, resource: Resource, context: ViewContext): 
       from: rowOf(reached ?? nearestFirst[0] ?? source),
       meaning: 'vote',
       label: [],
+      detourLabel: `${name}, tiebreaker`,
       isCut: !reached,
     };
   });

@@ -3,6 +3,7 @@ import type { DiagramPart } from '../../../diagram/model/diagram.ts';
 import { Disk, Server } from '../../common/index.ts';
 import type { ViewContext } from '../../contract/kind.ts';
 import { Replica, Resource } from '../model/elements.ts';
+import { resourceFacts } from '../simulation/facts.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 import { findMasters } from './findMasters.ts';
 
@@ -38,11 +39,19 @@ function replicasWithDisk({ index }: ViewContext, resourceId: ElementId): readon
 
 /** The slave "cannot access the data on the replicated volume": a backing disk is what the volume offers its server. */
 function markBackings(context: ViewContext, resourceId: ElementId): DiagramPart[] {
+  const { index, simulation } = context;
+  const resource = index.find(Resource, resourceId);
+  const primaries = resource ? primariesOf(resource, simulation) : [];
+  const isSecondary = ({ serverId }: Replica): boolean =>
+    !primaries.includes(serverId) &&
+    !simulation.failed.has(serverId) &&
+    resourceFacts(simulation, resourceId)?.replicas[serverId]?.disk === 'UpToDate';
   return replicasWithDisk(context, resourceId).flatMap((replica) =>
     replica.disks.map(({ volumeId, backingId }): DiagramPart => ({
       part: 'mark',
       elementId: backingId,
       access: context.offerOf(volumeId, replica.serverId).access,
+      ...(isSecondary(replica) && { isSecondary: true }),
     })),
   );
 }

@@ -1,4 +1,5 @@
 import type { ElementId } from '../../../core/model/element.ts';
+import { groupBy } from '../../../core/model/groupBy.ts';
 import type { CardDiagramPart, RowState } from '../../../diagram/model/cardParts.ts';
 import { Disk, isConnected, Server, sizeDetail } from '../../common/index.ts';
 import type { ViewContext } from '../../contract/kind.ts';
@@ -38,9 +39,11 @@ function volumeParts(
   const isDown = ({ id, serverId, backingId }: Brick): boolean =>
     [id, serverId, backingId ?? id].some((one) => simulation.failed.has(one)) || stopsBricks(volume, serverId, wiring);
 
+  const hasSetNumbers = volume.form === 'disperse' || (volume.form !== 'distribute' && sets.length > 1);
+  const nameOf = (number: number): string =>
+    hasSetNumbers ? `${volume.volumeName}, set ${number}` : volume.volumeName;
   const brickParts = (brick: Brick, set: BrickSet, number: number): CardDiagramPart[] => {
-    const name =
-      sets.length > 1 && volume.form !== 'distribute' ? `${volume.volumeName}, set ${number}` : volume.volumeName;
+    const name = nameOf(number);
     const healthy: RowState =
       brick === set.arbiter ? { word: 'arbiter', tone: 'standby' } : { word: 'brick', tone: 'active' };
     const state: RowState = isDown(brick) ? { word: 'offline', tone: 'bad' } : healthy;
@@ -53,12 +56,16 @@ function volumeParts(
       ...(backingId === undefined ? [] : [{ part: 'link', ...use, to: backingId, label: [] } as const]),
     ];
   };
-  // Each brick of a set is linked to its neighbor on the left.
-  const setLinks = (set: BrickSet): CardDiagramPart[] => {
+  const isApart = (one: Brick, other: Brick): boolean =>
+    isDown(one) || isDown(other) || !isConnected(wiring, one.serverId, other.serverId, networkId);
+  // A chain through the servers of a set. It passes over those that are down, so that it shows who still replicates.
+  const setLinks = (set: BrickSet, number: number): CardDiagramPart[] => {
     const rankOf = (brick: Brick): number => serverRanks.get(brick.serverId) ?? 0;
-    const bricks = set.bricks.toSorted((a, b) => rankOf(a) - rankOf(b));
+    const bricks = [...groupBy(set.bricks, (brick) => brick.serverId).values()]
+      .map((own) => own.find((brick) => !isDown(brick)) ?? own[0])
+      .sort((a, b) => rankOf(a) - rankOf(b));
     return bricks.slice(1).map((brick, at) => {
-      const left = bricks[at] ?? brick;
+      const left = bricks.slice(0, at + 1).findLast((other) => !isApart(other, brick)) ?? bricks[at] ?? brick;
       return {
         part: 'link',
         elementId: brick.id,
@@ -67,7 +74,8 @@ function volumeParts(
         meaning: 'replication',
         heads: 'both',
         label: [],
-        isCut: isDown(brick) || isDown(left) || !isConnected(wiring, brick.serverId, left.serverId, networkId),
+        detourLabel: nameOf(number),
+        isCut: isApart(left, brick),
       };
     });
   };
@@ -84,7 +92,7 @@ function volumeParts(
       order: volume.order,
     },
     ...sets.flatMap((set, at) => set.bricks.flatMap((brick) => brickParts(brick, set, at + 1))),
-    ...sets.flatMap(setLinks),
+    ...sets.flatMap((set, at) => setLinks(set, at + 1)),
     ...bricksOf(index, volume).map((brick): CardDiagramPart => ({
       part: 'link',
       elementId: volume.id,

@@ -104,6 +104,10 @@ test('an author sets the figure up and gives it away by keys alone @full', async
   expect(await restOf(server)).not.toEqual(fitted);
   await page.getByRole('button', { name: 'Fit diagram' }).press('Enter');
   expect(await restOf(server)).toEqual(fitted);
+  await page
+    .getByRole('radiogroup', { name: 'Diagram style' })
+    .getByRole('radio', { name: 'Workbench' })
+    .press('Space');
 
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Export' });

@@ -28,7 +28,7 @@ test('an architect prints the figure, the failure being played and the findings,
   expect(sheets[0]).toMatch(
     /^DRBD, single-primary\s+Debian 12, \d+ elements; the diagram shows the failures listed below/,
   );
-  for (const words of ['active server', 'alice fails', 'bob fences alice', 'Findings', 'Add a quorum device'])
+  for (const words of ['unavailable', 'alice fails', 'bob fences alice', 'Findings', 'Add a quorum device'])
     expect(sheets[0]).toContain(words);
   await expect(workbench.part(testIds.printSheet)).toHaveCount(0);
 });

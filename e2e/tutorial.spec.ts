@@ -60,7 +60,7 @@ test('the steps of docs/guide/first-design.md', async ({ workbench, page }, test
     await panel.getByRole('button', { name: 'Simulate failure', exact: true }).click();
     for (const event of ['bob fences mail1', 'bob is promoted', 'IMAP starts on bob'])
       await expect(workbench.failureSteps().filter({ hasText: event })).toHaveCount(1);
-    await expect(workbench.drawn('alice, failed')).toBeVisible();
+    await expect(workbench.drawn('mail1, failed')).toBeVisible();
     await screenshot('simulation');
   });
 

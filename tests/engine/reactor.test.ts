@@ -87,6 +87,10 @@ describe('two replicas and a diskless tie-breaker', () => {
     }
   });
 
+  test('with three replicas, the loss of one does not end replication', () => {
+    expect(told(play(threeReplicas, 'bob')).join('\n')).toContain('alice writes to r0 without replicating to bob.');
+  });
+
   test('the steps tell the timeouts of DRBD and who promotes when', () => {
     expect(told(play(tieBreaker, 'alice'))).toEqual([
       'alice stops responding. DRBD detects the failure after 6 seconds during writes, or after 10.5 seconds when idle.',

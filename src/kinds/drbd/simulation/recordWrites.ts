@@ -46,7 +46,9 @@ function beginGeneration(
     const why = `The latest writes from ${ahead.map((id) => serverName(scene, id)).join(' and ')} are missing on this replica.`;
     logEvent(scene, { text, why, mood: 'bad' }, [primary, ...ahead]);
   } else {
-    const text = `${name} writes to ${scene.resource.resourceName} without replication.`;
+    const missing = behind.map((id) => serverName(scene, id)).join(' and ');
+    const how = receivers.length > 1 ? `without replicating to ${missing}` : 'without replication';
+    const text = `${name} writes to ${scene.resource.resourceName} ${how}.`;
     logEvent(scene, { text, why: 'DRBD tracks the changed blocks for a later resync.', mood: 'neutral' }, [primary]);
   }
 }

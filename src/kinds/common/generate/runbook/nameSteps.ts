@@ -81,7 +81,8 @@ function addressStep(server: Server, index: DesignIndex): RunbookStep[] {
       phase: 'preflight',
       stage: 'addresses',
       title: `Check the IP addresses of ${server.hostName}`,
-      requires: 'Configure the IP addresses in the design. The bundle lists them in hosts/HOSTNAME/addresses.',
+      requires:
+        'Configure the IP addresses in the design. The bundle lists them in the file "addresses" in the folder of each host.',
       hostIds: [server.id],
       run: `need_addresses ${addresses.map(({ ip }) => quoteShell(ip)).join(' ')}`,
       elementIds: [server.id, ...addresses.map(({ id }) => id)],

@@ -24,12 +24,13 @@ ruleCases(rule, {
       reports: [FILESYSTEM],
       message: /Oracle Linux.* not in .*Red Hat/,
     },
+    'OCFS2 on SLES 16': { design: on('sles-16', 'ocfs2'), reports: [FILESYSTEM], message: /no longer supported/ },
   },
   good: {
     'GFS2 on Debian 12': template('drbd-dual-primary'),
     'GFS2 on RHEL 9, where it has its last add-on': on('el-9', 'gfs2'),
     'OCFS2 on Debian 13': on('debian-13', 'ocfs2'),
     'XFS anywhere': on('el-10', 'xfs'),
-    'not known': on('sles-16', 'ocfs2'),
+    'GFS2 on SLES 16': on('sles-16', 'gfs2'),
   },
 });

@@ -114,11 +114,8 @@ async function openCommand(page: Page, words: string): Promise<void> {
 
 async function selectInDiagram(page: Page, elementId: string): Promise<void> {
   const element = page.locator(`${DIAGRAM} [data-element="${elementId}"]`).first();
-  await element.evaluate((node) => {
-    for (const type of ['pointerdown', 'pointerup']) {
-      node.dispatchEvent(new PointerEvent(type, { bubbles: true, pointerId: 1, button: 0 }));
-    }
-  });
+  // The element may be outside the viewport.
+  await element.dispatchEvent('click', { detail: 1 });
   await page.locator(`[id="${elementId}-name"]`).waitFor();
 }
 

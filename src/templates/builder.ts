@@ -89,6 +89,8 @@ export interface ClusterOptions {
 /** What a DRBD resource is made of. */
 export interface DrbdOptions {
   readonly resourceName: string;
+  /** Default: DRBD 9. */
+  readonly generation?: Resource['generation'];
   readonly minor: number;
   readonly port: number;
   readonly networkIds: readonly ElementId[];
@@ -232,7 +234,7 @@ function addDrbd(add: Builder['add'], options: DrbdOptions): ElementId {
   const mode = options.mode ?? 'single-primary';
   const resourceId = add(Resource, `drbd-${options.resourceName}`, options.resourceName, {
     resourceName: options.resourceName,
-    generation: '9',
+    generation: options.generation ?? '9',
     mode,
     protocol: options.protocol ?? 'C',
     fencing: 'resource-and-stonith',

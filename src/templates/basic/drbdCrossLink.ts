@@ -20,7 +20,7 @@ export const drbdCrossLink: Template = {
     const aliceImap = builder.dataDisk(alice, '/dev/vg0/imap');
     const bobLdap = builder.dataDisk(bob, '/dev/vg0/ldap', 50 * 1024 ** 3);
     const bobImap = builder.dataDisk(bob, '/dev/vg0/imap');
-    const common = { networkIds: [replication] };
+    const common = { generation: '8.4', networkIds: [replication] } as const;
     const ldap = builder.drbd({
       ...common,
       resourceName: 'ldap',

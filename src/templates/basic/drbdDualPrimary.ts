@@ -8,6 +8,13 @@ export const drbdDualPrimary: Template = {
     hiddenLayers: [...DETAIL_LAYERS, 'clusters', 'service-smtp', 'service-web', 'service-database'],
     titles: 'names',
   },
+  waivers: [
+    {
+      ruleId: 'drbd/dual-primary-single-path',
+      elementId: 'drbd-data',
+      reason: 'DRBD 8.4, which Debian ships, supports one link. Bond its network interfaces, or use DRBD 9.',
+    },
+  ],
   build: (builder) => {
     const { client, replication, ring, alice, bob } = addServerPair(builder);
     const clusterId = builder.cluster({
@@ -19,9 +26,10 @@ export const drbdDualPrimary: Template = {
     });
     const volume = builder.drbd({
       resourceName: 'data',
+      generation: '8.4',
       minor: 0,
       port: 7788,
-      networkIds: [replication, ring],
+      networkIds: [replication],
       mode: 'dual-primary',
       replicas: [
         [alice, builder.dataDisk(alice, '/dev/vg0/data')],

@@ -15,6 +15,7 @@ export const drbdSinglePrimary: Template = {
     });
     const volume = builder.drbd({
       resourceName: 'kolab',
+      generation: '8.4',
       minor: 0,
       port: 7788,
       networkIds: [replication],

@@ -6,10 +6,14 @@ import { expect, type Workbench } from './workbench.ts';
 export const PROTOCOL = 'drbd/dual-primary-needs-protocol-c';
 export const PORT = 'drbd/port-duplicate';
 
-/** Two primaries with protocol A over one path: two errors (one has a fix), a warning and an info on one element. */
-export const BROKEN = example('drbd-dual-primary', {
-  'drbd-data': { protocol: 'A', networkIds: ['network-replication'] },
-});
+/**
+ * Two primaries with DRBD 9 and protocol A over one path, without the template's waiver: two errors (one has a fix), a warning
+ * and an info on one element.
+ */
+export const BROKEN = {
+  ...example('drbd-dual-primary', { 'drbd-data': { generation: '9', protocol: 'A' } }),
+  waivers: {},
+};
 /** Two resources on one port: one rule finds something twice, and can mend it. */
 export const SAME_PORT = example('drbd-cross-link', { 'drbd-ldap': { port: 7788 }, 'drbd-imap': { port: 7788 } });
 

@@ -1,7 +1,7 @@
-import { putElements, removeElements, type NewId } from '../core/edits/edit.ts';
+import { putElements, removeElements, type Edit, type NewId } from '../core/edits/edit.ts';
 import { renameElement } from '../core/edits/rename.ts';
 import { PALETTE_SECTIONS, refuse, type PaletteItem, type Verdict } from '../core/edits/verdict.ts';
-import { emptyDesign, waiverKey, type Design } from '../core/model/design.ts';
+import { emptyDesign, waiverKey, type Design, type TargetOs } from '../core/model/design.ts';
 import { indexDesign } from '../core/model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../core/model/element.ts';
 import type { LoadProblem } from '../core/model/integrity.ts';
@@ -61,6 +61,8 @@ export interface Engine extends Clipboard, DesignEditor {
   /** A new design from what an import understood. */
   openDraft(draft: Draft): Design;
   remove(design: Design, ids: readonly ElementId[]): Design;
+  /** Sets the target OS, along with the settings that depend on what it includes. */
+  setTargetOs(targetOs: TargetOs): Edit;
   /** What stands in what on the canvas. The same design gives the same tree object. */
   canvas(design: Design): CanvasTree;
 }
@@ -176,6 +178,7 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
       return putElements({ ...empty, view: { ...empty.view, ...draft.view } }, draft.elements);
     },
     remove: (design, ids) => removeElements(catalog, design, ids),
+    setTargetOs: (targetOs) => settling.edit((design) => ({ ...design, targetOs })),
     dropVerdict,
     connectVerdict,
     rename: (elementId, name) => settling.edit(renameElement(catalog, elementId, name)),

@@ -7,7 +7,7 @@ import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
 import { QuorumDevice } from '../../src/kinds/cluster/index.ts';
 import { extend } from '../rules/designs.ts';
-import { drbd84Design, templateDesign, tieBreakerDesign } from '../support/drbdVariants.ts';
+import { drbd84Design, drbd9Design, templateDesign, tieBreakerDesign } from '../support/drbdVariants.ts';
 import { sampleRuns } from '../support/full.ts';
 
 function fileOf(design: Design, path: string): string {
@@ -15,7 +15,7 @@ function fileOf(design: Design, path: string): string {
   return file?.lines.map((line) => line.text).join('\n') ?? '';
 }
 
-const single = templateDesign('drbd-single-primary');
+const single = drbd9Design('drbd-single-primary');
 const RES = 'hosts/alice/etc/drbd.d/kolab.res';
 
 describe('DRBD', () => {
@@ -36,7 +36,7 @@ describe('DRBD', () => {
   });
 
   test('several networks become paths of each connection', () => {
-    const file = fileOf(templateDesign('drbd-dual-primary'), 'hosts/bob/etc/drbd.d/data.res');
+    const file = fileOf(drbd9Design('drbd-dual-primary'), 'hosts/bob/etc/drbd.d/data.res');
     expect(file.match(/path \{/g)).toHaveLength(2);
     expect(file).toContain('allow-two-primaries yes;');
   });

@@ -6,11 +6,12 @@ import type { Analysis } from '../../src/engine/createEngine.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Server } from '../../src/kinds/common/index.ts';
 import { Resource, Volume } from '../../src/kinds/drbd/index.ts';
-import { templateDesign, threeReplicaDesign, tieBreakerDesign } from '../support/drbdVariants.ts';
+import { drbd9Design, templateDesign, threeReplicaDesign, tieBreakerDesign } from '../support/drbdVariants.ts';
 import { sampleRuns } from '../support/full.ts';
 
 const designs: Readonly<Record<string, Design>> = {
   ...Object.fromEntries(engine.templates.map(({ id }) => [id, templateDesign(id)])),
+  'dual-primary with two links': drbd9Design('drbd-dual-primary'),
   'three replicas': threeReplicaDesign(),
   'tie-breaker': tieBreakerDesign('dont-care'),
 };

@@ -7,7 +7,7 @@ import { engine } from '../../src/engine/engine.ts';
 import { Address } from '../../src/kinds/common/index.ts';
 import { deploy } from '../../src/kinds/drbd/generate/runbook/index.ts';
 import { Resource } from '../../src/kinds/drbd/index.ts';
-import { drbd84Design, templateDesign } from '../support/drbdVariants.ts';
+import { drbd84Design, drbd9Design } from '../support/drbdVariants.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';
 import { asHost } from './offline/asHost.ts';
@@ -44,7 +44,7 @@ say() { echo "$*"; }
 confirm() { [ "\${CONFIRM:-}" = "$1" ] || fail "CONFIRM=$1"; }
 `;
 
-const pair = templateDesign('drbd-single-primary');
+const pair = drbd9Design('drbd-single-primary');
 const pair84 = drbd84Design();
 const changed = (id: string, change: Readonly<Record<string, unknown>>, design = pair): Design =>
   patchElement(design, id, change);

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
-import { templateDesign, threeReplicaDesign } from '../support/drbdVariants.ts';
+import { drbd9Design, threeReplicaDesign } from '../support/drbdVariants.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';
 import { asHost } from './offline/asHost.ts';
 
-const single = templateDesign('drbd-single-primary');
+const single = drbd9Design('drbd-single-primary');
 const TIMINGS = { timeout: 1, pingInt: 120, connectInt: 120, onCongestion: 'pull-ahead' };
 const RESYNC = { cPlanAhead: 300, cMaxRate: 4_194_304, resyncRate: 4_194_304 };
 const CHECKS = { cramHmacAlg: 'sha512', verifyAlg: 'crc32c' };

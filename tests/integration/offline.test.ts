@@ -22,9 +22,9 @@ const MISTAKES: Readonly<Record<string, readonly [variant: string, path: RegExp,
   getent: [['nas', /etc\/hosts$/, /^10\.10\.1\.41/m, '10.10.1.412']],
   drbdadm: [
     ['drbd-single-primary', /alice\/addresses$/, /10\.1\.1\.31\n/, ''],
-    ['drbd-single-primary', /\.res$/, /node-id 1;/, 'node-id 0;'],
+    ['drbd-9', /\.res$/, /node-id 1;/, 'node-id 0;'],
     ['drbd-single-primary', /bob\/.*\.res$/, /protocol C;/, 'protocol A;'],
-    ['drbd-8.4', /\.res$/, /protocol C;/, 'protocol C; connection-mesh { hosts alice bob; }'],
+    ['drbd-single-primary', /\.res$/, /protocol C;/, 'protocol C; connection-mesh { hosts alice bob; }'],
   ],
   crontab: [
     ['drbd-tuned', /drbd-verify$/, /^17 3/m, '17 25'],

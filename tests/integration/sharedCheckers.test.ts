@@ -25,7 +25,7 @@ const templates = variants.filter(({ id }) => engine.templates.some((template) =
 /** By default each checker reads one bundle. */
 const isIts = (id: string, kind: 'drbd' | 'shared'): boolean =>
   isFull || id === (kind === 'drbd' ? 'drbd-single-primary' : 'nas');
-const drbd = variants.filter(({ id }) => isFull && /^drbd-(8\.4|tie-breaker|three-replicas|metadata-apart)/.test(id));
+const drbd = variants.filter(({ id }) => isFull && /^drbd-(9|8\.4|tie-breaker|three-replicas|metadata-apart)/.test(id));
 
 describe.skipIf(!hasShared(...DRBD) || !hasTools('drbdadm', 'corosync', 'pcs', 'crm'))(
   'the checker of DRBD bundles',

@@ -4,6 +4,7 @@ import type { ElementBase, ElementId } from '../../src/core/model/element.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { type Builder } from '../../src/templates/builder.ts';
 import { emptyBuilder } from '../support/builder.ts';
+import { drbd9Design } from '../support/drbdVariants.ts';
 
 /** Makes one design of a rule's table, when its test runs. */
 export type MakeDesign = () => Design;
@@ -11,13 +12,9 @@ export type MakeDesign = () => Design;
 /** Fields to change by element id; `null` deletes the element and its dependents. */
 export type Changes = Readonly<Record<ElementId, Readonly<Record<string, unknown>> | null>>;
 
-/** An unmodified template. */
+/** A template. Its DRBD resources use DRBD 9, to which all settings apply; `templateDesign` gives the unmodified one. */
 export function template(templateId: string): MakeDesign {
-  return () => {
-    const design = engine.fromTemplate(templateId);
-    if (!design) throw new Error(`There is no template "${templateId}".`);
-    return design;
-  };
+  return () => drbd9Design(templateId);
 }
 
 /** A template, or another design, with some fields changed and some elements deleted. An unknown id is a test error. */

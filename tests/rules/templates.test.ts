@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
-import { template } from './designs.ts';
+import { templateDesign } from '../support/drbdVariants.ts';
 
 describe.each(engine.templates.map(({ id }) => id))('template %s', (id) => {
-  const findings = engine.analyze(template(id)()).findings;
+  const findings = engine.analyze(templateDesign(id)).findings;
 
   test('is free of errors and warnings, apart from those that it waives', () => {
     const open = findings.filter(({ severity, waived }) => severity !== 'info' && waived === undefined);

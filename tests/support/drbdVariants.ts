@@ -1,7 +1,8 @@
 import { patchElement, putElements } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
+import { isA } from '../../src/core/model/element.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { Replica } from '../../src/kinds/drbd/index.ts';
+import { Replica, Resource } from '../../src/kinds/drbd/index.ts';
 import { addServerPair, PAIR_FENCE_IPS } from '../../src/templates/basic/serverPair.ts';
 import { emptyBuilder } from './builder.ts';
 
@@ -10,6 +11,21 @@ export function templateDesign(id: string): Design {
   const design = engine.fromTemplate(id);
   if (!design) throw new Error(`No template ${id}.`);
   return design;
+}
+
+/** A template with DRBD 9 instead of 8.4. Dual-primary gets the ring as a second link, and so needs no waiver. */
+export function drbd9Design(id: string): Design {
+  const design = templateDesign(id);
+  const resources = Object.values(design.elements).filter((element) => isA(Resource, element));
+  const waivers = Object.entries(design.waivers).filter(([, { ruleId }]) => ruleId !== 'drbd/dual-primary-single-path');
+  return putElements(
+    { ...design, waivers: Object.fromEntries(waivers) },
+    resources.map((resource) => ({
+      ...resource,
+      generation: '9',
+      networkIds: [...resource.networkIds, ...(resource.mode === 'dual-primary' ? ['network-ring'] : [])],
+    })),
+  );
 }
 
 /** Single-primary as DRBD 8.4 writes it. */

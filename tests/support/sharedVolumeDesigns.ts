@@ -3,19 +3,19 @@ import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Initiator } from '../../src/kinds/san/index.ts';
 import { emptyBuilder } from './builder.ts';
-import { templateDesign } from './drbdVariants.ts';
+import { drbd9Design, templateDesign } from './drbdVariants.ts';
 
 const LUN = 'lun-0';
 const DRBD_VOLUME = 'drbd-data-volume-0';
 
 /** A volume of a single-primary DRBD resource that carries a volume group, active on one server at a time (HA-LVM). */
 export function drbdHaLvmDesign(): Design {
-  return patchElement(templateDesign('drbd-single-primary'), 'drbd-kolab-volume-0', { volumeGroup: 'vg_kolab' });
+  return patchElement(drbd9Design('drbd-single-primary'), 'drbd-kolab-volume-0', { volumeGroup: 'vg_kolab' });
 }
 
 /** GFS2 on the bare device of two DRBD primaries, as in Clusters from Scratch. */
 export function drbdGfs2Design(): Design {
-  return templateDesign('drbd-dual-primary');
+  return drbd9Design('drbd-dual-primary');
 }
 
 /** GFS2 in a shared volume group on the device of two DRBD primaries. */

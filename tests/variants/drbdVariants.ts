@@ -6,7 +6,7 @@ import { Address, FloatingAddress, Network } from '../../src/kinds/common/index.
 import { Replica, Volume } from '../../src/kinds/drbd/index.ts';
 import { emptyBuilder } from '../support/builder.ts';
 import { change, extend } from '../rules/designs.ts';
-import { drbd84Design, externalMetadataDesign, threeReplicaDesign, tieBreakerDesign } from '../support/drbdVariants.ts';
+import { drbd9Design, externalMetadataDesign, threeReplicaDesign, tieBreakerDesign } from '../support/drbdVariants.ts';
 import type { Variant } from './variant.ts';
 
 /** A second volume of the resource `kolab`, with a disk on each server, its own filesystem and mount. */
@@ -90,7 +90,7 @@ function secondPair(): Design {
 
 /** Replication by DRBD in all its forms. */
 export const drbdVariants: readonly Variant[] = [
-  { id: 'drbd-8.4', title: 'DRBD 8.4, single-primary', design: drbd84Design },
+  { id: 'drbd-9', title: 'DRBD 9, single-primary', design: () => drbd9Design('drbd-single-primary') },
   { id: 'drbd-tie-breaker', title: 'DRBD, two replicas and a diskless tiebreaker, quorum', design: tieBreakerDesign },
   { id: 'drbd-three-replicas', title: 'DRBD, three replicas', design: threeReplicaDesign },
   { id: 'drbd-two-volumes', title: 'DRBD, two volumes of one resource', design: twoVolumes },

@@ -7,7 +7,7 @@ import { Export, Filer } from '../../src/kinds/nas/index.ts';
 import { TIB } from '../../src/templates/builder.ts';
 import { emptyBuilder } from '../support/builder.ts';
 import { change, extend } from '../rules/designs.ts';
-import { templateDesign } from '../support/drbdVariants.ts';
+import { drbd9Design } from '../support/drbdVariants.ts';
 import type { Variant } from './variant.ts';
 
 /** The pair keeps its mail on DRBD and its attachments on three GlusterFS nodes of their own. */
@@ -68,7 +68,7 @@ function drbdAndNas(): Design {
 
 /** The single-primary pair with an address of each server in the network `storage`, and further elements. */
 function inStorage(elements: Parameters<typeof putElements>[1]): Design {
-  const design = putElements(templateDesign('drbd-single-primary'), elements);
+  const design = putElements(drbd9Design('drbd-single-primary'), elements);
   return ['alice', 'bob'].reduce((changed, host, at) => {
     const base = changed.elements[`address-${host}-replication`];
     const address = { ...base, id: `address-${host}-storage`, networkId: 'network-storage', ip: `10.9.1.3${at + 1}` };
@@ -110,7 +110,7 @@ const places = change(
 );
 
 /** A design for another system than Debian 12. */
-const on = (targetOs: TargetOs, id: string) => (): Design => ({ ...templateDesign(id), targetOs });
+const on = (targetOs: TargetOs, id: string) => (): Design => ({ ...drbd9Design(id), targetOs });
 
 /** Technologies side by side, and other systems. */
 export const mixedVariants: readonly Variant[] = [

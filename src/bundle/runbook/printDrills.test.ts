@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { drbd9Design } from '../../../tests/support/drbdVariants.ts';
 import type { Design } from '../../core/model/design.ts';
 import { engine } from '../../engine/engine.ts';
 import { generator } from '../../engine/generator.ts';
@@ -48,7 +49,9 @@ test('a name cannot become Markdown', () => {
 });
 
 test('what is watched while something fails, and when it is noticed', () => {
-  expect(text).toContain('| `drbdadm status kolab` | Roles, connection states and disk states of kolab');
+  const watched = 'Roles, connection states and disk states of kolab';
+  expect(text).toContain(`| \`cat /proc/drbd\` | ${watched}`);
+  expect(page(drbd9Design('drbd-single-primary'))).toContain(`| \`drbdadm status kolab\` | ${watched}`);
   expect(text).toMatch(/`crm_mon -1 -r` \| .* detected after about 7 s\. \| `alice`, `bob` \|/);
 });
 

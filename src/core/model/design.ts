@@ -15,6 +15,9 @@ export const TARGET_OS = {
 } as const;
 export type TargetOs = keyof typeof TARGET_OS;
 
+/** The target OS of a new design. */
+export const DEFAULT_TARGET_OS: TargetOs = 'debian-12';
+
 /** How much is asked of the design: `lab` is lenient where only redundancy suffers. */
 export type Profile = 'production' | 'lab';
 
@@ -94,7 +97,7 @@ export function emptyDesign(title: string, versions: Readonly<Record<string, num
     format: 'cluster-design',
     versions,
     title,
-    targetOs: 'debian-12',
+    targetOs: DEFAULT_TARGET_OS,
     profile: 'production',
     separation: 'rack',
     view: DEFAULT_VIEW,

@@ -32,6 +32,7 @@ export const groupware: Template = {
     halves.forEach(({ name, hosts, ip, roles }, at) => {
       const volume = builder.drbd({
         resourceName: name,
+        generation: '8.4',
         minor: at,
         port: 7788 + at,
         networkIds: [replication],

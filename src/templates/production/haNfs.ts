@@ -36,6 +36,7 @@ export const haNfs: Template = {
     });
     const volume = builder.drbd({
       resourceName: 'nfs',
+      generation: '8.4',
       minor: 0,
       port: 7788,
       networkIds: [replication],

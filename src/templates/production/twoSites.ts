@@ -26,6 +26,7 @@ export const twoSites: Template = {
     builder.add(QuorumDevice, 'quorum-device', 'Third vote', { clusterId, serverId: witness, algorithm: 'ffsplit' });
     const volume = builder.drbd({
       resourceName: 'groupware',
+      generation: '8.4',
       minor: 0,
       port: 7788,
       networkIds: [replication],

@@ -1,5 +1,9 @@
+import { isA, type ElementId } from '../../core/model/element.ts';
 import { field } from '../../core/model/field.ts';
 import { z } from '../../core/schema.ts';
+import { Cluster } from '../../kinds/cluster/index.ts';
+import { Resource } from '../../kinds/drbd/index.ts';
+import type { Builder } from '../builder.ts';
 import { diskSize, hostNames, serverCount, subnet } from './parameters.ts';
 import { addClusterOf, addDataDisk, addServers, ensureNetwork } from './steps.ts';
 import { defineWizard } from './wizard.ts';
@@ -32,7 +36,7 @@ export const drbdCluster = defineWizard({
     ensureNetwork(builder, 'replicationSubnet', wanted.replicationSubnet, count);
     ensureNetwork(builder, 'ringSubnet', wanted.ringSubnet, count);
     const all = addServers(builder, count, wanted.hostNames);
-    addClusterOf(builder, all);
+    const clusterId = addClusterOf(builder, all);
     const [third] = needsThird ? all.slice(-1) : [];
     const storing = all.filter((id) => id !== third);
     for (let made = 0; made < wanted.resources; made += 1) {
@@ -40,7 +44,15 @@ export const drbdCluster = defineWizard({
       for (const disk of others) if (first !== undefined) builder.link(first, disk);
       const resource = builder.newest('drbd-resource');
       if (third !== undefined) builder.act(resource, `add-tie-breaker-${third}`);
+      if (count > 2) addRingPath(builder, resource, clusterId);
       builder.act(resource, 'mount');
     }
   },
 });
+
+/** More than two servers use DRBD 9, which can also replicate over the first ring of the cluster. */
+function addRingPath(builder: Builder, resourceId: ElementId, clusterId: ElementId): void {
+  const { [resourceId]: resource, [clusterId]: cluster } = builder.design.elements;
+  if (!isA(Resource, resource) || !isA(Cluster, cluster)) return;
+  builder.set(resourceId, 'networkIds', [...new Set([...resource.networkIds, ...cluster.ringNetworkIds.slice(0, 1)])]);
+}

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Design } from '../../core/model/design.ts';
+import type { Design, TargetOs } from '../../core/model/design.ts';
 import { engine } from '../../engine/engine.ts';
+import { Resource } from '../../kinds/drbd/index.ts';
 import { templates } from '../basic/index.ts';
 import { drbdCluster } from './drbdCluster.ts';
 import { glusterVolume } from './glusterVolume.ts';
@@ -54,6 +55,21 @@ describe.each(wizards.map((wizard) => [wizard.id, wizard] as const))('%s', (_id,
   test('goes into a design twice', () => {
     expect(errorsOf(insert(wizard, {}, insert(wizard, {})))).toEqual([]);
   });
+});
+
+test.each<[WizardRequest['values'], TargetOs, Resource['generation'], number]>([
+  [{ servers: 2 }, 'debian-12', '8.4', 1],
+  [{ servers: 2 }, 'sles-15', '9', 2],
+  [{ servers: 3 }, 'debian-12', '9', 2],
+  [{ servers: 2, tieBreaker: true }, 'debian-12', '9', 2],
+])('a DRBD cluster with %j on %s uses DRBD %s over %i networks', (values, targetOs, generation, links) => {
+  const design = insert(drbdCluster, { ...values, resources: 2 }, { ...empty, targetOs });
+  const resources = engine.analyze(design).index.all(Resource);
+  expect(resources.map((resource) => [resource.generation, resource.networkIds.length])).toEqual([
+    [generation, links],
+    [generation, links],
+  ]);
+  expect(errorsOf(design)).toEqual([]);
 });
 
 test("a DRBD cluster of three with two resources and names of one's own", () => {

@@ -11,6 +11,7 @@ import {
 import { MAX_NAME_LENGTH } from '../../../core/model/nameLength.ts';
 import { fail, succeed } from '../../../core/result.ts';
 import { describeView, VIEW_NAMES, type NamedView } from '../../../diagram/model/namedViews.ts';
+import { engine } from '../../../engine/engine.ts';
 import { LAYERS, showView, viewOf } from '../../commands/showView.ts';
 import { commit } from '../../state/store.ts';
 import { FieldRow } from './FieldRow.tsx';
@@ -52,7 +53,9 @@ export function DesignSettings({ design }: { readonly design: Design }) {
           help="Determines the packages, paths and service names in the bundle. Only Debian 12 was tried on booted hosts; the others are checked offline."
           value={design.targetOs}
           options={TARGET_OS}
-          onChoose={(targetOs: TargetOs) => change(`Set target OS to ${TARGET_OS[targetOs]}`, { targetOs })}
+          onChoose={(targetOs: TargetOs) =>
+            commit(`Set target OS to ${TARGET_OS[targetOs]}`, engine.setTargetOs(targetOs))
+          }
         />
         <LabeledSelect
           label="Profile"

@@ -11,7 +11,7 @@ import { volumeOf } from './drop.ts';
 import { mountVolume } from './mountVolume.ts';
 import { replicateToServer } from './replicate.ts';
 import { replicaActions, replicateServerActions } from './replicateServer.ts';
-import { addTieBreaker, addVolume, replicasOf, resourceOn } from './resources.ts';
+import { addTieBreaker, addVolume, replicasOf, resourceOn, versionSuffix } from './resources.ts';
 import { modeAction, primaryAction } from './roles.ts';
 
 /** What can be done with resources, volumes and replicas, and with the servers and disks that have or may get them. */
@@ -61,16 +61,11 @@ function managedResources({ serverIds }: ResourceManager, index: DesignIndex): R
 /** `isNamed`: the resource is told in the label, where the menu is that of another element. */
 function tieBreakerActions(resource: Resource, index: DesignIndex, isNamed = false): Action[] {
   const replicas = replicasOf(index, resource.id);
-  if (
-    resource.generation !== '9' ||
-    replicas.length !== 2 ||
-    replicas.some((replica) => replica.role === 'tie-breaker')
-  )
-    return [];
+  if (replicas.length !== 2 || replicas.some((replica) => replica.role === 'tie-breaker')) return [];
   const taken = new Set(replicas.map((replica) => replica.serverId));
   const offer = (server: Server | undefined): Action => ({
     id: `add-tie-breaker-${isNamed ? `${resource.id}-` : ''}${server?.id ?? 'new'}`,
-    label: `Add a diskless tiebreaker${isNamed ? ` for ${resource.name}` : ''} on ${server?.name ?? 'a new server'}`,
+    label: `Add a diskless tiebreaker${isNamed ? ` for ${resource.name}` : ''} on ${server?.name ?? 'a new server'}${versionSuffix(resource, index)}`,
     edit: buildEdit(index.catalog, (sketch) => {
       addTieBreaker(sketch, resource, server?.id ?? addServer(sketch).id);
     }),

@@ -235,21 +235,6 @@ describe('refusals say why', () => {
       () => startHand().whyNotDrop('drbd-resource'),
       'DRBD requires two servers that each have a free data disk, and the design has fewer than two.',
     ],
-    [
-      '8.4 with a third server',
-      () => {
-        const hand = replicated();
-        const old = startHand({
-          ...hand.design,
-          elements: {
-            ...hand.design.elements,
-            [hand.find('r0').id]: { ...hand.find('r0'), generation: '8.4' } as never,
-          },
-        });
-        return old.whyNotLink('vdb on charlie', 'vdb on alice');
-      },
-      'DRBD 8.4 supports only one peer. Change r0 to DRBD 9 first.',
-    ],
   ])('%s', (_, ask, why) => {
     expect(ask(replicated())).toBe(why);
   });

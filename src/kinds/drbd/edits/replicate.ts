@@ -4,7 +4,7 @@ import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { diskLike, fittingDisk, nameWithServer, Server, whyDiskIsTaken, type Disk } from '../../common/index.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import type { Resource } from '../model/elements.ts';
-import { addReplica, addResource, replicasOf, resourceOn } from './resources.ts';
+import { addReplica, addResource, replicasOf, resourceOn, versionSuffix } from './resources.ts';
 
 /** Replicates one data disk to another: a new resource, or a further replica of the one that either belongs to. */
 export function replicate(from: Disk, to: Disk, index: DesignIndex): Verdict {
@@ -38,7 +38,7 @@ function extend(resource: Resource, disk: Disk, index: DesignIndex): Verdict {
   const full = whyNoMoreReplicas(resource, index);
   if (full !== undefined) return refuse(full);
   return allow(
-    `Add ${nameWithServer(index, disk)} to ${resource.resourceName}`,
+    `Add ${nameWithServer(index, disk)} to ${resource.resourceName}${versionSuffix(resource, index)}`,
     buildEdit(index.catalog, (sketch) => {
       addReplica(sketch, resource, disk);
     }),
@@ -47,9 +47,6 @@ function extend(resource: Resource, disk: Disk, index: DesignIndex): Verdict {
 
 /** Why a resource cannot have one more replica with a disk, as a sentence; undefined if it can. */
 export function whyNoMoreReplicas(resource: Resource, index: DesignIndex): string | undefined {
-  if (resource.generation === '8.4' && replicasOf(index, resource.id).length >= 2) {
-    return `DRBD 8.4 supports only one peer. Change ${resource.resourceName} to DRBD 9 first.`;
-  }
   if (resource.mode === 'dual-primary' && diskfulReplicas(resource.id, index).length >= 2) {
     return `${resource.resourceName} is dual-primary, which supports only two servers. Switch it to single-primary first.`;
   }

@@ -6,7 +6,7 @@ import type { EditContext } from '../../contract/kind.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import type { Resource } from '../model/elements.ts';
 import { whyNoMoreReplicas } from './replicate.ts';
-import { addReplica, addResource, replicasOf } from './resources.ts';
+import { addReplica, addResource, replicasOf, versionSuffix } from './resources.ts';
 
 /**
  * "Replicate alice to bob": each free data disk of the server gets a resource with a disk of the other one, whose free
@@ -47,7 +47,7 @@ export function replicaActions(resource: Resource, index: DesignIndex): Action[]
     .slice(0, MAX_TARGETS)
     .map((server) => ({
       id: `add-replica-${server.id}`,
-      label: `Add a replica on ${server.name}`,
+      label: `Add a replica on ${server.name}${versionSuffix(resource, index)}`,
       edit: buildEdit(index.catalog, (sketch) => {
         addReplica(sketch, resource, diskLike(sketch, model, server.id));
       }),

@@ -3,7 +3,10 @@ import { unusedNumber, unusedText } from '../../../core/edits/unused.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementId } from '../../../core/model/element.ts';
 import { addDisk, assignAddress, Disk, hasAddress, joinNetwork, Network, Server } from '../../common/index.ts';
+import { defaultGeneration } from '../model/defaultGeneration.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
+import { resourcesOnServers } from '../model/switchToDrbd9.ts';
+import { usedNetworkIds } from '../model/usedNetworkIds.ts';
 
 /** The first port of DRBD's customary range (drbd.conf(5), examples). */
 const FIRST_PORT = 7788;
@@ -16,7 +19,7 @@ export function addResource(sketch: EditBuilder, disks: readonly Disk[]): Resour
   const serverIds = disks.map((disk) => disk.serverId);
   const resource = sketch.add(Resource, resourceName, {
     resourceName,
-    generation: '9',
+    generation: generationOn(serverIds, index),
     mode: 'single-primary',
     protocol: 'C',
     fencing: 'resource-and-stonith',
@@ -38,8 +41,20 @@ export function addResource(sketch: EditBuilder, disks: readonly Disk[]): Resour
       disks: [{ volumeId: volume.id, backingId: disk.id }],
     });
   });
-  sketch.patch(resource, { networkIds: pathsBetween(sketch, serverIds) });
+  const networkIds = pathsBetween(sketch, serverIds);
+  sketch.patch(resource, { networkIds: [...usedNetworkIds({ ...resource, networkIds })] });
   return resource;
+}
+
+/** The DRBD version that the servers use already, or else the default of the target OS. */
+function generationOn(serverIds: readonly ElementId[], index: DesignIndex): Resource['generation'] {
+  const used = resourcesOnServers(serverIds, index).map(({ generation }) => generation);
+  return used.includes('9') ? '9' : (used[0] ?? defaultGeneration(index.design.targetOs));
+}
+
+/** The end of the label of an edit that adds a replica. A third one switches the resource to DRBD 9 (`settle.ts`). */
+export function versionSuffix(resource: Resource, index: DesignIndex): string {
+  return resource.generation === '8.4' && replicasOf(index, resource.id).length >= 2 ? ', using DRBD 9' : '';
 }
 
 /** The replication network, and the ring that the servers share as a second path (drbd.conf(5), path). */
@@ -113,8 +128,7 @@ function putReplica(
 /** With three servers the majority can decide (drbd.conf(5), quorum); a resource that has a policy keeps it. */
 function wantQuorum(sketch: EditBuilder, resource: Resource): void {
   const count = replicasOf(sketch.index, resource.id).length;
-  if (count >= 3 && resource.generation === '9' && resource.quorum === 'off')
-    sketch.patch(resource, { quorum: 'majority' });
+  if (count >= 3 && resource.quorum === 'off') sketch.patch(resource, { quorum: 'majority' });
 }
 
 function replicaName(index: DesignIndex, resource: Resource, serverId: ElementId): string {

@@ -5,22 +5,47 @@ import type { ResourceManager } from '../../../core/resources/managedResource.ts
 import { managerOn } from '../../../core/resources/managerOn.ts';
 import { Mount, mountsOf } from '../../common/index.ts';
 import type { ManagerInfo } from '../../contract/kind.ts';
+import { defaultGeneration } from '../model/defaultGeneration.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import { Resource, Volume, type Replica } from '../model/elements.ts';
 import { replicaOn } from '../model/replicaOn.ts';
 import { resourceUnder } from '../model/resourceUnder.ts';
+import { resourcesToSwitch } from '../model/switchToDrbd9.ts';
 import { usesDrbdQuorumManager } from '../model/usesDrbdQuorumManager.ts';
 import { replicasOf } from './resources.ts';
 import { assignRoles, swapPrimary } from './roles.ts';
 
-/** The follow-up changes for a new cluster manager, mode or preferred server. */
+/** The follow-up changes for a new need for DRBD 9, or a new cluster manager, mode or preferred server. */
 export function settle(before: ManagerInfo, after: ManagerInfo): Edit {
+  const outgrown = after.index.all(Resource).filter((resource) => hasOutgrown84(resource, before, after));
+  const switched = resourcesToSwitch(outgrown, after.index);
   const edits = [
-    followManager(before, after),
+    buildEdit(after.index.catalog, (sketch) => {
+      for (const resource of switched) sketch.patch(resource, { generation: '9' });
+    }),
+    followManager(before, after, switched),
     followMode(before.index, after.index),
     followPreferredServer(before.index, after.index),
   ];
   return (design, newId) => edits.reduce((current, edit) => edit(current, newId), design);
+}
+
+/**
+ * True if the edit gave a DRBD 8.4 resource something that requires DRBD 9. What it had before does not count, so that an
+ * unrelated edit never changes the version, and neither does choosing DRBD 8.4.
+ */
+function hasOutgrown84(resource: Resource, before: ManagerInfo, after: ManagerInfo): boolean {
+  if (resource.generation !== '8.4') return false;
+  const isUnderReactor = usesDrbdQuorumManager(resource, after);
+  const old = before.index.find(Resource, resource.id);
+  if (!old) return isUnderReactor;
+  const { targetOs } = after.index.design;
+  return (
+    replicasOf(after.index, resource.id).length > Math.max(2, replicasOf(before.index, old.id).length) ||
+    resource.networkIds.length > Math.max(1, old.networkIds.length) ||
+    (isUnderReactor && !usesDrbdQuorumManager(old, before)) ||
+    (targetOs !== before.index.design.targetOs && defaultGeneration(targetOs) === '9')
+  );
 }
 
 /** A resource that changes its mode gets the matching number of primaries. */
@@ -36,10 +61,12 @@ function followMode(before: DesignIndex, after: DesignIndex): Edit {
  * wants quorum, errors instead of frozen writes, and no fencing policy (drbd-reactor, promoter.md, DRBD resource
  * configuration); Pacemaker gets its fencing policy back.
  */
-function followManager(before: ManagerInfo, after: ManagerInfo): Edit {
+function followManager(before: ManagerInfo, after: ManagerInfo, switched: readonly Resource[]): Edit {
   const ofNine = after.index
     .all(Resource)
-    .filter((resource) => resource.generation === '9' && resource.mode === 'single-primary');
+    .filter(
+      (resource) => (resource.generation === '9' || switched.includes(resource)) && resource.mode === 'single-primary',
+    );
   return buildEdit(after.index.catalog, (sketch) => {
     for (const resource of ofNine) {
       const old = before.index.find(Resource, resource.id);

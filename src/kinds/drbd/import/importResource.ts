@@ -21,15 +21,16 @@ export function importResource(
     readonly set: ReplicationSet;
     readonly servers: readonly ImportedServer[];
     readonly networkId: ElementId;
+    readonly generation: Resource['generation'];
   },
 ): ImportedResource {
-  const { set, servers, networkId } = options;
+  const { set, servers, networkId, generation } = options;
   const number = draft.all(Resource).length;
   const name = `r${number}`;
   const isDual = set.primaries.length > 1;
   const resourceId = draft.add(Resource, name, {
     resourceName: name,
-    generation: '9',
+    generation,
     mode: isDual ? 'dual-primary' : 'single-primary',
     protocol: 'C',
     fencing: 'resource-and-stonith',

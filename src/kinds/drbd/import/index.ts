@@ -1,3 +1,4 @@
+import { DEFAULT_TARGET_OS } from '../../../core/model/design.ts';
 import type { DotGraph } from '../../../formats/dot/dotGraph.ts';
 import { accessByColor, dotFacts, type DotFacts, type DotFrame } from '../../../import/dotFacts.ts';
 import type { Draft } from '../../../import/draft.ts';
@@ -11,6 +12,7 @@ import {
   type ImportedServer,
 } from '../../common/index.ts';
 import { findMasters } from '../diagram/findMasters.ts';
+import { defaultGeneration } from '../model/defaultGeneration.ts';
 import { findReplication, type ReplicationSet } from './findReplication.ts';
 import { importResource, type ImportedResource } from './importResource.ts';
 import { importServices } from './importServices.ts';
@@ -33,7 +35,9 @@ export function importDot(graph: DotGraph, builder: DraftBuilder): Draft | undef
   });
   const ids = servers.map((server) => server.serverId);
   const replication = layNetworks(builder, ids);
-  const resources = sets.map((set) => importResource(builder, { set, servers, networkId: replication }));
+  // One version for the whole graph, because its resources can share servers.
+  const generation = sets.some(({ disks }) => disks.length > 2) ? '9' : defaultGeneration(DEFAULT_TARGET_OS);
+  const resources = sets.map((set) => importResource(builder, { set, servers, networkId: replication, generation }));
   const services = importServices(builder, { facts, servers, resources });
   reportAssumptions(builder);
   reportLeftovers(builder, facts, { sets, services });

@@ -13,7 +13,11 @@ export const Resource = defineElement(
       own: 'design',
       source: 'drbd.conf(5), resource',
     }),
-    generation: field(z.enum(['8.4', '9']), { label: 'DRBD version', options: { '8.4': 'DRBD 8.4', '9': 'DRBD 9' } }),
+    generation: field(z.enum(['8.4', '9']), {
+      label: 'DRBD version',
+      help: 'Debian and Ubuntu include DRBD 8.4. A third server, a second replication network and drbd-reactor require DRBD 9.',
+      options: { '8.4': 'DRBD 8.4', '9': 'DRBD 9' },
+    }),
     mode: field(z.enum(['single-primary', 'dual-primary']), {
       label: 'Mode',
       help: 'Dual-primary allows two servers to write simultaneously and requires a cluster filesystem.',
@@ -45,7 +49,7 @@ export const Resource = defineElement(
     port: field(z.int().min(1).max(65_535), { label: 'TCP port', own: 'design', source: 'drbd.conf(5), address' }),
     networkIds: field(z.array(ref('network', 'drop')), {
       label: 'Replication networks',
-      help: 'DRBD uses one path per network. DRBD 8.4 uses only the first.',
+      help: 'DRBD uses one path per network. DRBD 8.4 uses only the first, so adding a second switches to DRBD 9.',
       source: 'drbd.conf(5), path',
     }),
     release: field(z.enum(['9.0', '9.1', '9.2']).optional(), {

@@ -91,12 +91,10 @@ fi
 if on bob; then
   begin 'Apply configuration changes to imap'
   if {
-    ! { drbdadm dstate imap 2>/dev/null | grep / >/dev/null; } || { drbdsetup show imap | awk '$1 == "node-id" && !seen++ { wrong = $2 != "0;" } END { exit wrong }' && changes=$(drbdadm -d adjust imap) && [ -z "$changes" ]; }
+    ! { drbdadm dstate imap 2>/dev/null | grep / >/dev/null; } || { changes=$(drbdadm -d adjust imap) && [ -z "$changes" ]; }
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
-    drbdsetup show imap | awk '$1 == "node-id" && !seen++ { wrong = $2 != "0;" } END { exit wrong }' ||
-      fail 'imap is running on this host with a node ID other than 0, and its metadata depends on that ID. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     ! drbdadm cstate imap | grep -x StandAlone >/dev/null ||
       fail 'imap was disconnected manually or by a split brain, and applying the changes would reconnect it. See 95-split-brain-recovery.md'
     changes=$(drbdadm -d adjust imap)
@@ -104,8 +102,8 @@ if on bob; then
     ! grep -Ev '^drbdsetup(-84)? ((net|disk|peer-device|resource)-options|(dis)?connect|(new|del)-path|del-peer|new-peer .*--bitmap=no)( |$)' <<<"$changes" >/dev/null ||
       fail 'some of these changes cannot be applied while imap is running. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     if grep -E '^drbdsetup(-84)? (disconnect|del-path|del-peer)( |$)' <<<"$changes" >/dev/null; then
-      roles=$(drbdsetup status imap)
-      ! { grep '^imap role:Primary' <<<"$roles" && grep '^  [^ ].* role:Primary' <<<"$roles"; } >/dev/null ||
+      roles=$(drbdadm role imap)
+      ! grep -x 'Primary/Primary' <<<"$roles" >/dev/null ||
         fail 'imap is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take bob out of service first: 1. Run crm_resource --ban --resource p_drbd_imap-clone --node bob, then run crm_resource --wait. 2. While bob is out of service, run this script again on bob, then on the other hosts of imap. 3. Only then, because bob has missed the writes made in the meantime, run crm_resource --clear --resource p_drbd_imap-clone --node bob and wait until its disk is UpToDate again before you continue'
       confirm imap 'Disconnects imap until this script has also run on its other hosts. No data is replicated during that time'
     fi
@@ -116,12 +114,10 @@ fi
 if on alice; then
   begin 'Apply configuration changes to imap'
   if {
-    ! { drbdadm dstate imap 2>/dev/null | grep / >/dev/null; } || { drbdsetup show imap | awk '$1 == "node-id" && !seen++ { wrong = $2 != "1;" } END { exit wrong }' && changes=$(drbdadm -d adjust imap) && [ -z "$changes" ]; }
+    ! { drbdadm dstate imap 2>/dev/null | grep / >/dev/null; } || { changes=$(drbdadm -d adjust imap) && [ -z "$changes" ]; }
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
-    drbdsetup show imap | awk '$1 == "node-id" && !seen++ { wrong = $2 != "1;" } END { exit wrong }' ||
-      fail 'imap is running on this host with a node ID other than 1, and its metadata depends on that ID. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     ! drbdadm cstate imap | grep -x StandAlone >/dev/null ||
       fail 'imap was disconnected manually or by a split brain, and applying the changes would reconnect it. See 95-split-brain-recovery.md'
     changes=$(drbdadm -d adjust imap)
@@ -129,8 +125,8 @@ if on alice; then
     ! grep -Ev '^drbdsetup(-84)? ((net|disk|peer-device|resource)-options|(dis)?connect|(new|del)-path|del-peer|new-peer .*--bitmap=no)( |$)' <<<"$changes" >/dev/null ||
       fail 'some of these changes cannot be applied while imap is running. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     if grep -E '^drbdsetup(-84)? (disconnect|del-path|del-peer)( |$)' <<<"$changes" >/dev/null; then
-      roles=$(drbdsetup status imap)
-      ! { grep '^imap role:Primary' <<<"$roles" && grep '^  [^ ].* role:Primary' <<<"$roles"; } >/dev/null ||
+      roles=$(drbdadm role imap)
+      ! grep -x 'Primary/Primary' <<<"$roles" >/dev/null ||
         fail 'imap is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take alice out of service first: 1. Run crm_resource --ban --resource p_drbd_imap-clone --node alice, then run crm_resource --wait. 2. While alice is out of service, run this script again on alice, then on the other hosts of imap. 3. Only then, because alice has missed the writes made in the meantime, run crm_resource --clear --resource p_drbd_imap-clone --node alice and wait until its disk is UpToDate again before you continue'
       confirm imap 'Disconnects imap until this script has also run on its other hosts. No data is replicated during that time'
     fi
@@ -141,12 +137,10 @@ fi
 if on alice; then
   begin 'Apply configuration changes to ldap'
   if {
-    ! { drbdadm dstate ldap 2>/dev/null | grep / >/dev/null; } || { drbdsetup show ldap | awk '$1 == "node-id" && !seen++ { wrong = $2 != "0;" } END { exit wrong }' && changes=$(drbdadm -d adjust ldap) && [ -z "$changes" ]; }
+    ! { drbdadm dstate ldap 2>/dev/null | grep / >/dev/null; } || { changes=$(drbdadm -d adjust ldap) && [ -z "$changes" ]; }
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
-    drbdsetup show ldap | awk '$1 == "node-id" && !seen++ { wrong = $2 != "0;" } END { exit wrong }' ||
-      fail 'ldap is running on this host with a node ID other than 0, and its metadata depends on that ID. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     ! drbdadm cstate ldap | grep -x StandAlone >/dev/null ||
       fail 'ldap was disconnected manually or by a split brain, and applying the changes would reconnect it. See 95-split-brain-recovery.md'
     changes=$(drbdadm -d adjust ldap)
@@ -154,8 +148,8 @@ if on alice; then
     ! grep -Ev '^drbdsetup(-84)? ((net|disk|peer-device|resource)-options|(dis)?connect|(new|del)-path|del-peer|new-peer .*--bitmap=no)( |$)' <<<"$changes" >/dev/null ||
       fail 'some of these changes cannot be applied while ldap is running. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     if grep -E '^drbdsetup(-84)? (disconnect|del-path|del-peer)( |$)' <<<"$changes" >/dev/null; then
-      roles=$(drbdsetup status ldap)
-      ! { grep '^ldap role:Primary' <<<"$roles" && grep '^  [^ ].* role:Primary' <<<"$roles"; } >/dev/null ||
+      roles=$(drbdadm role ldap)
+      ! grep -x 'Primary/Primary' <<<"$roles" >/dev/null ||
         fail 'ldap is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take alice out of service first: 1. Run crm_resource --ban --resource p_drbd_ldap-clone --node alice, then run crm_resource --wait. 2. While alice is out of service, run this script again on alice, then on the other hosts of ldap. 3. Only then, because alice has missed the writes made in the meantime, run crm_resource --clear --resource p_drbd_ldap-clone --node alice and wait until its disk is UpToDate again before you continue'
       confirm ldap 'Disconnects ldap until this script has also run on its other hosts. No data is replicated during that time'
     fi
@@ -166,12 +160,10 @@ fi
 if on bob; then
   begin 'Apply configuration changes to ldap'
   if {
-    ! { drbdadm dstate ldap 2>/dev/null | grep / >/dev/null; } || { drbdsetup show ldap | awk '$1 == "node-id" && !seen++ { wrong = $2 != "1;" } END { exit wrong }' && changes=$(drbdadm -d adjust ldap) && [ -z "$changes" ]; }
+    ! { drbdadm dstate ldap 2>/dev/null | grep / >/dev/null; } || { changes=$(drbdadm -d adjust ldap) && [ -z "$changes" ]; }
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
-    drbdsetup show ldap | awk '$1 == "node-id" && !seen++ { wrong = $2 != "1;" } END { exit wrong }' ||
-      fail 'ldap is running on this host with a node ID other than 1, and its metadata depends on that ID. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     ! drbdadm cstate ldap | grep -x StandAlone >/dev/null ||
       fail 'ldap was disconnected manually or by a split brain, and applying the changes would reconnect it. See 95-split-brain-recovery.md'
     changes=$(drbdadm -d adjust ldap)
@@ -179,8 +171,8 @@ if on bob; then
     ! grep -Ev '^drbdsetup(-84)? ((net|disk|peer-device|resource)-options|(dis)?connect|(new|del)-path|del-peer|new-peer .*--bitmap=no)( |$)' <<<"$changes" >/dev/null ||
       fail 'some of these changes cannot be applied while ldap is running. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     if grep -E '^drbdsetup(-84)? (disconnect|del-path|del-peer)( |$)' <<<"$changes" >/dev/null; then
-      roles=$(drbdsetup status ldap)
-      ! { grep '^ldap role:Primary' <<<"$roles" && grep '^  [^ ].* role:Primary' <<<"$roles"; } >/dev/null ||
+      roles=$(drbdadm role ldap)
+      ! grep -x 'Primary/Primary' <<<"$roles" >/dev/null ||
         fail 'ldap is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take bob out of service first: 1. Run crm_resource --ban --resource p_drbd_ldap-clone --node bob, then run crm_resource --wait. 2. While bob is out of service, run this script again on bob, then on the other hosts of ldap. 3. Only then, because bob has missed the writes made in the meantime, run crm_resource --clear --resource p_drbd_ldap-clone --node bob and wait until its disk is UpToDate again before you continue'
       confirm ldap 'Disconnects ldap until this script has also run on its other hosts. No data is replicated during that time'
     fi

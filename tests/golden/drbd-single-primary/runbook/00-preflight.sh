@@ -186,17 +186,16 @@ if on alice; then
 fi
 
 if on alice bob; then
-  begin 'Check that DRBD 9 is available'
+  begin 'Check that DRBD 8.4 is available'
   set +e
   (
     set -e
     if {
-      modinfo -F version drbd 2>/dev/null | grep '^9\.' >/dev/null ||
-      { apt-cache show drbd-dkms; }
+      modinfo -F version drbd 2>/dev/null | grep '^8\.4\.' >/dev/null
     } >/dev/null 2>&1; then
       say "  nothing left to do"
     else
-      fail 'this system provides only DRBD 8.4. Add a LINBIT repository, which provides drbd-dkms for DRBD 9 (Ubuntu: add-apt-repository ppa:linbit/linbit-drbd9-stack; Debian: see https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/), or change the design to DRBD 8.4 if two nodes without quorum are sufficient'
+      fail 'the kernel of this system does not provide DRBD 8.4; it loads DRBD 9 instead'
     fi
   )
   noted $?

@@ -59,12 +59,10 @@ fi
 if on alice; then
   begin 'Apply configuration changes to kolab'
   if {
-    ! { drbdadm dstate kolab 2>/dev/null | grep / >/dev/null; } || { drbdsetup show kolab | awk '$1 == "node-id" && !seen++ { wrong = $2 != "0;" } END { exit wrong }' && changes=$(drbdadm -d adjust kolab) && [ -z "$changes" ]; }
+    ! { drbdadm dstate kolab 2>/dev/null | grep / >/dev/null; } || { changes=$(drbdadm -d adjust kolab) && [ -z "$changes" ]; }
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
-    drbdsetup show kolab | awk '$1 == "node-id" && !seen++ { wrong = $2 != "0;" } END { exit wrong }' ||
-      fail 'kolab is running on this host with a node ID other than 0, and its metadata depends on that ID. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     ! drbdadm cstate kolab | grep -x StandAlone >/dev/null ||
       fail 'kolab was disconnected manually or by a split brain, and applying the changes would reconnect it. See 95-split-brain-recovery.md'
     changes=$(drbdadm -d adjust kolab)
@@ -72,8 +70,8 @@ if on alice; then
     ! grep -Ev '^drbdsetup(-84)? ((net|disk|peer-device|resource)-options|(dis)?connect|(new|del)-path|del-peer|new-peer .*--bitmap=no)( |$)' <<<"$changes" >/dev/null ||
       fail 'some of these changes cannot be applied while kolab is running. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     if grep -E '^drbdsetup(-84)? (disconnect|del-path|del-peer)( |$)' <<<"$changes" >/dev/null; then
-      roles=$(drbdsetup status kolab)
-      ! { grep '^kolab role:Primary' <<<"$roles" && grep '^  [^ ].* role:Primary' <<<"$roles"; } >/dev/null ||
+      roles=$(drbdadm role kolab)
+      ! grep -x 'Primary/Primary' <<<"$roles" >/dev/null ||
         fail 'kolab is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take alice out of service first: 1. Run crm_resource --ban --resource p_drbd_kolab-clone --node alice, then run crm_resource --wait. 2. While alice is out of service, run this script again on alice, then on the other hosts of kolab. 3. Only then, because alice has missed the writes made in the meantime, run crm_resource --clear --resource p_drbd_kolab-clone --node alice and wait until its disk is UpToDate again before you continue'
       confirm kolab 'Disconnects kolab until this script has also run on its other hosts. No data is replicated during that time'
     fi
@@ -84,12 +82,10 @@ fi
 if on bob; then
   begin 'Apply configuration changes to kolab'
   if {
-    ! { drbdadm dstate kolab 2>/dev/null | grep / >/dev/null; } || { drbdsetup show kolab | awk '$1 == "node-id" && !seen++ { wrong = $2 != "1;" } END { exit wrong }' && changes=$(drbdadm -d adjust kolab) && [ -z "$changes" ]; }
+    ! { drbdadm dstate kolab 2>/dev/null | grep / >/dev/null; } || { changes=$(drbdadm -d adjust kolab) && [ -z "$changes" ]; }
   } >/dev/null 2>&1; then
     say "  nothing left to do"
   else
-    drbdsetup show kolab | awk '$1 == "node-id" && !seen++ { wrong = $2 != "1;" } END { exit wrong }' ||
-      fail 'kolab is running on this host with a node ID other than 1, and its metadata depends on that ID. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     ! drbdadm cstate kolab | grep -x StandAlone >/dev/null ||
       fail 'kolab was disconnected manually or by a split brain, and applying the changes would reconnect it. See 95-split-brain-recovery.md'
     changes=$(drbdadm -d adjust kolab)
@@ -97,8 +93,8 @@ if on bob; then
     ! grep -Ev '^drbdsetup(-84)? ((net|disk|peer-device|resource)-options|(dis)?connect|(new|del)-path|del-peer|new-peer .*--bitmap=no)( |$)' <<<"$changes" >/dev/null ||
       fail 'some of these changes cannot be applied while kolab is running. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
     if grep -E '^drbdsetup(-84)? (disconnect|del-path|del-peer)( |$)' <<<"$changes" >/dev/null; then
-      roles=$(drbdsetup status kolab)
-      ! { grep '^kolab role:Primary' <<<"$roles" && grep '^  [^ ].* role:Primary' <<<"$roles"; } >/dev/null ||
+      roles=$(drbdadm role kolab)
+      ! grep -x 'Primary/Primary' <<<"$roles" >/dev/null ||
         fail 'kolab is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take bob out of service first: 1. Run crm_resource --ban --resource p_drbd_kolab-clone --node bob, then run crm_resource --wait. 2. While bob is out of service, run this script again on bob, then on the other hosts of kolab. 3. Only then, because bob has missed the writes made in the meantime, run crm_resource --clear --resource p_drbd_kolab-clone --node bob and wait until its disk is UpToDate again before you continue'
       confirm kolab 'Disconnects kolab until this script has also run on its other hosts. No data is replicated during that time'
     fi

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import {
   drbd84Design,
   externalMetadataDesign,
-  templateDesign,
+  drbd9Design,
   threeReplicaDesign,
   tieBreakerDesign,
 } from '../../../../../tests/support/drbdVariants.ts';
@@ -16,9 +16,9 @@ import { Replica, Resource, Volume } from '../../model/elements.ts';
 
 /** Designs of all forms; in one of them the hosts are called otherwise than the elements. */
 const DESIGNS: readonly (readonly [string, Design])[] = [
-  ['single-primary', templateDesign('drbd-single-primary')],
-  ['cross-link', templateDesign('drbd-cross-link')],
-  ['dual-primary', templateDesign('drbd-dual-primary')],
+  ['single-primary', drbd9Design('drbd-single-primary')],
+  ['cross-link', drbd9Design('drbd-cross-link')],
+  ['dual-primary', drbd9Design('drbd-dual-primary')],
   ['DRBD 8.4', drbd84Design()],
   ['tie-breaker', tieBreakerDesign()],
   ['three replicas', threeReplicaDesign()],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { templateDesign, threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
+import { drbd9Design, threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { patchElement } from '../../../../core/edits/edit.ts';
 import type { Design } from '../../../../core/model/design.ts';
 import { engine } from '../../../../engine/engine.ts';
@@ -12,7 +12,7 @@ function fileOf(design: Design, path: string): string {
 
 const ETC = 'hosts/alice/etc';
 const RES = `${ETC}/drbd.d/kolab.res`;
-const single = templateDesign('drbd-single-primary');
+const single = drbd9Design('drbd-single-primary');
 const resOf = (fields: Record<string, unknown>): string => fileOf(patchElement(single, 'drbd-kolab', fields), RES);
 const r0Of = (design: Design, fields: Record<string, unknown>): string =>
   fileOf(patchElement(design, 'drbd-r0', fields), `${ETC}/drbd.d/r0.res`);
@@ -71,7 +71,7 @@ describe('what is not told is as before', () => {
   });
 
   test('in dual-primary mode the secondary loses', () => {
-    const file = fileOf(templateDesign('drbd-dual-primary'), `${ETC}/drbd.d/data.res`);
+    const file = fileOf(drbd9Design('drbd-dual-primary'), `${ETC}/drbd.d/data.res`);
     expect(sectionOf(file, 'net')).toContain('after-sb-1pri discard-secondary;');
   });
 
@@ -136,7 +136,7 @@ describe('handlers', () => {
 
 describe('how peers prove who they are and compare their copies', () => {
   const common = `${ETC}/drbd.d/global_common.conf`;
-  const cross = templateDesign('drbd-cross-link');
+  const cross = drbd9Design('drbd-cross-link');
   const of = (design: Design, path: string): readonly string[] =>
     [...fileOf(design, path).matchAll(/cram-hmac-alg .*|shared-secret .*|verify-alg .*/g)].map(([text]) => text);
 

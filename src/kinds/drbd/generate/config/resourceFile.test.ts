@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { externalMetadataDesign, templateDesign, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
+import { externalMetadataDesign, drbd9Design, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { patchElement } from '../../../../core/edits/edit.ts';
 import type { Design } from '../../../../core/model/design.ts';
 import { engine } from '../../../../engine/engine.ts';
@@ -11,7 +11,7 @@ function fileOf(design: Design, path: string): string {
 }
 
 const RES = 'hosts/alice/etc/drbd.d/kolab.res';
-const single = templateDesign('drbd-single-primary');
+const single = drbd9Design('drbd-single-primary');
 
 describe('metadata', () => {
   test('is internal on all hosts unless it is told otherwise', () => {
@@ -83,7 +83,7 @@ describe('LVM', () => {
 describe('roles', () => {
   test('two primaries are allowed in dual-primary mode only', () => {
     const data = 'hosts/alice/etc/drbd.d/data.res';
-    expect(fileOf(templateDesign('drbd-dual-primary'), data)).toContain('allow-two-primaries yes;');
+    expect(fileOf(drbd9Design('drbd-dual-primary'), data)).toContain('allow-two-primaries yes;');
     expect(fileOf(single, RES)).not.toContain('allow-two-primaries');
   });
 });

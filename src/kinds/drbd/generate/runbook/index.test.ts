@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import {
   drbd84Design,
-  templateDesign,
+  drbd9Design,
   threeReplicaDesign,
   tieBreakerDesign,
 } from '../../../../../tests/support/drbdVariants.ts';
@@ -134,7 +134,7 @@ describe('recovery from split brain', () => {
   });
 
   test('leaves the host with the good copy of another resource in service', () => {
-    const page = pageOf(templateDesign('drbd-cross-link'), 'split-brain');
+    const page = pageOf(drbd9Design('drbd-cross-link'), 'split-brain');
     expect(page).toContain('--ban --resource p_drbd_ldap-clone --node bob');
     expect(page).toContain('--ban --resource p_drbd_imap-clone --node alice');
     expect(page).not.toContain('standby');

@@ -1,6 +1,16 @@
-import { change, template } from '../../../../../tests/rules/designs.ts';
+import { change, extend, template, type MakeDesign } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { FailureDomain } from '../../../common/index.ts';
 import { rule } from './rule.ts';
+
+const on84 = change('drbd-dual-primary', { 'drbd-data': { generation: '8.4' } });
+const withSwitches = (...domainIds: string[]): MakeDesign =>
+  change(
+    extend(on84, (build) => {
+      for (const name of domainIds) build.add(FailureDomain, name, name, { sort: 'switch' });
+    }),
+    { 'network-replication': { domainIds } },
+  );
 
 ruleCases(rule, {
   bad: {
@@ -8,8 +18,11 @@ ruleCases(rule, {
       design: change('drbd-dual-primary', { 'drbd-data': { networkIds: ['network-replication'] } }),
       reports: ['drbd-data'],
     },
+    'DRBD 8.4 uses the first of two': { design: on84, reports: ['drbd-data'] },
+    'one network on one switch': { design: withSwitches('switch-1'), reports: ['drbd-data'] },
   },
   good: {
+    'DRBD 8.4 over two switches': withSwitches('switch-1', 'switch-2'),
     'two networks': template('drbd-dual-primary'),
     'one network for a single primary': template('drbd-single-primary'),
   },

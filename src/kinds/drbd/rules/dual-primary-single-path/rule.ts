@@ -1,11 +1,14 @@
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Resource } from '../../model/elements.ts';
+import { isBonded } from '../../model/isBonded.ts';
+import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-single-path',
   title: 'Dual-primary with a single replication link',
   severity: 'warning',
-  remedy: 'Add a second replication network to the resource.',
+  remedy:
+    'Bond the network interfaces across two switches and assign both switches to the network, or add a second replication network, which requires DRBD 9.',
   sources: [
     {
       title: "DRBD user's guide, enabling dual-primary mode",
@@ -17,12 +20,13 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  check(resource) {
-    if (resource.mode !== 'dual-primary' || resource.networkIds.length !== 1) return [];
+  check(resource, { index }) {
+    const [network, ...others] = replicationNetworks(resource, index);
+    if (resource.mode !== 'dual-primary' || !network || others.length > 0 || isBonded(network, index)) return [];
     return [
       {
         message: `${resource.name} is dual-primary and has one replication link. Any interruption causes a server to be fenced.`,
-        related: resource.networkIds,
+        related: [network.id],
       },
     ];
   },

@@ -19,6 +19,12 @@ ruleCases(rule, {
     },
     'DRBD 9 on RHEL 8': { design: on('el-8', '9'), reports: ['drbd-kolab'], message: /LINBIT or ELRepo/ },
     'DRBD 8.4 on RHEL 9': { design: on('el-9', '8.4'), reports: ['drbd-kolab'], message: /DRBD 8\.4.*ELRepo/ },
+    'DRBD 8.4 on SLES': {
+      design: on('sles-15', '8.4'),
+      reports: ['drbd-kolab'],
+      message: /DRBD 8\.4, which is not included in SLES 15/,
+      fixable: true,
+    },
   },
   good: {
     'the module of the kernel': on('debian-12', '8.4'),

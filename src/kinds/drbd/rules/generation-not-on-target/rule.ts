@@ -2,6 +2,7 @@ import { TARGET_OS } from '../../../../core/model/design.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { STACK_NAMES, supportStatusOf } from '../../../common/index.ts';
 import { Resource } from '../../model/elements.ts';
+import { switchToDrbd9 } from '../../model/switchToDrbd9.ts';
 
 export const rule = defineRule({
   id: 'drbd/generation-not-on-target',
@@ -28,9 +29,17 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  check(resource, { design }) {
+  check(resource, { design, index }) {
     const stack = resource.generation === '9' ? 'drbd-9' : 'drbd-8.4';
     const standing = supportStatusOf(stack, design.targetOs);
+    if (stack === 'drbd-8.4' && !standing) {
+      return [
+        {
+          message: `${resource.name} requires DRBD 8.4, which is not included in ${TARGET_OS[design.targetOs]}. The first runbook script stops unless the hosts have a package source for it.`,
+          fix: switchToDrbd9(resource, index),
+        },
+      ];
+    }
     if (standing?.have !== 'elsewhere') return [];
     return [
       {

@@ -1,7 +1,6 @@
-import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { FailureDomain, type Network } from '../../../common/index.ts';
 import { Resource } from '../../model/elements.ts';
+import { isBonded } from '../../model/isBonded.ts';
 import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
 export const rule = defineRule({
@@ -27,9 +26,3 @@ export const rule = defineRule({
     ];
   },
 });
-
-/** True if the network depends on several switches, which implies bonded interfaces. */
-function isBonded(network: Network, index: DesignIndex): boolean {
-  const domains = [...new Set(network.domainIds)].map((id) => index.find(FailureDomain, id));
-  return domains.filter((domain) => domain?.sort === 'switch').length > 1;
-}

@@ -1,6 +1,6 @@
 import { change } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { templateDesign, threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
+import { drbd9Design, threeReplicaDesign, tieBreakerDesign } from '../../../../../tests/support/drbdVariants.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -15,7 +15,7 @@ ruleCases(rule, {
   good: {
     'the majority decides': tieBreakerDesign,
     'a third disk, quorum is off': change(threeReplicaDesign, { 'drbd-r0': { quorum: 'off' } }),
-    'no tie-breaker': () => templateDesign('drbd-single-primary'),
+    'no tie-breaker': () => drbd9Design('drbd-single-primary'),
     'DRBD 8.4 has no quorum, which is told elsewhere': change(tieBreakerDesign, {
       'drbd-r0': { quorum: 'off', generation: '8.4' },
     }),

@@ -1,6 +1,6 @@
-import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Replica, Resource } from '../../model/elements.ts';
+import { switchToDrbd9 } from '../../model/switchToDrbd9.ts';
 
 export const rule = defineRule({
   id: 'drbd/too-many-replicas-for-8-4',
@@ -16,10 +16,7 @@ export const rule = defineRule({
       {
         message: `${resource.name} has ${replicas.length} servers, but DRBD 8.4 supports only two.`,
         related: replicas.map(({ id }) => id),
-        fix: {
-          label: `Use DRBD 9 for ${resource.name}`,
-          edit: (design) => patchElement(design, resource.id, { generation: '9' }),
-        },
+        fix: switchToDrbd9(resource, index),
       },
     ];
   },

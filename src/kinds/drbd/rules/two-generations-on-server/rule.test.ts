@@ -8,7 +8,7 @@ ruleCases(rule, {
       design: change('drbd-cross-link', { 'drbd-ldap': { generation: '8.4' } }),
       reports: ['drbd-ldap'],
       message: /ldap uses DRBD 8\.4 and .* uses DRBD 9, but alice can load only one kernel module/,
-      fixable: false,
+      fixable: true,
     },
   },
   good: {

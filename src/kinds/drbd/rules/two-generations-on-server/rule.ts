@@ -1,6 +1,7 @@
 import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Replica, Resource } from '../../model/elements.ts';
+import { switchToDrbd9 } from '../../model/switchToDrbd9.ts';
 
 export const rule = defineRule({
   id: 'drbd/two-generations-on-server',
@@ -28,6 +29,7 @@ export const rule = defineRule({
       {
         message: `${resource.name} uses DRBD 8.4 and ${clash.newer.name} uses DRBD 9, but ${formatName(index, clash.serverId)} can load only one kernel module. The configuration for the other version is rejected.`,
         related: [...new Set(clashes.flatMap(({ newer, serverId }) => [newer.id, serverId]))],
+        fix: switchToDrbd9(resource, index),
       },
     ];
   },

@@ -1,37 +1,31 @@
 resource imap {
+  disk {
+    fencing resource-and-stonith;
+  }
   net {
     protocol C;
-    fencing resource-and-stonith;
     after-sb-0pri discard-zero-changes;
     after-sb-1pri consensus;
     after-sb-2pri disconnect;
   }
-  options {
-    auto-promote no;
-  }
   handlers {
-    fence-peer "/usr/lib/drbd/crm-fence-peer.9.sh";
-    unfence-peer "/usr/lib/drbd/crm-unfence-peer.9.sh";
-  }
-  volume 0 {
-    device /dev/drbd1 minor 1;
-    meta-disk internal;
+    fence-peer "/usr/lib/drbd/crm-fence-peer.sh";
+    after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";
   }
   on bob {
-    node-id 0;
     address 10.1.1.32:7789;
     volume 0 {
+      device /dev/drbd1 minor 1;
       disk /dev/vg0/imap;
+      meta-disk internal;
     }
   }
   on alice {
-    node-id 1;
     address 10.1.1.31:7789;
     volume 0 {
+      device /dev/drbd1 minor 1;
       disk /dev/vg0/imap;
+      meta-disk internal;
     }
-  }
-  connection-mesh {
-    hosts bob alice;
   }
 }

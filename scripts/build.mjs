@@ -1,4 +1,5 @@
-import { runTool } from './run.mjs';
+import { join } from 'node:path';
+import { project, runTool } from './run.mjs';
 
 const PLAIN = { quiet: true, env: { NO_COLOR: '1', FORCE_COLOR: '0' } };
 
@@ -16,4 +17,24 @@ export async function build() {
     }
   }
   return true;
+}
+
+/**
+ * Bundles a TypeScript program named main.ts with the engine, as the command is bundled.
+ * @param {string} entry
+ * @param {string} outDir
+ * @returns {Promise<string>} the path of the program
+ */
+export async function bundleForNode(entry, outDir) {
+  // Imported here, because it is missing until the dependencies are installed.
+  const vite = await import('vite');
+  await vite.build({
+    configFile: false,
+    root: project,
+    publicDir: false,
+    logLevel: 'warn',
+    ssr: { noExternal: true, external: ['@playwright/test', '@resvg/resvg-wasm', 'vite'], target: 'node' },
+    build: { ssr: entry, outDir, emptyOutDir: true, minify: false, target: 'node20' },
+  });
+  return join(outDir, 'main.js');
 }

@@ -1,0 +1,37 @@
+import type { ElementId } from '../../src/core/model/element.ts';
+import type { LabPlan } from '../plan/planLab.ts';
+import { run } from '../system.ts';
+
+/** Creates one bridge per network and one tap device per guest and network, in the current network namespace. */
+export async function createNetwork({ bridges, guests, deviceAddresses }: LabPlan): Promise<void> {
+  await ip([
+    'link set lo up',
+    ...deviceAddresses.map((address) => `address add ${address} dev lo`),
+    ...bridges.flatMap(({ name, address, mtu }, at) => [
+      // A fixed MAC address keeps the ARP caches of resumed guests valid.
+      `link add ${name} address ${macAddress(255, at)} mtu ${mtu} type bridge`,
+      `address add ${address} dev ${name}`,
+      `link set ${name} up`,
+    ]),
+    ...guests
+      .flatMap(({ interfaces }) => interfaces)
+      .flatMap(({ tap, bridge }) => [
+        `tuntap add ${tap} mode tap`,
+        `link set ${tap} mtu ${bridge.mtu} master ${bridge.name} up`,
+      ]),
+  ]);
+}
+
+/** Cuts or restores a network. The guests keep their carrier, as they do when a switch stops forwarding. */
+export async function setNetwork({ guests }: LabPlan, networkId: ElementId, isUp: boolean): Promise<void> {
+  const ports = guests.flatMap(({ interfaces }) => interfaces).filter(({ bridge }) => bridge.networkId === networkId);
+  await ip(ports.map(({ tap, bridge }) => `link set ${tap} ${isUp ? `master ${bridge.name}` : 'nomaster'}`));
+}
+
+export function macAddress(host: number, port: number): string {
+  return `52:54:00:00:${[host, port].map((byte) => byte.toString(16).padStart(2, '0')).join(':')}`;
+}
+
+function ip(commands: readonly string[]): Promise<string> {
+  return run(['ip', '-batch', '-'], { input: `${commands.join('\n')}\n` });
+}

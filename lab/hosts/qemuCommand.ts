@@ -1,0 +1,63 @@
+import { accessSync, constants } from 'node:fs';
+import { join } from 'node:path';
+import type { GuestPlan } from '../plan/planLab.ts';
+import type { Image } from './images.ts';
+import { macAddress } from './network.ts';
+
+/** Most of these only save time under emulation. Without `norandmaps`, QEMU translates each program again at every start. */
+const KERNEL_ARGUMENTS = [
+  'console=ttyS0 quiet loglevel=5 net.ifnames=0 no_timer_check tsc=reliable',
+  'mitigations=off norandmaps nokaslr init_on_alloc=0 randomize_kstack_offset=off audit=0 cryptomgr.notests',
+  'cgroup_disable=memory lsm=capability rodata=off noreplace-smp nowatchdog psi=0 hardened_usercopy=off preempt=none',
+  'systemd.show_status=0 SYSTEMD_SECCOMP=0',
+];
+
+export interface Boot {
+  /** Starts only the lab's own services, as on a host whose packages were installed after it booted. */
+  readonly isFirst: boolean;
+  /** Loads the saved memory, and waits for the monitor command `cont`. */
+  readonly isResumed: boolean;
+}
+
+export const SNAPSHOT = 'saved';
+
+/** The image file of a guest's disk. Disk 0 is the system disk. */
+export function diskFile(folder: string, number: number): string {
+  return join(folder, `disk${number}.qcow2`);
+}
+
+export function hasKvm(): boolean {
+  try {
+    accessSync('/dev/kvm', constants.R_OK | constants.W_OK);
+    return process.arch === 'x64';
+  } catch {
+    return false;
+  }
+}
+
+/** The command that runs a guest, with the QEMU Machine Protocol on standard input and output. */
+export function qemuCommand(plan: GuestPlan, image: Image, folder: string, boot: Boot): readonly string[] {
+  const host = Number(plan.sshAddress.split('.').at(-1));
+  const kernelArguments = [
+    ...KERNEL_ARGUMENTS,
+    ...(boot.isFirst ? ['systemd.unit=lab-first-boot.target'] : []),
+  ];
+  return [
+    ['qemu-system-x86_64', '-nodefaults', '-display', 'none', '-machine', 'q35,sata=off,smbus=off,i8042=off'],
+    hasKvm() ? ['-accel', 'kvm', '-cpu', 'host'] : ['-accel', 'tcg,tb-size=1024', '-cpu', 'qemu64'],
+    ['-smp', '1', '-m', plan.isClusterNode ? '2048' : '1024', '-device', 'virtio-rng-pci'],
+    ['-kernel', image.kernel, '-initrd', join(folder, 'initrd'), '-append', kernelArguments.join(' ')],
+    ['-chardev', `file,id=console,append=on,path=${join(folder, 'console.log')}`, '-serial', 'chardev:console'],
+    ['-qmp', 'stdio'],
+    // Killing QEMU discards the guest's caches but not the host's, so flushing to the host's disk would add nothing.
+    ...[undefined, ...plan.disks].map((_, at) => [
+      ...['-drive', `if=none,id=disk${at},format=qcow2,cache=unsafe,file=${diskFile(folder, at)}`],
+      ...['-device', `virtio-blk-pci,drive=disk${at},serial=disk${at}`],
+    ]),
+    ...plan.interfaces.map(({ tap }, at) => [
+      ...['-netdev', `tap,id=net${at},ifname=${tap},script=no,downscript=no`],
+      ...['-device', `virtio-net-pci,netdev=net${at},mac=${macAddress(host, at)},romfile=`],
+    ]),
+    boot.isResumed ? ['-S', '-loadvm', SNAPSHOT] : [],
+  ].flat();
+}

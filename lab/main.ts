@@ -1,0 +1,94 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { bundleDesign } from '../src/api/bundleDesign.ts';
+import { QuorateError } from '../src/api/errors.ts';
+import type { BundleEntry } from '../src/bundle/files/bundleEntry.ts';
+import { ensureImage, type Image } from './hosts/images.ts';
+import { readOptions, USAGE, type Options } from './options.ts';
+import { labDesign, SUITES } from './plan/labDesign.ts';
+import { planLab, type LabPlan } from './plan/planLab.ts';
+import { missingPrerequisites } from './prerequisites.ts';
+import { EXIT, runLab, savedRunFile } from './runLab.ts';
+import { LabError } from './system.ts';
+
+/**
+ * The command runs twice. The outer process builds the images, which needs the network. The inner one is the first process
+ * of new network, mount and PID namespaces, so the kernel removes all guests, daemons, bridges and mounts when it exits.
+ */
+const INNER = 'QUORATE_LAB_INNER';
+const LOCKED = 75;
+
+async function main(): Promise<number> {
+  const options = readOptions(process.argv.slice(2), process.env);
+  if (!options) {
+    console.log(USAGE);
+    return EXIT.passed;
+  }
+  process.env['PATH'] = `${process.env['PATH']}:/usr/sbin:/sbin`;
+  const design = labDesign(options);
+  const bundle = await bundleDesign(design);
+  const plan = planLab(design);
+  const missing = missingPrerequisites(plan, options, process.env['PATH']);
+  if (missing.length > 0) throw new LabError(missing.join('\n'));
+  checkOptions(options, bundle);
+  // Ctrl+C also ends the commands that build an image, and the build then removes its files.
+  let isInterrupted = false;
+  process.on('SIGINT', () => (isInterrupted = true));
+  const images = await imagesOf(plan, options).catch((error: unknown) => (isInterrupted ? [] : Promise.reject(error)));
+  if (isInterrupted) return EXIT.interrupted;
+  if (!process.env[INNER]) return runInNamespaces(options);
+  await writeBundle(bundle, options);
+  // The outer process closes this pipe to stop the run.
+  const interrupted = new Promise<void>((resolve) => process.stdin.on('close', resolve).resume());
+  return runLab(options, plan, images, interrupted);
+}
+
+function checkOptions({ until, ansible, resume, runFolder }: Options, bundle: readonly BundleEntry[]): void {
+  const steps = bundle.flatMap(({ path }) => /^runbook\/(\d+)-.*\.sh$/.exec(path)?.[1] ?? []);
+  if (until !== undefined && (ansible || !steps.includes(until))) {
+    throw new LabError(`--until takes one of ${steps.join(', ')}, and cannot be combined with --ansible.`);
+  }
+  if (resume && !existsSync(savedRunFile(runFolder))) throw new LabError(`${runFolder} contains no saved run.`);
+}
+
+async function imagesOf({ analysis, guests }: LabPlan, { imageFolder }: Options): Promise<readonly Image[]> {
+  const images: Image[] = [];
+  const suite = SUITES[analysis.design.targetOs] ?? '';
+  for (const { packageSets } of guests) images.push(await ensureImage(imageFolder, suite, packageSets));
+  return images;
+}
+
+async function runInNamespaces({ runFolder }: Options): Promise<number> {
+  await mkdir(dirname(runFolder), { recursive: true });
+  const lock = ['--nonblock', '--conflict-exit-code', String(LOCKED), `${runFolder}.lock`];
+  const namespaces = ['unshare', '--net', '--mount', '--pid', '--kill-child', '--mount-proc'];
+  const inner = spawn('flock', [...lock, ...namespaces, process.execPath, ...process.argv.slice(1)], {
+    stdio: ['pipe', 'inherit', 'inherit'],
+    env: { ...process.env, [INNER]: '1' },
+    // Ctrl+C must not reach the guests before they are saved.
+    detached: true,
+  });
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => inner.stdin.end());
+  const [code] = (await once(inner, 'exit')) as [number | null];
+  if (code === LOCKED) throw new LabError(`Another run is using ${runFolder}. Specify a different --name.`);
+  return code ?? EXIT.failed;
+}
+
+async function writeBundle(bundle: readonly BundleEntry[], { runFolder, resume }: Options): Promise<void> {
+  await rm(resume ? join(runFolder, 'bundle') : runFolder, { recursive: true, force: true });
+  for (const { path, content, executable } of bundle) {
+    const file = join(runFolder, 'bundle', path);
+    await mkdir(dirname(file), { recursive: true });
+    await writeFile(file, content, { mode: executable ? 0o755 : 0o644 });
+  }
+}
+
+process.exit(
+  await main().catch((error: unknown) => {
+    console.error(error instanceof LabError || error instanceof QuorateError ? error.message : error);
+    return EXIT.cannotRun;
+  }),
+);

@@ -1,0 +1,87 @@
+import { homedir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { LabError } from './system.ts';
+
+export const USAGE = `Usage: npm run lab -- TEMPLATE|FILE [options]
+
+Boots the servers of a design under QEMU, runs its runbook, injects faults, and compares the outcome with the simulation.
+
+  --services ROLE[,ROLE]  Keep only these services, which is faster: ldap, database, imap, smtp, web.
+  --os debian-12|debian-13
+                          Override the target OS of the design.
+  --ansible               Deploy with the bundle's playbook.
+  --rerun                 Run the runbook a second time, and check that this changes nothing.
+  --until STEP            Stop after a script, such as 40, and save the guests.
+  --resume                Continue the saved run after its last completed step.
+  --keep                  At the end, leave the guests running until you press Ctrl+C.
+  --name NAME             The name of the run's folder. Default: the name of the template or file.
+
+Images and runs are stored in $QUORATE_LAB_DIR, by default ~/.cache/quorate-lab.
+Exit codes: 0 passed or stopped by --until, 1 failed, 2 cannot run, 130 interrupted.`;
+
+export interface Options {
+  /** A template id or the path of a design file. */
+  readonly source: string;
+  readonly services: readonly string[] | undefined;
+  readonly os: string | undefined;
+  readonly ansible: boolean;
+  readonly rerun: boolean;
+  readonly until: string | undefined;
+  readonly resume: boolean;
+  readonly keep: boolean;
+  readonly imageFolder: string;
+  readonly runFolder: string;
+}
+
+/** Reads the command line. Returns undefined for `--help`. */
+export function readOptions(args: readonly string[], env: NodeJS.ProcessEnv): Options | undefined {
+  const { values, positionals } = parse(args);
+  if (values.help) return undefined;
+  const [source] = positionals;
+  if (source === undefined || positionals.length > 1) throw new LabError(`Specify one template or file.\n\n${USAGE}`);
+  const name = values.name ?? source.replace(/^.*\/|\.(quorate\.)?json$/g, '').replace(/\W+/g, '-');
+  if (!/^[\w-]{1,40}$/.test(name)) throw new LabError('Specify --name with 1 to 40 letters, digits, "-" and "_".');
+  const folder = resolve(env['QUORATE_LAB_DIR'] ?? join(homedir(), '.cache/quorate-lab'));
+  // The path appears in QEMU options, configuration files and socket addresses.
+  if (!/^[\w./-]{1,50}$/.test(folder)) {
+    throw new LabError(`Set QUORATE_LAB_DIR to a path of at most 50 letters, digits and "./_-". ${folder} is not one.`);
+  }
+  return {
+    source,
+    services: values.services?.split(','),
+    os: values.os,
+    ansible: values.ansible === true,
+    rerun: values.rerun === true,
+    until: values.until,
+    resume: values.resume === true,
+    keep: values.keep === true,
+    imageFolder: join(folder, 'images'),
+    runFolder: join(folder, 'runs', name),
+  };
+}
+
+const TEXT = { type: 'string' } as const;
+const FLAG = { type: 'boolean' } as const;
+const CONFIG = {
+  allowPositionals: true,
+  options: {
+    services: TEXT,
+    os: TEXT,
+    until: TEXT,
+    name: TEXT,
+    ansible: FLAG,
+    rerun: FLAG,
+    resume: FLAG,
+    keep: FLAG,
+    help: FLAG,
+  },
+} as const;
+
+function parse(args: readonly string[]): ReturnType<typeof parseArgs<typeof CONFIG>> {
+  try {
+    return parseArgs({ ...CONFIG, args: [...args] });
+  } catch (error) {
+    throw new LabError(`${(error as Error).message}\n\n${USAGE}`);
+  }
+}

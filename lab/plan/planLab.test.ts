@@ -1,0 +1,71 @@
+import { describe, expect, test } from 'vitest';
+import { bundleDesign } from '../../src/api/bundleDesign.ts';
+import { patchElement } from '../../src/core/edits/edit.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { faultsOf, outcomesOf } from '../stages/faultPlan.ts';
+import { labDesign } from './labDesign.ts';
+import { planLab } from './planLab.ts';
+
+const designOf = (source: string, services?: string[], os?: string) => labDesign({ source, services, os });
+
+describe('the plan of a lab', () => {
+  test.each([
+    ['drbd-single-primary', ['alice', 'replication']],
+    ['drbd-cross-link', ['alice', 'replication']],
+    ['drbd-dual-primary', ['alice', 'replication']],
+    ['san', ['Kolab Server 1', 'san-a']],
+    ['nas', ['Kolab Server 1', 'storage']],
+    ['glusterfs', ['Kolab Server 1', 'GlusterFS Node 1']],
+  ])('%s with one service has a bundle, a writer and two faults', async (id, faults) => {
+    const design = designOf(id, ['imap']);
+    const plan = planLab(design);
+    expect(faultsOf(plan).map(({ name }) => name)).toEqual(faults);
+    expect(plan.writers.length).toBeGreaterThan(0);
+    const preflight = (await bundleDesign(design)).find(({ path }) => path === 'runbook/00-preflight.sh')?.content;
+    expect(preflight).toContain('cyrus-imapd');
+    expect(preflight).not.toContain('mariadb');
+  });
+
+  test('each guest gets only its own packages', () => {
+    const packages = planLab(designOf('glusterfs')).guests.map(({ packageSets }) => packageSets.flat());
+    expect(packages.map((names) => names.includes('pacemaker'))).toEqual([false, false, true, true]);
+    expect(packages.map((names) => names.includes('glusterfs-server'))).toEqual([true, true, false, false]);
+  });
+
+  test('the lab takes an address that the design does not use', () => {
+    const design = patchElement(designOf('san'), 'san-controller-a', { port: '10.10.1.1' });
+    expect(planLab(design).bridges.find(({ networkId }) => networkId === 'network-san-a')?.address).toBe('10.10.1.2/24');
+  });
+
+  test('a disk with a kernel name is attached at the position that gives it this name', () => {
+    const design = patchElement(designOf('glusterfs'), 'disk-gluster1-vdb', { device: '/dev/vdd' });
+    expect(planLab(design).guests[0]?.disks.map((disk) => disk?.device)).toEqual([undefined, undefined, '/dev/vdd']);
+  });
+
+  test('either of two primaries may be fenced after a link cut, but a single primary has one outcome', () => {
+    const fencedAfterCut = (id: string) => {
+      const plan = planLab(designOf(id));
+      return outcomesOf(plan, plan.analysis.simulation, 'network-replication', 0).map(({ fenced }) => [...fenced]);
+    };
+    expect(fencedAfterCut('drbd-dual-primary')).toEqual([['server-bob'], ['server-alice']]);
+    expect(fencedAfterCut('drbd-single-primary')).toEqual([[]]);
+  });
+});
+
+describe('what the lab refuses', () => {
+  test('it names every element that it cannot host', () => {
+    const template = engine.fromTemplate('drbd-single-primary')!;
+    const design = patchElement(patchElement(template, 'drbd-kolab', { generation: '9' }), 'fence-bob', {
+      agent: 'fence_virsh',
+    });
+    expect(() => planLab(design)).toThrow(/kolab uses DRBD 9.*\n- fence_bob is not an IPMI device/);
+  });
+
+  test.each([
+    [() => designOf('nas', undefined, 'el-9'), 'cannot boot el-9'],
+    [() => designOf('nas', ['pop3']), 'no service "pop3". Its services are: ldap, database, imap, smtp, web.'],
+    [() => designOf('no-such-file.json'), 'Cannot read no-such-file.json (ENOENT). The templates are: drbd-single-primary'],
+  ])('bad input %#', (read, message) => {
+    expect(read).toThrow(message);
+  });
+});

@@ -1,0 +1,164 @@
+import { joinDeployments, type Deployment } from '../../src/bundle/runbook/deployment.ts';
+import type { Design } from '../../src/core/model/design.ts';
+import type { DesignIndex } from '../../src/core/model/designIndex.ts';
+import type { ElementId } from '../../src/core/model/element.ts';
+import { nextAddress } from '../../src/core/network/addressAllocation.ts';
+import { canonicalIp } from '../../src/core/network/subnet.ts';
+import type { Analysis } from '../../src/engine/analysis.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { Cluster, FenceDevice, Member } from '../../src/kinds/cluster/index.ts';
+import {
+  Address,
+  dataMountOf,
+  Disk,
+  FloatingAddress,
+  Mount,
+  Network,
+  Server,
+  Service,
+} from '../../src/kinds/common/index.ts';
+import { generators } from '../../src/kinds/generators.ts';
+import { Filer } from '../../src/kinds/nas/index.ts';
+import { SanController } from '../../src/kinds/san/index.ts';
+import { LabError } from '../system.ts';
+import { GATEWAY, whyUnsupported } from './whyUnsupported.ts';
+
+/** Everything that the lab sets up for a design. */
+export interface LabPlan {
+  readonly analysis: Analysis;
+  readonly deployment: Deployment;
+  readonly bridges: readonly Bridge[];
+  readonly guests: readonly GuestPlan[];
+  /** The addresses of fence devices, filers and iSCSI portals. */
+  readonly deviceAddresses: readonly string[];
+  readonly writers: readonly WriterPlan[];
+}
+
+export interface Bridge {
+  readonly name: string;
+  /** Undefined for the lab's own network. */
+  readonly networkId: ElementId | undefined;
+  /** The lab's address, with its prefix length. */
+  readonly address: string;
+  readonly mtu: number;
+}
+
+export interface GuestPlan {
+  readonly id: ElementId;
+  readonly hostName: string;
+  readonly sshAddress: string;
+  readonly isClusterNode: boolean;
+  readonly interfaces: readonly Interface[];
+  /** In the order of the kernel's names, from /dev/vdb. Undefined reserves a name. */
+  readonly disks: readonly (Disk | undefined)[];
+  /** The packages of 10-packages.sh: first those of the cluster, which most designs share, then the others. */
+  readonly packageSets: readonly (readonly string[])[];
+}
+
+export interface Interface {
+  readonly tap: string;
+  readonly bridge: Bridge;
+  readonly addresses: readonly string[];
+}
+
+/** A client that writes records through a virtual IP address to the mount that fails over with it. */
+export interface WriterPlan {
+  readonly ip: string;
+  readonly mount: Mount;
+  /** The id of the address in the cluster. */
+  readonly managedId: string;
+}
+
+const OWN_BRIDGE: Bridge = { name: 'lab', networkId: undefined, address: `${GATEWAY}/24`, mtu: 1500 };
+
+/** Plans the lab. Throws if it cannot host the design. */
+export function planLab(design: Design): LabPlan {
+  const analysis = engine.analyze(design);
+  const { index } = analysis;
+  const reasons = whyUnsupported(index);
+  if (reasons.length > 0) throw new LabError(['The lab cannot host this design:', ...reasons].join('\n- '));
+  const deployment = joinDeployments(generators.map((kind) => kind.deploy(analysis.view)));
+  const deviceAddresses = [
+    ...[...index.all(FenceDevice), ...index.all(Filer)].map(({ ip }) => ip),
+    ...index.all(SanController).map(({ port }) => port),
+  ];
+  const taken = [...deviceAddresses, ...[...index.all(Address), ...index.all(FloatingAddress)].map(({ ip }) => ip)];
+  const bridges = [OWN_BRIDGE, ...index.all(Network).map((network, at) => planBridge(network, at, taken))];
+  return {
+    analysis,
+    deployment,
+    bridges,
+    guests: index.all(Server).map((server, at) => planGuest(server, at, { analysis, deployment, bridges })),
+    deviceAddresses: [...new Set(deviceAddresses)],
+    writers: index.all(FloatingAddress).flatMap((address) => planWriter(address, analysis)),
+  };
+}
+
+/** The volume group and the name of the logical volume at a device path, or undefined if it is another device. */
+export function logicalVolumeAt(device: string): { readonly group: string; readonly name: string } | undefined {
+  const [, group, name] = /^\/dev\/(?!mapper\/|md\/)([^/]+)\/([^/]+)$/.exec(device) ?? [];
+  return group && name ? { group, name } : undefined;
+}
+
+function planBridge({ id, name, cidr, mtu = 1500 }: Network, at: number, taken: readonly string[]): Bridge {
+  const ip = nextAddress(cidr, (candidate) => !taken.some((other) => canonicalIp(other) === canonicalIp(candidate)), 1);
+  if (ip === undefined) throw new LabError(`The lab needs one free address in ${name} (${cidr}).`);
+  return { name: `net${at}`, networkId: id, address: cidr.replace(/^[^/]*/, ip), mtu };
+}
+
+function planGuest(
+  { id, hostName }: Server,
+  at: number,
+  { analysis: { index }, deployment, bridges }: Pick<LabPlan, 'analysis' | 'deployment' | 'bridges'>,
+): GuestPlan {
+  const sshAddress = GATEWAY.replace(/\d+$/, String(11 + at));
+  const own = index.by(Address, 'serverId', id);
+  const interfaces = bridges.flatMap((bridge): Interface[] => {
+    const ips = bridge.networkId
+      ? own.filter((a) => a.networkId === bridge.networkId).map(({ ip }) => ip)
+      : [sshAddress];
+    const addresses = ips.map((ip) => bridge.address.replace(/^[^/]*/, ip));
+    return ips.length > 0 ? [{ tap: `${bridge.name}-${at}`, bridge, addresses }] : [];
+  });
+  const disks = index.by(Disk, 'serverId', id).filter(({ purpose }) => purpose === 'data');
+  return {
+    id,
+    hostName,
+    sshAddress,
+    isClusterNode: index.by(Member, 'serverId', id).length > 0,
+    interfaces,
+    disks: inKernelOrder(disks),
+    packageSets: packageSets(id, disks, deployment, index),
+  };
+}
+
+/** Puts a disk such as /dev/vdd where the kernel gives it that name. The others follow, and get their names from udev. */
+function inKernelOrder(disks: readonly Disk[]): readonly (Disk | undefined)[] {
+  const slotOf = ({ device }: Disk): number => (/^\/dev\/vd[b-z]$/.test(device) ? device.charCodeAt(7) - 98 : -1);
+  const length = Math.max(-1, ...disks.map(slotOf)) + 1;
+  const named = Array.from({ length }, (_, slot) => disks.find((disk) => slotOf(disk) === slot));
+  return [...named, ...disks.filter((disk) => slotOf(disk) === -1)];
+}
+
+function packageSets(
+  serverId: ElementId,
+  disks: readonly Disk[],
+  deployment: Deployment,
+  index: DesignIndex,
+): GuestPlan['packageSets'] {
+  const needs = deployment.packages.filter(({ hostIds }) => hostIds.includes(serverId));
+  const isOfCluster = (id: ElementId): boolean => Boolean(index.find(Cluster, id) ?? index.find(FenceDevice, id));
+  const shared = needs.filter((need) => need.elementIds.every(isOfCluster)).flatMap((need) => need.packages);
+  const all = needs.flatMap((need) => need.packages);
+  if (disks.some(({ device }) => logicalVolumeAt(device))) all.push('lvm2');
+  return [shared, all.filter((name) => !shared.includes(name))]
+    .filter((names) => names.length > 0)
+    .map((names) => [...new Set(names)].sort());
+}
+
+function planWriter({ id, ip, followsId }: FloatingAddress, { index, managed }: Analysis): WriterPlan[] {
+  const service = index.find(Service, followsId);
+  const mount = service ? dataMountOf(service, service.serverId, index) : index.find(Mount, followsId);
+  const managedId = managed.find(({ elementIds }) => elementIds.includes(id))?.id;
+  return mount && managedId ? [{ ip, mount, managedId }] : [];
+}

@@ -1,0 +1,52 @@
+import type { DesignIndex } from '../../src/core/model/designIndex.ts';
+import { isInSubnet, parseIp } from '../../src/core/network/subnet.ts';
+import { Cluster, FenceDevice } from '../../src/kinds/cluster/index.ts';
+import { isReactor } from '../../src/kinds/cluster/model/managers.ts';
+import { Disk, Network, Server } from '../../src/kinds/common/index.ts';
+import { Resource } from '../../src/kinds/drbd/index.ts';
+import { Export, Filer } from '../../src/kinds/nas/index.ts';
+import { SanArray } from '../../src/kinds/san/index.ts';
+
+const MAX_GUESTS = 6;
+
+/** The lab's own address in the network over which it reaches the guests, from the benchmarking range of RFC 2544. */
+export const GATEWAY = '198.18.0.1';
+
+/** Every reason why the lab cannot host a design. */
+export function whyUnsupported(index: DesignIndex): readonly string[] {
+  const clusters = index.all(Cluster);
+  const servers = index.all(Server).length;
+  const each = <T extends { readonly name: string }>(elements: readonly T[], text: string): string[] =>
+    elements.map(({ name }) => `${name} ${text}`);
+  return [
+    ...(servers > MAX_GUESTS ? [`The design has ${servers} servers. The lab boots at most ${MAX_GUESTS}.`] : []),
+    ...(clusters.length === 1 && !clusters.some(isReactor) ? [] : ['The lab requires exactly one Pacemaker cluster.']),
+    ...each(
+      index.all(Resource).filter(({ generation }) => generation === '9'),
+      'uses DRBD 9, which Debian does not ship. Select DRBD 8.4 in a copy of the design.',
+    ),
+    ...each(
+      index.all(FenceDevice).filter(({ agent, ip }) => agent !== 'fence_ipmilan' || parseIp(ip)?.bits !== 32),
+      'is not an IPMI device with an IPv4 address. The lab emulates no other fence devices.',
+    ),
+    ...each(
+      index.all(SanArray).filter((array) => array.transport !== 'iscsi' || array.authentication === 'mutual-chap'),
+      'uses Fibre Channel or mutual CHAP. The lab provides iSCSI with one-way CHAP or without authentication.',
+    ),
+    ...each(
+      index
+        .all(Export)
+        .filter(({ filerId }) => index.find(Filer, filerId))
+        .filter(({ version, security = 'sys' }) => version === '3' || security !== 'sys'),
+      'uses NFSv3 or Kerberos. The filer of the lab provides NFSv4 with sec=sys.',
+    ),
+    ...each(
+      index.all(Disk).filter(({ purpose, device }) => purpose === 'data' && /^\/dev\/vda\d*$/.test(device)),
+      'is on /dev/vda, which is the system disk of each guest.',
+    ),
+    ...each(
+      index.all(Network).filter(({ cidr }) => isInSubnet(GATEWAY, cidr)),
+      `contains ${GATEWAY}, which the lab uses itself.`,
+    ),
+  ];
+}

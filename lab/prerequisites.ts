@@ -1,0 +1,43 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { Filer } from '../src/kinds/nas/index.ts';
+import { SanArray } from '../src/kinds/san/index.ts';
+import type { Options } from './options.ts';
+import type { LabPlan } from './plan/planLab.ts';
+
+/** The programs that every run needs, with their Debian packages. */
+const PROGRAMS: Readonly<Record<string, string>> = {
+  'qemu-system-x86_64': 'qemu-system-x86',
+  'qemu-img': 'qemu-utils',
+  mmdebstrap: 'mmdebstrap',
+  mke2fs: 'e2fsprogs',
+  xz: 'xz-utils',
+  ip: 'iproute2',
+  unshare: 'util-linux',
+  flock: 'util-linux',
+  ssh: 'openssh-client',
+  ipmi_sim: 'openipmi',
+  chronyd: 'chrony',
+  curl: 'curl',
+  cpio: 'cpio',
+};
+
+/** What this machine lacks for a run, as sentences. */
+export function missingPrerequisites({ analysis: { index } }: LabPlan, { ansible }: Options, path: string): string[] {
+  if (process.platform !== 'linux' || process.arch !== 'x64') return ['The lab requires Linux on x86-64.'];
+  const programs = {
+    ...PROGRAMS,
+    ...(index.all(SanArray).length > 0 ? { tgtd: 'tgt' } : {}),
+    ...(index.all(Filer).length > 0 ? { 'ganesha.nfsd': 'nfs-ganesha-vfs' } : {}),
+    ...(ansible ? { 'ansible-playbook': 'ansible-core' } : {}),
+  };
+  const isInstalled = (program: string): boolean => path.split(':').some((folder) => existsSync(join(folder, program)));
+  const packages = new Set(Object.entries(programs).flatMap(([program, name]) => (isInstalled(program) ? [] : [name])));
+  return [
+    ...(process.getuid?.() === 0 ? [] : ['The lab must run as root, because it creates namespaces and mounts images.']),
+    ...['/dev/net/tun', '/dev/loop-control']
+      .filter((device) => !existsSync(device))
+      .map((device) => `${device} is missing.`),
+    ...(packages.size > 0 ? [`Programs are missing. On Debian, run: apt-get install ${[...packages].join(' ')}`] : []),
+  ];
+}

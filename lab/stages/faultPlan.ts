@@ -1,0 +1,44 @@
+import type { ElementBase, ElementId } from '../../src/core/model/element.ts';
+import { placementOf, type SimulationState } from '../../src/core/model/simulationState.ts';
+import { Network, Server } from '../../src/kinds/common/index.ts';
+import { Resource } from '../../src/kinds/drbd/index.ts';
+import { Brick } from '../../src/kinds/gluster/index.ts';
+import type { LabPlan } from '../plan/planLab.ts';
+
+/**
+ * The servers and networks that fail, one at a time: the active server, then one part of the storage. That is the
+ * replication link, a GlusterFS server or a storage network.
+ */
+export function faultsOf({ analysis: { index, simulation }, writers, guests }: LabPlan): readonly ElementBase[] {
+  const activeId =
+    writers.flatMap(({ managedId }) => placementOf(simulation, managedId).startedOn)[0] ??
+    guests.find(({ isClusterNode }) => isClusterNode)?.id;
+  const storage =
+    index.find(Network, index.all(Resource)[0]?.networkIds[0]) ??
+    index.find(Server, index.all(Brick)[0]?.serverId) ??
+    index.all(Network).find(({ purpose }) => purpose === 'storage');
+  return [...new Set([index.find(Server, activeId), storage])].filter((element) => element !== undefined);
+}
+
+/**
+ * The states that the simulation allows after a failure. There is one, unless two DRBD primaries lose their link. The
+ * simulation then shows one loser of their race and says that it can be either, so the opposite outcome is allowed too.
+ */
+export function outcomesOf(
+  { analysis }: LabPlan,
+  before: SimulationState,
+  elementId: ElementId,
+  at: number,
+): readonly SimulationState[] {
+  const fail = (state: SimulationState, id: ElementId): SimulationState =>
+    analysis.follow(state, { type: 'fail', elementId: id }, at);
+  const after = fail(before, elementId);
+  const racing = analysis.index
+    .all(Resource)
+    .filter(({ mode, networkIds }) => mode === 'dual-primary' && networkIds.includes(elementId))
+    .flatMap(({ id }) => analysis.managed.filter(({ elementIds }) => elementIds.includes(id)))
+    .flatMap(({ id }) => placementOf(before, id).promotedOn);
+  if (!racing.some((serverId) => after.fenced.has(serverId))) return [after];
+  const winners = [...new Set(racing)].filter((serverId) => !after.fenced.has(serverId));
+  return [after, ...winners.map((serverId) => fail(fail(before, serverId), elementId))];
+}

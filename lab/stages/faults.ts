@@ -1,0 +1,173 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isA, type ElementBase } from '../../src/core/model/element.ts';
+import { placementOf, type SimulationState } from '../../src/core/model/simulationState.ts';
+import { resolveOffers } from '../../src/core/storage/resolveOffers.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { mountAround, Network } from '../../src/kinds/common/index.ts';
+import { setNetwork } from '../hosts/network.ts';
+import type { WriterPlan } from '../plan/planLab.ts';
+import { progress, type RunResult } from '../system.ts';
+import { faultsOf, outcomesOf } from './faultPlan.ts';
+import { sendMail } from './mail.ts';
+import { list, probesOf } from './probes.ts';
+import { RecordWriter } from './recordWriter.ts';
+import { isFailed, type Check, type CheckGroup, type Lab } from './stage.ts';
+
+/** An outcome counts once it has lasted this long. */
+const STABLE_SECONDS = 20;
+/** The time for reaching the predicted outcome. */
+const SETTLE_SECONDS = 480;
+
+interface Client {
+  readonly plan: WriterPlan;
+  readonly writer: RecordWriter;
+}
+
+/** Something that the lab does, and the states that the simulation allows afterward. */
+interface Event {
+  readonly title: string;
+  readonly outcomes: readonly SimulationState[];
+  cause(): Promise<unknown>;
+}
+
+/** Causes and ends each fault while clients write. Stops at the first event whose outcome is not the simulated one. */
+export async function injectFaults(lab: Lab): Promise<readonly CheckGroup[]> {
+  const clients = lab.plan.writers.map((plan) => ({ plan, writer: new RecordWriter(plan.ip, plan.mount.path) }));
+  for (const { writer } of clients) void writer.write();
+  const groups: CheckGroup[] = [];
+  let state = lab.plan.analysis.simulation;
+  const play = async (event: Event, lastCheck?: () => Promise<Check>): Promise<boolean> => {
+    const result = await observe(lab, clients, state, event);
+    const checks = lastCheck ? [...result.checks, await lastCheck()] : result.checks;
+    groups.push({ title: event.title, checks });
+    state = result.state;
+    return !checks.some(isFailed);
+  };
+  try {
+    if (!(await play({ title: 'Normal state', outcomes: [state], cause: () => Promise.resolve() }))) return groups;
+    for (const [at, element] of faultsOf(lab.plan).entries()) {
+      const readMail = at === 0 ? await sendMail(lab.plan) : undefined;
+      if (!(await play(failure(lab, element, state, 2 * at), readMail))) break;
+      if (!(await play(recovery(lab, element, state, 2 * at + 1)))) break;
+    }
+    return groups;
+  } finally {
+    for (const { writer } of clients) writer.stop();
+    for (const guest of lab.guests) guest.isHeld = false;
+  }
+}
+
+function failure({ plan, guests }: Lab, element: ElementBase, before: SimulationState, at: number): Event {
+  const isNetwork = isA(Network, element);
+  return {
+    title: isNetwork ? `Cut the network ${element.name}` : `Kill ${element.name}`,
+    outcomes: outcomesOf(plan, before, element.id, at),
+    cause: async () => {
+      for (const guest of guests) guest.isHeld = true;
+      if (isNetwork) await setNetwork(plan, element.id, false);
+      else await guests.find((guest) => guest.plan.id === element.id)?.kill();
+    },
+  };
+}
+
+/** Ends the fault, and boots the servers that were fenced because of it. */
+function recovery({ plan, guests }: Lab, element: ElementBase, before: SimulationState, at: number): Event {
+  const after = [...new Set([element.id, ...before.fenced])].reduce(
+    (state, elementId) => plan.analysis.follow(state, { type: 'recover', elementId }, at),
+    before,
+  );
+  const isNetwork = isA(Network, element);
+  return {
+    title: isNetwork ? `Restore the network ${element.name}` : `Boot ${element.name}`,
+    outcomes: [after],
+    cause: async () => {
+      if (isNetwork) await setNetwork(plan, element.id, true);
+      for (const guest of guests) guest.isHeld = false;
+      await Promise.all(guests.map((guest) => guest.start()));
+    },
+  };
+}
+
+/** Causes an event, and polls the hosts until they have settled in a predicted state or the time is up. */
+async function observe(
+  lab: Lab,
+  clients: readonly Client[],
+  before: SimulationState,
+  event: Event,
+): Promise<{ readonly checks: readonly Check[]; readonly state: SimulationState }> {
+  progress(`  ${event.title}`);
+  const timesFenced = lab.guests.map((guest) => guest.timesFenced);
+  const started = Date.now();
+  await event.cause();
+  let [stableSince, waitingFor] = [Date.now(), ''];
+  for (;;) {
+    await sleep(4000);
+    const probed = await runProbes(lab);
+    const fenced = lab.guests.filter((guest, at) => guest.timesFenced !== timesFenced[at]);
+    const state =
+      event.outcomes.find((each) => fenced.every(({ plan }) => each.fenced.has(plan.id))) ??
+      event.outcomes[0] ??
+      before;
+    const toFence = lab.guests.filter(({ plan }) => state.fenced.has(plan.id) && !before.fenced.has(plan.id));
+    const checks: Check[] = [
+      {
+        subject: 'Fenced',
+        expected: list(toFence.map(({ name }) => name)),
+        observed: list(fenced.map(({ name }) => name)),
+      },
+      ...probed.map(({ subject, predict, observed }) => ({ subject, expected: predict(state), observed })),
+      ...clients.map((client) => writeCheck(lab, client, state)),
+    ];
+    const differences = checks
+      .filter(isFailed)
+      .map(({ subject, observed }) => `${subject}: ${observed}`)
+      .join('; ');
+    if (differences !== '') stableSince = Date.now();
+    if (differences !== '' && differences !== waitingFor) progress(`    Waiting. ${differences}`);
+    waitingFor = differences;
+    if (Date.now() - stableSince < STABLE_SECONDS * 1000 && Date.now() - started < SETTLE_SECONDS * 1000) continue;
+    const records = await Promise.all(clients.map(({ writer }) => recordChecks(writer, started)));
+    return { state, checks: [...checks, ...records.flat()] };
+  }
+}
+
+interface Probed {
+  readonly subject: string;
+  readonly predict: (simulation: SimulationState) => string;
+  readonly observed: string;
+}
+
+/** Runs each distinct command once. It prefers a server that has not rebooted, which answers sooner. */
+function runProbes({ plan, guests }: Lab): Promise<readonly Probed[]> {
+  const results = new Map<string, Promise<RunResult>>();
+  return Promise.all(
+    probesOf(plan).map(async (probe) => {
+      const running = guests.filter((guest) => guest.isRunning && probe.serverIds.includes(guest.plan.id));
+      const guest = running.toSorted((a, b) => a.startedAt - b.startedAt)[0];
+      const key = `${guest?.name} ${probe.command}`;
+      if (guest && !results.has(key)) results.set(key, guest.attempt(probe.command, { seconds: 30 }));
+      const result = await results.get(key);
+      const observed = result?.ok ? probe.read(result.stdout) : 'no answer';
+      return { subject: probe.subject, predict: (state: SimulationState) => probe.predict(state), observed };
+    }),
+  );
+}
+
+/** Writes succeed if the address runs on a server that can write to the mount. */
+function writeCheck({ plan: { analysis } }: Lab, { plan, writer }: Client, state: SimulationState): Check {
+  const offers = resolveOffers(analysis.index, engine.layers, state);
+  const isWritable = placementOf(state, plan.managedId).startedOn.some((serverId) => {
+    const mount = mountAround(plan.mount.path, serverId, analysis.index);
+    return mount && offers.offerOf(mount.id, serverId).access === 'read-write';
+  });
+  const text = (succeeds: boolean): string => (succeeds ? 'succeed' : 'stop');
+  return { subject: `Writes to ${writer.ip}`, expected: text(isWritable), observed: text(writer.isWriting) };
+}
+
+/** While writes are stopped, the records cannot be read either. They are checked after the recovery. */
+async function recordChecks(writer: RecordWriter, since: number): Promise<readonly Check[]> {
+  const outage = { subject: `Write outage at ${writer.ip}`, observed: `${writer.outageSince(since).toFixed(0)} s` };
+  if (!writer.isWriting) return [outage];
+  const subject = `Lost records, of ${writer.count} acknowledged`;
+  return [outage, { subject, expected: '0', observed: String((await writer.countLost()) ?? 'unreadable') }];
+}

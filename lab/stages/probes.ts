@@ -1,0 +1,129 @@
+import { parseXml, XmlElement } from '@rgrove/parse-xml';
+import type { ElementId } from '../../src/core/model/element.ts';
+import { placementOf, type SimulationState } from '../../src/core/model/simulationState.ts';
+import { quoteShell } from '../../src/formats/shell.ts';
+import { Replica, Resource } from '../../src/kinds/drbd/index.ts';
+import { resourceFacts } from '../../src/kinds/drbd/simulation/facts.ts';
+import { Brick, GlusterVolume } from '../../src/kinds/gluster/index.ts';
+import { Lun } from '../../src/kinds/san/index.ts';
+import { initiatorsOf, isAlive, pathsTo } from '../../src/kinds/san/model/sanPaths.ts';
+import { wwidOf } from '../../src/kinds/san/model/wwidOf.ts';
+import type { LabPlan } from '../plan/planLab.ts';
+
+/** One fact about a deployment, as the simulation predicts it and as a real tool reports it. */
+export interface Probe {
+  readonly subject: string;
+  /** The first of these servers that runs is asked. */
+  readonly serverIds: readonly ElementId[];
+  readonly command: string;
+  predict(simulation: SimulationState): string;
+  read(output: string): string;
+}
+
+const CRM_MON = 'crm_mon -1 --inactive --output-as=xml';
+
+/** The probes for the cluster and the storage of a design. */
+export function probesOf(plan: LabPlan): readonly Probe[] {
+  return [...clusterProbes(plan), ...drbdProbes(plan), ...sanProbes(plan), ...glusterProbes(plan)];
+}
+
+export function list(names: readonly string[]): string {
+  return names.toSorted().join(', ') || 'none';
+}
+
+function clusterProbes({ analysis, guests }: LabPlan): readonly Probe[] {
+  const nodes = guests.filter(({ isClusterNode }) => isClusterNode);
+  const common = { serverIds: nodes.map(({ id }) => id), command: CRM_MON };
+  const online: Probe = {
+    ...common,
+    subject: 'Online nodes',
+    predict: ({ failed }) => list(nodes.filter(({ id }) => !failed.has(id)).map(({ hostName }) => hostName)),
+    read: (xml) =>
+      list(
+        attributesOf(xml, 'node').flatMap((node) =>
+          node['online'] === 'true' && node['pending'] === 'false' ? [node['name'] ?? ''] : [],
+        ),
+      ),
+  };
+  const placements = analysis.managed.map(({ id, title }): Probe => ({
+    ...common,
+    subject: title,
+    predict: (simulation) => {
+      const { startedOn, promotedOn } = placementOf(simulation, id);
+      const hosts = nodes.filter((node) => startedOn.includes(node.id));
+      return list(hosts.map((node) => node.hostName + (promotedOn.includes(node.id) ? ' (promoted)' : '')));
+    },
+    read: (xml) =>
+      list(
+        elementsOf(parseXml(xml).root, 'resource')
+          .filter(({ attributes }) => attributes['id']?.replace(/:\d+$/, '') === id)
+          .flatMap((resource) => {
+            const { role = '', pending, failed } = resource.attributes;
+            const state = (failed === 'true' ? 'failed' : (pending ?? role)).toLowerCase();
+            const suffix = ['started', 'unpromoted', 'monitoring'].includes(state) ? '' : ` (${state})`;
+            return elementsOf(resource, 'node').map(({ attributes }) => `${attributes['name']}${suffix}`);
+          }),
+      ),
+  }));
+  return [online, ...placements];
+}
+
+function drbdProbes({ analysis: { index } }: LabPlan): readonly Probe[] {
+  const state = (isReplicating: boolean): string => (isReplicating ? 'in sync' : 'not in sync');
+  return index.all(Resource).map(({ id, name, resourceName }) => ({
+    subject: `Replicas of ${name}`,
+    serverIds: index.by(Replica, 'resourceId', id).map(({ serverId }) => serverId),
+    command: `drbdadm dstate ${quoteShell(resourceName)}`,
+    predict: (simulation) => {
+      const { connected = [], replicas = {} } = resourceFacts(simulation, id) ?? {};
+      return state(connected.length > 0 && Object.values(replicas).every(({ disk }) => disk === 'UpToDate'));
+    },
+    read: (output) =>
+      state(
+        output
+          .trim()
+          .split(/[\s/]/)
+          .every((disk) => disk === 'UpToDate'),
+      ),
+  }));
+}
+
+function sanProbes({ analysis: { index } }: LabPlan): readonly Probe[] {
+  return index.all(Lun).map((lun) => {
+    const serverIds = initiatorsOf(index, lun).map(({ serverId }) => serverId);
+    return {
+      subject: `Working paths to ${lun.name}`,
+      serverIds,
+      command: `multipathd show paths raw format '%w %t %T'`,
+      predict: ({ failed }) => {
+        const paths = pathsTo(index, lun.arrayId, serverIds.find((id) => !failed.has(id)) ?? '');
+        return String(paths.filter((path) => isAlive(path, { index, failed })).length);
+      },
+      read: (output) =>
+        String(output.split('\n').filter((line) => line.trim() === `${wwidOf(lun)} active ready`).length),
+    };
+  });
+}
+
+function glusterProbes({ analysis: { index } }: LabPlan): readonly Probe[] {
+  return index.all(GlusterVolume).map(({ id, name, volumeName }) => {
+    const bricks = index.by(Brick, 'volumeId', id);
+    return {
+      subject: `Online bricks of ${name}`,
+      serverIds: bricks.map(({ serverId }) => serverId),
+      command: `gluster --mode=script volume status ${quoteShell(volumeName)} detail`,
+      predict: ({ failed }) =>
+        String(bricks.filter((brick) => !failed.has(brick.id) && !failed.has(brick.serverId)).length),
+      read: (output) => String(output.match(/^Online\s*: Y/gm)?.length ?? 0),
+    };
+  });
+}
+
+function attributesOf(xml: string, name: string): readonly Readonly<Record<string, string>>[] {
+  return elementsOf(parseXml(xml).root, name).map(({ attributes }) => attributes);
+}
+
+function elementsOf(parent: XmlElement | null, name: string): readonly XmlElement[] {
+  const children = (parent?.children ?? []).filter((child) => child instanceof XmlElement);
+  return children.flatMap((child) => (child.name === name ? [child] : elementsOf(child, name)));
+}

@@ -1,0 +1,83 @@
+import { connect, type Socket } from 'node:net';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { RECORD_PORT } from '../hosts/initramfs.ts';
+
+const INTERVAL_MS = 250;
+/** A client gives up on a silent connection after this time, and connects again. */
+const PATIENCE_MS = 5000;
+
+/** A client that writes numbered records and remembers which of them the server acknowledged. */
+export class RecordWriter {
+  readonly ip: string;
+  readonly #file: string;
+  readonly #port: number;
+  /** The time of each acknowledgment, by record number. */
+  readonly #acknowledged = new Map<number, number>();
+  #isStopped = false;
+
+  constructor(ip: string, mountPoint: string, port = RECORD_PORT) {
+    this.ip = ip;
+    this.#file = `${mountPoint}\tquorate-lab-${ip}-${Date.now()}`;
+    this.#port = port;
+  }
+
+  get count(): number {
+    return this.#acknowledged.size;
+  }
+
+  /** Writes until `stop` is called. */
+  async write(): Promise<void> {
+    let number = 0;
+    while (!this.#isStopped) {
+      const { socket, ask } = this.#connect(PATIENCE_MS);
+      while (!this.#isStopped && (await ask(`${this.#file}\t${(number += 1)}`)) === 'ok') {
+        this.#acknowledged.set(number, Date.now());
+        await sleep(INTERVAL_MS);
+      }
+      socket.destroy();
+      await sleep(1000);
+    }
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** True if a record was acknowledged in the last few seconds. */
+  get isWriting(): boolean {
+    return ([...this.#acknowledged.values()].at(-1) ?? 0) > Date.now() - PATIENCE_MS;
+  }
+
+  /** The longest time without an acknowledgment from `since` until now, in seconds. */
+  outageSince(since: number): number {
+    const times = [since, ...[...this.#acknowledged.values()].filter((time) => time > since), Date.now()];
+    return times.reduce((longest, time, at) => Math.max(longest, time - (times[at - 1] ?? time)), 0) / 1000;
+  }
+
+  /** How many acknowledged records the server does not have. Undefined if it cannot be asked. */
+  async countLost(): Promise<number | undefined> {
+    const expected = [...this.#acknowledged.keys()];
+    const { socket, ask } = this.#connect(60_000);
+    const stored = await ask(this.#file);
+    socket.destroy();
+    if (stored === undefined) return undefined;
+    const numbers = new Set(stored.split(' ').map(Number));
+    return expected.filter((number) => !numbers.has(number)).length;
+  }
+
+  /** `ask` returns undefined if the connection ends before the reply. */
+  #connect(timeout: number): { readonly socket: Socket; ask(request: string): Promise<string | undefined> } {
+    const socket = connect({ host: this.ip, port: this.#port, timeout, noDelay: true });
+    const lines = createInterface(socket).on('error', () => undefined);
+    socket.on('timeout', () => socket.destroy()).on('error', () => undefined);
+    const closed = new Promise<undefined>((resolve) => socket.on('close', () => resolve(undefined)));
+    return {
+      socket,
+      ask: (request) => {
+        socket.write(`${request}\n`);
+        return Promise.race([new Promise<string>((resolve) => lines.once('line', resolve)), closed]);
+      },
+    };
+  }
+}

@@ -1,0 +1,89 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Secret } from '../../src/bundle/runbook/deployment.ts';
+import { PHASE_NAMES, PHASES, SERIAL_PHASES, SUPERVISED_PHASES, type Phase } from '../../src/bundle/runbook/phases.ts';
+import { quoteShell } from '../../src/formats/shell.ts';
+import { DEVICE_PASSWORD } from '../devices/startDevices.ts';
+import type { Guest } from '../hosts/guest.ts';
+import { outputOf, progress, run } from '../system.ts';
+import type { Lab } from './stage.ts';
+
+const SECRETS = '/etc/quorate/secrets';
+const BUNDLE = '/opt/quorate/bundle';
+const SCRIPT_SECONDS = 1800;
+
+/** The scripts that the bundle contains, in order. */
+export function phasesOf(runFolder: string): readonly Phase[] {
+  return PHASE_NAMES.filter((phase) => existsSync(scriptFile(runFolder, phase)));
+}
+
+export async function copyBundle({ guests, folder }: Lab): Promise<void> {
+  await run(['tar', '--create', '--file', join(folder, 'bundle.tar'), '--directory', join(folder, 'bundle'), '.']);
+  const input = readFileSync(join(folder, 'bundle.tar'));
+  const command = `rm -rf ${BUNDLE} && mkdir -p ${BUNDLE} && tar --extract --touch --directory ${BUNDLE} && sync`;
+  await Promise.all(guests.map((guest) => guest.run(command, { input })));
+}
+
+/** Writes the secrets that external devices share with the hosts. The runbook keeps secrets that exist. */
+export async function enterSecrets({ plan, guests }: Lab, include: (secret: Secret) => boolean): Promise<void> {
+  const secrets = plan.deployment.secrets.filter((secret) => secret.otherSide !== undefined && include(secret));
+  for (const guest of guests) {
+    const files = secrets
+      .filter(({ hostIds }) => hostIds.includes(guest.plan.id))
+      .map(({ name }) => `${SECRETS}/${name}`);
+    if (files.length === 0) continue;
+    await guest.run(`umask 077 && mkdir -p ${SECRETS} && tee ${files.join(' ')}`, { input: `${DEVICE_PASSWORD}\n` });
+  }
+}
+
+/** The names that confirm the destructive steps of the given scripts. */
+export function confirmations({ plan }: Lab, phases: readonly Phase[]): string {
+  const steps = plan.deployment.steps.filter(({ phase }) => phases.includes(phase));
+  return [...new Set(steps.flatMap(({ destroys }) => destroys?.name ?? []))].join(' ');
+}
+
+/** Runs a script on its hosts: at once where the playbook does so, and otherwise on one host after the other. */
+export async function runPhase(lab: Lab, phase: Phase, confirm = confirmations(lab, [phase])): Promise<void> {
+  const header = /Run it as root on: (.*)\.$/m.exec(readFileSync(scriptFile(lab.folder, phase), 'utf8'));
+  const hosts = (header?.[1] ?? '').split(', ').flatMap((name) => lab.guests.filter((guest) => guest.name === name));
+  if (phase !== 'secrets' && !SERIAL_PHASES.has(phase) && !SUPERVISED_PHASES.has(phase)) {
+    await Promise.all(hosts.map((guest) => runScript(guest, phase, confirm)));
+    return;
+  }
+  for (const guest of hosts) {
+    await guest.waitForSsh();
+    if (phase === 'secrets') await fetchSecrets(lab, guest);
+    await runScript(guest, phase, confirm);
+  }
+}
+
+async function runScript(guest: Guest, phase: Phase, confirm: string): Promise<void> {
+  const { file } = PHASES[phase];
+  const result = await guest.attempt(`CONFIRM=${quoteShell(confirm)} ${BUNDLE}/runbook/${file}`, {
+    seconds: SCRIPT_SECONDS,
+    log: join(guest.folder, 'runbook.log'),
+    onLine: (line) => {
+      if (/^(- |\s+(waiting|still waiting|warning))/.test(line))
+        progress(`  ${guest.name}: ${line.replace(/^[- ]+/, '')}`);
+    },
+  });
+  outputOf(result, `${file} on ${guest.name}`);
+}
+
+/** Copies the secrets that other hosts have generated, as secrets/README.md describes. */
+async function fetchSecrets({ plan, guests }: Lab, guest: Guest): Promise<void> {
+  for (const source of guests.filter((other) => other !== guest)) {
+    const names = plan.deployment.secrets
+      .filter(
+        ({ hostIds, otherSide }) => !otherSide && hostIds[0] === source.plan.id && hostIds.includes(guest.plan.id),
+      )
+      .map(({ name }) => name);
+    if (names.length === 0) continue;
+    const input = await source.run(`set -o pipefail; tar --create --directory ${SECRETS} ${names.join(' ')} | base64`);
+    await guest.run(`mkdir -p -m 700 ${SECRETS} && base64 -d | tar --extract --directory ${SECRETS}`, { input });
+  }
+}
+
+function scriptFile(runFolder: string, phase: Phase): string {
+  return join(runFolder, 'bundle/runbook', PHASES[phase].file);
+}

@@ -1,0 +1,33 @@
+import type { Guest } from '../hosts/guest.ts';
+import type { LabPlan } from '../plan/planLab.ts';
+
+/** A running lab. */
+export interface Lab {
+  readonly plan: LabPlan;
+  readonly guests: readonly Guest[];
+  readonly folder: string;
+}
+
+/** A part of a run. A resumed run continues after the last stage that was completed. */
+export interface Stage {
+  readonly name: string;
+  /** Throws if the run cannot continue. Other failures are returned as checks. */
+  run(lab: Lab): Promise<readonly CheckGroup[]>;
+}
+
+/** The checks of one event, such as a fault. */
+export interface CheckGroup {
+  readonly title: string;
+  readonly checks: readonly Check[];
+}
+
+/** One row of the report. It fails if the two values differ. A measurement has no expected value. */
+export interface Check {
+  readonly subject: string;
+  readonly expected?: string;
+  readonly observed: string;
+}
+
+export function isFailed({ expected, observed }: Check): boolean {
+  return expected !== undefined && expected !== observed;
+}

@@ -10,7 +10,6 @@ import { hasKvm } from './hosts/qemuCommand.ts';
 import type { Options } from './options.ts';
 import type { LabPlan } from './plan/planLab.ts';
 import { hasPassed, printReport, type StageResult } from './report.ts';
-import { configureMail } from './stages/mail.ts';
 import { copyBundle, enterSecrets } from './stages/runbook.ts';
 import type { Lab, Stage } from './stages/stage.ts';
 import { stagesOf } from './stages/stagesOf.ts';
@@ -82,9 +81,9 @@ async function boot(lab: Lab, saved: SavedRun | undefined, { ansible }: Options)
   await run(['mount', '-t', 'tmpfs', 'lab', '/run']);
   await createNetwork(plan);
   await createSshConfig(folder);
-  for (const guest of saved ? [] : guests) {
+  for (const guest of guests) {
     await createInitramfs(guest, join(folder, 'ssh_key.pub'));
-    await createDisks(guest);
+    if (!saved) await createDisks(guest);
   }
   await startDevices(plan, guests, folder);
   await Promise.all(
@@ -100,7 +99,6 @@ async function boot(lab: Lab, saved: SavedRun | undefined, { ansible }: Options)
   if (!saved) {
     await Promise.all(guests.map(createLogicalVolumes));
     await enterSecrets(lab, ({ origin }) => !ansible || origin.type !== 'given');
-    await configureMail(lab);
   }
   await copyBundle(lab);
 }

@@ -10,7 +10,7 @@ export const RECORD_PORT = 7979;
 
 /** Units and generators that no bundle uses. Masking them halves the time of a boot under emulation. */
 const MASKED = [
-  ...`pcsd pcsd-ruby logd openhpid openipmi rsync cron networking ifupdown-pre e2scrub_reap systemd-logind systemd-binfmt
+  ...`pcsd pcsd-ruby logd openhpid openipmi rsync cron exim4 networking ifupdown-pre e2scrub_reap systemd-logind systemd-binfmt
     systemd-pstore systemd-update-utmp systemd-update-utmp-runlevel modprobe@drm modprobe@efi_pstore modprobe@loop`
     .split(/\s+/)
     .map((name) => `system/${name}.service`),

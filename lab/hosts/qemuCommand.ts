@@ -1,4 +1,4 @@
-import { accessSync, constants } from 'node:fs';
+import { accessSync, constants, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { GuestPlan } from '../plan/planLab.ts';
 import type { Image } from './images.ts';
@@ -6,7 +6,7 @@ import { macAddress } from './network.ts';
 
 /** Most of these only save time under emulation. Without `norandmaps`, QEMU translates each program again at every start. */
 const KERNEL_ARGUMENTS = [
-  'console=ttyS0 quiet loglevel=5 net.ifnames=0 no_timer_check tsc=reliable',
+  'console=ttyS0 quiet loglevel=5 net.ifnames=0 no_timer_check',
   'mitigations=off norandmaps nokaslr init_on_alloc=0 randomize_kstack_offset=off audit=0 cryptomgr.notests',
   'cgroup_disable=memory lsm=capability rodata=off noreplace-smp nowatchdog psi=0 hardened_usercopy=off preempt=none',
   'systemd.show_status=0 SYSTEMD_SECCOMP=0',
@@ -35,11 +35,21 @@ export function hasKvm(): boolean {
   }
 }
 
+/**
+ * An emulated guest reads the time stamp counter of this machine, whose frequency is half its BogoMIPS. If the guest had to
+ * measure the frequency while QEMU is preempted, its clock could run many times too fast.
+ */
+function clockArguments(): readonly string[] {
+  const bogoMips = /^bogomips\s*: ([\d.]+)/m.exec(readFileSync('/proc/cpuinfo', 'utf8'))?.[1];
+  return bogoMips ? ['tsc=reliable', `tsc_early_khz=${Math.round(Number(bogoMips) * 500)}`] : [];
+}
+
 /** The command that runs a guest, with the QEMU Machine Protocol on standard input and output. */
 export function qemuCommand(plan: GuestPlan, image: Image, folder: string, boot: Boot): readonly string[] {
   const host = Number(plan.sshAddress.split('.').at(-1));
   const kernelArguments = [
     ...KERNEL_ARGUMENTS,
+    ...(hasKvm() ? [] : clockArguments()),
     ...(boot.isFirst ? ['systemd.unit=lab-first-boot.target'] : []),
   ];
   return [

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { PHASE_NAMES, PHASES } from '../../src/bundle/runbook/phases.ts';
 import { DEVICE_PASSWORD } from '../devices/startDevices.ts';
 import { attempt, outputOf, progress, type RunResult } from '../system.ts';
+import { configureMail } from './mail.ts';
 import { confirmations, runPhase } from './runbook.ts';
 import type { Lab } from './stage.ts';
 
@@ -16,6 +17,7 @@ export async function deployWithPlaybook(lab: Lab): Promise<void> {
   let result = await runPlaybook(lab);
   if (!result.ok && result.output.includes(`The playbook does not run ${PHASES.fencing.file}`)) {
     await runPhase(lab, 'fencing');
+    await configureMail(lab);
     result = await runPlaybook(lab);
   }
   outputOf(result, 'ansible-playbook');

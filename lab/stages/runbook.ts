@@ -6,6 +6,7 @@ import { quoteShell } from '../../src/formats/shell.ts';
 import { DEVICE_PASSWORD } from '../devices/startDevices.ts';
 import type { Guest } from '../hosts/guest.ts';
 import { outputOf, progress, run } from '../system.ts';
+import { configureMail } from './mail.ts';
 import type { Lab } from './stage.ts';
 
 const SECRETS = '/etc/quorate/secrets';
@@ -46,6 +47,8 @@ export function confirmations({ plan }: Lab, phases: readonly Phase[]): string {
 export async function runPhase(lab: Lab, phase: Phase, confirm = confirmations(lab, [phase])): Promise<void> {
   const header = /Run it as root on: (.*)\.$/m.exec(readFileSync(scriptFile(lab.folder, phase), 'utf8'));
   const hosts = (header?.[1] ?? '').split(', ').flatMap((name) => lab.guests.filter((guest) => guest.name === name));
+  // The runbook asks for the configuration of the services before this script.
+  if (phase === 'clients') await configureMail(lab);
   if (phase !== 'secrets' && !SERIAL_PHASES.has(phase) && !SUPERVISED_PHASES.has(phase)) {
     await Promise.all(hosts.map((guest) => runScript(guest, phase, confirm)));
     return;
@@ -59,7 +62,9 @@ export async function runPhase(lab: Lab, phase: Phase, confirm = confirmations(l
 
 async function runScript(guest: Guest, phase: Phase, confirm: string): Promise<void> {
   const { file } = PHASES[phase];
-  const result = await guest.attempt(`CONFIRM=${quoteShell(confirm)} ${BUNDLE}/runbook/${file}`, {
+  // In a resumed guest, the interrupted script may still be running.
+  const script = `flock --close /run/lab-runbook.lock ${BUNDLE}/runbook/${file}`;
+  const result = await guest.attempt(`CONFIRM=${quoteShell(confirm)} ${script}`, {
     seconds: SCRIPT_SECONDS,
     log: join(guest.folder, 'runbook.log'),
     onLine: (line) => {

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openLab, type Lab } from '../lab/lab.ts';
 import { addRunbookHost } from '../lab/runbookHost.ts';
-import { templateDesign } from '../support/drbdVariants.ts';
+import { drbd9Design } from '../support/drbdVariants.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { ENVIRONMENT, hasTools } from './hasTools.ts';
 
@@ -61,7 +61,7 @@ describe.skipIf(!hasTools('ansible-playbook', 'unshare', 'nsenter'))('the playbo
   };
 
   beforeAll(async () => {
-    folder = writeConfigs(templateDesign('drbd-single-primary'));
+    folder = writeConfigs(drbd9Design('drbd-single-primary'));
     vault = fillVault(readFileSync(join(folder, 'ansible/vault.example.yml'), 'utf8'));
     lab = await openLab();
     for (const [name, addresses] of Object.entries(ADDRESSES)) {

@@ -5,7 +5,7 @@ import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { openLab, type Lab } from '../lab/lab.ts';
 import { addRunbookHost, runScript } from '../lab/runbookHost.ts';
-import { templateDesign } from '../support/drbdVariants.ts';
+import { drbd9Design } from '../support/drbdVariants.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';
 
@@ -30,7 +30,7 @@ const STAND_INS: Readonly<Record<string, string>> = {
 function design(): Design {
   return ['alice', 'bob'].reduce(
     (changed, host) => patchElement(changed, `disk-${host}-kolab`, { size: MEBIBYTES * 2 ** 20 }),
-    templateDesign('drbd-single-primary'),
+    drbd9Design('drbd-single-primary'),
   );
 }
 

@@ -7,7 +7,7 @@ import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { openLab, until, type Lab } from '../lab/lab.ts';
 import { addRunbookHost, runScript } from '../lab/runbookHost.ts';
-import { templateDesign } from '../support/drbdVariants.ts';
+import { drbd9Design } from '../support/drbdVariants.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';
 
@@ -56,7 +56,7 @@ const DRBD = '#!/bin/sh\necho "kolab role:Primary\n  disk:UpToDate\n  bob role:S
 
 /** The pair with one service. */
 function design(): Design {
-  const pair = templateDesign('drbd-single-primary');
+  const pair = drbd9Design('drbd-single-primary');
   const others = Object.values(pair.elements).flatMap(({ type, id }) =>
     type === 'service' && id !== 'service-imap' ? [id] : [],
   );

@@ -1,17 +1,17 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { bundleDesign } from '../src/api/bundleDesign.ts';
 import { QuorateError } from '../src/api/errors.ts';
 import type { BundleEntry } from '../src/bundle/files/bundleEntry.ts';
+import { hasCheckpoint } from './checkpoint.ts';
 import { ensureImage, type Image } from './hosts/images.ts';
 import { readOptions, USAGE, type Options } from './options.ts';
 import { labDesign, SUITES } from './plan/labDesign.ts';
 import { planLab, type LabPlan } from './plan/planLab.ts';
 import { missingPrerequisites } from './prerequisites.ts';
-import { EXIT, runLab, savedRunFile } from './runLab.ts';
+import { EXIT, runLab } from './runLab.ts';
 import { LabError } from './system.ts';
 
 /**
@@ -39,11 +39,12 @@ async function main(): Promise<number> {
   process.on('SIGINT', () => (isInterrupted = true));
   const images = await imagesOf(plan, options).catch((error: unknown) => (isInterrupted ? [] : Promise.reject(error)));
   if (isInterrupted) return EXIT.interrupted;
-  if (!process.env[INNER]) return runInNamespaces(options);
+  const processId = process.env[INNER];
+  if (!processId) return runInNamespaces(options);
   await writeBundle(bundle, options);
   // The outer process closes this pipe to stop the run.
   const interrupted = new Promise<void>((resolve) => process.stdin.on('close', resolve).resume());
-  return runLab(options, plan, images, interrupted);
+  return runLab(options, plan, images, { interrupted, processId });
 }
 
 function checkOptions({ until, ansible, resume, runFolder }: Options, bundle: readonly BundleEntry[]): void {
@@ -51,7 +52,7 @@ function checkOptions({ until, ansible, resume, runFolder }: Options, bundle: re
   if (until !== undefined && (ansible || !steps.includes(until))) {
     throw new LabError(`--until takes one of ${steps.join(', ')}, and cannot be combined with --ansible.`);
   }
-  if (resume && !existsSync(savedRunFile(runFolder))) throw new LabError(`${runFolder} contains no saved run.`);
+  if (resume && !hasCheckpoint(runFolder)) throw new LabError(`${runFolder} has no checkpoint. Start without --resume.`);
 }
 
 async function imagesOf({ analysis, guests }: LabPlan, { imageFolder }: Options): Promise<readonly Image[]> {
@@ -63,12 +64,12 @@ async function imagesOf({ analysis, guests }: LabPlan, { imageFolder }: Options)
 
 async function runInNamespaces({ runFolder }: Options): Promise<number> {
   await mkdir(dirname(runFolder), { recursive: true });
-  const lock = ['--nonblock', '--conflict-exit-code', String(LOCKED), `${runFolder}.lock`];
+  const lock = ['flock', '--no-fork', '--nonblock', '--conflict-exit-code', String(LOCKED), `${runFolder}.lock`];
   const namespaces = ['unshare', '--net', '--mount', '--pid', '--kill-child', '--mount-proc'];
-  const inner = spawn('flock', [...lock, ...namespaces, process.execPath, ...process.argv.slice(1)], {
+  const command = [...lock, ...namespaces, process.execPath, ...process.argv.slice(1)];
+  const inner = spawn('sh', ['-c', `${INNER}=$$ exec "$@"`, 'sh', ...command], {
     stdio: ['pipe', 'inherit', 'inherit'],
-    env: { ...process.env, [INNER]: '1' },
-    // Ctrl+C must not reach the guests before they are saved.
+    // Ctrl+C must not reach the commands of a stage, which would then be reported as failed.
     detached: true,
   });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => inner.stdin.end());

@@ -12,8 +12,8 @@ Boots the servers of a design under QEMU, runs its runbook, injects faults, and 
                           Override the target OS of the design.
   --ansible               Deploy with the bundle's playbook.
   --rerun                 Run the runbook a second time, and check that this changes nothing.
-  --until STEP            Stop after a script, such as 40, and save the guests.
-  --resume                Continue the saved run after its last completed step.
+  --until STEP            Stop after a script, such as 40.
+  --resume                Continue an earlier run from its last checkpoint.
   --keep                  At the end, leave the guests running until you press Ctrl+C.
   --name NAME             The name of the run's folder. Default: the name of the template or file.
 

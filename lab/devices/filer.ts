@@ -1,13 +1,19 @@
+import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Export, Filer } from '../../src/kinds/nas/index.ts';
+import { storageFolder } from '../checkpoint.ts';
 import type { LabPlan } from '../plan/planLab.ts';
-import { startDaemon } from '../system.ts';
+import { run, startDaemon } from '../system.ts';
 
 /** Serves the exports of each filer with NFS-Ganesha. */
 export async function startFilers({ analysis: { index } }: LabPlan, runFolder: string): Promise<void> {
   for (const [at, filer] of index.all(Filer).entries()) {
-    const folder = join(runFolder, `filer-${at}`);
+    // In an image, files keep their NFS handles when a checkpoint is restored.
+    const [image, folder] = [join(storageFolder(runFolder), `filer-${at}.img`), `/run/filer-${at}`];
+    if (!existsSync(image)) await run(['mke2fs', '-q', '-t', 'ext4', image, '2G']);
+    await mkdir(folder);
+    await run(['mount', '-o', 'loop,nobarrier', image, folder]);
     const exports = index.by(Export, 'filerId', filer.id).map((exported, number) => ({
       ...exported,
       exportId: number + 1,
@@ -26,6 +32,6 @@ export async function startFilers({ analysis: { index } }: LabPlan, runFolder: s
     ];
     await writeFile(join(folder, 'ganesha.conf'), `${config.join('\n')}\n`);
     const files = ['-f', join(folder, 'ganesha.conf'), '-p', `/run/ganesha-${at}.pid`];
-    startDaemon(['ganesha.nfsd', '-F', '-L', 'STDERR', ...files], join(folder, 'ganesha.log'));
+    startDaemon(['ganesha.nfsd', '-F', '-L', 'STDERR', ...files], join(runFolder, `ganesha-${at}.log`));
   }
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { Lun, SanArray, SanController } from '../../src/kinds/san/index.ts';
 import { initiatorsOf } from '../../src/kinds/san/model/sanPaths.ts';
 import { wwidOf } from '../../src/kinds/san/model/wwidOf.ts';
+import { storageFolder } from '../checkpoint.ts';
 import type { LabPlan } from '../plan/planLab.ts';
 import { attempt, run, startDaemon, waitFor } from '../system.ts';
 
@@ -22,7 +23,7 @@ export async function startIscsiTarget(plan: LabPlan, runFolder: string, passwor
     await tgtadm('target', 'new', ...target, '--targetname', array.targetName);
     const luns = index.by(Lun, 'arrayId', array.id);
     for (const lun of luns) {
-      const file = join(runFolder, `lun-${at}-${lun.number}.img`);
+      const file = join(storageFolder(runFolder), `lun-${at}-${lun.number}.img`);
       // In tgt, LUN 0 is the controller. The hosts identify a LUN by its WWID, whose first digit is the identifier type.
       const unit = [...target, '--lun', String(lun.number + 1)];
       await run(['truncate', '--size', String(lun.size), file]);

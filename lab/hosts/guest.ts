@@ -19,8 +19,6 @@ export class Guest {
   timesFenced = 0;
   /** While true, powering it on does not boot it. The cluster can then be observed without it. */
   isHeld = false;
-  /** How the running QEMU process was started. */
-  boot: Boot | undefined;
   startedAt = 0;
   readonly #sshConfig: string;
   #qemu: ChildProcess | undefined;
@@ -41,7 +39,7 @@ export class Guest {
     return this.#qemu?.exitCode === null && this.#qemu.signalCode === null;
   }
 
-  async start(boot: Boot = { isFirst: false, isResumed: false }): Promise<void> {
+  async start(boot: Boot = 'normal'): Promise<void> {
     if (this.isRunning || this.isHeld) return;
     const [program = '', ...args] = qemuCommand(this.plan, this.image, this.folder, boot);
     const log = openSync(join(this.folder, 'qemu.log'), 'a');
@@ -49,7 +47,6 @@ export class Guest {
     qemu.stdin?.on('error', () => undefined);
     this.#qemu = qemu;
     this.#replies = qemu.stdout ? createInterface(qemu.stdout)[Symbol.asyncIterator]() : undefined;
-    this.boot = boot;
     this.startedAt = Date.now();
     await this.monitor('qmp_capabilities');
   }

@@ -74,6 +74,9 @@ function labFiles(plan: GuestPlan, sshKey: string): Readonly<Record<string, stri
     'etc/udev/rules.d/61-lab.rules': links.join(''),
     'etc/systemd/system/systemd-udev-trigger.service.d/lab.conf':
       '[Service]\nExecStart=\nExecStart=udevadm trigger --action=add --subsystem-match=block --subsystem-match=misc\n',
+    // Pacemaker allows 5 s for this query. The first one takes longer, because QEMU has to translate Python.
+    'etc/systemd/system/pacemaker.service.d/lab.conf':
+      '[Service]\nTimeoutStartSec=300\nExecStartPre=-sh -c "fence_ipmilan -o metadata >/dev/null"\n',
     'usr/local/lib/lab-records.pl': recordServer,
     'etc/systemd/system/lab-records.service': `[Service]\nExecStart=perl /usr/local/lib/lab-records.pl :: ${RECORD_PORT}\nRestart=always\n`,
     'etc/systemd/system/ssh.service.d/lab.conf': '[Unit]\nWants=lab-records.service\n',

@@ -12,12 +12,11 @@ const KERNEL_ARGUMENTS = [
   'systemd.show_status=0 SYSTEMD_SECCOMP=0',
 ];
 
-export interface Boot {
-  /** Starts only the lab's own services, as on a host whose packages were installed after it booted. */
-  readonly isFirst: boolean;
-  /** Loads the saved memory, and waits for the monitor command `cont`. */
-  readonly isResumed: boolean;
-}
+/**
+ * A first boot starts only the lab's own services, as on a host whose packages were installed after it booted. A resumed guest
+ * loads its snapshot, and waits for the monitor command `cont`.
+ */
+export type Boot = 'first' | 'normal' | 'resumed';
 
 export const SNAPSHOT = 'saved';
 
@@ -50,7 +49,7 @@ export function qemuCommand(plan: GuestPlan, image: Image, folder: string, boot:
   const kernelArguments = [
     ...KERNEL_ARGUMENTS,
     ...(hasKvm() ? [] : clockArguments()),
-    ...(boot.isFirst ? ['systemd.unit=lab-first-boot.target'] : []),
+    ...(boot === 'first' ? ['systemd.unit=lab-first-boot.target'] : []),
   ];
   return [
     ['qemu-system-x86_64', '-nodefaults', '-display', 'none', '-machine', 'q35,sata=off,smbus=off,i8042=off'],
@@ -68,6 +67,6 @@ export function qemuCommand(plan: GuestPlan, image: Image, folder: string, boot:
       ...['-netdev', `tap,id=net${at},ifname=${tap},script=no,downscript=no`],
       ...['-device', `virtio-net-pci,netdev=net${at},mac=${macAddress(host, at)},romfile=`],
     ]),
-    boot.isResumed ? ['-S', '-loadvm', SNAPSHOT] : [],
+    boot === 'resumed' ? ['-S', '-loadvm', SNAPSHOT] : [],
   ].flat();
 }

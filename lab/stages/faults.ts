@@ -101,7 +101,7 @@ async function observe(
   await event.cause();
   let [stableSince, waitingFor] = [Date.now(), ''];
   for (;;) {
-    await sleep(4000);
+    await sleep(6000);
     const probed = await runProbes(lab);
     const fenced = lab.guests.filter((guest, at) => guest.timesFenced !== timesFenced[at]);
     const state =

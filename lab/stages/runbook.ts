@@ -62,9 +62,7 @@ export async function runPhase(lab: Lab, phase: Phase, confirm = confirmations(l
 
 async function runScript(guest: Guest, phase: Phase, confirm: string): Promise<void> {
   const { file } = PHASES[phase];
-  // In a resumed guest, the interrupted script may still be running.
-  const script = `flock --close /run/lab-runbook.lock ${BUNDLE}/runbook/${file}`;
-  const result = await guest.attempt(`CONFIRM=${quoteShell(confirm)} ${script}`, {
+  const result = await guest.attempt(`CONFIRM=${quoteShell(confirm)} ${BUNDLE}/runbook/${file}`, {
     seconds: SCRIPT_SECONDS,
     log: join(guest.folder, 'runbook.log'),
     onLine: (line) => {

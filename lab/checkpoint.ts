@@ -1,0 +1,55 @@
+import { existsSync } from 'node:fs';
+import { readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { StageResult } from './report.ts';
+import type { Lab } from './stages/stage.ts';
+import { run } from './system.ts';
+
+/** The state of a run between two stages. The memory and the disks of the guests are snapshots in their disk images. */
+export interface Checkpoint {
+  /** The manifest of the bundle. After a change, the runbook must start again with its first script. */
+  readonly manifest: string;
+  readonly results: readonly StageResult[];
+}
+
+/** The folder with the disk images of arrays and filers. */
+export function storageFolder(runFolder: string): string {
+  return join(runFolder, 'storage');
+}
+
+export function hasCheckpoint(runFolder: string): boolean {
+  return existsSync(fileOf(runFolder));
+}
+
+/** Replaces the previous checkpoint. */
+export async function saveCheckpoint({ guests, folder }: Lab, checkpoint: Checkpoint): Promise<void> {
+  await rm(fileOf(folder), { force: true });
+  // All guests pause at once, so that none of them sees another one fail.
+  await Promise.all(guests.map((guest) => guest.monitor('stop')));
+  await Promise.all(guests.map((guest) => guest.save()));
+  await copyFolder(storageFolder(folder), `${storageFolder(folder)}.saved`);
+  await writeFile(fileOf(folder), JSON.stringify(checkpoint));
+  await Promise.all(guests.map((guest) => guest.monitor('cont')));
+}
+
+/** Restores the storage of arrays and filers. QEMU restores each guest when it starts. */
+export async function restoreCheckpoint(runFolder: string): Promise<Checkpoint> {
+  await copyFolder(`${storageFolder(runFolder)}.saved`, storageFolder(runFolder));
+  return JSON.parse(await readFile(fileOf(runFolder), 'utf8')) as Checkpoint;
+}
+
+/** Deletes the checkpoint and all disks of a run. */
+export async function removeDisks({ guests, folder }: Lab): Promise<void> {
+  await Promise.all(guests.map((guest) => guest.kill()));
+  await rm(fileOf(folder), { force: true });
+  await run(['find', folder, '-xdev', '(', '-name', '*.img', '-o', '-name', '*.qcow2', ')', '-delete']);
+}
+
+function fileOf(runFolder: string): string {
+  return join(runFolder, 'checkpoint.json');
+}
+
+async function copyFolder(from: string, to: string): Promise<void> {
+  await rm(to, { recursive: true, force: true });
+  await run(['cp', '--recursive', '--reflink=auto', '--sparse=always', from, to]);
+}

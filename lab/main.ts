@@ -52,7 +52,8 @@ function checkOptions({ until, ansible, resume, runFolder }: Options, bundle: re
   if (until !== undefined && (ansible || !steps.includes(until))) {
     throw new LabError(`--until takes one of ${steps.join(', ')}, and cannot be combined with --ansible.`);
   }
-  if (resume && !hasCheckpoint(runFolder)) throw new LabError(`${runFolder} has no checkpoint. Start without --resume.`);
+  if (resume && !hasCheckpoint(runFolder))
+    throw new LabError(`${runFolder} has no checkpoint. Start without --resume.`);
 }
 
 async function imagesOf({ analysis, guests }: LabPlan, { imageFolder }: Options): Promise<readonly Image[]> {

@@ -29,13 +29,19 @@ export interface Control {
 }
 
 /** Boots the guests and runs the stages. Must run in namespaces of its own. Returns the exit code. */
-export async function runLab(options: Options, plan: LabPlan, images: readonly Image[], control: Control): Promise<number> {
+export async function runLab(
+  options: Options,
+  plan: LabPlan,
+  images: readonly Image[],
+  control: Control,
+): Promise<number> {
   const folder = options.runFolder;
   const guests = plan.guests.map((guest, at) => new Guest(guest, images[at] as Image, folder));
   const lab: Lab = { plan, guests, folder };
   const manifest = await readFile(join(folder, 'bundle/MANIFEST.sha256'), 'utf8');
   const saved = options.resume ? await restoreCheckpoint(folder) : undefined;
-  if (saved && saved.manifest !== manifest) progress('The bundle has changed, so the runbook starts with its first script.');
+  if (saved && saved.manifest !== manifest)
+    progress('The bundle has changed, so the runbook starts with its first script.');
   const results = saved?.manifest === manifest ? [...saved.results] : [];
   const stages = stagesOf(options).filter((stage) => !results.some(({ name }) => name === stage.name));
 

@@ -14,7 +14,9 @@ const MASKED = [
     systemd-pstore systemd-update-utmp systemd-update-utmp-runlevel modprobe@drm modprobe@efi_pstore modprobe@loop`
     .split(/\s+/)
     .map((name) => `system/${name}.service`),
-  ...['timers.target', 'getty.target', 'dev-hugepages.mount', 'sys-kernel-tracing.mount'].map((unit) => `system/${unit}`),
+  ...['timers.target', 'getty.target', 'dev-hugepages.mount', 'sys-kernel-tracing.mount'].map(
+    (unit) => `system/${unit}`,
+  ),
   ...'cryptsetup debug getty gpt-auto hibernate-resume integritysetup rc-local run ssh system-update tpm2 veritysetup'
     .split(' ')
     .map((name) => `system-generators/systemd-${name}-generator`),

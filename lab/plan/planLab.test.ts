@@ -34,7 +34,9 @@ describe('the plan of a lab', () => {
 
   test('the lab takes an address that the design does not use', () => {
     const design = patchElement(designOf('san'), 'san-controller-a', { port: '10.10.1.1' });
-    expect(planLab(design).bridges.find(({ networkId }) => networkId === 'network-san-a')?.address).toBe('10.10.1.2/24');
+    expect(planLab(design).bridges.find(({ networkId }) => networkId === 'network-san-a')?.address).toBe(
+      '10.10.1.2/24',
+    );
   });
 
   test('a disk with a kernel name is attached at the position that gives it this name', () => {
@@ -64,7 +66,10 @@ describe('what the lab refuses', () => {
   test.each([
     [() => designOf('nas', undefined, 'el-9'), 'cannot boot el-9'],
     [() => designOf('nas', ['pop3']), 'no service "pop3". Its services are: ldap, database, imap, smtp, web.'],
-    [() => designOf('no-such-file.json'), 'Cannot read no-such-file.json (ENOENT). The templates are: drbd-single-primary'],
+    [
+      () => designOf('no-such-file.json'),
+      'Cannot read no-such-file.json (ENOENT). The templates are: drbd-single-primary',
+    ],
   ])('bad input %#', (read, message) => {
     expect(read).toThrow(message);
   });

@@ -17,6 +17,17 @@ test('/etc/hosts ends with a newline and has no stray blanks after the loopback 
   );
 });
 
+test('a line that /etc/hosts already has with other spacing is not added again, because Cyrus would bind twice', () => {
+  const host = scratchHost(templateDesign('drbd-single-primary'), 'bob', '');
+  host.put('hosts/bob/local-hosts', '127.0.0.1 localhost\n192.0.2.32 bob\n');
+  host.put('local-hosts', '127.0.0.1\tlocalhost\n');
+  const [putLines] = /^put_lines\(\)[^]*?^\}/m.exec(host.script('15-files.sh')) ?? [];
+  expect(host.run(`keep_old() { :; }\n${putLines}\nHOST=bob/ put_lines local-hosts`).status).toBe(0);
+  expect(readFileSync(join(host.root, 'local-hosts'), 'utf8')).toBe(
+    '127.0.0.1\tlocalhost\n# BEGIN Quorate\n192.0.2.32 bob\n# END Quorate\n',
+  );
+});
+
 test.each(engine.templates.map(({ id }) => id))(
   'no printf format of %s spans lines, where it would be indented',
   (id) => {

@@ -32,12 +32,12 @@ put_lines() {
   [ -r "$source" ] || fail "$source cannot be read: copy the whole bundle to this host"
   new=$(mktemp)
   if [ -e "$1" ]; then
-    # Lines that already exist outside the block are not duplicated.
     awk -v start="$start" -v end="$end" '$0 == start { skip = 1 } !skip { print } $0 == end { skip = 0 }' "$1" >"$new"
   fi
   {
     printf '%s\n' "$start"
-    grep -vxF -f <(grep . "$new") "$source" || true
+    # A line that exists outside the block is not repeated, however its fields are spaced.
+    awk '{ line = $0; $1 = $1 } FILENAME == ARGV[1] { known[$0]; next } !NF || !($0 in known) { print line }' "$new" "$source"
     printf '%s\n' "$end"
   } >"$new.block"
   cat "$new.block" >>"$new"

@@ -132,7 +132,7 @@ export { prepareLine } from './generate/runbook/prepareLine.ts';
 export { groupSteps } from './generate/runbook/groupSteps.ts';
 export { disableStep, verifyDisabledStep } from './generate/runbook/bootSteps.ts';
 export { disableManagedUnitSteps } from './generate/runbook/serviceSteps.ts';
-export { systemFamily, TARGET_SYSTEMS, type SystemFamily } from './model/targetSystems.ts';
+export { systemFamily, TARGET_SYSTEMS, type PcsSyntax, type SystemFamily } from './model/targetSystems.ts';
 export { LVMLOCKD_ID } from './simulation/manageLvmLocks.ts';
 export { addressFormat, hostNameFormat, hostOrAddressFormat } from './model/addressFormats.ts';
 export { pathFormat } from './model/pathFormat.ts';

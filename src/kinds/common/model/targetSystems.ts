@@ -3,6 +3,12 @@ import type { TargetOs } from '../../../core/model/design.ts';
 /** Systems that name most packages and services alike. */
 export type SystemFamily = 'debian' | 'red-hat' | 'suse';
 
+/**
+ * The pcs release that introduced a syntax (its CHANGELOG.md). 0.11.7 deprecates `--group` and clone options without `meta`.
+ * 0.12 also deprecates a score without `score=` and a rule in several arguments.
+ */
+export type PcsSyntax = '0.10' | '0.11.7' | '0.12';
+
 /** What differs between the target systems, beyond the names that a whole family shares. */
 export interface TargetSystem {
   readonly family: SystemFamily;
@@ -10,6 +16,8 @@ export interface TargetSystem {
   readonly corosync: 2 | 3;
   /** What the oldest Pacemaker of the system accepts. It refuses a newer CIB, and upgrades an older one. */
   readonly cib: { readonly schema: string; readonly featureSet: string };
+  /** The newest syntax that the pcs of the system accepts. */
+  readonly pcs: PcsSyntax;
   /** Packages with the OCF agents and the programs that they call, if the cluster packages do not include them. */
   readonly resourceAgents: readonly string[];
   /** Packages with the fence agents, and the agents that have a package of their own instead. */
@@ -41,6 +49,7 @@ const DEBIAN: TargetSystem = {
   family: 'debian',
   corosync: 3,
   cib: PACEMAKER_2_1_5,
+  pcs: '0.10',
   // The Filesystem agent calls fuser, but its package does not depend on psmisc.
   resourceAgents: ['resource-agents', 'psmisc'],
   fenceAgents: { packages: ['fence-agents'], separate: [] },
@@ -87,6 +96,7 @@ export const TARGET_SYSTEMS: Readonly<Record<TargetOs, TargetSystem>> = {
   'debian-12': DEBIAN,
   'debian-13': {
     ...DEBIAN,
+    pcs: '0.12',
     // fence-agents leads to fence-agents-all, which only suggests the package of fence_sbd.
     fenceAgents: { packages: ['fence-agents'], separate: ['fence_sbd'] },
     hasSlowFenceHandler: true,
@@ -98,15 +108,15 @@ export const TARGET_SYSTEMS: Readonly<Record<TargetOs, TargetSystem>> = {
     lvm: { ...UBUNTU.lvm, hasAutoactivation: false },
     nfs: { ...UBUNTU.nfs, hasServerScope: false },
   },
-  'ubuntu-24.04': UBUNTU,
+  'ubuntu-24.04': { ...UBUNTU, pcs: '0.11.7' },
   'el-8': {
     ...RED_HAT,
     ldapModule: '389-ds:1.4',
     lvm: { ...RED_HAT.lvm, hasDevicesFile: false },
     nfs: { hasServerScope: false, confPath: 'etc/nfs.conf' },
   },
-  'el-9': RED_HAT,
-  'el-10': { ...RED_HAT, glusterSource: 'unknown' },
+  'el-9': { ...RED_HAT, pcs: '0.11.7' },
+  'el-10': { ...RED_HAT, pcs: '0.12', glusterSource: 'unknown' },
   'sles-15': { ...SUSE, corosync: 2 },
   'sles-16': SUSE,
 };

@@ -79,7 +79,10 @@ function pacemakerFiles(plan: ClusterPlan, folder: string, context: ViewContext)
     ...dlmFiles(plan),
     ...sbdFiles(plan, folder, context.index.design.targetOs),
     file(`${folder}/cib.xml`, cibXml(plan, constraints, context.index.design.targetOs)),
-    { ...file(`${folder}/pcs-setup.sh`, pcsScript(plan, constraints)), executable: true },
+    {
+      ...file(`${folder}/pcs-setup.sh`, pcsScript(plan, constraints, context.index.design.targetOs)),
+      executable: true,
+    },
     file(`${folder}/crm-commands.txt`, crmCommands(plan, constraints)),
   ];
 }

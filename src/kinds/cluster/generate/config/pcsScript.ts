@@ -1,7 +1,9 @@
 import type { ConfigLine } from '../../../../bundle/files/configFragment.ts';
+import type { TargetOs } from '../../../../core/model/design.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
+import { TARGET_SYSTEMS, type PcsSyntax } from '../../../common/index.ts';
 import type { Unit } from '../../model/units.ts';
 import { agentName } from './agentName.ts';
 import { cloneOptions } from './cloneOptions.ts';
@@ -13,11 +15,17 @@ import type { FencePlan } from './planFence.ts';
 import { assignments, fenceMeta, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
 
 /** The equivalent of cib.xml as pcs(8) commands, for a running cluster. */
-export function pcsScript(plan: ClusterPlan, constraints: readonly OwnedConstraint[]): readonly ConfigLine[] {
+export function pcsScript(
+  plan: ClusterPlan,
+  constraints: readonly OwnedConstraint[],
+  targetOs: TargetOs,
+): readonly ConfigLine[] {
   const { cluster } = plan;
+  const syntax = TARGET_SYSTEMS[targetOs].pcs;
   const head = [
     '#!/bin/sh',
     '# Equivalent to cib.xml, which the runbook loads. Provided for reference or for use with your own tools.',
+    ...(syntax === '0.10' ? [] : [`# Requires pcs ${syntax} or later.`]),
     'set -eu',
   ];
   const commands = [
@@ -25,8 +33,8 @@ export function pcsScript(plan: ClusterPlan, constraints: readonly OwnedConstrai
     command(['resource', 'defaults', 'update', ...assignments(resourceDefaults(cluster))], [cluster.id]),
     ...plan.fences.map((fence) => fenceCommand(fence, assignments(fenceMeta(cluster)))),
     ...levelCommands(plan),
-    ...plan.units.flatMap(unitCommands),
-    ...constraints.map(constraintCommand),
+    ...plan.units.flatMap((unit) => unitCommands(unit, syntax)),
+    ...constraints.map((constraint) => constraintCommand(constraint, syntax)),
   ];
   return [...head.map((text) => ({ text, elementIds: [] })), ...refusal(commands), ...commands];
 }
@@ -61,7 +69,7 @@ function levelCommands(plan: ClusterPlan): readonly ConfigLine[] {
   );
 }
 
-function unitCommands(unit: Unit): readonly ConfigLine[] {
+function unitCommands(unit: Unit, syntax: PcsSyntax): readonly ConfigLine[] {
   return unit.resources.map((resource) => {
     const { id, agent, parameters, operations, elementIds } = resource;
     const meta = assignments(resourceMeta(resource));
@@ -73,7 +81,7 @@ function unitCommands(unit: Unit): readonly ConfigLine[] {
       ...assignments(parameters),
       ...operations.flatMap(operationWords),
       ...(meta.length > 0 ? ['meta', ...meta] : []),
-      ...formWords(resource, unit),
+      ...formWords(resource, unit, syntax),
       // Without --force, pcs accepts only units that are installed on this host.
       ...(agent.standard === 'systemd' ? ['--force'] : []),
     ];
@@ -81,21 +89,25 @@ function unitCommands(unit: Unit): readonly ConfigLine[] {
   });
 }
 
-function formWords(resource: ManagedResource, unit: Unit): readonly string[] {
-  if (unit.type === 'group') return ['--group', unit.id];
+/** Without `--future`, pcs does not know the keyword `group`, and applies the clone's `meta` to the primitive. */
+function formWords(resource: ManagedResource, unit: Unit, syntax: PcsSyntax): readonly string[] {
+  const isOld = syntax === '0.10';
+  if (unit.type === 'group') return isOld ? ['--group', unit.id] : ['group', unit.id, '--future'];
   const { promotable, ...rest } = cloneOptions(resource);
-  if (promotable !== undefined) return ['promotable', ...assignments(rest)];
-  return unit.type === 'clone' ? ['clone', ...assignments(rest)] : [];
+  const options = assignments(rest);
+  const meta = isOld || options.length === 0 ? options : ['meta', ...options, '--future'];
+  if (promotable !== undefined) return ['promotable', ...meta];
+  return unit.type === 'clone' ? ['clone', ...meta] : [];
 }
 
-function constraintCommand(constraint: OwnedConstraint): ConfigLine {
-  const words = constraintWords(constraint);
+function constraintCommand(constraint: OwnedConstraint, syntax: PcsSyntax): ConfigLine {
+  const words = constraintWords(constraint, syntax);
   const { text, elementIds } = command(['constraint', ...words], constraint.elementIds);
   // A bare `then` is a shell keyword, which shellcheck reports as a mistake.
   return { text: text.replace(' then ', ' "then" '), elementIds };
 }
 
-function constraintWords(constraint: OwnedConstraint): readonly string[] {
+function constraintWords(constraint: OwnedConstraint, syntax: PcsSyntax): readonly string[] {
   switch (constraint.type) {
     case 'location': {
       const { id, host, score } = constraint;
@@ -107,11 +119,20 @@ function constraintWords(constraint: OwnedConstraint): readonly string[] {
     }
     case 'no-promotion': {
       const { id, host } = constraint;
-      return ['location', id, 'rule', 'role=Promoted', 'score=-INFINITY', '#uname', 'eq', host];
+      const rule = ['#uname', 'eq', host];
+      return [
+        'location',
+        id,
+        'rule',
+        'role=Promoted',
+        'score=-INFINITY',
+        ...(syntax === '0.12' ? [rule.join(' ')] : rule),
+      ];
     }
     case 'colocation': {
       const { id, withId, promoted } = constraint;
-      return ['colocation', 'add', id, 'with', ...(promoted ? ['Promoted'] : []), withId, 'INFINITY'];
+      const score = syntax === '0.12' ? 'score=INFINITY' : 'INFINITY';
+      return ['colocation', 'add', id, 'with', ...(promoted ? ['Promoted'] : []), withId, score];
     }
     case 'order': {
       const { firstId, thenId, promoted } = constraint;

@@ -3,6 +3,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import type { Design } from '../../src/core/model/design.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { generator } from '../../src/engine/generator.ts';
+import { change } from '../rules/designs.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
 import { scratchHost, type ScratchHost, type ShellResult } from '../support/scratchHost.ts';
 
@@ -62,6 +66,31 @@ dscreate() {
     const refusal = { status: 1, output: expect.stringContaining('slapd-mail, but the design uses') as string };
     expect([run(host, '00-preflight.sh', /LDAP instance/), create(host)]).toEqual([refusal, refusal]);
     expect(existsSync(join(host.root, 'calls'))).toBe(false);
+  });
+
+  const named = (instanceName: string): Design => change(() => design, { 'service-ldap': { instanceName } })();
+
+  test('can be an existing one, whose name the preflight asks for', () => {
+    const [before, after] = [freshHost(), scratchHost(named('mail'), 'bob', MOCKS)];
+    for (const host of [before, after]) host.put('etc/dirsrv/slapd-mail/dse.ldif', '');
+    expect(run(before, '00-preflight.sh', /LDAP instance/).output).toContain('enter mail as the instance name');
+    expect([run(after, '00-preflight.sh', /LDAP instance/).status, create(after).status]).toEqual([0, 0]);
+    expect(existsSync(join(after.root, 'calls'))).toBe(false);
+  });
+
+  test('has its name in every file of the bundle', () => {
+    const textOf = (from: Design): string =>
+      generator
+        .configs(engine.analyze(from))
+        .flatMap(({ path, lines }) => [path, ...lines.map(({ text }) => text)])
+        .join('\n');
+    const uses = /(dirsrv@|slapd-|instance_name = |dsconf |instance |under the name `|in the design \\?\()kolab\b/g;
+    expect(textOf(named('kolab'))).toBe(textOf(design));
+    expect(textOf(named('ldap-1'))).toBe(textOf(design).replaceAll(uses, '$1ldap-1'));
+  });
+
+  test('has no bundle if its name is not a plain word', () => {
+    expect(() => generator.configs(engine.analyze(named('a$(b)')))).toThrow(/instanceName/);
   });
 });
 

@@ -35,5 +35,5 @@ test.each<[TargetOs, string]>([
   ['el-8', 'httpd'],
   ['el-10', 'httpd'],
 ])('the web server of %s is %s', (targetOs, unit) => {
-  expect(serviceUnit('web', targetOs)).toBe(unit);
+  expect(serviceUnit({ role: 'web' }, targetOs)).toBe(unit);
 });

@@ -1,11 +1,13 @@
 import type { TargetOs } from '../../../core/model/design.ts';
 import { quoteShell } from '../../../formats/shell.ts';
 import type { Service } from './elements/index.ts';
+import type { ServiceProgram } from './elements/service.ts';
+import { ldapInstanceOf } from './ldapInstance.ts';
 import { systemFamily, type SystemFamily } from './targetSystems.ts';
 
 /** What the programs of a service write, as their packages come. */
 interface ServiceData {
-  /** The directories that their packages make for what has to go with the service. */
+  /** The directories that their packages make for what has to go with the service. `*` is the instance name. */
   readonly directories: Readonly<Record<SystemFamily, readonly string[]>>;
   /** Shell that prints, one a line, the directories that the programs are told to use on a host; absent: always those. */
   readonly told?: string;
@@ -36,7 +38,7 @@ const DATA: Readonly<Record<Service['role'], ServiceData>> = {
     user: everywhere('cyrus'),
   },
   ldap: {
-    directories: everywhere(['/etc/dirsrv/slapd-kolab', '/var/lib/dirsrv/slapd-kolab']),
+    directories: everywhere(['/etc/dirsrv/slapd-*', '/var/lib/dirsrv/slapd-*']),
     user: everywhere('dirsrv'),
   },
   database: {
@@ -57,14 +59,20 @@ const DATA: Readonly<Record<Service['role'], ServiceData>> = {
   },
 };
 
+/** The data directories of a service, as its packages create them. */
+export function packagedDirectories(service: ServiceProgram, targetOs: TargetOs): readonly string[] {
+  const paths = DATA[service.role].directories[systemFamily(targetOs)];
+  return paths.map((path) => path.replace('*', () => ldapInstanceOf(service)));
+}
+
 /**
  * Shell that prints the directories in which a service keeps its data on a host, one a line, the outer ones first: what its
  * configuration tells, or else what its packages make. Sources: imapd.conf(5), my_print_defaults(1), postconf(1), dscreate(8),
  * and the files of the packages of each system.
  */
-export function listData(role: Service['role'], targetOs: TargetOs): string {
-  const { directories, told } = DATA[role];
-  return ['directories_of', told ?? 'false', ...directories[systemFamily(targetOs)]].map(quoteShell).join(' ');
+export function listData(service: ServiceProgram, targetOs: TargetOs): string {
+  const { told } = DATA[service.role];
+  return ['directories_of', told ?? 'false', ...packagedDirectories(service, targetOs)].map(quoteShell).join(' ');
 }
 
 /**
@@ -74,7 +82,7 @@ export function listData(role: Service['role'], targetOs: TargetOs): string {
 export function findUnsent(role: Service['role'], targetOs: TargetOs): string | undefined {
   const { unsent } = DATA[role];
   if (!unsent) return undefined;
-  return `${listData(role, targetOs)} |
+  return `${listData({ role }, targetOs)} |
   while read -r directory; do
     (cd "$directory" && find ${unsent.join(' ')} -type f -print -quit) 2>/dev/null || true
   done`;

@@ -12,8 +12,8 @@ test.each([
   ['web', 'debian-12', 'apache2', 'apache2'],
   ['ldap', 'debian-12', 'dirsrv@kolab', 'dirsrv@kolab'],
 ] as const)('%s on %s is started by %s and runs as %s', (role, targetOs, unit, daemon) => {
-  expect(serviceUnit(role, targetOs)).toBe(unit);
-  expect(daemonUnit(role, targetOs)).toBe(daemon);
+  expect(serviceUnit({ role }, targetOs)).toBe(unit);
+  expect(daemonUnit({ role }, targetOs)).toBe(daemon);
 });
 
 test('the cluster watches the process, not what stays active without it', () => {

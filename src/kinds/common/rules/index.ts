@@ -24,6 +24,7 @@ import { rule as gfs2ReadOnlyOnTarget } from './gfs2-read-only-on-target/rule.ts
 import { rule as gfs2WithoutVolumeGroup } from './gfs2-without-volume-group/rule.ts';
 import { rule as hostNameDuplicate } from './host-name-duplicate/rule.ts';
 import { rule as hostNameMalformed } from './host-name-malformed/rule.ts';
+import { rule as ldapInstanceNameMalformed } from './ldap-instance-name-malformed/rule.ts';
 import { rule as mountHiddenByAnother } from './mount-hidden-by-another/rule.ts';
 import { rule as mountOfForeignDisk } from './mount-of-foreign-disk/rule.ts';
 import { rule as mountOfRawStorage } from './mount-of-raw-storage/rule.ts';
@@ -82,6 +83,7 @@ export const rules: readonly Rule[] = [
   gfs2WithoutVolumeGroup,
   hostNameDuplicate,
   hostNameMalformed,
+  ldapInstanceNameMalformed,
   mountHiddenByAnother,
   mountOfForeignDisk,
   mountOfRawStorage,

@@ -118,7 +118,7 @@ function manageService(
   const mount = dataMountOf(service, service.serverId, index);
   const clone = groupServices(index).clones.find(({ mounts }) => mount !== undefined && mounts.includes(mount));
   return {
-    agent: { standard: 'systemd', type: daemonUnit(service.role, index.design.targetOs) },
+    agent: { standard: 'systemd', type: daemonUnit(service, index.design.targetOs) },
     parameters: {},
     // Databases and mail servers repair their files when they start after a crash; the 20 s of Pacemaker would end that.
     operations: [

@@ -197,8 +197,9 @@ if on kolab1 kolab2; then
     else
       for other in /etc/dirsrv/slapd-*/dse.ldif; do
         case $other in *.removed/dse.ldif | *.before-quorate/dse.ldif) continue ;; esac
-        [ ! -e "$other" ] ||
-          fail "this host has the LDAP instance $(dirname "$other"), but the design uses dirsrv@kolab. Migrate its data to an instance named kolab, or remove it"
+        [ -e "$other" ] || continue
+        other=$(basename "$(dirname "$other")")
+        fail "this host has the LDAP instance $other, but the design uses dirsrv@kolab. To use the existing instance, enter ${other#slapd-} as the instance name of the LDAP service and generate the bundle again. Otherwise, remove the instance"
       done
     fi
   )

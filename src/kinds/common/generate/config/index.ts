@@ -1,4 +1,5 @@
 import type { ConfigFragment, ConfigLine } from '../../../../bundle/files/configFragment.ts';
+import { requireGrammar } from '../../../../bundle/files/configProblem.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
@@ -6,6 +7,7 @@ import { quoteSystemd } from '../../../../formats/systemd.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
 import { Address, Server, Service } from '../../model/elements/index.ts';
+import { isLdapInstanceName, ldapInstanceOf } from '../../model/ldapInstance.ts';
 import { daemonUnit } from '../../model/serviceUnits.ts';
 import { FSTAB_ORDER, fstabLines, isFixed } from './fstabLines.ts';
 import { HOSTS_ORDER, hostsLines, LOOPBACK_LINES } from './hostsLines.ts';
@@ -15,6 +17,7 @@ import { lvmGlobals } from './lvmLocalConf.ts';
  * The files of every server: hostnames, addresses, fixed mounts, and drop-ins that make services wait for those mounts.
  */
 export function configs({ index, paths }: ViewContext): readonly ConfigFragment[] {
+  index.all(Service).forEach(requireInstanceName);
   const servers = index.all(Server);
   const known = hostsLines(index);
   return [
@@ -27,6 +30,12 @@ export function configs({ index, paths }: ViewContext): readonly ConfigFragment[
     ...lvmGlobals(paths),
     ...serviceDropIns(index),
   ];
+}
+
+/** The name is written without quotes to unit names, paths, the answer file of dscreate and the runbook. */
+function requireInstanceName(service: Service): void {
+  if (service.role !== 'ldap') return;
+  requireGrammar(ldapInstanceOf(service), isLdapInstanceName, { elementId: service.id, field: 'instanceName' });
 }
 
 function addressLines(serverId: string, index: ViewContext['index']): ConfigFragment['lines'] {
@@ -47,7 +56,7 @@ function whenFilled(fragment: ConfigFragment): ConfigFragment[] {
 function serviceDropIns(index: DesignIndex): readonly ConfigFragment[] {
   const files = new Map<string, ConfigFragment>();
   for (const service of index.all(Service)) {
-    const unit = daemonUnit(service.role, index.design.targetOs);
+    const unit = daemonUnit(service, index.design.targetOs);
     const path = `etc/systemd/system/${unit}.service.d/quorate-storage.conf`;
     for (const hostId of candidateServersOf(service)) {
       const line = requirement(service, hostId, index);

@@ -74,12 +74,12 @@ function wordsOf({ service, mount }: DataPlace, home: DataPlace, { index }: View
   const { targetOs } = index.design;
   return {
     name: singleLine(service.name),
-    unit: serviceUnit(service.role, targetOs),
-    daemon: daemonUnit(service.role, targetOs),
+    unit: serviceUnit(service, targetOs),
+    daemon: daemonUnit(service, targetOs),
     mount: mount.path,
     target: service.dataPath,
     home: singleLine(index.find(Server, home.hostId)?.hostName ?? ''),
-    list: listData(service.role, targetOs),
+    list: listData(service, targetOs),
     unsent: findUnsent(service.role, targetOs),
   };
 }

@@ -89,7 +89,7 @@ function teardownSection({ index, managed }: ViewContext): readonly RunbookSecti
         ),
         ...services.flatMap(({ service, serverId }) =>
           linesOf(
-            `    ${index.find(Server, serverId)?.hostName}# systemctl disable --now ${serviceUnit(service.role, index.design.targetOs)}`,
+            `    ${index.find(Server, serverId)?.hostName}# systemctl disable --now ${serviceUnit(service, index.design.targetOs)}`,
             service.id,
             serverId,
           ),

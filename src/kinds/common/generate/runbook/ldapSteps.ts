@@ -4,6 +4,7 @@ import { quoteShell } from '../../../../formats/shell.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
+import { ldapInstanceOf } from '../../model/ldapInstance.ts';
 import { listData } from '../../model/serviceData.ts';
 import { serviceUnit } from '../../model/serviceUnits.ts';
 import { dataPlaces } from './dataPlaces.ts';
@@ -31,20 +32,15 @@ export function ldapSecrets(index: DesignIndex): readonly Secret[] {
  */
 export function ldapSteps(context: ViewContext): readonly RunbookStep[] {
   const { targetOs } = context.index.design;
-  const unit = serviceUnit('ldap', targetOs);
-  const instance = unit.slice(unit.indexOf('@') + 1);
-  const config = `/etc/dirsrv/slapd-${instance}/dse.ldif`;
-  const refuseOthers = `for other in /etc/dirsrv/slapd-*/dse.ldif; do
-  case $other in *.removed/dse.ldif | *.before-quorate/dse.ldif) continue ;; esac
-  [ ! -e "$other" ] ||
-    fail "this host has the LDAP instance $(dirname "$other"), but the design uses ${unit}. Migrate its data to an instance named ${instance}, or remove it"
-done`;
   const places = dataPlaces(context);
   return directories(context.index).flatMap((service) =>
     candidateServersOf(service).flatMap((hostId): RunbookStep[] => {
+      const unit = serviceUnit(service, targetOs);
+      const instance = ldapInstanceOf(service);
+      const config = quoteShell(`/etc/dirsrv/slapd-${instance}/dse.ldif`);
       const place = places.find((at) => at.service.id === service.id && at.hostId === hostId);
       // On a standby host, the instance is on storage that is not mounted.
-      const isMoved = place ? [`${listData('ldap', targetOs)} |\n  lead_to ${quoteShell(place.mount.path)}`] : [];
+      const isMoved = place ? [`${listData(service, targetOs)} |\n  lead_to ${quoteShell(place.mount.path)}`] : [];
       const common = {
         hostIds: [hostId],
         elementIds: [service.id],
@@ -56,21 +52,30 @@ done`;
           phase: 'preflight',
           stage: 'service-instance',
           title: `Check that no other LDAP instance conflicts with ${unit}`,
-          requires: `If the host already has an LDAP instance, it must be named ${instance}. If it has none, the runbook creates one.`,
-          run: refuseOthers,
+          requires: `If the host already has an LDAP instance, its name must match the instance name in the design (${instance}). If it has none, the runbook creates one.`,
+          run: refuseOthers(unit),
         },
         {
           ...common,
           phase: 'files',
           stage: 'service-instance',
           title: `Create the LDAP instance ${instance}`,
-          wants: `To use your own LDAP instance, create it first under the name \`${instance}\`. Otherwise, the script creates one without a suffix.`,
-          run: `${refuseOthers}\n${createInstance(instance)}`,
+          wants: `To use your own LDAP instance, create it first under the name \`${instance}\`. Otherwise, the script creates one without a suffix and without the Kolab schema.`,
+          run: `${refuseOthers(unit)}\n${createInstance(instance)}`,
           check: common.done,
         },
       ];
     }),
   );
+}
+
+function refuseOthers(unit: string): string {
+  return `for other in /etc/dirsrv/slapd-*/dse.ldif; do
+  case $other in *.removed/dse.ldif | *.before-quorate/dse.ldif) continue ;; esac
+  [ -e "$other" ] || continue
+  other=$(basename "$(dirname "$other")")
+  fail "this host has the LDAP instance $other, but the design uses ${unit}. To use the existing instance, enter \${other#slapd-} as the instance name of the LDAP service and generate the bundle again. Otherwise, remove the instance"
+done`;
 }
 
 /** The answer file contains the password, so it is private and removed on any exit. Its parser reads %% as a percent sign. */

@@ -31,7 +31,7 @@ export function listenerSteps(context: ViewContext): readonly RunbookStep[] {
       const probedOn = 'serverId' in address ? [address.serverId] : hostIds;
       return [
         ...bindSteps(service.role, targetOs, { hostIds, elementIds }),
-        probeStep(service.role, address.ip, targetOs, { hostIds: probedOn, elementIds }),
+        probeStep(service, address.ip, targetOs, { hostIds: probedOn, elementIds }),
       ];
     });
 }
@@ -42,7 +42,7 @@ export function listenerSteps(context: ViewContext): readonly RunbookStep[] {
  */
 function bindSteps(role: Service['role'], targetOs: TargetOs, scope: Scope): readonly RunbookStep[] {
   if (role !== 'database' && role !== 'smtp') return [];
-  const unit = serviceUnit(role, targetOs);
+  const unit = serviceUnit({ role }, targetOs);
   const folder = systemFamily(targetOs) === 'debian' ? '/etc/mysql/mariadb.conf.d' : '/etc/my.cnf.d';
   const { isLocal, change } =
     role === 'database'
@@ -72,8 +72,9 @@ function bindSteps(role: Service['role'], targetOs: TargetOs, scope: Scope): rea
 }
 
 /** Connects from the host that runs the service, which the firewall does not restrict. One open port of the role is enough. */
-function probeStep(role: Service['role'], ip: string, targetOs: TargetOs, scope: Scope): RunbookStep {
-  const daemon = daemonUnit(role, targetOs);
+function probeStep(service: Service, ip: string, targetOs: TargetOs, scope: Scope): RunbookStep {
+  const { role } = service;
+  const daemon = daemonUnit(service, targetOs);
   const ports = servicePorts(role);
   const connects = ports.map((port) => `timeout 5 bash -c ": </dev/tcp/${ip}/${port}"`).join(' || ');
   const where = `${ip}, port ${ports.join(' or ')}`;
@@ -81,7 +82,7 @@ function probeStep(role: Service['role'], ip: string, targetOs: TargetOs, scope:
     ...scope,
     phase: 'verify',
     stage: 'service-addresses',
-    title: `Check that ${serviceUnit(role, targetOs)} accepts connections on ${ip}`,
+    title: `Check that ${serviceUnit(service, targetOs)} accepts connections on ${ip}`,
     run: `if systemctl is-active --quiet ${daemon}; then
   wait_for 30 '${connects}' 'a connection to ${where}' ||
     fail '${daemon} is running but accepts no connections on ${where}. Check ss -ltn and ${SETTINGS[role]}, then restart the service'

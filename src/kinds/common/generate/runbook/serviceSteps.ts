@@ -1,6 +1,7 @@
 import { recordSteps, wasDeployed } from '../../../../bundle/runbook/deployedState.ts';
 import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { groupBy } from '../../../../core/model/groupBy.ts';
 import { managerOn } from '../../../../core/resources/managerOn.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
@@ -29,12 +30,11 @@ export function serviceSteps({ index, managed, managers }: ViewContext): readonl
   const services = index.all(Service);
   const isManaged = (service: Service): boolean => managed.some(({ elementIds }) => elementIds.includes(service.id));
   const uses = (chosen: readonly Service[]): readonly UnitUse[] =>
-    [...new Set(chosen.map(({ role }) => role))].map((role) => {
-      const same = chosen.filter((service) => service.role === role);
+    [...groupBy(chosen, (service) => serviceUnit(service, targetOs))].map(([unit, same]) => {
       const hostIds = [...new Set(same.flatMap(candidateServersOf))];
-      const [unit, daemon] = [serviceUnit(role, targetOs), daemonUnit(role, targetOs)];
+      const daemon = daemonUnit(same[0], targetOs);
       const elementIds = same.map(({ id }) => id);
-      return { unit, ...(daemon === unit ? {} : { daemon }), socket: socketUnit(role), hostIds, elementIds };
+      return { unit, ...(daemon === unit ? {} : { daemon }), socket: socketUnit(same[0].role), hostIds, elementIds };
     });
   const leftTo = (use: UnitUse): UnitUse => ({ ...use, hostIds: use.hostIds.filter((id) => managerOn(id, managers)) });
   return [

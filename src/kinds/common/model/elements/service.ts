@@ -2,6 +2,7 @@ import { defineElement, type ElementOf } from '../../../../core/model/element.ts
 import { field } from '../../../../core/model/field.ts';
 import { ref } from '../../../../core/model/reference.ts';
 import { z } from '../../../../core/schema.ts';
+import { ldapInstanceFormat } from '../ldapInstance.ts';
 import { pathFormat } from '../pathFormat.ts';
 import { hostPath } from './fieldSchemas.ts';
 
@@ -25,6 +26,13 @@ export const Service = defineElement(
     role: field(z.enum(['ldap', 'imap', 'smtp', 'web', 'database']), {
       label: 'Service type',
       options: { ldap: 'LDAP', imap: 'IMAP', smtp: 'SMTP', web: 'Web', database: 'Database' },
+    }),
+    instanceName: field(z.string().max(300).optional(), {
+      label: 'Instance name',
+      format: ldapInstanceFormat,
+      help: 'The 389 Directory Server instance, as in /etc/dirsrv/slapd-NAME. The Kolab setup names it after the host. Default: kolab.',
+      source: 'dscreate(8)',
+      when: { field: 'role', is: ['ldap'] },
     }),
     dataPath: field(hostPath(), {
       label: 'Data directory',
@@ -73,3 +81,6 @@ export const Service = defineElement(
   },
 );
 export type Service = ElementOf<typeof Service>;
+
+/** The fields that determine the unit and the directories of a service. */
+export type ServiceProgram = Pick<Service, 'role' | 'instanceName'>;

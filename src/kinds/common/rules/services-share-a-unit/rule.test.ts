@@ -11,6 +11,11 @@ ruleCases(rule, {
       reports: ['service-database', 'service-web'],
       message: /the systemd unit mariadb on alice/,
     },
+    'two LDAP instances with different names': {
+      design: change('drbd-single-primary', { 'service-web': { role: 'ldap', instanceName: 'second' } }),
+      reports: ['service-ldap', 'service-web'],
+      message: /the LDAP ports on alice/,
+    },
     'they meet after a failover': {
       design: change('drbd-single-primary', { 'service-web': ON_BOB }),
       reports: ['service-database', 'service-web'],

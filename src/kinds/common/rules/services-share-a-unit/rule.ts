@@ -16,8 +16,9 @@ export const rule = defineRule({
     for (const serverId of candidateServersOf(service)) {
       const other = servicesOfRole(service.role, serverId, index).find(({ id }) => id !== service.id);
       if (!other) continue;
-      const unit = serviceUnit(service.role, index.design.targetOs);
-      const message = `${service.name} and ${other.name} would both use the systemd unit ${unit} on ${formatName(index, serverId)}.`;
+      const unit = serviceUnit(service, index.design.targetOs);
+      const shared = unit === serviceUnit(other, index.design.targetOs) ? `the systemd unit ${unit}` : 'the LDAP ports';
+      const message = `${service.name} and ${other.name} would both use ${shared} on ${formatName(index, serverId)}.`;
       return [{ message, related: [other.id, serverId] }];
     }
     return [];

@@ -1,0 +1,25 @@
+import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
+import { defineRule } from '../../../../core/rules/rule.ts';
+import { Service } from '../../model/elements/index.ts';
+import { isLdapInstanceName, ldapInstanceOf } from '../../model/ldapInstance.ts';
+
+export const rule = defineRule({
+  id: 'common/ldap-instance-name-malformed',
+  title: 'Invalid LDAP instance name',
+  severity: 'error',
+  remedy: 'Enter an instance name of at most 80 letters, digits, _ and -, without the prefix slapd-.',
+  sources: [{ title: '389 Directory Server, lib389/instance/setup.py' }],
+  appliesTo: [Service],
+  check(service, { index }) {
+    if (service.role !== 'ldap') return [];
+    return reportMalformed({
+      owner: service,
+      index,
+      field: 'instanceName',
+      text: ldapInstanceOf(service),
+      what: 'instance name',
+      grammar: 'at most 80 letters, digits, _ and -, not starting with - or slapd-, and not admin',
+      isGood: isLdapInstanceName,
+    });
+  },
+});

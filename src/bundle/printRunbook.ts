@@ -9,7 +9,7 @@ import { printPhase } from './runbook/printPhase.ts';
 import { printRunbookReadme } from './runbook/printRunbookReadme.ts';
 import { printSecretsReadme } from './runbook/printSecretsReadme.ts';
 import type { RunbookContext } from './runbook/runbookContext.ts';
-import { dataTeardown, stateTeardown } from './runbook/stateTeardown.ts';
+import { wholeTeardown } from './runbook/stateTeardown.ts';
 
 /** The manual procedures of the runbook. */
 const PAGES = {
@@ -43,7 +43,7 @@ function sectionPages(context: RunbookContext): readonly ConfigFragment[] {
     const told = [...deployment.sections, ...firewallTeardown(context)]
       .filter((section) => section.page === name)
       .toSorted(byTopicOrder);
-    const sections = name === 'teardown' ? [dataTeardown(), ...told, stateTeardown(context)] : told;
+    const sections = name === 'teardown' ? wholeTeardown(told, context) : told;
     if (sections.length === 0) return [];
     const { file, title } = PAGES[name];
     return [

@@ -4,8 +4,18 @@ import { STATE_FOLDER } from './library/index.ts';
 import { PHASES } from './phases.ts';
 import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 
+/** Adds the first and the last section. A kind that mounts the service directories provides the first one itself. */
+export function wholeTeardown(sections: readonly RunbookSection[], context: RunbookContext): readonly RunbookSection[] {
+  return sections.some(({ topic }) => topic === 'data')
+    ? [
+        ...sections,
+        stateTeardown(context, 'empty mount points of the service directories', ', then run `restorecon -R` on each'),
+      ]
+    : [dataTeardown(), ...sections, stateTeardown(context, 'symbolic links', '')];
+}
+
 /** The first teardown section, because the others remove the storage that holds the service data. */
-export function dataTeardown(): RunbookSection {
+function dataTeardown(): RunbookSection {
   const text = `## Service data
 
 If a host will continue to use the data on its own, do this first. The data directories of the services are symbolic links
@@ -22,7 +32,7 @@ to the storage of this design, which the steps below unmount.
  * The last teardown section. Until it is done, the hosts reject other designs and do not wipe devices that were in
  * service.
  */
-export function stateTeardown(context: RunbookContext): RunbookSection {
+function stateTeardown(context: RunbookContext, replaced: string, afterward: string): RunbookSection {
   const { deployment, slug } = context;
   const hosts = hostNamesOf(deployment.hostIds, context).map((host) => `\`${host}\``);
   const folder = `${STATE_FOLDER}/${slug}`;
@@ -30,7 +40,7 @@ export function stateTeardown(context: RunbookContext): RunbookSection {
 
 Do this last, and only when no part of this design is in service. On ${hosts.join(', ')}:
 
-1. Replace the symbolic links with the data that you copied at the beginning. Do not restore the \`*.before-quorate\`
+1. Replace the ${replaced} with the data that you copied at the beginning${afterward}. Do not restore the \`*.before-quorate\`
    directories next to them: their contents date from before the deployment. The services remain disabled until you run
    \`systemctl enable\`.
 1. Remove or restore the files that \`${PHASES.files.file}\` installed. They are listed in \`${folder}/files\`.

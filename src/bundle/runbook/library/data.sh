@@ -14,11 +14,26 @@ numbers_of() {
   printf '%s\n' "$number"
 }
 
+# bound_to DIRECTORY: prints the source of the data if the directory is in a mount point that bind_data has recorded.
+bound_to() {
+  local point source record=$STATE/${DESIGN:-}/binds
+  [ -e "$record" ] || return 1
+  while read -r point source; do
+    case $1 in "$point" | "$point"/*) printf '%s\n' "$source${1#"$point"}" && return 0 ;; esac
+  done <"$record"
+  return 1
+}
+
+# place_of DIRECTORY: prints the path that holds the data of the directory, whether it is reached by a link or by a mount.
+place_of() {
+  if bound_to "$1" >/dev/null; then realpath -m "$(bound_to "$1")"; else realpath -m "$1"; fi
+}
+
 # leads_below DIRECTORY MOUNT: succeeds if the directory resolves to the mount point or to a path under it.
 leads_below() {
   local mount
   mount=$(realpath -m "$2")
-  case $(realpath -m "$1") in
+  case $(place_of "$1") in
     "$mount" | "$mount"/*) ;;
     *) return 1 ;;
   esac
@@ -33,7 +48,7 @@ holds_data() {
 }
 
 # is_hidden DIRECTORY MOUNT: succeeds if the directory contains local data that the mount would hide.
-is_hidden() { leads_below "$1" "$2" && ! mountpoint -q "$2" && holds_data "$1"; }
+is_hidden() { leads_below "$1" "$2" && ! mountpoint -q "$2" && holds_data "$(place_of "$1")"; }
 
 # lead_to MOUNT: reads directories from standard input, one per line. Succeeds if all of them resolve to paths under the mount
 # point, mounted or not, and none contains data that the mount would hide.
@@ -58,15 +73,25 @@ lie_on() {
     lead_to "$1" <<<"$directory" || rc=1
     if ! leads_below "$directory" "$1" || ! mountpoint -q "$1"; then
       continue
-    elif [ ! -d "$directory" ]; then
+    elif [ ! -d "$(place_of "$directory")" ]; then
       say "  $directory does not exist although $1 is mounted"
       rc=1
-    elif [ "$(stat -L -c %d "$directory")" != "$(stat -c %d "$1")" ]; then
+    elif [ "$(stat -L -c %d "$(place_of "$directory")")" != "$(stat -c %d "$1")" ]; then
       say "  $directory is not on the filesystem mounted at $1"
       rc=1
     fi
   done
   return "$rc"
+}
+
+# set_aside DIRECTORY: renames the directory, if it exists.
+set_aside() {
+  if [ ! -e "$1" ] && [ ! -L "$1" ]; then return 0; fi
+  if [ -e "$1.before-quorate" ] || [ -L "$1.before-quorate" ]; then
+    fail "$1.before-quorate already exists from a previous run. Check its contents and move it elsewhere"
+  fi
+  mv -T "$1" "$1.before-quorate" || fail "cannot rename $1"
+  say "  renamed $1 to $1.before-quorate"
 }
 
 # link_data MOUNT TARGET: replaces each directory from standard input with a symbolic link to the same path under TARGET, and
@@ -78,13 +103,7 @@ link_data() {
       fail "$directory contains data that the mount at $1 would hide. Move the data elsewhere, and copy it to the mounted filesystem before the service starts"
     fi
     if leads_below "$directory" "$1"; then continue; fi
-    if [ -e "$directory" ] || [ -L "$directory" ]; then
-      if [ -e "$directory.before-quorate" ] || [ -L "$directory.before-quorate" ]; then
-        fail "$directory.before-quorate already exists from a previous run. Check its contents and move it elsewhere"
-      fi
-      mv -T "$directory" "$directory.before-quorate" || fail "cannot rename $directory"
-      say "  renamed $directory to $directory.before-quorate"
-    fi
+    set_aside "$directory"
     { mkdir -p "$(dirname "$directory")" && ln -s "$2$directory" "$directory"; } || fail "cannot create the symbolic link $directory"
     if command -v selinuxenabled >/dev/null && selinuxenabled; then
       semanage fcontext -a -e "$directory" "$2$directory" ||
@@ -101,7 +120,7 @@ copy_data() {
   mount=$(realpath -m "$1")
   while read -r directory; do
     if ! leads_below "$directory" "$1"; then continue; fi
-    at=$(realpath -m "$directory")
+    at=$(place_of "$directory")
     copy=$2${at#"$mount"}
     if holds_data "$copy"; then
       [ ! -d "$directory.before-quorate" ] || grep -qxsF -- "$at" "$copied" ||

@@ -1,3 +1,4 @@
+import binds from './binds.sh?raw';
 import common from './common.sh?raw';
 import data from './data.sh?raw';
 import files from './files.sh?raw';
@@ -14,7 +15,7 @@ export const SECRETS_FOLDER = '/etc/quorate/secrets';
 export const STATE_FOLDER = '/var/lib/quorate';
 
 /** The functions that move a service's data directories to shared storage. */
-export const DATA_FUNCTIONS = section(data);
+export const DATA_FUNCTIONS = section(data, binds);
 
 /** `runbook/lib.sh`, which every script sources. Scripts run as root on their host, from a copy of the whole bundle. */
 export const RUNBOOK_LIBRARY = common + DATA_FUNCTIONS;

@@ -75,6 +75,14 @@ export function listData(service: ServiceProgram, targetOs: TargetOs): string {
   return ['directories_of', told ?? 'false', ...packagedDirectories(service, targetOs)].map(quoteShell).join(' ');
 }
 
+/** Like `listData`, but it also prints the packaged directories that the configuration does not use. */
+export function listAllData(service: ServiceProgram, targetOs: TargetOs): string {
+  const listed = listData(service, targetOs);
+  if (DATA[service.role].told === undefined) return listed;
+  const packaged = packagedDirectories(service, targetOs).map(quoteShell).join(' ');
+  return `{ ${listed}; printf '%s\\n' ${packaged}; } | sort -u`;
+}
+
 /**
  * Shell that prints the first thing that a service has accepted and not passed on, if there is any; undefined for services
  * that keep what they have. Source: postconf(5), queue_directory, and qshape(1).

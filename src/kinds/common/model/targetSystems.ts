@@ -33,6 +33,8 @@ export interface TargetSystem {
   readonly ldapModule: string | undefined;
   /** postfix.service only runs `/bin/true`; the daemon is the instance `postfix@-`. */
   readonly hasPostfixInstances: boolean;
+  /** SELinux is enforcing by default. Service directories are then mounts instead of symbolic links. */
+  readonly hasSelinux: boolean;
   /** The folder with the environment files of services. */
   readonly defaultsFolder: 'etc/default' | 'etc/sysconfig';
   readonly lvm: { readonly hasDevicesFile: boolean; readonly hasAutoactivation: boolean };
@@ -57,6 +59,7 @@ const DEBIAN: TargetSystem = {
   hasSlowFenceHandler: false,
   ldapModule: undefined,
   hasPostfixInstances: true,
+  hasSelinux: false,
   defaultsFolder: 'etc/default',
   lvm: { hasDevicesFile: false, hasAutoactivation: true },
   nfs: { hasServerScope: true, confPath: 'etc/nfs.conf.d/quorate.conf' },
@@ -76,6 +79,7 @@ const RED_HAT: TargetSystem = {
   resourceAgents: [],
   fenceAgents: { packages: [], separate: 'all' },
   hasPostfixInstances: false,
+  hasSelinux: true,
   defaultsFolder: 'etc/sysconfig',
   lvm: { hasDevicesFile: true, hasAutoactivation: true },
   glusterSource: 'storage-sig',
@@ -118,7 +122,7 @@ export const TARGET_SYSTEMS: Readonly<Record<TargetOs, TargetSystem>> = {
   'el-9': { ...RED_HAT, pcs: '0.11.7' },
   'el-10': { ...RED_HAT, pcs: '0.12', glusterSource: 'unknown' },
   'sles-15': { ...SUSE, corosync: 2 },
-  'sles-16': SUSE,
+  'sles-16': { ...SUSE, hasSelinux: true },
 };
 
 export function systemFamily(targetOs: TargetOs): SystemFamily {

@@ -1,7 +1,8 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ManagedOperation, ManagedResource } from '../../../core/resources/managedResource.ts';
 import type { Need, PathContext } from '../../../core/storage/offer.ts';
-import { dataMountOf, isClusterMount, isDlmMount } from '../model/dataMount.ts';
+import { dataBinds } from '../model/dataBinds.ts';
+import { dataMountOf, isClusterMount, isDlmMount, isFloating } from '../model/dataMount.ts';
 import type { Mount, Service } from '../model/elements/index.ts';
 import { DLM_ID, GROUP_RANK } from '../model/managedIds.ts';
 import { groupServices, idPart, type ClusterMounts, type ServiceGroup } from '../model/serviceGroups.ts';
@@ -27,6 +28,9 @@ export function managed(index: DesignIndex, paths: PathContext): readonly Manage
         ...manageService(service, at, group, index),
         id: unique(`p_${service.role}`),
       })),
+      ...group.services.flatMap((service, at) =>
+        manageBinds(service, at, group, paths).map((bind) => ({ ...bind, id: unique(bind.id) })),
+      ),
     ]),
   ];
 }
@@ -107,6 +111,31 @@ function filesystemOf(mount: Mount, index: DesignIndex, paths: PathContext): Fil
     needs: [...paths.needs(mount.sourceId), ...locks],
     title: mount.path,
   };
+}
+
+/**
+ * The mounts of a service's directories. They start directly before the service and stop after it, so they never keep their
+ * storage busy. On a fixed mount, systemd mounts them instead.
+ */
+function manageBinds(
+  service: Service,
+  at: number,
+  group: ServiceGroup,
+  paths: PathContext,
+): readonly ManagedResource[] {
+  const { index } = paths;
+  const mount = dataMountOf(service, service.serverId, index);
+  if (!mount || !(isFloating(mount) || isClusterMount(mount, index))) return [];
+  return dataBinds(service, mount, paths).map(({ device, directory, fstype, options }) => ({
+    ...manageService(service, at, group, index),
+    id: `p_dir${directory.replaceAll(/\W/g, '_')}`,
+    agent: { standard: 'ocf', provider: 'heartbeat', type: 'Filesystem' },
+    // With `true`, the agent could kill the users of the whole filesystem (ocf_heartbeat_Filesystem(7)).
+    parameters: { device, directory, force_unmount: 'safe', fstype, options: options.join(',') },
+    operations: [...START_STOP, watchMount([])],
+    form: { type: 'member', group: group.id, rank: GROUP_RANK.service + at - 0.5 },
+    title: directory,
+  }));
 }
 
 function manageService(

@@ -3,11 +3,12 @@ import { dataOwner, dataPlaces, type Service } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 
-/** A service that Pacemaker must not start until its data is on the design's storage. */
+/** A service, or a mount of one of its directories, that Pacemaker must not start until the data is on the design's storage. */
 export interface HeldService {
   /** Pacemaker id. */
   readonly id: string;
   readonly service: Service;
+  readonly isMount: boolean;
   /** The user that owns its data, optionally followed by a colon and an additional group. */
   readonly owner: string;
   /** Servers that may run it. */
@@ -18,13 +19,13 @@ export interface HeldService {
 export function heldServices({ units }: ClusterPlan, context: ViewContext): readonly HeldService[] {
   const places = dataPlaces(context).filter(({ mountedBy }) => mountedBy === 'cluster');
   return units.flatMap(({ resources }) =>
-    resources.flatMap(({ id, elementIds }): HeldService[] => {
+    resources.flatMap(({ id, agent, elementIds }): HeldService[] => {
       const own = places.filter(({ service }) => elementIds.includes(service.id));
       const [first] = own;
       if (!first) return [];
       const { service } = first;
       const owner = dataOwner(service.role, context.index.design.targetOs);
-      return [{ id, service, owner, hostIds: own.map(({ hostId }) => hostId) }];
+      return [{ id, service, isMount: agent.type === 'Filesystem', owner, hostIds: own.map(({ hostId }) => hostId) }];
     }),
   );
 }

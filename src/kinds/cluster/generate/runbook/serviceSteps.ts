@@ -18,9 +18,10 @@ export function serviceSteps(plan: ClusterPlan, context: ViewContext): readonly 
   const resources = plan.units.flatMap((unit) => unit.resources).filter(({ id }) => held.some((own) => own.id === id));
   const places = placedLines(plan, resources, taking, context);
   if (held.length === 0) return [];
-  const elementIds = held.map(({ service }) => service.id);
+  const services = held.filter(({ isMount }) => !isMount);
+  const elementIds = services.map(({ service }) => service.id);
   return [
-    ...held.map(({ id, service, owner, hostIds }): RunbookStep => ({
+    ...services.map(({ id, service, owner, hostIds }): RunbookStep => ({
       phase: 'clients',
       stage: 'service-ready',
       title: `Record in the cluster that the data of ${id} is available on this node`,
@@ -38,7 +39,7 @@ crm_attribute --node "$HOST" --name ${attributeOf(id)} --update "$owner"`,
       done: held.map(({ id }) => `! ${isHeld(id)}`).join(' &&\n'),
       run: [
         AGREE,
-        ...held.map((own) => agreeLine(own, taking)),
+        ...services.map((own) => agreeLine(own, taking)),
         // Without --force, the attributes of the group's other members are reported as duplicates.
         ...held.map(({ id }) => `crm_resource --resource ${id} --meta --delete-parameter target-role --force`),
         SETTLE_COMMAND,

@@ -31,11 +31,13 @@ export const rule = definePacemakerRule({
       (unit) => unit.resources.length * cluster.stickiness < preferenceFor(unit, unit.serverIds[0] ?? ''),
     );
     if (restless.length === 0) return [];
-    const elements = restless.flatMap(({ resources }) => resources.flatMap(({ elementIds }) => elementIds));
+    const elements = [
+      ...new Set(restless.flatMap(({ resources }) => resources.flatMap(({ elementIds }) => elementIds))),
+    ];
     return [
       {
         message: `With a resource stickiness of ${cluster.stickiness}, ${cluster.name} moves ${formatNames(elements.map((id) => index.get(id)))} back as soon as the preferred server returns, which causes a second outage.`,
-        related: [...new Set(elements)],
+        related: elements,
         fix: {
           label: `Prevent automatic failback in ${cluster.name}`,
           edit: (design) => patchElement(design, cluster.id, { stickiness: 200 }),

@@ -8,7 +8,7 @@ import { isClusterMount, isFloating } from '../../model/dataMount.ts';
 import { Mount } from '../../model/elements/index.ts';
 
 /** The order of lines in etc/fstab: local disks before the mounts that depend on them. */
-export const FSTAB_ORDER = { local: 10, mounts: 20 } as const;
+export const FSTAB_ORDER = { local: 10, mounts: 20, binds: 30 } as const;
 
 /** True if the server mounts it at boot. The cluster manager mounts the others (Clusters from Scratch). */
 export function isFixed(mount: Mount, index: DesignIndex): boolean {

@@ -9,6 +9,7 @@ import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
 import { Address, Server, Service } from '../../model/elements/index.ts';
 import { isLdapInstanceName, ldapInstanceOf } from '../../model/ldapInstance.ts';
 import { daemonUnit } from '../../model/serviceUnits.ts';
+import { bindLines } from './bindLines.ts';
 import { FSTAB_ORDER, fstabLines, isFixed } from './fstabLines.ts';
 import { HOSTS_ORDER, hostsLines, LOOPBACK_LINES } from './hostsLines.ts';
 import { lvmGlobals } from './lvmLocalConf.ts';
@@ -26,6 +27,7 @@ export function configs({ index, paths }: ViewContext): readonly ConfigFragment[
       { hostId, path: 'etc/hosts', order: HOSTS_ORDER.servers, lines: known },
       ...whenFilled({ hostId, path: 'addresses', lines: addressLines(hostId, index) }),
       ...whenFilled({ hostId, path: 'etc/fstab', order: FSTAB_ORDER.mounts, lines: fstabLines(hostId, index, paths) }),
+      ...whenFilled({ hostId, path: 'etc/fstab', order: FSTAB_ORDER.binds, lines: bindLines(hostId, paths) }),
     ]),
     ...lvmGlobals(paths),
     ...serviceDropIns(index),

@@ -1,7 +1,7 @@
 import type { ElementId } from '../../../../core/model/element.ts';
-import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
 import { managerOn } from '../../../../core/resources/managerOn.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
+import { isDataMoved } from '../../model/dataBinds.ts';
 import { candidateServersOf, dataMountOf, isFloating } from '../../model/dataMount.ts';
 import { Service, type Mount } from '../../model/elements/index.ts';
 import { isFixed } from '../config/fstabLines.ts';
@@ -25,7 +25,7 @@ export function dataPlaces({ index, managed, managers }: ViewContext): readonly 
   return index.all(Service).flatMap((service) =>
     candidateServersOf(service).flatMap((hostId): DataPlace[] => {
       const mount = dataMountOf(service, hostId, index);
-      if (!mount || mount.path === '/' || !isPlainPath(mount.path) || !isPlainPath(service.dataPath)) return [];
+      if (!mount || !isDataMoved(service, mount)) return [];
       const manager = managed.some(({ elementIds }) => elementIds.includes(service.id))
         ? managerOn(hostId, managers)
         : undefined;

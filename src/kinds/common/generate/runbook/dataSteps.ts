@@ -3,15 +3,18 @@ import { PHASES } from '../../../../bundle/runbook/phases.ts';
 import { singleLine } from '../../../../bundle/runbook/singleLine.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
+import { usesBinds } from '../../model/dataBinds.ts';
+import { dataLabels } from '../../model/dataLabels.ts';
 import { Server } from '../../model/elements/index.ts';
-import { findUnsent, listData } from '../../model/serviceData.ts';
+import { findUnsent, listAllData, listData } from '../../model/serviceData.ts';
 import { daemonUnit, serviceUnit } from '../../model/serviceUnits.ts';
+import { boundDirectories, needBindable } from './bindSteps.ts';
 import { dataPlaces, type DataPlace } from './dataPlaces.ts';
 
 /**
  * Packages put service data on local storage. Before a host goes into service, those directories are replaced with
  * links to the design's storage, so the service either finds its data there or fails to start. The original data is
- * copied once, on the preferred server, when the storage is available.
+ * copied once, on the preferred server, when the storage is available. With SELinux, mounts take the place of the links.
  */
 export function dataSteps(context: ViewContext): readonly RunbookStep[] {
   const places = dataPlaces(context);
@@ -19,9 +22,12 @@ export function dataSteps(context: ViewContext): readonly RunbookStep[] {
     const home = places.find(({ service, isHome }) => isHome && service.id === at.service.id) ?? at;
     const words = wordsOf(at, home, context);
     const common = { hostIds: [at.hostId], elementIds: [at.service.id, at.mount.id] };
+    const switchPart = usesBinds(context.index.design.targetOs)
+      ? bindPart(at, words, context)
+      : linkPart(words, at.isHome);
     const byHand = at.mountedBy === 'hand';
     return [
-      { ...common, phase: 'files', stage: 'link-data', ...linkPart(words, at.isHome) },
+      { ...common, phase: 'files', stage: 'link-data', ...switchPart },
       ...(at.isHome
         ? [
             byHand
@@ -68,9 +74,11 @@ interface Words {
   readonly list: string;
   /** Shell that prints queued, undelivered items, if there are any. */
   readonly unsent: string | undefined;
+  /** The copy gets SELinux labels, which depend on its path. */
+  readonly isLabeled: boolean;
 }
 
-function wordsOf({ service, mount }: DataPlace, home: DataPlace, { index }: ViewContext): Words {
+function wordsOf({ service, mount }: DataPlace, home: DataPlace, { index, paths }: ViewContext): Words {
   const { targetOs } = index.design;
   return {
     name: singleLine(service.name),
@@ -79,8 +87,9 @@ function wordsOf({ service, mount }: DataPlace, home: DataPlace, { index }: View
     mount: mount.path,
     target: service.dataPath,
     home: singleLine(index.find(Server, home.hostId)?.hostName ?? ''),
-    list: listData(service, targetOs),
+    list: usesBinds(targetOs) ? listAllData(service, targetOs) : listData(service, targetOs),
     unsent: findUnsent(service.role, targetOs),
+    isLabeled: usesBinds(targetOs) && dataLabels(service, mount, paths).by === 'files',
   };
 }
 
@@ -92,22 +101,46 @@ function testOf({ list, mount }: Words, look: 'lead_to' | 'lie_on'): string {
 }
 
 function linkPart(words: Words, isHome: boolean): Part {
-  const { name, unit, daemon, mount, target, home, list, unsent } = words;
+  const { unit, mount, target, list } = words;
+  return {
+    title: `Link the data directories of ${unit} to ${target}`,
+    done: testOf(words, 'lead_to'),
+    destroys: switchEffect(words, isHome),
+    run: `${needIdle(words, isHome)}${list} |\n  link_data ${quoteShell(mount)} ${quoteShell(target)}`,
+  };
+}
+
+function bindPart(at: DataPlace, words: Words, context: ViewContext): Part {
+  const { unit, target, unsent } = words;
+  const bound = boundDirectories(at, context).map(quoteShell);
+  const isMoved = testOf(words, 'lead_to');
+  // Behind the links of an earlier bundle, the queue is already on the storage.
+  const local = unsent && `${isMoved} >/dev/null ||\n${unsent}`;
+  return {
+    title: `Prepare the data directories of ${unit} as mount points for ${target}`,
+    done: `${['are_bound', ...bound].join(' ')} &&\n${isMoved}`,
+    destroys: switchEffect(words, at.isHome),
+    run: `${needBindable(at, context)}
+${needIdle({ ...words, unsent: local }, at.isHome)}${['bind_data', quoteShell(target), ...bound].join(' ')}`,
+    check: isMoved,
+  };
+}
+
+function switchEffect({ name, unit, target, home }: Words, isHome: boolean): NonNullable<Part['destroys']> {
   // Fresh packages also populate these directories, so their contents do not show which host has the mail.
   const goesOn = isHome
     ? 'The data on this host is copied there'
     : `The service uses the data from ${home}, and the local data on this host is NOT used`;
   const kept = `${goesOn}. The original directories are kept as *.before-quorate`;
+  return { name: unit, what: `Switches ${name} on this host to ${target}. ${kept}` };
+}
+
+/** Lines of shell that exit if the service is running, or if mail would stay behind in its local queue. */
+function needIdle({ unit, daemon, unsent }: Words, isHome: boolean): string {
   const waiting = `${unit} still has queued mail, which would never be delivered. Start it, wait until the queue is empty (postqueue -f, mailq), stop it, and run this script again`;
-  return {
-    title: `Link the data directories of ${unit} to ${target}`,
-    done: testOf(words, 'lead_to'),
-    destroys: { name: unit, what: `Switches ${name} on this host to ${target}. ${kept}` },
-    run: `! systemctl is-active --quiet ${daemon} ||
+  return `! systemctl is-active --quiet ${daemon} ||
   fail '${daemon} is running. Stop it so that its data does not change during the migration'
-${isHome || unsent === undefined ? '' : `[ -z "$(${unsent})" ] ||\n  fail ${quoteShell(waiting)}\n`}${list} |
-  link_data ${quoteShell(mount)} ${quoteShell(target)}`,
-  };
+${isHome || unsent === undefined ? '' : `[ -z "$(${unsent})" ] ||\n  fail ${quoteShell(waiting)}\n`}`;
 }
 
 function copyMounted(words: Words): Part {
@@ -129,6 +162,21 @@ function copyByHand(at: DataPlace, words: Words, { paths }: ViewContext): Part {
   const mount = quoteShell(words.mount);
   const mark = copyMark(words);
   const elsewhere = `cannot mount ${device} on this host. If it is in use on another host, run drbd-reactorctl evict there to move ${words.mount} to this host, then run this script again`;
+  if (words.isLabeled) {
+    return {
+      title: copyTitle(words),
+      done: `[ -e ${mark} ]`,
+      run: `(
+  if ! mountpoint -q ${mount}; then
+    mkdir -p ${mount}
+    mount ${quoteShell(device)} ${mount} || fail ${quoteShell(elsewhere)}
+    trap ${quoteShell(`umount ${mount}`)} EXIT
+  fi
+  ${copyCall(words, mount).replaceAll('\n', '\n  ')}
+)
+: >${mark}`,
+    };
+  }
   return {
     title: copyTitle(words),
     done: `[ -e ${mark} ]`,
@@ -157,8 +205,9 @@ function copyTitle({ unit, target }: Words): string {
   return `Copy the data of ${unit} to ${target}`;
 }
 
-function copyCall({ list, mount }: Words, root: string): string {
-  return `${list} |\n  copy_data ${quoteShell(mount)} ${root}`;
+function copyCall({ list, mount, isLabeled }: Words, root: string): string {
+  const copy = `${list} |\n  copy_data ${quoteShell(mount)} ${root}`;
+  return isLabeled ? `${copy}\n${list} |\n  label_data ${root}` : copy;
 }
 
 /** Fails with instructions if a service would write outside its storage. */

@@ -22,7 +22,19 @@ const packagesOf = (design: Design): Set<string> =>
 
 test.each<[TargetOs, string[]]>([
   ['debian-12', ['389-ds-base', 'apache2', 'chrony', 'cyrus-imapd', 'mariadb-server', 'postfix', 'xfsprogs']],
-  ['el-9', ['389-ds-base', 'chrony', 'cyrus-imapd', 'httpd', 'mariadb-server', 'postfix', 'xfsprogs']],
+  [
+    'el-9',
+    [
+      '389-ds-base',
+      'chrony',
+      'cyrus-imapd',
+      'httpd',
+      'mariadb-server',
+      'policycoreutils-python-utils',
+      'postfix',
+      'xfsprogs',
+    ],
+  ],
   ['sles-15', ['389-ds', 'apache2', 'chrony', 'cyrus-imapd', 'mariadb', 'postfix', 'xfsprogs']],
 ])('what services and filesystems need on %s', (targetOs, names) => {
   expect([...packagesOf({ ...pair(), targetOs })].sort()).toEqual(names);
@@ -91,8 +103,11 @@ describe('the data of a service', () => {
     ['httpd', 'el-10', '/var/www'],
     ['apache2', 'sles-15', '/srv/www'],
   ])('%s of %s comes in %s', (name, targetOs, directories) => {
-    const step = stepOf({ ...pair(), targetOs }, new RegExp(`^Link the data directories of ${name}`));
-    expect(step?.done).toMatch(new RegExp(`^directories_of .* ${directories} \\|\n  lead_to /srv/kolab$`));
+    const step = stepOf({ ...pair(), targetOs }, new RegExp(`^(Link|Prepare) the data directories of ${name}`));
+    const head = targetOs.startsWith('el-')
+      ? `are_bound ${directories} &&\n.*directories_of .* ${directories}(; } \\| sort -u)?`
+      : `directories_of .* ${directories}`;
+    expect(step?.done).toMatch(new RegExp(`^${head} \\|\n  lead_to /srv/kolab$`));
   });
 
   test('is asked of the programs that can be told another place', () => {

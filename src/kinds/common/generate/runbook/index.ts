@@ -6,6 +6,8 @@ import { candidateServersOf } from '../../model/dataMount.ts';
 import { FailureDomain, Network, Server, Service, Site } from '../../model/elements/index.ts';
 import { FloatingAddress } from '../../model/floatingAddresses.ts';
 import { serviceUnit } from '../../model/serviceUnits.ts';
+import { bindSteps } from './bindSteps.ts';
+import { bindTeardown } from './bindTeardown.ts';
 import { cyrusSteps } from './cyrusSteps.ts';
 import { dataSteps } from './dataSteps.ts';
 import { diskSteps } from './diskSteps.ts';
@@ -15,6 +17,7 @@ import { mountSteps } from './mountSteps.ts';
 import { nameSteps } from './nameSteps.ts';
 import { moduleSteps, packages } from './packages.ts';
 import { ports } from './ports.ts';
+import { selinuxPackages, selinuxSteps } from './selinuxSteps.ts';
 import { serviceSteps } from './serviceSteps.ts';
 import { systemSteps } from './systemSteps.ts';
 
@@ -52,7 +55,7 @@ export function deploy(context: ViewContext): DeploymentPart {
   const { index } = context;
   return {
     hostIds: index.all(Server).map(({ id }) => id),
-    packages: packages(index),
+    packages: [...packages(index), ...selinuxPackages(context)],
     ports: ports(index),
     secrets: ldapSecrets(index),
     steps: [
@@ -62,12 +65,14 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...diskSteps(context),
       ...mountSteps(context),
       ...dataSteps(context),
+      ...bindSteps(context),
+      ...selinuxSteps(context),
       ...cyrusSteps(index),
       ...ldapSteps(context),
       ...listenerSteps(context),
       ...serviceSteps(context),
     ],
-    sections: teardownSection(context),
+    sections: [...bindTeardown(context), ...teardownSection(context)],
     drills: drills(index),
   };
 }

@@ -1,0 +1,80 @@
+# need_bindable MOUNT TARGET UNIT BOUND...: reads the directories of a service from standard input. Exits unless each one is
+# in a BOUND directory or on the mount, and unless all BOUND directories can be switched to the same paths under TARGET.
+need_bindable() {
+  local directory bound
+  for bound in "${@:4}"; do
+    if leads_below "$bound" "$1" && [ "$(place_of "$bound")" != "$(realpath -m "$2$bound")" ]; then
+      fail "the data of $bound is in $(place_of "$bound"), but the design expects it in $2$bound. Correct the data directory of the service in the design"
+    fi
+    if [ -L "$bound" ] && leads_below "$bound" "$1" && systemctl is-active --quiet "$3"; then
+      fail "$bound is a symbolic link, which this bundle replaces with a mount. Stop $3 first, so that it stays stopped on all hosts. With Pacemaker, set target-role=Stopped. With drbd-reactor, stop drbd-reactor on all hosts and then the drbd-services@ target. The runbook starts the service again"
+    fi
+  done
+  while read -r directory; do
+    for bound in "${@:4}"; do
+      case $directory in "$bound" | "$bound"/*) continue 2 ;; esac
+    done
+    if [ -L "$directory" ] || ! leads_below "$directory" "$1"; then
+      fail "$3 is configured to use $directory, but this bundle mounts only the default directories of the service. Configure a default directory, or a directory under $1 with a suitable SELinux label"
+    fi
+  done
+}
+
+# are_bound DIRECTORY...: succeeds if bind_data has turned all of the directories into mount points.
+are_bound() {
+  local directory
+  for directory in "$@"; do
+    { [ -d "$directory" ] && [ ! -L "$directory" ] && bound_to "$directory" >/dev/null; } || return 1
+  done
+}
+
+# bind_data TARGET DIRECTORY...: turns each directory into an empty mount point for the same path under TARGET, and keeps the
+# original. A symbolic link to that path is only removed, because its data is already there.
+bind_data() {
+  local directory
+  for directory in "${@:2}"; do
+    if are_bound "$directory"; then continue; fi
+    if [ -L "$directory" ] && [ "$(realpath -m "$directory")" = "$(realpath -m "$1$directory")" ]; then
+      rm "$directory"
+      say "  removed the symbolic link $directory"
+    else
+      set_aside "$directory"
+    fi
+    mkdir -p "$STATE/$DESIGN"
+    bound_to "$directory" >/dev/null || printf '%s %s\n' "$directory" "$1$directory" >>"$STATE/$DESIGN/binds"
+    (umask 022 && mkdir -p "$directory") || fail "cannot create the mount point $directory"
+    if selinuxenabled; then restorecon "$directory"; fi
+  done
+}
+
+# are_labeled_alike DIRECTORY...: succeeds if the SELinux policy labels the source of each mount point like the mount point.
+are_labeled_alike() {
+  local directory
+  for directory in "$@"; do
+    [ "$(matchpathcon -n "$(place_of "$directory")")" = "$(matchpathcon -n "$directory")" ] || return 1
+  done
+}
+
+# label_alike DIRECTORY...: adds the rules that keep these labels when the filesystem is relabeled (semanage-fcontext(8), -e).
+label_alike() {
+  local directory
+  for directory in "$@"; do
+    are_labeled_alike "$directory" || semanage fcontext -a -e "$directory" "$(place_of "$directory")" ||
+      fail "cannot add the SELinux rule for $(place_of "$directory"). Check semanage fcontext -l -C for a conflicting rule"
+  done
+}
+
+# label_data MOUNT: applies the SELinux policy to the mount point and to the data of each directory from standard input.
+label_data() {
+  local directory
+  selinuxenabled || return 0
+  restorecon "$1"
+  while read -r directory; do
+    restorecon -R "$(place_of "$directory")" || fail "cannot label $(place_of "$directory")"
+  done
+}
+
+# has_label DIRECTORY: succeeds if the directory has the SELinux type that the policy assigns to its path, or SELinux is off.
+has_label() {
+  ! selinuxenabled || [ "$(stat -c %C "$1" | cut -d: -f3)" = "$(matchpathcon -n "$1" | cut -d: -f3)" ]
+}

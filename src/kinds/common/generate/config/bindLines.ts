@@ -1,0 +1,27 @@
+import type { ConfigLine } from '../../../../bundle/files/configFragment.ts';
+import type { ElementId } from '../../../../core/model/element.ts';
+import type { PathContext } from '../../../../core/storage/offer.ts';
+import { quoteFstab } from '../../../../formats/fstab.ts';
+import { dataBinds, usesBinds } from '../../model/dataBinds.ts';
+import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
+import { Service } from '../../model/elements/index.ts';
+import { isFixed } from './fstabLines.ts';
+
+/**
+ * The fstab(5) lines of the service directories whose data is on a fixed mount. They are `noauto`, because their source does
+ * not exist until the data is copied. The unit of the service requires them.
+ */
+export function bindLines(serverId: ElementId, paths: PathContext): readonly ConfigLine[] {
+  const { index } = paths;
+  if (!usesBinds(index.design.targetOs)) return [];
+  return index.all(Service).flatMap((service) => {
+    const mount = candidateServersOf(service).includes(serverId) ? dataMountOf(service, serverId, index) : undefined;
+    if (!mount || !isFixed(mount, index)) return [];
+    const inherited = [...(paths.systemPath(mount.sourceId, serverId)?.options ?? []), ...mount.options];
+    const network = inherited.filter((option) => option === '_netdev');
+    return dataBinds(service, mount, paths).map(({ device, directory, fstype, options }) => {
+      const fields = [device, directory, fstype, [...new Set([...options, ...network, 'noauto'])].join(',')];
+      return { text: `${fields.map(quoteFstab).join(' ')} 0 0`, elementIds: [service.id, mount.id] };
+    });
+  });
+}

@@ -1,0 +1,102 @@
+import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+import { PHASES } from '../../../../bundle/runbook/phases.ts';
+import { singleLine } from '../../../../bundle/runbook/singleLine.ts';
+import { quoteShell } from '../../../../formats/shell.ts';
+import { quoteSystemd } from '../../../../formats/systemd.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { dataBinds, usesBinds } from '../../model/dataBinds.ts';
+import { isBelow } from '../../model/dataMount.ts';
+import { mountsOn } from '../../model/mountsOf.ts';
+import { listData, packagedDirectories } from '../../model/serviceData.ts';
+import { daemonUnit } from '../../model/serviceUnits.ts';
+import { isFixed } from '../config/fstabLines.ts';
+import { dataPlaces, type DataPlace } from './dataPlaces.ts';
+
+type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
+
+/** The steps around the mounts of service directories: whether they are possible, required by the unit, and in use. */
+export function bindSteps(context: ViewContext): readonly RunbookStep[] {
+  const { targetOs } = context.index.design;
+  if (!usesBinds(targetOs)) return [];
+  return dataPlaces(context).flatMap((at) => {
+    const unit = daemonUnit(at.service, targetOs);
+    const bound = boundDirectories(at, context);
+    const parts = [
+      preflightPart(at, unit, context),
+      ...(bound.length === 0
+        ? []
+        : [dropInPart(unit, bound, isFixed(at.mount, context.index)), verifyPart(unit, bound)]),
+    ];
+    return parts.map((part) => ({ ...part, hostIds: [at.hostId], elementIds: [at.service.id, at.mount.id] }));
+  });
+}
+
+/** The directories of the service that are mount points. */
+export function boundDirectories({ service, mount }: DataPlace, { paths }: ViewContext): readonly string[] {
+  return dataBinds(service, mount, paths).map(({ directory }) => directory);
+}
+
+/** Shell that exits unless the directories of the service on this host can be replaced with the planned mounts. */
+export function needBindable(at: DataPlace, context: ViewContext): string {
+  const { service, mount } = at;
+  const { targetOs } = context.index.design;
+  const words = [mount.path, service.dataPath, daemonUnit(service, targetOs), ...boundDirectories(at, context)];
+  return `${listData(service, targetOs)} |\n  need_bindable ${words.map(quoteShell).join(' ')}`;
+}
+
+function preflightPart(at: DataPlace, unit: string, context: ViewContext): Part {
+  const { index } = context;
+  const common = {
+    phase: 'preflight',
+    stage: 'service-data',
+    title: `Check that the data directories of ${unit} can be mounted`,
+  } as const;
+  for (const directory of packagedDirectories(at.service, index.design.targetOs)) {
+    if (isBelow(directory, at.mount.path)) continue;
+    const hidden = mountsOn(index, at.hostId).find(({ path }) => isBelow(path, directory));
+    if (!hidden) continue;
+    const remedy = `Change the mount point ${singleLine(hidden.path)} in the design, because the data of ${unit} is mounted over ${directory}`;
+    return { ...common, requires: `${remedy}.`, run: `fail ${quoteShell(remedy)}` };
+  }
+  return {
+    ...common,
+    requires:
+      'Keep the default data directories of the services. If an earlier bundle replaced them with symbolic links, stop the services.',
+    run: needBindable(at, context),
+  };
+}
+
+/**
+ * Keeps the service from starting on an empty mount point (systemd.unit(5)). The drop-in is not among the files of the host,
+ * which are installed earlier: dscreate starts a new instance through its unit while the data is still local.
+ */
+function dropInPart(unit: string, bound: readonly string[], isInFstab: boolean): Part {
+  const folder = `/etc/systemd/system/${unit}.service.d`;
+  const file = quoteShell(`${folder}/quorate-mounts.conf`);
+  const settings = [...(isInFstab ? ['RequiresMountsFor'] : []), 'AssertPathIsMountPoint'];
+  const lines = ['[Unit]', ...settings.flatMap((name) => bound.map((path) => `${name}=${quoteSystemd(path)}`))];
+  const print = `printf '%s\\n' ${lines.map(quoteShell).join(' ')}`;
+  return {
+    phase: 'files',
+    stage: 'require-data',
+    title: `Make ${unit} require its mounted data directories`,
+    done: `is_ours ${file} && ${print} | cmp -s - ${file}`,
+    run: `(umask 022 && mkdir -p ${quoteShell(folder)} && ${print} >${file})
+systemctl daemon-reload
+remember ${file}`,
+  };
+}
+
+function verifyPart(unit: string, bound: readonly string[]): Part {
+  return {
+    phase: 'verify',
+    stage: 'data-check',
+    title: `Check that ${unit} uses its mounted data directories`,
+    run: `directories=(${bound.map(quoteShell).join(' ')})
+for directory in "\${directories[@]}"; do
+  are_bound "$directory" || fail "$directory is not prepared as a mount point. Run ${PHASES.files.file} again"
+  ! systemctl is-active --quiet ${unit} || mountpoint -q "$directory" ||
+    fail "${unit} is running, but nothing is mounted at $directory. Its data is written to the local disk"
+done`,
+  };
+}

@@ -1,0 +1,117 @@
+import type { PackageNeed, RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+import { quoteShell } from '../../../../formats/shell.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { usesBinds } from '../../model/dataBinds.ts';
+import { dataLabels, labelContext } from '../../model/dataLabels.ts';
+import { isBelow } from '../../model/dataMount.ts';
+import { packagedDirectories } from '../../model/serviceData.ts';
+import { daemonUnit } from '../../model/serviceUnits.ts';
+import { boundDirectories } from './bindSteps.ts';
+import { dataPlaces, type DataPlace } from './dataPlaces.ts';
+
+type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
+
+/** The labels and booleans with which confined services can use their data. The steps do nothing if SELinux is disabled. */
+export function selinuxSteps(context: ViewContext): readonly RunbookStep[] {
+  return confinedPlaces(context).flatMap((at) =>
+    partsOf(at, context).map((part) => ({ ...part, hostIds: [at.hostId], elementIds: [at.service.id, at.mount.id] })),
+  );
+}
+
+/** The package with semanage(8). */
+export function selinuxPackages(context: ViewContext): readonly PackageNeed[] {
+  return confinedPlaces(context)
+    .filter(({ service, mount }) => dataLabels(service, mount, context.paths).by === 'files')
+    .map(({ hostId, service }) => ({
+      hostIds: [hostId],
+      packages: ['policycoreutils-python-utils'],
+      elementIds: [service.id],
+    }));
+}
+
+function confinedPlaces(context: ViewContext): readonly DataPlace[] {
+  return usesBinds(context.index.design.targetOs) ? dataPlaces(context) : [];
+}
+
+function partsOf(at: DataPlace, context: ViewContext): readonly Part[] {
+  const { service, mount } = at;
+  const { targetOs } = context.index.design;
+  const unit = daemonUnit(service, targetOs);
+  const bound = boundDirectories(at, context);
+  const directories = packagedDirectories(service, targetOs);
+  const labels = dataLabels(service, mount, context.paths);
+  // Without it, mount may not cover a directory that has the label of a service (selinux-policy, mount.te).
+  const mounting = bound.length === 0 ? [] : booleanParts('mount_anyfile');
+  switch (labels.by) {
+    case 'files': {
+      const rules = bound.length === 0 ? [] : [rulesPart(unit, bound)];
+      return [...mounting, ...rules, labelCheck(unit, directories, 'Run restorecon -R $directory')];
+    }
+    case 'context': {
+      const direct = directories.find((directory) => isBelow(directory, mount.path));
+      if (direct === undefined) {
+        return [...mounting, labelCheck(unit, directories, 'Check its context option in findmnt $directory')];
+      }
+      const remedy = `Add the mount option ${labelContext(direct)} to ${mount.path} in the design`;
+      return [...mounting, refusal(unit, `${mount.path} stores no SELinux labels`, remedy)];
+    }
+    case 'boolean':
+      return [...mounting, ...booleanParts(labels.name)];
+    case 'administrator':
+      return mounting;
+    case 'nothing': {
+      const cause = `its queue needs several SELinux labels, and ${mount.path} stores none`;
+      return [...mounting, refusal(unit, cause, `Move the data directory of ${unit} to a block device in the design`)];
+    }
+  }
+}
+
+function refusal(unit: string, cause: string, remedy: string): Part {
+  const text = `${unit} cannot use its data while SELinux is enforcing, because ${cause}. ${remedy}, or set SELinux to permissive`;
+  return {
+    phase: 'preflight',
+    stage: 'selinux',
+    title: `Check that SELinux allows ${unit} to use its data`,
+    requires: `${text}.`,
+    run: `[ "$(getenforce 2>/dev/null)" != Enforcing ] ||\n  fail ${quoteShell(text)}`,
+  };
+}
+
+function booleanParts(name: string): readonly Part[] {
+  const isOn = `! selinuxenabled || getsebool ${name} | grep ' on$' >/dev/null`;
+  const common = { stage: 'selinux', title: `Enable the SELinux boolean ${name}` } as const;
+  return [
+    { ...common, phase: 'files', done: isOn, run: `setsebool -P ${name} on` },
+    {
+      ...common,
+      phase: 'verify',
+      title: `Check that the SELinux boolean ${name} is on`,
+      run: `${isOn} ||\n  fail '${name} is off. Run setsebool -P ${name} on'`,
+    },
+  ];
+}
+
+function rulesPart(unit: string, bound: readonly string[]): Part {
+  const words = bound.map(quoteShell).join(' ');
+  return {
+    phase: 'files',
+    stage: 'selinux',
+    title: `Define the SELinux labels for the data of ${unit}`,
+    done: `! selinuxenabled || are_labeled_alike ${words}`,
+    run: `label_alike ${words}`,
+  };
+}
+
+/** Only the host that runs the service has its data mounted. */
+function labelCheck(unit: string, directories: readonly string[], remedy: string): Part {
+  return {
+    phase: 'verify',
+    stage: 'selinux',
+    title: `Check the SELinux labels of the data of ${unit}`,
+    run: `directories=(${directories.map(quoteShell).join(' ')})
+for directory in "\${directories[@]}"; do
+  ! systemctl is-active --quiet ${unit} || has_label "$directory" ||
+    fail "$directory does not have the SELinux label that ${unit} needs. ${remedy}"
+done`,
+  };
+}

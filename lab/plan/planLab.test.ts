@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { bundleDesign } from '../../src/api/bundleDesign.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { faultsOf, outcomesOf } from '../stages/faultPlan.ts';
+import { faultsOf, fencedIn, outcomesOf } from '../stages/faultPlan.ts';
 import { labDesign } from './labDesign.ts';
 import { planLab } from './planLab.ts';
 
@@ -12,7 +12,7 @@ describe('the plan of a lab', () => {
   test.each([
     ['drbd-single-primary', ['alice', 'replication']],
     ['drbd-cross-link', ['alice', 'replication']],
-    ['drbd-dual-primary', ['alice', 'replication']],
+    ['drbd-dual-primary', ['bob', 'replication']],
     ['san', ['Kolab Server 1', 'san-a']],
     ['nas', ['Kolab Server 1', 'storage']],
     ['glusterfs', ['Kolab Server 1', 'GlusterFS Node 1']],
@@ -47,11 +47,19 @@ describe('the plan of a lab', () => {
   test('either of two primaries may be fenced after a link cut, but a single primary has one outcome', () => {
     const fencedAfterCut = (id: string) => {
       const plan = planLab(designOf(id));
-      return outcomesOf(plan, plan.analysis.simulation, 'network-replication', 0).map(({ fenced }) => [...fenced]);
+      return outcomesOf(plan, plan.analysis.simulation, 'network-replication', 0).map((state) => [...fencedIn(plan, state)]);
     };
     expect(fencedAfterCut('drbd-dual-primary')).toEqual([['server-bob'], ['server-alice']]);
     expect(fencedAfterCut('drbd-single-primary')).toEqual([[]]);
   });
+});
+
+test.each(['san', 'drbd-dual-primary'])('a killed node of %s is expected to be fenced until it is back', (id) => {
+  const plan = planLab(designOf(id));
+  const [server] = faultsOf(plan);
+  const [lost] = outcomesOf(plan, plan.analysis.simulation, server!.id, 0);
+  const back = plan.analysis.follow(lost!, { type: 'recover', elementId: server!.id }, 1);
+  expect([plan.analysis.simulation, lost!, back].map((state) => [...fencedIn(plan, state)])).toEqual([[], [server!.id], []]);
 });
 
 describe('what the lab refuses', () => {

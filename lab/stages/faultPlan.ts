@@ -1,5 +1,7 @@
 import type { ElementBase, ElementId } from '../../src/core/model/element.ts';
 import { placementOf, type SimulationState } from '../../src/core/model/simulationState.ts';
+import { Cluster } from '../../src/kinds/cluster/index.ts';
+import { clusterState } from '../../src/kinds/cluster/simulation/facts.ts';
 import { Network, Server } from '../../src/kinds/common/index.ts';
 import { Resource } from '../../src/kinds/drbd/index.ts';
 import { Brick } from '../../src/kinds/gluster/index.ts';
@@ -41,4 +43,9 @@ export function outcomesOf(
   if (!racing.some((serverId) => after.fenced.has(serverId))) return [after];
   const winners = [...new Set(racing)].filter((serverId) => !after.fenced.has(serverId));
   return [after, ...winners.map((serverId) => fail(fail(before, serverId), elementId))];
+}
+
+/** The servers that a fence device has powered off. `fenced` of the simulation lacks those that had already failed. */
+export function fencedIn({ analysis: { index } }: LabPlan, state: SimulationState): ReadonlySet<ElementId> {
+  return new Set([...state.fenced, ...index.all(Cluster).flatMap(({ id }) => clusterState(state, id)?.off ?? [])]);
 }

@@ -7,7 +7,7 @@ import { mountAround, Network } from '../../src/kinds/common/index.ts';
 import { setNetwork } from '../hosts/network.ts';
 import type { WriterPlan } from '../plan/planLab.ts';
 import { progress, type RunResult } from '../system.ts';
-import { faultsOf, outcomesOf } from './faultPlan.ts';
+import { faultsOf, fencedIn, outcomesOf } from './faultPlan.ts';
 import { sendMail } from './mail.ts';
 import { list, probesOf } from './probes.ts';
 import { RecordWriter } from './recordWriter.ts';
@@ -72,7 +72,7 @@ function failure({ plan, guests }: Lab, element: ElementBase, before: Simulation
 
 /** Ends the fault, and boots the servers that were fenced because of it. */
 function recovery({ plan, guests }: Lab, element: ElementBase, before: SimulationState, at: number): Event {
-  const after = [...new Set([element.id, ...before.fenced])].reduce(
+  const after = [...new Set([element.id, ...fencedIn(plan, before)])].reduce(
     (state, elementId) => plan.analysis.follow(state, { type: 'recover', elementId }, at),
     before,
   );
@@ -105,10 +105,11 @@ async function observe(
     const probed = await runProbes(lab);
     const fenced = lab.guests.filter((guest, at) => guest.timesFenced !== timesFenced[at]);
     const state =
-      event.outcomes.find((each) => fenced.every(({ plan }) => each.fenced.has(plan.id))) ??
+      event.outcomes.find((each) => fenced.every(({ plan }) => fencedIn(lab.plan, each).has(plan.id))) ??
       event.outcomes[0] ??
       before;
-    const toFence = lab.guests.filter(({ plan }) => state.fenced.has(plan.id) && !before.fenced.has(plan.id));
+    const [wasFenced, isFenced] = [fencedIn(lab.plan, before), fencedIn(lab.plan, state)];
+    const toFence = lab.guests.filter(({ plan }) => isFenced.has(plan.id) && !wasFenced.has(plan.id));
     const checks: Check[] = [
       {
         subject: 'Fenced',

@@ -35,3 +35,9 @@ test.each(engine.templates.map(({ id }) => id))(
     expect(lines.map(({ text }) => text).filter((text) => /printf '[^']*$/.test(text))).toEqual([]);
   },
 );
+
+test('the LDAP instance is created before the drop-in that makes its start depend on a volume that does not exist yet', () => {
+  const script = scratchHost(templateDesign('glusterfs'), 'kolab1', '').script('15-files.sh');
+  const events = script.match(/dscreate from-file|put_file \S*dirsrv@kolab\.service\.d/g) ?? [];
+  expect(events.map((text) => text.split(' ')[0])).toEqual(['dscreate', 'put_file', 'put_file']);
+});

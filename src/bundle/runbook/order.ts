@@ -36,11 +36,12 @@ const STAGES = {
   ],
   files: [
     'stop-default-cluster',
+    // dscreate starts the new instance. Once its drop-in is installed, that would need storage that does not exist yet.
+    'service-instance',
     'built-in',
     'loopback-hostname',
     'hostnames',
     'cyrus-services',
-    'service-instance',
     'service-addresses',
     'disable-sockets',
     'stop-sockets',

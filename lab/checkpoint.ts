@@ -3,7 +3,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { StageResult } from './report.ts';
 import type { Lab } from './stages/stage.ts';
-import { run } from './system.ts';
+import { LabError, run } from './system.ts';
 
 /** The state of a run between two stages. The memory and the disks of the guests are snapshots in their disk images. */
 export interface Checkpoint {
@@ -22,20 +22,26 @@ export function hasCheckpoint(runFolder: string): boolean {
 }
 
 /** Replaces the previous checkpoint. */
-export async function saveCheckpoint({ guests, folder }: Lab, checkpoint: Checkpoint): Promise<void> {
+export async function saveCheckpoint({ plan, guests, folder }: Lab, checkpoint: Checkpoint): Promise<void> {
   await rm(fileOf(folder), { force: true });
   // All guests pause at once, so that none of them sees another one fail.
   await Promise.all(guests.map((guest) => guest.monitor('stop')));
   await Promise.all(guests.map((guest) => guest.save()));
   await copyFolder(storageFolder(folder), `${storageFolder(folder)}.saved`);
-  await writeFile(fileOf(folder), JSON.stringify(checkpoint));
+  await writeFile(fileOf(folder), JSON.stringify({ ...checkpoint, guests: plan.guests }));
   await Promise.all(guests.map((guest) => guest.monitor('cont')));
 }
 
 /** Restores the storage of arrays and filers. QEMU restores each guest when it starts. */
-export async function restoreCheckpoint(runFolder: string): Promise<Checkpoint> {
-  await copyFolder(`${storageFolder(runFolder)}.saved`, storageFolder(runFolder));
-  return JSON.parse(await readFile(fileOf(runFolder), 'utf8')) as Checkpoint;
+export async function restoreCheckpoint({ plan, folder }: Lab): Promise<Checkpoint> {
+  const saved = JSON.parse(await readFile(fileOf(folder), 'utf8')) as Checkpoint & { readonly guests: unknown };
+  if (JSON.stringify(saved.guests) !== JSON.stringify(plan.guests)) {
+    throw new LabError(
+      'The saved guests have other packages, disks or networks. Repeat the options of the first run, or start without --resume.',
+    );
+  }
+  await copyFolder(`${storageFolder(folder)}.saved`, storageFolder(folder));
+  return saved;
 }
 
 /** Deletes the checkpoint and all disks of a run. */

@@ -34,13 +34,14 @@ async function main(): Promise<number> {
   const missing = missingPrerequisites(plan, options, process.env['PATH']);
   if (missing.length > 0) throw new LabError(missing.join('\n'));
   checkOptions(options, bundle);
-  // Ctrl+C also ends the commands that build an image, and the build then removes its files.
-  let isInterrupted = false;
-  process.on('SIGINT', () => (isInterrupted = true));
-  const images = await imagesOf(plan, options).catch((error: unknown) => (isInterrupted ? [] : Promise.reject(error)));
-  if (isInterrupted) return EXIT.interrupted;
+  const stop = new AbortController();
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => stop.abort());
+  const images = await imagesOf(plan, options, stop.signal).catch((error: unknown) =>
+    stop.signal.aborted ? [] : Promise.reject(error),
+  );
+  if (stop.signal.aborted) return EXIT.interrupted;
   const processId = process.env[INNER];
-  if (!processId) return runInNamespaces(options);
+  if (!processId) return runInNamespaces(options, stop.signal);
   await writeBundle(bundle, options);
   // The outer process closes this pipe to stop the run.
   const interrupted = new Promise<void>((resolve) => process.stdin.on('close', resolve).resume());
@@ -56,14 +57,18 @@ function checkOptions({ until, ansible, resume, runFolder }: Options, bundle: re
     throw new LabError(`${runFolder} has no checkpoint. Start without --resume.`);
 }
 
-async function imagesOf({ analysis, guests }: LabPlan, { imageFolder }: Options): Promise<readonly Image[]> {
+async function imagesOf(
+  { analysis, guests }: LabPlan,
+  { imageFolder }: Options,
+  signal: AbortSignal,
+): Promise<readonly Image[]> {
   const images: Image[] = [];
   const suite = SUITES[analysis.design.targetOs] ?? '';
-  for (const { packageSets } of guests) images.push(await ensureImage(imageFolder, suite, packageSets));
+  for (const { packageSets } of guests) images.push(await ensureImage(imageFolder, suite, packageSets, signal));
   return images;
 }
 
-async function runInNamespaces({ runFolder }: Options): Promise<number> {
+async function runInNamespaces({ runFolder }: Options, signal: AbortSignal): Promise<number> {
   await mkdir(dirname(runFolder), { recursive: true });
   const lock = ['flock', '--no-fork', '--nonblock', '--conflict-exit-code', String(LOCKED), `${runFolder}.lock`];
   const namespaces = ['unshare', '--net', '--mount', '--pid', '--kill-child', '--mount-proc'];
@@ -73,7 +78,7 @@ async function runInNamespaces({ runFolder }: Options): Promise<number> {
     // Ctrl+C must not reach the commands of a stage, which would then be reported as failed.
     detached: true,
   });
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => inner.stdin.end());
+  signal.addEventListener('abort', () => inner.stdin.end());
   const [code] = (await once(inner, 'exit')) as [number | null];
   if (code === LOCKED) throw new LabError(`Another run is using ${runFolder}. Specify a different --name.`);
   return code ?? EXIT.failed;

@@ -22,6 +22,9 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   cpio: 'cpio',
 };
 
+const DAEMON_NOTE =
+  'Debian starts the daemons of tgt and nfs-ganesha on this machine, and chrony replaces systemd-timesyncd. The lab runs its own daemons, so you can stop those: systemctl disable --now tgt nfs-ganesha';
+
 /** What this machine lacks for a run, as sentences. */
 export function missingPrerequisites({ analysis: { index } }: LabPlan, { ansible }: Options, path: string): string[] {
   if (process.platform !== 'linux' || process.arch !== 'x64') return ['The lab requires Linux on x86-64.'];
@@ -38,6 +41,8 @@ export function missingPrerequisites({ analysis: { index } }: LabPlan, { ansible
     ...['/dev/net/tun', '/dev/loop-control']
       .filter((device) => !existsSync(device))
       .map((device) => `${device} is missing.`),
-    ...(packages.size > 0 ? [`Programs are missing. On Debian, run: apt-get install ${[...packages].join(' ')}`] : []),
+    ...(packages.size > 0
+      ? [`Programs are missing. On Debian, run: apt-get install ${[...packages].join(' ')}`, DAEMON_NOTE]
+      : []),
   ];
 }

@@ -12,7 +12,7 @@ import type { Options } from './options.ts';
 import type { LabPlan } from './plan/planLab.ts';
 import { hasPassed, printReport, type StageResult } from './report.ts';
 import { copyBundle, enterSecrets } from './stages/runbook.ts';
-import type { Lab, Stage } from './stages/stage.ts';
+import type { CheckGroup, Lab, Stage } from './stages/stage.ts';
 import { stagesOf } from './stages/stagesOf.ts';
 import { LabError, progress, run } from './system.ts';
 
@@ -39,28 +39,34 @@ export async function runLab(
   const guests = plan.guests.map((guest, at) => new Guest(guest, images[at] as Image, folder));
   const lab: Lab = { plan, guests, folder };
   const manifest = await readFile(join(folder, 'bundle/MANIFEST.sha256'), 'utf8');
-  const saved = options.resume ? await restoreCheckpoint(folder) : undefined;
+  const saved = options.resume ? await restoreCheckpoint(lab) : undefined;
   if (saved && saved.manifest !== manifest)
     progress('The bundle has changed, so the runbook starts with its first script.');
   const results = saved?.manifest === manifest ? [...saved.results] : [];
   const stages = stagesOf(options).filter((stage) => !results.some(({ name }) => name === stage.name));
 
+  const isLast = ({ name }: { readonly name: string }): boolean => name.startsWith(`${options.until}-`);
+  if (results.some(isLast)) throw new LabError(`The checkpoint is already at or after step ${options.until}.`);
+
+  let saving = Promise.resolve();
   const work = async (): Promise<'Passed' | 'Failed' | 'Stopped'> => {
-    await boot(lab, options);
-    for (const [at, stage] of stages.entries()) {
+    const booted = await runStage(lab, { name: 'Boot', run: () => boot(lab, options) });
+    if (!hasPassed(booted)) results.push(booted);
+    for (const [at, stage] of hasPassed(booted) ? stages.entries() : []) {
       progress(`${stage.name} (${at + 1} of ${stages.length})`);
       const result = await runStage(lab, stage);
       results.push(result);
-      if (!hasPassed(result)) return 'Failed';
-      const isLast = stage.name.startsWith(`${options.until}-`);
-      if (isLast || (result.seconds >= CHECKPOINT_SECONDS && at < stages.length - 1)) {
-        await saveCheckpoint(lab, { manifest, results });
+      if (!hasPassed(result)) break;
+      if (isLast(stage) || (result.seconds >= CHECKPOINT_SECONDS && at < stages.length - 1)) {
+        await (saving = saveCheckpoint(lab, { manifest, results }));
       }
-      if (isLast) return 'Stopped';
+      if (isLast(stage)) return 'Stopped';
     }
-    return 'Passed';
+    return results.every(hasPassed) ? 'Passed' : 'Failed';
   };
   const outcome = await Promise.race([work(), control.interrupted.then(() => 'Interrupted' as const)]);
+  // An incomplete checkpoint would leave nothing to resume from.
+  await saving;
 
   await writeFile(join(folder, 'report.txt'), printReport(results));
   console.log(`\n${printReport(results)}`);
@@ -105,11 +111,14 @@ async function boot(lab: Lab, { ansible, resume }: Options): Promise<void> {
 
 async function runStage(lab: Lab, stage: Stage): Promise<StageResult> {
   const started = Date.now();
-  const outcome = await stage.run(lab).then(
-    (groups) => ({ groups }),
-    (error: Error) => ({ groups: [], error: error instanceof LabError ? error.message : String(error.stack) }),
-  );
-  return { name: stage.name, seconds: Math.round((Date.now() - started) / 1000), ...outcome };
+  const groups: CheckGroup[] = [];
+  const failure = await stage
+    .run(lab, (group) => groups.push(group))
+    .then(
+      () => ({}),
+      (error: Error) => ({ error: error instanceof LabError ? error.message : String(error.stack) }),
+    );
+  return { name: stage.name, seconds: Math.round((Date.now() - started) / 1000), groups, ...failure };
 }
 
 async function collectLogs({ guests }: Lab): Promise<void> {

@@ -11,6 +11,8 @@ export interface RunOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Kills the command after this time. */
   readonly seconds?: number;
+  /** Kills the command when it is aborted. */
+  readonly signal?: AbortSignal;
   /** Appends the output to this file. */
   readonly log?: string;
   readonly onLine?: (line: string) => void;
@@ -26,9 +28,9 @@ export interface RunResult {
 /** Runs a command to its end. */
 export function attempt(command: readonly string[], options: RunOptions = {}): Promise<RunResult> {
   const [program = '', ...args] = command;
-  const { input, cwd, env, seconds, log, onLine } = options;
+  const { input, cwd, env, seconds, signal, log, onLine } = options;
   const timeout = seconds === undefined ? undefined : seconds * 1000;
-  const child = spawn(program, args, { cwd, env: { ...process.env, ...env }, timeout, killSignal: 'SIGKILL' });
+  const child = spawn(program, args, { cwd, env: { ...process.env, ...env }, timeout, signal, killSignal: 'SIGKILL' });
   let [stdout, output, partial] = ['', '', ''];
   const collect = (text: string): void => {
     output += text;
@@ -48,7 +50,7 @@ export function attempt(command: readonly string[], options: RunOptions = {}): P
     child.on('error', ({ message }) => resolve({ ok: false, stdout, output: output + message }));
     child.on('close', (code) => resolve({ ok: code === 0, stdout, output }));
     // A shared SSH connection keeps the pipes of a killed client open.
-    child.on('exit', (_, signal) => signal && resolve({ ok: false, stdout, output }));
+    child.on('exit', (_, killedBy) => killedBy && resolve({ ok: false, stdout, output }));
   });
 }
 

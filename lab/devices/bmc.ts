@@ -10,7 +10,7 @@ import { progress, run, startDaemon } from '../system.ts';
 
 const IPMI_PORT = 623;
 
-/** ipmi_sim calls this with "get power" or "set power 0|1". The lab updates the file "power" once QEMU has followed. */
+/** ipmi_sim calls this with "get power" or "set power 0|1". The lab updates the file "power" after QEMU has started or stopped. */
 const CHASSIS_CONTROL = `#!/bin/sh
 cd "$(dirname "$0")"
 case "$1 $2" in
@@ -45,7 +45,7 @@ user 2 true ${JSON.stringify(device.userName ?? 'fence')} "${password}" admin 10
     'mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 1 1 0 0x9f 0 0\nmc_enable 0x20\n',
   );
   await run(['mkfifo', join(folder, 'requests')]);
-  void followRequests(folder, guest);
+  followRequests(folder, guest).catch(({ message }: Error) => progress(`  ${device.name} has failed: ${message}`));
   const files = ['-c', join(folder, 'lan.conf'), '-f', join(folder, 'commands'), '-s', folder];
   startDaemon(['ipmi_sim', '-n', ...files], join(guest.folder, 'bmc.log'));
   relay(device.ip, port);

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Export, Filer } from '../../src/kinds/nas/index.ts';
 import { storageFolder } from '../checkpoint.ts';
@@ -21,13 +21,15 @@ export async function startFilers({ analysis: { index } }: LabPlan, runFolder: s
     }));
     for (const directory of [join(folder, 'state'), ...exports.map((each) => each.directory)]) {
       await mkdir(directory, { recursive: true });
+      // With root_squash, the hosts write as other users.
+      await chmod(directory, 0o1777);
     }
     const config = [
       `NFS_CORE_PARAM { Protocols = 4; Bind_addr = ${filer.ip}; Enable_NLM = false; Enable_RQUOTA = false; Enable_UDP = false; }`,
       `NFSv4 { Lease_Lifetime = ${filer.leaseSeconds ?? 90}; Grace_Period = ${filer.graceSeconds ?? 90}; RecoveryRoot = "${join(folder, 'state')}"; Only_Numeric_Owners = true; }`,
       ...exports.map(
         ({ exportId, directory, path, rootSquash }) =>
-          `EXPORT { Export_Id = ${exportId}; Path = "${directory}"; Pseudo = ${JSON.stringify(path)}; Access_Type = RW; Squash = ${rootSquash}; SecType = sys; FSAL { Name = VFS; } }`,
+          `EXPORT { Export_Id = ${exportId}; Filesystem_Id = ${exportId}.1; Path = "${directory}"; Pseudo = ${JSON.stringify(path)}; Access_Type = RW; Squash = ${rootSquash}; SecType = sys; FSAL { Name = VFS; } }`,
       ),
     ];
     await writeFile(join(folder, 'ganesha.conf'), `${config.join('\n')}\n`);

@@ -20,6 +20,7 @@ export async function ensureImage(
   folder: string,
   suite: string,
   layers: readonly (readonly string[])[],
+  signal: AbortSignal,
 ): Promise<Image> {
   await mkdir(folder, { recursive: true });
   const pathOf = (depth: number): string => {
@@ -35,7 +36,7 @@ export async function ensureImage(
       if (packages) await run(['cp', '--reflink=auto', '--sparse=always', pathOf(depth - 1), draft]);
       const args = packages ? ['add', draft, ...packages] : ['base', draft, suite];
       const namespaces = ['unshare', '--mount', '--uts', '--pid', '--kill-child', '--mount-proc'];
-      await run([...namespaces, 'bash', '-c', script, 'image.sh', ...args], { log: `${path}.log` });
+      await run([...namespaces, 'bash', '-c', script, 'image.sh', ...args], { log: `${path}.log`, signal });
       for (const suffix of packages ? [''] : ['.kernel', '.initrd', '']) await rename(draft + suffix, path + suffix);
     } finally {
       await Promise.all([draft, `${draft}.root`].map((left) => rm(left, { recursive: true, force: true })));

@@ -27,6 +27,7 @@ UserKnownHostsFile /dev/null
 KexAlgorithms curve25519-sha256
 HostKeyAlgorithms ssh-ed25519
 ConnectTimeout 20
+ServerAliveInterval 60
 ControlMaster auto
 ControlPath /run/ssh-%h
 ControlPersist yes

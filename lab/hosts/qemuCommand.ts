@@ -60,12 +60,16 @@ export function qemuCommand(plan: GuestPlan, image: Image, folder: string, boot:
     ['-qmp', 'stdio'],
     // Killing QEMU discards the guest's caches but not the host's, so flushing to the host's disk would add nothing.
     ...[undefined, ...plan.disks].map((_, at) => [
-      '-drive', `if=none,id=disk${at},format=qcow2,cache=unsafe,file=${diskFile(folder, at)}`,
-      '-device', `virtio-blk-pci,drive=disk${at},serial=disk${at}`,
+      '-drive',
+      `if=none,id=disk${at},format=qcow2,cache=unsafe,file=${diskFile(folder, at)}`,
+      '-device',
+      `virtio-blk-pci,drive=disk${at},serial=disk${at}`,
     ]),
     ...plan.interfaces.map(({ tap }, at) => [
-      '-netdev', `tap,id=net${at},ifname=${tap},script=no,downscript=no`,
-      '-device', `virtio-net-pci,netdev=net${at},mac=${macAddress(host, at)},romfile=`,
+      '-netdev',
+      `tap,id=net${at},ifname=${tap},script=no,downscript=no`,
+      '-device',
+      `virtio-net-pci,netdev=net${at},mac=${macAddress(host, at)},romfile=`,
     ]),
     boot === 'resumed' ? ['-S', '-loadvm', SNAPSHOT] : [],
   ].flat();

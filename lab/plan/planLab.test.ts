@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { bundleDesign } from '../../src/api/bundleDesign.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { faultsOf, fencedIn, outcomesOf } from '../stages/faultPlan.ts';
+import { faultsOf, fencedIn, isWritable, outcomesOf } from '../stages/faultPlan.ts';
 import { labDesign } from './labDesign.ts';
 import { planLab } from './planLab.ts';
 
@@ -11,7 +11,7 @@ const designOf = (source: string, services?: string[], os?: string) => labDesign
 describe('the plan of a lab', () => {
   test.each([
     ['drbd-single-primary', ['alice', 'replication']],
-    ['drbd-cross-link', ['alice', 'replication']],
+    ['drbd-cross-link', ['bob', 'replication']],
     ['drbd-dual-primary', ['bob', 'replication']],
     ['san', ['Kolab Server 1', 'san-a']],
     ['nas', ['Kolab Server 1', 'storage']],
@@ -47,7 +47,9 @@ describe('the plan of a lab', () => {
   test('either of two primaries may be fenced after a link cut, but a single primary has one outcome', () => {
     const fencedAfterCut = (id: string) => {
       const plan = planLab(designOf(id));
-      return outcomesOf(plan, plan.analysis.simulation, 'network-replication', 0).map((state) => [...fencedIn(plan, state)]);
+      return outcomesOf(plan, plan.analysis.simulation, 'network-replication', 0).map((state) => [
+        ...fencedIn(plan, state),
+      ]);
     };
     expect(fencedAfterCut('drbd-dual-primary')).toEqual([['server-bob'], ['server-alice']]);
     expect(fencedAfterCut('drbd-single-primary')).toEqual([[]]);
@@ -59,7 +61,19 @@ test.each(['san', 'drbd-dual-primary'])('a killed node of %s is expected to be f
   const [server] = faultsOf(plan);
   const [lost] = outcomesOf(plan, plan.analysis.simulation, server!.id, 0);
   const back = plan.analysis.follow(lost!, { type: 'recover', elementId: server!.id }, 1);
-  expect([plan.analysis.simulation, lost!, back].map((state) => [...fencedIn(plan, state)])).toEqual([[], [server!.id], []]);
+  expect([plan.analysis.simulation, lost!, back].map((state) => [...fencedIn(plan, state)])).toEqual([
+    [],
+    [server!.id],
+    [],
+  ]);
+});
+
+test.each(engine.templates.map(({ id }) => id))('writes to %s are expected to stop only without its storage', (id) => {
+  const plan = planLab(designOf(id));
+  const { simulation } = plan.analysis;
+  const states = [simulation, ...faultsOf(plan).map((fault) => outcomesOf(plan, simulation, fault.id, 0)[0]!)];
+  const succeed = states.map((state) => plan.writers.every((writer) => isWritable(plan, writer, state)));
+  expect(succeed).toEqual([true, true, id !== 'nas']);
 });
 
 describe('what the lab refuses', () => {
@@ -69,6 +83,16 @@ describe('what the lab refuses', () => {
       agent: 'fence_virsh',
     });
     expect(() => planLab(design)).toThrow(/kolab uses DRBD 9.*\n- fence_bob is not an IPMI device/);
+  });
+
+  test('an address that would become a second command of ip', () => {
+    const design = patchElement(designOf('san'), 'san-controller-a', { port: '10.10.1.41 dev lo\nnetns exec' });
+    expect(() => planLab(design)).toThrow('Controller A has no valid IP address.');
+  });
+
+  test('a design in which no record could be written', () => {
+    const design = engine.remove(designOf('san'), ['floating-address-192-0-2-10']);
+    expect(() => planLab(design)).toThrow('need a virtual IP address');
   });
 
   test.each([

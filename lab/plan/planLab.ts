@@ -75,7 +75,10 @@ const OWN_BRIDGE: Bridge = { name: 'lab', networkId: undefined, address: `${GATE
 export function planLab(design: Design): LabPlan {
   const analysis = engine.analyze(design);
   const { index } = analysis;
-  const reasons = whyUnsupported(index);
+  const writers = index.all(FloatingAddress).flatMap((address) => planWriter(address, analysis));
+  const reasons = [...whyUnsupported(index)];
+  if (writers.length === 0)
+    reasons.push('The clients of the lab need a virtual IP address that fails over with a mount or a service.');
   if (reasons.length > 0) throw new LabError(['The lab cannot host this design:', ...reasons].join('\n- '));
   const deployment = joinDeployments(generators.map((kind) => kind.deploy(analysis.view)));
   const deviceAddresses = [
@@ -90,7 +93,7 @@ export function planLab(design: Design): LabPlan {
     bridges,
     guests: index.all(Server).map((server, at) => planGuest(server, at, { analysis, deployment, bridges })),
     deviceAddresses: [...new Set(deviceAddresses)],
-    writers: index.all(FloatingAddress).flatMap((address) => planWriter(address, analysis)),
+    writers,
   };
 }
 

@@ -1,11 +1,11 @@
 import type { DesignIndex } from '../../src/core/model/designIndex.ts';
-import { isInSubnet, parseIp } from '../../src/core/network/subnet.ts';
+import { isInSubnet, parseIp, parseSubnet } from '../../src/core/network/subnet.ts';
 import { Cluster, FenceDevice } from '../../src/kinds/cluster/index.ts';
 import { isReactor } from '../../src/kinds/cluster/model/managers.ts';
-import { Disk, Network, Server } from '../../src/kinds/common/index.ts';
+import { Address, Disk, FloatingAddress, Network, Server } from '../../src/kinds/common/index.ts';
 import { Resource } from '../../src/kinds/drbd/index.ts';
 import { Export, Filer } from '../../src/kinds/nas/index.ts';
-import { SanArray } from '../../src/kinds/san/index.ts';
+import { SanArray, SanController } from '../../src/kinds/san/index.ts';
 
 const MAX_GUESTS = 6;
 
@@ -22,6 +22,10 @@ export function whyUnsupported(index: DesignIndex): readonly string[] {
     ...(servers > MAX_GUESTS ? [`The design has ${servers} servers. The lab boots at most ${MAX_GUESTS}.`] : []),
     ...(clusters.length === 1 && !clusters.some(isReactor) ? [] : ['The lab requires exactly one Pacemaker cluster.']),
     ...each(
+      clusters.filter(({ fencing }) => fencing === 'off'),
+      'has no fencing, so it cannot recover from a killed node safely.',
+    ),
+    ...each(
       index.all(Resource).filter(({ generation }) => generation === '9'),
       'uses DRBD 9, which Debian does not ship. Select DRBD 8.4 in a copy of the design.',
     ),
@@ -32,6 +36,15 @@ export function whyUnsupported(index: DesignIndex): readonly string[] {
     ...each(
       index.all(SanArray).filter((array) => array.transport !== 'iscsi' || array.authentication === 'mutual-chap'),
       'uses Fibre Channel or mutual CHAP. The lab provides iSCSI with one-way CHAP or without authentication.',
+    ),
+    // These addresses are passed to programs that run as root, and a design can waive the rules that check them.
+    ...each(
+      [
+        ...index.all(SanController).filter(({ port }) => !parseIp(port)),
+        ...[...index.all(Filer), ...index.all(Address), ...index.all(FloatingAddress)].filter(({ ip }) => !parseIp(ip)),
+        ...index.all(Network).filter(({ cidr }) => !parseSubnet(cidr)),
+      ],
+      'has no valid IP address.',
     ),
     ...each(
       index

@@ -1,20 +1,23 @@
 import type { ElementBase, ElementId } from '../../src/core/model/element.ts';
 import { placementOf, type SimulationState } from '../../src/core/model/simulationState.ts';
+import { resolveOffers } from '../../src/core/storage/resolveOffers.ts';
+import { engine } from '../../src/engine/engine.ts';
 import { Cluster } from '../../src/kinds/cluster/index.ts';
 import { clusterState } from '../../src/kinds/cluster/simulation/facts.ts';
-import { Network, Server } from '../../src/kinds/common/index.ts';
+import { Network, Server, Service } from '../../src/kinds/common/index.ts';
 import { Resource } from '../../src/kinds/drbd/index.ts';
 import { Brick } from '../../src/kinds/gluster/index.ts';
-import type { LabPlan } from '../plan/planLab.ts';
+import type { LabPlan, WriterPlan } from '../plan/planLab.ts';
 
 /**
  * The servers and networks that fail, one at a time: the active server, then one part of the storage. That is the
  * replication link, a GlusterFS server or a storage network.
  */
-export function faultsOf({ analysis: { index, simulation }, writers, guests }: LabPlan): readonly ElementBase[] {
+export function faultsOf({ analysis: { index, simulation }, writers }: LabPlan): readonly ElementBase[] {
+  // The mail test proves nothing unless IMAP has to fail over.
   const activeId =
-    writers.flatMap(({ managedId }) => placementOf(simulation, managedId).startedOn)[0] ??
-    guests.find(({ isClusterNode }) => isClusterNode)?.id;
+    index.all(Service).find(({ role }) => role === 'imap')?.serverId ??
+    writers.flatMap(({ managedId }) => placementOf(simulation, managedId).startedOn)[0];
   const storage =
     index.find(Network, index.all(Resource)[0]?.networkIds[0]) ??
     index.find(Server, index.all(Brick)[0]?.serverId) ??
@@ -24,7 +27,7 @@ export function faultsOf({ analysis: { index, simulation }, writers, guests }: L
 
 /**
  * The states that the simulation allows after a failure. There is one, unless two DRBD primaries lose their link. The
- * simulation then shows one loser of their race and says that it can be either, so the opposite outcome is allowed too.
+ * simulation then shows one loser of their race and reports that it can be either, so the opposite outcome is allowed too.
  */
 export function outcomesOf(
   { analysis }: LabPlan,
@@ -48,4 +51,12 @@ export function outcomesOf(
 /** The servers that a fence device has powered off. `fenced` of the simulation lacks those that had already failed. */
 export function fencedIn({ analysis: { index } }: LabPlan, state: SimulationState): ReadonlySet<ElementId> {
   return new Set([...state.fenced, ...index.all(Cluster).flatMap(({ id }) => clusterState(state, id)?.off ?? [])]);
+}
+
+/** Writes succeed if the virtual IP address runs on a server that can write to the storage of the mount. */
+export function isWritable({ analysis: { index } }: LabPlan, writer: WriterPlan, state: SimulationState): boolean {
+  const offers = resolveOffers(index, engine.layers, state);
+  return placementOf(state, writer.managedId).startedOn.some(
+    (serverId) => offers.offerOf(writer.mount.sourceId, serverId).access === 'read-write',
+  );
 }

@@ -1,22 +1,20 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isA, type ElementBase } from '../../src/core/model/element.ts';
-import { placementOf, type SimulationState } from '../../src/core/model/simulationState.ts';
-import { resolveOffers } from '../../src/core/storage/resolveOffers.ts';
-import { engine } from '../../src/engine/engine.ts';
-import { mountAround, Network } from '../../src/kinds/common/index.ts';
+import type { SimulationState } from '../../src/core/model/simulationState.ts';
+import { Network } from '../../src/kinds/common/index.ts';
 import { setNetwork } from '../hosts/network.ts';
 import type { WriterPlan } from '../plan/planLab.ts';
 import { progress, type RunResult } from '../system.ts';
-import { faultsOf, fencedIn, outcomesOf } from './faultPlan.ts';
+import { faultsOf, fencedIn, isWritable, outcomesOf } from './faultPlan.ts';
 import { sendMail } from './mail.ts';
 import { list, probesOf } from './probes.ts';
 import { RecordWriter } from './recordWriter.ts';
-import { isFailed, type Check, type CheckGroup, type Lab } from './stage.ts';
+import { isFailed, type Check, type Lab, type Report } from './stage.ts';
 
 /** An outcome counts once it has lasted this long. */
 const STABLE_SECONDS = 20;
 /** The time for reaching the predicted outcome. */
-const SETTLE_SECONDS = 480;
+const SETTLE_SECONDS = 900;
 
 interface Client {
   readonly plan: WriterPlan;
@@ -27,30 +25,30 @@ interface Client {
 interface Event {
   readonly title: string;
   readonly outcomes: readonly SimulationState[];
+  /** Writes may stay stopped. The records are then counted after the recovery. */
+  readonly isOutageAllowed?: true;
   cause(): Promise<unknown>;
 }
 
 /** Causes and ends each fault while clients write. Stops at the first event whose outcome is not the simulated one. */
-export async function injectFaults(lab: Lab): Promise<readonly CheckGroup[]> {
+export async function injectFaults(lab: Lab, report: Report): Promise<void> {
   const clients = lab.plan.writers.map((plan) => ({ plan, writer: new RecordWriter(plan.ip, plan.mount.path) }));
   for (const { writer } of clients) void writer.write();
-  const groups: CheckGroup[] = [];
   let state = lab.plan.analysis.simulation;
   const play = async (event: Event, lastCheck?: () => Promise<Check>): Promise<boolean> => {
     const result = await observe(lab, clients, state, event);
     const checks = lastCheck ? [...result.checks, await lastCheck()] : result.checks;
-    groups.push({ title: event.title, checks });
+    report({ title: event.title, checks });
     state = result.state;
     return !checks.some(isFailed);
   };
   try {
-    if (!(await play({ title: 'Normal state', outcomes: [state], cause: () => Promise.resolve() }))) return groups;
+    if (!(await play({ title: 'Normal state', outcomes: [state], cause: () => Promise.resolve() }))) return;
     for (const [at, element] of faultsOf(lab.plan).entries()) {
       const readMail = at === 0 ? await sendMail(lab.plan) : undefined;
       if (!(await play(failure(lab, element, state, 2 * at), readMail))) break;
       if (!(await play(recovery(lab, element, state, 2 * at + 1)))) break;
     }
-    return groups;
   } finally {
     for (const { writer } of clients) writer.stop();
     for (const guest of lab.guests) guest.isHeld = false;
@@ -62,6 +60,7 @@ function failure({ plan, guests }: Lab, element: ElementBase, before: Simulation
   return {
     title: isNetwork ? `Cut the network ${element.name}` : `Kill ${element.name}`,
     outcomes: outcomesOf(plan, before, element.id, at),
+    isOutageAllowed: true,
     cause: async () => {
       for (const guest of guests) guest.isHeld = true;
       if (isNetwork) await setNetwork(plan, element.id, false);
@@ -99,9 +98,10 @@ async function observe(
   const timesFenced = lab.guests.map((guest) => guest.timesFenced);
   const started = Date.now();
   await event.cause();
-  let [stableSince, waitingFor] = [Date.now(), ''];
+  let matchingSince: number | undefined;
+  let waitingFor = '';
   for (;;) {
-    await sleep(6000);
+    await sleep(10_000);
     const probed = await runProbes(lab);
     const fenced = lab.guests.filter((guest, at) => guest.timesFenced !== timesFenced[at]);
     const state =
@@ -123,13 +123,29 @@ async function observe(
       .filter(isFailed)
       .map(({ subject, observed }) => `${subject}: ${observed}`)
       .join('; ');
-    if (differences !== '') stableSince = Date.now();
     if (differences !== '' && differences !== waitingFor) progress(`    Waiting. ${differences}`);
     waitingFor = differences;
-    if (Date.now() - stableSince < STABLE_SECONDS * 1000 && Date.now() - started < SETTLE_SECONDS * 1000) continue;
-    const records = await Promise.all(clients.map(({ writer }) => recordChecks(writer, started)));
-    return { state, checks: [...checks, ...records.flat()] };
+    matchingSince = differences === '' ? (matchingSince ?? Date.now()) : undefined;
+    const seconds = clients.every(({ writer }) => writer.isWriting) ? STABLE_SECONDS : monitorSeconds(lab);
+    const isStable = matchingSince !== undefined && Date.now() - matchingSince >= seconds * 1000;
+    if (!isStable && Date.now() - started < SETTLE_SECONDS * 1000) continue;
+    const stable = { subject: `As simulated for ${seconds} s`, expected: 'yes', observed: isStable ? 'yes' : 'no' };
+    const records = await Promise.all(
+      clients.map(({ writer }) => recordChecks(writer, started, event.isOutageAllowed)),
+    );
+    return { state, checks: [...checks, stable, ...records.flat()] };
   }
+}
+
+/** The time in which the cluster would react to blocked storage: the longest monitor interval plus its timeout. */
+function monitorSeconds({ plan }: Lab): number {
+  const monitors = plan.analysis.managed
+    .flatMap(({ operations }) => operations)
+    .filter(({ name }) => name === 'monitor');
+  return Math.max(
+    STABLE_SECONDS,
+    ...monitors.map(({ interval, timeout }) => parseInt(interval, 10) + parseInt(timeout, 10)),
+  );
 }
 
 interface Probed {
@@ -154,21 +170,18 @@ function runProbes({ plan, guests }: Lab): Promise<readonly Probed[]> {
   );
 }
 
-/** Writes succeed if the address runs on a server that can write to the mount. */
-function writeCheck({ plan: { analysis } }: Lab, { plan, writer }: Client, state: SimulationState): Check {
-  const offers = resolveOffers(analysis.index, engine.layers, state);
-  const isWritable = placementOf(state, plan.managedId).startedOn.some((serverId) => {
-    const mount = mountAround(plan.mount.path, serverId, analysis.index);
-    return mount && offers.offerOf(mount.id, serverId).access === 'read-write';
-  });
+function writeCheck(lab: Lab, { plan, writer }: Client, state: SimulationState): Check {
   const text = (succeeds: boolean): string => (succeeds ? 'succeed' : 'stop');
-  return { subject: `Writes to ${writer.ip}`, expected: text(isWritable), observed: text(writer.isWriting) };
+  return {
+    subject: `Writes to ${writer.ip}`,
+    expected: text(isWritable(lab.plan, plan, state)),
+    observed: text(writer.isWriting),
+  };
 }
 
-/** While writes are stopped, the records cannot be read either. They are checked after the recovery. */
-async function recordChecks(writer: RecordWriter, since: number): Promise<readonly Check[]> {
+async function recordChecks(writer: RecordWriter, since: number, isOutageAllowed = false): Promise<readonly Check[]> {
   const outage = { subject: `Write outage at ${writer.ip}`, observed: `${writer.outageSince(since).toFixed(0)} s` };
-  if (!writer.isWriting) return [outage];
+  if (isOutageAllowed && !writer.isWriting) return [outage];
   const subject = `Lost records, of ${writer.count} acknowledged`;
   return [outage, { subject, expected: '0', observed: String((await writer.countLost()) ?? 'unreadable') }];
 }

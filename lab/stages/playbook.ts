@@ -7,6 +7,8 @@ import { configureMail } from './mail.ts';
 import { confirmations, runPhase } from './runbook.ts';
 import type { Lab } from './stage.ts';
 
+const PLAYBOOK_SECONDS = 3600;
+
 /** Deploys as the playbook describes: run it until it stops at the fencing test, run that script, and run it again. */
 export async function deployWithPlaybook(lab: Lab): Promise<void> {
   const given = lab.plan.deployment.secrets.filter(({ origin }) => origin.type === 'given');
@@ -33,6 +35,7 @@ function runPlaybook(lab: Lab): Promise<RunResult> {
       ANSIBLE_PIPELINING: 'true',
       ANSIBLE_TIMEOUT: '120',
     },
+    seconds: PLAYBOOK_SECONDS,
     log: join(lab.folder, 'ansible.log'),
     onLine: (line) => {
       const task = /^TASK \[(.*)\]/.exec(line)?.[1];

@@ -5,7 +5,7 @@ import { RECORD_PORT } from '../hosts/initramfs.ts';
 
 const INTERVAL_MS = 250;
 /** A client gives up on a silent connection after this time, and connects again. */
-const PATIENCE_MS = 5000;
+const TIMEOUT_MS = 5000;
 
 /** A client that writes numbered records and remembers which of them the server acknowledged. */
 export class RecordWriter {
@@ -30,7 +30,7 @@ export class RecordWriter {
   async write(): Promise<void> {
     let number = 0;
     while (!this.#isStopped) {
-      const { socket, ask } = this.#connect(PATIENCE_MS);
+      const { socket, ask } = this.#connect(TIMEOUT_MS);
       while (!this.#isStopped && (await ask(`${this.#file}\t${(number += 1)}`)) === 'ok') {
         this.#acknowledged.set(number, Date.now());
         await sleep(INTERVAL_MS);
@@ -46,7 +46,7 @@ export class RecordWriter {
 
   /** True if a record was acknowledged in the last few seconds. */
   get isWriting(): boolean {
-    return ([...this.#acknowledged.values()].at(-1) ?? 0) > Date.now() - PATIENCE_MS;
+    return ([...this.#acknowledged.values()].at(-1) ?? 0) > Date.now() - TIMEOUT_MS;
   }
 
   /** The longest time without an acknowledgment from `since` until now, in seconds. */

@@ -1,6 +1,6 @@
 import type { Guest } from '../hosts/guest.ts';
 import { phasesOf, runPhase } from './runbook.ts';
-import type { CheckGroup, Lab } from './stage.ts';
+import type { Lab, Report } from './stage.ts';
 
 /** Lists the files in /etc with their times, the running services with the id of their start, mounts and the CIB. */
 const HOST_STATE = `set -e
@@ -10,7 +10,7 @@ findmnt --real --noheadings --list
 ! command -v cibadmin >/dev/null || cibadmin --query --scope configuration`;
 
 /** Runs all scripts again without confirming anything, and checks that the hosts are unchanged. */
-export async function rerunRunbook(lab: Lab): Promise<readonly CheckGroup[]> {
+export async function rerunRunbook(lab: Lab, report: Report): Promise<void> {
   const before = await Promise.all(lab.guests.map(stateOf));
   for (const phase of phasesOf(lab.folder)) await runPhase(lab, phase, '');
   const after = await Promise.all(lab.guests.map(stateOf));
@@ -19,7 +19,7 @@ export async function rerunRunbook(lab: Lab): Promise<readonly CheckGroup[]> {
     const changed = [...old.filter((line) => !now.includes(line)), ...now.filter((line) => !old.includes(line))];
     return { subject: `Changes on ${name}`, expected: 'none', observed: changed.join('; ') || 'none' };
   });
-  return [{ title: 'Second run of the runbook', checks }];
+  report({ title: 'Second run of the runbook', checks });
 }
 
 async function stateOf(guest: Guest): Promise<readonly string[]> {

@@ -11,9 +11,11 @@ export interface Lab {
 /** A part of a run. A resumed run continues after the last stage that was completed. */
 export interface Stage {
   readonly name: string;
-  /** Throws if the run cannot continue. Other failures are returned as checks. */
-  run(lab: Lab): Promise<readonly CheckGroup[]>;
+  /** Throws if it cannot finish. The checks that it has reported until then are kept. */
+  run(lab: Lab, report: Report): Promise<void>;
 }
+
+export type Report = (group: CheckGroup) => void;
 
 /** The checks of one event, such as a fault. */
 export interface CheckGroup {

@@ -217,6 +217,13 @@ export -f my_print_defaults`;
     });
   });
 
+  test('is refused if an earlier bundle mounts it from other storage', () => {
+    const host = freshHost();
+    expect(prepare(host).status).toBe(0);
+    host.run(`sed -i s,/srv/kolab/,/srv/old/, "$(find . -name binds)"`);
+    expect(preflight(host)).toEqual({ status: 1, output: expect.stringContaining('/srv/old/mysql') as string });
+  });
+
   test('is refused if the service is configured to use another local directory', () => {
     const host = freshHost();
     host.put('options', `--datadir=${host.root}/data\n`);

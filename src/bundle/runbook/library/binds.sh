@@ -3,8 +3,8 @@
 need_bindable() {
   local directory bound
   for bound in "${@:4}"; do
-    if leads_below "$bound" "$1" && [ "$(place_of "$bound")" != "$(realpath -m "$2$bound")" ]; then
-      fail "the data of $bound is in $(place_of "$bound"), but the design expects it in $2$bound. Correct the data directory of the service in the design"
+    if { bound_to "$bound" >/dev/null || leads_below "$bound" "$1"; } && [ "$(data_path_of "$bound")" != "$(realpath -m "$2$bound")" ]; then
+      fail "the data of $bound is in $(data_path_of "$bound"), but the design expects it in $2$bound. Correct the data directory of the service in the design"
     fi
     if [ -L "$bound" ] && leads_below "$bound" "$1" && systemctl is-active --quiet "$3"; then
       fail "$bound is a symbolic link, which this bundle replaces with a mount. Stop $3 first, so that it stays stopped on all hosts. With Pacemaker, set target-role=Stopped. With drbd-reactor, stop drbd-reactor on all hosts and then the drbd-services@ target. The runbook starts the service again"
@@ -47,20 +47,20 @@ bind_data() {
   done
 }
 
-# are_labeled_alike DIRECTORY...: succeeds if the SELinux policy labels the source of each mount point like the mount point.
-are_labeled_alike() {
+# has_fcontext_equivalence DIRECTORY...: succeeds if the SELinux policy labels the source of each mount point like the mount point.
+has_fcontext_equivalence() {
   local directory
   for directory in "$@"; do
-    [ "$(matchpathcon -n "$(place_of "$directory")")" = "$(matchpathcon -n "$directory")" ] || return 1
+    [ "$(matchpathcon -n "$(data_path_of "$directory")")" = "$(matchpathcon -n "$directory")" ] || return 1
   done
 }
 
-# label_alike DIRECTORY...: adds the rules that keep these labels when the filesystem is relabeled (semanage-fcontext(8), -e).
-label_alike() {
+# add_fcontext_equivalence DIRECTORY...: adds the rules that keep these labels when the filesystem is relabeled (semanage-fcontext(8), -e).
+add_fcontext_equivalence() {
   local directory
   for directory in "$@"; do
-    are_labeled_alike "$directory" || semanage fcontext -a -e "$directory" "$(place_of "$directory")" ||
-      fail "cannot add the SELinux rule for $(place_of "$directory"). Check semanage fcontext -l -C for a conflicting rule"
+    has_fcontext_equivalence "$directory" || semanage fcontext -a -e "$directory" "$(data_path_of "$directory")" ||
+      fail "cannot add the SELinux rule for $(data_path_of "$directory"). Check semanage fcontext -l -C for a conflicting rule"
   done
 }
 
@@ -70,7 +70,7 @@ label_data() {
   selinuxenabled || return 0
   restorecon "$1"
   while read -r directory; do
-    restorecon -R "$(place_of "$directory")" || fail "cannot label $(place_of "$directory")"
+    restorecon -R "$(data_path_of "$directory")" || fail "cannot label $(data_path_of "$directory")"
   done
 }
 

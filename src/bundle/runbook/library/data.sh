@@ -24,8 +24,8 @@ bound_to() {
   return 1
 }
 
-# place_of DIRECTORY: prints the path that holds the data of the directory, whether it is reached by a link or by a mount.
-place_of() {
+# data_path_of DIRECTORY: prints the path that holds the data of the directory, whether it is reached by a link or by a mount.
+data_path_of() {
   if bound_to "$1" >/dev/null; then realpath -m "$(bound_to "$1")"; else realpath -m "$1"; fi
 }
 
@@ -33,7 +33,7 @@ place_of() {
 leads_below() {
   local mount
   mount=$(realpath -m "$2")
-  case $(place_of "$1") in
+  case $(data_path_of "$1") in
     "$mount" | "$mount"/*) ;;
     *) return 1 ;;
   esac
@@ -48,7 +48,7 @@ holds_data() {
 }
 
 # is_hidden DIRECTORY MOUNT: succeeds if the directory contains local data that the mount would hide.
-is_hidden() { leads_below "$1" "$2" && ! mountpoint -q "$2" && holds_data "$(place_of "$1")"; }
+is_hidden() { leads_below "$1" "$2" && ! mountpoint -q "$2" && holds_data "$(data_path_of "$1")"; }
 
 # lead_to MOUNT: reads directories from standard input, one per line. Succeeds if all of them resolve to paths under the mount
 # point, mounted or not, and none contains data that the mount would hide.
@@ -73,10 +73,10 @@ lie_on() {
     lead_to "$1" <<<"$directory" || rc=1
     if ! leads_below "$directory" "$1" || ! mountpoint -q "$1"; then
       continue
-    elif [ ! -d "$(place_of "$directory")" ]; then
+    elif [ ! -d "$(data_path_of "$directory")" ]; then
       say "  $directory does not exist although $1 is mounted"
       rc=1
-    elif [ "$(stat -L -c %d "$(place_of "$directory")")" != "$(stat -c %d "$1")" ]; then
+    elif [ "$(stat -L -c %d "$(data_path_of "$directory")")" != "$(stat -c %d "$1")" ]; then
       say "  $directory is not on the filesystem mounted at $1"
       rc=1
     fi
@@ -120,7 +120,7 @@ copy_data() {
   mount=$(realpath -m "$1")
   while read -r directory; do
     if ! leads_below "$directory" "$1"; then continue; fi
-    at=$(place_of "$directory")
+    at=$(data_path_of "$directory")
     copy=$2${at#"$mount"}
     if holds_data "$copy"; then
       [ ! -d "$directory.before-quorate" ] || grep -qxsF -- "$at" "$copied" ||

@@ -76,5 +76,6 @@ test('a chosen version stays through other edits', () => {
   hand.fill('data', 'generation', '8.4');
   hand.fill('data', 'port', 7790);
   expect(versionsOf(hand.design)).toEqual(['8.4']);
+  expect(versionsOf(withTarget(hand.design, 'el-8'))).toEqual(['8.4']);
   expect(versionsOf(withTarget(drbd9Design('drbd-single-primary'), 'debian-13'))).toEqual(['9']);
 });

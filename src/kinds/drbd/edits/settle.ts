@@ -44,7 +44,7 @@ function hasOutgrown84(resource: Resource, before: ManagerInfo, after: ManagerIn
     replicasOf(after.index, resource.id).length > Math.max(2, replicasOf(before.index, old.id).length) ||
     resource.networkIds.length > Math.max(1, old.networkIds.length) ||
     (isUnderReactor && !usesDrbdQuorumManager(old, before)) ||
-    (targetOs !== before.index.design.targetOs && defaultGeneration(targetOs) === '9')
+    (defaultGeneration(before.index.design.targetOs) === '8.4' && defaultGeneration(targetOs) === '9')
   );
 }
 

@@ -97,8 +97,8 @@ function rulesPart(unit: string, bound: readonly string[]): Part {
     phase: 'files',
     stage: 'selinux',
     title: `Define the SELinux labels for the data of ${unit}`,
-    done: `! selinuxenabled || are_labeled_alike ${words}`,
-    run: `label_alike ${words}`,
+    done: `! selinuxenabled || has_fcontext_equivalence ${words}`,
+    run: `add_fcontext_equivalence ${words}`,
   };
 }
 

@@ -1,20 +1,16 @@
 import { existsSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { storageFolder } from './devices/storageFolder.ts';
 import type { StageResult } from './report.ts';
 import type { Lab } from './stages/stage.ts';
-import { LabError, run } from './system.ts';
+import { LabError, run } from './support/system.ts';
 
 /** The state of a run between two stages. The memory and the disks of the guests are snapshots in their disk images. */
 export interface Checkpoint {
   /** The manifest of the bundle. After a change, the runbook must start again with its first script. */
   readonly manifest: string;
   readonly results: readonly StageResult[];
-}
-
-/** The folder with the disk images of arrays and filers. */
-export function storageFolder(runFolder: string): string {
-  return join(runFolder, 'storage');
 }
 
 export function hasCheckpoint(runFolder: string): boolean {

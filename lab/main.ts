@@ -7,12 +7,12 @@ import { QuorateError } from '../src/api/errors.ts';
 import type { BundleEntry } from '../src/bundle/files/bundleEntry.ts';
 import { hasCheckpoint } from './checkpoint.ts';
 import { ensureImage, type Image } from './hosts/images.ts';
-import { readOptions, USAGE, type Options } from './options.ts';
+import { readOptions, USAGE, type Options } from './support/options.ts';
 import { labDesign, SUITES } from './plan/labDesign.ts';
 import { planLab, type LabPlan } from './plan/planLab.ts';
 import { missingPrerequisites } from './prerequisites.ts';
 import { EXIT, runLab } from './runLab.ts';
-import { LabError } from './system.ts';
+import { LabError } from './support/system.ts';
 
 /**
  * The command runs twice. The outer process builds the images, which needs the network. The inner one is the first process

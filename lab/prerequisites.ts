@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Filer } from '../src/kinds/nas/index.ts';
 import { SanArray } from '../src/kinds/san/index.ts';
-import type { Options } from './options.ts';
+import type { Options } from './support/options.ts';
 import type { LabPlan } from './plan/planLab.ts';
 
 /** The programs that every run needs, with their Debian packages. */

@@ -1,20 +1,21 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { removeDisks, restoreCheckpoint, saveCheckpoint, storageFolder } from './checkpoint.ts';
+import { removeDisks, restoreCheckpoint, saveCheckpoint } from './checkpoint.ts';
 import { startDevices } from './devices/startDevices.ts';
+import { storageFolder } from './devices/storageFolder.ts';
 import { Guest } from './hosts/guest.ts';
 import type { Image } from './hosts/images.ts';
 import { createInitramfs } from './hosts/initramfs.ts';
 import { createNetwork } from './hosts/network.ts';
 import { createDisks, createLogicalVolumes, createSshConfig } from './hosts/provision.ts';
 import { hasKvm } from './hosts/qemuCommand.ts';
-import type { Options } from './options.ts';
+import type { Options } from './support/options.ts';
 import type { LabPlan } from './plan/planLab.ts';
 import { hasPassed, printReport, type StageResult } from './report.ts';
 import { copyBundle, enterSecrets } from './stages/runbook.ts';
 import type { CheckGroup, Lab, Stage } from './stages/stage.ts';
 import { stagesOf } from './stages/stagesOf.ts';
-import { LabError, progress, run } from './system.ts';
+import { LabError, progress, run } from './support/system.ts';
 
 export const EXIT = { passed: 0, failed: 1, cannotRun: 2, interrupted: 130 } as const;
 

@@ -1,4 +1,4 @@
-// Checks the imports of src and e2e against importRules.mjs. Type imports and dynamic imports count.
+// Checks the imports of src, e2e and lab against importRules.mjs. Type imports and dynamic imports count.
 // dependency-cruiser cannot replace this: it does not support TypeScript 7, and its swc parser fails on TSX.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
@@ -7,7 +7,7 @@ import { isTest, LAYERS, RESTRICTIONS, TEST_RESTRICTIONS } from './importRules.m
 
 /** All imports below `root` as `{ from, to }`: paths relative to `root`, or a package name. */
 export function readImports(root) {
-  const files = ['src', 'e2e'].flatMap((folder) =>
+  const files = ['src', 'e2e', 'lab'].flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true })
       .filter((path) => /\.tsx?$/.test(path))
       .map((path) => posix.join(folder, ...path.split(sep))),

@@ -20,6 +20,7 @@ export const LAYERS = {
   'src/kinds': ['contract', 'common', ['cluster', 'drbd', 'gluster', 'nas', 'san']],
   'src/kinds/*': ['model', 'simulation', 'diagram', 'edits', 'generate', ['import', 'rules']],
   'src/app': ['ui', 'state', 'commands', 'components', 'features', 'shell', 'viewer'],
+  lab: ['support', 'plan', 'hosts', 'devices', 'stages'],
 };
 
 const PURE = /^src\/(core|formats|diagram|bundle|import|kinds|templates|engine)\//;
@@ -66,7 +67,7 @@ export const RESTRICTIONS = [
   {
     reason: 'source code does not import test code',
     from: /^src\//,
-    to: /\.test\.tsx?$|^(tests|e2e|bench)\/|^(vitest|fast-check)$/,
+    to: /\.test\.tsx?$|^(tests|e2e|bench|lab)\/|^(vitest|fast-check)$/,
   },
 ];
 

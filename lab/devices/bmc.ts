@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { FenceDevice } from '../../src/kinds/cluster/index.ts';
 import type { Guest } from '../hosts/guest.ts';
-import { progress, run, startDaemon } from '../system.ts';
+import { progress, run, startDaemon } from '../support/system.ts';
 
 const IPMI_PORT = 623;
 

@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs';
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Export, Filer } from '../../src/kinds/nas/index.ts';
-import { storageFolder } from '../checkpoint.ts';
 import type { LabPlan } from '../plan/planLab.ts';
-import { run, startDaemon } from '../system.ts';
+import { run, startDaemon } from '../support/system.ts';
+import { storageFolder } from './storageFolder.ts';
 
 /** Serves the exports of each filer with NFS-Ganesha. */
 export async function startFilers({ analysis: { index } }: LabPlan, runFolder: string): Promise<void> {

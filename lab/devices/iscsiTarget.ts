@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { Lun, SanArray, SanController } from '../../src/kinds/san/index.ts';
 import { initiatorsOf } from '../../src/kinds/san/model/sanPaths.ts';
 import { wwidOf } from '../../src/kinds/san/model/wwidOf.ts';
-import { storageFolder } from '../checkpoint.ts';
 import type { LabPlan } from '../plan/planLab.ts';
-import { attempt, run, startDaemon, waitFor } from '../system.ts';
+import { attempt, run, startDaemon, waitFor } from '../support/system.ts';
+import { storageFolder } from './storageFolder.ts';
 
 /** Serves the LUNs of all arrays with tgt. */
 export async function startIscsiTarget(plan: LabPlan, runFolder: string, password: string): Promise<void> {

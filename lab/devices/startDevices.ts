@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { FenceDevice } from '../../src/kinds/cluster/index.ts';
 import type { Guest } from '../hosts/guest.ts';
 import type { LabPlan } from '../plan/planLab.ts';
-import { startDaemon } from '../system.ts';
+import { startDaemon } from '../support/system.ts';
 import { startBmc } from './bmc.ts';
 import { startFilers } from './filer.ts';
 import { startIscsiTarget } from './iscsiTarget.ts';

@@ -4,7 +4,7 @@ import { openSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { GuestPlan } from '../plan/planLab.ts';
-import { attempt, LabError, outputOf, waitFor, type RunOptions, type RunResult } from '../system.ts';
+import { attempt, LabError, outputOf, waitFor, type RunOptions, type RunResult } from '../support/system.ts';
 import type { Image } from './images.ts';
 import { qemuCommand, SNAPSHOT, type Boot } from './qemuCommand.ts';
 

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { progress, run } from '../system.ts';
+import { progress, run } from '../support/system.ts';
 import script from './image.sh?raw';
 
 /** A root filesystem as a raw disk image, and the files with which QEMU boots it. */

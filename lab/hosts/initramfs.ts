@@ -2,7 +2,7 @@ import { mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { logicalVolumeAt, type GuestPlan } from '../plan/planLab.ts';
 import { GATEWAY } from '../plan/whyUnsupported.ts';
-import { run } from '../system.ts';
+import { run } from '../support/system.ts';
 import type { Guest } from './guest.ts';
 import recordServer from './records.pl?raw';
 

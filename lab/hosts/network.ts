@@ -1,6 +1,6 @@
 import type { ElementId } from '../../src/core/model/element.ts';
 import type { LabPlan } from '../plan/planLab.ts';
-import { run } from '../system.ts';
+import { run } from '../support/system.ts';
 
 /** Creates one bridge per network and one tap device per guest and network, in the current network namespace. */
 export async function createNetwork({ bridges, guests, deviceAddresses }: LabPlan): Promise<void> {

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { quoteShell } from '../../src/formats/shell.ts';
 import { logicalVolumeAt } from '../plan/planLab.ts';
-import { run } from '../system.ts';
+import { run } from '../support/system.ts';
 import type { Guest } from './guest.ts';
 import { diskFile } from './qemuCommand.ts';
 

@@ -6,8 +6,8 @@ import { engine } from '../../src/engine/engine.ts';
 import { Disk, FloatingAddress, Service } from '../../src/kinds/common/index.ts';
 import { Lun } from '../../src/kinds/san/index.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
-import type { Options } from '../options.ts';
-import { LabError } from '../system.ts';
+import type { Options } from '../support/options.ts';
+import { LabError } from '../support/system.ts';
 
 /** Large enough for the data of all five services, and small enough for a quick initial synchronization. */
 const DISK_BYTES = 640 * 1024 ** 2;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { bundleDesign } from '../../src/api/bundleDesign.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { faultsOf, fencedIn, isWritable, outcomesOf } from '../stages/faultPlan.ts';
+import { faultsOf, fencedIn, isWritable, outcomesOf } from './faultPlan.ts';
 import { labDesign } from './labDesign.ts';
 import { planLab } from './planLab.ts';
 

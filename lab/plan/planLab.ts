@@ -20,7 +20,7 @@ import {
 import { generators } from '../../src/kinds/generators.ts';
 import { Filer } from '../../src/kinds/nas/index.ts';
 import { SanController } from '../../src/kinds/san/index.ts';
-import { LabError } from '../system.ts';
+import { LabError } from '../support/system.ts';
 import { GATEWAY, whyUnsupported } from './whyUnsupported.ts';
 
 /** Everything that the lab sets up for a design. */

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { floatingAddressesOf, groupOf, Service } from '../../src/kinds/common/index.ts';
 import type { LabPlan } from '../plan/planLab.ts';
-import { attempt, outputOf, waitFor, type RunResult } from '../system.ts';
+import { attempt, outputOf, waitFor, type RunResult } from '../support/system.ts';
 import type { Check, Lab } from './stage.ts';
 
 const USER = 'labuser';

@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PHASE_NAMES, PHASES } from '../../src/bundle/runbook/phases.ts';
 import { DEVICE_PASSWORD } from '../devices/startDevices.ts';
-import { attempt, outputOf, progress, type RunResult } from '../system.ts';
+import { attempt, outputOf, progress, type RunResult } from '../support/system.ts';
 import { configureMail } from './mail.ts';
 import { confirmations, runPhase } from './runbook.ts';
 import type { Lab } from './stage.ts';

@@ -5,7 +5,7 @@ import { PHASE_NAMES, PHASES, SERIAL_PHASES, SUPERVISED_PHASES, type Phase } fro
 import { quoteShell } from '../../src/formats/shell.ts';
 import { DEVICE_PASSWORD } from '../devices/startDevices.ts';
 import type { Guest } from '../hosts/guest.ts';
-import { outputOf, progress, run } from '../system.ts';
+import { outputOf, progress, run } from '../support/system.ts';
 import { configureMail } from './mail.ts';
 import type { Lab } from './stage.ts';
 

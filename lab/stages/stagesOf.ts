@@ -1,5 +1,5 @@
 import { PHASES } from '../../src/bundle/runbook/phases.ts';
-import type { Options } from '../options.ts';
+import type { Options } from '../support/options.ts';
 import { injectFaults } from './faults.ts';
 import { deployWithPlaybook } from './playbook.ts';
 import { rerunRunbook } from './rerun.ts';

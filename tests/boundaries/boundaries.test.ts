@@ -10,7 +10,7 @@ const project = join(import.meta.dirname, '../..');
 function scratchProject(files: Record<string, string>): string {
   const root = mkdtempSync(join(tmpdir(), 'quorate-boundaries-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
-  for (const [file, source] of Object.entries({ 'e2e/empty.ts': '', ...files })) {
+  for (const [file, source] of Object.entries({ 'e2e/empty.ts': '', 'lab/empty.ts': '', ...files })) {
     mkdirSync(dirname(join(root, file)), { recursive: true });
     writeFileSync(join(root, file), source);
   }

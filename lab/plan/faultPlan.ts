@@ -7,7 +7,7 @@ import { clusterState } from '../../src/kinds/cluster/simulation/facts.ts';
 import { Network, Server, Service } from '../../src/kinds/common/index.ts';
 import { Resource } from '../../src/kinds/drbd/index.ts';
 import { Brick } from '../../src/kinds/gluster/index.ts';
-import type { LabPlan, WriterPlan } from '../plan/planLab.ts';
+import type { LabPlan, WriterPlan } from './planLab.ts';
 
 /**
  * The servers and networks that fail, one at a time: the active server, then one part of the storage. That is the

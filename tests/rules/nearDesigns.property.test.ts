@@ -1,11 +1,13 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import type { Finding } from '../../src/core/rules/rule.ts';
 import { isBlocking } from '../../src/core/rules/runRules.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
+import { productionExamples } from '../../src/templates/production/index.ts';
 import { nearDesign } from '../arbitraries/nearDesign.ts';
 import { deepFreeze } from '../support/deepFreeze.ts';
 import { isFull } from '../support/full.ts';
@@ -42,7 +44,7 @@ test(
 );
 
 test(
-  'every fix mends: its finding goes, no error comes, and a second click does nothing',
+  'every fix clears its finding, adds no error, and changes nothing when applied again',
   () => {
     fc.assert(
       fc.property(nearDesign, (design) => {
@@ -66,6 +68,13 @@ test(
   },
   SLOW,
 );
+
+test('the fix for a service without a mount adds no standby that already runs a service of that role', () => {
+  const haNfs = engine.startFrom(productionExamples.find(({ id }) => id === 'ha-nfs')!);
+  const design = patchElement(haNfs, 'service-web', { dataPath: '/srv/elsewhere' });
+  const fix = engine.analyze(design).findings.find((finding) => finding.fix?.label.startsWith('Store the data'))?.fix;
+  expect(errorsOf(engine.analyze(fix!.edit(design, idsFor(design))).findings)).toEqual([]);
+});
 
 test(
   'no two rules say the same of one element',

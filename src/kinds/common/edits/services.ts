@@ -5,6 +5,7 @@ import type { ElementId } from '../../../core/model/element.ts';
 import { isPlainPath } from '../../../core/model/isPlainPath.ts';
 import { candidateServersOf, isBelow } from '../model/dataMount.ts';
 import { Mount, Service } from '../model/elements/index.ts';
+import { servicesOfRole } from '../model/servicesOfRole.ts';
 
 export type Role = Service['role'];
 
@@ -38,7 +39,10 @@ export function addService(
 /** Puts the data of a service into a mount: it runs where the mount lives and moves with it. */
 export function putIntoMount(sketch: EditBuilder, service: Service, mount: Mount): void {
   const dataPath = freeDataPath(sketch.index, mount, SERVICE_LABELS[service.role].directory, service.id);
-  const standbyIds = standbysIn(sketch.index, mount, mount.serverId);
+  // A server has one unit per role, so it does not become a standby if another service uses that unit.
+  const standbyIds = standbysIn(sketch.index, mount, mount.serverId).filter(
+    (id) => candidateServersOf(service).includes(id) || servicesOfRole(service.role, id, sketch.index).length === 0,
+  );
   sketch.patch(service, { serverId: mount.serverId, standbyIds, dataPath });
 }
 

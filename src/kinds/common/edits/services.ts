@@ -41,7 +41,9 @@ export function putIntoMount(sketch: EditBuilder, service: Service, mount: Mount
   const dataPath = freeDataPath(sketch.index, mount, SERVICE_LABELS[service.role].directory, service.id);
   // A server has one unit per role, so it does not become a standby if another service uses that unit.
   const standbyIds = standbysIn(sketch.index, mount, mount.serverId).filter(
-    (id) => candidateServersOf(service).includes(id) || servicesOfRole(service.role, id, sketch.index).length === 0,
+    (id) =>
+      candidateServersOf(service).includes(id) ||
+      servicesOfRole(service.role, id, sketch.index).every((other) => other.id === service.id),
   );
   sketch.patch(service, { serverId: mount.serverId, standbyIds, dataPath });
 }

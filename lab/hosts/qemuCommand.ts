@@ -25,10 +25,11 @@ export function diskFile(folder: string, number: number): string {
   return join(folder, `disk${number}.qcow2`);
 }
 
+/** Some cloud machines have `/dev/kvm` without hardware virtualization. It then runs only kernels that were built for it. */
 export function hasKvm(): boolean {
   try {
     accessSync('/dev/kvm', constants.R_OK | constants.W_OK);
-    return process.arch === 'x64';
+    return /^flags\s*:.* (vmx|svm)\b/m.test(readFileSync('/proc/cpuinfo', 'utf8'));
   } catch {
     return false;
   }

@@ -49,7 +49,7 @@ export async function runLab(
   const isLast = ({ name }: { readonly name: string }): boolean => name.startsWith(`${options.until}-`);
   if (results.some(isLast)) throw new LabError(`The checkpoint is already at or after step ${options.until}.`);
 
-  let saving = Promise.resolve();
+  let saving: Promise<StageResult> | undefined;
   const work = async (): Promise<'Passed' | 'Failed' | 'Stopped'> => {
     const booted = await runStage(lab, { name: 'Boot', run: () => boot(lab, options) });
     if (!hasPassed(booted)) results.push(booted);
@@ -59,7 +59,15 @@ export async function runLab(
       results.push(result);
       if (!hasPassed(result)) break;
       if (isLast(stage) || (result.seconds >= CHECKPOINT_SECONDS && at < stages.length - 1)) {
-        await (saving = saveCheckpoint(lab, { manifest, results }));
+        const checkpoint = { manifest, results: [...results] };
+        const outcome = await (saving = runStage(lab, {
+          name: 'Checkpoint',
+          run: () => saveCheckpoint(lab, checkpoint),
+        }));
+        if (!hasPassed(outcome)) {
+          results.push(outcome);
+          break;
+        }
       }
       if (isLast(stage)) return 'Stopped';
     }

@@ -77,7 +77,7 @@ end_phase() {
   [ "$PROBLEMS" -eq 0 ] || fail "$PROBLEMS of the checks failed. Fix the problems reported above, then run this script again"
   mkdir -p "$STATE/$DESIGN"
   (cd "$BUNDLE" && sha256sum MANIFEST.sha256) >"$STATE/$DESIGN/$PHASE"
-  # The fencing test cuts the power, possibly seconds from now. A plain sync could hang on a network mount.
+  # Flush now, because the fencing test powers this host off. Syncing all filesystems could hang on a network mount.
   sync --file-system /etc "$STATE"
   say "$PHASE: done on $HOST."
 }

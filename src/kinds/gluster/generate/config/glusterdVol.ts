@@ -24,6 +24,9 @@ export function glusterdVol(peer: Peer, pool: Pool | undefined): readonly Config
     'transport-type socket',
     'transport.socket.keepalive-time 10',
     'transport.socket.keepalive-interval 2',
+    // Keepalive applies only to idle connections. Without this timeout, a command that is sent just after a peer has lost
+    // power holds the volume lock until TCP gives up, which takes about 15 minutes (tcp(7), tcp_retries2).
+    'transport.tcp-user-timeout 30',
     'transport.socket.read-fail-log off',
     'transport.socket.listen-port 24007',
     'ping-timeout 0',

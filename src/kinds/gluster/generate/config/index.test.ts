@@ -113,6 +113,14 @@ test.each<[string, GlusterDesign['pool'], number, number]>([
   }
 });
 
+test('glusterd gives up on a peer that does not acknowledge a request, before the two minutes of the gluster command', () => {
+  const files = configs(engine.analyze(glusterDesign({ form: 'replicate', bricks: 3 })).view);
+  const seconds = files
+    .filter(({ path }) => path === 'etc/glusterfs/glusterd.vol')
+    .flatMap(({ lines }) => lines.flatMap(({ text }) => /transport\.tcp-user-timeout (\d+)$/.exec(text)?.[1] ?? []));
+  expect(seconds).toEqual(['30', '30', '30']);
+});
+
 test('an arbiter gets room for inodes, other bricks what is asked for', () => {
   const inodesOf = (options: GlusterDesign): string[] =>
     [1, 2, 3].map((number) => {

@@ -67,6 +67,45 @@ test('Debian 13 installs fence_sbd from its own package', () => {
   expect(packagesOf(on('debian-12', sbdOnLunDesign()))).not.toContain('fence-agents-sbd');
 });
 
+describe('the fence handler of DRBD 8.4 on Debian 13', () => {
+  const design = on('debian-13', 'drbd-single-primary');
+
+  test('is called through a wrapper, and that of Debian 12 is not', () => {
+    expect(fileOf(design, 'kolab.res')).toContain('fence-peer "/etc/drbd.d/fence-peer.sh";');
+    expect(fileOf(design, '15-files.sh')).toContain('put_file /etc/drbd.d/fence-peer.sh 755');
+    expect(fileOf(on('debian-12', design), '15-files.sh')).not.toContain('fence-peer.sh');
+  });
+
+  test('gets node states as words, and the arguments and the exit code of cibadmin', () => {
+    const state = (member: string, controller: string) =>
+      `<node_state id="1" in_ccm="${member}" crmd="${controller}"/>`;
+    const folder = mkdtempSync(join(tmpdir(), 'fence-'));
+    try {
+      const cib = [
+        state('1798279670', '1798279668'),
+        state('0', '0'),
+        state('1798279670', '0'),
+        state('true', 'online'),
+      ];
+      const write = (name: string, text: string) => writeFileSync(join(folder, name), text, { mode: 0o755 });
+      write('cibadmin', `#!/bin/sh\necho "$*"\necho '${cib.join('\n')}'\nexit 3\n`);
+      write('crm-fence-peer.sh', '#!/bin/bash\ncibadmin "$@"\necho $?\n');
+      write('wrapper', fileOf(design, 'drbd.d/fence-peer.sh').replace('/usr/lib/drbd', folder));
+      const env = { PATH: `${folder}:${process.env['PATH']}` };
+      expect(execFileSync(join(folder, 'wrapper'), ['-Q'], { env, encoding: 'utf8' }).trim().split('\n')).toEqual([
+        '-Q',
+        state('true', 'online'),
+        state('false', 'offline'),
+        state('true', 'offline'),
+        state('true', 'online'),
+        '3',
+      ]);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+});
+
 test('on Debian 13, a promotion of DRBD 8.4 outlasts the 90 s that the fence handler waits', () => {
   const timeout = (os: TargetOs, generation: string) => {
     const design = withFields(on(os, 'drbd-single-primary'), 'drbd-resource', { generation });

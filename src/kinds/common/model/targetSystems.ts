@@ -26,7 +26,7 @@ export interface TargetSystem {
   readonly hasKmpPackages: boolean;
   /**
    * The DRBD tools of the system are older than 9.28, and its Pacemaker is 2.1.7 or newer. The fence handler then cannot
-   * read the state of the peer, and always waits for its full timeout.
+   * read the state of the peer, and would always wait for its full timeout. The bundle calls it through a wrapper.
    */
   readonly hasSlowFenceHandler: boolean;
   /** The DNF module that has to be enabled for 389 Directory Server. */

@@ -1,10 +1,11 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ManagedResource, OwnQuorum } from '../../../core/resources/managedResource.ts';
 import type { PathContext } from '../../../core/storage/offer.ts';
-import { manageVolumeGroup, TARGET_SYSTEMS } from '../../common/index.ts';
+import { manageVolumeGroup } from '../../common/index.ts';
 import { managedIdOf, promotionNeeds } from '../model/drbdDevice.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
 import { quorumPolicyOf } from '../model/quorumPolicy.ts';
+import { hasSlowFenceHandler } from '../model/hasSlowFenceHandler.ts';
 import { promotionEligibility } from './eligibility.ts';
 import { whySuspended } from './whySuspended.ts';
 
@@ -27,11 +28,8 @@ function manageResource(resource: Resource, index: DesignIndex): ManagedResource
   const replicas = index.by(Replica, 'resourceId', resource.id);
   const primaryFirst = [...replicas].sort((a, b) => rankOf(a) - rankOf(b));
   const dual = resource.mode === 'dual-primary';
-  // A promotion runs the fence handler, whose timeout is 90 s. DRBD 9 comes with LINBIT's newer tools.
-  const waitsForHandler =
-    TARGET_SYSTEMS[index.design.targetOs].hasSlowFenceHandler &&
-    resource.generation !== '9' &&
-    resource.fencing !== 'dont-care';
+  // A promotion runs the fence handler, whose timeout is 90 s.
+  const waitsForHandler = hasSlowFenceHandler(resource, index.design.targetOs);
   return {
     id: managedIdOf(resource),
     agent: { standard: 'ocf', provider: 'linbit', type: 'drbd' },

@@ -4,6 +4,7 @@ import { LVM_FILE, LVM_ORDER } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { Resource } from '../../model/elements.ts';
 import { block, line } from './drbdLines.ts';
+import { FENCE_WRAPPER, FENCE_WRAPPER_LINES } from './fenceWrapper.ts';
 import { groupScripts } from './groupScript.ts';
 import { lvmFilter } from './lvmFilter.ts';
 import { sharedPeerStatements } from './netLines.ts';
@@ -66,6 +67,9 @@ function hostFiles(
     file('etc/drbd.conf', MAIN_FILE),
     file('etc/drbd.d/global_common.conf', globalCommon(here.map(({ resource }) => resource))),
     ...here.map((plan) => file(`etc/drbd.d/${plan.name}.res`, resourceFile(plan, common))),
+    ...(here.some(({ needsFenceWrapper }) => needsFenceWrapper)
+      ? [{ ...file(FENCE_WRAPPER, FENCE_WRAPPER_LINES), executable: true }]
+      : []),
     ...(cron.length === 0 ? [] : [file('etc/cron.d/drbd-verify', cron)]),
     ...(lvm.length === 0 ? [] : [{ hostId, path: LVM_FILE, order: LVM_ORDER.devices, lines: lvm }]),
   ];

@@ -9,6 +9,7 @@ import { Replica, Volume, type Resource } from '../../model/elements.ts';
 import { isResourceName } from '../../model/isResourceName.ts';
 import { usedNetworkIds } from '../../model/usedNetworkIds.ts';
 import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
+import { hasSlowFenceHandler } from '../../model/hasSlowFenceHandler.ts';
 
 /** A replica as written to the resource file. All strings are validated. */
 export interface ReplicaPlan {
@@ -37,6 +38,7 @@ export interface ResourcePlan {
   readonly replicas: readonly ReplicaPlan[];
   /** True if its cluster manager relies on DRBD quorum to choose the primary. */
   readonly decidesItself: boolean;
+  readonly needsFenceWrapper: boolean;
 }
 
 /**
@@ -54,6 +56,7 @@ export function planResource(resource: Resource, context: ViewContext): Resource
     volumes,
     replicas: replicas.map((replica) => planReplica(replica, { resource, volumes, context })),
     decidesItself: usesDrbdQuorumManager(resource, context),
+    needsFenceWrapper: hasSlowFenceHandler(resource, index.design.targetOs),
   };
 }
 

@@ -4,6 +4,7 @@ import type { Resource, Volume } from '../../model/elements.ts';
 import { pairsOf } from '../../model/pairs.ts';
 import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 import { block, line } from './drbdLines.ts';
+import { FENCE_WRAPPER } from './fenceWrapper.ts';
 import { netLines, optionalStatement, peerStatements } from './netLines.ts';
 import type { ReplicaPlan, ResourcePlan } from './planResource.ts';
 
@@ -17,22 +18,23 @@ const HALT = 'echo o > /proc/sysrq-trigger; halt -f';
  * The handlers that fence and unfence a peer, halt a server whose disk fails, and reboot a primary that loses a split
  * brain (drbd.conf(5), handlers). The scripts are those that drbd-utils provides for the DRBD version.
  */
-function handlerLines(resource: Resource): readonly ConfigLine[] {
+function handlerLines(resource: Resource, needsFenceWrapper: boolean): readonly ConfigLine[] {
   const { onIoError, afterSb1pri, afterSb2pri, rrConflict } = resource;
   const losesPrimary = [afterSb1pri, afterSb2pri].includes('call-pri-lost-after-sb');
   return [
-    ...fenceHandlers(resource),
+    ...fenceHandlers(resource, needsFenceWrapper),
     ...(onIoError === 'call-local-io-error' ? [`local-io-error "${HALT}";`] : []),
     ...(losesPrimary ? [`pri-lost-after-sb "${SCRIPTS}/notify-pri-lost-after-sb.sh root; ${REBOOT}";`] : []),
     ...(rrConflict === 'call-pri-lost' ? [`pri-lost "${SCRIPTS}/notify-pri-lost.sh root; ${REBOOT}";`] : []),
   ].map(line);
 }
 
-function fenceHandlers({ fencing, generation }: Resource): readonly string[] {
+function fenceHandlers({ fencing, generation }: Resource, needsWrapper: boolean): readonly string[] {
   if (fencing === 'dont-care') return [];
+  const handler = needsWrapper ? `/${FENCE_WRAPPER}` : `${SCRIPTS}/crm-fence-peer.sh`;
   return generation === '9'
     ? [`fence-peer "${SCRIPTS}/crm-fence-peer.9.sh";`, `unfence-peer "${SCRIPTS}/crm-unfence-peer.9.sh";`]
-    : [`fence-peer "${SCRIPTS}/crm-fence-peer.sh";`, `after-resync-target "${SCRIPTS}/crm-unfence-peer.sh";`];
+    : [`fence-peer "${handler}";`, `after-resync-target "${SCRIPTS}/crm-unfence-peer.sh";`];
 }
 
 /**
@@ -46,7 +48,7 @@ export function resourceFile(plan: ResourcePlan, common: readonly string[]): rea
 }
 
 function settings(
-  { resource, replicas, decidesItself }: ResourcePlan,
+  { resource, replicas, decidesItself, needsFenceWrapper }: ResourcePlan,
   common: readonly string[],
 ): readonly ConfigLine[] {
   const disks = replicas.filter(({ replica }) => replica.role !== 'tie-breaker').length;
@@ -55,7 +57,7 @@ function settings(
     ...block('disk', diskLines(resource), resource.id),
     ...block('net', [...netLines(resource), ...own.map(line)], resource.id),
     ...block('options', optionLines(resource, disks, decidesItself), resource.id),
-    ...block('handlers', handlerLines(resource), resource.id),
+    ...block('handlers', handlerLines(resource, needsFenceWrapper), resource.id),
   ];
 }
 

@@ -106,7 +106,7 @@ describe('the fence handler of DRBD 8.4 on Debian 13', () => {
   });
 });
 
-test('on Debian 13, a promotion of DRBD 8.4 outlasts the 90 s that the fence handler waits', () => {
+test('on Debian 13, a promotion of DRBD 8.4 outlasts the 90 s that the fence handler may wait', () => {
   const timeout = (os: TargetOs, generation: string) => {
     const design = withFields(on(os, 'drbd-single-primary'), 'drbd-resource', { generation });
     const operations = engine.analyze(design).view.managed.flatMap((resource) => resource.operations);

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { glusterDesign, type GlusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { joinDeployments, type Deployment } from '../../../../bundle/runbook/deployment.ts';
@@ -136,4 +137,25 @@ describe('pages', () => {
     expect(text.indexOf('volume delete gv0')).toBeLessThan(text.indexOf('This step destroys the files'));
     expect(text).toContain('n3# umount /data/glusterfs/gv0 && wipefs --all /dev/vdb');
   });
+});
+
+test.each([
+  ['passes if files only waited for the next pass of the self-heal daemon', 'pending=0', 'healed'],
+  ['fails if the daemon is disabled', 'return 1', 'files are pending heal'],
+])('the verification %s', (_case, onHeal, expected) => {
+  const step = deployed(glusterDesign(REPLICA_3)).steps.find(({ title }) => title.endsWith('online and healed'));
+  const script = `set -e
+pending=1
+timeout() {
+  case "$*" in
+  *detail) for _ in 1 2 3; do echo 'Online : Y'; done ;;
+  *info) printf 'Number of entries: %s\\n' 0 0 "$pending" ;;
+  *heal*) ${onHeal} ;;
+  esac
+}
+wait_for() { eval "$2"; }
+fail() { echo "$1"; exit; }
+${step?.run}
+echo healed`;
+  expect(execFileSync('bash', ['-c', script], { encoding: 'utf8' }).split(/[.\n]/)[0]).toBe(expected);
 });

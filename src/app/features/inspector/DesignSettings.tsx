@@ -50,7 +50,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
         </FieldRow>
         <LabeledSelect
           label="Target OS"
-          help="Determines the packages, paths and service names in the bundle. Only Debian 12 was tried on booted hosts; the others, including SELinux on RHEL and SLES 16, are checked offline only."
+          help="Determines the packages, paths and service names in the bundle. Only Debian 12 and 13 were tried on booted hosts; the others, including SELinux on RHEL and SLES 16, are checked offline only."
           value={design.targetOs}
           options={TARGET_OS}
           onChoose={(targetOs: TargetOs) =>

@@ -1,7 +1,11 @@
 import { putElements } from '../src/core/edits/edit.ts';
 import type { Design } from '../src/core/model/design.ts';
+import type { ElementId } from '../src/core/model/element.ts';
 import { engine } from '../src/engine/engine.ts';
+import { Brick, GlusterVolume, Peer, Pool } from '../src/kinds/gluster/index.ts';
+import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../src/kinds/san/index.ts';
 import { DETAIL_LAYERS } from '../src/templates/basic/serverPair.ts';
+import { TIB, type Builder } from '../src/templates/builder.ts';
 import { emptyBuilder } from '../tests/support/builder.ts';
 
 /** The address number `at` of the network 10.`second`.0.0/16, without the endings .0 and .255. */
@@ -43,9 +47,97 @@ export function designOfPairs(servers: number): Design {
     const mount = build.mount('/srv/data', build.filesystem(volume, 'xfs'), [alice, bob]);
     build.floatingAddress(address(0, 12_500 + pair), client, clusterId, mount);
   }
-  const empty = engine.newDesign(`${servers} servers`);
-  // As in the templates: drawn networks would tie all pairs together.
-  return putElements({ ...empty, view: { ...empty.view, hiddenLayers: DETAIL_LAYERS } }, build.elements);
+  return finish(build, `${servers} servers`);
+}
+
+/** One GlusterFS pool with one replica 3 volume, which has a brick on every node and is mounted by every client. */
+export function designOfGlusterPool(nodes: number = 48, clients: number = 50): Design {
+  const build = emptyBuilder();
+  const storage = build.network('storage', '10.1.0.0/16', 'storage');
+  const poolId = build.add(Pool, 'gluster-pool', 'GlusterFS', { networkId: storage });
+  const volumeId = build.add(GlusterVolume, 'gluster-volume-files', 'files', {
+    poolId,
+    volumeName: 'files',
+    form: 'replicate',
+    setSize: 3,
+    redundancy: 0,
+    quorumType: 'auto',
+    serverQuorum: 'on',
+    pingTimeout: 20,
+  });
+  for (let position = 0; position < nodes; position += 1) {
+    const serverId = build.server(`node${position}`, { [storage]: address(1, position) });
+    const backingId = build.dataDisk(serverId, '/dev/vdb', TIB);
+    const path = '/data/glusterfs/files/brick1/brick';
+    build.add(Peer, `peer-${position}`, `node${position}`, { poolId, serverId });
+    build.add(Brick, `brick-${position}`, `Brick ${position + 1}`, { volumeId, serverId, backingId, position, path });
+  }
+  for (let at = 0; at < clients; at += 1) {
+    build.mount('/srv/files', volumeId, [build.server(`web${at}`, { [storage]: address(1, nodes + at) })]);
+  }
+  return finish(build, `GlusterFS pool of ${nodes} nodes`);
+}
+
+/** One Pacemaker cluster on two Fibre Channel fabrics. Every node can mount every LUN. */
+export function designOfSanCluster(nodes: number = 16, luns: number = 32): Design {
+  const build = emptyBuilder();
+  const client = build.network('client', '10.0.0.0/16', 'client');
+  const ring = build.network('ring', '10.2.0.0/16', 'cluster');
+  const serverIds = Array.from({ length: nodes }, (_, at) =>
+    build.server(`node${at}`, { [client]: address(0, at), [ring]: address(2, at) }),
+  );
+  const fenceIps = serverIds.map((_id, at) => address(3, at));
+  build.cluster({ clusterName: 'san', serverIds, ringNetworkIds: [ring, client], fenceIps });
+  const arrayId = build.add(SanArray, 'san-array', 'SAN Array', {
+    transport: 'fc',
+    targetName: '',
+    failoverSeconds: 30,
+  });
+  const initiatorIds = [0, 1].flatMap((fabric) => addFabric(build, fabric, arrayId, serverIds));
+  for (let number = 0; number < luns; number += 1) {
+    const lunId = build.add(Lun, `lun-${number}`, `LUN ${number}`, {
+      arrayId,
+      number,
+      size: TIB,
+      wwid: `360014050000000000000000000000a${hex(number)}`,
+      alias: `data${number}`,
+      volumeGroup: `vg_data${number}`,
+      initiatorIds,
+    });
+    const home = serverIds[number % nodes] ?? '';
+    const standbyIds = serverIds.filter((id) => id !== home);
+    build.mount(`/srv/data${number}`, build.filesystem(lunId, 'xfs'), [home, ...standbyIds]);
+  }
+  return finish(build, `SAN cluster of ${nodes} nodes`);
+}
+
+/** Adds a switch with two controller ports and a path from every server to each. Returns the initiators. */
+function addFabric(build: Builder, fabric: number, arrayId: ElementId, serverIds: readonly ElementId[]): ElementId[] {
+  const switchId = build.add(SanSwitch, `san-switch-${fabric}`, `Switch ${fabric}`, { zoning: 'single-initiator' });
+  const controllerIds = [1, 2].map((number) =>
+    build.add(SanController, `san-controller-${number}-${fabric}`, `Controller ${number}, port ${fabric}`, {
+      arrayId,
+      port: `50:06:01:60:3b:a0:${number}${fabric}:01`,
+    }),
+  );
+  return serverIds.map((serverId, at) => {
+    controllerIds.forEach((controllerId, port) => {
+      const key = `${at}-${fabric}-${port}`;
+      build.add(SanPath, `san-path-${key}`, `Path ${key}`, { serverId, switchId, controllerId });
+    });
+    const wwn = `21:00:00:24:ff:4a:${hex(at)}:${hex(fabric + 1)}`;
+    return build.add(Initiator, `san-initiator-${at}-${fabric}`, wwn, { serverId, wwn, switchId });
+  });
+}
+
+function hex(byte: number): string {
+  return byte.toString(16).padStart(2, '0');
+}
+
+function finish({ elements }: Builder, title: string): Design {
+  const empty = engine.newDesign(title);
+  // As in the templates: drawn networks would connect all servers.
+  return putElements({ ...empty, view: { ...empty.view, hiddenLayers: DETAIL_LAYERS } }, elements);
 }
 
 /** A design of pairs that has about as many elements as asked for. */

@@ -8,7 +8,7 @@ import type { LoadProblem } from '../core/model/integrity.ts';
 import { loadDesign } from '../core/model/loadDesign.ts';
 import { NO_EVENTS, type ScenarioEvent } from '../core/model/simulationState.ts';
 import { fail, succeed, type Result } from '../core/result.ts';
-import type { Rule } from '../core/rules/rule.ts';
+import type { Finding, Rule } from '../core/rules/rule.ts';
 import type { StorageLayers } from '../core/storage/offer.ts';
 import { arrangeCanvas, type CanvasTree } from '../diagram/canvas/arrangeCanvas.ts';
 import type { Diagram } from '../diagram/model/diagram.ts';
@@ -48,8 +48,8 @@ export interface Engine extends Clipboard, DesignEditor {
   readPart(text: string): Result<Part, readonly LoadProblem[]>;
   /** The same design and events give the same analysis object. */
   analyze(design: Design, events?: readonly ScenarioEvent[]): Analysis;
-  /** The picture of a design in its world; the same analysis gives the same object. */
-  draw(analysis: Analysis): Diagram;
+  /** The diagram of an analysis; the same arguments give the same object. If `findings` are passed, no rule runs. */
+  draw(analysis: Analysis, findings?: readonly Finding[]): Diagram;
   /** The same for a small picture, which shows no findings: nothing is judged for it. */
   drawSmall(design: Design): Diagram;
   /** The part of the picture that is about some elements; undefined if nothing of them is drawn. */
@@ -104,13 +104,12 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
     canvases.set(design, tree);
     return tree;
   };
-  const diagrams = new WeakMap<Analysis, Diagram>();
-  const draw = (analysis: Analysis): Diagram => {
-    let diagram = diagrams.get(analysis);
-    if (!diagram) {
-      diagram = drawDiagram(kinds, analysis.view, analysis.design, analysis.findings);
-      diagrams.set(analysis, diagram);
-    }
+  const diagrams = new WeakMap<Analysis, WeakMap<readonly Finding[], Diagram>>();
+  const draw = (analysis: Analysis, findings = analysis.findings): Diagram => {
+    let perFindings = diagrams.get(analysis);
+    if (!perFindings) diagrams.set(analysis, (perFindings = new WeakMap()));
+    let diagram = perFindings.get(findings);
+    if (!diagram) perFindings.set(findings, (diagram = drawDiagram(kinds, analysis.view, analysis.design, findings)));
     return diagram;
   };
   const editContext = (design: Design): EditContext => ({

@@ -4,7 +4,7 @@ import type { Position } from '../../core/model/design.ts';
 import type { Direction } from '../../diagram/canvas/freeSpace.ts';
 import { layoutCanvas } from '../../diagram/canvas/layoutCanvas.ts';
 import { moveRoots, shiftedBy, toPositions } from '../../diagram/canvas/moveRoots.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 import { selectedElements } from '../state/selection.ts';
 import { applyVerdict, commit, currentDesign, notify } from '../state/store.ts';
 import { toPastTense } from '../ui/toPastTense.ts';

@@ -3,7 +3,7 @@ import type { Design } from '../../core/model/design.ts';
 import type { ElementBase, ElementId } from '../../core/model/element.ts';
 import type { PastePlace } from '../../engine/clipboard/clipboard.ts';
 import { printPart } from '../../engine/clipboard/partText.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 import { selectedElements } from '../state/selection.ts';
 import { openDialog } from '../state/shellState.ts';
 import { applyVerdict, currentDesign, notify, select, useEditor } from '../state/store.ts';

@@ -1,6 +1,6 @@
 import type { Verdict } from '../../core/edits/verdict.ts';
 import type { ElementId } from '../../core/model/element.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 import { openMenu, openTargets, startRenaming, type Place } from '../state/elementUi.ts';
 import { toggleFailure } from '../state/scenario.ts';
 import { selectedElement } from '../state/selection.ts';

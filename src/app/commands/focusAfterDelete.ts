@@ -1,6 +1,6 @@
 import type { ElementId } from '../../core/model/element.ts';
 import type { CanvasTree } from '../../diagram/canvas/arrangeCanvas.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 import { useEditor } from '../state/store.ts';
 import { focusBox } from './focusBox.ts';
 import { navigateCanvas } from './navigateCanvas.ts';

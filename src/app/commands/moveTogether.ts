@@ -2,7 +2,7 @@ import type { Edit } from '../../core/edits/edit.ts';
 import { allow, type Verdict } from '../../core/edits/verdict.ts';
 import type { Design } from '../../core/model/design.ts';
 import type { ElementId } from '../../core/model/element.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 
 /** Several elements that are moved together go to the target of the first, those that it takes. */
 export function moveTogether(

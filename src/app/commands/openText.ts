@@ -1,7 +1,7 @@
 import type { LoadProblem } from '../../core/model/integrity.ts';
 import { succeed, type Result } from '../../core/result.ts';
 import { looksLikePart } from '../../engine/clipboard/partText.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 import type { ImportChoice, ImportProblem } from '../../import/draft.ts';
 import { importGraphs, parseGraphs, type ParsedGraph } from '../../import/importGraphs.ts';
 import { readInput, type Input } from '../../import/readInput.ts';

@@ -1,6 +1,6 @@
 import type { Design } from '../../core/model/design.ts';
 import { hiddenIn, NAMED_VIEWS, viewThatHides, type NamedView } from '../../diagram/model/namedViews.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 import { commit } from '../state/store.ts';
 
 /** The layers of the figure that its author may hide, of all kinds. */

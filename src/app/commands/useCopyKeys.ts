@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import type { ElementId } from '../../core/model/element.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 import { selectedForRemoval } from '../state/selection.ts';
 import { currentDesign } from '../state/store.ts';
 import { isDialogOpen, isTyping } from '../ui/isTyping.ts';

@@ -1,9 +1,10 @@
-import { useLayoutEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { useCopyKeys } from '../commands/useCopyKeys.ts';
 import { useElementKeys } from '../commands/useElementKeys.ts';
 import { useFocusOnSelection } from '../commands/useFocusOnSelection.ts';
 import { ElementOverlays } from '../components/ElementOverlays.tsx';
 import { Announcer } from '../features/findings/Announcer.tsx';
+import { startChecking } from '../state/findings/checkedAnalysis.ts';
 import { useFocusedElement } from '../state/selection.ts';
 import { testIds } from '../ui/testIds.ts';
 import { useWide } from '../ui/useWide.ts';
@@ -14,6 +15,7 @@ import { Workspace } from './Workspace.tsx';
 
 /** Where a design is worked on, with its keys. `afterStart`: it takes the place of the start page. */
 export function Editor({ afterStart }: { readonly afterStart: boolean }) {
+  useEffect(startChecking, []);
   useFocusedElement();
   useElementKeys();
   useFocusOnSelection();

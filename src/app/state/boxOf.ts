@@ -2,7 +2,7 @@ import type { Design } from '../../core/model/design.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { nearestShown } from '../../core/model/nearestShown.ts';
 import type { CanvasTree } from '../../diagram/canvas/arrangeCanvas.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 
 const pillsOf = new WeakMap<CanvasTree, ReadonlySet<ElementId>>();
 

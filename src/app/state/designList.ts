@@ -3,7 +3,7 @@ import { titleWith, type Design } from '../../core/model/design.ts';
 import { MAX_NAME_LENGTH } from '../../core/model/nameLength.ts';
 import { printDesign } from '../../core/model/printDesign.ts';
 import { blankDesign } from '../../engine/blankDesign.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 import { newId } from '../../platform/newId.ts';
 import type { SavedDesign } from '../../platform/persistence/savedDesign.ts';
 import { listSaved, removeSaved, writeSaved } from '../../platform/persistence/savedStore.ts';

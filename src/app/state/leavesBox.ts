@@ -1,7 +1,7 @@
 import type { Verdict } from '../../core/edits/verdict.ts';
 import type { Design } from '../../core/model/design.ts';
 import type { ElementId } from '../../core/model/element.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 import { newId } from '../../platform/newId.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../core/model/element.ts';
 import type { ReferenceSpec } from '../../core/model/reference.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 
 /** Something that a reference may point at, with words that tell it from all others. */
 export interface ReferenceTarget {

@@ -8,6 +8,7 @@ import { FindingsPanel } from '../features/findings/FindingsPanel.tsx';
 import { FailurePanel } from '../features/simulation/FailurePanel.tsx';
 import { Details, type DetailPanel } from '../shell/Details.tsx';
 import { Dialogs } from '../shell/Dialogs.tsx';
+import { startChecking } from '../state/findings/checkedAnalysis.ts';
 import { useEditor } from '../state/store.ts';
 import { useContrast, useTheme } from '../state/theme.ts';
 import { testIds } from '../ui/testIds.ts';
@@ -19,6 +20,7 @@ const PANELS: readonly DetailPanel[] = [
 
 /** A design to look at: its figure, its findings, and failures to play. Nothing of it can be changed or is kept. */
 export function Viewer({ isFigureOnly }: { readonly isFigureOnly: boolean }) {
+  useEffect(startChecking, []);
   const theme = useTheme();
   const contrast = useContrast();
   return (

@@ -1,7 +1,7 @@
 import { Handle, Position, useStore } from '@xyflow/react';
 import type { ReactNode } from 'react';
 import type { ElementId } from '../../../core/model/element.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { useElementUi } from '../../state/elementUi.ts';
 import { useEditor } from '../../state/store.ts';
 import { canvasTestId } from '../../ui/testIds.ts';

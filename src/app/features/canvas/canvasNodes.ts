@@ -6,7 +6,7 @@ import type { CanvasBox } from '../../../diagram/canvas/canvasPart.ts';
 import type { PlacedLink } from '../../../diagram/canvas/chooseLanes.ts';
 import type { PlacedBox } from '../../../diagram/canvas/layoutCanvas.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { Service } from '../../../kinds/common/index.ts';
 import { boxOf } from '../../state/boxOf.ts';
 import { stateLabels, stateOf, type ElementState } from '../../state/elementState.ts';

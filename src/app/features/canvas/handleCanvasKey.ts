@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { runElementKey } from '../../commands/elementKeys.ts';
 import { focusAfterDelete } from '../../commands/focusAfterDelete.ts';
 import { focusBox } from '../../commands/focusBox.ts';

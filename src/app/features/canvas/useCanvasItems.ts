@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { ElementId } from '../../../core/model/element.ts';
 import { layoutCanvas, type CanvasLayout } from '../../../diagram/canvas/layoutCanvas.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { proxiesFor } from '../../state/boxOf.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { useTool } from '../../state/tool.ts';

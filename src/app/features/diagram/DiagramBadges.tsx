@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
-import type { Severity } from '../../../core/rules/rule.ts';
+import type { Finding, Severity } from '../../../core/rules/rule.ts';
 import type { Drawing, DrawingItem } from '../../../diagram/drawing/drawing.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
+import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { countByPlace, type FindingCount } from '../../state/findings/countByPlace.ts';
 import { formatSeverities } from '../../ui/severity.ts';
 import { testIds } from '../../ui/testIds.ts';
@@ -31,7 +32,8 @@ export function DiagramBadges({
   readonly analysis: Analysis;
   readonly scale: number;
 }) {
-  const badges = useMemo(() => badgesOf(drawing, analysis), [drawing, analysis]);
+  const all = useFindings();
+  const badges = useMemo(() => badgesOf(drawing, analysis, all), [drawing, analysis, all]);
   // In steps, so that badges need not look for places at every turn of the wheel.
   const size = Math.min(Math.ceil(10 / scale) / 10, LARGEST);
   const places = useMemo(
@@ -95,7 +97,7 @@ interface Badge {
 }
 
 /** The badges of a figure: one for each item that stands for elements with findings. */
-export function badgesOf(drawing: Drawing, { findings, index }: Analysis): Badge[] {
+export function badgesOf(drawing: Drawing, { index }: Analysis, findings: readonly Finding[]): Badge[] {
   const items = new Map<string, DrawingItem>();
   const counts = countByPlace(findings, (id) => {
     const item = placeInDiagram(drawing, index, id);

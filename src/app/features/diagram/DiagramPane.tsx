@@ -6,10 +6,11 @@ import { drawSample, SAMPLE } from '../../../diagram/legend/drawSample.ts';
 import { legendOf } from '../../../diagram/legend/legendOf.ts';
 import { paletteOf, type DiagramAppearance, type DrawingTheme } from '../../../diagram/model/theme.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { showFindingsOf } from '../../commands/showFindingsOf.ts';
 import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { openMenu, useElementUi } from '../../state/elementUi.ts';
+import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { isFocusedElement } from '../../state/selection.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { select, useEditor } from '../../state/store.ts';
@@ -38,7 +39,7 @@ const EDGE = 2;
 
 /** What the colours, lines and marks mean that are in the figure now, and the way to the figure in words. */
 function DiagramLegend({ look }: { readonly look: DiagramAppearance }) {
-  const entries = legendOf(engine.draw(useAnalysis()), look.style);
+  const entries = legendOf(engine.draw(useAnalysis(), useFindings()), look.style);
   const palette = paletteOf(look.style, look.theme, look.contrast);
   const [width, height] = [SAMPLE.width + 2 * EDGE, SAMPLE.height + 2 * EDGE];
   return (
@@ -75,6 +76,7 @@ export function DiagramPane({
   const { drawing, isStale, problem, retry } = useDrawing(style, theme, contrast === 'more');
   const selection = useEditor((state) => state.selection);
   const analysis = useAnalysis();
+  const findings = useFindings();
   const pane = useRef<HTMLDivElement>(null);
   const controls = useViewport(pane, drawing);
   useSelectionInView(drawing, analysis, controls);
@@ -86,7 +88,7 @@ export function DiagramPane({
     // Ignore buttons activated by keyboard, and the end of the long press that opened the menu.
     if (detail === 0 || useElementUi.getState().menu) return;
     const isAdding = shiftKey || ctrlKey || metaKey;
-    if (drawing && showClickedFindings(target, badgesOf(drawing, analysis))) return;
+    if (drawing && showClickedFindings(target, badgesOf(drawing, analysis, findings))) return;
     const id = elementAt(target)?.getAttribute('data-element');
     if (id) onSelect(id, isAdding);
     else if (!isAdding) select([]);

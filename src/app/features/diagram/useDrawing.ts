@@ -5,8 +5,9 @@ import { makeDrawing } from '../../../diagram/drawing/makeDrawing.ts';
 import type { Layout } from '../../../diagram/layout/layout.ts';
 import { layoutJobs, type LayoutJob } from '../../../diagram/layout/layoutJobs.ts';
 import type { DrawingStyle, DrawingTheme } from '../../../diagram/model/theme.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { layoutService } from '../../../platform/layout/layoutService.ts';
+import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
 
 /** The figure of the design on the screen. */
@@ -31,7 +32,7 @@ interface Answer {
  * known and are drawn at once; for the others a worker makes the layout while the last picture stays.
  */
 export function useDrawing(style: DrawingStyle, theme: DrawingTheme, isStrong: boolean): LiveDrawing {
-  const diagram = engine.draw(useAnalysis());
+  const diagram = engine.draw(useAnalysis(), useFindings());
   const jobs = useMemo(() => layoutJobs(diagram, style), [diagram, style]);
   const [answer, setAnswer] = useState<Answer>();
   const [last, setLast] = useState<Drawing>();

@@ -1,6 +1,6 @@
 import { Copy, FlaskConical, PackageCheck, Undo2 } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import type { CellChanges, TableCell } from '../../../engine/hosts/hostTable.ts';
 import { planHostChanges } from '../../../engine/hosts/planHostChanges.ts';
 import { printHostTable } from '../../../engine/hosts/printHostTable.ts';

@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import { allow } from '../../../core/edits/verdict.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import type { CellChanges } from '../../../engine/hosts/hostTable.ts';
 import { planHostChanges } from '../../../engine/hosts/planHostChanges.ts';
 import type { Paste } from '../../../engine/hosts/readPaste.ts';

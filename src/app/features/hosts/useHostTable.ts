@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { Design } from '../../../core/model/design.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { exampleValues } from '../../../engine/hosts/exampleValues.ts';
 import { hostTable, type HostTable, type TableCell } from '../../../engine/hosts/hostTable.ts';
 

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import type { ImportChoice } from '../../../import/draft.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { notify, replaceDesign } from '../../state/store.ts';

@@ -11,7 +11,7 @@ import {
 import { MAX_NAME_LENGTH } from '../../../core/model/nameLength.ts';
 import { fail, succeed } from '../../../core/result.ts';
 import { describeView, VIEW_NAMES, type NamedView } from '../../../diagram/model/namedViews.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { LAYERS, showView, viewOf } from '../../commands/showView.ts';
 import { commit } from '../../state/store.ts';
 import { FieldRow } from './FieldRow.tsx';

@@ -5,7 +5,7 @@ import { fieldValue } from '../../../core/model/fieldValue.ts';
 import { MAX_NAME_LENGTH } from '../../../core/model/nameLength.ts';
 import { fail, succeed } from '../../../core/result.ts';
 import type { z } from '../../../core/schema.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { commit } from '../../state/store.ts';
 import { AdvancedFields } from './AdvancedFields.tsx';
 import { FieldEditor } from './FieldEditor.tsx';

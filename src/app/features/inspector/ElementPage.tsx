@@ -1,7 +1,7 @@
 import { HeartPulse, Trash2, Zap } from 'lucide-react';
 import type { ElementBase } from '../../../core/model/element.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
 import { deleteSelected } from '../../commands/deleteSelected.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';

@@ -1,7 +1,7 @@
 import { patchView } from '../../../core/edits/patchView.ts';
 import type { Design, MemberLayout } from '../../../core/model/design.ts';
 import type { ElementBase } from '../../../core/model/element.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { commit } from '../../state/store.ts';
 import { LabeledSelect } from './LabeledSelect.tsx';
 

@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../../core/model/element.ts';
 import { referencesIn } from '../../../core/model/reference.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { qualifiedName } from '../../state/referenceTargets.ts';
 import { select } from '../../state/store.ts';
 

@@ -3,7 +3,7 @@ import { baseOfStep } from '../../../core/edits/history.ts';
 import type { ElementBase, ElementId } from '../../../core/model/element.ts';
 import { fieldValue } from '../../../core/model/fieldValue.ts';
 import { formatNames } from '../../../core/rules/formatNames.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { commit, currentDesign, notify, useEditor } from '../../state/store.ts';
 import { toPastTense } from '../../ui/toPastTense.ts';
 

@@ -1,7 +1,7 @@
 import type { Design } from '../../../core/model/design.ts';
 import type { LoadProblem } from '../../../core/model/integrity.ts';
 import { fail, succeed, type Result } from '../../../core/result.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { MAX_LINKED_ELEMENTS, readDesignLink } from '../../../formats/link/designLink.ts';
 import { readDesignInput } from '../../../import/readInput.ts';
 

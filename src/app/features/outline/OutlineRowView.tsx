@@ -1,7 +1,7 @@
 import { ChevronRight } from 'lucide-react';
 import { memo, type KeyboardEvent, type MouseEvent } from 'react';
 import type { Analysis } from '../../../engine/createEngine.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { focusRow } from '../../commands/focusRow.ts';
 import type { OutlineRow } from '../../commands/outlineRows.ts';
 import { RenameBox } from '../../components/RenameBox.tsx';

@@ -1,7 +1,7 @@
 import { Tooltip } from 'radix-ui';
 import { createPortal } from 'react-dom';
 import type { PaletteItem } from '../../../core/edits/verdict.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
 import { ElementIcon } from '../../ui/ElementIcon.tsx';

@@ -3,7 +3,7 @@ import type { Design } from '../../../core/model/design.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import { containersOf } from '../../../diagram/canvas/containersOf.ts';
 import { DROP_NOT_SUPPORTED } from '../../../engine/createEngine.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 
 /**
  * Where a click on a palette item puts it: at the selected element or around it; else onto the empty canvas, so that a

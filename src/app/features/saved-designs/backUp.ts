@@ -1,7 +1,7 @@
 import { shownTitle } from '../../../core/model/design.ts';
 import type { LoadProblem } from '../../../core/model/integrity.ts';
 import { printDesign } from '../../../core/model/printDesign.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { MAX_FILE_BYTES } from '../../../import/limits.ts';
 import { decodeBlob } from '../../../platform/decodeFile.ts';
 import { downloadFile } from '../../../platform/files.ts';

@@ -1,7 +1,7 @@
 import { RotateCcw, ShieldCheck, Zap } from 'lucide-react';
 import { useState } from 'react';
 import type { ElementBase } from '../../../core/model/element.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { targetsOf } from '../../state/referenceTargets.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { setScenario, useEditor } from '../../state/store.ts';

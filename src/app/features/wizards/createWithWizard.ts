@@ -1,4 +1,4 @@
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { newId } from '../../../platform/newId.ts';
 import { wizardVerdict, type WizardRequest } from '../../../templates/wizards/wizard.ts';
 import { notify, replaceDesign } from '../../state/store.ts';

@@ -1,4 +1,4 @@
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { wizardVerdict, type WizardRequest } from '../../../templates/wizards/wizard.ts';
 import { applyVerdict, currentDesign, select } from '../../state/store.ts';
 

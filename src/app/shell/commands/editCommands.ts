@@ -1,4 +1,4 @@
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
 import { copyToClipboard, pasteFromClipboard } from '../../commands/clipboardCommands.ts';
 import type { Command } from '../../commands/command.ts';

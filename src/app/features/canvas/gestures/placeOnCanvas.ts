@@ -5,7 +5,7 @@ import type { ElementId } from '../../../../core/model/element.ts';
 import { CANVAS_SIZES } from '../../../../diagram/canvas/canvasSizes.ts';
 import { layoutCanvas, type PlacedBox } from '../../../../diagram/canvas/layoutCanvas.ts';
 import { moveRoots, toPositions } from '../../../../diagram/canvas/moveRoots.ts';
-import { engine } from '../../../../engine/engine.ts';
+import { engine } from '../../../../engine/editorEngine.ts';
 import type { Point } from './hitBoxes.ts';
 
 /** Where a drop happens. */

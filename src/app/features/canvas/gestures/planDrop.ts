@@ -5,7 +5,7 @@ import type { ElementId } from '../../../../core/model/element.ts';
 import type { CanvasTree } from '../../../../diagram/canvas/arrangeCanvas.ts';
 import { containersOf } from '../../../../diagram/canvas/containersOf.ts';
 import { DROP_NOT_SUPPORTED } from '../../../../engine/createEngine.ts';
-import { engine } from '../../../../engine/engine.ts';
+import { engine } from '../../../../engine/editorEngine.ts';
 import { leavesBox } from '../../../state/leavesBox.ts';
 import { peersOf } from '../../../state/peersOf.ts';
 

@@ -4,7 +4,7 @@ import type { Payload, Verdict } from '../../../../core/edits/verdict.ts';
 import type { Design } from '../../../../core/model/design.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import type { CanvasLayout } from '../../../../diagram/canvas/layoutCanvas.ts';
-import { engine } from '../../../../engine/engine.ts';
+import { engine } from '../../../../engine/editorEngine.ts';
 import { currentDesign } from '../../../state/store.ts';
 import { setOver, useGesture } from './gesture.ts';
 import { hitBoxes, type Point } from './hitBoxes.ts';

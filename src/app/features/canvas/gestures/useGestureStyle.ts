@@ -1,6 +1,6 @@
 import type { ElementId } from '../../../../core/model/element.ts';
 import type { CanvasNode } from '../../../../diagram/canvas/arrangeCanvas.ts';
-import { engine } from '../../../../engine/engine.ts';
+import { engine } from '../../../../engine/editorEngine.ts';
 import { useEditor } from '../../../state/store.ts';
 import { useGesture, type Gesture } from './gesture.ts';
 

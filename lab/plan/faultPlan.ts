@@ -1,6 +1,6 @@
 import type { ElementBase, ElementId } from '../../src/core/model/element.ts';
-import { placementOf, type SimulationState } from '../../src/core/model/simulationState.ts';
-import { resolveOffers } from '../../src/core/storage/resolveOffers.ts';
+import { placementOf, type ScenarioEvent } from '../../src/core/model/simulationState.ts';
+import type { Analysis } from '../../src/engine/analysis.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Cluster } from '../../src/kinds/cluster/index.ts';
 import { clusterState } from '../../src/kinds/cluster/simulation/facts.ts';
@@ -29,34 +29,32 @@ export function faultsOf({ analysis: { index, simulation }, writers }: LabPlan):
  * The states that the simulation allows after a failure. There is one, unless two DRBD primaries lose their link. The
  * simulation then shows one loser of their race and reports that it can be either, so the opposite outcome is allowed too.
  */
-export function outcomesOf(
-  { analysis }: LabPlan,
-  before: SimulationState,
-  elementId: ElementId,
-  at: number,
-): readonly SimulationState[] {
-  const fail = (state: SimulationState, id: ElementId): SimulationState =>
-    analysis.follow(state, { type: 'fail', elementId: id }, at);
+export function outcomesOf(before: Analysis, elementId: ElementId): readonly Analysis[] {
+  const fail = (state: Analysis, id: ElementId): Analysis => afterEvent(state, { type: 'fail', elementId: id });
   const after = fail(before, elementId);
-  const racing = analysis.index
+  const { fenced } = after.simulation;
+  const racing = before.index
     .all(Resource)
     .filter(({ mode, networkIds }) => mode === 'dual-primary' && networkIds.includes(elementId))
-    .flatMap(({ id }) => analysis.managed.filter(({ elementIds }) => elementIds.includes(id)))
-    .flatMap(({ id }) => placementOf(before, id).promotedOn);
-  if (!racing.some((serverId) => after.fenced.has(serverId))) return [after];
-  const winners = [...new Set(racing)].filter((serverId) => !after.fenced.has(serverId));
+    .flatMap(({ id }) => before.managed.filter(({ elementIds }) => elementIds.includes(id)))
+    .flatMap(({ id }) => placementOf(before.simulation, id).promotedOn);
+  if (!racing.some((serverId) => fenced.has(serverId))) return [after];
+  const winners = [...new Set(racing)].filter((serverId) => !fenced.has(serverId));
   return [after, ...winners.map((serverId) => fail(fail(before, serverId), elementId))];
 }
 
+export function afterEvent({ design, events }: Analysis, event: ScenarioEvent): Analysis {
+  return engine.analyze(design, [...events, event]);
+}
+
 /** The servers that a fence device has powered off. `fenced` of the simulation lacks those that had already failed. */
-export function fencedIn({ analysis: { index } }: LabPlan, state: SimulationState): ReadonlySet<ElementId> {
+export function fencedIn({ index, simulation: state }: Analysis): ReadonlySet<ElementId> {
   return new Set([...state.fenced, ...index.all(Cluster).flatMap(({ id }) => clusterState(state, id)?.off ?? [])]);
 }
 
 /** Writes succeed if the virtual IP address runs on a server that can write to the storage of the mount. */
-export function isWritable({ analysis: { index } }: LabPlan, writer: WriterPlan, state: SimulationState): boolean {
-  const offers = resolveOffers(index, engine.layers, state);
-  return placementOf(state, writer.managedId).startedOn.some(
+export function isWritable(writer: WriterPlan, { simulation, offers }: Analysis): boolean {
+  return placementOf(simulation, writer.managedId).startedOn.some(
     (serverId) => offers.offerOf(writer.mount.sourceId, serverId).access === 'read-write',
   );
 }

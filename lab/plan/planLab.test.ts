@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { bundleDesign } from '../../src/api/bundleDesign.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { faultsOf, fencedIn, isWritable, outcomesOf } from './faultPlan.ts';
+import { afterEvent, faultsOf, fencedIn, isWritable, outcomesOf } from './faultPlan.ts';
 import { labDesign } from './labDesign.ts';
 import { planLab } from './planLab.ts';
 
@@ -47,8 +47,8 @@ describe('the plan of a lab', () => {
   test('either of two primaries may be fenced after a link cut, but a single primary has one outcome', () => {
     const fencedAfterCut = (id: string) => {
       const plan = planLab(designOf(id));
-      return outcomesOf(plan, plan.analysis.simulation, 'network-replication', 0).map((state) => [
-        ...fencedIn(plan, state),
+      return outcomesOf(plan.analysis, 'network-replication').map((state) => [
+        ...fencedIn(state),
       ]);
     };
     expect(fencedAfterCut('drbd-dual-primary')).toEqual([['server-bob'], ['server-alice']]);
@@ -59,9 +59,9 @@ describe('the plan of a lab', () => {
 test.each(['san', 'drbd-dual-primary'])('a killed node of %s is expected to be fenced until it is back', (id) => {
   const plan = planLab(designOf(id));
   const [server] = faultsOf(plan);
-  const [lost] = outcomesOf(plan, plan.analysis.simulation, server!.id, 0);
-  const back = plan.analysis.follow(lost!, { type: 'recover', elementId: server!.id }, 1);
-  expect([plan.analysis.simulation, lost!, back].map((state) => [...fencedIn(plan, state)])).toEqual([
+  const [lost] = outcomesOf(plan.analysis, server!.id);
+  const back = afterEvent(lost!, { type: 'recover', elementId: server!.id });
+  expect([plan.analysis, lost!, back].map((state) => [...fencedIn(state)])).toEqual([
     [],
     [server!.id],
     [],
@@ -70,9 +70,8 @@ test.each(['san', 'drbd-dual-primary'])('a killed node of %s is expected to be f
 
 test.each(engine.templates.map(({ id }) => id))('writes to %s are expected to stop only without its storage', (id) => {
   const plan = planLab(designOf(id));
-  const { simulation } = plan.analysis;
-  const states = [simulation, ...faultsOf(plan).map((fault) => outcomesOf(plan, simulation, fault.id, 0)[0]!)];
-  const succeed = states.map((state) => plan.writers.every((writer) => isWritable(plan, writer, state)));
+  const states = [plan.analysis, ...faultsOf(plan).map((fault) => outcomesOf(plan.analysis, fault.id)[0]!)];
+  const succeed = states.map((state) => plan.writers.every((writer) => isWritable(writer, state)));
   expect(succeed).toEqual([true, true, id !== 'nas']);
 });
 

@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isA, type ElementBase } from '../../src/core/model/element.ts';
 import type { SimulationState } from '../../src/core/model/simulationState.ts';
+import type { Analysis } from '../../src/engine/analysis.ts';
 import { Network } from '../../src/kinds/common/index.ts';
 import { setNetwork } from '../hosts/network.ts';
 import type { WriterPlan } from '../plan/planLab.ts';
 import { progress, type RunResult } from '../support/system.ts';
-import { faultsOf, fencedIn, isWritable, outcomesOf } from '../plan/faultPlan.ts';
+import { afterEvent, faultsOf, fencedIn, isWritable, outcomesOf } from '../plan/faultPlan.ts';
 import { sendMail } from './mail.ts';
 import { list, probesOf } from './probes.ts';
 import { RecordWriter } from './recordWriter.ts';
@@ -24,7 +25,7 @@ interface Client {
 /** Something that the lab does, and the states that the simulation allows afterward. */
 interface Event {
   readonly title: string;
-  readonly outcomes: readonly SimulationState[];
+  readonly outcomes: readonly Analysis[];
   /** Writes may stay stopped. The records are then counted after the recovery. */
   readonly isOutageAllowed?: true;
   cause(): Promise<unknown>;
@@ -34,7 +35,7 @@ interface Event {
 export async function injectFaults(lab: Lab, report: Report): Promise<void> {
   const clients = lab.plan.writers.map((plan) => ({ plan, writer: new RecordWriter(plan.ip, plan.mount.path) }));
   for (const { writer } of clients) void writer.write();
-  let state = lab.plan.analysis.simulation;
+  let state = lab.plan.analysis;
   const play = async (event: Event, lastCheck?: () => Promise<Check>): Promise<boolean> => {
     const result = await observe(lab, clients, state, event);
     const checks = lastCheck ? [...result.checks, await lastCheck()] : result.checks;
@@ -46,8 +47,8 @@ export async function injectFaults(lab: Lab, report: Report): Promise<void> {
     if (!(await play({ title: 'Normal state', outcomes: [state], cause: () => Promise.resolve() }))) return;
     for (const [at, element] of faultsOf(lab.plan).entries()) {
       const readMail = at === 0 ? await sendMail(lab.plan) : undefined;
-      if (!(await play(failure(lab, element, state, 2 * at), readMail))) break;
-      if (!(await play(recovery(lab, element, state, 2 * at + 1)))) break;
+      if (!(await play(failure(lab, element, state), readMail))) break;
+      if (!(await play(recovery(lab, element, state)))) break;
     }
   } finally {
     for (const { writer } of clients) writer.stop();
@@ -55,11 +56,11 @@ export async function injectFaults(lab: Lab, report: Report): Promise<void> {
   }
 }
 
-function failure({ plan, guests }: Lab, element: ElementBase, before: SimulationState, at: number): Event {
+function failure({ plan, guests }: Lab, element: ElementBase, before: Analysis): Event {
   const isNetwork = isA(Network, element);
   return {
     title: isNetwork ? `Cut the network ${element.name}` : `Kill ${element.name}`,
-    outcomes: outcomesOf(plan, before, element.id, at),
+    outcomes: outcomesOf(before, element.id),
     isOutageAllowed: true,
     cause: async () => {
       for (const guest of guests) guest.isHeld = true;
@@ -70,9 +71,9 @@ function failure({ plan, guests }: Lab, element: ElementBase, before: Simulation
 }
 
 /** Ends the fault, and boots the servers that were fenced because of it. */
-function recovery({ plan, guests }: Lab, element: ElementBase, before: SimulationState, at: number): Event {
-  const after = [...new Set([element.id, ...fencedIn(plan, before)])].reduce(
-    (state, elementId) => plan.analysis.follow(state, { type: 'recover', elementId }, at),
+function recovery({ plan, guests }: Lab, element: ElementBase, before: Analysis): Event {
+  const after = [...new Set([element.id, ...fencedIn(before)])].reduce(
+    (state, elementId) => afterEvent(state, { type: 'recover', elementId }),
     before,
   );
   const isNetwork = isA(Network, element);
@@ -91,9 +92,9 @@ function recovery({ plan, guests }: Lab, element: ElementBase, before: Simulatio
 async function observe(
   lab: Lab,
   clients: readonly Client[],
-  before: SimulationState,
+  before: Analysis,
   event: Event,
-): Promise<{ readonly checks: readonly Check[]; readonly state: SimulationState }> {
+): Promise<{ readonly checks: readonly Check[]; readonly state: Analysis }> {
   progress(`  ${event.title}`);
   const timesFenced = lab.guests.map((guest) => guest.timesFenced);
   const started = Date.now();
@@ -105,10 +106,10 @@ async function observe(
     const probed = await runProbes(lab);
     const fenced = lab.guests.filter((guest, at) => guest.timesFenced !== timesFenced[at]);
     const state =
-      event.outcomes.find((each) => fenced.every(({ plan }) => fencedIn(lab.plan, each).has(plan.id))) ??
+      event.outcomes.find((each) => fenced.every(({ plan }) => fencedIn(each).has(plan.id))) ??
       event.outcomes[0] ??
       before;
-    const [wasFenced, isFenced] = [fencedIn(lab.plan, before), fencedIn(lab.plan, state)];
+    const [wasFenced, isFenced] = [fencedIn(before), fencedIn(state)];
     const toFence = lab.guests.filter(({ plan }) => isFenced.has(plan.id) && !wasFenced.has(plan.id));
     const checks: Check[] = [
       {
@@ -116,8 +117,8 @@ async function observe(
         expected: list(toFence.map(({ name }) => name)),
         observed: list(fenced.map(({ name }) => name)),
       },
-      ...probed.map(({ subject, predict, observed }) => ({ subject, expected: predict(state), observed })),
-      ...clients.map((client) => writeCheck(lab, client, state)),
+      ...probed.map(({ subject, predict, observed }) => ({ subject, expected: predict(state.simulation), observed })),
+      ...clients.map((client) => writeCheck(client, state)),
     ];
     const differences = checks
       .filter(isFailed)
@@ -170,11 +171,11 @@ function runProbes({ plan, guests }: Lab): Promise<readonly Probed[]> {
   );
 }
 
-function writeCheck(lab: Lab, { plan, writer }: Client, state: SimulationState): Check {
+function writeCheck({ plan, writer }: Client, state: Analysis): Check {
   const text = (succeeds: boolean): string => (succeeds ? 'succeed' : 'stop');
   return {
     subject: `Writes to ${writer.ip}`,
-    expected: text(isWritable(lab.plan, plan, state)),
+    expected: text(isWritable(plan, state)),
     observed: text(writer.isWriting),
   };
 }

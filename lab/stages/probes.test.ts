@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { afterEvent } from '../plan/faultPlan.ts';
 import { labDesign } from '../plan/labDesign.ts';
 import { planLab } from '../plan/planLab.ts';
 import failover from './fixtures/failover.xml?raw';
@@ -6,8 +7,7 @@ import { probesOf } from './probes.ts';
 
 test('the output of crm_mon during a real failover differs from the simulation only in the services that are not up yet', () => {
   const plan = planLab(labDesign({ source: 'drbd-single-primary', services: undefined, os: undefined }));
-  const { simulation } = plan.analysis;
-  const after = plan.analysis.follow(simulation, { type: 'fail', elementId: 'server-alice' }, 0);
+  const after = afterEvent(plan.analysis, { type: 'fail', elementId: 'server-alice' }).simulation;
   const rows = probesOf(plan)
     .filter(({ command }) => command.startsWith('crm_mon'))
     .map((probe) => `${probe.subject}: ${probe.predict(after)} / ${probe.read(failover)}`);

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { emptyDesign } from '../core/model/design.ts';
 import { indexDesign } from '../core/model/designIndex.ts';
-import { INITIAL_STATE } from '../core/model/simulationState.ts';
 import { linesOf, type ConfigFile } from './files/configFragment.ts';
 import { printRunbook } from './printRunbook.ts';
 import { joinDeployments, type DeploymentPart, type RunbookStep } from './runbook/deployment.ts';
@@ -21,9 +20,7 @@ function runbook(part: DeploymentPart, files: readonly ConfigFile[] = []): Reado
     hosts: HOSTS,
     files,
     index: indexDesign(emptyDesign('A | pair', {}), new Map()),
-    managed: [],
-    healthy: INITIAL_STATE,
-    follow: (simulation) => simulation,
+    groups: [],
   });
   return new Map(fragments.map(({ path, lines }) => [path, lines.map(({ text }) => text).join('\n')]));
 }
@@ -67,9 +64,7 @@ test('a design without hosts of its own has no runbook', () => {
     hosts: new Map(),
     files: [],
     index: indexDesign(emptyDesign('Empty', {}), new Map()),
-    managed: [],
-    healthy: INITIAL_STATE,
-    follow: (simulation) => simulation,
+    groups: [],
   });
   expect(fragments).toEqual([]);
 });

@@ -1,128 +1,93 @@
+import { lazyObject, memoize, once } from '../core/lazy.ts';
 import type { Design } from '../core/model/design.ts';
 import { indexDesign, type DesignIndex } from '../core/model/designIndex.ts';
-import type { ElementCatalog, ElementId } from '../core/model/element.ts';
-import type { ScenarioEvent, SimulationState } from '../core/model/simulationState.ts';
-import type { ManagedResource, ResourceManager } from '../core/resources/managedResource.ts';
-import type { Finding, Rule } from '../core/rules/rule.ts';
-import { runRules } from '../core/rules/runRules.ts';
-import { simulate, simulateNext, type Simulator } from '../core/simulation/simulate.ts';
-import type { PathContext, StorageLayers } from '../core/storage/offer.ts';
-import { resolveOffers, resolvePaths, type Offers } from '../core/storage/resolveOffers.ts';
-import type { Kind, ViewContext } from '../kinds/contract/kind.ts';
+import type { ElementId } from '../core/model/element.ts';
+import { NO_EVENTS, type ScenarioEvent, type SimulationState } from '../core/model/simulationState.ts';
+import { splitDesign, type Split, type SplitContext } from '../core/model/splitDesign.ts';
+import type { Finding } from '../core/rules/rule.ts';
+import { resolveOffers, type Offers } from '../core/storage/resolveOffers.ts';
+import type { ViewContext } from '../kinds/contract/kind.ts';
+import { analyzeGroup, lazyStructure, type AnalysisContext, type GroupAnalysis, type Structure } from './groupAnalysis.ts';
+import { joinSimulations } from './joinSimulations.ts';
 
-/** Everything that follows from one design and one scenario. Parts are computed when first asked for, and kept. */
-export interface Analysis {
-  readonly design: Design;
+export type { GroupAnalysis };
+
+/**
+ * A design in one scenario. Each property is computed on first use. The results for a group are reused across edits; the
+ * properties that describe the whole design join them, at a cost that is linear in its size.
+ */
+export interface Analysis extends Structure {
   readonly events: readonly ScenarioEvent[];
-  readonly index: DesignIndex;
-  readonly paths: PathContext;
-  readonly managed: readonly ManagedResource[];
-  readonly managers: readonly ResourceManager[];
-  /** The world after the events. */
+  /** The first holds the shared elements and nothing else. A group keeps its identity until an edit or an event affects it. */
+  readonly groups: readonly [GroupAnalysis, ...GroupAnalysis[]];
+  /** The first group for a shared or unknown element. */
+  groupOf(elementId: ElementId): GroupAnalysis;
+  /** The state after the events. */
   readonly simulation: SimulationState;
-  /** The world after one more event at position `at`; `simulation` is one of this design. */
-  follow(simulation: SimulationState, event: ScenarioEvent, at: number): SimulationState;
   readonly offers: Offers;
-  /** Judged in good health, whatever the scenario. */
+  /** Those of the design without events, whatever the scenario. */
   readonly findings: readonly Finding[];
   readonly view: ViewContext;
 }
 
-/** What kinds bring along that an analysis works with. */
-interface Parts {
-  readonly kinds: readonly Kind[];
-  readonly catalog: ElementCatalog;
-  readonly layers: StorageLayers;
-  readonly rules: readonly Rule[];
+/** The same design and events give the same analysis object. */
+export type Analyze = (design: Design, events?: readonly ScenarioEvent[]) => Analysis;
+
+/** Creates the cache of analyses. A result never depends on what was analyzed before; only the time does. */
+export function createAnalyzer(context: AnalysisContext, check: (healthy: Analysis) => readonly Finding[]): Analyze {
+  const splitContext: SplitContext = {
+    catalog: context.catalog,
+    dependsOn: (element, shared) =>
+      context.behaviours.flatMap(({ simulation }) => simulation.dependsOn?.(element, shared) ?? []),
+  };
+  // The next design is usually an edit of the last one.
+  let lastIndex: DesignIndex | undefined;
+  let lastSplit: Split | undefined;
+
+  const healthyGroup = memoize((design: Design) => analyzeGroup(context, design));
+  const groupsIn = memoize((events: readonly ScenarioEvent[]) =>
+    memoize((design: Design) => playScenario(healthyGroup(design), events)),
+  );
+  const scenariosOf = memoize((design: Design) => {
+    const structure = lazyStructure(context, design, () => (lastIndex = indexDesign(design, context.catalog, lastIndex)));
+    const split = once(() => (lastSplit = splitDesign(design, splitContext, lastSplit)));
+    const findings = once(() => check(analyze(design)));
+    return memoize((events: readonly ScenarioEvent[]) => {
+      const groupIn = groupsIn(events);
+      const analysis: Analysis = lazyObject<Analysis>({
+        ...structure,
+        findings,
+        events: () => events,
+        groups: () => [groupIn(split().shared), ...split().groups.map((group) => groupIn(group.design))],
+        groupOf: () => (elementId) => groupIn(split().byId.get(elementId)?.design ?? split().shared),
+        simulation: () => joinSimulations(analysis, analysis, context.behaviours),
+        offers: () => resolveOffers(analysis.index, context.layers, analysis.simulation),
+        view: () => viewOf(analysis),
+      });
+      return analysis;
+    });
+  });
+  const analyze: Analyze = (design, events = NO_EVENTS) => scenariosOf(design)(events);
+  return analyze;
 }
 
 /**
- * Prepares what follows from a design in a scenario. `healthy` gives the analysis of the same design in which nothing happens;
- * undefined where this is that one.
+ * A group is not simulated until an event names one of its elements. From then on it gets every event, because each one also
+ * means that time passes: a resynchronization ends, for example.
  */
-export function createAnalysis(
-  { kinds, catalog, layers, rules }: Parts,
-  design: Design,
-  events: readonly ScenarioEvent[],
-  healthy: (() => Analysis) | undefined,
-): Analysis {
-  const index = indexDesign(design, catalog);
-  const paths = once(() => resolvePaths(index, layers));
-  const managed = once(() => kinds.flatMap((kind) => kind.managed?.(index, paths()) ?? []));
-  const managers = once(() => kinds.flatMap((kind) => kind.managers?.(index) ?? []));
-  const behaviours = kinds.flatMap((kind) =>
-    kind.simulation ? [{ kindId: kind.id, simulation: kind.simulation }] : [],
-  );
-  const engine = once((): Simulator => ({ index, layers, managed: managed(), behaviours }));
-  const simulation = once(() => simulate(engine(), events));
-  const offers = once(() => resolveOffers(index, layers, simulation()));
-  const offerOf: Offers['offerOf'] = (elementId, serverId) => offers().offerOf(elementId, serverId);
-  const findings = once((): readonly Finding[] =>
-    healthy
-      ? healthy().findings
-      : runRules(rules, {
-          design,
-          index,
-          simulation: simulation(),
-          managed: managed(),
-          managers: managers(),
-          paths: paths(),
-          onCycle: offers().onCycle,
-          offerOf,
-        }),
-  );
-  const viewOf = (seen: SimulationState, at: number, lookUp: Offers['offerOf']): ViewContext => {
-    const losses = new Map<ElementId, ViewContext>();
-    const lose = (elementId: ElementId): ViewContext => {
-      const next = simulateNext(engine(), seen, { type: 'fail', elementId }, at);
-      const later = resolveOffers(index, layers, next);
-      return viewOf(next, at + 1, (id, serverId) => later.offerOf(id, serverId));
-    };
-    return {
-      index,
-      paths: paths(),
-      simulation: seen,
-      managed: managed(),
-      managers: managers(),
-      offerOf: lookUp,
-      afterLossOf: (id) => {
-        const known = losses.get(id) ?? lose(id);
-        losses.set(id, known);
-        return known;
-      },
-    };
-  };
-  return {
-    design,
-    events,
-    index,
-    get paths() {
-      return paths();
-    },
-    get managed() {
-      return managed();
-    },
-    get managers() {
-      return managers();
-    },
-    get simulation() {
-      return simulation();
-    },
-    follow: (before, event, at) => simulateNext(engine(), before, event, at),
-    get offers() {
-      return offers();
-    },
-    get findings() {
-      return findings();
-    },
-    get view(): ViewContext {
-      return viewOf(simulation(), events.length, offerOf);
-    },
-  };
+function playScenario(healthy: GroupAnalysis, events: readonly ScenarioEvent[]): GroupAnalysis {
+  const first = events.findIndex(({ elementId }) => Object.hasOwn(healthy.design.elements, elementId));
+  return first === -1 ? healthy : events.slice(first).reduce((group, event, at) => group.after(event, first + at), healthy);
 }
 
-/** Makes a value when it is first asked for, and keeps it. */
-function once<T>(make: () => T): () => T {
-  let made: { readonly value: T } | undefined;
-  return () => (made ??= { value: make() }).value;
+function viewOf(analysis: Analysis): ViewContext {
+  return lazyObject<ViewContext>({
+    index: () => analysis.index,
+    paths: () => analysis.paths,
+    simulation: () => analysis.simulation,
+    managed: () => analysis.managed,
+    managers: () => analysis.managers,
+    offerOf: () => (elementId, serverId) => analysis.offers.offerOf(elementId, serverId),
+    afterLossOf: () => (elementId) => analysis.groupOf(elementId).afterLossOf(elementId),
+  });
 }

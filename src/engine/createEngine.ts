@@ -6,7 +6,7 @@ import { indexDesign } from '../core/model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../core/model/element.ts';
 import type { LoadProblem } from '../core/model/integrity.ts';
 import { loadDesign } from '../core/model/loadDesign.ts';
-import { NO_EVENTS, type ScenarioEvent } from '../core/model/simulationState.ts';
+import type { ScenarioEvent } from '../core/model/simulationState.ts';
 import { fail, succeed, type Result } from '../core/result.ts';
 import type { Finding, Rule } from '../core/rules/rule.ts';
 import type { StorageLayers } from '../core/storage/offer.ts';
@@ -19,7 +19,8 @@ import { expandCards } from '../import/expandCards.ts';
 import type { EditContext, Kind } from '../kinds/contract/kind.ts';
 import { createBuilder, type DesignEditor } from '../templates/builder.ts';
 import type { Template } from '../templates/template.ts';
-import { createAnalysis, type Analysis } from './analysis.ts';
+import { createAnalyzer, type Analysis } from './analysis.ts';
+import { createChecker } from './checkDesign.ts';
 import { createClipboard, type Clipboard } from './clipboard/clipboard.ts';
 import type { Part } from './clipboard/part.ts';
 import { readPart } from './clipboard/partText.ts';
@@ -80,18 +81,8 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
   const isStorage = (type: string): boolean => Object.hasOwn(layers, type);
   const rules = kinds.flatMap((kind) => kind.rules);
   const versions = Object.fromEntries(kinds.map((kind) => [kind.id, kind.version]));
-  const analyses = new WeakMap<Design, WeakMap<readonly ScenarioEvent[], Analysis>>();
-
-  const analyze = (design: Design, events: readonly ScenarioEvent[] = NO_EVENTS): Analysis => {
-    let perEvents = analyses.get(design);
-    if (!perEvents) analyses.set(design, (perEvents = new WeakMap()));
-    let analysis = perEvents.get(events);
-    if (!analysis) {
-      const healthy = events === NO_EVENTS ? undefined : (): Analysis => analyze(design);
-      perEvents.set(events, (analysis = createAnalysis({ kinds, catalog, layers, rules }, design, events, healthy)));
-    }
-    return analysis;
-  };
+  const behaviours = kinds.flatMap(({ id, simulation }) => (simulation ? [{ kindId: id, simulation }] : []));
+  const analyze = createAnalyzer({ kinds, catalog, layers, behaviours }, createChecker(rules));
   const canvases = new WeakMap<Design, CanvasTree>();
   const canvas = (design: Design): CanvasTree => {
     const { index } = analyze(design);

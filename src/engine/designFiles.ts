@@ -21,7 +21,7 @@ export function designFiles(
   healthy: Analysis,
   onDrill?: OnDrill,
 ): readonly ConfigFile[] {
-  const { design, view, index, simulation, follow } = healthy;
+  const { design, view, index, groups } = healthy;
   const hosts = hostNames(index);
   const files = collectConfigs(
     printing.flatMap((kind) => kind.configs(view)),
@@ -36,9 +36,7 @@ export function designFiles(
     hosts,
     files,
     index,
-    managed: view.managed,
-    healthy: simulation,
-    follow,
+    groups,
     onDrill,
   });
   return [...files, ...collectConfigs(runbook, hosts)].sort((a, b) => (a.path < b.path ? -1 : 1));

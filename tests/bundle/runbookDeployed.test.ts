@@ -7,7 +7,6 @@ import { printRunbook } from '../../src/bundle/printRunbook.ts';
 import { joinDeployments } from '../../src/bundle/runbook/deployment.ts';
 import { patchElement, removeElements } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
-import { INITIAL_STATE } from '../../src/core/model/simulationState.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generators } from '../../src/kinds/generators.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
@@ -74,9 +73,7 @@ function bundle(design: Design): void {
     hosts: HOSTS,
     files: [],
     index: view.index,
-    managed: [],
-    healthy: INITIAL_STATE,
-    follow: (simulation) => simulation,
+    groups: [],
   });
   rmSync(join(folder, 'bundle'), { recursive: true, force: true });
   writeBundleTo(join(folder, 'bundle'), [

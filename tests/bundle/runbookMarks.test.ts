@@ -7,7 +7,6 @@ import { printRunbook } from '../../src/bundle/printRunbook.ts';
 import { joinDeployments, type RunbookStep } from '../../src/bundle/runbook/deployment.ts';
 import { emptyDesign } from '../../src/core/model/design.ts';
 import { indexDesign } from '../../src/core/model/designIndex.ts';
-import { INITIAL_STATE } from '../../src/core/model/simulationState.ts';
 import { writeBundleTo } from '../support/writeBundle.ts';
 
 let folder = '';
@@ -44,9 +43,7 @@ function bundle(name: string, slug = 'mail', failing = ''): void {
     hosts: new Map([['a', 'alice']]),
     files: [],
     index: indexDesign(emptyDesign(slug, {}), new Map()),
-    managed: [],
-    healthy: INITIAL_STATE,
-    follow: (simulation) => simulation,
+    groups: [],
   });
   const target = join(folder, name);
   writeBundleTo(

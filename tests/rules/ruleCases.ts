@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import { changedElements } from '../../src/core/model/changedElements.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { ElementId } from '../../src/core/model/element.ts';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import type { Finding, Rule } from '../../src/core/rules/rule.ts';
 import { runRules } from '../../src/core/rules/runRules.ts';
+import { contextOf, createChecker } from '../../src/engine/checkDesign.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { deepFreeze } from '../support/deepFreeze.ts';
+import { sideBySide } from '../support/sideBySide.ts';
 import { inLab, type MakeDesign } from './designs.ts';
 import { rewrittenFacts } from './rewrittenFacts.ts';
 
@@ -39,6 +42,14 @@ export function ruleCases(rule: Rule, { bad, good }: RuleTable): void {
     test.each(Object.entries(good))('is content: %s', (_, make) => {
       expect(findingsOf(rule, deepFreeze(make())).map(({ message }) => message)).toEqual([]);
     });
+    test('gives the same result for each group as for the whole design', () => {
+      const examples = [...Object.values(bad).map(({ design }) => design()), ...Object.values(good).map((make) => make())];
+      for (const [at, design] of examples.entries()) {
+        expectSameAsUngrouped(rule, design);
+        expectSameAsUngrouped(rule, sideBySide([design, design], at % 2 === 0));
+        expectSameAsUngrouped(rule, sideBySide([design, examples.at(-1 - at)!], at % 2 === 1));
+      }
+    });
   });
 }
 
@@ -71,10 +82,19 @@ function expectSafeFixes(rule: Rule, design: Design): void {
 
 /** Findings of this rule alone, so that a bug in another rule does not fail its tests. */
 function findingsOf(rule: Rule, design: Design): Finding[] {
-  const { index, simulation, managed, managers, paths, offers } = engine.analyze(design);
-  const { onCycle, offerOf } = offers;
-  const findings = runRules([rule], { design, index, simulation, managed, managers, paths, onCycle, offerOf });
-  return findings.filter(({ ruleId }) => ruleId === rule.id);
+  return createChecker([rule])(engine.analyze(design)).filter(({ ruleId }) => ruleId === rule.id);
+}
+
+/** Fails if a rule without `scope: 'design'` looks beyond the group of its element. */
+function expectSameAsUngrouped(rule: Rule, design: Design): void {
+  const outcome = (findings: readonly Finding[]) =>
+    findings.map(({ fix, ...finding }) => ({
+      ...finding,
+      label: fix?.label,
+      changes: fix && changedElements(design.elements, fix.edit(design, sequentialIds(design)).elements),
+    }));
+  const analysis = engine.analyze(design);
+  expect(outcome(createChecker([rule])(analysis))).toEqual(outcome(runRules([rule], contextOf(analysis))));
 }
 
 function errorsIn(design: Design): ReadonlySet<string> {

@@ -1,8 +1,9 @@
-import { placementOf, type SimulationState, type SimulationStep } from '../../core/model/simulationState.ts';
+import { groupBy } from '../../core/model/groupBy.ts';
+import { placementOf, type SimulationStep } from '../../core/model/simulationState.ts';
 import { escapeMarkdown } from '../../formats/markdown.ts';
 import { linesOf, type ConfigLine } from '../files/configFragment.ts';
 import type { Drill } from './deployment.ts';
-import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
+import { hostNamesOf, inDeploymentOrder, type RunbookContext, type SimulatedGroup } from './runbookContext.ts';
 
 const HEAD = `# Failover drill
 
@@ -22,7 +23,7 @@ export function printDrills(context: RunbookContext): readonly ConfigLine[] {
     ...watchLines(context),
     ...nameLines(context),
     ...linesOf('\n## Normal state\n'),
-    ...runningLines(context.healthy, context),
+    ...runningLines(context.groups, context),
     ...context.deployment.drills.flatMap((drill, at, { length }) => {
       context.onDrill?.(at, length);
       return drillLines(drill, at + 1, context);
@@ -65,13 +66,14 @@ function nameLines({ deployment, hosts, index }: RunbookContext): readonly Confi
 }
 
 function drillLines({ elementId, how, back }: Drill, number: number, context: RunbookContext): readonly ConfigLine[] {
-  const lost = context.follow(context.healthy, { type: 'fail', elementId }, 0);
-  const returned = context.follow(lost, { type: 'recover', elementId }, 1);
+  const affected = context.groups.filter(({ index }) => index.get(elementId));
+  const lost = affected.map((group) => group.after({ type: 'fail', elementId }, 0));
+  const returned = lost.map((group) => group.after({ type: 'recover', elementId }, 1));
   const name = escapeMarkdown(context.index.get(elementId)?.name ?? elementId);
   return [
     ...linesOf(`\n## ${number}. ${name} fails\n\n${how}\n\nExpected behavior, in order:\n`, elementId),
     ...stepsOf(lost, 0, elementId),
-    ...(context.managed.length === 0
+    ...(affected.every(({ managed }) => managed.length === 0)
       ? []
       : [...linesOf('\nResulting state:\n', elementId), ...runningLines(lost, context)]),
     ...linesOf(`\n${back}\n\nExpected behavior:\n`, elementId),
@@ -80,8 +82,8 @@ function drillLines({ elementId, how, back }: Drill, number: number, context: Ru
   ];
 }
 
-function stepsOf(simulation: SimulationState, event: number, elementId: string): readonly ConfigLine[] {
-  const steps = simulation.steps.filter((step) => step.event === event);
+function stepsOf(groups: readonly SimulatedGroup[], event: number, elementId: string): readonly ConfigLine[] {
+  const steps = groups.flatMap(({ simulation }) => simulation.steps).filter((step) => step.event === event);
   if (steps.length === 0) return linesOf('1. No resources move, and no replica becomes outdated.', elementId);
   return steps.flatMap((step) => linesOf(`1. ${formatStep(step)}`, ...step.elementIds));
 }
@@ -92,21 +94,22 @@ function formatStep({ text, why, mood }: SimulationStep): string {
 }
 
 /** The running cluster resources, one host per line. */
-function runningLines(
-  simulation: SimulationState,
-  { deployment, index, managed }: RunbookContext,
-): readonly ConfigLine[] {
-  const lines = deployment.hostIds.flatMap((hostId): ConfigLine[] => {
-    const here = managed.filter(({ id }) => placementOf(simulation, id).startedOn.includes(hostId));
-    if (here.length === 0) return [];
-    const titles = here.map(({ id, title }) =>
-      placementOf(simulation, id).promotedOn.includes(hostId) ? `${title} (promoted)` : title,
-    );
-    const host = escapeMarkdown(index.get(hostId)?.name ?? hostId);
-    return linesOf(`- ${host}: ${titles.map(escapeMarkdown).join(', ')}`, hostId);
+function runningLines(groups: readonly SimulatedGroup[], { deployment, index }: RunbookContext): readonly ConfigLine[] {
+  const running = groups.flatMap(({ managed, simulation }) =>
+    managed.flatMap(({ id, title }) => {
+      const { startedOn, promotedOn } = placementOf(simulation, id);
+      return startedOn.map((hostId) => ({ hostId, title: promotedOn.includes(hostId) ? `${title} (promoted)` : title }));
+    }),
+  );
+  const byHost = groupBy(running, ({ hostId }) => hostId);
+  const lines = inDeploymentOrder([...byHost.keys()], deployment).flatMap((hostId) => {
+    const titles = (byHost.get(hostId) ?? []).map(({ title }) => escapeMarkdown(title));
+    return linesOf(`- ${escapeMarkdown(index.get(hostId)?.name ?? hostId)}: ${titles.join(', ')}`, hostId);
   });
   if (lines.length > 0) return lines;
   return linesOf(
-    managed.length === 0 ? '- No resources are managed by a cluster manager.' : '- No cluster resources are running.',
+    groups.every(({ managed }) => managed.length === 0)
+      ? '- No resources are managed by a cluster manager.'
+      : '- No cluster resources are running.',
   );
 }

@@ -1,3 +1,4 @@
+import { memoize } from '../../core/lazy.ts';
 import type { DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import type { ScenarioEvent, SimulationState } from '../../core/model/simulationState.ts';
@@ -16,21 +17,35 @@ export interface RunbookContext {
   /** The configuration files of the bundle, without the runbook. */
   readonly files: readonly ConfigFile[];
   readonly index: DesignIndex;
-  readonly managed: readonly ManagedResource[];
-  readonly healthy: SimulationState;
-  /** The simulation state after one more event at position `at`, as the app shows it. */
-  follow(simulation: SimulationState, event: ScenarioEvent, at: number): SimulationState;
+  /** The independent groups of the design, before any failure. */
+  readonly groups: readonly SimulatedGroup[];
   /** Called before each drill is simulated. */
   readonly onDrill?: OnDrill | undefined;
 }
 
-/** Reports progress through the drills. With 100 servers, they take most of the generation time. */
+/** An independent group, such as a cluster with its storage, in one simulated state. */
+export interface SimulatedGroup {
+  readonly index: DesignIndex;
+  readonly managed: readonly ManagedResource[];
+  readonly simulation: SimulationState;
+  /** The group after one more event, at position `at` of the scenario. */
+  after(event: ScenarioEvent, at: number): SimulatedGroup;
+}
+
+/** Reports progress through the drills. */
 export type OnDrill = (done: number, total: number) => void;
 
-/** The hostnames of elements, in deployment order. Elements that are not hosts of the deployment are omitted. */
+const positionsOf = memoize(({ hostIds }: Deployment) => new Map(hostIds.map((id, at) => [id, at])));
+
+/** Sorts hosts, and omits duplicates and elements that are not hosts of the deployment. */
+export function inDeploymentOrder(ids: readonly ElementId[], deployment: Deployment): readonly ElementId[] {
+  const positions = positionsOf(deployment);
+  return [...new Set(ids)].filter((id) => positions.has(id)).sort((a, b) => (positions.get(a) ?? 0) - (positions.get(b) ?? 0));
+}
+
+/** The hostnames of elements, in deployment order. */
 export function hostNamesOf(ids: readonly ElementId[], { deployment, hosts }: RunbookContext): readonly string[] {
-  const wanted = new Set(ids);
-  return deployment.hostIds.filter((id) => wanted.has(id)).flatMap((id) => hosts.get(id) ?? []);
+  return inDeploymentOrder(ids, deployment).flatMap((id) => hosts.get(id) ?? []);
 }
 
 /** The hostnames for a secret: the host that generates it, then the others in deployment order. */

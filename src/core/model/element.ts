@@ -27,6 +27,8 @@ export interface ElementType<T extends ElementBase = ElementBase> {
   readonly fields: Readonly<Record<string, z.ZodType>>;
   /** True for things that break by themselves and so may be failed in a scenario; relations only follow what they join. */
   readonly canFail: boolean;
+  /** True for infrastructure, such as a network, that independent clusters can have in common. It refers only to shared types. */
+  readonly isShared: boolean;
   /** The fields that say where the element lives; the first that is filled in is its parent in outline and canvas. */
   readonly parents: readonly string[];
   /** The field whose target lends its name, for what is no more than a tie of that: a member is called like its server. */
@@ -43,6 +45,7 @@ interface ElementWords {
   readonly parents?: readonly string[];
   readonly namedAfter?: string;
   readonly canFail?: boolean;
+  readonly isShared?: boolean;
 }
 
 const baseShape = {
@@ -68,6 +71,7 @@ export function defineElement<const N extends string, S extends Record<string, z
     parents: words.parents ?? [],
     namedAfter: words.namedAfter,
     canFail: words.canFail ?? false,
+    isShared: words.isShared ?? false,
     references: referencePaths(schema),
   };
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '../model/groupBy.ts';
 import ipaddr from 'ipaddr.js';
 import { isIpAddress, isIpv4, withHexTail } from './isIpAddress.ts';
 
@@ -30,6 +31,25 @@ export function isInSubnet(address: string, subnet: string): boolean {
   if (!ip || !block || ip.bits !== block.bits) return false;
   const hostBits = BigInt(block.bits - block.prefix);
   return ip.value >> hostBits === block.value >> hostBits;
+}
+
+/** Returns a function that finds the items whose subnet contains an address. Its cost does not grow with the number of items. */
+export function subnetLookup<T>(items: readonly T[], cidrOf: (item: T) => string): (address: string) => readonly T[] {
+  const keyOf = ({ bits, value }: IpNumber, prefix: number): string => `${bits} ${prefix} ${value >> BigInt(bits - prefix)}`;
+  const blocks = items.flatMap((item) => {
+    const subnet = parseSubnet(cidrOf(item));
+    return subnet ? [{ item, subnet }] : [];
+  });
+  const byKey = groupBy(blocks, ({ subnet }) => keyOf(subnet, subnet.prefix));
+  const prefixes = [...new Set(blocks.map(({ subnet }) => subnet.prefix))];
+  return (address) => {
+    const ip = parseIp(address);
+    if (!ip) return [];
+    return prefixes
+      .filter((prefix) => prefix <= ip.bits)
+      .flatMap((prefix) => byKey.get(keyOf(ip, prefix)) ?? [])
+      .map(({ item }) => item);
+  };
 }
 
 /** One spelling for each address, to compare by; undefined if the text is no address. */

@@ -51,6 +51,11 @@ export interface Rule<T extends ElementBase = ElementBase> {
   readonly sources: readonly Source[];
   /** Element types that it judges; `all` for rules about what every element may do wrong. */
   readonly appliesTo: readonly ElementType<T>[] | 'all';
+  /**
+   * By default a rule sees only the independent group of the element, and its result is cached with the group. Set `design` if the
+   * finding or its fix depends on unconnected elements, as a duplicate address does. Shared elements always get the whole design.
+   */
+  readonly scope?: 'design';
   check(element: T, context: RuleContext): readonly Violation[];
 }
 

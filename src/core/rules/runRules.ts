@@ -1,4 +1,5 @@
 import { waiverKey, type Design, type Waiver } from '../model/design.ts';
+import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase } from '../model/element.ts';
 import { stripBidiControls } from '../model/stripBidiControls.ts';
 import type { Finding, Rule, RuleContext, Severity } from './rule.ts';
@@ -6,26 +7,35 @@ import { waiverUnused } from './waiverUnused.ts';
 
 const RANK: Readonly<Record<Severity, number>> = { error: 0, warning: 1, info: 2 };
 
-/** Runs every rule over the elements it applies to and sorts the findings: worst first, then rule, element, message. */
-export function runRules(rules: readonly Rule[], context: RuleContext): Finding[] {
-  const lab = context.design.profile === 'lab';
-  const findings = rules.flatMap((rule) =>
-    elementsUnder(rule, context).flatMap((element) =>
-      rule.check(element, context).map((blame): Finding => ({
-        ruleId: rule.id,
-        title: rule.title,
-        severity: (lab && rule.labSeverity) || rule.severity,
-        elementId: element.id,
-        elementName: element.name,
-        message: stripBidiControls(blame.message),
-        remedy: rule.remedy,
-        sources: rule.sources,
-        related: blame.related ?? [],
-        ...(blame.fix ? { fix: blame.fix } : {}),
-      })),
-    ),
+/** Runs a rule on one element. The findings are not yet waived. */
+export function checkElement(rule: Rule, element: ElementBase, context: RuleContext): readonly Finding[] {
+  return rule.check(element, context).map(
+    (violation): Finding => ({
+      ruleId: rule.id,
+      title: rule.title,
+      severity: (context.design.profile === 'lab' && rule.labSeverity) || rule.severity,
+      elementId: element.id,
+      elementName: element.name,
+      message: stripBidiControls(violation.message),
+      remedy: rule.remedy,
+      sources: rule.sources,
+      related: violation.related ?? [],
+      ...(violation.fix ? { fix: violation.fix } : {}),
+    }),
   );
-  return sortFindings([...applyWaivers(findings, context.design), ...unusedWaivers(findings, context)]);
+}
+
+/** Applies the waivers, reports those that are unused, and sorts by severity, rule, element and message. */
+export function completeFindings(findings: readonly Finding[], index: DesignIndex): Finding[] {
+  return sortFindings([...applyWaivers(findings, index.design), ...unusedWaivers(findings, index)]);
+}
+
+/** Runs rules on all elements with one context, without caching. */
+export function runRules(rules: readonly Rule[], context: RuleContext): Finding[] {
+  const findings = rules.flatMap((rule) =>
+    elementsUnder(rule, context).flatMap((element) => checkElement(rule, element, context)),
+  );
+  return completeFindings(findings, context.index);
 }
 
 /** True if the finding stands: an error that nobody waived. Such findings block the bundle. */
@@ -45,7 +55,9 @@ function applyWaivers(findings: readonly Finding[], design: Design): Finding[] {
 }
 
 /** What the rule `common/waiver-unused` finds: waivers that no finding needed. */
-function unusedWaivers(findings: readonly Finding[], { design, index }: RuleContext): Finding[] {
+function unusedWaivers(findings: readonly Finding[], index: DesignIndex): Finding[] {
+  const { design } = index;
+  if (Object.keys(design.waivers).length === 0) return [];
   const used = new Set(findings.map((finding) => waiverKey(finding.ruleId, finding.elementId)));
   return Object.entries(design.waivers)
     .filter(([key]) => !used.has(key))

@@ -48,4 +48,8 @@ export interface SimulationBehavior {
   decide?(facts: unknown, context: SimulationContext): Decision;
   settle?(facts: unknown, context: SimulationContext): Reaction;
   conclude?(facts: unknown, context: SimulationContext): Reaction;
+  /** The shared elements whose failure affects an element that does not refer to them. */
+  dependsOn?(element: ElementBase, shared: DesignIndex): readonly ElementId[];
+  /** Joins the facts of independent groups. Required only if the facts are read outside of the simulation. */
+  joinFacts?(facts: readonly unknown[]): unknown;
 }

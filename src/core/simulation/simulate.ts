@@ -21,10 +21,9 @@ export interface Simulator {
   readonly behaviours: readonly { readonly kindId: string; readonly simulation: SimulationBehavior }[];
 }
 
-/** Folds the events into the world that they lead to, starting from a deployment that was started in good health. */
-export function simulate(engine: Simulator, events: readonly ScenarioEvent[]): SimulationState {
-  const started = advance(engine, INITIAL_STATE, undefined, -1);
-  return events.reduce((simulation, event, at) => simulateNext(engine, simulation, event, at), started);
+/** The state of a deployment that has started without failures. */
+export function simulateStart(engine: Simulator): SimulationState {
+  return advance(engine, INITIAL_STATE, undefined, -1);
 }
 
 /** The world after one more event, at position `at` of the scenario that has led to `simulation`. */
@@ -37,7 +36,8 @@ export function simulateNext(
   return advance(engine, applyEvent(simulation, event), event, at);
 }
 
-function applyEvent(simulation: SimulationState, event: ScenarioEvent): SimulationState {
+/** Records an event in `broken` and `fenced`, without its consequences. */
+export function applyEvent(simulation: SimulationState, event: ScenarioEvent): SimulationState {
   if (event.type === 'promote') return simulation;
   const broken = new Set(simulation.broken);
   const fenced = new Set(simulation.fenced);

@@ -1,7 +1,7 @@
 import type { ElementId } from '../../core/model/element.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
 import type { Card, CardDiagram, Link } from '../model/cardDiagram.ts';
-import { createDisjointSets } from '../model/disjointSets.ts';
+import { createDisjointSets } from '../../core/model/disjointSets.ts';
 import type { Arrangement, Block, Edge, LocalBus } from './arrangement.ts';
 import { assignRanks } from './assignRanks.ts';
 import { findPeers, type Peers } from './findPeers.ts';

@@ -2,7 +2,7 @@ import type { ElementId } from '../../core/model/element.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
 import { diagramTree } from '../dot/diagramTree.ts';
 import type { Diagram } from '../model/diagram.ts';
-import { createDisjointSets } from '../model/disjointSets.ts';
+import { createDisjointSets } from '../../core/model/disjointSets.ts';
 
 /** The connected parts of a diagram, in the order of their first group or box. A group holds together what is in it. */
 export function splitDiagram(diagram: Diagram): Diagram[] {

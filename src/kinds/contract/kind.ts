@@ -55,7 +55,7 @@ export interface ViewContext {
   readonly managed: readonly ManagedResource[];
   readonly managers: readonly ResourceManager[];
   offerOf(elementId: ElementId | undefined, serverId: ElementId): Offer;
-  /** What would be if this failed next, as a failure scenario plays it. */
+  /** The state of the element's independent group if the element fails next. */
   afterLossOf(elementId: ElementId): ViewContext;
 }
 

@@ -2,7 +2,8 @@ import { ancestorsOf } from '../../../core/model/ancestorsOf.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import type { SimulationState } from '../../../core/model/simulationState.ts';
-import { isInSubnet } from '../../../core/network/subnet.ts';
+import { subnetLookup } from '../../../core/network/subnet.ts';
+import { perIndex } from '../../../core/rules/perIndex.ts';
 import { formatEach } from '../../../core/rules/formatNames.ts';
 import type { SimulationContext } from '../../../core/simulation/behavior.ts';
 import { FailureDomain, Network, placesAround, Server } from '../../common/index.ts';
@@ -55,14 +56,18 @@ export function findFence(
   return { ok: false, why: reasons.join(' ') };
 }
 
+/** The networks that contain the address of a fence device. */
+export function networksTo(device: FenceDevice, index: DesignIndex): readonly Network[] {
+  return networkLookup(index)(fenceAddress(device));
+}
+
+const networkLookup = perIndex((index) => subnetLookup(index.all(Network), ({ cidr }) => cidr));
+
 function troubleOf(device: FenceDevice, target: ElementId, runner: ElementId, state: FenceState): string | undefined {
   const { index, simulation } = state;
   if (simulation.failed.has(device.id)) return `${device.name} has failed.`;
-  const address = fenceAddress(device);
-  const leadsThere = (network: Network): boolean => isInSubnet(address, network.cidr);
-  // Few have failed, and a design may have hundreds of networks.
-  const isAnyLost = [...simulation.failed].flatMap((id) => index.find(Network, id) ?? []).some(leadsThere);
-  if (isAnyLost && index.all(Network).every((network) => simulation.failed.has(network.id) || !leadsThere(network))) {
+  const networks = networksTo(device, index);
+  if (networks.length > 0 && networks.every(({ id }) => simulation.failed.has(id))) {
     return `${device.name} is unreachable.`;
   }
   const { disks, lost } = sbdDisks(device, runner, state);

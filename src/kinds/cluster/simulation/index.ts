@@ -1,12 +1,19 @@
+import { isA } from '../../../core/model/element.ts';
 import type { Placement } from '../../../core/model/simulationState.ts';
 import type { Decision, SimulationBehavior, SimulationContext } from '../../../core/simulation/behavior.ts';
-import { Cluster } from '../model/elements.ts';
+import { Cluster, FenceDevice } from '../model/elements.ts';
 import { isReactor } from '../model/managers.ts';
 import { decideByReactor } from './decideByReactor.ts';
 import { decideCluster } from './decideCluster.ts';
+import type { ClusterFacts } from './facts.ts';
+import { networksTo } from './findFence.ts';
 
 /** How this kind behaves when things fail: it is the one that decides where everything runs. */
-export const simulation: SimulationBehavior = { decide };
+export const simulation: SimulationBehavior = {
+  decide,
+  dependsOn: (element, shared) => (isA(FenceDevice, element) ? networksTo(element, shared).map(({ id }) => id) : []),
+  joinFacts: (facts) => Object.fromEntries((facts as readonly ClusterFacts[]).flatMap(Object.entries)),
+};
 
 function decide(_facts: unknown, context: SimulationContext): Decision {
   const decisions = context.index.all(Cluster).map((cluster) => {

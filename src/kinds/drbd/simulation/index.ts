@@ -13,7 +13,17 @@ import { discardVictims, resyncReplicas } from './resync.ts';
 export const simulation: SimulationBehavior = {
   react: (_facts, context) => play(context, react, false),
   settle: (_facts, context) => play(context, settle, true),
+  joinFacts: (facts) => joinFacts(facts as readonly DrbdFacts[]),
 };
+
+function joinFacts(facts: readonly DrbdFacts[]): DrbdFacts {
+  return {
+    resources: Object.fromEntries(facts.flatMap(({ resources }) => Object.entries(resources))),
+    lastGeneration: Math.max(0, ...facts.map(({ lastGeneration }) => lastGeneration)),
+    at: Math.max(-1, ...facts.map(({ at }) => at)),
+    started: true,
+  };
+}
 
 function react(scene: ResourceContext): void {
   const { event } = scene.context;

@@ -1,14 +1,14 @@
 import type { ElementId } from '../../../core/model/element.ts';
 import type { StorageContext } from '../../../core/storage/offer.ts';
-import { Mount, Server } from '../../common/index.ts';
-import type { GlusterVolume } from '../model/elements.ts';
+import { Mount } from '../../common/index.ts';
+import { Brick, type GlusterVolume } from '../model/elements.ts';
 
-/** Running servers that mount the volume; all running servers while nobody mounts it. */
+/** Running servers that mount the volume; the running servers of its bricks while nobody mounts it. */
 export function clientsOf(volume: GlusterVolume, { index, simulation }: StorageContext): readonly ElementId[] {
   const mounts = index.by(Mount, 'sourceId', volume.id);
   const ids =
     mounts.length > 0
       ? mounts.flatMap((mount) => [mount.serverId, ...mount.standbyIds])
-      : index.all(Server).map((server) => server.id);
+      : index.by(Brick, 'volumeId', volume.id).map(({ serverId }) => serverId);
   return [...new Set(ids)].filter((id) => !simulation.failed.has(id));
 }

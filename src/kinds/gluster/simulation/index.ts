@@ -13,7 +13,12 @@ import { setAccess } from './setAccess.ts';
 import { volumeStatuses } from './volumeStatuses.ts';
 
 /** How this kind behaves when things fail: quorum follows from what works, blame and heal from what happened before. */
-export const simulation: SimulationBehavior = { spread, react, settle };
+export const simulation: SimulationBehavior = { spread, react, settle, joinFacts };
+
+/** Only the blame is read outside of the simulation. */
+function joinFacts(facts: readonly unknown[]): GlusterFacts {
+  return { ...readFacts(undefined), blame: Object.fromEntries(facts.flatMap((one) => Object.entries(readFacts(one).blame))) };
+}
 
 function spread(element: ElementBase, index: DesignIndex): readonly ElementId[] {
   if (isA(Server, element)) {

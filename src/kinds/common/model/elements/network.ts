@@ -7,7 +7,7 @@ import { domainRefs } from './fieldSchemas.ts';
 
 export const Network = defineElement(
   'network',
-  { label: 'Network', summary: 'An IP subnet in which servers have addresses.', canFail: true },
+  { label: 'Network', summary: 'An IP subnet in which servers have addresses.', canFail: true, isShared: true },
   {
     cidr: field(z.string().max(60), {
       label: 'Subnet',

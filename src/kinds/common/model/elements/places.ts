@@ -7,6 +7,7 @@ export const Site = defineElement(
   'site',
   {
     label: 'Site or rack',
+    isShared: true,
     summary: 'A failure domain. Everything located in it can fail together.',
     parents: ['siteId'],
     canFail: true,
@@ -25,6 +26,7 @@ export const FailureDomain = defineElement(
   'failure-domain',
   {
     label: 'Failure domain',
+    isShared: true,
     summary:
       'A shared dependency, such as a power feed, switch or enclosure. Elements that depend on it fail with it, regardless of location.',
     parents: ['siteId'],

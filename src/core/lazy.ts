@@ -1,0 +1,24 @@
+/** Computes a value on first use and caches it. */
+export function once<T>(compute: () => T): () => T {
+  let cached: { readonly value: T } | undefined;
+  return () => (cached ??= { value: compute() }).value;
+}
+
+/** An object whose properties are each computed on first use and then cached. Spreading it computes all of them. */
+export function lazyObject<T extends object>(properties: { readonly [K in keyof T]: () => T[K] }): T {
+  const object = {};
+  for (const [key, compute] of Object.entries<() => unknown>(properties)) {
+    Object.defineProperty(object, key, { get: once(compute), enumerable: true });
+  }
+  return object as T;
+}
+
+/** Caches the result of a function for as long as its argument is in use. */
+export function memoize<K extends object, V extends object>(compute: (key: K) => V): (key: K) => V {
+  const cache = new WeakMap<K, V>();
+  return (key) => {
+    let value = cache.get(key);
+    if (!value) cache.set(key, (value = compute(key)));
+    return value;
+  };
+}

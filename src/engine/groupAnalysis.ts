@@ -1,0 +1,83 @@
+import { lazyObject, once } from '../core/lazy.ts';
+import type { Design } from '../core/model/design.ts';
+import { indexDesign, type DesignIndex } from '../core/model/designIndex.ts';
+import type { ElementCatalog, ElementId } from '../core/model/element.ts';
+import type { ScenarioEvent, SimulationState } from '../core/model/simulationState.ts';
+import type { ManagedResource, ResourceManager } from '../core/resources/managedResource.ts';
+import { simulateNext, simulateStart, type Simulator } from '../core/simulation/simulate.ts';
+import type { PathContext, StorageLayers } from '../core/storage/offer.ts';
+import { resolveOffers, resolvePaths, type Offers } from '../core/storage/resolveOffers.ts';
+import type { Kind, ViewContext } from '../kinds/contract/kind.ts';
+
+/** What an analysis needs from the kinds. */
+export interface AnalysisContext {
+  readonly kinds: readonly Kind[];
+  readonly catalog: ElementCatalog;
+  readonly layers: StorageLayers;
+  readonly behaviours: Simulator['behaviours'];
+}
+
+/** The facts about a design, or about one of its groups, that are the same in every scenario. Each is computed on first use. */
+export interface Structure {
+  readonly design: Design;
+  readonly index: DesignIndex;
+  readonly paths: PathContext;
+  /** The ids are unique within `design`. Those of a group may differ from those of the whole design, which the bundle uses. */
+  readonly managed: readonly ManagedResource[];
+  readonly managers: readonly ResourceManager[];
+}
+
+/** One independent group in one state. It depends on nothing outside its own `design`. */
+export interface GroupAnalysis extends Structure, ViewContext {
+  readonly offers: Offers;
+  /** The same object, as the kinds see it. */
+  readonly view: ViewContext;
+  /** The group after one more event, at position `at` of the scenario. The result is not cached. */
+  after(event: ScenarioEvent, at: number): GroupAnalysis;
+}
+
+/** The arguments of `lazyObject` for a structure. Analyses of the same design share them. */
+export function lazyStructure(
+  { kinds, layers }: AnalysisContext,
+  design: Design,
+  indexOf: () => DesignIndex,
+): { readonly [K in keyof Structure]: () => Structure[K] } {
+  const index = once(indexOf);
+  const paths = once(() => resolvePaths(index(), layers));
+  return {
+    design: () => design,
+    index,
+    paths,
+    managed: once(() => kinds.flatMap((kind) => kind.managed?.(index(), paths()) ?? [])),
+    managers: once(() => kinds.flatMap((kind) => kind.managers?.(index()) ?? [])),
+  };
+}
+
+/** Analyzes the design of a group before any event. */
+export function analyzeGroup(context: AnalysisContext, design: Design): GroupAnalysis {
+  const { catalog, layers, behaviours } = context;
+  const structure = lazyStructure(context, design, () => indexDesign(design, catalog));
+  const simulator = once((): Simulator => ({ index: structure.index(), managed: structure.managed(), layers, behaviours }));
+  const inState = (simulation: () => SimulationState, nextPosition: number): GroupAnalysis => {
+    const losses = new Map<ElementId, GroupAnalysis>();
+    const group: GroupAnalysis = lazyObject<GroupAnalysis>({
+      ...structure,
+      simulation,
+      view: () => group,
+      offers: () => resolveOffers(group.index, layers, group.simulation),
+      offerOf: () => (elementId, serverId) => group.offers.offerOf(elementId, serverId),
+      after: () => (event, at) => {
+        // Not deferred, so that the result does not keep a chain of earlier states in memory.
+        const next = simulateNext(simulator(), group.simulation, event, at);
+        return inState(() => next, at + 1);
+      },
+      afterLossOf: () => (elementId) => {
+        const later = losses.get(elementId) ?? group.after({ type: 'fail', elementId }, nextPosition);
+        losses.set(elementId, later);
+        return later;
+      },
+    });
+    return group;
+  };
+  return inState(() => simulateStart(simulator()), 0);
+}

@@ -1,0 +1,73 @@
+import { lazyObject } from '../core/lazy.ts';
+import type { ElementId } from '../core/model/element.ts';
+import { INITIAL_STATE, type Placement, type ScenarioEvent, type SimulationState } from '../core/model/simulationState.ts';
+import type { ManagedResource } from '../core/resources/managedResource.ts';
+import { propagateFailures } from '../core/simulation/propagateFailures.ts';
+import { applyEvent, type Simulator } from '../core/simulation/simulate.ts';
+import type { GroupAnalysis, Structure } from './groupAnalysis.ts';
+
+/** The groups of a design after some events. */
+export interface GroupStates {
+  readonly events: readonly ScenarioEvent[];
+  readonly groups: readonly GroupAnalysis[];
+}
+
+/** The state of the whole design. The steps of one event are listed group by group. */
+export function joinSimulations(
+  whole: Structure,
+  { events, groups }: GroupStates,
+  behaviours: Simulator['behaviours'],
+): SimulationState {
+  const states = (): readonly SimulationState[] => groups.map(({ simulation }) => simulation);
+  const joined: SimulationState = lazyObject<SimulationState>({
+    broken: () => events.reduce(applyEvent, INITIAL_STATE).broken,
+    fenced: () => new Set(states().flatMap(({ fenced }) => [...fenced])),
+    failed: () =>
+      propagateFailures(
+        [...joined.broken, ...joined.fenced],
+        whole.index,
+        behaviours.map(({ simulation }) => simulation),
+      ),
+    placements: () => joinPlacements(whole.managed, groups),
+    facts: () =>
+      Object.fromEntries(
+        behaviours.map(({ kindId, simulation }) => [
+          kindId,
+          simulation.joinFacts?.(states().map(({ facts }) => facts[kindId])),
+        ]),
+      ),
+    steps: () =>
+      states()
+        .flatMap(({ steps }) => steps)
+        .sort((a, b) => a.event - b.event),
+  });
+  return joined;
+}
+
+/** Resource ids are numbered to be unique, so they differ between a group and the whole design. This key does not. */
+function keyOf({ agent, title }: ManagedResource, elementId: ElementId | undefined): string {
+  return `${elementId} ${agent.type} ${title}`;
+}
+
+function joinPlacements(managed: readonly ManagedResource[], groups: readonly GroupAnalysis[]): Map<string, Placement> {
+  const ids = new Map(managed.flatMap((one) => one.elementIds.map((elementId) => [keyOf(one, elementId), one.id])));
+  const placements = new Map<string, Placement>();
+  for (const group of groups) {
+    for (const resource of group.managed) {
+      const id = ids.get(keyOf(resource, resource.elementIds[0]));
+      const placement = group.simulation.placements.get(resource.id);
+      if (id === undefined || !placement) continue;
+      // Some resources, such as DLM, have the same id in every cluster.
+      const other = placements.get(id);
+      placements.set(id, other ? unionOf(other, placement) : placement);
+    }
+  }
+  return placements;
+}
+
+function unionOf(a: Placement, b: Placement): Placement {
+  const union = (list: 'startedOn' | 'promotedOn' | 'stalledOn'): ElementId[] => [
+    ...new Set([...(a[list] ?? []), ...(b[list] ?? [])]),
+  ];
+  return { ...a, ...b, startedOn: union('startedOn'), promotedOn: union('promotedOn'), stalledOn: union('stalledOn') };
+}

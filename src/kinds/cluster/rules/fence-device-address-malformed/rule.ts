@@ -11,6 +11,7 @@ export const rule = definePacemakerRule({
   remedy: 'Enter the IP address or hostname of the fence device.',
   sources: [{ title: 'fence_ipmilan(8), ip' }, { title: 'fence_apc_snmp(8), ip' }, { title: 'fence_virsh(8), ip' }],
   appliesTo: [FenceDevice],
+  scope: 'design',
   check(device, { index }) {
     if (device.agent === 'fence_sbd' || device.agent === 'fence_kdump') return [];
     return reportMalformed({

@@ -12,6 +12,7 @@ export const rule = defineRule({
   remedy: 'Choose an unused address.',
   sources: [{ title: 'ip-address(8)' }, { title: 'arping(8)' }],
   appliesTo: [FloatingAddress],
+  scope: 'design',
   check(address, { index }) {
     const key = canonicalIp(address.ip);
     const fixed = key === undefined ? [] : (fixedAddresses(index).get(key) ?? []);

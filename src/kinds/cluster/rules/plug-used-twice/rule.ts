@@ -14,6 +14,7 @@ export const rule = definePacemakerRule({
     { title: 'pacemaker-fenced(7), pcmk_host_map' },
   ],
   appliesTo: [FenceDevice],
+  scope: 'design',
   check(device, { index }) {
     const { agent, ip } = device;
     if (agent !== 'fence_apc_snmp' && agent !== 'fence_virsh') return [];

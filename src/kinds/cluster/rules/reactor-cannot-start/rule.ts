@@ -18,8 +18,10 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Cluster],
-  check(cluster, { index, managed }) {
+  scope: 'design',
+  check(cluster, context) {
     if (!isReactor(cluster)) return [];
+    const { index, managed } = context;
     const units = arrangeUnits(
       managed,
       membersByName(cluster.id, index).map(({ serverId }) => serverId),

@@ -16,6 +16,7 @@ export const rule = defineRule({
   remedy: 'Choose an address in the subnet, or correct the subnet.',
   sources: [{ title: 'ip-address(8)' }],
   appliesTo: [Address],
+  scope: 'design',
   check(address, { index }) {
     const network = index.find(Network, address.networkId);
     if (!network || !parseSubnet(network.cidr) || canonicalIp(address.ip) === undefined) return [];

@@ -20,6 +20,7 @@ export const rule = defineRule({
     { title: 'Kolab documentation, deployment on redundant servers' },
   ],
   appliesTo: [Server],
+  scope: 'design',
   check(server, { index }) {
     const bound = index
       .by(Service, 'serverId', server.id)

@@ -17,6 +17,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Server],
+  scope: 'design',
   check(server, { index }) {
     const open = openServers(index);
     const speaksForAll = open.spokesman !== undefined && sortKey(server) === open.spokesman && open.servers.has(server);

@@ -10,6 +10,7 @@ export const rule = defineRule({
   remedy: 'Assign a unique name to each resource.',
   sources: [{ title: 'drbd.conf(5), resource' }],
   appliesTo: [Resource],
+  scope: 'design',
   check(resource, { index }) {
     const others = findNamesakes(resource, index);
     if (others.length === 0) return [];

@@ -12,6 +12,7 @@ export const rule = defineRule({
   remedy: 'Use a unique volume group name on each device.',
   sources: [{ title: 'vgcreate(8)' }, { title: 'lvmsystemid(7)' }],
   appliesTo: [Volume],
+  scope: 'design',
   check(volume, { index }) {
     const name = volumeGroupOn(volume);
     if (name === '') return [];

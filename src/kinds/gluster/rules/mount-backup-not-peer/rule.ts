@@ -22,6 +22,7 @@ export const rule = defineRule({
     { title: 'mount.glusterfs(8), backup-volfile-servers' },
   ],
   appliesTo: [Mount],
+  scope: 'design',
   check(mount, { index }) {
     const volume = index.find(GlusterVolume, mount.sourceId);
     if (!volume) return [];

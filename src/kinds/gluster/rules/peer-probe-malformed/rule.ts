@@ -20,6 +20,7 @@ export const rule = defineRule({
     { title: 'gluster(8), peer probe' },
   ],
   appliesTo: [Peer],
+  scope: 'design',
   check(peer, { index }) {
     const host = index.find(Server, peer.serverId)?.hostName ?? '';
     const text = peer.probeName ?? host;

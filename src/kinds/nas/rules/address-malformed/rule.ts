@@ -10,6 +10,7 @@ export const rule = defineRule({
   remedy: 'Enter a valid IPv4 or IPv6 address.',
   sources: [{ title: 'hosts(5)' }],
   appliesTo: [Filer],
+  scope: 'design',
   check(filer, { index }) {
     const grammar = 'four numbers from 0 to 255 separated by dots, or an IPv6 address';
     const heads = filer.heads === 'pair' ? (filer.headIps ?? []) : [];

@@ -17,6 +17,7 @@ export const rule = defineRule({
   remedy: 'Assign an unused address to the filer.',
   sources: [{ title: 'ip-address(8)' }],
   appliesTo: [Filer],
+  scope: 'design',
   check(filer, { index }) {
     return [...textsByKey(filer)].flatMap(([key, text]) => {
       const others = othersWith(key, filer, index);

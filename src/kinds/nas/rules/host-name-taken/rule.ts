@@ -13,6 +13,7 @@ export const rule = defineRule<NfsHost>({
   remedy: 'Assign a unique hostname to the NFS server.',
   sources: [{ title: 'hostname(7)' }],
   appliesTo: [Filer, NfsServer],
+  scope: 'design',
   check(host, { index }) {
     const key = host.hostName.toLowerCase();
     const others = [filersByName, ownByName, serversByName]

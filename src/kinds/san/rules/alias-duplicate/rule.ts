@@ -10,6 +10,7 @@ export const rule = defineRule({
   remedy: 'Assign a unique alias to each LUN.',
   sources: [{ title: 'multipath.conf(5), alias' }],
   appliesTo: [Lun],
+  scope: 'design',
   check(lun, { index }) {
     const others = findSharers(lun, index);
     if (others.length === 0) return [];

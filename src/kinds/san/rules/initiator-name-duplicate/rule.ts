@@ -10,6 +10,7 @@ export const rule = defineRule({
   remedy: 'Assign a unique initiator name to each server, including cloned machines.',
   sources: [{ title: '/etc/iscsi/initiatorname.iscsi, header' }],
   appliesTo: [Initiator],
+  scope: 'design',
   check(initiator, { index }) {
     const others = findSharers(initiator, index);
     if (others.length === 0) return [];

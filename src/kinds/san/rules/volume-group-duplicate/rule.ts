@@ -10,6 +10,7 @@ export const rule = defineRule({
   remedy: 'Use a unique volume group name on each LUN.',
   sources: [{ title: 'vgcreate(8)' }, { title: 'lvmsystemid(7)' }],
   appliesTo: [Lun],
+  scope: 'design',
   check(lun, { index }) {
     const others = sharersOfVolumeGroup(lun, index);
     if (lun.volumeGroup === '' || others.length === 0) return [];

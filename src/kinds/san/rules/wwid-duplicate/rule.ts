@@ -11,6 +11,7 @@ export const rule = defineRule({
   remedy: 'Enter the WWID of each LUN as shown by multipath -ll.',
   sources: [{ title: 'multipath.conf(5), wwid' }],
   appliesTo: [Lun],
+  scope: 'design',
   check(lun, { index }) {
     const others = findSharers(lun, index);
     if (others.length === 0) return [];

@@ -6,7 +6,11 @@ import type { Analysis } from './analysis.ts';
 import type { GroupAnalysis } from './groupAnalysis.ts';
 
 /** Returns the findings of a design, given its analysis without events. */
-export type Checker = (healthy: Analysis) => readonly Finding[];
+export interface Checker {
+  (healthy: Analysis): readonly Finding[];
+  /** Runs the rules of one group and caches the result, before waivers. */
+  checkGroup(group: GroupAnalysis): readonly Finding[];
+}
 
 /** Creates a checker that caches the findings of each group. */
 export function createChecker(rules: readonly Rule[]): Checker {
@@ -22,7 +26,7 @@ export function createChecker(rules: readonly Rule[]): Checker {
     }
     return findings;
   };
-  return (healthy) => {
+  const checkDesign = (healthy: Analysis): readonly Finding[] => {
     const whole = contextOf(healthy);
     const findings = [
       ...healthy.groups.flatMap(checkGroup),
@@ -31,6 +35,7 @@ export function createChecker(rules: readonly Rule[]): Checker {
     ];
     return completeFindings(findings, healthy.index);
   };
+  return Object.assign(checkDesign, { checkGroup });
 }
 
 /** What rules see of a design or a group. */
@@ -63,7 +68,8 @@ function rulesByType(rules: readonly Rule[]): (type: string) => readonly Rule[] 
   const known = new Map<string, readonly Rule[]>();
   return (type) => {
     const found =
-      known.get(type) ?? rules.filter(({ appliesTo }) => appliesTo === 'all' || appliesTo.some((one) => one.type === type));
+      known.get(type) ??
+      rules.filter(({ appliesTo }) => appliesTo === 'all' || appliesTo.some((one) => one.type === type));
     known.set(type, found);
     return found;
   };

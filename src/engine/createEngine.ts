@@ -1,6 +1,7 @@
 import { putElements, removeElements, type Edit, type NewId } from '../core/edits/edit.ts';
 import { renameElement } from '../core/edits/rename.ts';
 import { PALETTE_SECTIONS, refuse, type PaletteItem, type Verdict } from '../core/edits/verdict.ts';
+import { once } from '../core/lazy.ts';
 import { emptyDesign, waiverKey, type Design, type TargetOs } from '../core/model/design.ts';
 import { indexDesign } from '../core/model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../core/model/element.ts';
@@ -10,7 +11,7 @@ import type { ScenarioEvent } from '../core/model/simulationState.ts';
 import { fail, succeed, type Result } from '../core/result.ts';
 import type { Finding, Rule } from '../core/rules/rule.ts';
 import type { StorageLayers } from '../core/storage/offer.ts';
-import { arrangeCanvas, type CanvasTree } from '../diagram/canvas/arrangeCanvas.ts';
+import type { CanvasTree } from '../diagram/canvas/canvasTree.ts';
 import type { Diagram } from '../diagram/model/diagram.ts';
 import type { DotGraph } from '../formats/dot/dotGraph.ts';
 import type { Draft } from '../import/draft.ts';
@@ -19,11 +20,12 @@ import { expandCards } from '../import/expandCards.ts';
 import type { EditContext, Kind } from '../kinds/contract/kind.ts';
 import { createBuilder, type DesignEditor } from '../templates/builder.ts';
 import type { Template } from '../templates/template.ts';
-import { createAnalyzer, type Analysis } from './analysis.ts';
+import { createAnalyzer, type Analysis, type GroupAnalysis } from './analysis.ts';
 import { createChecker } from './checkDesign.ts';
 import { createClipboard, type Clipboard } from './clipboard/clipboard.ts';
 import type { Part } from './clipboard/part.ts';
 import { readPart } from './clipboard/partText.ts';
+import { createCanvas } from './createCanvas.ts';
 import { describeTopology, type DescriptionSection } from './describeTopology.ts';
 import { drawDiagram } from './drawDiagram.ts';
 import { drawPart } from './drawPart.ts';
@@ -49,6 +51,8 @@ export interface Engine extends Clipboard, DesignEditor {
   readPart(text: string): Result<Part, readonly LoadProblem[]>;
   /** The same design and events give the same analysis object. */
   analyze(design: Design, events?: readonly ScenarioEvent[]): Analysis;
+  /** Runs the rules of one group ahead of `findings`, so that a caller can divide a long check into steps. */
+  checkGroup(group: GroupAnalysis): void;
   /** The diagram of an analysis; the same arguments give the same object. If `findings` are passed, no rule runs. */
   draw(analysis: Analysis, findings?: readonly Finding[]): Diagram;
   /** The same for a small picture, which shows no findings: nothing is judged for it. */
@@ -75,26 +79,19 @@ export const DROP_NOT_SUPPORTED = 'This element cannot be placed here.';
 export const LINK_NOT_SUPPORTED = 'These two elements cannot be linked.';
 
 /** Assembles the engine. Kinds earlier in the list are asked first. */
-export function createEngine(kinds: readonly Kind[], templates: readonly Template[]): Engine {
+export function createEngine(
+  kinds: readonly Kind[],
+  templates: readonly Template[],
+  rules: () => readonly Rule[],
+): Engine {
   const catalog: ElementCatalog = new Map(kinds.flatMap((kind) => kind.elements).map((type) => [type.type, type]));
   const layers: StorageLayers = Object.assign({}, ...kinds.map((kind) => kind.storage)) as StorageLayers;
   const isStorage = (type: string): boolean => Object.hasOwn(layers, type);
-  const rules = kinds.flatMap((kind) => kind.rules);
   const versions = Object.fromEntries(kinds.map((kind) => [kind.id, kind.version]));
   const behaviours = kinds.flatMap(({ id, simulation }) => (simulation ? [{ kindId: id, simulation }] : []));
-  const analyze = createAnalyzer({ kinds, catalog, layers, behaviours }, createChecker(rules));
-  const canvases = new WeakMap<Design, CanvasTree>();
-  const canvas = (design: Design): CanvasTree => {
-    const { index } = analyze(design);
-    const tree =
-      canvases.get(design) ??
-      arrangeCanvas(
-        index,
-        kinds.flatMap((kind) => kind.edits.canvas?.(index) ?? []),
-      );
-    canvases.set(design, tree);
-    return tree;
-  };
+  const checker = once(() => createChecker(rules()));
+  const analyze = createAnalyzer({ kinds, catalog, layers, behaviours }, (healthy) => checker()(healthy));
+  const canvas = createCanvas(kinds, analyze);
   const diagrams = new WeakMap<Analysis, WeakMap<readonly Finding[], Diagram>>();
   const draw = (analysis: Analysis, findings = analysis.findings): Diagram => {
     let perFindings = diagrams.get(analysis);
@@ -136,7 +133,9 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
     kinds,
     catalog,
     layers,
-    rules,
+    get rules() {
+      return rules();
+    },
     templates,
     palette: PALETTE_SECTIONS.flatMap((section) =>
       kinds.flatMap((kind) => kind.edits.palette.filter((item) => item.section === section)),
@@ -158,6 +157,7 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
       dropVerdict,
     }),
     analyze,
+    checkGroup: (group) => void checker().checkGroup(group),
     draw,
     drawSmall: (design) => drawDiagram(kinds, analyze(design).view, design, []),
     drawPart: (analysis, ids) => drawPart(draw(analysis), analysis.index, ids),

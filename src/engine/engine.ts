@@ -1,1 +1,6 @@
-export { engine } from './editorEngine.ts';
+import { rulesByKind } from '../kinds/rules.ts';
+import type { Engine } from './createEngine.ts';
+import { installRules } from './editorEngine.ts';
+
+/** The engine with all kinds, templates and rules. It is the same object as in `editorEngine.ts`. */
+export const engine: Engine = installRules(Object.values(rulesByKind).flat());

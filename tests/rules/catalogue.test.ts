@@ -4,15 +4,18 @@ import { describe, expect, test } from 'vitest';
 import type { Rule, Source } from '../../src/core/rules/rule.ts';
 import { PAGE_HEADINGS, parseRulePage, type PageSection } from '../../src/formats/rulePage.ts';
 import { kinds } from '../../src/kinds/index.ts';
+import { rulesByKind } from '../../src/kinds/rules.ts';
 
 const KINDS = join(import.meta.dirname, '../../src/kinds');
 
+const catalog = kinds.map(({ id }) => ({ id, rules: rulesByKind[id] ?? [] }));
+
 test('there are rules in all kinds', () => {
-  expect(kinds.map(({ rules }) => rules.length > 0)).toEqual(kinds.map(() => true));
-  expect(kinds.flatMap(({ rules }) => rules).length).toBeGreaterThanOrEqual(220);
+  expect(catalog.map(({ rules }) => rules.length > 0)).toEqual(kinds.map(() => true));
+  expect(catalog.flatMap(({ rules }) => rules).length).toBeGreaterThanOrEqual(220);
 });
 
-describe.each(kinds.map(({ id, rules }) => ({ id, rules })))('kind $id', ({ id, rules }) => {
+describe.each(catalog)('kind $id', ({ id, rules }) => {
   const folder = join(KINDS, id, 'rules');
   const folders = readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
     entry.isDirectory() ? entry.name : [],
@@ -23,7 +26,7 @@ describe.each(kinds.map(({ id, rules }) => ({ id, rules })))('kind $id', ({ id, 
   });
 });
 
-describe.each(kinds.flatMap(({ rules }) => rules).map((rule) => ({ id: rule.id, rule })))('$id', ({ id, rule }) => {
+describe.each(catalog.flatMap(({ rules }) => rules).map((rule) => ({ id: rule.id, rule })))('$id', ({ id, rule }) => {
   const [kindId = '', name = ''] = id.split('/');
   const folder = join(KINDS, kindId, 'rules', name);
   const readme = readFileSync(join(folder, 'README.md'), 'utf8');

@@ -1,7 +1,7 @@
 import type { Verdict } from '../../core/edits/verdict.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { referencesIn } from '../../core/model/reference.ts';
-import type { CanvasTree } from '../../diagram/canvas/arrangeCanvas.ts';
+import type { CanvasTree } from '../../diagram/canvas/canvasTree.ts';
 import { engine } from '../../engine/editorEngine.ts';
 import { applyVerdict, currentDesign, select, useEditor } from '../state/store.ts';
 

@@ -1,5 +1,5 @@
 import type { ElementId } from '../../core/model/element.ts';
-import type { CanvasTree } from '../../diagram/canvas/arrangeCanvas.ts';
+import type { CanvasTree } from '../../diagram/canvas/canvasTree.ts';
 import { engine } from '../../engine/editorEngine.ts';
 import { useEditor } from '../state/store.ts';
 import { focusBox } from './focusBox.ts';

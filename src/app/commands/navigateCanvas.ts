@@ -1,5 +1,5 @@
 import type { ElementId } from '../../core/model/element.ts';
-import type { CanvasNode, CanvasTree } from '../../diagram/canvas/arrangeCanvas.ts';
+import type { CanvasNode, CanvasTree } from '../../diagram/canvas/canvasTree.ts';
 
 /** Where an arrow key leads: up and down through everything, left to what is around, right to what is inside. */
 export function navigateCanvas(tree: CanvasTree, id: ElementId | undefined, key: string): ElementId | undefined {

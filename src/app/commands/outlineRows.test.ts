@@ -3,21 +3,21 @@ import { engine } from '../../engine/engine.ts';
 import { ancestorRowsOf, outlineRows } from './outlineRows.ts';
 
 const design = engine.fromTemplate('drbd-single-primary') ?? engine.newDesign('x');
-const { index } = engine.analyze(design);
-const tree = engine.canvas(design);
+const analysis = engine.analyze(design);
+const { index } = analysis;
 
 test('every element has a row when all is open', () => {
-  const rows = outlineRows(index, tree, () => true);
+  const rows = outlineRows(analysis, () => true);
   expect(rows.map((row) => row.element.id).toSorted()).toEqual(Object.keys(design.elements).toSorted());
 });
 
 test('closed rows hide what is below them', () => {
-  const rows = outlineRows(index, tree, () => false);
+  const rows = outlineRows(analysis, () => false);
   expect(rows.every((row) => row.level === 1)).toBe(true);
 });
 
 test('replicas stand below their resource, members below their cluster', () => {
-  const rows = outlineRows(index, tree, () => true);
+  const rows = outlineRows(analysis, () => true);
   const parentOf = (id: string) => rows.find((row) => row.element.id === id)?.parentId;
   expect(parentOf('drbd-kolab-alice')).toBe('drbd-kolab');
   expect(parentOf('member-alice')).toBe('cluster-kolab');
@@ -25,7 +25,7 @@ test('replicas stand below their resource, members below their cluster', () => {
 });
 
 test('rows know their place among their siblings', () => {
-  const rows = outlineRows(index, tree, () => true);
+  const rows = outlineRows(analysis, () => true);
   const disks = rows.filter((row) => row.parentId === 'server-bob');
   expect(disks.map((row) => row.place)).toEqual(disks.map((_, at) => at + 1));
   expect(disks.every((row) => row.siblings === disks.length)).toBe(true);

@@ -1,7 +1,9 @@
 import { ancestorsOf } from '../../core/model/ancestorsOf.ts';
-import type { DesignIndex } from '../../core/model/designIndex.ts';
+import { bySiblingOrder, type DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../core/model/element.ts';
-import type { CanvasTree } from '../../diagram/canvas/arrangeCanvas.ts';
+import type { CanvasTree } from '../../diagram/canvas/canvasTree.ts';
+import type { Analysis, GroupAnalysis } from '../../engine/analysis.ts';
+import { engine } from '../../engine/editorEngine.ts';
 
 /** One visible row of the outline. */
 export interface OutlineRow {
@@ -20,22 +22,66 @@ export interface OutlineRow {
  * The rows that are visible, top to bottom: every element below the one that it belongs to, whether it has a box on the
  * canvas or not. Containers come first, networks last.
  */
-export function outlineRows(index: DesignIndex, tree: CanvasTree, isOpen: (id: ElementId) => boolean): OutlineRow[] {
-  const rank = (element: ElementBase): number => {
-    const form = tree.node(element.id)?.box.form;
-    return form === 'container' ? 0 : form === 'chip' ? 2 : 1;
-  };
-  const roots = index.children().toSorted((a, b) => rank(a) - rank(b));
-  return grow(roots, 1, undefined);
-
-  function grow(elements: readonly ElementBase[], level: number, parentId: ElementId | undefined): OutlineRow[] {
-    return elements.flatMap((element, at) => {
-      const children = index.children(element.id);
-      const open = children.length > 0 ? isOpen(element.id) : undefined;
-      const row = { element, level, parentId, isOpen: open, place: at + 1, siblings: elements.length };
-      return [row, ...(open === true ? grow(children, level + 1, element.id) : [])];
-    });
+export function outlineRows(analysis: Analysis, isOpen: (id: ElementId) => boolean): OutlineRow[] {
+  const tree = engine.canvas(analysis.design);
+  const byOwner = new Map<ElementId | undefined, Branch[]>();
+  for (const [at, group] of analysis.groups.entries()) {
+    for (const branch of branchesOf(group, tree, at === 0)) {
+      const siblings = byOwner.get(branch.ownerId);
+      if (siblings) siblings.push(branch);
+      else byOwner.set(branch.ownerId, [branch]);
+    }
   }
+  const rows: OutlineRow[] = [];
+  const add = (branches: readonly Branch[], level: number, parentId: ElementId | undefined): void => {
+    branches.forEach(({ element, children }, at) => {
+      const inner = children ?? byOwner.get(element.id)?.sort(byElementOrder) ?? [];
+      const open = inner.length > 0 ? isOpen(element.id) : undefined;
+      rows.push({ element, level, parentId, isOpen: open, place: at + 1, siblings: branches.length });
+      if (open === true) add(inner, level + 1, element.id);
+    });
+  };
+  add(
+    (byOwner.get(undefined) ?? []).sort((a, b) => a.rank - b.rank || byElementOrder(a, b)),
+    1,
+    undefined,
+  );
+  return rows;
+}
+
+interface Branch {
+  readonly element: ElementBase;
+  readonly ownerId: ElementId | undefined;
+  readonly rank: number;
+  /** Undefined for a shared element, whose children come from several groups. */
+  readonly children: readonly Branch[] | undefined;
+}
+
+const RANKS = { container: 0, leaf: 1, chip: 2 } as const;
+const cache = new WeakMap<DesignIndex, readonly Branch[]>();
+
+/** The elements of a group that are at the top or belong to a shared element. The first group supplies the shared ones. */
+function branchesOf({ index }: GroupAnalysis, tree: CanvasTree, isFirst: boolean): readonly Branch[] {
+  const known = cache.get(index);
+  if (known) return known;
+  const isShared = ({ type }: ElementBase): boolean => index.catalog.get(type)?.isShared === true;
+  const grow = (element: ElementBase): Branch => ({
+    element,
+    ownerId: index.parentOf(element)?.id,
+    rank: RANKS[tree.node(element.id)?.box.form ?? 'leaf'],
+    children: isShared(element) ? undefined : index.children(element.id).map(grow),
+  });
+  const isTop = (element: ElementBase): boolean => {
+    const owner = index.parentOf(element);
+    return isShared(element) ? isFirst : owner === undefined || isShared(owner);
+  };
+  const tops = index.elements.filter(isTop).map(grow);
+  cache.set(index, tops);
+  return tops;
+}
+
+function byElementOrder(a: Branch, b: Branch): number {
+  return bySiblingOrder(a.element, b.element);
 }
 
 /** Everything that an element belongs to, nearest first: what has to be open for its row to be seen. */

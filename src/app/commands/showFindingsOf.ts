@@ -1,5 +1,5 @@
 import type { ElementId } from '../../core/model/element.ts';
-import { engine } from '../../engine/engine.ts';
+import { withFindings } from '../state/findings/checkedAnalysis.ts';
 import { findingsWithin } from '../state/findings/findingCounts.ts';
 import { activeEntries } from '../state/findings/findingRows.ts';
 import {
@@ -11,27 +11,27 @@ import {
   useFindingsView,
 } from '../state/findings/findingsView.ts';
 import { showTab } from '../state/shellState.ts';
-import { currentDesign, notify, select } from '../state/store.ts';
+import { notify, select } from '../state/store.ts';
 
 /**
  * Opens the panel on the findings of an element and of those that are counted with it, and selects the element. Without
  * `elementIds` all that belongs to it counts.
  */
 export function showFindingsOf(id: ElementId, elementIds?: readonly ElementId[]): void {
-  const design = currentDesign();
-  const analysis = engine.analyze(design);
-  const wanted = elementIds ?? findingsWithin(analysis).get(id)?.elementIds ?? [id];
-  const label = design.elements[id]?.name || 'this element';
-  const before = useFindingsView.getState().filter;
-  filterFindings({ ...OPEN_FILTER, only: { label, elementIds: new Set(wanted) } });
-  const [first] = activeEntries(arrangementOf(analysis, useFindingsView.getState()));
-  if (!first) {
-    filterFindings(before);
-    notify(`There are no findings for ${label}.`);
-    return;
-  }
-  showTab('findings');
-  openGroup(first.group.key, true);
-  goToRow(first.key, true);
-  select([id]);
+  withFindings((analysis) => {
+    const wanted = elementIds ?? findingsWithin(analysis).get(id)?.elementIds ?? [id];
+    const label = analysis.design.elements[id]?.name || 'this element';
+    const before = useFindingsView.getState().filter;
+    filterFindings({ ...OPEN_FILTER, only: { label, elementIds: new Set(wanted) } });
+    const [first] = activeEntries(arrangementOf(analysis, useFindingsView.getState()));
+    if (!first) {
+      filterFindings(before);
+      notify(`There are no findings for ${label}.`);
+      return;
+    }
+    showTab('findings');
+    openGroup(first.group.key, true);
+    goToRow(first.key, true);
+    select([id]);
+  });
 }

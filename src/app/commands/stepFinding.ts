@@ -1,5 +1,6 @@
-import { engine } from '../../engine/engine.ts';
+import type { Analysis } from '../../engine/createEngine.ts';
 import type { FindingEntry } from '../state/findings/arrangeFindings.ts';
+import { withFindings } from '../state/findings/checkedAnalysis.ts';
 import { activeEntries, isGroupOpen, nextEntry } from '../state/findings/findingRows.ts';
 import { announceStep, arrangementOf, goToRow, openGroup, useFindingsView } from '../state/findings/findingsView.ts';
 import { showTab } from '../state/shellState.ts';
@@ -17,8 +18,12 @@ export function selectFinding({ key, finding }: FindingEntry, takesFocus = false
  * focus goes along, unless the user is typing somewhere, or the figure has the full screen: it shows the finding itself.
  */
 export function stepFinding(direction: 1 | -1): void {
+  withFindings((analysis) => step(analysis, direction));
+}
+
+function step(analysis: Analysis, direction: 1 | -1): void {
   const view = useFindingsView.getState();
-  const arrangement = arrangementOf(engine.analyze(currentDesign()), view);
+  const arrangement = arrangementOf(analysis, view);
   const next = nextEntry(arrangement, view.current, direction);
   if (!next) {
     notify(arrangement.standing === 0 ? 'There are no findings.' : 'The filter hides all findings.');

@@ -1,6 +1,6 @@
 import { DropdownMenu } from 'radix-ui';
 import { useRef } from 'react';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 import { applyAddition } from '../commands/applyAddition.ts';
 import { copyToClipboard, pasteFromClipboard } from '../commands/clipboardCommands.ts';
 import { duplicateSelected } from '../commands/copyElements.ts';
@@ -11,7 +11,7 @@ import { followLink } from '../commands/pickTarget.ts';
 import { shiftElement } from '../commands/shiftElement.ts';
 import { showFindingsOf } from '../commands/showFindingsOf.ts';
 import { closeMenu, openTargets, startRenaming, type MenuAt } from '../state/elementUi.ts';
-import { findingsWithin } from '../state/findings/findingCounts.ts';
+import { findingsWithin, useFindingCount } from '../state/findings/findingCounts.ts';
 import { isFailed } from '../state/scenario.ts';
 import { applyVerdict, useEditor } from '../state/store.ts';
 import { ElementIcon } from '../ui/ElementIcon.tsx';
@@ -88,7 +88,7 @@ function ElementItems({
   const count = useEditor((state) => state.selection.length);
   const type = design.elements[elementId]?.type ?? '';
   const actions = engine.actions(design, elementId);
-  const findings = findingsWithin(engine.analyze(design)).get(elementId)?.count ?? 0;
+  const findings = useFindingCount(findingsWithin, elementId)?.count ?? 0;
   const closed = (run: () => void) => () => onClosed(run);
   return (
     <>

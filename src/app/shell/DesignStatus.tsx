@@ -1,17 +1,17 @@
 import { BadgeCheck, BadgeMinus, Zap } from 'lucide-react';
-import type { Finding } from '../../core/rules/rule.ts';
+import { useChecked } from '../state/findings/checkedAnalysis.ts';
 import { countFindings } from '../state/findings/countFindings.ts';
 import { showTab } from '../state/shellState.ts';
-import { useAnalysis } from '../state/useAnalysis.ts';
+import { useEditor } from '../state/store.ts';
 import { SEVERITIES, SEVERITY } from '../ui/severity.ts';
 import { testIds } from '../ui/testIds.ts';
 
 /** The part of the status bar that is about a design: its findings, and whether a failure is being played. */
 export function DesignStatus() {
-  const { findings, events } = useAnalysis();
+  const events = useEditor((state) => state.events);
   return (
     <>
-      <FindingsCount findings={findings} />
+      <FindingsCount />
       {events.length > 0 && (
         <button
           type="button"
@@ -25,7 +25,9 @@ export function DesignStatus() {
   );
 }
 
-function FindingsCount({ findings }: { readonly findings: readonly Finding[] }) {
+function FindingsCount() {
+  const findings = useChecked(({ analysis }) => analysis?.findings);
+  if (!findings) return <span className="py-0.5">Checking…</span>;
   const counts = countFindings(findings);
   const waived = findings.filter((finding) => finding.waived !== undefined).length;
   const clean = SEVERITIES.every((severity) => counts[severity] === 0);

@@ -1,14 +1,11 @@
 import { Maximize2, Minimize2 } from 'lucide-react';
-import { FilesPanel } from '../features/bundle/FilesPanel.tsx';
-import { DotPanel } from '../features/export/DotPanel.tsx';
-import { FindingsPanel } from '../features/findings/FindingsPanel.tsx';
 import { Inspector } from '../features/inspector/Inspector.tsx';
-import { FailurePanel } from '../features/simulation/FailurePanel.tsx';
 import { useShell } from '../state/shellState.ts';
 import { IconButton } from '../ui/IconButton.tsx';
 import { useWide } from '../ui/useWide.ts';
 import { toggleDiagram } from './commands/diagramPanel.ts';
 import { Details, type DetailPanel } from './Details.tsx';
+import { DotPanel, FailurePanel, FilesPanel, FindingsPanel } from './lazyPanels.tsx';
 
 const PANELS: readonly DetailPanel[] = [
   { id: 'inspector', label: 'Inspector', panel: Inspector },

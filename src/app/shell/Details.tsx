@@ -1,5 +1,5 @@
 import { Tabs } from 'radix-ui';
-import type { ReactNode } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import { showTab, useShell, type DetailTab } from '../state/shellState.ts';
 import { testIds } from '../ui/testIds.ts';
 import { FindingsCount } from './FindingsCount.tsx';
@@ -8,7 +8,7 @@ import { FindingsCount } from './FindingsCount.tsx';
 export interface DetailPanel {
   readonly id: DetailTab;
   readonly label: string;
-  readonly panel: () => ReactNode;
+  readonly panel: ComponentType;
 }
 
 /** Panels in tabs, one at a time; the first where the one last opened is not among them. `children` stand beside the tabs. */

@@ -5,17 +5,21 @@ import { useFocusOnSelection } from '../commands/useFocusOnSelection.ts';
 import { ElementOverlays } from '../components/ElementOverlays.tsx';
 import { Announcer } from '../features/findings/Announcer.tsx';
 import { startChecking } from '../state/findings/checkedAnalysis.ts';
+import { afterFirstDiagram } from '../state/firstDiagram.ts';
 import { useFocusedElement } from '../state/selection.ts';
 import { testIds } from '../ui/testIds.ts';
 import { useWide } from '../ui/useWide.ts';
 import { designCommands } from './commands/commands.ts';
 import { useShortcuts } from './commands/useShortcuts.ts';
+import { preloadShortcutDialogs } from './Dialogs.tsx';
+import { preloadPanels } from './lazyPanels.tsx';
 import { NarrowWorkspace } from './NarrowWorkspace.tsx';
 import { Workspace } from './Workspace.tsx';
 
 /** Where a design is worked on, with its keys. `afterStart`: it takes the place of the start page. */
 export function Editor({ afterStart }: { readonly afterStart: boolean }) {
   useEffect(startChecking, []);
+  useEffect(preloadRest, []);
   useFocusedElement();
   useElementKeys();
   useFocusOnSelection();
@@ -29,6 +33,11 @@ export function Editor({ afterStart }: { readonly afterStart: boolean }) {
       <Announcer />
     </>
   );
+}
+
+/** A part that cannot be fetched now reports this when it is opened. */
+function preloadRest(): void {
+  void afterFirstDiagram().then(() => Promise.allSettled([preloadShortcutDialogs(), preloadPanels()]));
 }
 
 /**

@@ -1,10 +1,10 @@
+import { useFindings } from '../state/findings/checkedAnalysis.ts';
 import { countFindings } from '../state/findings/countFindings.ts';
-import { useAnalysis } from '../state/useAnalysis.ts';
 import { SEVERITY } from '../ui/severity.ts';
 
 /** The number on a tab: errors and warnings, or infos if there is nothing worse. */
 export function FindingsCount() {
-  const { error, warning, info } = countFindings(useAnalysis().findings);
+  const { error, warning, info } = countFindings(useFindings());
   const isBad = error + warning > 0;
   const count = isBad ? error + warning : info;
   if (count === 0) return null;

@@ -1,14 +1,10 @@
 import { lazyWithPreload } from '../components/lazyWithPreload.tsx';
 import { Canvas } from '../features/canvas/LazyCanvas.tsx';
 import { Skeleton } from '../ui/Skeleton.tsx';
-import { preloadShortcutDialogs } from './Dialogs.tsx';
 
 /** Where a design is worked on: everything but the start page and the frame around it. */
 export const Editor = lazyWithPreload(
-  async () => {
-    const [{ Editor: editor }] = await Promise.all([import('./Editor.tsx'), preloadShortcutDialogs()]);
-    return editor;
-  },
+  () => import('./Editor.tsx').then((module) => module.Editor),
   <Skeleton label="Loading the editor" />,
 );
 

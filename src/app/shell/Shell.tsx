@@ -4,6 +4,7 @@ import { FileInput } from '../features/import/FileInput.tsx';
 import { usePasteKey } from '../features/import/usePasteKey.ts';
 import { LazyPrintSheet } from '../features/print/LazyPrintSheet.tsx';
 import { LazyTour } from '../features/tour/LazyTour.tsx';
+import { elementCount } from '../state/elementCount.ts';
 import { useSaving } from '../state/saving.ts';
 import { useShell } from '../state/shellState.ts';
 import { useEditor } from '../state/store.ts';
@@ -28,7 +29,7 @@ export function Shell() {
   usePasteKey();
   useFocusRetention();
   useTitle();
-  const isBlank = useEditor((state) => Object.keys(state.history.present.elements).length === 0);
+  const isBlank = useEditor((state) => elementCount(state.history.present) === 0);
   const dialogOpen = useShell((state) => state.dialog !== undefined);
   return (
     <DropZone>

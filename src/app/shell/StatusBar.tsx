@@ -2,6 +2,7 @@ import { BadgeCheck, Check, CloudOff, Eye, FileCheck, FilePen, LoaderCircle, Wif
 import { useSyncExternalStore } from 'react';
 import { lazyWithPreload } from '../components/lazyWithPreload.tsx';
 import { Notices } from '../components/Notices.tsx';
+import { elementCount } from '../state/elementCount.ts';
 import { useSaving } from '../state/saving.ts';
 import { useEditor } from '../state/store.ts';
 import { useFileStatus } from '../state/useFileStatus.ts';
@@ -11,7 +12,7 @@ const DesignStatus = lazyWithPreload(() => import('./DesignStatus.tsx').then((mo
 
 /** The line at the bottom: findings, scenario and save state, always in view. */
 export function StatusBar() {
-  const size = useEditor((state) => Object.keys(state.history.present.elements).length);
+  const size = useEditor((state) => elementCount(state.history.present));
   return (
     <footer className="flex min-h-7 items-center gap-3 border-t border-line bg-surface px-3 text-xs whitespace-nowrap text-muted max-lg:min-h-9">
       {size === 0 ? <NothingToValidator /> : <DesignStatus />}

@@ -1,12 +1,13 @@
+import { memoize } from '../../core/lazy.ts';
 import { isA, type ElementBase, type ElementId } from '../../core/model/element.ts';
 import { placementOf } from '../../core/model/simulationState.ts';
-import type { Severity } from '../../core/rules/rule.ts';
+import type { DiagramMark } from '../../diagram/model/diagram.ts';
+import type { GroupAnalysis } from '../../engine/analysis.ts';
 import type { Analysis } from '../../engine/createEngine.ts';
-import { engine } from '../../engine/engine.ts';
+import { engine } from '../../engine/editorEngine.ts';
 import { primariesOf, Replica, Resource } from '../../kinds/drbd/index.ts';
-import { ownFindings } from './findings/findingCounts.ts';
 
-/** How an element is now: what canvas and outline show beside its name, each with a word. */
+/** The simulated state of an element, as the canvas and the outline show it beside its name. */
 export interface ElementState {
   readonly access?: 'read-write' | 'read-only' | 'none' | undefined;
   readonly failed: boolean;
@@ -16,8 +17,6 @@ export interface ElementState {
   readonly role?: string | undefined;
   /** Where a service or mount is now, if not at home: a server's name, or "nowhere". */
   readonly runsOn?: string | undefined;
-  readonly worst?: Severity | undefined;
-  readonly findingCount: number;
 }
 
 const ACCESS_WORDS = {
@@ -26,15 +25,18 @@ const ACCESS_WORDS = {
   none: 'not accessible',
 } as const;
 
-const cache = new WeakMap<Analysis, Map<ElementId, ElementState>>();
-
-/** The state of an element in the world on the screen. */
+/** The state of an element. Only its own group is simulated for this. */
 export function stateOf(analysis: Analysis, element: ElementBase): ElementState {
-  let states = cache.get(analysis);
-  if (!states) cache.set(analysis, (states = new Map()));
-  let state = states.get(element.id);
-  if (!state) states.set(element.id, (state = readState(analysis, element)));
-  return state;
+  const group = analysis.groupOf(element.id);
+  const mark = marksOf(group).get(element.id);
+  return {
+    // A healthy secondary is a standby, and must not look like a failure.
+    access: mark?.isSecondary === true ? undefined : mark?.access,
+    failed: group.simulation.failed.has(element.id),
+    fenced: group.simulation.fenced.has(element.id),
+    role: isA(Replica, element) ? replicaRole(group, element) : markedRole(mark, analysis),
+    runsOn: runningPlace(group, element),
+  };
 }
 
 /** The state in words, for screen readers and tooltips. */
@@ -44,40 +46,35 @@ export function stateLabels(state: ElementState): string[] {
     ...(state.failed ? [state.fenced ? 'fenced' : 'failed'] : []),
     ...(state.access === undefined || state.failed ? [] : [ACCESS_WORDS[state.access]]),
     ...(state.runsOn === undefined ? [] : [state.runsOn === 'nowhere' ? 'stopped' : `running on ${state.runsOn}`]),
-    ...(state.findingCount === 0 ? [] : [`${state.findingCount} ${state.findingCount === 1 ? 'finding' : 'findings'}`]),
   ];
 }
 
-function readState(analysis: Analysis, element: ElementBase): ElementState {
-  const status = engine.draw(analysis).status.get(element.id);
-  const own = ownFindings(analysis).get(element.id);
-  return {
-    // A healthy secondary is a standby, and must not look like a failure.
-    access: status?.isSecondary === true ? undefined : status?.access,
-    failed: analysis.simulation.failed.has(element.id),
-    fenced: analysis.simulation.fenced.has(element.id),
-    role: roleOf(analysis, element),
-    runsOn: runningPlace(analysis, element),
-    worst: own?.worst,
-    findingCount: own?.count ?? 0,
-  };
+/** The number of findings in words; empty if there are none. */
+export function findingLabels(count = 0): string[] {
+  return count === 0 ? [] : [`${count} ${count === 1 ? 'finding' : 'findings'}`];
 }
 
-function roleOf(analysis: Analysis, element: ElementBase): string | undefined {
-  if (isA(Replica, element)) return replicaRole(analysis, element);
-  const status = engine.draw(analysis).status.get(element.id);
-  if (status?.isSecondary === true) return 'secondary';
-  return analysis.design.view.titles === 'roles' ? (status?.roleTitle ?? status?.role) : status?.role;
+const marksOf = memoize((group: GroupAnalysis): ReadonlyMap<ElementId, DiagramMark> => {
+  const marks = new Map<ElementId, DiagramMark>();
+  for (const part of engine.kinds.flatMap((kind) => kind.diagram(group.view))) {
+    if (part.part === 'mark') marks.set(part.elementId, { ...marks.get(part.elementId), ...part });
+  }
+  return marks;
+});
+
+function markedRole(mark: DiagramMark | undefined, { design }: Analysis): string | undefined {
+  if (mark?.isSecondary === true) return 'secondary';
+  return design.view.titles === 'roles' ? (mark?.roleTitle ?? mark?.role) : mark?.role;
 }
 
 /** The role in the simulated state, which after a failover differs from the role in the design. */
-function replicaRole({ index, simulation }: Analysis, replica: Replica): string {
+function replicaRole({ index, simulation }: GroupAnalysis, replica: Replica): string {
   const resource = index.find(Resource, replica.resourceId);
   if (!resource || replica.role === 'tie-breaker') return replica.role;
   return primariesOf(resource, simulation).includes(replica.serverId) ? 'primary' : 'secondary';
 }
 
-function runningPlace({ managed, simulation, index }: Analysis, element: ElementBase): string | undefined {
+function runningPlace({ managed, simulation, index }: GroupAnalysis, element: ElementBase): string | undefined {
   const home = 'serverId' in element && 'standbyIds' in element ? String(element.serverId) : undefined;
   if (home === undefined) return undefined;
   const manager = managed.find(({ form, elementIds }) => form.type !== 'promotable' && elementIds[0] === element.id);

@@ -1,5 +1,5 @@
 import type { ElementId } from '../../core/model/element.ts';
-import type { CanvasNode, CanvasTree } from '../../diagram/canvas/arrangeCanvas.ts';
+import type { CanvasNode, CanvasTree } from '../../diagram/canvas/canvasTree.ts';
 
 /**
  * The boxes that stand together with one, itself among them, in their order. Only these have an order among themselves:

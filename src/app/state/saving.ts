@@ -7,6 +7,8 @@ import { dropParked, park } from '../../platform/persistence/parked.ts';
 import type { SavedDesign } from '../../platform/persistence/savedDesign.ts';
 import { readBase, readSaved, saveBase, writeSaved, type SavedRecord } from '../../platform/persistence/savedStore.ts';
 import { dropOrphans } from '../../platform/persistence/versions.ts';
+import { afterEdit } from './afterEdit.ts';
+import { elementCount } from './elementCount.ts';
 import { rememberSave, useLastSave } from './lastSave.ts';
 import { loadEngine } from './loadEngine.ts';
 import { isAnyAtRisk, pendingWrites } from './pendingWrites.ts';
@@ -30,10 +32,13 @@ const PAUSE_MS = 300;
 const OPENED = 'When opened';
 /** Larger designs are put aside only when the page closes: writing them on the spot would be felt. */
 const MAX_PARKED = 4_000;
+/** Larger designs are parked after the frame that shows the edit. */
+const MAX_PARKED_AT_ONCE = 300;
 
 /** What is known of the copies of the designs that this page has had on the screen. */
 const copies = new Map<string, { readonly revision: number; readonly design: Design | undefined }>();
 let timer: ReturnType<typeof setTimeout> | undefined;
+let cancelParking = (): void => {};
 let writing: Promise<void> = Promise.resolve();
 
 export const useSaving = create<SavingState>(() => ({ phase: 'restoring' }));
@@ -154,9 +159,15 @@ function follow(now: EditorState, before: EditorState): void {
     describePhase('saved');
     return;
   }
-  if (Object.keys(history.present.elements).length <= MAX_PARKED) parkShown();
+  parkSoon(elementCount(history.present));
   saveSoon();
   if (useSaving.getState().phase !== 'pending') describePhase('pending');
+}
+
+function parkSoon(size: number): void {
+  cancelParking();
+  if (size <= MAX_PARKED_AT_ONCE) parkShown();
+  else if (size <= MAX_PARKED) cancelParking = afterEdit(parkShown);
 }
 
 /** Not put off by further edits: in a long run of them, each is written within the pause. */
@@ -267,7 +278,7 @@ function isKept(id: string, design: Design): boolean {
 }
 
 function isBlank(design: Design): boolean {
-  return Object.keys(design.elements).length === 0 && shownTitle(design) === 'Untitled design';
+  return elementCount(design) === 0 && shownTitle(design) === 'Untitled design';
 }
 
 function parkShown(): void {

@@ -5,7 +5,8 @@ import {
   useVirtualizer,
   type Range,
 } from '@tanstack/react-virtual';
-import { useRef, useState, type ReactNode } from 'react';
+import { useCallback, useRef, useState, type ReactNode } from 'react';
+import { useStableList } from './useStableList.ts';
 
 /** Rows within this many pixels of the viewport, or of a pinned row, are rendered. */
 const OVERSCAN = 700;
@@ -30,12 +31,15 @@ export function VirtualRows({ keys, rowHeight, fullUpTo, pinned = [], children }
   const [focused, setFocused] = useState<string | number>();
   const isVirtual = keys.length > fullUpTo;
   const kept = [...pinned, focused === undefined ? -1 : keys.indexOf(focused)];
+  // The virtualizer computes the offsets of all rows again whenever this function changes.
+  const stableKeys = useStableList(keys);
+  const getItemKey = useCallback((index: number) => stableKeys[index] ?? index, [stableKeys]);
   // The build does not use React Compiler, and the virtualizer stays in this component.
   // eslint-disable-next-line react/incompatible-library
   const virtualizer = useVirtualizer({
     enabled: isVirtual,
     count: keys.length,
-    getItemKey: (index) => keys[index] ?? index,
+    getItemKey,
     getScrollElement: () => (scroller.current ??= scrollParentOf(list.current)),
     initialOffset: () => scroller.current?.scrollTop ?? 0,
     estimateSize: () => rowHeight,

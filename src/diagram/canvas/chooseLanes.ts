@@ -1,5 +1,5 @@
 import type { ElementId } from '../../core/model/element.ts';
-import type { CanvasLink, CanvasTree } from './arrangeCanvas.ts';
+import type { CanvasLink, CanvasTree } from './canvasTree.ts';
 import { CANVAS_SIZES } from './canvasSizes.ts';
 import type { Rows } from './chooseRows.ts';
 
@@ -28,14 +28,18 @@ export interface PlacedLink extends CanvasLink {
 }
 
 /** Decides which lines run beside a column: those whose ends stand one above the other. */
-export function chooseLanes(tree: CanvasTree, rows: Rows): PlacedLink[] {
+export function chooseLanes(
+  lines: readonly CanvasLink[],
+  containerOf: CanvasTree['containerOf'],
+  rows: Rows,
+): PlacedLink[] {
   const used = new Map<string, number>();
   const nextLane = (key: string): number => {
     const lane = used.get(key) ?? 0;
     used.set(key, lane + 1);
     return lane;
   };
-  const links = tree.links.map((link) => ({ link, column: columnOf(tree, link) }));
+  const links = lines.map((link) => ({ link, column: columnOf(link, containerOf) }));
   const withPills = new Set(links.flatMap(({ link, column }) => (link.whole?.pill === undefined ? [] : column?.id)));
   return links.map(({ link, column }) => {
     if (column === undefined) return { ...link, columnId: undefined, lane: 0, standOff: 0, pillOff: 0 };
@@ -83,10 +87,10 @@ interface Column {
   readonly toId: ElementId;
 }
 
-function columnOf(tree: CanvasTree, link: CanvasLink): Column | undefined {
+function columnOf(link: CanvasLink, containerOf: CanvasTree['containerOf']): Column | undefined {
   const around = (id: ElementId): ElementId[] => {
     const ids: ElementId[] = [];
-    for (let at = tree.containerOf(id); at !== undefined; at = tree.containerOf(at)) ids.push(at);
+    for (let at = containerOf(id); at !== undefined; at = containerOf(at)) ids.push(at);
     return ids;
   };
   const from = around(link.fromId);

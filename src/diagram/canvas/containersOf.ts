@@ -1,6 +1,6 @@
 import type { DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementId } from '../../core/model/element.ts';
-import type { CanvasTree } from './arrangeCanvas.ts';
+import type { CanvasTree } from './canvasTree.ts';
 
 /** The element and all that it stands in, on the canvas or else in the design, innermost first. Loops end where they began. */
 export function containersOf(index: DesignIndex, tree: CanvasTree, id: ElementId): readonly ElementId[] {

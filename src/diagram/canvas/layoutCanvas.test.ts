@@ -4,7 +4,7 @@ import { patchView } from '../../core/edits/patchView.ts';
 import type { MemberLayout } from '../../core/model/design.ts';
 import { engine } from '../../engine/engine.ts';
 import { productionExamples } from '../../templates/production/index.ts';
-import type { CanvasTree } from './arrangeCanvas.ts';
+import type { CanvasTree } from './canvasTree.ts';
 import { CANVAS_SIZES } from './canvasSizes.ts';
 import { layoutCanvas, type CanvasLayout, type PlacedBox } from './layoutCanvas.ts';
 

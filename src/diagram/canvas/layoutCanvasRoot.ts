@@ -1,5 +1,5 @@
 import type { ElementId } from '../../core/model/element.ts';
-import type { CanvasNode, CanvasTree } from './arrangeCanvas.ts';
+import type { CanvasNode, CanvasTree } from './canvasTree.ts';
 import { CANVAS_SIZES } from './canvasSizes.ts';
 
 const { leafWidth, chipHeight, gap, groupGap, rootGap } = CANVAS_SIZES;
@@ -26,6 +26,9 @@ export interface Placed<T> {
   readonly y: number;
 }
 
+/** For each box, the index of the last box before it that a line ties it to, or -1. */
+type Ties = readonly number[];
+
 interface Columns<T> {
   readonly placed: readonly Placed<T>[];
   readonly width: number;
@@ -37,35 +40,32 @@ interface Columns<T> {
  * from column to column: what is tied by one does not stand above the other.
  */
 export function layoutRoot<T extends Sized>(sized: readonly T[], tree: CanvasTree): readonly Placed<T>[] {
-  const areTied = tiesOf(tree);
   const bodies = sized.filter(({ node }) => node.form !== 'chip');
+  const ties = tiesOf(bodies, tree);
   const total = bodies.reduce((sum, { height }) => sum + height + groupGap, 0);
-  let best = breakColumns(bodies, PANE.height, areTied);
+  let best = breakColumns(bodies, PANE.height, ties);
   for (let limit = PANE.height; limit < total;) {
     limit *= STEP;
-    const taller = breakColumns(bodies, limit, areTied);
+    const taller = breakColumns(bodies, limit, ties);
     if (scaleOf(taller) > scaleOf(best) * WORTH) best = taller;
   }
   return [...best.placed, ...layChips(sized, best)];
 }
 
-function breakColumns<T extends Sized>(
-  sized: readonly T[],
-  limit: number,
-  areTied: (a: ElementId, b: ElementId) => boolean,
-): Columns<T> {
+function breakColumns<T extends Sized>(sized: readonly T[], limit: number, ties: Ties): Columns<T> {
   const placed: Placed<T>[] = [];
-  let column: T[] = [];
+  // The index of the first box in the current column.
+  let first = 0;
   let [x, y, width, height] = [0, 0, 0, 0];
   for (const entry of sized) {
-    const { node } = entry;
-    const isApart = column.some(({ node: above }) => above.box.tier !== node.box.tier || areTied(above.id, node.id));
-    if (column.length > 0 && (isApart || y + entry.height > limit)) {
-      [x, y] = [width + rootGap, 0];
-      column = [];
+    const at = placed.length;
+    const isApart = (ties[at] ?? -1) >= first || sized[first]?.node.box.tier !== entry.node.box.tier;
+    if (at > first && (isApart || y + entry.height > limit)) {
+      x = width + rootGap;
+      y = 0;
+      first = at;
     }
     placed.push({ sized: entry, x, y });
-    column.push(entry);
     width = Math.max(width, x + entry.width);
     height = Math.max(height, y + entry.height);
     y += entry.height + groupGap;
@@ -90,17 +90,18 @@ function layChips<T extends Sized>(sized: readonly T[], above: Columns<T>): read
     }));
 }
 
-/** Whether a line runs between two boxes of the root, or between what is in them. */
-function tiesOf(tree: CanvasTree): (a: ElementId, b: ElementId) => boolean {
-  const rootOf = (id: ElementId): ElementId => {
+function tiesOf(bodies: readonly Sized[], tree: CanvasTree): Ties {
+  const places = new Map(bodies.map(({ node }, at) => [node.id, at]));
+  const placeOf = (id: ElementId): number | undefined => {
     const around = tree.containerOf(id);
-    return around === undefined ? id : rootOf(around);
+    return around === undefined ? places.get(id) : placeOf(around);
   };
-  const ties = new Set(
-    tree.links.flatMap(({ fromId, toId }) => {
-      const [from, to] = [rootOf(fromId), rootOf(toId)];
-      return [`${from} ${to}`, `${to} ${from}`];
-    }),
-  );
-  return (a, b) => ties.has(`${a} ${b}`);
+  const ties = bodies.map(() => -1);
+  for (const { fromId, toId } of tree.sections.flatMap(({ outerLinks }) => outerLinks)) {
+    const [from, to] = [placeOf(fromId), placeOf(toId)];
+    if (from === undefined || to === undefined || from === to) continue;
+    const later = Math.max(from, to);
+    ties[later] = Math.max(ties[later] ?? -1, Math.min(from, to));
+  }
+  return ties;
 }

@@ -1,4 +1,4 @@
-import type { CanvasTree } from './arrangeCanvas.ts';
+import type { CanvasTree } from './canvasTree.ts';
 import { CANVAS_SIZES } from './canvasSizes.ts';
 import { nearestFreePlace, type Rectangle } from './freeSpace.ts';
 import { layoutRoot, type Placed, type Sized } from './layoutCanvasRoot.ts';
@@ -17,18 +17,17 @@ export function placeRoots<T extends Sized>(roots: readonly T[], tree: CanvasTre
   if (stored.length === 0) return layoutRoot(roots, tree);
 
   const taken = new Map<T, Rectangle>();
+  const occupied: Rectangle[] = [];
   const place = ({ sized, x, y }: Placed<T>): void => {
     const wanted = { left: x, top: y, width: sized.width, height: sized.height };
-    taken.set(
-      sized,
-      nearestFreePlace(wanted, [...taken.values()], isChip(sized) ? ['down'] : ['down', 'right', 'left']),
-    );
+    const free = nearestFreePlace(wanted, occupied, isChip(sized) ? ['down'] : ['down', 'right', 'left']);
+    occupied.push(free);
+    taken.set(sized, free);
   };
   const placeAt = (boxes: readonly T[], left: number, top: number): void => {
     for (const { sized, x, y } of layoutRoot(boxes, tree)) place({ sized, x: left + x, y: top + y });
   };
-  const edge = (choose: typeof Math.min, of: (box: Rectangle) => number): number =>
-    choose(...[...taken.values()].map(of));
+  const edge = (choose: typeof Math.min, of: (box: Rectangle) => number): number => choose(...occupied.map(of));
 
   // Chips never grow, so they are the ones that yield.
   stored.toSorted((a, b) => Number(isChip(a.sized)) - Number(isChip(b.sized)) || a.y - b.y || a.x - b.x).forEach(place);

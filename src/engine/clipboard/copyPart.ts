@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../core/model/element.ts';
 import { referencesIn } from '../../core/model/reference.ts';
-import type { CanvasTree } from '../../diagram/canvas/arrangeCanvas.ts';
+import type { CanvasTree } from '../../diagram/canvas/canvasTree.ts';
 import { containersOf } from '../../diagram/canvas/containersOf.ts';
 import type { Part } from './part.ts';
 

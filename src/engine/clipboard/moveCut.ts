@@ -5,7 +5,7 @@ import type { Design } from '../../core/model/design.ts';
 import { indexDesign } from '../../core/model/designIndex.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { checkIntegrity } from '../../core/model/integrity.ts';
-import type { CanvasTree } from '../../diagram/canvas/arrangeCanvas.ts';
+import type { CanvasTree } from '../../diagram/canvas/canvasTree.ts';
 import type { PasteContext } from './pastePart.ts';
 import { restoreCut, type Cut } from './restoreCut.ts';
 

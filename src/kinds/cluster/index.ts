@@ -6,7 +6,6 @@ import { completeDraft } from './import/completeDraft.ts';
 import { Cluster, FenceDevice, Member, QuorumDevice } from './model/elements.ts';
 import { managers } from './model/managers.ts';
 import { version } from './model/version.ts';
-import { rules } from './rules/index.ts';
 import { describeState } from './simulation/describeState.ts';
 import { simulation } from './simulation/index.ts';
 import { managed } from './simulation/managed.ts';
@@ -29,7 +28,6 @@ export const cluster = defineKind({
   managers,
   completeDraft,
   migrations: [],
-  rules,
 });
 
 export * from './model/elements.ts';

@@ -15,7 +15,6 @@ import {
 } from './model/elements/index.ts';
 import { FloatingAddress } from './model/floatingAddresses.ts';
 import { version } from './model/version.ts';
-import { rules } from './rules/index.ts';
 import { describeState } from './simulation/describeState.ts';
 import { simulation } from './simulation/index.ts';
 import { managed } from './simulation/managed.ts';
@@ -36,7 +35,6 @@ export const common = defineKind({
   describeState,
   managed,
   migrations: [],
-  rules,
 });
 
 export * from './model/elements/index.ts';

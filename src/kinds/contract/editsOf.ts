@@ -5,7 +5,7 @@ import type { EditContext, KindEdits } from './kind.ts';
 /** What a kind makes of drops and connections, told in elements instead of ids. */
 export interface ElementEdits extends Pick<
   KindEdits,
-  'palette' | 'actions' | 'settle' | 'surplus' | 'canvas' | 'hostCells'
+  'palette' | 'actions' | 'settle' | 'surplus' | 'canvas' | 'sharedCanvas' | 'hostCells'
 > {
   /** `target` undefined is the empty canvas, here and below. */
   dropNew(item: string, target: ElementBase | undefined, context: EditContext): Verdict | undefined;

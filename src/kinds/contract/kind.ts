@@ -4,7 +4,6 @@ import type { DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../../core/model/element.ts';
 import type { SimulationState } from '../../core/model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '../../core/resources/managedResource.ts';
-import type { Rule } from '../../core/rules/rule.ts';
 import type { SimulationBehavior } from '../../core/simulation/behavior.ts';
 import type { Offer, PathContext, StorageLayers } from '../../core/storage/offer.ts';
 import type { CanvasPart } from '../../diagram/canvas/canvasPart.ts';
@@ -41,8 +40,10 @@ export interface KindEdits {
   settle?(before: ManagerInfo, after: ManagerInfo): Edit;
   /** Of fresh copies those that cannot be beside their originals: nobody mounts the same data once more. */
   surplus?(index: DesignIndex, copyIds: ReadonlySet<ElementId>): readonly ElementId[];
-  /** What the canvas shows of this kind. */
+  /** What the canvas shows of this kind in one group, without the shared elements. */
   canvas?(index: DesignIndex): readonly CanvasPart[];
+  /** The boxes of its shared elements. */
+  sharedCanvas?(index: DesignIndex): readonly CanvasPart[];
   /** The hostnames, addresses and device names of this kind, for the host table. */
   hostCells?(index: DesignIndex): readonly HostCell[];
 }
@@ -95,7 +96,6 @@ export interface Kind {
   /** Adds to a draft that another kind recognised what this kind has to say to it: a cluster around its servers. */
   completeDraft?(draft: Draft, builder: DraftBuilder): Draft;
   readonly migrations: readonly Migration[];
-  readonly rules: readonly Rule[];
 }
 
 /** Marks the front door of a kind; checked by the kind contract test. */

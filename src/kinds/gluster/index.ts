@@ -5,7 +5,6 @@ import { edits } from './edits/index.ts';
 import { importDot } from './import/index.ts';
 import { Brick, GlusterVolume, Peer, Pool } from './model/elements.ts';
 import { version } from './model/version.ts';
-import { rules } from './rules/index.ts';
 import { describeState } from './simulation/describeState.ts';
 import { simulation } from './simulation/index.ts';
 import { managed } from './simulation/managed.ts';
@@ -28,7 +27,6 @@ export const gluster = defineKind({
   managed,
   importDot,
   migrations: [],
-  rules,
 });
 
 export * from './model/elements.ts';

@@ -4,7 +4,6 @@ import { diagram, layers } from './diagram/index.ts';
 import { edits } from './edits/index.ts';
 import { Export, Filer, NfsServer } from './model/elements.ts';
 import { version } from './model/version.ts';
-import { rules } from './rules/index.ts';
 import { describeState } from './simulation/describeState.ts';
 import { simulation } from './simulation/index.ts';
 import { managed } from './simulation/managed.ts';
@@ -26,7 +25,6 @@ export const nas = defineKind({
   describeState,
   managed,
   migrations: [],
-  rules,
 });
 
 export * from './model/elements.ts';

@@ -1,7 +1,9 @@
 import { PackageCheck, Table2 } from 'lucide-react';
+import { useState } from 'react';
 import { isBlocking } from '../../../core/rules/runRules.ts';
-import { engine } from '../../../engine/engine.ts';
 import { Dialog } from '../../components/Dialog.tsx';
+import { elementCount } from '../../state/elementCount.ts';
+import { useFindings, useFindingsOf } from '../../state/findings/checkedAnalysis.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -19,9 +21,14 @@ export function BundleDialog({ onClose }: { readonly onClose: () => void }) {
   const design = useEditor((state) => state.history.present);
   const packing = usePacking((state) => state.progress);
   const isPending = hasPendingChanges(usePendingChanges());
-  const { findings } = engine.analyze(design);
+  const isChecked = useFindingsOf(design) !== undefined;
+  const findings = useFindings();
+  // The findings decide what gets the initial focus, so the dialog waits for them once.
+  const [isOpen, setOpen] = useState(false);
+  if (isChecked && !isOpen) setOpen(true);
   const blocking = findings.filter(isBlocking);
-  const isEmpty = Object.keys(design.elements).length === 0;
+  const isEmpty = elementCount(design) === 0;
+  if (!isOpen && !isEmpty) return null;
   return (
     <Dialog title="Download bundle" isSteady onClose={onClose}>
       <div className="flex flex-col gap-3">
@@ -50,7 +57,7 @@ export function BundleDialog({ onClose }: { readonly onClose: () => void }) {
           <Button
             look="accent"
             data-autofocus
-            disabled={isEmpty || blocking.length > 0}
+            disabled={isEmpty || !isChecked || blocking.length > 0}
             onClick={() => void downloadBundle(design)}
           >
             <PackageCheck aria-hidden="true" size={14} /> Download

@@ -78,7 +78,14 @@ function BundleFiles({
             <HitList files={files} hits={hits} isCut={isCut} />
           )}
         </div>
-        <FilePane path={open} files={files} hits={hits} marked={marked} changes={changes} />
+        <FilePane
+          path={open}
+          files={files}
+          hits={hits}
+          marked={marked}
+          changes={changes}
+          isStale={state.phase !== 'ready'}
+        />
       </div>
     </div>
   );

@@ -15,12 +15,15 @@ export function FileHeader({
   file,
   marked,
   since,
+  isStale,
 }: {
   readonly path: string;
   readonly file: ReadFile | undefined;
   readonly marked: LinesByPath;
   /** What changes are counted from, while they are shown. */
   readonly since: string | undefined;
+  /** The file belongs to an earlier design, and the bundle is being generated again. */
+  readonly isStale: boolean;
 }) {
   const selected = useSelectedText(testIds.fileText);
   const count = [...marked.values()].reduce((sum, lines) => sum + lines.length, 0);
@@ -45,6 +48,7 @@ export function FileHeader({
         <>
           <IconButton
             icon={Copy}
+            disabled={isStale}
             label={selected === '' ? 'Copy file' : 'Copy selection'}
             onClick={() =>
               void (selected === ''
@@ -52,7 +56,12 @@ export function FileHeader({
                 : copyAndNotify(selected, 'the selected text'))
             }
           />
-          <IconButton icon={Download} label="Download file" onClick={() => downloadFile(nameOf(path), file.text)} />
+          <IconButton
+            icon={Download}
+            label="Download file"
+            disabled={isStale}
+            onClick={() => downloadFile(nameOf(path), file.text)}
+          />
         </>
       )}
     </div>

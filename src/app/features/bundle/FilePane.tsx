@@ -17,12 +17,14 @@ export function FilePane({
   hits,
   marked,
   changes,
+  isStale,
 }: {
   readonly path: string | undefined;
   readonly files: readonly ReadFile[];
   readonly hits: readonly Hit[];
   readonly marked: LinesByPath;
   readonly changes: Changes | undefined;
+  readonly isStale: boolean;
 }) {
   const showsChanges = useBundleView((view) => view.showsChanges);
   const file = useMemo(() => files.find((one) => one.path === path), [files, path]);
@@ -31,7 +33,13 @@ export function FilePane({
   if (path === undefined) return <NothingChanged changes={changes} />;
   return (
     <section aria-label={path} className="flex min-h-0 min-w-0 flex-1 flex-col">
-      <FileHeader path={path} file={file} marked={marked} since={showsChanges ? changes?.since : undefined} />
+      <FileHeader
+        isStale={isStale}
+        path={path}
+        file={file}
+        marked={marked}
+        since={showsChanges ? changes?.since : undefined}
+      />
       {file && !showsChanges ? (
         <FileText file={file} hits={own} current={current} marked={marked.get(path) ?? NO_LINES} />
       ) : (

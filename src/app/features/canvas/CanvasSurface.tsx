@@ -12,6 +12,7 @@ import {
 } from '@xyflow/react';
 import { CircleCheck, CircleSlash, MousePointerClick } from 'lucide-react';
 import { useRef } from 'react';
+import { useFocusedBox } from '../../commands/focusBox.ts';
 import { closeMenu, openMenu, startRenaming } from '../../state/elementUi.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { activeTool, useTool } from '../../state/tool.ts';
@@ -88,7 +89,7 @@ const HANDLERS: Partial<ReactFlowProps<BoxNode, LinkEdgeType>> = {
 export function CanvasSurface() {
   const pane = useRef<HTMLDivElement>(null);
   const { layout, nodes, edges, onNodesChange, onEdgesChange, snapBack } = useCanvasItems();
-  const gestures = useCanvasGestures(layout, snapBack, pane);
+  const gestures = useCanvasGestures(snapBack, pane);
   const onInit = useCanvasView(layout);
   const onSelectionStart = useMarqueeStart(pane);
   useCanvasPinch(pane, snapBack);
@@ -109,6 +110,9 @@ export function CanvasSurface() {
     <div
       ref={pane}
       className={`relative size-full select-none ${modes}`}
+      onFocusCapture={({ target }) =>
+        useFocusedBox.setState({ id: target.closest('[data-element]')?.getAttribute('data-element') ?? undefined })
+      }
       onPointerDownCapture={(event) => {
         // It has taken hold of the line beside the canvas, which is wider for the pointer than it looks.
         if (event.defaultPrevented) event.stopPropagation();
@@ -164,7 +168,7 @@ export function CanvasSurface() {
         <LandingLine />
       </ReactFlow>
       {frame !== undefined && <div className={`pointer-events-none absolute inset-0 border-2 ${frame}`} />}
-      {nodes.length === 0 && (
+      {layout.blocks.length === 0 && (
         <div className="pointer-events-none absolute inset-0 grid place-items-center">
           <EmptyPanel icon={MousePointerClick}>
             Drag a cluster or a server from the palette onto the canvas, or click one to add it.

@@ -4,7 +4,7 @@ import { memo } from 'react';
 import { CANVAS_SIZES } from '../../../diagram/canvas/canvasSizes.ts';
 import { proxiesFor } from '../../state/boxOf.ts';
 import { openMenu } from '../../state/elementUi.ts';
-import type { FindingCount } from '../../state/findings/countByPlace.ts';
+import { findingsByBox, useFindingCount } from '../../state/findings/findingCounts.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { canvasTestId } from '../../ui/testIds.ts';
 import { FindingsBadge } from '../findings/FindingsBadge.tsx';
@@ -45,13 +45,7 @@ export const LinkEdge = memo(function LinkEdge({
       {hasHeadAt.end && <path d={arrowHead(route.end)} className={`link-head ${look}`} />}
       {hasHeadAt.start && <path d={arrowHead(route.start)} className={`link-head ${look}`} />}
       {link.whole?.pill !== undefined && (
-        <Pill
-          elementId={link.whole.elementId}
-          text={link.whole.pill}
-          at={route.label}
-          findings={data.pillFindings}
-          note={data.pillNote}
-        />
+        <Pill elementId={link.whole.elementId} text={link.whole.pill} at={route.label} note={data.pillNote} />
       )}
     </g>
   );
@@ -62,15 +56,14 @@ function Pill({
   elementId,
   text,
   at: [x, y],
-  findings,
   note,
 }: {
   readonly elementId: string;
   readonly text: string;
   readonly at: readonly [number, number];
-  readonly findings: FindingCount | undefined;
   readonly note: string | undefined;
 }) {
+  const findings = useFindingCount(findingsByBox, elementId);
   const isSelected = useEditor((state) => state.selection.includes(elementId));
   const standsIn = useEditor(({ history, selection }) => proxiesFor(history.present, selection).has(elementId));
   return (

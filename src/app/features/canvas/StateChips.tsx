@@ -1,5 +1,6 @@
 import { Ban, Lock, LockOpen, PowerOff, Zap } from 'lucide-react';
 import type { ElementState } from '../../state/elementState.ts';
+import { findingsByBox, useFindingCount } from '../../state/findings/findingCounts.ts';
 import { FindingsBadge } from '../findings/FindingsBadge.tsx';
 import type { BoxContent } from './canvasNodes.ts';
 import { NoteMarker } from './NoteMarker.tsx';
@@ -9,7 +10,8 @@ const CHIP =
 
 /** Role, failure, access and findings of a box: always an icon or a word beside the colour. */
 export function StateChips({ data }: { readonly data: BoxContent }) {
-  const { state, findings } = data;
+  const { state } = data;
+  const findings = useFindingCount(findingsByBox, data.element.id);
   return (
     <span aria-hidden="true" className="box-marks ml-auto flex shrink-0 items-center gap-1">
       {state.role !== undefined && !state.failed && <span className={`${CHIP} bg-hover text-muted`}>{state.role}</span>}

@@ -1,4 +1,5 @@
 import type { Edge, Node } from '@xyflow/react';
+import { memoize } from '../../../core/lazy.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '../../../core/model/element.ts';
 import { listNotes } from '../../../core/model/listNotes.ts';
@@ -10,15 +11,12 @@ import { engine } from '../../../engine/editorEngine.ts';
 import { Service } from '../../../kinds/common/index.ts';
 import { boxOf } from '../../state/boxOf.ts';
 import { stateLabels, stateOf, type ElementState } from '../../state/elementState.ts';
-import { countByPlace, type FindingCount } from '../../state/findings/countByPlace.ts';
 
 /** What a box on the canvas shows. */
 export interface BoxContent extends Record<string, unknown> {
   readonly element: ElementBase;
   readonly box: CanvasBox;
   readonly state: ElementState;
-  /** Findings of itself and of things inside or behind it that have no box of their own. */
-  readonly findings: FindingCount | undefined;
   /** Its note, and those of the elements without a box that it represents. */
   readonly note: string | undefined;
   /** For screen readers: name, type, place, state. */
@@ -28,7 +26,6 @@ export interface BoxContent extends Record<string, unknown> {
   readonly isEmpty: boolean;
   /** Runs on another server than where it is drawn, to which it belongs. */
   readonly isAway: boolean;
-  readonly isFirst: boolean;
 }
 
 export type BoxNode = Node<BoxContent, 'container' | 'leaf' | 'chip'>;
@@ -38,7 +35,6 @@ export type LinkEdgeType = Edge<
     readonly failed: boolean;
     /** After a failover data flow the other way. */
     readonly isTurned: boolean;
-    readonly pillFindings: FindingCount | undefined;
     readonly pillNote: string | undefined;
   } & Record<string, unknown>,
   'link'
@@ -46,15 +42,12 @@ export type LinkEdgeType = Edge<
 
 /** React Flow's nodes of the boxes; parents come before their children. */
 export function boxNodes(analysis: Analysis, boxes: readonly PlacedBox[]): BoxNode[] {
-  const findings = findingsByBox(analysis);
-  const notes = notesByBox(analysis);
-  const depths = new Map<ElementId, number>();
-  return boxes.flatMap((placed, at): BoxNode[] => {
-    const depth = placed.parentId === undefined ? 0 : (depths.get(placed.parentId) ?? 0) + 1;
-    depths.set(placed.id, depth);
-    const node = engine.canvas(analysis.design).node(placed.id);
-    const element = analysis.index.get(placed.id);
-    if (!node || !element) return [];
+  const tree = engine.canvas(analysis.design);
+  const depthOf = (id: ElementId | undefined): number => (id === undefined ? 0 : depthOf(tree.containerOf(id)) + 1);
+  return boxes.flatMap((placed): BoxNode[] => {
+    const node = tree.node(placed.id);
+    if (!node) return [];
+    const { element } = node;
     const state = stateOf(analysis, element);
     const size = { width: placed.width, height: placed.height };
     return [
@@ -65,19 +58,17 @@ export function boxNodes(analysis: Analysis, boxes: readonly PlacedBox[]): BoxNo
         ...(placed.parentId === undefined ? {} : { parentId: placed.parentId }),
         ...size,
         measured: size,
-        zIndex: placed.form === 'container' ? depth : 100,
+        zIndex: placed.form === 'container' ? depthOf(placed.parentId) : 100,
         ariaRole: 'group',
         data: {
           element,
           box: node.box,
           state,
-          findings: findings.get(placed.id),
-          note: notes.get(placed.id),
-          label: `${describe(analysis.index, element, state)}${notes.has(placed.id) ? ', has a note' : ''}`,
+          note: noteAt(analysis, placed.id),
+          label: describe(analysis.index, element, state),
           showsAccess: !isA(Service, element),
           isEmpty: node.children.length === 0,
           isAway: state.runsOn !== undefined && state.runsOn !== 'nowhere',
-          isFirst: at === 0,
         },
       },
     ];
@@ -86,8 +77,6 @@ export function boxNodes(analysis: Analysis, boxes: readonly PlacedBox[]): BoxNo
 
 /** React Flow's edges of the lines. */
 export function linkEdges(analysis: Analysis, links: readonly PlacedLink[]): LinkEdgeType[] {
-  const findings = findingsByBox(analysis);
-  const notes = notesByBox(analysis);
   return links.map((link) => ({
     id: link.id,
     type: 'link',
@@ -103,8 +92,7 @@ export function linkEdges(analysis: Analysis, links: readonly PlacedLink[]): Lin
         link.meaning === 'replication' &&
         accessOf(analysis, link.fromId) === 'none' &&
         accessOf(analysis, link.toId) === 'read-write',
-      pillFindings: findings.get(link.whole?.elementId ?? ''),
-      pillNote: notes.get(link.whole?.elementId ?? ''),
+      pillNote: link.whole && noteAt(analysis, link.whole.elementId),
     },
   }));
 }
@@ -117,8 +105,9 @@ function formatEnd({ index, design }: Analysis, id: ElementId): string {
 }
 
 /** Broken itself, or in something that is. */
-function isDown({ simulation, design }: Analysis, id: ElementId): boolean {
-  const tree = engine.canvas(design);
+function isDown(analysis: Analysis, id: ElementId): boolean {
+  const { simulation } = analysis.groupOf(id);
+  const tree = engine.canvas(analysis.design);
   for (let at: ElementId | undefined = id; at !== undefined; at = tree.containerOf(at))
     if (simulation.failed.has(at)) return true;
   return false;
@@ -135,26 +124,13 @@ function describe(index: DesignIndex, element: ElementBase, state: ElementState)
   return [element.name, `${type}${parent ? ` in ${parent.name}` : ''}`, ...stateLabels(state)].join(', ');
 }
 
-/** The note of an element without a box is shown, with its subject, at the nearest box or pill. */
-function notesByBox({ index, design }: Analysis): ReadonlyMap<ElementId, string> {
-  const notes = new Map<ElementId, string>();
-  for (const { elementId, subject, text } of listNotes(index)) {
-    const boxId = boxOf(design, elementId);
-    if (boxId === undefined) continue;
-    const note = boxId === elementId ? text : `${subject}: ${text}`;
-    notes.set(boxId, notes.has(boxId) ? `${notes.get(boxId)}\n\n${note}` : note);
-  }
-  return notes;
-}
+const notesIn = memoize(listNotes);
 
-const byBox = new WeakMap<Analysis, ReadonlyMap<ElementId, FindingCount>>();
-
-/** Findings of elements without a box count at the nearest box or pill around them. */
-function findingsByBox(analysis: Analysis): ReadonlyMap<ElementId, FindingCount> {
-  let counts = byBox.get(analysis);
-  if (!counts) {
-    counts = countByPlace(analysis.findings, (id) => [boxOf(analysis.design, id)].filter((box) => box !== undefined));
-    byBox.set(analysis, counts);
-  }
-  return counts;
+/** The note of a box or pill, and with their subjects the notes of the elements that it represents. */
+function noteAt(analysis: Analysis, boxId: ElementId): string | undefined {
+  const notes = notesIn(analysis.groupOf(boxId).index).filter(
+    ({ elementId }) => boxOf(analysis.design, elementId) === boxId,
+  );
+  const texts = notes.map(({ elementId, subject, text }) => (elementId === boxId ? text : `${subject}: ${text}`));
+  return texts.length === 0 ? undefined : texts.join('\n\n');
 }

@@ -1,23 +1,26 @@
 import { useReactFlow, type EdgeChange, type NodeChange } from '@xyflow/react';
 import { useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { memoize } from '../../../core/lazy.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { layoutCanvas, type CanvasLayout } from '../../../diagram/canvas/layoutCanvas.ts';
+import { layoutBlocks, type BlockLayout } from '../../../diagram/canvas/layoutBlocks.ts';
 import { engine } from '../../../engine/editorEngine.ts';
 import { proxiesFor } from '../../state/boxOf.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { useTool } from '../../state/tool.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
-import { boxNodes, linkEdges, type BoxNode, type LinkEdgeType } from './canvasNodes.ts';
+import type { BoxNode, LinkEdgeType } from './canvasNodes.ts';
+import { currentBox } from './currentLayout.ts';
 import { useGesture } from './gestures/gesture.ts';
 import type { Point } from './gestures/hitBoxes.ts';
 import { cover, selectedByMarquee, useMarquee } from './gestures/marquee.ts';
 import { dragDistance } from './gestures/usePointer.ts';
 import { hasCoarsePointer } from './hasCoarsePointer.ts';
+import { useVisibleItems } from './useVisibleItems.ts';
 
 /** Nodes and edges as React Flow wants them, and what to do with its changes. */
 export interface CanvasItems {
-  readonly layout: CanvasLayout;
+  readonly layout: BlockLayout;
   readonly nodes: BoxNode[];
   readonly edges: LinkEdgeType[];
   onNodesChange(changes: NodeChange<BoxNode>[]): void;
@@ -31,32 +34,28 @@ const NOWHERE: Places = new Map();
 
 /** Positions follow from the design; only while something is dragged do boxes stand elsewhere. */
 export function useCanvasItems(): CanvasItems {
-  const { screenToFlowPosition } = useReactFlow();
+  const { screenToFlowPosition, getEdge } = useReactFlow<BoxNode, LinkEdgeType>();
   const analysis = useAnalysis();
   const chosen = useEditor((state) => state.selection);
   const marquee = useMarquee();
   const selection = selectedByMarquee(marquee) ?? chosen;
   const [moving, setMoving] = useState<Places>(NOWHERE);
-  const [keepNodes] = useState(() => createIdentityCache<BoxNode>());
-  const [keepEdges] = useState(() => createIdentityCache<LinkEdgeType>());
-  const layout = useMemo(() => layoutCanvas(engine.canvas(analysis.design)), [analysis.design]);
-  const boxes = useMemo(() => keepNodes(boxNodes(analysis, layout.boxes)), [analysis, layout, keepNodes]);
-  const lines = useMemo(() => keepEdges(linkEdges(analysis, layout.links)), [analysis, layout, keepEdges]);
+  const layout = layoutBlocks(engine.canvas(analysis.design));
+  const { boxes, lines } = useVisibleItems(analysis, selection);
   const selected = useMemo(() => new Set(selection), [selection]);
-  const standIns = useMemo(() => proxiesFor(analysis.design, selection), [analysis.design, selection]);
+  const standIns = proxiesFor(analysis.design, selection);
   // Boxes fill the canvas: a finger that moves the view begins on one, and drags only what was selected before.
   // What is being dragged may leave the selection meanwhile.
   const isDragging = useGesture(({ gesture }) => gesture !== undefined);
   const movesView = useTool() === 'select' && hasCoarsePointer() && !isDragging;
-  const fixed = useMemo(() => boxes.map((node) => ({ ...node, draggable: false })), [boxes]);
   const nodes = useMemo(
     () =>
-      boxes.map((node, at) => {
+      boxes.map((node) => {
         if (selected.has(node.id)) return asSelected(node);
-        const other = (movesView && fixed[at]) || node;
+        const other = movesView ? asFixed(node) : node;
         return standIns.has(node.id) ? { ...other, className: 'stands-for-selected' } : other;
       }),
-    [boxes, fixed, selected, standIns, movesView],
+    [boxes, selected, standIns, movesView],
   );
   const edges = useMemo(
     () =>
@@ -72,15 +71,15 @@ export function useCanvasItems(): CanvasItems {
   const handlers = useMemo(
     (): Pick<CanvasItems, 'onNodesChange' | 'onEdgesChange' | 'snapBack'> => ({
       onNodesChange: (changes) => {
-        const moves = placesOf(carriedIn(changes), layout, dragDistance(screenToFlowPosition));
+        const moves = placesOf(carriedIn(changes), dragDistance(screenToFlowPosition));
         // At once: what the drag says here changes at once too, and a second frame would paint everything again.
         if (moves.length > 0) flushSync(() => setMoving((places) => new Map([...places, ...moves])));
         applySelection(changes.filter((change) => change.type === 'select'));
       },
-      onEdgesChange: (changes) => applySelection(selectionOfLines(changes, layout.links)),
+      onEdgesChange: (changes) => applySelection(selectionOfLines(changes, getEdge)),
       snapBack: () => setMoving(NOWHERE),
     }),
-    [layout, screenToFlowPosition],
+    [screenToFlowPosition, getEdge],
   );
   return {
     layout,
@@ -95,21 +94,22 @@ function carriedIn(changes: readonly NodeChange<BoxNode>[]): readonly ElementId[
 }
 
 /** Where boxes stand that have come as far as the pointer: React Flow forgets its first steps, and those at an edge. */
-function placesOf(ids: readonly ElementId[], { boxes }: CanvasLayout, by: Point): (readonly [ElementId, Point])[] {
-  return boxes.flatMap(({ id, x, y }) => (ids.includes(id) ? [[id, { x: x + by.x, y: y + by.y }] as const] : []));
+function placesOf(ids: readonly ElementId[], by: Point): (readonly [ElementId, Point])[] {
+  return ids.flatMap((id) => currentBox(id) ?? []).map(({ id, x, y }) => [id, { x: x + by.x, y: y + by.y }]);
 }
 
 /** A line stands for its element. */
 function selectionOfLines(
   changes: readonly EdgeChange<LinkEdgeType>[],
-  links: CanvasLayout['links'],
+  getEdge: (id: string) => LinkEdgeType | undefined,
 ): SelectionChange[] {
-  const ids = new Map(links.map((link) => [link.id, link.elementId]));
   return changes.flatMap((change) => {
-    const id = change.type === 'select' ? ids.get(change.id) : undefined;
+    const id = change.type === 'select' ? getEdge(change.id)?.data?.link.elementId : undefined;
     return change.type === 'select' && id !== undefined ? [{ id, selected: change.selected }] : [];
   });
 }
+
+const asFixed = memoize((node: BoxNode): BoxNode => ({ ...node, draggable: false }));
 
 /** Where fingers point, the neighbours of a selected box lie above what its handle takes. */
 function asSelected(node: BoxNode): BoxNode {
@@ -156,8 +156,8 @@ function applySelection(changes: readonly SelectionChange[]): void {
   }
   const { selection, history } = useEditor.getState();
   const tree = engine.canvas(history.present);
-  const lines = new Set(tree.links.map((link) => link.elementId));
-  const onCanvas = selection.filter((id) => tree.node(id) !== undefined || lines.has(id));
+  const isLine = (id: ElementId): boolean => tree.sectionOf(id).links.some(({ elementId }) => elementId === id);
+  const onCanvas = selection.filter((id) => tree.node(id) !== undefined || isLine(id));
   const next = withChanges(onCanvas.length === selection.length ? selection : onCanvas, changes);
   if (next !== selection) select(next);
 }
@@ -171,29 +171,4 @@ function withChanges(ids: readonly ElementId[], changes: readonly SelectionChang
   }
   const isSame = next.size === ids.length && ids.every((id) => next.has(id));
   return isSame ? ids : [...next];
-}
-
-/** Something with an id whose content is plain JSON. */
-interface Item {
-  readonly id: string;
-}
-
-/**
- * Gives unchanged items the object they had the last time, so that React Flow draws only what changed. The content is
- * compared as JSON; elements and boxes hold nothing else.
- */
-function createIdentityCache<T extends Item>(): (items: readonly T[]) => T[] {
-  let known = new Map<string, { readonly text: string; readonly item: T }>();
-  return (items) => {
-    const next = new Map<string, { readonly text: string; readonly item: T }>();
-    const kept = items.map((item) => {
-      const text = JSON.stringify(item);
-      const old = known.get(item.id);
-      const entry = old?.text === text ? old : { text, item };
-      next.set(item.id, entry);
-      return entry.item;
-    });
-    known = next;
-    return kept;
-  };
 }

@@ -1,10 +1,12 @@
 import { useReactFlow, useStoreApi } from '@xyflow/react';
-import { useEffect, useRef } from 'react';
+import { useCallback, useEffect, useRef } from 'react';
 import type { ViewSettings } from '../../../core/model/design.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import type { CanvasLayout } from '../../../diagram/canvas/layoutCanvas.ts';
+import type { BlockLayout } from '../../../diagram/canvas/layoutBlocks.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { boxOf } from '../../state/boxOf.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
+import { currentBox } from './currentLayout.ts';
 import type { Rectangle } from './routeLink.ts';
 import { isAsFitted, TOOLS_HEIGHT, useFit } from './useFit.ts';
 import { boundsOf, isInViewport, isPartlyInViewport, offsetToReveal, type View } from './viewBounds.ts';
@@ -24,7 +26,7 @@ interface Shown {
  * it; afterwards zoom and place stay, unless everything was in sight and has grown out of it. What is selected elsewhere
  * is brought into sight. Gives the function to call when React Flow is ready.
  */
-export function useCanvasView(layout: CanvasLayout): () => void {
+export function useCanvasView(layout: BlockLayout): () => void {
   const { setViewport } = useReactFlow();
   const fit = useFit();
   const store = useStoreApi();
@@ -42,7 +44,7 @@ export function useCanvasView(layout: CanvasLayout): () => void {
     const isRearranged = designId === before.designId && positions !== before.positions;
     if (isRearranged && positions !== undefined) {
       // Fitting would take a box away from where it was just dropped. The view only follows one that has left it.
-      const box = placeOf(layout, selection[0]);
+      const box = placeOf(selection[0]);
       if (box && !isPartlyInViewport(box, view)) {
         const { x, y } = offsetToReveal(box, view);
         void setViewport({ x: view.x + x, y: view.y + y, zoom: view.zoom });
@@ -70,7 +72,7 @@ export function useCanvasView(layout: CanvasLayout): () => void {
   }, [store, fit]);
 
   useEffect(() => {
-    const box = placeOf(layout, selectedId === undefined ? undefined : boxOf(currentDesign(), selectedId));
+    const box = placeOf(selectedId === undefined ? undefined : boxOf(currentDesign(), selectedId));
     const view = readView(store.getState());
     if (!box || view.width === 0) return;
     const { x, y } = offsetToReveal(box, view);
@@ -79,13 +81,14 @@ export function useCanvasView(layout: CanvasLayout): () => void {
     // eslint-disable-next-line react/exhaustive-deps
   }, [selectedId]);
 
-  return () => fit();
+  return useCallback(() => fit(), [fit]);
 }
 
 /** Where an element stands: its box, or for one that is a pill on a line, the box that the line comes from. */
-function placeOf(layout: CanvasLayout, id: ElementId | undefined): Rectangle | undefined {
-  const link = layout.links.find(({ whole }) => whole?.elementId === id);
-  return layout.boxes.find((box) => box.id === (link?.fromId ?? id));
+function placeOf(id: ElementId | undefined): Rectangle | undefined {
+  if (id === undefined) return undefined;
+  const { links } = engine.canvas(currentDesign()).sectionOf(id);
+  return currentBox(links.find(({ whole }) => whole?.elementId === id)?.fromId ?? id);
 }
 
 /** What is seen of the canvas: the tools at its foot cover the rest. */

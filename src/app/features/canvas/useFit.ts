@@ -1,7 +1,10 @@
-import { useReactFlow, useStoreApi, type FitViewOptions, type Transform } from '@xyflow/react';
+import { getViewportForBounds, useReactFlow, useStoreApi, type Transform, type Viewport } from '@xyflow/react';
 import { useCallback } from 'react';
 import { textScale } from '../../ui/textScale.ts';
+import { currentBox, currentLayout } from './currentLayout.ts';
 import { hasCoarsePointer } from './hasCoarsePointer.ts';
+import type { Rectangle } from './routeLink.ts';
+import { boundsAround, boundsOf } from './viewBounds.ts';
 import { MIN_ZOOM } from './zoomLimits.ts';
 
 /** What the tools at the foot of the canvas cover of it, in pixels; their buttons are larger for fingers. */
@@ -13,13 +16,14 @@ const LARGEST = 1.5;
 const LARGE_PANE = 1_000;
 
 /** The tools cover nothing, and only on a large pane is the text of boxes larger than that of the page. */
-function fitOptions({ width, height }: { readonly width: number; readonly height: number }): FitViewOptions {
-  const closest = Math.min(LARGEST, Math.min(width, height) / LARGE_PANE);
-  return {
-    padding: { top: '16px', left: '16px', right: '16px', bottom: `${TOOLS_HEIGHT + PADDING}px` },
-    maxZoom: Math.max(1, textScale, closest),
-    minZoom: MIN_ZOOM,
-  };
+function viewportFor(bounds: Rectangle, { width, height }: Pick<Rectangle, 'width' | 'height'>): Viewport {
+  const maxZoom = Math.max(1, textScale, Math.min(LARGEST, Math.min(width, height) / LARGE_PANE));
+  return getViewportForBounds({ ...bounds, x: bounds.left, y: bounds.top }, width, height, MIN_ZOOM, maxZoom, {
+    top: `${PADDING}px`,
+    left: `${PADDING}px`,
+    right: `${PADDING}px`,
+    bottom: `${TOOLS_HEIGHT + PADDING}px`,
+  });
 }
 
 let fitted: Transform | undefined;
@@ -31,15 +35,18 @@ export function isAsFitted(transform: Transform): boolean {
 
 /** Shows these boxes as large as they fit; without any, the whole design. */
 export function useFit(): (ids?: readonly string[]) => void {
-  const { fitView, getNode } = useReactFlow();
+  const { setViewport } = useReactFlow();
   const store = useStoreApi();
   return useCallback(
     (ids = []) => {
-      const nodes = ids.flatMap((id) => getNode(id) ?? []);
-      const options = fitOptions(store.getState());
-      if (nodes.length > 0) void fitView({ ...options, nodes });
-      else void fitView(options).then(() => (fitted = store.getState().transform));
+      // React Flow's fitView knows only the boxes that are rendered.
+      const chosen = boundsAround(ids.flatMap((id) => currentBox(id) ?? []));
+      const bounds = chosen ?? boundsOf(currentLayout());
+      if (!bounds) return;
+      void setViewport(viewportFor(bounds, store.getState())).then(() => {
+        if (!chosen) fitted = store.getState().transform;
+      });
     },
-    [fitView, getNode, store],
+    [setViewport, store],
   );
 }

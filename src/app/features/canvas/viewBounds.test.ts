@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { layoutBlocks } from '../../../diagram/canvas/layoutBlocks.ts';
 import { layoutCanvas } from '../../../diagram/canvas/layoutCanvas.ts';
 import { engine } from '../../../engine/engine.ts';
 import { boundsOf, offsetToReveal } from './viewBounds.ts';
@@ -16,10 +17,10 @@ test.each([
 
 test('bounds hold everything; an empty canvas has none', () => {
   const empty = engine.newDesign('x');
-  expect(boundsOf(layoutCanvas(engine.canvas(empty)))).toBeUndefined();
-  const layout = layoutCanvas(engine.canvas(engine.fromTemplate('san') ?? empty));
-  const bounds = boundsOf(layout);
-  for (const box of layout.boxes) {
+  expect(boundsOf(layoutBlocks(engine.canvas(empty)))).toBeUndefined();
+  const tree = engine.canvas(engine.fromTemplate('san') ?? empty);
+  const bounds = boundsOf(layoutBlocks(tree));
+  for (const box of layoutCanvas(tree).boxes) {
     expect(box.left + box.width).toBeLessThanOrEqual((bounds?.left ?? 0) + (bounds?.width ?? 0));
     expect(box.top + box.height).toBeLessThanOrEqual((bounds?.top ?? 0) + (bounds?.height ?? 0));
   }

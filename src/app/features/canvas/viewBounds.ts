@@ -1,4 +1,4 @@
-import type { CanvasLayout } from '../../../diagram/canvas/layoutCanvas.ts';
+import type { BlockLayout } from '../../../diagram/canvas/layoutBlocks.ts';
 import type { Rectangle } from './routeLink.ts';
 
 /** The part of the canvas that is seen: its corner and zoom as React Flow has them, and the size of the pane. */
@@ -19,13 +19,17 @@ export const UNBOUNDED: [[number, number], [number, number]] = [
 const MARGIN = 12;
 
 /** The rectangle around everything; undefined for an empty canvas. */
-export function boundsOf({ boxes }: CanvasLayout): Rectangle | undefined {
-  const roots = boxes.filter((box) => box.parentId === undefined);
-  if (roots.length === 0) return undefined;
-  const left = Math.min(...roots.map((box) => box.left));
-  const top = Math.min(...roots.map((box) => box.top));
-  const width = Math.max(...roots.map((box) => box.left + box.width)) - left;
-  const height = Math.max(...roots.map((box) => box.top + box.height)) - top;
+export function boundsOf({ blocks }: BlockLayout): Rectangle | undefined {
+  return boundsAround(blocks.map(({ frame }) => frame));
+}
+
+/** The rectangle around some boxes; undefined if there are none. */
+export function boundsAround(boxes: readonly Rectangle[]): Rectangle | undefined {
+  if (boxes.length === 0) return undefined;
+  const left = Math.min(...boxes.map((box) => box.left));
+  const top = Math.min(...boxes.map((box) => box.top));
+  const width = Math.max(...boxes.map((box) => box.left + box.width)) - left;
+  const height = Math.max(...boxes.map((box) => box.top + box.height)) - top;
   return { left, top, width, height };
 }
 

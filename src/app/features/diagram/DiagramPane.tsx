@@ -11,6 +11,7 @@ import { showFindingsOf } from '../../commands/showFindingsOf.ts';
 import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { openMenu, useElementUi } from '../../state/elementUi.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
+import { reportFirstDiagram } from '../../state/firstDiagram.ts';
 import { isFocusedElement } from '../../state/selection.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { select, useEditor } from '../../state/store.ts';
@@ -83,6 +84,7 @@ export function DiagramPane({
   useRegisteredView(drawing, analysis, controls);
   useFocusInDiagram(pane, drawing, analysis);
   const onSelect = useCallback((id: ElementId, isAdding: boolean) => select(nextSelection(id, isAdding)), []);
+  useEffect(() => drawing && reportFirstDiagram(), [drawing]);
   useLongPress(pane, isFixed ? ignore : openLongPressMenu);
   const onClick = ({ target, detail, shiftKey, ctrlKey, metaKey }: MouseEvent): void => {
     // Ignore buttons activated by keyboard, and the end of the long press that opened the menu.

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { Notices } from '../../components/Notices.tsx';
+import { useChecked } from '../../state/findings/checkedAnalysis.ts';
 import { activeEntries } from '../../state/findings/findingRows.ts';
 import { arrangementOf, useFindingsView } from '../../state/findings/findingsView.ts';
 import { useEditor } from '../../state/store.ts';
-import { useAnalysis } from '../../state/useAnalysis.ts';
 import { SEVERITY } from '../../ui/severity.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { Announcer } from '../findings/Announcer.tsx';
@@ -25,10 +25,10 @@ export function FullScreenNotices() {
  */
 function FindingStrip() {
   const view = useFindingsView();
-  const analysis = useAnalysis();
+  const analysis = useChecked((state) => state.analysis);
   const selection = useEditor((state) => state.selection);
   const [stepsBefore] = useState(view.steps);
-  const entry = activeEntries(arrangementOf(analysis, view)).find(({ key }) => key === view.current);
+  const entry = analysis && activeEntries(arrangementOf(analysis, view)).find(({ key }) => key === view.current);
   if (!entry || view.steps === stepsBefore || !selection.includes(entry.finding.elementId)) return null;
   const { title, elementName, message, severity } = entry.finding;
   const { icon: Icon, one, text } = SEVERITY[severity];

@@ -1,9 +1,9 @@
 import type { Design } from '../../../core/model/design.ts';
 import { isBlocking } from '../../../core/rules/runRules.ts';
-import { engine } from '../../../engine/engine.ts';
 import { saveDesignFile } from '../../commands/saveDesignFile.ts';
 import { DownloadButton, Row } from '../../components/ExportRow.tsx';
 import { lazyWithPreload } from '../../components/lazyWithPreload.tsx';
+import { useFindings, useFindingsOf } from '../../state/findings/checkedAnalysis.ts';
 import { BlockingList } from '../bundle/BlockingList.tsx';
 import { BuildProgress } from '../bundle/BuildProgress.tsx';
 import { downloadBundle } from '../bundle/downloadBundle.ts';
@@ -17,7 +17,8 @@ const LinkRows = lazyWithPreload(() => import('./LinkRows.tsx').then((module) =>
 export function DesignRows({ design, at }: { readonly design: Design; readonly at: 'link' | undefined }) {
   const packing = usePacking((state) => state.progress);
   // The bundle is that of the design in good health, whatever is being played.
-  const { findings } = engine.analyze(design);
+  const findings = useFindings();
+  const isChecked = useFindingsOf(design) !== undefined;
   const waived = findings.filter((finding) => finding.waived !== undefined);
   const blocking = findings.filter(isBlocking);
   return (
@@ -37,7 +38,11 @@ export function DesignRows({ design, at }: { readonly design: Design; readonly a
           )
         }
       >
-        <DownloadButton name="bundle" disabled={blocking.length > 0} onClick={() => void downloadBundle(design)} />
+        <DownloadButton
+          name="bundle"
+          disabled={!isChecked || blocking.length > 0}
+          onClick={() => void downloadBundle(design)}
+        />
       </Row>
       {waived.length > 0 && (
         <div className="border-t border-line pt-2">

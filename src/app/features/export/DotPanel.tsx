@@ -1,10 +1,15 @@
 import { Copy, Download, FileCode2 } from 'lucide-react';
+import { useMemo } from 'react';
 import { slugOf } from '../../../core/model/slug.ts';
+import { engine } from '../../../engine/engine.ts';
 import { downloadFile } from '../../../platform/files.ts';
 import { copyAndNotify } from '../../commands/copyAndNotify.ts';
-import { useAnalysis } from '../../state/useAnalysis.ts';
+import { elementCount } from '../../state/elementCount.ts';
+import { useChecked } from '../../state/findings/checkedAnalysis.ts';
+import { currentDesign, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
+import { Skeleton } from '../../ui/Skeleton.tsx';
 import { testIds } from '../../ui/testIds.ts';
 import { useDiagramOptions } from './diagramOptions.ts';
 import { dotOf } from './dotOf.ts';
@@ -12,21 +17,25 @@ import { StyleChoice } from './StyleChoice.tsx';
 
 /** The figure as DOT text, to read, copy and download. */
 export function DotPanel() {
-  const analysis = useAnalysis();
+  // The text includes findings, so it follows them. Copy and Download use the current design.
+  const design = useChecked(({ analysis }) => analysis?.design);
+  const events = useEditor((state) => state.events);
   const choice = useDiagramOptions();
-  if (Object.keys(analysis.design.elements).length === 0) {
+  const dot = useMemo(() => design && dotOf(engine.analyze(design, events), choice), [design, events, choice]);
+  if (!design) return <Skeleton label="Checking the design" />;
+  if (elementCount(design) === 0) {
     return <EmptyPanel icon={FileCode2}>The DOT source of the diagram appears here.</EmptyPanel>;
   }
-  const dot = dotOf(analysis, choice);
+  const currentDot = (): string => dotOf(engine.analyze(currentDesign(), events), choice);
   return (
     <div className="flex h-full min-h-0 flex-col">
       <div className="flex flex-wrap items-center gap-1.5 border-b border-line px-3 py-2">
         <StyleChoice choice={choice} onChoose={useDiagramOptions.setState} />
         <span className="flex-1" />
-        <Button onClick={() => void copyAndNotify(dot, 'the DOT source')}>
+        <Button onClick={() => void copyAndNotify(currentDot(), 'the DOT source')}>
           <Copy aria-hidden="true" size={14} /> Copy
         </Button>
-        <Button onClick={() => downloadFile(`${slugOf(analysis.design.title)}.dot`, dot, 'text/vnd.graphviz')}>
+        <Button onClick={() => downloadFile(`${slugOf(currentDesign().title)}.dot`, currentDot(), 'text/vnd.graphviz')}>
           <Download aria-hidden="true" size={14} /> Download
         </Button>
       </div>

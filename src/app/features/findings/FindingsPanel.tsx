@@ -1,18 +1,35 @@
 import { BadgeCheck, ListFilter } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
+import type { Analysis } from '../../../engine/createEngine.ts';
 import type { Arrangement } from '../../state/findings/arrangeFindings.ts';
+import { useChecked } from '../../state/findings/checkedAnalysis.ts';
 import { findingRows } from '../../state/findings/findingRows.ts';
 import { arrangementOf, clearFilter, loadPages, useFindingsView } from '../../state/findings/findingsView.ts';
-import { useAnalysis } from '../../state/useAnalysis.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
+import { Skeleton } from '../../ui/Skeleton.tsx';
 import { testIds } from '../../ui/testIds.ts';
 import { FindingList } from './FindingList.tsx';
 import { FindingsFilterBar } from './FindingsFilterBar.tsx';
 
 /** The verdict on the design: what is wrong, why it hurts, and what to do. */
 export function FindingsPanel() {
-  const analysis = useAnalysis();
+  const analysis = useChecked((state) => state.analysis);
+  return (
+    // Scripts move the focus here when the last finding has gone.
+    <section
+      aria-label="Findings"
+      tabIndex={-1}
+      data-test={testIds.findings}
+      className="flex h-full min-h-0 flex-col outline-none"
+    >
+      <h2 className="sr-only">Findings</h2>
+      {analysis ? <Findings analysis={analysis} /> : <Skeleton label="Checking the design" />}
+    </section>
+  );
+}
+
+function Findings({ analysis }: { readonly analysis: Analysis }) {
   const filter = useFindingsView((state) => state.filter);
   const grouping = useFindingsView((state) => state.grouping);
   const touched = useFindingsView((state) => state.touched);
@@ -25,18 +42,11 @@ export function FindingsPanel() {
   const rows = useMemo(() => findingRows(arrangement, touched), [arrangement, touched]);
   const isClean = analysis.findings.length === 0;
   return (
-    // Scripts move the focus here when the last finding has gone.
-    <section
-      aria-label="Findings"
-      tabIndex={-1}
-      data-test={testIds.findings}
-      className="flex h-full min-h-0 flex-col outline-none"
-    >
-      <h2 className="sr-only">Findings</h2>
+    <>
       {!isClean && <FindingsFilterBar analysis={analysis} arrangement={arrangement} />}
       <EmptyState arrangement={arrangement} isEmptyDesign={analysis.index.elements.length === 0} />
       {rows.length > 0 && <FindingList rows={rows} />}
-    </section>
+    </>
   );
 }
 

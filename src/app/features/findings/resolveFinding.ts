@@ -1,7 +1,8 @@
 import { unwaiveFinding, waiveFinding } from '../../../core/edits/waive.ts';
 import type { Finding } from '../../../core/rules/rule.ts';
-import { engine } from '../../../engine/engine.ts';
 import type { Arrangement, FindingGroup } from '../../state/findings/arrangeFindings.ts';
+import { useChecked, withFindings } from '../../state/findings/checkedAnalysis.ts';
+import { findAgain } from '../../state/findings/findAgain.ts';
 import { activeEntries } from '../../state/findings/findingRows.ts';
 import { arrangementOf, goToRow, rowsOf, useFindingsView } from '../../state/findings/findingsView.ts';
 import { planFix, planFixes, type FixPlan } from '../../state/findings/planFix.ts';
@@ -11,21 +12,25 @@ import { testIds } from '../../ui/testIds.ts';
 import { toPastTense } from '../../ui/toPastTense.ts';
 
 /** Shows what the fix of a finding would change, or says why there is none. */
-export function previewFix(finding: Finding): void {
-  if (finding.waived !== undefined) notify('This finding is waived. Remove the waiver before fixing it.', 'bad');
-  else if (!finding.fix) notify(`No automatic fix is available. ${finding.remedy}`, 'bad');
-  else offer(planFix(currentDesign(), finding));
+export function previewFix(shown: Finding): void {
+  withFindings(({ design, findings }) => {
+    const finding = findAgain(shown, findings);
+    if (!finding) notify('This finding no longer applies.', 'bad');
+    else if (finding.waived !== undefined) notify('This finding is waived. Remove the waiver before fixing it.', 'bad');
+    else if (!finding.fix) notify(`No automatic fix is available. ${finding.remedy}`, 'bad');
+    else offer(planFix(design, finding));
+  });
 }
 
 /** Shows what the fixes of a whole group would change. */
 export function previewFixes(group: FindingGroup): void {
-  offer(planFixes(currentDesign(), group));
+  withFindings(({ design }) => offer(planFixes(design, group)));
 }
 
 /** Shows what the fixes of all findings in the list would change. */
 export function previewAllFixes({ groups }: Arrangement): void {
   const entries = activeEntries({ groups });
-  offer(planFixes(currentDesign(), { title: 'all safe fixes', entries }));
+  withFindings(({ design }) => offer(planFixes(design, { title: 'all safe fixes', entries })));
 }
 
 function offer(plan: FixPlan | undefined): void {
@@ -54,11 +59,14 @@ export function removeWaiver(finding: Finding): void {
 /** Carries out what takes the current row away, and gives the focus to the finding that follows it, else to one before. */
 function goOn(act: () => void): void {
   const view = useFindingsView.getState();
-  const keys = activeEntries(arrangementOf(engine.analyze(currentDesign()), view)).map(({ key }) => key);
+  const shown = useChecked.getState().analysis;
+  const keys = shown ? activeEntries(arrangementOf(shown, view)).map(({ key }) => key) : [];
   const at = keys.indexOf(view.current ?? '');
   act();
-  const left = new Set(rowsOf(engine.analyze(currentDesign()), view).map(({ key }) => key));
-  const next = [...keys.slice(at + 1), ...keys.slice(0, Math.max(at, 0)).reverse()].find((key) => left.has(key));
-  if (next !== undefined) goToRow(next, true);
-  else requestAnimationFrame(() => document.querySelector<HTMLElement>(`[data-test="${testIds.findings}"]`)?.focus());
+  withFindings((analysis) => {
+    const left = new Set(rowsOf(analysis, view).map(({ key }) => key));
+    const next = [...keys.slice(at + 1), ...keys.slice(0, Math.max(at, 0)).reverse()].find((key) => left.has(key));
+    if (next !== undefined) goToRow(next, true);
+    else requestAnimationFrame(() => document.querySelector<HTMLElement>(`[data-test="${testIds.findings}"]`)?.focus());
+  });
 }

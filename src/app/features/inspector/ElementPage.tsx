@@ -1,9 +1,10 @@
 import { HeartPulse, Trash2, Zap } from 'lucide-react';
-import type { ElementBase } from '../../../core/model/element.ts';
+import type { ElementBase, ElementId } from '../../../core/model/element.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
 import { engine } from '../../../engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
 import { deleteSelected } from '../../commands/deleteSelected.ts';
+import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { showTab } from '../../state/shellState.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
@@ -19,14 +20,29 @@ import { WaivedFindings } from './WaivedFindings.tsx';
 export function ElementPage({ element, analysis }: { readonly element: ElementBase; readonly analysis: Analysis }) {
   const type = engine.catalog.get(element.type);
   if (!type) return null;
-  const own = analysis.findings.filter((finding) => finding.elementId === element.id);
-  const findings = own.filter((finding) => finding.waived === undefined);
   return (
     <div className="flex flex-col gap-4">
       <header>
         <h2 className="text-sm font-semibold">{type.label}</h2>
         <p className="text-xs text-muted">{type.summary}</p>
       </header>
+      <ElementFindings elementId={element.id} />
+      <ElementForm element={element} type={type} index={analysis.index} />
+      <div className="flex flex-col gap-2.5">
+        <MemberLayoutField design={analysis.design} element={element} />
+        <NoteField element={element} note={element.note} />
+      </div>
+      <ElementActions element={element} canFail={type.canFail} />
+      <Relations element={element} index={analysis.index} />
+    </div>
+  );
+}
+
+function ElementFindings({ elementId }: { readonly elementId: ElementId }) {
+  const own = useFindings().filter((finding) => finding.elementId === elementId);
+  const findings = own.filter((finding) => finding.waived === undefined);
+  return (
+    <>
       {findings.length > 0 && (
         <ul className="flex flex-col gap-1" aria-label="Findings for this element">
           {findings.map((finding) => {
@@ -47,14 +63,7 @@ export function ElementPage({ element, analysis }: { readonly element: ElementBa
         </ul>
       )}
       <WaivedFindings findings={own.filter((finding) => finding.waived !== undefined)} />
-      <ElementForm element={element} type={type} index={analysis.index} />
-      <div className="flex flex-col gap-2.5">
-        <MemberLayoutField design={analysis.design} element={element} />
-        <NoteField element={element} note={element.note} />
-      </div>
-      <ElementActions element={element} canFail={type.canFail} />
-      <Relations element={element} index={analysis.index} />
-    </div>
+    </>
   );
 }
 

@@ -4,6 +4,7 @@ import type { ElementId } from '../../../core/model/element.ts';
 import { engine } from '../../../engine/editorEngine.ts';
 import { rowElement } from '../../commands/focusRow.ts';
 import { ancestorRowsOf, outlineRows, type OutlineRow } from '../../commands/outlineRows.ts';
+import { stateOf } from '../../state/elementState.ts';
 import { openMenu } from '../../state/elementUi.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { activeTool } from '../../state/tool.ts';
@@ -44,7 +45,8 @@ export function Outline() {
   const { isOpen, setOpen } = useOpenRows(analysis.index.elements.length);
   const [selectedId] = selection;
   const toReveal = selectedId === undefined ? [] : ancestorRowsOf(analysis.index, selectedId);
-  const rows = outlineRows(analysis.index, engine.canvas(analysis.design), isOpen);
+  const rows = outlineRows(analysis, isOpen);
+  const tree = engine.canvas(analysis.design);
   const stopId = rows.find((row) => row.element.id === selectedId)?.element.id ?? rows[0]?.element.id;
   useRevealed(selectedId, toReveal, setOpen);
   // Keys that add to what is selected go on from the one that came last.
@@ -78,7 +80,8 @@ export function Outline() {
                 row && (
                   <OutlineRowView
                     row={row}
-                    analysis={analysis}
+                    state={stateOf(analysis, row.element)}
+                    icon={tree.node(row.element.id)?.box.icon ?? row.element.type}
                     isSelected={selection.includes(row.element.id)}
                     isTabStop={row.element.id === stopId}
                     onToggle={onToggle}

@@ -1,20 +1,21 @@
 import { ChevronRight } from 'lucide-react';
 import { memo, type KeyboardEvent, type MouseEvent } from 'react';
-import type { Analysis } from '../../../engine/createEngine.ts';
+import { shallow } from 'zustand/shallow';
 import { engine } from '../../../engine/editorEngine.ts';
 import { focusRow } from '../../commands/focusRow.ts';
 import type { OutlineRow } from '../../commands/outlineRows.ts';
 import { RenameBox } from '../../components/RenameBox.tsx';
-import { stateLabels, stateOf, type ElementState } from '../../state/elementState.ts';
+import { findingLabels, stateLabels, type ElementState } from '../../state/elementState.ts';
 import { startRenaming, useElementUi } from '../../state/elementUi.ts';
-import { findingsWithin, ownFindings } from '../../state/findings/findingCounts.ts';
+import { findingsWithin, ownFindings, useFindingCount } from '../../state/findings/findingCounts.ts';
 import { ElementIcon } from '../../ui/ElementIcon.tsx';
 import { outlineTestId } from '../../ui/testIds.ts';
 import { FindingsBadge } from '../findings/FindingsBadge.tsx';
 
 interface Props {
   readonly row: OutlineRow;
-  readonly analysis: Analysis;
+  readonly state: ElementState;
+  readonly icon: string;
   readonly isSelected: boolean;
   readonly isTabStop: boolean;
   // These stay the same, so that rows that do not change need not be drawn again.
@@ -27,7 +28,8 @@ interface Props {
 /** One element in the outline: icon, name, what it is, and its state in words. */
 export const OutlineRowView = memo(function OutlineRowView({
   row,
-  analysis,
+  state,
+  icon,
   isSelected,
   isTabStop,
   onToggle,
@@ -36,16 +38,16 @@ export const OutlineRowView = memo(function OutlineRowView({
   onMenu,
 }: Props) {
   const { element } = row;
-  const own = stateOf(analysis, element);
   // A folded row stands for all that is in it.
-  const findings = (row.isOpen === false ? findingsWithin : ownFindings)(analysis).get(element.id);
-  const state = { ...own, findingCount: findings?.count ?? 0, worst: findings?.worst };
+  const findings = useFindingCount(row.isOpen === false ? findingsWithin : ownFindings, element.id);
   const isRenaming = useElementUi(({ renaming }) => renaming?.elementId === element.id && renaming.place === 'outline');
   const type = engine.catalog.get(element.type)?.label ?? element.type;
   return (
     <div
       role="treeitem"
-      aria-label={[element.name || 'unnamed', type, ...stateLabels(state)].join(', ')}
+      aria-label={[element.name || 'unnamed', type, ...stateLabels(state), ...findingLabels(findings?.count)].join(
+        ', ',
+      )}
       aria-level={row.level}
       aria-posinset={row.place}
       aria-setsize={row.siblings}
@@ -71,10 +73,7 @@ export const OutlineRowView = memo(function OutlineRowView({
       >
         <ChevronRight size={13} className={`transition-transform ${row.isOpen === true ? 'rotate-90' : ''}`} />
       </span>
-      <ElementIcon
-        name={engine.canvas(analysis.design).node(element.id)?.box.icon ?? element.type}
-        className="text-muted"
-      />
+      <ElementIcon name={icon} className="text-muted" />
       {isRenaming ? (
         <RenameBox element={element} onDone={() => focusRow(element.id)} />
       ) : (
@@ -94,7 +93,8 @@ export const OutlineRowView = memo(function OutlineRowView({
 function isSameRow(before: Props, after: Props): boolean {
   const [a, b] = [before.row, after.row];
   return (
-    before.analysis === after.analysis &&
+    shallow(before.state, after.state) &&
+    before.icon === after.icon &&
     before.isSelected === after.isSelected &&
     before.isTabStop === after.isTabStop &&
     a.element === b.element &&
@@ -106,7 +106,7 @@ function isSameRow(before: Props, after: Props): boolean {
 }
 
 function RowState({ state }: { readonly state: ElementState }) {
-  const words = stateLabels({ ...state, findingCount: 0 }).filter((word) => word !== 'readable and writable');
+  const words = stateLabels(state).filter((word) => word !== 'readable and writable');
   const isBad = state.failed || state.access === 'none';
   return (
     <span aria-hidden="true" className="ml-auto flex min-w-0 items-center gap-1.5 pl-1 text-xs">

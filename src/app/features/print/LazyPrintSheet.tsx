@@ -1,12 +1,15 @@
 import { useEffect, useState, type ComponentType } from 'react';
 import { flushSync } from 'react-dom';
+import { afterFirstDiagram } from '../../state/firstDiagram.ts';
 
 /** Takes the place of the workbench on paper: the sheet is there only while the browser prints. */
 export function LazyPrintSheet() {
   const [Sheet, setSheet] = useState<ComponentType>();
   useEffect(() => {
     // Fetched beforehand: the browser prints what is there when it has told so, and does not wait.
-    const sheet = import('./PrintSheet.tsx').then(({ PrintSheet }) => PrintSheet);
+    const sheet = afterFirstDiagram()
+      .then(() => import('./PrintSheet.tsx'))
+      .then(({ PrintSheet }) => PrintSheet);
     let ready: ComponentType | undefined;
     void sheet.then((component) => (ready = component));
     const begin = (): void => flushSync(() => setSheet(() => ready));

@@ -1,4 +1,5 @@
 import { lazyWithPreload } from '../../components/lazyWithPreload.tsx';
+import { elementCount } from '../../state/elementCount.ts';
 import { useEditor } from '../../state/store.ts';
 import { useTour } from './tour.ts';
 
@@ -7,6 +8,6 @@ const Tour = lazyWithPreload(() => import('./Tour.tsx').then((module) => module.
 /** The tour, fetched when somebody takes it. */
 export function LazyTour() {
   const step = useTour((state) => state.step);
-  const isEmpty = useEditor((state) => Object.keys(state.history.present.elements).length === 0);
+  const isEmpty = useEditor((state) => elementCount(state.history.present) === 0);
   return step === undefined || isEmpty ? null : <Tour at={step} />;
 }

@@ -1,37 +1,87 @@
 import { create } from 'zustand';
+import type { Design } from '../../../core/model/design.ts';
 import type { Finding } from '../../../core/rules/rule.ts';
-import type { Analysis } from '../../../engine/createEngine.ts';
-import { afterFrame } from '../../ui/afterFrame.ts';
-import { currentDesign, useEditor } from '../store.ts';
+import type { Analysis, Engine } from '../../../engine/createEngine.ts';
+import { afterEdit } from '../afterEdit.ts';
+import { afterFirstDiagram } from '../firstDiagram.ts';
+import { currentDesign, notify, useEditor } from '../store.ts';
 
 const NO_FINDINGS: readonly Finding[] = [];
+/** The first check of a large design yields to input after this many milliseconds. */
+const SLICE_MS = 8;
 
 /** The newest analysis on which the rules have run. It lags behind the design after an edit, and is undefined at first. */
 export const useChecked = create<{ readonly analysis: Analysis | undefined }>(() => ({ analysis: undefined }));
+
+let engineWithRules: Engine | undefined;
 
 /** The findings to display. They may belong to an earlier design, so they must not enable a download or a fix. */
 export function useFindings(): readonly Finding[] {
   return useChecked(({ analysis }) => analysis?.findings ?? NO_FINDINGS);
 }
 
-/** Runs the rules after the frame that shows an edit. Returns a function that stops this. */
+/** The findings of exactly this design; undefined until the rules have run on it. */
+export function useFindingsOf(design: Design): readonly Finding[] | undefined {
+  return useChecked(({ analysis }) => (analysis?.design === design ? analysis.findings : undefined));
+}
+
+/** For commands: checks the current design now and passes its analysis to `run`. Synchronous once the rules are loaded. */
+export function withFindings(run: (analysis: Analysis) => void): void {
+  withRules((engine) => run(check(engine)));
+}
+
+/** Runs the rules after the frame that shows each edit. Returns a function that stops this. */
 export function startChecking(): () => void {
-  let cancel = afterFrame(check);
-  const unsubscribe = useEditor.subscribe(({ history }, before) => {
-    if (history.present === before.history.present) return;
+  let cancel = (): void => {};
+  const schedule = (): void => {
     cancel();
-    cancel = afterFrame(check);
+    cancel = checkInBackground();
+  };
+  schedule();
+  const unsubscribe = useEditor.subscribe(({ history, designId }, before) => {
+    if (designId !== before.designId) useChecked.setState({ analysis: undefined });
+    else if (history.present === before.history.present) return;
+    schedule();
   });
   return () => {
     unsubscribe();
     cancel();
+    useChecked.setState({ analysis: undefined });
   };
 }
 
-function check(): void {
-  void import('../../../engine/engine.ts').then(({ engine }) => {
-    const analysis = engine.analyze(currentDesign());
-    void analysis.findings;
-    useChecked.setState({ analysis });
-  });
+function checkInBackground(): () => void {
+  let isCanceled = false;
+  let next = 0;
+  const checkSlice = (engine: Engine): void => {
+    if (isCanceled) return;
+    const end = performance.now() + SLICE_MS;
+    for (const group of engine.analyze(currentDesign()).groups.slice(next)) {
+      engine.checkGroup(group);
+      next += 1;
+      if (performance.now() > end) return void setTimeout(() => checkSlice(engine));
+    }
+    check(engine);
+  };
+  const cancelStart = afterEdit(() => void afterFirstDiagram().then(() => withRules(checkSlice)));
+  return () => {
+    isCanceled = true;
+    cancelStart();
+  };
+}
+
+function withRules(run: (engine: Engine) => void): void {
+  if (engineWithRules) return run(engineWithRules);
+  import('../../../engine/engine.ts').then(
+    ({ engine }) => run((engineWithRules = engine)),
+    () => notify('The checks could not be loaded. Reload the page when you are back online.', 'bad'),
+  );
+}
+
+function check(engine: Engine): Analysis {
+  const analysis = engine.analyze(currentDesign());
+  // Reading the findings runs the rules, which must not happen during a render.
+  void analysis.findings;
+  if (useChecked.getState().analysis !== analysis) useChecked.setState({ analysis });
+  return analysis;
 }

@@ -1,25 +1,44 @@
+import { useRef } from 'react';
+import { memoize } from '../../../core/lazy.ts';
 import { ancestorsOf } from '../../../core/model/ancestorsOf.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import type { Finding } from '../../../core/rules/rule.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
+import { boxOf } from '../boxOf.ts';
+import { useChecked } from './checkedAnalysis.ts';
 import { countByPlace, type FindingCount } from './countByPlace.ts';
 
-type Counts = ReadonlyMap<ElementId, FindingCount>;
+type Counter = (analysis: Analysis) => ReadonlyMap<ElementId, FindingCount>;
 
-const own = new WeakMap<readonly Finding[], Counts>();
-const within = new WeakMap<readonly Finding[], Counts>();
+/** The active findings of each element itself. */
+export const ownFindings: Counter = memoize(({ findings }) => countByPlace(findings, (id) => [id]));
 
-/** Standing findings of each element itself. */
-export function ownFindings({ findings }: Analysis): Counts {
-  let counts = own.get(findings);
-  if (!counts) own.set(findings, (counts = countByPlace(findings, (id) => [id])));
-  return counts;
+/** The active findings of each element and its descendants, as a collapsed row shows them. */
+export const findingsWithin: Counter = memoize(({ findings, index }) =>
+  countByPlace(findings, (id) => ancestorsOf(index, id).map((one) => one.id)),
+);
+
+/** The active findings of each box or pill on the canvas, including those of the elements that it represents. */
+export const findingsByBox: Counter = memoize(({ findings, design }) =>
+  countByPlace(findings, (id) => [boxOf(design, id)].filter((box) => box !== undefined)),
+);
+
+/** Subscribes to the count of one element. The component renders again only when that count changes. */
+export function useFindingCount(counter: Counter, id: ElementId): FindingCount | undefined {
+  const last = useRef<FindingCount>(undefined);
+  return useChecked(({ analysis }) => {
+    const count = analysis && counter(analysis).get(id);
+    if (!isSameCount(count, last.current)) last.current = count;
+    return last.current;
+  });
 }
 
-/** Standing findings of each element and of all that belongs to it: what a folded row stands for. */
-export function findingsWithin({ findings, index }: Analysis): Counts {
-  let counts = within.get(findings);
-  if (!counts)
-    within.set(findings, (counts = countByPlace(findings, (id) => ancestorsOf(index, id).map((one) => one.id))));
-  return counts;
+function isSameCount(a: FindingCount | undefined, b: FindingCount | undefined): boolean {
+  if (a === b || !a || !b) return a === b;
+  return (
+    a.count === b.count &&
+    a.bySeverity.error === b.bySeverity.error &&
+    a.bySeverity.warning === b.bySeverity.warning &&
+    a.elementIds.length === b.elementIds.length &&
+    a.elementIds.every((id, at) => id === b.elementIds[at])
+  );
 }

@@ -3,7 +3,7 @@ import type { Design } from '../../../core/model/design.ts';
 import { diffFindings, type FindingsDiff } from '../../../core/rules/diffFindings.ts';
 import { fixDesign } from '../../../core/rules/fixDesign.ts';
 import type { Finding } from '../../../core/rules/rule.ts';
-import { engine } from '../../../engine/engine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
 import { newId } from '../../../platform/newId.ts';
 import type { FindingGroup } from './arrangeFindings.ts';
 

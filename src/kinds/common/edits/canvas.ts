@@ -5,8 +5,8 @@ import type { CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
 import { Disk, FailureDomain, Filesystem, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
 import { dependentsOf } from '../model/failureDomains.ts';
 
-/** Sites, servers, disks, mounts, services and networks as the canvas shows them. */
-export function canvas(index: DesignIndex): readonly CanvasPart[] {
+/** Sites, failure domains and networks as the canvas shows them. */
+export function sharedCanvas(index: DesignIndex): readonly CanvasPart[] {
   return [
     ...index.all(Site).map((site): CanvasPart => ({
       part: 'box',
@@ -27,6 +27,20 @@ export function canvas(index: DesignIndex): readonly CanvasPart[] {
           .join(', ') || undefined,
       ),
     })),
+    ...index.all(Network).map((network): CanvasPart => ({
+      part: 'box',
+      elementId: network.id,
+      form: 'chip',
+      insideIds: [],
+      icon: 'network',
+      detail: network.cidr,
+    })),
+  ];
+}
+
+/** Servers, disks, mounts and services as the canvas shows them. */
+export function canvas(index: DesignIndex): readonly CanvasPart[] {
+  return [
     ...index.all(Server).map((server): CanvasPart => ({
       part: 'box',
       elementId: server.id,
@@ -45,14 +59,6 @@ export function canvas(index: DesignIndex): readonly CanvasPart[] {
       .map((filesystem): CanvasPart => ({ part: 'stand-in', elementId: filesystem.id, byIds: [filesystem.backingId] })),
     ...index.all(Mount).flatMap((mount) => mountParts(index, mount)),
     ...index.all(Service).map((service) => leaf(service, service.role, service.dataPath)),
-    ...index.all(Network).map((network): CanvasPart => ({
-      part: 'box',
-      elementId: network.id,
-      form: 'chip',
-      insideIds: [],
-      icon: 'network',
-      detail: network.cidr,
-    })),
   ];
 }
 

@@ -7,7 +7,7 @@ import type { ManagerInfo } from '../../contract/kind.ts';
 import { Mount, type Service } from '../model/elements/index.ts';
 import { FloatingAddress } from '../model/floatingAddresses.ts';
 import { actions } from './actions.ts';
-import { canvas } from './canvas.ts';
+import { canvas, sharedCanvas } from './canvas.ts';
 import { connectPair } from './connect.ts';
 import { dropMoved } from './dropMoved.ts';
 import { dropNew } from './dropNew.ts';
@@ -18,7 +18,18 @@ import { servicesOf } from './mounts.ts';
 import { palette } from './palette.ts';
 
 /** What may be dropped, connected and done with the elements of this kind. */
-export const edits = editsOf({ palette, dropNew, dropMoved, connectPair, actions, settle, surplus, canvas, hostCells });
+export const edits = editsOf({
+  palette,
+  dropNew,
+  dropMoved,
+  connectPair,
+  actions,
+  settle,
+  surplus,
+  canvas,
+  sharedCanvas,
+  hostCells,
+});
 
 /** What goes along when a mount gets another home or path, or a network another subnet. */
 function settle({ index: before }: ManagerInfo, { index: after }: ManagerInfo): Edit {

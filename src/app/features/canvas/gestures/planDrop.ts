@@ -2,7 +2,7 @@ import { orderSiblings, putBefore } from '../../../../core/edits/reorder.ts';
 import { allow, type Payload, type Verdict } from '../../../../core/edits/verdict.ts';
 import type { Design } from '../../../../core/model/design.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import type { CanvasTree } from '../../../../diagram/canvas/arrangeCanvas.ts';
+import type { CanvasTree } from '../../../../diagram/canvas/canvasTree.ts';
 import { containersOf } from '../../../../diagram/canvas/containersOf.ts';
 import { DROP_NOT_SUPPORTED } from '../../../../engine/createEngine.ts';
 import { engine } from '../../../../engine/editorEngine.ts';

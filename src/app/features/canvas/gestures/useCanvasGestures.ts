@@ -2,7 +2,6 @@ import type { ReactFlowProps } from '@xyflow/react';
 import { useEffect, useEffectEvent, useMemo, type RefObject } from 'react';
 import type { Payload } from '../../../../core/edits/verdict.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import type { CanvasLayout } from '../../../../diagram/canvas/layoutCanvas.ts';
 import { applyAddition } from '../../../commands/applyAddition.ts';
 import { duplicate } from '../../../commands/copyElements.ts';
 import { findTargets } from '../../../commands/findTargets.ts';
@@ -30,12 +29,8 @@ const NOT_A_CLICK = 30;
  * Dragging boxes, drawing links, and letting palette items go: all of them ask the same plans. The functions stay the same
  * from one move to the next: React Flow tells each box of a new one.
  */
-export function useCanvasGestures(
-  layout: CanvasLayout,
-  snapBack: () => void,
-  pane: RefObject<HTMLDivElement | null>,
-): GestureProps {
-  const plans = useDropPlans(layout, pane);
+export function useCanvasGestures(snapBack: () => void, pane: RefObject<HTMLDivElement | null>): GestureProps {
+  const plans = useDropPlans(pane);
   useDropZone(plans);
   useCopyKey(plans);
   useLinkInHand(plans);

@@ -1,6 +1,6 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect } from 'react';
-import type { CanvasLayout } from '../../../../diagram/canvas/layoutCanvas.ts';
+import type { BlockLayout } from '../../../../diagram/canvas/layoutBlocks.ts';
 import { boundsOf, UNBOUNDED } from '../viewBounds.ts';
 import { useGesture } from './gesture.ts';
 
@@ -12,7 +12,7 @@ const BUTTON_EVENTS = ['mousedown', 'mouseup', 'auxclick', 'contextmenu'] as con
  * Whether something is being carried over the canvas. Meanwhile the other buttons of the mouse mean nothing, and the view
  * follows to its edge only as far as there is something to see.
  */
-export function useDragging(layout: CanvasLayout): boolean {
+export function useDragging(layout: BlockLayout): boolean {
   const isCarrying = useGesture(isPayload);
   const store = useStoreApi();
   useEffect(() => {

@@ -3,9 +3,9 @@ import { useMemo, type RefObject } from 'react';
 import type { Payload, Verdict } from '../../../../core/edits/verdict.ts';
 import type { Design } from '../../../../core/model/design.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import type { CanvasLayout } from '../../../../diagram/canvas/layoutCanvas.ts';
 import { engine } from '../../../../engine/editorEngine.ts';
 import { currentDesign } from '../../../state/store.ts';
+import { currentBox, currentBoxes } from '../currentLayout.ts';
 import { setOver, useGesture } from './gesture.ts';
 import { hitBoxes, type Point } from './hitBoxes.ts';
 import { placeOnCanvas } from './placeOnCanvas.ts';
@@ -28,12 +28,12 @@ export interface Plans {
   isOver(at: Point): boolean;
 }
 
-/** The same plans until something is laid out anew. */
-export function useDropPlans(layout: CanvasLayout, pane: RefObject<HTMLDivElement | null>): Plans {
+/** The plans stay the same across edits, because they read the layout when they are called. */
+export function useDropPlans(pane: RefObject<HTMLDivElement | null>): Plans {
   const { screenToFlowPosition, getZoom } = useReactFlow();
   return useMemo(
-    () => plansFor(layout, { toCanvas: screenToFlowPosition, getZoom, isOver: (at) => isWithin(pane.current, at) }),
-    [layout, screenToFlowPosition, getZoom, pane],
+    () => plansFor({ toCanvas: screenToFlowPosition, getZoom, isOver: (at) => isWithin(pane.current, at) }),
+    [screenToFlowPosition, getZoom, pane],
   );
 }
 
@@ -48,10 +48,10 @@ interface Viewport {
   isOver(at: Point): boolean;
 }
 
-function plansFor({ boxes }: CanvasLayout, { toCanvas, getZoom, isOver }: Viewport): Plans {
+function plansFor({ toCanvas, getZoom, isOver }: Viewport): Plans {
   let last: { readonly payload: Payload; readonly at: Point } | undefined;
   const planAt = (payload: Payload, at: Point): GesturePlan =>
-    planGesture(currentDesign(), boxes, {
+    planGesture(currentDesign(), currentBoxes(), {
       payload,
       along: useGesture.getState().gesture?.along ?? [],
       point: toCanvas(at),
@@ -60,7 +60,7 @@ function plansFor({ boxes }: CanvasLayout, { toCanvas, getZoom, isOver }: Viewpo
     });
   const copyAt: Plans['copyAt'] = (id, at) => {
     const point = toCanvas(at);
-    const chain = hitBoxes(boxes, point, id);
+    const chain = hitBoxes(currentBoxes(), point, id);
     return planDrop(currentDesign(), { payload: { move: id }, chain, beforeIn: () => undefined }).targetId;
   };
   const hover = (payload: Payload, at: Point, isCopy = false): void => {
@@ -82,11 +82,11 @@ function plansFor({ boxes }: CanvasLayout, { toCanvas, getZoom, isOver }: Viewpo
     planAt,
     copyAt,
     placeCopy: (id, verdict) => {
-      const { left = 0, top = 0 } = boxes.find((box) => box.id === id) ?? {};
+      const { left = 0, top = 0 } = currentBox(id) ?? {};
       const { x, y } = dragDistance(toCanvas);
-      return placeOnCanvas(verdict, { boxes, cornerOf: () => ({ x: left + x, y: top + y }) });
+      return placeOnCanvas(verdict, { boxes: currentBoxes(), cornerOf: () => ({ x: left + x, y: top + y }) });
     },
-    chainAt: (at) => hitBoxes(boxes, toCanvas(at)),
+    chainAt: (at) => hitBoxes(currentBoxes(), toCanvas(at)),
     hover,
     hoverAgain: (isCopy) => {
       if (last) hover(last.payload, last.at, isCopy);

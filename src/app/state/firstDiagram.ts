@@ -1,0 +1,16 @@
+/** A narrow screen may never show the diagram, and a layout may fail or take long. */
+const MAX_WAIT_MS = 1_000;
+
+let release = (): void => {};
+const shown = new Promise<void>((resolve) => (release = resolve));
+
+/** Resolves when the first diagram is on the screen. Code that it does not need is loaded afterwards. */
+export function afterFirstDiagram(): Promise<void> {
+  setTimeout(release, MAX_WAIT_MS);
+  return shown;
+}
+
+/** Called when a diagram has been rendered. */
+export function reportFirstDiagram(): void {
+  requestAnimationFrame(() => setTimeout(release));
+}

@@ -47,9 +47,7 @@ describe('the plan of a lab', () => {
   test('either of two primaries may be fenced after a link cut, but a single primary has one outcome', () => {
     const fencedAfterCut = (id: string) => {
       const plan = planLab(designOf(id));
-      return outcomesOf(plan.analysis, 'network-replication').map((state) => [
-        ...fencedIn(state),
-      ]);
+      return outcomesOf(plan.analysis, 'network-replication').map((state) => [...fencedIn(state)]);
     };
     expect(fencedAfterCut('drbd-dual-primary')).toEqual([['server-bob'], ['server-alice']]);
     expect(fencedAfterCut('drbd-single-primary')).toEqual([[]]);
@@ -61,11 +59,7 @@ test.each(['san', 'drbd-dual-primary'])('a killed node of %s is expected to be f
   const [server] = faultsOf(plan);
   const [lost] = outcomesOf(plan.analysis, server!.id);
   const back = afterEvent(lost!, { type: 'recover', elementId: server!.id });
-  expect([plan.analysis, lost!, back].map((state) => [...fencedIn(state)])).toEqual([
-    [],
-    [server!.id],
-    [],
-  ]);
+  expect([plan.analysis, lost!, back].map((state) => [...fencedIn(state)])).toEqual([[], [server!.id], []]);
 });
 
 test.each(engine.templates.map(({ id }) => id))('writes to %s are expected to stop only without its storage', (id) => {

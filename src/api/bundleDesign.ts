@@ -1,5 +1,5 @@
 import type { BundleEntry } from '../bundle/files/bundleEntry.ts';
-import { BUNDLE_DIAGRAM } from '../bundle/printBundle.ts';
+import { BUNDLE_DIAGRAM, type BundleProgress } from '../bundle/printBundle.ts';
 import type { Design } from '../core/model/design.ts';
 import { printDesign } from '../core/model/printDesign.ts';
 import { isBlocking } from '../core/rules/runRules.ts';
@@ -8,16 +8,28 @@ import { generator } from '../engine/generator.ts';
 import { QuorateError } from './errors.ts';
 import { drawSvg } from './renderDesign.ts';
 
+/** The part of the progress that the diagram accounts for. */
+const LAYOUT_SHARE = 0.3;
+
 /** The files of the configuration bundle, sorted by path. */
-export async function bundleDesign(design: Design): Promise<readonly BundleEntry[]> {
+export async function bundleDesign(
+  design: Design,
+  onProgress?: (progress: BundleProgress) => void,
+): Promise<readonly BundleEntry[]> {
+  onProgress?.({ doing: 'Checking the design', done: 0 });
   const analysis = engine.analyze(design);
   const errors = analysis.findings.filter(isBlocking);
   if (errors.length > 0) {
     const problems = errors.map(({ ruleId, message, remedy }) => ({ place: ruleId, message: `${message} ${remedy}` }));
     throw new QuorateError('design-has-errors', problems);
   }
-  const svg = await drawSvg(engine.draw(analysis), BUNDLE_DIAGRAM, { metadata: printDesign(design) });
-  const bundle = generator.bundle(analysis, { pictures: { svg: svg.text } });
+  const svg = await drawSvg(engine.draw(analysis), BUNDLE_DIAGRAM, { metadata: printDesign(design) }, (done) =>
+    onProgress?.({ doing: 'Laying out the diagram', done: done * LAYOUT_SHARE }),
+  );
+  const bundle = generator.bundle(analysis, {
+    pictures: { svg: svg.text },
+    onProgress: ({ doing, done }) => onProgress?.({ doing, done: LAYOUT_SHARE + done * (1 - LAYOUT_SHARE) }),
+  });
   if (bundle.ok) return bundle.value.entries;
   const { elementId = '', message } = bundle.error;
   throw new QuorateError('cannot-generate', [{ place: design.elements[elementId]?.name ?? '', message }]);

@@ -17,7 +17,8 @@ import type { RenderOptions } from './types.ts';
 
 /** Render options as a caller gives them: the choices are still to be validated. */
 export type UncheckedRenderOptions = Omit<RenderOptions, Choice> &
-  Partial<Readonly<Record<Choice, string | undefined>>>;
+  Partial<Readonly<Record<Choice, string | undefined>>> & { readonly onLayout?: OnLayout };
+type OnLayout = (done: number) => void;
 type Choice = 'format' | 'style' | 'theme' | 'view' | 'background';
 
 /** Draws a design as DOT, SVG, PNG or draw.io. An image of a part does not carry the design: it must reveal only what it shows. */
@@ -38,22 +39,28 @@ export async function renderDesign(source: Design, options: UncheckedRenderOptio
   const drawn = diagramOf(design, options.only);
   const diagram = hasBadges ? drawn : withoutFindings(drawn);
   if (format === 'dot') return printDiagramDot(diagram, look);
-  if (format === 'drawio') return printDrawio(await layoutOf(diagram, look), diagram, look);
+  if (format === 'drawio') return printDrawio(await layoutOf(diagram, look, options.onLayout), diagram, look);
   const metadata = embedsDesign ? printDesign(design) : undefined;
   if (format === 'svg') {
-    return (await drawSvg(diagram, look, metadata === undefined ? extras : { ...extras, metadata })).text;
+    return (await drawSvg(diagram, look, metadata === undefined ? extras : { ...extras, metadata }, options.onLayout))
+      .text;
   }
-  const png = await rasterize(await drawSvg(diagram, look, extras), options);
+  const png = await rasterize(await drawSvg(diagram, look, extras, options.onLayout), options);
   return metadata === undefined ? png : embedDesignInPng(png, metadata);
 }
 
 /** Lays out a diagram and draws it. */
-export async function drawSvg(diagram: Diagram, look: DiagramAppearance, extras: ImageExtras): Promise<SvgImage> {
-  return printImage(await layoutOf(diagram, look), diagram, look, extras);
+export async function drawSvg(
+  diagram: Diagram,
+  look: DiagramAppearance,
+  extras: ImageExtras,
+  onLayout?: OnLayout,
+): Promise<SvgImage> {
+  return printImage(await layoutOf(diagram, look, onLayout), diagram, look, extras);
 }
 
-async function layoutOf(diagram: Diagram, { style }: DiagramAppearance): Promise<Layout> {
-  const layout = await layoutDiagram(diagram, style);
+async function layoutOf(diagram: Diagram, { style }: DiagramAppearance, onLayout?: OnLayout): Promise<Layout> {
+  const layout = await layoutDiagram(diagram, style, onLayout);
   if (!layout.ok) throw new QuorateError('cannot-generate', [{ place: '', message: layout.error }]);
   return layout.value;
 }

@@ -52,11 +52,11 @@ export interface BundleRefusal {
   readonly elementId: ElementId | undefined;
 }
 
-/** Progress after each stage, measured with 100 servers. Checksums take the remainder. */
+/** Approximate progress after each stage. Checksums take the remainder. */
 const AFTER_JUDGING = 0.05;
-const AFTER_HOSTS = 0.1;
-const AFTER_DRILLS = 0.9;
-const AFTER_DIAGRAM = 0.92;
+const AFTER_HOSTS = 0.4;
+const AFTER_DRILLS = 0.8;
+const AFTER_DIAGRAM = 0.85;
 
 /**
  * Generates all files of the bundle. The caller checks for blocking errors. A malformed name is rejected even if its

@@ -1,3 +1,4 @@
+import { groupBy } from '../core/model/groupBy.ts';
 import type { ElementNote } from '../core/model/listNotes.ts';
 import type { Finding } from '../core/rules/rule.ts';
 import { escapeMarkdown, escapeMarkdownLines } from '../formats/markdown.ts';
@@ -125,17 +126,41 @@ interface CalledFile {
 
 /** Per-host copies of a file share one entry. */
 function calledFiles(files: readonly ConfigFile[]): readonly CalledFile[] {
-  const steps = files.filter(({ path }) => path.startsWith('runbook/'));
-  const called = new Map<string, Set<string>>();
-  for (const { path } of files) {
-    if (/^(runbook|secrets|ansible)\/|^hosts\/[^/]+\/(etc\/|addresses$)/.test(path)) continue;
-    const shown = path.replace(/^hosts\/[^/]+\//, 'hosts/<host>/');
-    const users = called.get(shown) ?? new Set();
-    const named = shown.replace('hosts/<host>/', '');
-    for (const step of steps) if (step.lines.some(({ text }) => text.includes(named))) users.add(step.path);
-    called.set(shown, users);
-  }
-  return [...called].map(([path, users]) => ({ path, users: [...users].sort() }));
+  const shown = new Set(
+    files
+      .filter(({ path }) => !/^(runbook|secrets|ansible)\/|^hosts\/[^/]+\/(etc\/|addresses$)/.test(path))
+      .map(({ path }) => path.replace(/^hosts\/[^/]+\//, 'hosts/<host>/')),
+  );
+  const nameOf = (path: string): string => path.replace('hosts/<host>/', '');
+  const findNames = substringFinder([...shown].map(nameOf));
+  const steps = files
+    .filter(({ path }) => path.startsWith('runbook/'))
+    .map(({ path, lines }) => ({
+      path,
+      names: new Set([...new Set(lines.map(({ text }) => text))].flatMap(findNames)),
+    }));
+  return [...shown].map((path) => ({
+    path,
+    users: steps.flatMap((step) => (step.names.has(nameOf(path)) ? [step.path] : [])).sort(),
+  }));
+}
+
+/** Finds the paths that occur in a text. It looks only where the text has a top-level name, so thousands of paths cost little. */
+function substringFinder(paths: readonly string[]): (text: string) => readonly string[] {
+  const known = new Set(paths);
+  const starts = [...groupBy(paths, (path) => path.replace(/\/.*/, '/'))].map(([start, group]) => ({
+    start,
+    lengths: [...new Set(group.map(({ length }) => length))],
+  }));
+  return (text) => {
+    const found: string[] = [];
+    for (const { start, lengths } of starts) {
+      for (let at = text.indexOf(start); at !== -1; at = text.indexOf(start, at + 1)) {
+        found.push(...lengths.map((length) => text.slice(at, at + length)).filter((part) => known.has(part)));
+      }
+    }
+    return found;
+  };
 }
 
 function formatUsers(users: readonly string[]): string {

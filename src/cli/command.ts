@@ -1,3 +1,5 @@
+import { progress } from './io/progress.ts';
+
 /** Exit codes of all commands. */
 export const EXIT = {
   fine: 0,
@@ -30,5 +32,6 @@ export class Failure extends Error {
 
 /** Reports one line on standard error. Names in it may come from a file, so control characters are removed. */
 export function printError(message: string): void {
+  progress.clear();
   process.stderr.write(`quorate: ${message.replace(/\p{Cc}+/gu, ' ')}\n`);
 }

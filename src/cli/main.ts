@@ -13,6 +13,7 @@ import { rules } from './commands/rules.ts';
 import { serve } from './commands/serve.ts';
 import { templates } from './commands/templates.ts';
 import { writeOutput } from './io/output.ts';
+import { progress } from './io/progress.ts';
 
 /** All commands, in the order of the help text. */
 const commands: readonly Command[] = [
@@ -72,7 +73,7 @@ async function main([name, ...args]: readonly string[]): Promise<number> {
     );
     return EXIT.fine;
   }
-  return command.run(args);
+  return command.run(args).finally(progress.clear);
 }
 
 /** Reports an expected error and gives the exit code. Anything else is a bug, and keeps its stack trace. */

@@ -7,7 +7,13 @@ import { splitDesign, type Split, type SplitContext } from '../core/model/splitD
 import type { Finding } from '../core/rules/rule.ts';
 import { resolveOffers, type Offers } from '../core/storage/resolveOffers.ts';
 import type { ViewContext } from '../kinds/contract/kind.ts';
-import { analyzeGroup, lazyStructure, type AnalysisContext, type GroupAnalysis, type Structure } from './groupAnalysis.ts';
+import {
+  analyzeGroup,
+  lazyStructure,
+  type AnalysisContext,
+  type GroupAnalysis,
+  type Structure,
+} from './groupAnalysis.ts';
 import { joinSimulations } from './joinSimulations.ts';
 
 export type { GroupAnalysis };
@@ -49,7 +55,11 @@ export function createAnalyzer(context: AnalysisContext, check: (healthy: Analys
     memoize((design: Design) => playScenario(healthyGroup(design), events)),
   );
   const scenariosOf = memoize((design: Design) => {
-    const structure = lazyStructure(context, design, () => (lastIndex = indexDesign(design, context.catalog, lastIndex)));
+    const structure = lazyStructure(
+      context,
+      design,
+      () => (lastIndex = indexDesign(design, context.catalog, lastIndex)),
+    );
     const split = once(() => (lastSplit = splitDesign(design, splitContext, lastSplit)));
     const findings = once(() => check(analyze(design)));
     return memoize((events: readonly ScenarioEvent[]) => {
@@ -77,7 +87,9 @@ export function createAnalyzer(context: AnalysisContext, check: (healthy: Analys
  */
 function playScenario(healthy: GroupAnalysis, events: readonly ScenarioEvent[]): GroupAnalysis {
   const first = events.findIndex(({ elementId }) => Object.hasOwn(healthy.design.elements, elementId));
-  return first === -1 ? healthy : events.slice(first).reduce((group, event, at) => group.after(event, first + at), healthy);
+  return first === -1
+    ? healthy
+    : events.slice(first).reduce((group, event, at) => group.after(event, first + at), healthy);
 }
 
 function viewOf(analysis: Analysis): ViewContext {

@@ -57,7 +57,12 @@ export function lazyStructure(
 export function analyzeGroup(context: AnalysisContext, design: Design): GroupAnalysis {
   const { catalog, layers, behaviours } = context;
   const structure = lazyStructure(context, design, () => indexDesign(design, catalog));
-  const simulator = once((): Simulator => ({ index: structure.index(), managed: structure.managed(), layers, behaviours }));
+  const simulator = once((): Simulator => ({
+    index: structure.index(),
+    managed: structure.managed(),
+    layers,
+    behaviours,
+  }));
   const inState = (simulation: () => SimulationState, nextPosition: number): GroupAnalysis => {
     const losses = new Map<ElementId, GroupAnalysis>();
     const group: GroupAnalysis = lazyObject<GroupAnalysis>({

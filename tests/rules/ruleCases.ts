@@ -43,7 +43,10 @@ export function ruleCases(rule: Rule, { bad, good }: RuleTable): void {
       expect(findingsOf(rule, deepFreeze(make())).map(({ message }) => message)).toEqual([]);
     });
     test('gives the same result for each group as for the whole design', () => {
-      const examples = [...Object.values(bad).map(({ design }) => design()), ...Object.values(good).map((make) => make())];
+      const examples = [
+        ...Object.values(bad).map(({ design }) => design()),
+        ...Object.values(good).map((make) => make()),
+      ];
       for (const [at, design] of examples.entries()) {
         expectSameAsUngrouped(rule, design);
         expectSameAsUngrouped(rule, sideBySide([design, design], at % 2 === 0));

@@ -1,3 +1,4 @@
+import { groupBy } from '../../core/model/groupBy.ts';
 import { type SectionPosition, type StepPosition } from './order.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import type { ConfigLine } from '../files/configFragment.ts';
@@ -145,18 +146,14 @@ export function joinDeployments(parts: readonly DeploymentPart[]): Deployment {
 
 /** Combines steps that differ only in hosts and elements, at the position of the first. */
 function mergeSteps(steps: readonly RunbookStep[]): readonly RunbookStep[] {
-  const merged = new Map<string, RunbookStep>();
-  for (const step of steps) {
-    const { phase, stage, rank, title, done, destroys, run, check } = step;
-    const key = JSON.stringify([phase, stage, rank, title, done, destroys?.name, destroys?.what, run, check]);
-    const known = merged.get(key);
-    merged.set(key, {
-      ...step,
-      hostIds: [...new Set([...(known?.hostIds ?? []), ...step.hostIds])],
-      elementIds: [...new Set([...(known?.elementIds ?? []), ...step.elementIds])],
-    });
-  }
-  return [...merged.values()];
+  const alike = groupBy(steps, ({ phase, stage, rank, title, done, destroys, run, check }) =>
+    JSON.stringify([phase, stage, rank, title, done, destroys?.name, destroys?.what, run, check]),
+  );
+  return [...alike.values()].map((same) => ({
+    ...(same.at(-1) ?? same[0]),
+    hostIds: [...new Set(same.flatMap(({ hostIds }) => hostIds))],
+    elementIds: [...new Set(same.flatMap(({ elementIds }) => elementIds))],
+  }));
 }
 
 /** Combines identical commands for different hosts. */

@@ -98,7 +98,10 @@ function runningLines(groups: readonly SimulatedGroup[], { deployment, index }: 
   const running = groups.flatMap(({ managed, simulation }) =>
     managed.flatMap(({ id, title }) => {
       const { startedOn, promotedOn } = placementOf(simulation, id);
-      return startedOn.map((hostId) => ({ hostId, title: promotedOn.includes(hostId) ? `${title} (promoted)` : title }));
+      return startedOn.map((hostId) => ({
+        hostId,
+        title: promotedOn.includes(hostId) ? `${title} (promoted)` : title,
+      }));
     }),
   );
   const byHost = groupBy(running, ({ hostId }) => hostId);

@@ -40,7 +40,9 @@ const positionsOf = memoize(({ hostIds }: Deployment) => new Map(hostIds.map((id
 /** Sorts hosts, and omits duplicates and elements that are not hosts of the deployment. */
 export function inDeploymentOrder(ids: readonly ElementId[], deployment: Deployment): readonly ElementId[] {
   const positions = positionsOf(deployment);
-  return [...new Set(ids)].filter((id) => positions.has(id)).sort((a, b) => (positions.get(a) ?? 0) - (positions.get(b) ?? 0));
+  return [...new Set(ids)]
+    .filter((id) => positions.has(id))
+    .sort((a, b) => (positions.get(a) ?? 0) - (positions.get(b) ?? 0));
 }
 
 /** The hostnames of elements, in deployment order. */

@@ -1,19 +1,20 @@
+import { memoize } from '../../core/lazy.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import type { Secret } from './deployment.ts';
-import type { RunbookContext } from './runbookContext.ts';
+import { inDeploymentOrder, type RunbookContext } from './runbookContext.ts';
 
 /**
  * All secrets of the bundle, sorted by name: those that kinds declare, plus a user-supplied secret for every other
  * placeholder in a file. Placeholders outside `hosts/` are required on all hosts.
  */
-export function secretsOf(context: RunbookContext): readonly Secret[] {
-  const { deployment, hosts, files } = context;
+export const secretsOf = memoize(({ deployment, hosts, files }: RunbookContext): readonly Secret[] => {
+  const deployed = new Set(deployment.hostIds);
   const idOfHost = new Map([...hosts].map(([id, host]) => [host, id]));
   const found = new Map<string, { hostIds: Set<ElementId>; elementIds: Set<ElementId> }>();
   for (const { path, lines } of files) {
     const hostId = idOfHost.get(/^hosts\/([^/]+)\//.exec(path)?.[1] ?? '');
     // Secrets on hosts that the runbook does not set up are entered there manually.
-    if (hostId !== undefined && !deployment.hostIds.includes(hostId)) continue;
+    if (hostId !== undefined && !deployed.has(hostId)) continue;
     for (const line of lines) {
       for (const name of placeholdersIn(line.text)) {
         const entry = found.get(name) ?? { hostIds: new Set(), elementIds: new Set() };
@@ -29,14 +30,15 @@ export function secretsOf(context: RunbookContext): readonly Secret[] {
     .map(([name, { hostIds, elementIds }]): Secret => ({
       name,
       title: name.replaceAll('_', ' '),
-      hostIds: deployment.hostIds.filter((id) => hostIds.has(id)),
+      hostIds: inDeploymentOrder([...hostIds], deployment),
       origin: { type: 'given' },
       elementIds: [...elementIds],
     }));
   return [...deployment.secrets, ...given].sort((a, b) => (a.name < b.name ? -1 : 1));
-}
+});
 
 /** The placeholder names in a line, without the `CHANGE_ME_` prefix. */
 export function placeholdersIn(text: string): readonly string[] {
+  if (!text.includes('CHANGE_ME_')) return [];
   return [...text.matchAll(/CHANGE_ME_([A-Za-z0-9_]+)/g)].map(([, name = '']) => name);
 }

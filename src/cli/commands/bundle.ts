@@ -5,6 +5,7 @@ import { readArguments, singleArgument, textOption, UsageError } from '../argume
 import { EXIT, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { isStandardOutput, refuseToReplaceInput, writeFolder, writeOutput } from '../io/output.ts';
+import { progress } from '../io/progress.ts';
 
 export const bundle: Command = {
   name: 'bundle',
@@ -18,10 +19,11 @@ export const bundle: Command = {
     const path = singleArgument(read, 'FILE');
     const { design } = await readDesignFile(path);
     refuseToReplaceInput([path], output, 'a bundle');
-    const entries = await bundleDesign(design);
-    if (isStandardOutput(output) || /\.zip$/i.test(output))
+    const entries = await bundleDesign(design, ({ doing, done }) => progress.show(doing, done));
+    if (isStandardOutput(output) || /\.zip$/i.test(output)) {
+      progress.show('Compressing');
       await writeOutput(output, zipBundle(slugOf(design.title), entries));
-    else await writeFolder(output, entries);
+    } else await writeFolder(output, entries);
     return EXIT.fine;
   },
 };

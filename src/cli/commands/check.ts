@@ -18,6 +18,7 @@ import { EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { isSameFile, requireDesignFileName, writeOutput } from '../io/output.ts';
 import { sequentialIds } from '../sequentialIds.ts';
+import { progress } from '../io/progress.ts';
 
 interface Options {
   readonly format: 'text' | 'json' | 'sarif';
@@ -83,6 +84,7 @@ function optionsOf(read: Arguments): Options {
 
 async function checkFile(path: string, options: Options): Promise<CheckedFile> {
   const input = await readDesignFile(path);
+  progress.show(`${options.isFix ? 'Fixing' : 'Checking'} ${path}`);
   const result = (fileName: string, design: Design, text: string | undefined): CheckedFile => ({
     fileName,
     rules: engine.rules,
@@ -111,6 +113,7 @@ async function checkFile(path: string, options: Options): Promise<CheckedFile> {
   const text = printDesign(design);
   if (isWritten) await writeOutput(target, isInPlace ? encodeLike(input.file, text) : text);
 
+  progress.clear();
   const verb = options.isDryRun ? 'would fix' : 'fixed';
   const lines = done.map(({ ruleId, fix }) => `${verb} ${ruleId}: ${fix.label}.`);
   for (const line of lines.length > 0 ? lines : ['No safe fixes are available.']) {

@@ -14,6 +14,7 @@ import { EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
 import { reasonOf } from '../io/systemError.ts';
+import { progress } from '../io/progress.ts';
 
 type Format = 'dot' | 'svg' | 'png' | 'drawio';
 
@@ -55,6 +56,7 @@ export const render: Command = {
       refuseToReplaceInput([path], output, 'an image whose embedded design has different layers');
     const font = textOption(read, 'font');
     if (font !== undefined) refuseToReplaceInput([font], output, 'an image');
+    progress.show('Drawing the diagram');
     const diagram = await renderDesign(input.design, {
       format,
       style: textOption(read, 'style'),
@@ -68,6 +70,7 @@ export const render: Command = {
       embed,
       scale: read.options['scale'] === undefined ? undefined : Number(read.options['scale']),
       fonts: await readFont(font),
+      onLayout: (done) => progress.show('Laying out the diagram', done),
       onWarning: (message) => printError(`warning: ${message}`),
     });
     await writeOutput(output, diagram);

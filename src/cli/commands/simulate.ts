@@ -3,6 +3,7 @@ import { listOption, readArguments, singleArgument } from '../arguments.ts';
 import { EXIT, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { writeOutput } from '../io/output.ts';
+import { progress } from '../io/progress.ts';
 
 export const simulate: Command = {
   name: 'simulate',
@@ -13,6 +14,7 @@ export const simulate: Command = {
   run: async (args) => {
     const read = readArguments(args, { fail: { type: 'string' } });
     const { design } = await readDesignFile(singleArgument(read, 'FILE'));
+    progress.show('Simulating');
     await writeOutput(undefined, simulateDesign(design, { fail: listOption(read, 'fail') }).report);
     return EXIT.fine;
   },

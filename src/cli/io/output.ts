@@ -4,6 +4,7 @@ import type { BundleEntry } from '../../bundle/files/bundleEntry.ts';
 import { Failure } from '../command.ts';
 import { writeFileAtomically, writeFolderAtomically } from './atomicWrite.ts';
 import { codeOf, reasonOf } from './systemError.ts';
+import { progress } from './progress.ts';
 
 const STANDARD_OUTPUT = new Set(['-', '/dev/stdout', '/dev/fd/1', '/proc/self/fd/1']);
 const STANDARD_ERROR = new Set(['/dev/stderr', '/dev/fd/2', '/proc/self/fd/2']);
@@ -64,6 +65,7 @@ function statOf(path: string): BigIntStats | undefined {
 
 /** Ctrl+C takes effect after the write, so that it leaves no temporary file. A pipe can block, so it stays interruptible. */
 async function writeToDisk(path: string, write: () => void): Promise<void> {
+  progress.clear();
   const existing = statOf(path);
   const deferred = !existing || existing.isFile() || existing.isDirectory() ? INTERRUPTS : [];
   const raiseAgain = (signal: NodeJS.Signals): void => void process.kill(process.pid, signal);
@@ -81,6 +83,7 @@ async function writeToDisk(path: string, write: () => void): Promise<void> {
 }
 
 function writeStream(stream: NodeJS.WriteStream, name: string, content: string | Uint8Array): Promise<void> {
+  progress.clear();
   return new Promise((resolve, reject) => {
     stream.write(content, (error) => {
       // A reader that has seen enough, such as head, closes the pipe. That is not an error.

@@ -48,7 +48,9 @@ export function splitDesign(design: Design, context: SplitContext, previous?: Sp
   // Any group may depend on a shared element that is new or has a new address.
   const stale = new Set(
     hasSameShared
-      ? changed.flatMap((element) => [element.id, ...targetsOf(element, context)]).flatMap((id) => base.byId.get(id) ?? [])
+      ? changed
+          .flatMap((element) => [element.id, ...targetsOf(element, context)])
+          .flatMap((id) => base.byId.get(id) ?? [])
       : base?.groups,
   );
   const gone = new Set(removed);

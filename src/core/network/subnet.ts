@@ -35,7 +35,8 @@ export function isInSubnet(address: string, subnet: string): boolean {
 
 /** Returns a function that finds the items whose subnet contains an address. Its cost does not grow with the number of items. */
 export function subnetLookup<T>(items: readonly T[], cidrOf: (item: T) => string): (address: string) => readonly T[] {
-  const keyOf = ({ bits, value }: IpNumber, prefix: number): string => `${bits} ${prefix} ${value >> BigInt(bits - prefix)}`;
+  const keyOf = ({ bits, value }: IpNumber, prefix: number): string =>
+    `${bits} ${prefix} ${value >> BigInt(bits - prefix)}`;
   const blocks = items.flatMap((item) => {
     const subnet = parseSubnet(cidrOf(item));
     return subnet ? [{ item, subnet }] : [];

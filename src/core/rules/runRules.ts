@@ -9,20 +9,18 @@ const RANK: Readonly<Record<Severity, number>> = { error: 0, warning: 1, info: 2
 
 /** Runs a rule on one element. The findings are not yet waived. */
 export function checkElement(rule: Rule, element: ElementBase, context: RuleContext): readonly Finding[] {
-  return rule.check(element, context).map(
-    (violation): Finding => ({
-      ruleId: rule.id,
-      title: rule.title,
-      severity: (context.design.profile === 'lab' && rule.labSeverity) || rule.severity,
-      elementId: element.id,
-      elementName: element.name,
-      message: stripBidiControls(violation.message),
-      remedy: rule.remedy,
-      sources: rule.sources,
-      related: violation.related ?? [],
-      ...(violation.fix ? { fix: violation.fix } : {}),
-    }),
-  );
+  return rule.check(element, context).map((violation): Finding => ({
+    ruleId: rule.id,
+    title: rule.title,
+    severity: (context.design.profile === 'lab' && rule.labSeverity) || rule.severity,
+    elementId: element.id,
+    elementName: element.name,
+    message: stripBidiControls(violation.message),
+    remedy: rule.remedy,
+    sources: rule.sources,
+    related: violation.related ?? [],
+    ...(violation.fix ? { fix: violation.fix } : {}),
+  }));
 }
 
 /** Applies the waivers, reports those that are unused, and sorts by severity, rule, element and message. */

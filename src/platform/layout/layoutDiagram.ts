@@ -7,9 +7,15 @@ import type { DrawingStyle } from '../../diagram/model/theme.ts';
 import { layoutJob } from './graphviz.ts';
 
 /** Lays out a diagram in this thread, without a time limit: for the command line and tests. The error is a sentence. */
-export async function layoutDiagram(diagram: Diagram, style: DrawingStyle): Promise<Result<Layout, string>> {
+export async function layoutDiagram(
+  diagram: Diagram,
+  style: DrawingStyle,
+  onProgress?: (done: number) => void,
+): Promise<Result<Layout, string>> {
   const layouts: Layout[] = [];
-  for (const job of layoutJobs(diagram, style)) {
+  const jobs = layoutJobs(diagram, style);
+  for (const job of jobs) {
+    onProgress?.(layouts.length / jobs.length);
     const layout = await layoutJob(job);
     if (!layout.ok) return layout;
     layouts.push(layout.value);

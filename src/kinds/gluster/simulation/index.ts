@@ -17,7 +17,10 @@ export const simulation: SimulationBehavior = { spread, react, settle, joinFacts
 
 /** Only the blame is read outside of the simulation. */
 function joinFacts(facts: readonly unknown[]): GlusterFacts {
-  return { ...readFacts(undefined), blame: Object.fromEntries(facts.flatMap((one) => Object.entries(readFacts(one).blame))) };
+  return {
+    ...readFacts(undefined),
+    blame: Object.fromEntries(facts.flatMap((one) => Object.entries(readFacts(one).blame))),
+  };
 }
 
 function spread(element: ElementBase, index: DesignIndex): readonly ElementId[] {

@@ -1,0 +1,36 @@
+import type { WriteStream } from 'node:tty';
+
+/** Moves to the start of the line and erases it. */
+const ERASE_LINE = '\r\x1b[K';
+
+/** A status line that each update overwrites. */
+export interface StatusLine {
+  /** `done` is a fraction from 0 to 1, if it is known. */
+  show(task: string, done?: number): void;
+  /** Must be called before any other output. */
+  clear(): void;
+}
+
+/** Creates a status line that writes nothing unless the stream is a terminal with cursor control. */
+export function createStatusLine(
+  stream: Pick<WriteStream, 'isTTY' | 'columns'> & { write(text: string): unknown },
+  term: string | undefined,
+): StatusLine {
+  let shown = '';
+  const replace = (text: string): void => {
+    if (text === shown || !stream.isTTY || term === 'dumb') return;
+    shown = text;
+    stream.write(ERASE_LINE + text);
+  };
+  return {
+    show: (task, done) => {
+      const text = `${task.replace(/\p{Cc}+/gu, ' ')}...${done === undefined ? '' : ` ${Math.floor(done * 100)}%`}`;
+      // A line that wraps could not be erased.
+      replace(text.slice(0, (stream.columns || 80) - 1));
+    },
+    clear: () => replace(''),
+  };
+}
+
+/** The status line on standard error. */
+export const progress: StatusLine = createStatusLine(process.stderr, process.env['TERM']);

@@ -70,11 +70,13 @@ export function assembleBundle(contents: BundleContents): BundleEntry[] {
   const isLater = contents.pictures === 'later';
   const { svg, png }: BundleImages = contents.pictures === 'later' ? {} : contents.pictures;
   const title = shownTitle(design);
-  const configs = files.map(({ path, lines, executable }) => ({
-    path,
-    content: lines.map((line) => `${line.text}\n`).join(''),
-    executable,
-  }));
+  // Every host gets the same /etc/hosts, whose size grows with the number of hosts. Keep one copy in memory.
+  const texts = new Map<string, string>();
+  const configs = files.map(({ path, lines, executable }) => {
+    const text = [...lines.map((line) => line.text), ''].join('\n');
+    if (!texts.has(text)) texts.set(text, text);
+    return { path, content: texts.get(text) ?? text, executable };
+  });
   const readme = printReadme({
     title,
     targetOs: TARGET_OS[design.targetOs],
@@ -104,8 +106,10 @@ function textEntry(path: string, content: string): BundleEntry {
 /** In the format of `sha256sum -c`, which ignores lines that start with `#`. */
 function printManifest(entries: readonly BundleEntry[], { design, rules, onChecksum }: BundleContents): string {
   const made = `# Quorate ${VERSION}, ${rules} rules, for ${TARGET_OS[design.targetOs]}\n`;
+  const known = new Map<BundleEntry['content'], string>();
   const sums = entries.map(({ path, content }, at) => {
-    const sum = sha256(typeof content === 'string' ? strToU8(content) : content);
+    const sum = known.get(content) ?? sha256(typeof content === 'string' ? strToU8(content) : content);
+    known.set(content, sum);
     onChecksum?.(at + 1, entries.length);
     return `${sum}  ${path}\n`;
   });

@@ -28,7 +28,10 @@ export function designNear(sound: readonly (() => Design)[]): fc.Arbitrary<Desig
   return fc
     .tuple(fc.constantFrom(...sound), fc.integer({ min: 1, max: MAX_CHANGES }))
     .chain(([make, count]) =>
-      Array.from({ length: count }).reduce<fc.Arbitrary<Design>>((start) => start.chain(changed), fc.constant(make())),
+      Array.from({ length: count }).reduce<fc.Arbitrary<Design>>(
+        (start) => start.chain(changedDesign),
+        fc.constant(make()),
+      ),
     );
 }
 
@@ -40,7 +43,8 @@ export const soundDesign: fc.Arbitrary<Design> = nearDesign.filter(
   (design) => !engine.analyze(design).findings.some(isBlocking),
 );
 
-function changed(design: Design): fc.Arbitrary<Design> {
+/** The design after one change. */
+export function changedDesign(design: Design): fc.Arbitrary<Design> {
   const elements = Object.values(design.elements).sort((a, b) => (a.id < b.id ? -1 : 1));
   if (elements.length === 0) return fc.constant(design);
   return fc

@@ -58,12 +58,11 @@ function joinParts(path: string, parts: readonly ConfigFragment[]): ConfigFile {
     throw new ConfigProblem(`More than one generator writes ${path}.`, undefined, 'path');
   }
   const textOf = (part: ConfigFragment): string => part.lines.map((line) => line.text).join('\n');
-  const sorted = parts
-    .map((part) => ({ part, text: textOf(part) }))
-    .sort((a, b) => (a.part.order ?? 0) - (b.part.order ?? 0) || (a.text < b.text ? -1 : a.text > b.text ? 1 : 0));
+  const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+  const sorted = parts.toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0) || byText(textOf(a), textOf(b)));
   return {
     path,
     executable: parts.some((part) => part.executable === true),
-    lines: sorted.flatMap(({ part }) => part.lines),
+    lines: ([] as ConfigFile['lines']).concat(...sorted.map(({ lines }) => lines)),
   };
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../core/model/groupBy.ts';
 import { isBeforeBuiltIn } from './order.ts';
 import { quoteShell } from '../../formats/shell.ts';
 import { linesOf, uniqueLines, type ConfigLine } from '../files/configFragment.ts';
@@ -89,12 +90,13 @@ function needLines(secret: Secret, context: RunbookContext): ConfigLine[] {
 
 function fileBody(context: RunbookContext): Body {
   const { hostIds } = context.deployment;
+  const filesByHost = groupBy(context.files, ({ path }) => /^hosts\/([^/]+)\/etc\//.exec(path)?.[1]);
   return {
     hostIds,
     lines: hostIds.flatMap((id) => {
       const host = context.hosts.get(id) ?? '';
       const prefix = `hosts/${host}/`;
-      const files = context.files.filter(({ path }) => path.startsWith(`${prefix}etc/`));
+      const files = filesByHost.get(host) ?? [];
       const commands = files.map(({ path, executable, lines }) => {
         const own = path.slice(prefix.length);
         if (SHARED_FILES.has(own)) return `  put_lines /${own}`;

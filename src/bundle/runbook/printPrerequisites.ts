@@ -1,3 +1,4 @@
+import { groupBy } from '../../core/model/groupBy.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { escapeMarkdown } from '../../formats/markdown.ts';
 import { linesOf, type ConfigLine } from '../files/configFragment.ts';
@@ -50,14 +51,9 @@ function repositoryOf({ source, hostIds, elementIds }: PackageNeed): Prerequisit
 
 /** Combines the hosts of identical prerequisites. */
 function merged(prerequisites: readonly Prerequisite[]): readonly Prerequisite[] {
-  const byText = new Map<string, Prerequisite>();
-  for (const { text, hostIds, elementIds } of prerequisites) {
-    const known = byText.get(text);
-    byText.set(text, {
-      text,
-      hostIds: [...new Set([...(known?.hostIds ?? []), ...hostIds])],
-      elementIds: [...new Set([...(known?.elementIds ?? []), ...elementIds])],
-    });
-  }
-  return [...byText.values()];
+  return [...groupBy(prerequisites, ({ text }) => text)].map(([text, same]) => ({
+    text,
+    hostIds: [...new Set(same.flatMap(({ hostIds }) => hostIds))],
+    elementIds: [...new Set(same.flatMap(({ elementIds }) => elementIds))],
+  }));
 }

@@ -32,9 +32,11 @@ export interface SplitContext {
   dependsOn(element: ElementBase, shared: DesignIndex): readonly ElementId[];
 }
 
+const groupsByFirstMember = new WeakMap<ElementBase, Group>();
+
 /**
- * Splits a design. The result does not depend on `previous`, the split of any other design. But groups that are the same in
- * both keep their identity, and only the changed groups are visited.
+ * Splits a design. Unchanged groups keep their identity across edits. `previous`, the split of a similar design, only saves
+ * time: the groups that are the same in both are not visited.
  */
 export function splitDesign(design: Design, context: SplitContext, previous?: Split): Split {
   const isShared = ({ type }: ElementBase): boolean => context.catalog.get(type)?.isShared === true;
@@ -64,8 +66,10 @@ export function splitDesign(design: Design, context: SplitContext, previous?: Sp
   }
   const fresh = connect(loose, sharedIndex, context).map(({ members, ids }) => {
     const elements = [...sharedUsedBy(members, sharedIndex, context), ...members];
-    const old = base?.byId.get(members[0].id);
-    const group = old && holdsExactly(old.design, elements) ? old : { members, design: designOf(elements, design) };
+    const old = groupsByFirstMember.get(members[0]);
+    const isSame = old && hasSameSettings(old.design, design) && holdsExactly(old.design, elements);
+    const group = isSame ? old : { members, design: designOf(elements, design) };
+    groupsByFirstMember.set(members[0], group);
     for (const id of ids) byId.set(id, group);
     return group;
   });

@@ -1,4 +1,4 @@
-import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import { bySiblingOrder, type DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementId } from '../../../core/model/element.ts';
 import { perIndex } from '../../../core/rules/perIndex.ts';
 import { isClusterFilesystem, usesDlm } from './elements/filesystem.ts';
@@ -42,7 +42,10 @@ export function candidateServersOf(element: {
  * others find it done.
  */
 export function inServerOrder(serverIds: readonly ElementId[], index: DesignIndex): readonly ElementId[] {
-  return index.all(Server).flatMap(({ id }) => (serverIds.includes(id) ? [id] : []));
+  return [...new Set(serverIds)]
+    .flatMap((id) => index.find(Server, id) ?? [])
+    .sort(bySiblingOrder)
+    .map(({ id }) => id);
 }
 
 /** True if `path` is `above` itself or lies under it. */

@@ -1,5 +1,5 @@
 import { requireGrammar } from '../../../../bundle/files/configProblem.ts';
-import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { bySiblingOrder, type DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
 import {
@@ -37,18 +37,18 @@ export function plannedFilesystems(plan: ClusterPlan, context: ViewContext): rea
   const memberIds = plan.members.map(({ member }) => member.serverId);
   const taken = new Set<string>();
   const tables = new Set<string>();
-  return context.index.all(Filesystem).flatMap((filesystem): PlannedFilesystem[] => {
+  const managed = plan.units
+    .flatMap(({ resources }) => resources.flatMap(({ elementIds }) => elementIds))
+    .flatMap((id) => context.index.find(Filesystem, context.index.find(Mount, id)?.sourceId) ?? []);
+  return [...new Set(managed)].sort(bySiblingOrder).flatMap((filesystem): PlannedFilesystem[] => {
     const mounts = context.index.by(Mount, 'sourceId', filesystem.id);
     const mounting = [...new Set(mounts.flatMap(candidateServersOf))].filter((id) => memberIds.includes(id));
     // Use the node that also creates the volume group.
     const [home, ...others] = isOnSharedGroup(filesystem, context.index)
       ? inServerOrder(mounting, context.index)
       : mounting;
-    const managed = plan.units.some((unit) =>
-      unit.resources.some((resource) => mounts.some((mount) => resource.elementIds.includes(mount.id))),
-    );
     const [first] = mounts;
-    if (!first || home === undefined || !managed) return [];
+    if (!first || home === undefined) return [];
     const name = unique(idPart(first.path), taken);
     const table = filesystem.fsType === 'gfs2' ? lockTable(plan.name, name, tables) : '';
     const device = requireGrammar(context.paths.systemPath(filesystem.id, home)?.device ?? '', isPlainPath, {

@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
-import { Server } from '../../../common/index.ts';
+import { inServerOrder } from '../../../common/index.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 
 /** A cluster node in the runbook. */
@@ -12,7 +12,10 @@ export interface ClusterHost {
 
 /** The nodes, in the order in which a script is run on them. */
 export function clusterHosts({ members }: ClusterPlan, index: DesignIndex): readonly ClusterHost[] {
-  return index.all(Server).flatMap(({ id }) => {
+  return inServerOrder(
+    members.map(({ member }) => member.serverId),
+    index,
+  ).flatMap((id) => {
     const member = members.find(({ member: { serverId } }) => serverId === id);
     return member ? [{ id, host: member.host }] : [];
   });

@@ -1,5 +1,6 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { Address, Network } from '../../model/elements/index.ts';
 
 /** The priority of network purposes for the hostname, when nothing refers to servers by name. */
@@ -14,8 +15,15 @@ export function canonicalAddress(index: DesignIndex, serverId: ElementId): Addre
   return addresses.toSorted((a, b) => rank(index, a) - rank(index, b))[0];
 }
 
+const namingNetworks = perIndex(
+  (index) =>
+    new Set(
+      index.all(Network).flatMap(({ id }) => (index.referrers(id).some(({ spec }) => spec.namesHosts) ? [id] : [])),
+    ),
+);
+
 function rank(index: DesignIndex, address: Address): number {
-  if (index.referrers(address.networkId).some(({ spec }) => spec.namesHosts === true)) return -1;
+  if (namingNetworks(index).has(address.networkId)) return -1;
   const purpose = index.find(Network, address.networkId)?.purpose;
   return purpose === undefined ? PURPOSES.length : PURPOSES.indexOf(purpose);
 }

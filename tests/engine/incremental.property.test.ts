@@ -1,0 +1,120 @@
+import * as fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { patchElement } from '../../src/core/edits/edit.ts';
+import type { Design } from '../../src/core/model/design.ts';
+import type { ScenarioEvent, SimulationState } from '../../src/core/model/simulationState.ts';
+import { runRules } from '../../src/core/rules/runRules.ts';
+import type { Analysis } from '../../src/engine/analysis.ts';
+import { contextOf } from '../../src/engine/checkDesign.ts';
+import { createEngine } from '../../src/engine/createEngine.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { analyzeGroup } from '../../src/engine/groupAnalysis.ts';
+import { Resource } from '../../src/kinds/drbd/index.ts';
+import { changedDesign } from '../arbitraries/nearDesign.ts';
+import { sampleRuns } from '../support/full.ts';
+import { sideBySide } from '../support/sideBySide.ts';
+import { variants } from '../variants/index.ts';
+
+const template = (id: string) => engine.fromTemplate(id)!;
+const part = fc.constantFrom(...variants.map(({ design }) => design)).map((make) => make());
+const combined = fc.tuple(part, part, fc.boolean()).map(([a, b, share]) => sideBySide([a, b], share));
+
+interface Step {
+  readonly design: Design;
+  readonly events: readonly ScenarioEvent[];
+}
+
+function withEvent({ design, events }: Step): fc.Arbitrary<Step> {
+  const ids = Object.values(design.elements).flatMap(({ id, type }) => (engine.catalog.get(type)!.canFail ? [id] : []));
+  const failure = fc.constantFrom('unknown', ...ids).map((elementId) => ({ type: 'fail', elementId }) as const);
+  const recoveries = events.map(({ elementId }) => fc.constant({ type: 'recover', elementId } as const));
+  return fc.oneof(failure, failure, ...recoveries).map((event) => ({ design, events: [...events, event] }));
+}
+
+/** Edits, failures, recoveries and returns to an earlier step, as undo causes them. */
+function sessionOf(length: number): fc.Arbitrary<readonly Step[]> {
+  if (length === 0) return combined.map((design) => [{ design, events: [] }]);
+  return sessionOf(length - 1).chain((steps) => {
+    const last = steps.at(-1)!;
+    const edit = changedDesign(last.design).map((design) => ({ ...last, design }));
+    const undo = fc.constantFrom(...steps).map(({ design }) => ({ ...last, design: { ...design } }));
+    return fc.oneof(edit, edit, withEvent(last), withEvent(last), undo).map((step) => [...steps, step]);
+  });
+}
+
+const withoutFixes = (findings: Analysis['findings']) =>
+  findings.map(({ fix, ...rest }) => ({ ...rest, fix: fix?.label }));
+
+function resultsOf(analysis: Analysis) {
+  return {
+    order: analysis.index.elements,
+    groups: analysis.groups.map(({ design }) => design),
+    simulation: { ...analysis.simulation },
+    findings: withoutFixes(analysis.findings),
+    description: engine.tell(analysis),
+  };
+}
+
+test('after any sequence of edits and failures, the incremental results equal those computed from scratch', () => {
+  fc.assert(
+    fc.property(sessionOf(8), (steps) => {
+      for (const { design, events } of steps) {
+        const fresh = createEngine(engine.kinds, [], () => engine.rules).analyze(structuredClone(design), [...events]);
+        expect(resultsOf(engine.analyze(design, events))).toEqual(resultsOf(fresh));
+      }
+    }),
+    { numRuns: sampleRuns(120) },
+  );
+}, 240_000);
+
+test('the groups together behave as the design does when it is not split', () => {
+  const { kinds, catalog, layers } = engine;
+  const behaviours = kinds.flatMap(({ id, simulation }) => (simulation ? [{ kindId: id, simulation }] : []));
+  // The order of steps in different groups has no meaning.
+  const summary = ({ failed, fenced, steps, placements }: SimulationState) => ({
+    failed,
+    fenced,
+    steps: steps.map(({ event, text }) => `${event} ${text}`).sort(),
+    running: new Set([...placements].flatMap(([id, { startedOn }]) => startedOn.map((on) => `${id} ${on}`))),
+    promoted: new Set([...placements].flatMap(([id, { promotedOn }]) => promotedOn.map((on) => `${id} ${on}`))),
+  });
+  fc.assert(
+    fc.property(sessionOf(6), (steps) => {
+      const { design, events } = steps.at(-1)!;
+      const analysis = engine.analyze(design, events);
+      // Without the split, resources with the same id would be confused. A rule reports such names as errors.
+      const names = analysis.index.all(Resource).map(({ resourceName }) => resourceName);
+      const ids = analysis.managed.map(({ id }) => id);
+      fc.pre(new Set(names).size === names.length && new Set(ids).size === ids.length);
+      const whole = analyzeGroup({ kinds, catalog, layers, behaviours }, design);
+      const after = events.reduce((state, event, at) => state.after(event, at), whole);
+      expect(summary(analysis.simulation)).toEqual(summary(after.simulation));
+      expect(withoutFixes(analysis.findings)).toEqual(withoutFixes(runRules(engine.rules, contextOf(whole))));
+    }),
+    { numRuns: sampleRuns(400) },
+  );
+}, 240_000);
+
+describe('two clusters in the same networks', () => {
+  const fail = (elementId: string) => (design: Design) => engine.analyze(design, [{ type: 'fail', elementId }]);
+  const groupsOf = (analysis: Analysis) => ['server-alice', 'server-alice-copy0'].map((id) => analysis.groupOf(id));
+  const rename = (design: Design) => engine.analyze(patchElement(design, 'server-bob', { name: 'b' }));
+
+  test.each<[string, (design: Design) => Analysis, readonly boolean[]]>([
+    ['a rename', rename, [false, true]],
+    [
+      'a preview of another design',
+      (design) => (engine.analyze(template('nas')).groups, rename(design)),
+      [false, true],
+    ],
+    ['a new title', (design) => engine.analyze({ ...design, title: 'Other' }), [true, true]],
+    ['another target OS', (design) => engine.analyze({ ...design, targetOs: 'el-9' }), [false, false]],
+    ['a failed server', fail('server-bob-copy0'), [true, false]],
+    ['a failed network', fail('network-client'), [false, false]],
+  ])('after %s, only the affected groups are computed again', (_change, analyze, isReused) => {
+    const design = sideBySide([template('drbd-single-primary'), template('drbd-single-primary')], true);
+    const before = groupsOf(engine.analyze(design));
+    expect(engine.analyze(design).groups).toHaveLength(3);
+    expect(groupsOf(analyze(design)).map((group, at) => group === before[at])).toEqual(isReused);
+  });
+});

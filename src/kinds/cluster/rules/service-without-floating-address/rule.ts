@@ -22,6 +22,7 @@ export const rule = defineRule({
   remedy: 'Add a virtual IP address that is colocated with the service.',
   sources: [{ title: 'Clusters from Scratch, active/passive' }, { title: 'ocf_heartbeat_IPaddr2(7)' }],
   appliesTo: [Service],
+  scope: 'design',
   check(service, { index }) {
     const group = groupOf(service.id, index);
     if (service.standbyIds.length === 0 || !group || floatingAddressesOf(group, index).length > 0) return [];

@@ -9,7 +9,6 @@ import { contextOf } from '../../src/engine/checkDesign.ts';
 import { createEngine } from '../../src/engine/createEngine.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeGroup } from '../../src/engine/groupAnalysis.ts';
-import { Resource } from '../../src/kinds/drbd/index.ts';
 import { changedDesign } from '../arbitraries/nearDesign.ts';
 import { sampleRuns } from '../support/full.ts';
 import { sideBySide } from '../support/sideBySide.ts';
@@ -17,7 +16,13 @@ import { variants } from '../variants/index.ts';
 
 const template = (id: string) => engine.fromTemplate(id)!;
 const part = fc.constantFrom(...variants.map(({ design }) => design)).map((make) => make());
-const combined = fc.tuple(part, part, fc.boolean()).map(([a, b, share]) => sideBySide([a, b], share));
+const combined = fc.tuple(part, part, fc.boolean()).map(([a, b, share]) => sideBySide([a, withOtherNames(b)], share));
+
+function withOtherNames(design: Design): Design {
+  return JSON.parse(JSON.stringify(design), (key, value) =>
+    ['resourceName', 'volumeGroup'].includes(key) && value !== '' ? `${value}2` : value,
+  );
+}
 
 interface Step {
   readonly design: Design;
@@ -83,9 +88,7 @@ test('the groups together behave as the design does when it is not split', () =>
       const { design, events } = steps.at(-1)!;
       const analysis = engine.analyze(design, events);
       // Without the split, resources with the same id would be confused. A rule reports such names as errors.
-      const names = analysis.index.all(Resource).map(({ resourceName }) => resourceName);
-      const ids = analysis.managed.map(({ id }) => id);
-      fc.pre(new Set(names).size === names.length && new Set(ids).size === ids.length);
+      fc.pre(!analysis.findings.some(({ ruleId }) => /(resource-name|volume-group)-duplicate/.test(ruleId)));
       const whole = analyzeGroup({ kinds, catalog, layers, behaviours }, design);
       const after = events.reduce((state, event, at) => state.after(event, at), whole);
       expect(summary(analysis.simulation)).toEqual(summary(after.simulation));

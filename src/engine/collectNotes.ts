@@ -1,7 +1,9 @@
-import type { DesignIndex } from '../core/model/designIndex.ts';
+import type { Design } from '../core/model/design.ts';
+import { bySiblingOrder, type DesignIndex } from '../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../core/model/element.ts';
 import { nearestShown } from '../core/model/nearestShown.ts';
 import type { DiagramNote } from '../diagram/model/diagram.ts';
+import type { DrawingStyle } from '../diagram/model/theme.ts';
 
 /** What one style has for the elements. */
 interface StyleContent {
@@ -10,32 +12,43 @@ interface StyleContent {
   readonly parts: readonly { readonly part: string; readonly elementId?: ElementId; readonly layer?: string }[];
 }
 
+/** A note on an element, not yet numbered. */
+export interface ElementNote {
+  readonly element: ElementBase;
+  readonly note: DiagramNote;
+}
+
 /**
- * The note on the design, then those on elements. A note is hidden with its element's layer. The note on an element that
- * is never drawn, such as a filesystem, belongs to the nearest one that is.
+ * The notes on elements. A note is hidden with its element's layer. The note on an element that is never drawn, such as a
+ * filesystem, belongs to the nearest one that is.
  */
 export function collectNotes(
   index: DesignIndex,
-  styles: Readonly<Record<'docs' | 'cards', StyleContent>>,
-): DiagramNote[] {
-  const { note = '', elements } = index.design;
-  const own = note.trim() === '' ? [] : [{ text: note }];
-  const annotated = Object.values(elements)
-    .filter((element) => (element.note ?? '').trim() !== '')
-    .sort((a, b) => a.order - b.order || (a.id < b.id ? -1 : 1));
-  if (annotated.length === 0) return own;
-  const [inDocs, inCards] = [createAnchorFinder(index, styles.docs), createAnchorFinder(index, styles.cards)];
-  const shown = annotated.flatMap((element) => {
+  contentOf: (style: DrawingStyle) => StyleContent,
+): readonly ElementNote[] {
+  const annotated = index.elements.filter((element) => (element.note ?? '').trim() !== '');
+  if (annotated.length === 0) return [];
+  const [inDocs, inCards] = [createAnchorFinder(index, contentOf('docs')), createAnchorFinder(index, contentOf('workbench'))];
+  return annotated.flatMap((element) => {
     const [docsAnchorId, cardAnchorId] = [inDocs(element.id), inCards(element.id)];
     if (docsAnchorId === undefined && cardAnchorId === undefined) return [];
     const anchors = {
       ...(docsAnchorId !== undefined && { docsAnchorId }),
       ...(cardAnchorId !== undefined && { cardAnchorId }),
     };
-    return [{ subject: subjectOf(element, index), text: element.note ?? '', ...anchors }];
+    return [{ element, note: { subject: subjectOf(element, index), text: element.note ?? '', ...anchors } }];
   });
+}
+
+/** The note on the design, then those on elements in sibling order, with numbers where the workbench style marks them. */
+export function numberNotes({ note: text = '' }: Design, notes: readonly ElementNote[]): DiagramNote[] {
   let count = 0;
-  return [...own, ...shown.map((one) => (one.cardAnchorId === undefined ? one : { ...one, number: (count += 1) }))];
+  return [
+    ...(text.trim() === '' ? [] : [{ text }]),
+    ...notes
+      .toSorted((a, b) => bySiblingOrder(a.element, b.element))
+      .map(({ note }) => (note.cardAnchorId === undefined ? note : { ...note, number: (count += 1) })),
+  ];
 }
 
 function createAnchorFinder(

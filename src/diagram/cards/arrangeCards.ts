@@ -1,3 +1,4 @@
+import { memoize } from '../../core/lazy.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
 import type { Card, CardDiagram, Link } from '../model/cardDiagram.ts';
@@ -6,18 +7,12 @@ import type { Arrangement, Block, Edge, LocalBus } from './arrangement.ts';
 import { assignRanks } from './assignRanks.ts';
 import { findPeers, type Peers } from './findPeers.ts';
 import { createSpanFinder } from './frameSpans.ts';
-import { mergeLinks, shareEdges } from './mergeLinks.ts';
-
-const arranged = new WeakMap<CardDiagram, readonly Arrangement[]>();
+import { mergeLinks, shareEdges, type SharedEdge } from './mergeLinks.ts';
 
 /** Groups the cards into blocks and tiers, and reduces the links to the edges that are drawn. One result per connected part. */
-export function arrangeCards(diagram: CardDiagram): readonly Arrangement[] {
-  let parts = arranged.get(diagram);
-  if (!parts) arranged.set(diagram, (parts = splitParts(arrange(diagram))));
-  return parts;
-}
+export const arrangeCards: (diagram: CardDiagram) => readonly Arrangement[] = memoize(arrange);
 
-function arrange(diagram: CardDiagram): Arrangement {
+function arrange(diagram: CardDiagram): Arrangement[] {
   const all = findPeers(diagram);
   const peersOf = new Map(all.flatMap((peers) => peers.cards.map((card) => [card.elementId, peers] as const)));
   // The links of collapsed clients are those of the card that represents them.
@@ -38,14 +33,20 @@ function arrange(diagram: CardDiagram): Arrangement {
     (cardId) => peersOf.get(cardId)?.cards ?? [],
   );
   const peers = all.filter(({ cards }) => !local.has(cards[0].elementId));
-  const ranks = assignRanks(peers, shared);
+  const { join, find } = createDisjointSets();
+  for (const { from, to } of shared) join(from.blockId, to.blockId);
+  const sharedIn = groupBy(shared, (edge) => find(edge.from.blockId));
+  const ranks = new Map(
+    [...groupBy(peers, ({ cards }) => find(cards[0].elementId))].flatMap(([id, own]) => [
+      ...assignRanks(own, sharedIn.get(id) ?? []),
+    ]),
+  );
   const rankOf = (id: ElementId): number => ranks.get(id) ?? 0;
   const framed = new Set(
     shared.flatMap(({ from, to }) => [from, to]).flatMap((end) => (end.cardId === undefined ? [end.blockId] : [])),
   );
   const findSpans = createSpanFinder(diagram.frames);
-  return {
-    blocks: peers.map(({ cards, isClients }): Block => {
+  const blocks = peers.map(({ cards, isClients }): Block => {
       const id = cards[0].elementId;
       const ownLinks = groupBy(inner.get(id) ?? [], ({ from, to, label }) => JSON.stringify([from, to, label]));
       return {
@@ -56,12 +57,15 @@ function arrange(diagram: CardDiagram): Arrangement {
         buses: buses.get(id) ?? [],
         rank: rankOf(id),
       };
-    }),
-    edges: shared.map(({ link, from, to }): Edge => {
+    });
+  const toEdge = ({ link, from, to }: SharedEdge): Edge => {
       const isUpward = rankOf(from.blockId) > rankOf(to.blockId);
       return { link, upper: isUpward ? to : from, lower: isUpward ? from : to, isUpward };
-    }),
   };
+  return [...groupBy(blocks, (block) => find(block.id))].map(([id, own]) => ({
+    blocks: own,
+    edges: (sharedIn.get(id) ?? []).map(toEdge),
+  }));
 }
 
 /** A row names what it uses, so no line is needed where a fabric already connects the two cards. */
@@ -93,14 +97,4 @@ function findLocalBuses(
     return [{ blockId, network, links: perCard.map(mergeLinks) }];
   });
   return groupBy(buses, (bus) => bus.blockId);
-}
-
-function splitParts({ blocks, edges }: Arrangement): Arrangement[] {
-  const { join, find } = createDisjointSets();
-  for (const { upper, lower } of edges) join(upper.blockId, lower.blockId);
-  const edgesIn = groupBy(edges, (edge) => find(edge.upper.blockId));
-  return [...groupBy(blocks, (block) => find(block.id))].map(([id, own]) => ({
-    blocks: own,
-    edges: edgesIn.get(id) ?? [],
-  }));
 }

@@ -4,7 +4,7 @@ import type { Peers } from './findPeers.ts';
 import type { SharedEdge } from './mergeLinks.ts';
 
 /**
- * The rank of each block. A block is one tier below the lowest block that uses it, and a block that nothing uses is directly
+ * The rank of each block of a connected part. A block is one tier below the lowest block that uses it, and a block that nothing uses is directly
  * above the highest one that it uses. That gives clients, servers, fabric and storage, with few edges that skip a tier.
  * Tiers have even ranks. A network gets an odd rank among the blocks that it connects.
  */

@@ -13,7 +13,7 @@ export interface Peers {
 
 /**
  * Members of a cluster or pool are peers, and so are cards that replicate to each other. Other servers are peers if they
- * follow each other in the design and are linked to the same cards.
+ * follow each other in their connected part of the diagram and are linked to the same cards.
  */
 export function findPeers({ cards, frames, links, clients }: CardDiagram): Peers[] {
   const { join, find } = createDisjointSets();
@@ -34,16 +34,21 @@ export function findPeers({ cards, frames, links, clients }: CardDiagram): Peers
   const linksOf = (card: Card): readonly Link[] => linksFrom.get(card.elementId) ?? [];
   const targets = new Set(links.map((link) => link.to.cardId));
   const singles = cards.filter(({ role, elementId }) => role === 'server' && !bound.has(elementId));
-  const signatures = singles.map((card) =>
-    [...new Set(linksOf(card).map(({ meaning, to }) => `${meaning} ${to.cardId}`))].sort().join('\n'),
-  );
-  singles.forEach((card, at) => {
-    const previous = singles[at - 1];
-    const isAlike = signatures[at] !== '' && signatures[at] === signatures[at - 1];
-    if (previous && isAlike && !targets.has(card.elementId) && !targets.has(previous.elementId)) {
-      join(previous.elementId, card.elementId);
-    }
-  });
+  const signatureOf = (card: Card): string =>
+    [...new Set(linksOf(card).map(({ meaning, to }) => `${meaning} ${to.cardId}`))].sort().join('\n');
+  const parts = createDisjointSets();
+  for (const id of bound) parts.join(find(id), id);
+  for (const { from, to } of links) parts.join(from.cardId, to.cardId);
+  for (const connected of groupBy(singles, (card) => parts.find(card.elementId)).values()) {
+    const signatures = connected.map(signatureOf);
+    connected.forEach((card, at) => {
+      const previous = connected[at - 1];
+      const isAlike = signatures[at] !== '' && signatures[at] === signatures[at - 1];
+      if (previous && isAlike && !targets.has(card.elementId) && !targets.has(previous.elementId)) {
+        join(previous.elementId, card.elementId);
+      }
+    });
+  }
 
   return [...groupBy(cards, (card) => find(card.elementId)).values()].map((group): Peers => {
     const [first] = group;

@@ -11,6 +11,7 @@ import type {
   RowState,
 } from '../model/cardParts.ts';
 import type { DiagramProxy, DiagramStatus } from '../model/diagram.ts';
+import { compareSortKeys, type SortKey } from '../model/sortKey.ts';
 import { accessLabel } from '../model/statusLabels.ts';
 
 export interface CardSources {
@@ -18,6 +19,7 @@ export interface CardSources {
   readonly standIns: readonly DiagramProxy[];
   readonly status: ReadonlyMap<ElementId, DiagramStatus>;
   readonly hiddenLayers: ReadonlySet<string>;
+  sortKeyOf(card: Pick<CardPart, 'elementId' | 'order'>): SortKey;
 }
 
 /** A card or a row at which a link can end. */
@@ -76,6 +78,7 @@ export function resolveCards(sources: CardSources): Pick<CardDiagram, 'cards' | 
   const working = workingServers(sources);
   const cards = cardParts.map(({ part: _part, layer: _layer, siteId, ...card }): Card => ({
     ...card,
+    sortKey: sources.sortKeyOf(card),
     alsoIds: [],
     siteIds: sitesAround(siteId, sites),
     state: cardState(status.get(card.elementId) ?? {}, working.has(card.elementId)),
@@ -92,7 +95,7 @@ export function resolveCards(sources: CardSources): Pick<CardDiagram, 'cards' | 
       const isFailed = status.get(elementId)?.failed === true;
       return { elementId, role, name, title, memberIds, isHidden: !isShown(frame), isFailed };
     });
-  return { cards, frames, links };
+  return { cards: cards.sort((a, b) => compareSortKeys(a.sortKey, b.sortKey)), frames, links };
 }
 
 function refOf({ elementId, key }: RowPart): string {

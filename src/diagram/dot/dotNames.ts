@@ -27,7 +27,7 @@ export function readableNames(diagram: Diagram): DotNames {
 
 /** Counts never fall behind the number of the server, so that "OS Disk 2" and "Data Disk 2" stand in one server. */
 function nameNodes({ boxes, groups }: Diagram): ReadonlyMap<ElementId, string> {
-  const servers = groups.filter((group) => group.shape === 'server').map((group) => group.elementId);
+  const servers = new Map(groups.filter((group) => group.shape === 'server').map((group, at) => [group.elementId, at]));
   const stems = boxes.map((box) => (isPlainName(box.label) ? box.label : capitalised(box.shape)));
   const uses = new Map<string, number>();
   for (const stem of stems) uses.set(stem, (uses.get(stem) ?? 0) + 1);
@@ -35,7 +35,7 @@ function nameNodes({ boxes, groups }: Diagram): ReadonlyMap<ElementId, string> {
   return new Map(
     boxes.map((box, at) => {
       const stem = stems[at] ?? box.elementId;
-      const server = Math.max(0, servers.indexOf(box.parentId ?? ''));
+      const server = servers.get(box.parentId ?? '') ?? 0;
       return [box.elementId, uses.get(stem) === 1 ? stem : unused(`${stem} `, server)];
     }),
   );

@@ -1,11 +1,16 @@
+import { groupBy } from '../../core/model/groupBy.ts';
 import { joinNames } from '../../core/rules/formatNames.ts';
 import type { CardDiagram, Row } from '../model/cardDiagram.ts';
 
 /** A diagram in the workbench style as sentences, for those who cannot see it: frames, cards, and then replication. */
 export function describeCards({ cards, frames, links }: CardDiagram): readonly string[] {
   const names = new Map(cards.map((card) => [card.elementId, card.name]));
+  const cardsAt = groupBy(
+    cards.flatMap(({ name, siteIds }) => siteIds.map((siteId) => ({ name, siteId }))),
+    (card) => card.siteId,
+  );
   const contents = frames.flatMap(({ elementId, title, memberIds, isHidden }) => {
-    const located = cards.filter((card) => memberIds.length === 0 && card.siteIds.includes(elementId));
+    const located = memberIds.length === 0 ? (cardsAt.get(elementId) ?? []) : [];
     const members = [...memberIds.flatMap((id) => names.get(id) ?? []), ...located.map((card) => card.name)];
     return isHidden || members.length === 0 ? [] : [`${title} contains ${joinNames(members)}.`];
   });

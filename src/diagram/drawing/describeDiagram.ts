@@ -1,4 +1,5 @@
 import { joinNames } from '../../core/rules/formatNames.ts';
+import { diagramTree } from '../dot/diagramTree.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { findInterrupted } from '../model/findInterrupted.ts';
 import { accessLabel, roleLabel } from '../model/statusLabels.ts';
@@ -8,11 +9,11 @@ import { titleOf } from '../model/titleOf.ts';
 export function describeDiagram(diagram: Diagram): readonly string[] {
   const { groups, boxes, arrows, status } = diagram;
   const names = new Map([...groups, ...boxes].map((part) => [part.elementId, part.label]));
+  const { boxesIn, groupsIn } = diagramTree(diagram);
   const sentences = groups.map((group) => {
-    const held = boxes
-      .filter((box) => box.parentId === group.elementId)
+    const held = boxesIn(group.elementId)
       .map((box) => withWord(box.label, accessLabel(box, status.get(box.elementId) ?? {})));
-    const inner = groups.filter((other) => other.parentId === group.elementId).map((other) => titleOf(other, diagram));
+    const inner = groupsIn(group.elementId).map((other) => titleOf(other, diagram));
     const title = titleOf(group, diagram);
     // Replication is told by names, also where the figure titles servers by their roles.
     const name = title === group.label ? '' : group.label;

@@ -3,33 +3,67 @@ import { arrangeCards } from '../cards/arrangeCards.ts';
 import { writeDot } from '../dot/docsDot.ts';
 import type { Diagram } from '../model/diagram.ts';
 import type { DrawingStyle } from '../model/theme.ts';
-import type { LayoutNeeds } from './layout.ts';
+import type { Layout, LayoutNeeds } from './layout.ts';
 import { layoutDotStyle } from './layoutDotStyle.ts';
+import { packLayouts } from './packLayouts.ts';
 import { splitDiagram } from './splitDiagram.ts';
-import { tierDot, tierGraph } from './tierGraph.ts';
+import { nodeName, tierDot, tierGraph, type TierGraph } from './tierGraph.ts';
 
 /** One piece of work for Graphviz. The text is also the key under which its layout is cached. */
 export interface LayoutJob {
   readonly dot: string;
   readonly needs: LayoutNeeds;
+  /** The ids of `needs.boxes`, if the text has other names for them. */
+  readonly boxIds?: readonly string[];
+  /** The result, if it is known without Graphviz. */
+  readonly solution?: Layout;
 }
 
 /** One job for each connected part of a diagram, because layout time grows faster than linearly. */
 export function layoutJobs(diagram: Diagram, style: DrawingStyle): LayoutJob[] {
-  if (style === 'workbench') {
-    return arrangeCards(diagram.cards)
-      .map(tierGraph)
-      .map((graph) => ({
-        dot: printDot(tierDot(graph)),
-        needs: { boxes: graph.nodes.map((node) => node.id), groups: [], arrows: [] },
-      }));
-  }
-  return splitDiagram(diagram).map((part) => ({
-    dot: printDot(writeDot(part, layoutDotStyle, true)),
+  return style === 'workbench'
+    ? arrangeCards(diagram.cards).map((part) => workbenchJob(tierGraph(part)))
+    : splitDiagram(diagram).map(docsJob);
+}
+
+export function workbenchJob(graph: TierGraph): LayoutJob {
+  const { nodes } = graph;
+  const job = {
+    dot: printDot(tierDot(graph)),
+    needs: { boxes: nodes.map((_node, at) => nodeName(at)), groups: [], arrows: [] },
+    boxIds: nodes.map((node) => node.id),
+  };
+  const [only] = nodes;
+  if (!only || nodes.length > 1) return job;
+  const size = { width: Math.ceil(only.width), height: only.height };
+  const boxes = { [nodeName(0)]: { x: 0, y: 0, ...size, lines: [] } };
+  return { ...job, solution: { ...size, boxes, groups: {}, arrows: {} } };
+}
+
+/** The job for a connected diagram in the docs style. */
+export function docsJob(part: Diagram): LayoutJob {
+  return {
+    dot: printDot({ ...writeDot(part, layoutDotStyle, true), name: 'part' }),
     needs: {
       boxes: part.boxes.map((box) => box.elementId),
       groups: part.groups.map((group) => group.elementId),
       arrows: part.arrows.map((arrow) => arrow.id),
     },
-  }));
+  };
+}
+
+/** The layout of a job's text, with its boxes under their ids. */
+export function withBoxIds(layout: Layout, job: LayoutJob | undefined): Layout {
+  if (!job?.boxIds) return layout;
+  const { needs, boxIds } = job;
+  const boxes = boxIds.flatMap((id, at) => {
+    const box = layout.boxes[needs.boxes[at] ?? ''];
+    return box ? [[id, box] as const] : [];
+  });
+  return { ...layout, boxes: Object.fromEntries(boxes) };
+}
+
+/** The layout of a whole diagram, from those of its jobs. */
+export function joinLayouts(jobs: readonly LayoutJob[], layouts: readonly Layout[]): Layout {
+  return packLayouts(layouts.map((layout, at) => withBoxIds(layout, jobs[at])));
 }

@@ -1,3 +1,4 @@
+import { memoize } from '../../core/lazy.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
 import type { DotAst, DotStatement } from '../../formats/dot/dotAst.ts';
@@ -38,14 +39,8 @@ export interface TierGraph {
   readonly ranks: ReadonlyMap<number, { readonly height: number; readonly channel: number }>;
 }
 
-const graphs = new WeakMap<Arrangement, TierGraph>();
-
 /** The graph of one connected part. Every edge has a node in each rank that it passes, so no line needs to cross a node. */
-export function tierGraph(part: Arrangement): TierGraph {
-  let graph = graphs.get(part);
-  if (!graph) graphs.set(part, (graph = buildGraph(part)));
-  return graph;
-}
+export const tierGraph: (part: Arrangement) => TierGraph = memoize(buildGraph);
 
 function buildGraph({ blocks, edges }: Arrangement): TierGraph {
   const count = (ends: readonly EdgeEnd[]): ReadonlyMap<ElementId, number> =>
@@ -99,8 +94,15 @@ export function fixedPorts(node: TierNode, end: EdgeEnd, side: 'top' | 'bottom')
   return isFree ? undefined : node.layout.portsOf(end.cardId, side);
 }
 
-/** The graph as Graphviz gets it. It holds sizes and no text, so that it stays the same when a name or a state changes. */
+/** The name in DOT of the node at a position of the graph. */
+export function nodeName(at: number): string {
+  return `n${at}`;
+}
+
+/** The graph as Graphviz gets it. It holds sizes, but no text and no ids, so that parts of the same shape share a layout. */
 export function tierDot({ nodes, chains, ranks }: TierGraph): DotAst {
+  const names = new Map(nodes.map((node, at) => [node.id, nodeName(at)]));
+  const nameOf = ({ id }: { readonly id: string }): string => names.get(id) ?? id;
   const ports = new Map<TierNode, Set<number>>(nodes.map((node) => [node, new Set()]));
   const portAt = (node: TierNode, end: EdgeEnd, side: 'top' | 'bottom'): string => {
     const fixed = fixedPorts(node, end, side) ?? [
@@ -119,8 +121,8 @@ export function tierDot({ nodes, chains, ranks }: TierGraph): DotAst {
       const weight = Math.max(1, Math.round((edge.link.meaning === 'network' ? 4 : 12) / (1 + slack / 120)));
       return {
         statement: 'edge',
-        tail: tail.id,
-        head: head.id,
+        tail: nameOf(tail),
+        head: nameOf(head),
         attributes: [
           ['tailport', portAt(tail, edge.upper, 'bottom')],
           ['headport', portAt(head, edge.lower, 'top')],
@@ -141,11 +143,11 @@ export function tierDot({ nodes, chains, ranks }: TierGraph): DotAst {
         const { height = 0, channel = 0 } = ranks.get(rank) ?? {};
         const declared = own.map((node): DotStatement => {
           const label = portTable(node.width, height + channel, [...(ports.get(node) ?? [])]);
-          return { statement: 'node', name: node.id, attributes: [['id', node.id]], html: label };
+          return { statement: 'node', name: nameOf(node), attributes: [['id', nameOf(node)]], html: label };
         });
         const ordered = keepsOrder(own.flatMap((node) => (node.kind === 'block' ? [node.block] : [])));
         const order = ordered.map(([left, right]): DotStatement => {
-          return { statement: 'edge', tail: left.id, head: right.id, attributes: [['weight', '0']] };
+          return { statement: 'edge', tail: nameOf(left), head: nameOf(right), attributes: [['weight', '0']] };
         });
         return {
           statement: 'subgraph',

@@ -1,5 +1,6 @@
 import type { ElementId } from '../../core/model/element.ts';
 import type { CardPart, FramePart, Icon, LinkPart, RowState, Section } from './cardParts.ts';
+import type { SortKey } from './sortKey.ts';
 
 export interface Row {
   /** Unique in the diagram. It is the element's id for the row on the card where the element is now. */
@@ -24,6 +25,7 @@ export interface Card extends Omit<CardPart, 'part' | 'layer' | 'siteId'> {
   readonly siteIds: readonly ElementId[];
   readonly state: 'active' | 'passive' | 'failed' | 'fenced' | undefined;
   readonly rows: readonly Row[];
+  readonly sortKey: SortKey;
 }
 
 export interface Frame extends Pick<FramePart, 'elementId' | 'role' | 'name' | 'title' | 'memberIds'> {

@@ -32,6 +32,7 @@ export const common = defineKind({
   layers,
   diagram,
   cards,
+  coloredTypes: [Network],
   describeState,
   managed,
   migrations: [],

@@ -1,5 +1,6 @@
 import type { Edit } from '../../core/edits/edit.ts';
 import type { Action, PaletteItem, Payload, Verdict } from '../../core/edits/verdict.ts';
+import type { ViewSettings } from '../../core/model/design.ts';
 import type { DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../../core/model/element.ts';
 import type { SimulationState } from '../../core/model/simulationState.ts';
@@ -60,6 +61,13 @@ export interface ViewContext {
   afterLossOf(elementId: ElementId): ViewContext;
 }
 
+/** What a kind draws from. `index` may cover only one independent group, so facts about the whole design come separately. */
+export interface DrawContext extends ViewContext {
+  readonly settings: ViewSettings;
+  /** The position of an element of one of the `coloredTypes` in the palette's series. */
+  colorOf(elementId: ElementId | undefined): number;
+}
+
 /** Raises one kind's elements by one version; `elements` are plain JSON of the older form. */
 export interface Migration {
   readonly to: number;
@@ -83,9 +91,11 @@ export interface Kind {
   /** Name of the DOT graph when this kind takes part; the most specific kind comes last in the list of kinds. */
   readonly graphName?: string;
   /** Its parts of a diagram in the docs style, and the stand-ins and marks that both styles use. */
-  diagram(context: ViewContext): readonly DiagramPart[];
+  diagram(context: DrawContext): readonly DiagramPart[];
   /** Its parts of a diagram in the workbench style. */
-  cards(context: ViewContext): readonly CardDiagramPart[];
+  cards(context: DrawContext): readonly CardDiagramPart[];
+  /** The types whose elements each get a color of their own. */
+  readonly coloredTypes?: readonly ElementType[];
   /** How its elements stand now, one sentence for each thing: for readers who cannot see the figure. */
   describeState(context: ViewContext): readonly string[];
   managed?(index: DesignIndex, paths: PathContext): readonly ManagedResource[];

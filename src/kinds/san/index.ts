@@ -22,6 +22,7 @@ export const san = defineKind({
   graphName: 'san',
   diagram,
   cards,
+  coloredTypes: [SanSwitch],
   describeState,
   managed,
   migrations: [],

@@ -7,6 +7,7 @@ const MAX_LAYOUTS = 2000;
 
 /** Layouts by the text that they were made from: the same text always gives the same layout. */
 export interface LayoutCache {
+  /** The jobs that Graphviz has to solve, one for each text. */
   missing(jobs: readonly LayoutJob[]): LayoutJob[];
   /** All layouts in the order of the jobs, or undefined while one is missing. */
   all(jobs: readonly LayoutJob[]): Layout[] | undefined;
@@ -26,9 +27,12 @@ export function createLayoutCache(): LayoutCache {
     return layout;
   };
   return {
-    missing: (jobs) => jobs.filter((job) => !known.has(job.dot)),
+    missing: (jobs) => {
+      const open = jobs.filter((job) => !job.solution && !known.has(job.dot));
+      return [...new Map(open.map((job) => [job.dot, job])).values()];
+    },
     all: (jobs) => {
-      const layouts = jobs.map((job) => use(job.dot));
+      const layouts = jobs.map((job) => job.solution ?? use(job.dot));
       return layouts.every((layout) => layout !== undefined) ? layouts : undefined;
     },
     learn: (jobs, layouts) => {

@@ -1,7 +1,6 @@
 import { fail, succeed, type Result } from '../../core/result.ts';
 import type { Layout } from '../../diagram/layout/layout.ts';
-import type { LayoutJob } from '../../diagram/layout/layoutJobs.ts';
-import { packLayouts } from '../../diagram/layout/packLayouts.ts';
+import { joinLayouts, type LayoutJob } from '../../diagram/layout/layoutJobs.ts';
 import type { DotGraph } from '../../formats/dot/dotGraph.ts';
 import { createLatestQueue } from '../workers/latestQueue.ts';
 import { createWorkerPool, type WorkerPort } from '../workers/workerPool.ts';
@@ -25,6 +24,10 @@ export interface LayoutClient {
   known(jobs: readonly LayoutJob[]): Layout | undefined;
   /** The error is a sentence, or undefined if a newer question of the same `asker` took its place. */
   layout(jobs: readonly LayoutJob[], asker?: string): Promise<Result<Layout, string | undefined>>;
+  /** As `known`, but one layout for each job. */
+  knownParts(jobs: readonly LayoutJob[]): readonly Layout[] | undefined;
+  /** As `layout`, but one layout for each job. */
+  layoutParts(jobs: readonly LayoutJob[], asker?: string): Promise<Result<readonly Layout[], string | undefined>>;
   /** Reads foreign DOT text. */
   readDot(dot: string): Promise<Result<DotGraph, string>>;
 }
@@ -38,21 +41,29 @@ export function createLayoutClient(spawn: () => LayoutPort): LayoutClient {
     tooLong: 'Diagram layout timed out.',
     crashed: 'The layout engine crashed.',
   });
+  const layoutParts: LayoutClient['layoutParts'] = async (jobs, asker) => {
+    const missing = cache.missing(jobs);
+    let lost: string | undefined;
+    if (missing.length > 0) {
+      const { answer, problem } = await queue.submit({ ask: 'layout', jobs: missing }, { asker });
+      if (answer?.ask !== 'layout') return fail(problem);
+      lost = cache.learn(missing, answer.layouts);
+    }
+    const layouts = cache.all(jobs);
+    return layouts ? succeed(layouts) : fail(lost ?? 'The layout is incomplete.');
+  };
   return {
     prepare: () => pool.prepare(),
     known: (jobs) => {
       const layouts = cache.all(jobs);
-      return layouts && packLayouts(layouts);
+      return layouts && joinLayouts(jobs, layouts);
     },
     layout: async (jobs, asker) => {
-      const missing = cache.missing(jobs);
-      if (missing.length === 0) return succeed(packLayouts(cache.all(jobs) ?? []));
-      const { answer, problem } = await queue.submit({ ask: 'layout', jobs: missing }, { asker });
-      if (answer?.ask !== 'layout') return fail(problem);
-      const lost = cache.learn(missing, answer.layouts);
-      const layouts = cache.all(jobs);
-      return layouts ? succeed(packLayouts(layouts)) : fail(lost ?? 'The layout is incomplete.');
+      const layouts = await layoutParts(jobs, asker);
+      return layouts.ok ? succeed(joinLayouts(jobs, layouts.value)) : layouts;
     },
+    knownParts: cache.all,
+    layoutParts,
     readDot: async (dot) => {
       const { answer, problem } = await queue.submit({ ask: 'read', dot });
       return answer?.ask === 'read' ? answer.graph : fail(problem ?? 'The layout engine did not respond.');

@@ -1,7 +1,6 @@
 import { succeed, type Result } from '../../core/result.ts';
 import type { Layout } from '../../diagram/layout/layout.ts';
-import { layoutJobs } from '../../diagram/layout/layoutJobs.ts';
-import { packLayouts } from '../../diagram/layout/packLayouts.ts';
+import { joinLayouts, layoutJobs } from '../../diagram/layout/layoutJobs.ts';
 import type { Diagram } from '../../diagram/model/diagram.ts';
 import type { DrawingStyle } from '../../diagram/model/theme.ts';
 import { layoutJob } from './graphviz.ts';
@@ -13,12 +12,15 @@ export async function layoutDiagram(
   onProgress?: (done: number) => void,
 ): Promise<Result<Layout, string>> {
   const layouts: Layout[] = [];
+  const byText = new Map<string, Layout>();
   const jobs = layoutJobs(diagram, style);
   for (const job of jobs) {
     onProgress?.(layouts.length / jobs.length);
-    const layout = await layoutJob(job);
+    const known = job.solution ?? byText.get(job.dot);
+    const layout = known ? succeed(known) : await layoutJob(job);
     if (!layout.ok) return layout;
+    byText.set(job.dot, layout.value);
     layouts.push(layout.value);
   }
-  return succeed(packLayouts(layouts));
+  return succeed(joinLayouts(jobs, layouts));
 }

@@ -1,7 +1,6 @@
-import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { DiagramLayer, DiagramPart } from '../../../diagram/model/diagram.ts';
 import { drawAddress, FloatingAddress } from '../../common/index.ts';
-import type { ViewContext } from '../../contract/kind.ts';
+import type { DrawContext } from '../../contract/kind.ts';
 import { Cluster, FenceDevice, QuorumDevice } from '../model/elements.ts';
 import { fenceAddress } from '../model/fenceAddress.ts';
 import { memberServers } from '../model/memberServers.ts';
@@ -17,20 +16,21 @@ export const layers: readonly DiagramLayer[] = [
 ];
 
 /** Draws the elements of this kind. */
-export function diagram({ index }: ViewContext): readonly DiagramPart[] {
+export function diagram(context: DrawContext): readonly DiagramPart[] {
+  const { index } = context;
   return [
-    ...index.all(Cluster).flatMap((cluster) => drawCluster(cluster, index)),
+    ...index.all(Cluster).flatMap((cluster) => drawCluster(cluster, context)),
     ...index.all(FenceDevice).filter(isUsed(index)).flatMap(drawFenceDevice),
     ...index.all(QuorumDevice).filter(isUsed(index)).flatMap(drawQuorumDevice),
-    ...index.all(FloatingAddress).flatMap((address) => drawFloatingAddress(address, index)),
+    ...index.all(FloatingAddress).flatMap((address) => drawFloatingAddress(address, context)),
   ];
 }
 
 /** A cluster stands around its members and the places that are theirs alone; where places are hidden, around all members. */
-function drawCluster(cluster: Cluster, index: DesignIndex): DiagramPart[] {
+function drawCluster(cluster: Cluster, { index, settings }: DrawContext): DiagramPart[] {
   const members = memberServers(index, cluster.id);
   const { around, holds } = frameCluster(members, index);
-  const { hiddenLayers } = index.design.view;
+  const { hiddenLayers } = settings;
   if (hiddenLayers.includes('clusters')) return [];
   const held = hiddenLayers.includes('sites') ? members.map(({ id }) => id) : holds;
   return [
@@ -100,7 +100,7 @@ function drawQuorumDevice(device: QuorumDevice): DiagramPart[] {
   ];
 }
 
-function drawFloatingAddress(address: FloatingAddress, index: DesignIndex): DiagramPart[] {
+function drawFloatingAddress(address: FloatingAddress, context: DrawContext): DiagramPart[] {
   return [
     {
       part: 'box',
@@ -111,7 +111,7 @@ function drawFloatingAddress(address: FloatingAddress, index: DesignIndex): Diag
       order: address.order,
       layer: 'floating-addresses',
     },
-    ...drawAddress({ elementId: address.id, networkId: address.networkId, ownerId: address.id }, index),
+    ...drawAddress({ elementId: address.id, networkId: address.networkId, ownerId: address.id }, context),
     ...(address.followsId === undefined
       ? []
       : [

@@ -1,9 +1,7 @@
-import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementId } from '../../../core/model/element.ts';
 import { printSize } from '../../../core/model/size.ts';
-import { perIndex } from '../../../core/rules/perIndex.ts';
 import type { CardDiagramPart, Icon, RowPart } from '../../../diagram/model/cardParts.ts';
-import type { ViewContext } from '../../contract/kind.ts';
+import type { DrawContext } from '../../contract/kind.ts';
 import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
 import {
   Address,
@@ -21,31 +19,30 @@ import { currentHost } from '../simulation/currentHost.ts';
 import { DOMAIN_WORDS } from './drawFailureDomains.ts';
 
 /** Servers as cards with their addresses, services, mounts and disks; locations as frames; networks as buses. */
-export function cards(context: ViewContext): readonly CardDiagramPart[] {
-  const { index } = context;
-  const networks = index.all(Network);
+export function cards(context: DrawContext): readonly CardDiagramPart[] {
+  const { index, colorOf } = context;
   return [
     ...index.all(Site).map(siteFrame),
     ...index.all(Server).map(serverCard),
-    ...networks.map((network, color) => networkBus(network, color, index)),
+    ...index.all(Network).map((network) => networkBus(network, context)),
     ...index
       .all(Address)
-      .toSorted((a, b) => networkColor(a.networkId, index) - networkColor(b.networkId, index))
-      .flatMap((address) => cardAddress({ ...address, elementId: address.id, cardId: address.serverId }, index)),
-    ...index.all(FailureDomain).flatMap((domain) => domainRows(domain, index)),
+      .toSorted((a, b) => colorOf(a.networkId) - colorOf(b.networkId))
+      .flatMap((address) => cardAddress({ ...address, elementId: address.id, cardId: address.serverId }, context)),
+    ...index.all(FailureDomain).flatMap((domain) => domainRows(domain, context)),
     ...index.all(Service).flatMap((service) => serviceParts(service, context)),
     ...index.all(Mount).flatMap((mount) => mountParts(mount, context)),
-    ...index.all(Disk).map((disk) => diskRow(disk, index)),
+    ...index.all(Disk).map((disk) => diskRow(disk, context)),
   ];
 }
 
 /** The size as a detail of a row; none while sizes are hidden. */
-export function sizeDetail(size: number | undefined, index: DesignIndex): string[] {
-  return size === undefined || !isLayerShown('sizes', index) ? [] : [printSize(size)];
+export function sizeDetail(size: number | undefined, context: DrawContext): string[] {
+  return size === undefined || !isLayerShown('sizes', context) ? [] : [printSize(size)];
 }
 
-export function isLayerShown(layer: string, { design }: DesignIndex): boolean {
-  return !design.view.hiddenLayers.includes(layer);
+export function isLayerShown(layer: string, { settings }: DrawContext): boolean {
+  return !settings.hiddenLayers.includes(layer);
 }
 
 /** The row on the server that runs the element now, and a standby row on each server that could take over. */
@@ -70,9 +67,9 @@ interface CardAddress {
 }
 
 /** An address as a fact on its card, and the link from the card to the network. */
-export function cardAddress({ elementId, cardId, networkId, ip }: CardAddress, index: DesignIndex): CardDiagramPart[] {
+export function cardAddress({ elementId, cardId, networkId, ip }: CardAddress, { index, colorOf }: DrawContext): CardDiagramPart[] {
   const network = index.find(Network, networkId);
-  const color = network && networkColor(network.id, index);
+  const color = network && colorOf(network.id);
   const fact: RowPart = {
     part: 'row',
     elementId,
@@ -91,12 +88,6 @@ export function cardAddress({ elementId, cardId, networkId, ip }: CardAddress, i
   return [...facts, { part: 'link', elementId, key: 'network', ...ends, label: [], color, layer: 'networks' }];
 }
 
-const networkColors = perIndex((index) => new Map(index.all(Network).map((network, at) => [network.id, at])));
-
-function networkColor(id: ElementId | undefined, index: DesignIndex): number {
-  return networkColors(index).get(id ?? '') ?? 0;
-}
-
 function siteFrame({ id, name, siteId }: Site): CardDiagramPart {
   return { part: 'frame', elementId: id, role: 'site', name, title: name, memberIds: [], siteId, layer: 'sites' };
 }
@@ -109,10 +100,10 @@ function serverCard({ id, name, hostName, order, siteId }: Server): CardDiagramP
 
 function networkBus(
   { id, name, cidr, order, domainIds = [] }: Network,
-  color: number,
-  index: DesignIndex,
+  context: DrawContext,
 ): CardDiagramPart {
-  const domains = isLayerShown('failure-domains', index) ? domainIds.flatMap((one) => index.get(one) ?? []) : [];
+  const { index, colorOf } = context;
+  const domains = isLayerShown('failure-domains', context) ? domainIds.flatMap((one) => index.get(one) ?? []) : [];
   return {
     part: 'card',
     elementId: id,
@@ -122,7 +113,7 @@ function networkBus(
     title: name,
     subtitles: [cidr, ...domains.map((domain) => `via ${domain.name}`)].filter((text) => text !== ''),
     order,
-    color,
+    color: colorOf(id),
     layer: 'networks',
   };
 }
@@ -135,7 +126,7 @@ const DOMAIN_ICONS: Readonly<Record<FailureDomain['sort'], Icon>> = {
 };
 
 /** A power feed, switch, hypervisor or enclosure is a fact on each card that depends on it. */
-function domainRows(domain: FailureDomain, index: DesignIndex): RowPart[] {
+function domainRows(domain: FailureDomain, { index }: DrawContext): RowPart[] {
   const owners = dependentsOf(domain, index).map((element) => (isA(Disk, element) ? element.serverId : element.id));
   return [undefined, ...owners].map((cardId) => ({
     part: 'row',
@@ -150,7 +141,7 @@ function domainRows(domain: FailureDomain, index: DesignIndex): RowPart[] {
   }));
 }
 
-function serviceParts(service: Service, context: ViewContext): CardDiagramPart[] {
+function serviceParts(service: Service, context: DrawContext): CardDiagramPart[] {
   const { serverId } = currentHost(service, context);
   const { id: elementId, name: label } = service;
   const layer = `service-${service.role}`;
@@ -165,7 +156,7 @@ function serviceParts(service: Service, context: ViewContext): CardDiagramPart[]
   return [...rows, { part: 'link', elementId, ...ends, meaning: 'use', heads: 'forward', label: [], layer }];
 }
 
-function mountParts(mount: Mount, context: ViewContext): CardDiagramPart[] {
+function mountParts(mount: Mount, context: DrawContext): CardDiagramPart[] {
   const { serverId } = currentHost(mount, context);
   const { id: elementId, name, path, sourceId } = mount;
   const filesystem = context.index.find(Filesystem, sourceId);
@@ -187,7 +178,7 @@ const FILESYSTEM_NAMES: Readonly<Record<Filesystem['fsType'], string>> = {
   ocfs2: 'OCFS2',
 };
 
-function diskRow({ id, serverId, name, size, purpose }: Disk, index: DesignIndex): RowPart {
+function diskRow({ id, serverId, name, size, purpose }: Disk, context: DrawContext): RowPart {
   return {
     part: 'row',
     elementId: id,
@@ -195,7 +186,7 @@ function diskRow({ id, serverId, name, size, purpose }: Disk, index: DesignIndex
     section: 'disk',
     icon: 'disk',
     label: name,
-    details: sizeDetail(size, index),
+    details: sizeDetail(size, context),
     ...(purpose === 'os' && { layer: 'os-disks' }),
   };
 }

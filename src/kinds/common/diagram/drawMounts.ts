@@ -1,19 +1,21 @@
 import type { ElementId } from '../../../core/model/element.ts';
+import { groupBy } from '../../../core/model/groupBy.ts';
 import type { DiagramPart } from '../../../diagram/model/diagram.ts';
-import type { ViewContext } from '../../contract/kind.ts';
+import type { DrawContext } from '../../contract/kind.ts';
 import { Disk, Mount, Server } from '../model/elements/index.ts';
 import { currentHost } from '../simulation/currentHost.ts';
 
 /** Mounts in the server that has them now, with an arrow to their source, and columns below the OS disks. */
-export function drawMounts(context: ViewContext): DiagramPart[] {
+export function drawMounts(context: DrawContext): DiagramPart[] {
   const { index } = context;
+  const mountsOn = groupBy(index.all(Mount), (mount) => currentHost(mount, context).serverId);
   return [
     ...index.all(Mount).flatMap((mount) => drawMount(mount, context)),
-    ...index.all(Server).flatMap((server) => stackDisks(server.id, context)),
+    ...index.all(Server).flatMap(({ id }) => stackDisks(id, mountsOn.get(id) ?? [], context)),
   ];
 }
 
-function drawMount(mount: Mount, context: ViewContext): DiagramPart[] {
+function drawMount(mount: Mount, context: DrawContext): DiagramPart[] {
   const { serverId, runs } = currentHost(mount, context);
   const access = runs ? context.offerOf(mount.sourceId, serverId).access : 'none';
   const source = mount.sourceId;
@@ -51,17 +53,15 @@ function drawMount(mount: Mount, context: ViewContext): DiagramPart[] {
  * The OS disk stands above the data disks of its server, and from top to bottom also above its mounts, as in the Kolab
  * diagrams. There a server without either keeps their place free: after a failover a mount may stand there.
  */
-function stackDisks(serverId: ElementId, context: ViewContext): DiagramPart[] {
-  const { index } = context;
-  const isDown = index.design.view.direction === 'TB';
+function stackDisks(serverId: ElementId, mounts: readonly Mount[], { index, settings }: DrawContext): DiagramPart[] {
+  const isDown = settings.direction === 'TB';
   const disks = index.by(Disk, 'serverId', serverId);
-  const mounts = index.all(Mount).filter((mount) => isDown && currentHost(mount, context).serverId === serverId);
-  const below = [...disks.filter((disk) => disk.purpose === 'data'), ...mounts];
+  const below = [...disks.filter((disk) => disk.purpose === 'data'), ...(isDown ? mounts : [])];
   const stacks = disks
     .filter((disk) => disk.purpose === 'os')
     .flatMap((osDisk) => below.map((part): DiagramPart => ({ part: 'stack', elementIds: [osDisk.id, part.id] })));
   const [first] = disks;
-  const isStandby = index.all(Mount).some((mount) => [mount.serverId, ...mount.standbyIds].includes(serverId));
+  const isStandby = index.by(Mount, 'serverId', serverId).length + index.by(Mount, 'standbyIds', serverId).length > 0;
   if (!isDown || below.length > 0 || !first || !isStandby) return stacks;
   return [{ part: 'filler', groupId: serverId, below: first.id, layer: 'mounts' }];
 }

@@ -1,11 +1,11 @@
-import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import type { DiagramPart } from '../../../diagram/model/diagram.ts';
-import type { ViewContext } from '../../contract/kind.ts';
+import type { DrawContext } from '../../contract/kind.ts';
 import { Address, Network } from '../model/elements/index.ts';
 
 /** Networks beside the servers, and the addresses that servers have in them as lines. */
-export function drawNetworks({ index }: ViewContext): DiagramPart[] {
+export function drawNetworks(context: DrawContext): DiagramPart[] {
+  const { index } = context;
   return [
     ...index.all(Network).map((network): DiagramPart => ({
       part: 'box',
@@ -19,7 +19,7 @@ export function drawNetworks({ index }: ViewContext): DiagramPart[] {
     })),
     ...index
       .all(Address)
-      .flatMap((address) => drawAddress({ ...address, elementId: address.id, ownerId: address.serverId }, index)),
+      .flatMap((address) => drawAddress({ ...address, elementId: address.id, ownerId: address.serverId }, context)),
   ];
 }
 
@@ -38,10 +38,10 @@ export function drawAddress(
     /** Written at the line, unless it is written elsewhere. */
     readonly ip?: string;
   },
-  { design }: DesignIndex,
+  { settings }: DrawContext,
 ): DiagramPart[] {
   if (networkId === undefined) return [];
-  const isShown = ip !== undefined && ip !== '' && !design.view.hiddenLayers.includes('addresses');
+  const isShown = ip !== undefined && ip !== '' && !settings.hiddenLayers.includes('addresses');
   return [
     {
       part: 'arrow',

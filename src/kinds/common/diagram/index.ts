@@ -1,5 +1,5 @@
 import type { DiagramLayer, DiagramPart } from '../../../diagram/model/diagram.ts';
-import type { ViewContext } from '../../contract/kind.ts';
+import type { DrawContext } from '../../contract/kind.ts';
 import { dataMountOf } from '../model/dataMount.ts';
 import { Service } from '../model/elements/index.ts';
 import { currentHost } from '../simulation/currentHost.ts';
@@ -26,7 +26,7 @@ export const layers: readonly DiagramLayer[] = [
 ];
 
 /** Draws the elements of this kind. */
-export function diagram(context: ViewContext): readonly DiagramPart[] {
+export function diagram(context: DrawContext): readonly DiagramPart[] {
   return [
     ...drawPlaces(context),
     ...drawMounts(context),
@@ -37,11 +37,11 @@ export function diagram(context: ViewContext): readonly DiagramPart[] {
 }
 
 /** Services beside the servers, as in the Kolab documentation, with an arrow to where their data lies now. */
-function drawServices(context: ViewContext): DiagramPart[] {
+function drawServices(context: DrawContext): DiagramPart[] {
   return context.index.all(Service).flatMap((service) => drawService(service, context));
 }
 
-function drawService(service: Service, context: ViewContext): DiagramPart[] {
+function drawService(service: Service, context: DrawContext): DiagramPart[] {
   const { serverId, runs } = currentHost(service, context);
   const layer = `service-${service.role}`;
   const mount = dataMountOf(service, serverId, context.index);

@@ -1,4 +1,6 @@
+import { createDisjointSets } from '../../../core/model/disjointSets.ts';
 import type { ElementId } from '../../../core/model/element.ts';
+import { groupBy } from '../../../core/model/groupBy.ts';
 
 /** Who holds a resource and who writes to it. */
 export interface ResourceRoles {
@@ -16,25 +18,24 @@ export function findMasters(
   inOrder: readonly ElementId[],
 ): ReadonlySet<ElementId> {
   const masters = new Set<ElementId>();
+  const positions = new Map(inOrder.map((id, at) => [id, at]));
+  const positionOf = (id: ElementId): number => positions.get(id) ?? 0;
   for (const part of connectedParts(resources)) {
-    const count = (id: ElementId): number => part.filter(({ primaries }) => primaries.includes(id)).length;
-    const active = inOrder.filter((id) => count(id) > 0);
-    const first = [...active].sort((a, b) => count(b) - count(a) || inOrder.indexOf(a) - inOrder.indexOf(b))[0];
+    const active = groupBy(
+      part.flatMap(({ primaries }) => primaries.filter((id) => positions.has(id))),
+      (id) => id,
+    );
+    const [[first] = []] = [...active.values()].sort(
+      (a, b) => b.length - a.length || positionOf(a[0]) - positionOf(b[0]),
+    );
     if (first === undefined) continue;
-    masters.add(first);
     for (const { primaries } of part) if (primaries.includes(first)) for (const id of primaries) masters.add(id);
   }
   return masters;
 }
 
-function connectedParts(resources: readonly ResourceRoles[]): ResourceRoles[][] {
-  const parts: ResourceRoles[][] = [];
-  for (const resource of resources) {
-    const touching = parts.filter((part) =>
-      part.some(({ serverIds }) => serverIds.some((id) => resource.serverIds.includes(id))),
-    );
-    for (const part of touching) parts.splice(parts.indexOf(part), 1);
-    parts.push([...touching.flat(), resource]);
-  }
-  return parts;
+function connectedParts(resources: readonly ResourceRoles[]): Iterable<readonly ResourceRoles[]> {
+  const { join, find } = createDisjointSets();
+  for (const { serverIds } of resources) for (const id of serverIds) join(serverIds[0] ?? id, id);
+  return groupBy(resources, (one) => (one.serverIds[0] === undefined ? one : find(one.serverIds[0]))).values();
 }

@@ -16,13 +16,15 @@ export function markRoles(context: ViewContext): DiagramPart[] {
   }));
   const inOrder = index.all(Server).map((server) => server.id);
   const masters = findMasters(resources, inOrder);
-  const involved = inOrder.filter((id) => resources.some(({ serverIds }) => serverIds.includes(id)));
+  const holders = new Set(resources.flatMap(({ serverIds }) => serverIds));
+  const active = new Set(resources.flatMap(({ primaries }) => primaries));
+  const involved = inOrder.filter((id) => holders.has(id));
   return [
     ...involved.flatMap((serverId): DiagramPart[] => [
       {
         part: 'mark',
         elementId: serverId,
-        role: resources.some(({ primaries }) => primaries.includes(serverId)) ? 'active' : 'passive',
+        role: active.has(serverId) ? 'active' : 'passive',
         roleTitle: masters.has(serverId) ? 'Master' : 'Slave',
       },
       ...index

@@ -2,14 +2,14 @@ import type { ElementId } from '../../../core/model/element.ts';
 import { groupBy } from '../../../core/model/groupBy.ts';
 import type { CardDiagramPart, RowState } from '../../../diagram/model/cardParts.ts';
 import { Disk, isConnected, Server, sizeDetail } from '../../common/index.ts';
-import type { ViewContext } from '../../contract/kind.ts';
+import type { DrawContext } from '../../contract/kind.ts';
 import { brickSetsOf, bricksOf, type BrickSet } from '../model/brickSets.ts';
 import { GlusterVolume, Peer, Pool, type Brick } from '../model/elements.ts';
 import { usableSize } from '../model/usableSize.ts';
 import { stopsBricks } from '../simulation/serverQuorum.ts';
 
 /** A pool is a frame. A volume is a card between its clients and the pool, and its bricks are named on their disks. */
-export function cards(context: ViewContext): readonly CardDiagramPart[] {
+export function cards(context: DrawContext): readonly CardDiagramPart[] {
   const { index } = context;
   const serverRanks = new Map(index.all(Server).map((server, at) => [server.id, at]));
   return [
@@ -29,7 +29,7 @@ export function cards(context: ViewContext): readonly CardDiagramPart[] {
 function volumeParts(
   volume: GlusterVolume,
   serverRanks: ReadonlyMap<ElementId, number>,
-  context: ViewContext,
+  context: DrawContext,
 ): CardDiagramPart[] {
   const { index, paths, simulation } = context;
   const wiring = { index, failed: simulation.failed };
@@ -79,7 +79,7 @@ function volumeParts(
       };
     });
   };
-  const usable = sizeDetail(usableSize(volume, paths), index).map((size) => `${size} usable`);
+  const usable = sizeDetail(usableSize(volume, paths), context).map((size) => `${size} usable`);
   return [
     {
       part: 'card',

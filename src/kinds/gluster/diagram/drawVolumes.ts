@@ -1,3 +1,4 @@
+import { bySiblingOrder } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import type { DiagramPart } from '../../../diagram/model/diagram.ts';
 import { isConnected, Mount, Server } from '../../common/index.ts';
@@ -66,10 +67,10 @@ function standbyOf(brick: Brick): DiagramPart[] {
 function placeClients(volume: GlusterVolume, { index }: ViewContext): DiagramPart[] {
   const bricks = bricksOf(index, volume).filter((brick) => brick.backingId !== undefined);
   const mounts = index.by(Mount, 'sourceId', volume.id);
-  const order = index.all(Server).map((server) => server.id);
-  const clients = [...new Set(mounts.flatMap((mount) => [mount.serverId, ...mount.standbyIds]))].sort(
-    (a, b) => order.indexOf(a) - order.indexOf(b),
-  );
+  const clients = [...new Set(mounts.flatMap((mount) => [mount.serverId, ...mount.standbyIds]))]
+    .flatMap((id) => index.find(Server, id) ?? [])
+    .sort(bySiblingOrder)
+    .map((server) => server.id);
   const last = bricks.length - 1;
   const target = (at: number): ElementId | undefined => bricks[last - (at % bricks.length)]?.id;
   return [

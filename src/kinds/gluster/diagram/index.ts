@@ -1,5 +1,5 @@
 import type { DiagramLayer, DiagramPart } from '../../../diagram/model/diagram.ts';
-import type { ViewContext } from '../../contract/kind.ts';
+import type { DrawContext } from '../../contract/kind.ts';
 import { Peer, Pool } from '../model/elements.ts';
 import { drawVolumes } from './drawVolumes.ts';
 
@@ -9,13 +9,13 @@ export const layers: readonly DiagramLayer[] = [
 ];
 
 /** Draws the elements of this kind. */
-export function diagram(context: ViewContext): readonly DiagramPart[] {
+export function diagram(context: DrawContext): readonly DiagramPart[] {
   return [...drawPools(context), ...drawVolumes(context)];
 }
 
 /** The box "GlusterFS" around the peers of each pool. */
-function drawPools({ index }: ViewContext): DiagramPart[] {
-  if (index.design.view.hiddenLayers.includes('gluster-pools')) return [];
+function drawPools({ index, settings }: DrawContext): DiagramPart[] {
+  if (settings.hiddenLayers.includes('gluster-pools')) return [];
   return index.all(Pool).flatMap((pool): DiagramPart[] => [
     {
       part: 'group',

@@ -1,11 +1,11 @@
 import type { CardDiagramPart, RowPart } from '../../../diagram/model/cardParts.ts';
 import { cardAddress, candidateServersOf, currentHost, floatingRows, Mount, sizeDetail } from '../../common/index.ts';
-import type { ViewContext } from '../../contract/kind.ts';
+import type { DrawContext } from '../../contract/kind.ts';
 import { Export, Filer, NfsServer } from '../model/elements.ts';
 import { placesOfServing } from '../simulation/serving.ts';
 
 /** A filer is a card with its exports. An NFS server and its exports are rows on the servers that can run it. */
-export function cards(context: ViewContext): readonly CardDiagramPart[] {
+export function cards(context: DrawContext): readonly CardDiagramPart[] {
   const { index } = context;
   return [
     ...index.all(Filer).flatMap((filer) => filerParts(filer, context)),
@@ -13,20 +13,20 @@ export function cards(context: ViewContext): readonly CardDiagramPart[] {
   ];
 }
 
-function filerParts(filer: Filer, context: ViewContext): CardDiagramPart[] {
+function filerParts(filer: Filer, context: DrawContext): CardDiagramPart[] {
   const { id, name, hostName, heads, order, siteId } = filer;
   const title = hostName === '' ? name : hostName;
   const subtitles = [...(title === name ? [] : [name]), heads === 'pair' ? '2 heads' : '1 head'];
   return [
     { part: 'card', elementId: id, role: 'storage', icon: 'server', name, title, subtitles, order, siteId },
-    ...cardAddress({ ...filer, elementId: id, cardId: id }, context.index),
+    ...cardAddress({ ...filer, elementId: id, cardId: id }, context),
     ...context.index
       .by(Export, 'filerId', id)
       .map((item): CardDiagramPart => ({ ...exportRow(item, filer, context), part: 'row', cardId: id })),
   ];
 }
 
-function serverParts(server: NfsServer, context: ViewContext): CardDiagramPart[] {
+function serverParts(server: NfsServer, context: DrawContext): CardDiagramPart[] {
   const { index } = context;
   const mount = index.find(Mount, server.mountId);
   const serverId = mount && currentHost(mount, context).serverId;
@@ -49,13 +49,13 @@ function serverParts(server: NfsServer, context: ViewContext): CardDiagramPart[]
   ];
 }
 
-function exportRow(item: Export, host: Filer | NfsServer, { index }: ViewContext): Omit<RowPart, 'part' | 'cardId'> {
+function exportRow(item: Export, host: Filer | NfsServer, context: DrawContext): Omit<RowPart, 'part' | 'cardId'> {
   return {
     elementId: item.id,
     section: 'mount',
     icon: 'export',
     label: item.name,
-    details: [`NFS ${item.version}`, ...sizeDetail(item.size, index)],
+    details: [`NFS ${item.version}`, ...sizeDetail(item.size, context)],
     usedAs: `${host.hostName}:${item.path}`,
   };
 }

@@ -2,7 +2,7 @@ import { isA } from '../../../core/model/element.ts';
 import { printSize } from '../../../core/model/size.ts';
 import type { DiagramLayer, DiagramPart } from '../../../diagram/model/diagram.ts';
 import { currentHost, drawAddress, Mount } from '../../common/index.ts';
-import type { ViewContext } from '../../contract/kind.ts';
+import type { DrawContext } from '../../contract/kind.ts';
 import { Export, Filer, NfsServer } from '../model/elements.ts';
 import { nfsHostOf } from '../model/nfsHosts.ts';
 import { placesOfServing } from '../simulation/serving.ts';
@@ -11,7 +11,7 @@ import { placesOfServing } from '../simulation/serving.ts';
 export const layers: readonly DiagramLayer[] = [];
 
 /** Draws the elements of this kind: filers with their exports inside, and our own NFS servers where they run now. */
-export function diagram(context: ViewContext): readonly DiagramPart[] {
+export function diagram(context: DrawContext): readonly DiagramPart[] {
   const { index } = context;
   return [
     ...index.all(Filer).map((filer): DiagramPart => ({
@@ -23,13 +23,13 @@ export function diagram(context: ViewContext): readonly DiagramPart[] {
       order: filer.order,
       keepEmpty: true,
     })),
-    ...index.all(Filer).flatMap((filer) => drawAddress({ ...filer, elementId: filer.id, ownerId: filer.id }, index)),
+    ...index.all(Filer).flatMap((filer) => drawAddress({ ...filer, elementId: filer.id, ownerId: filer.id }, context)),
     ...index.all(NfsServer).flatMap((server) => drawServer(server, context)),
     ...index.all(Export).flatMap((item) => drawExport(item, context)),
   ];
 }
 
-function drawServer(server: NfsServer, context: ViewContext): DiagramPart[] {
+function drawServer(server: NfsServer, context: DrawContext): DiagramPart[] {
   const mount = context.index.find(Mount, server.mountId);
   return [
     {
@@ -44,7 +44,7 @@ function drawServer(server: NfsServer, context: ViewContext): DiagramPart[] {
   ];
 }
 
-function drawExport(item: Export, context: ViewContext): DiagramPart[] {
+function drawExport(item: Export, context: DrawContext): DiagramPart[] {
   const box: DiagramPart = {
     part: 'box',
     elementId: item.id,

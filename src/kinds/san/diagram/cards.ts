@@ -1,25 +1,19 @@
 import type { ElementId } from '../../../core/model/element.ts';
 import { groupBy } from '../../../core/model/groupBy.ts';
 import type { CardDiagramPart, RowState } from '../../../diagram/model/cardParts.ts';
-import { isLayerShown, Network, sizeDetail } from '../../common/index.ts';
-import type { ViewContext } from '../../contract/kind.ts';
+import { isLayerShown, sizeDetail } from '../../common/index.ts';
+import type { DrawContext } from '../../contract/kind.ts';
 import { Lun, SanArray, SanController, SanPath, SanSwitch } from '../model/elements.ts';
 import { isAlive } from '../model/sanPaths.ts';
 
 const LAYER = 'san-paths';
 
 /** An array is a card with its controllers and LUNs. Each switch is a card with a color that its paths share. */
-export function cards(context: ViewContext): readonly CardDiagramPart[] {
+export function cards(context: DrawContext): readonly CardDiagramPart[] {
   const { index } = context;
   const switches = index.all(SanSwitch);
   // An iSCSI fabric has the color of its network.
-  const networkIds = index.all(Network).map((network) => network.id);
-  const colors = new Map(
-    switches.map(({ id, networkId }, at) => [
-      id,
-      networkId === undefined ? networkIds.length + at : networkIds.indexOf(networkId),
-    ]),
-  );
+  const colors = new Map(switches.map(({ id, networkId }) => [id, context.colorOf(networkId ?? id)]));
   return [
     ...index.all(SanArray).map(({ id, name, transport, order, siteId }): CardDiagramPart => ({
       part: 'card',
@@ -41,12 +35,12 @@ export function cards(context: ViewContext): readonly CardDiagramPart[] {
       section: 'disk',
       icon: 'lun',
       label: name,
-      details: sizeDetail(size, index),
+      details: sizeDetail(size, context),
     })),
   ];
 }
 
-function switchParts(item: SanSwitch, color: number, { index, simulation }: ViewContext): CardDiagramPart[] {
+function switchParts(item: SanSwitch, color: number, { index, simulation }: DrawContext): CardDiagramPart[] {
   const { id, name, order, siteId } = item;
   const paths = index.by(SanPath, 'switchId', id);
   const works = (path: SanPath): boolean => isAlive(path, { index, failed: simulation.failed });
@@ -100,8 +94,9 @@ function pathState(working: number, all: number): RowState {
 function controllerRow(
   { id, arrayId, name, port }: SanController,
   colors: ReadonlyMap<ElementId, number>,
-  { index }: ViewContext,
+  context: DrawContext,
 ): CardDiagramPart {
+  const { index } = context;
   const [switchId, ...others] = new Set(index.by(SanPath, 'controllerId', id).map((path) => path.switchId));
   return {
     part: 'row',
@@ -110,8 +105,8 @@ function controllerRow(
     section: 'fact',
     icon: 'controller',
     label: name,
-    details: isLayerShown('addresses', index) ? [port] : [],
-    color: others.length === 0 && isLayerShown(LAYER, index) ? colors.get(switchId ?? '') : undefined,
+    details: isLayerShown('addresses', context) ? [port] : [],
+    color: others.length === 0 && isLayerShown(LAYER, context) ? colors.get(switchId ?? '') : undefined,
   };
 }
 

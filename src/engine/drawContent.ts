@@ -1,0 +1,113 @@
+import { lazyObject, once } from '../core/lazy.ts';
+import type { ElementId } from '../core/model/element.ts';
+import { resolveCards } from '../diagram/cards/resolveCards.ts';
+import { elementsIn, type CardDiagram } from '../diagram/model/cardDiagram.ts';
+import type { Diagram, DiagramBox, DiagramMark, DiagramPart, DiagramStatus } from '../diagram/model/diagram.ts';
+import { nestParts } from '../diagram/model/nestParts.ts';
+import { placeArrows } from '../diagram/model/placeArrows.ts';
+import { reverseArrows } from '../diagram/model/reverseArrows.ts';
+import type { DrawContext, Kind } from '../kinds/contract/kind.ts';
+import { cardOrder } from './cardOrder.ts';
+import { collectNotes, type ElementNote } from './collectNotes.ts';
+
+/** What the kinds draw for a design or for one independent group, without findings. Each property is computed on first use. */
+export interface DiagramContent {
+  readonly context: DrawContext;
+  readonly name: string;
+  /** False if every part is in a hidden layer. */
+  readonly hasVisibleParts: boolean;
+  readonly status: Diagram['status'];
+  readonly docs: DocsContent;
+  readonly cards: Pick<CardDiagram, 'cards' | 'frames' | 'links'>;
+  readonly notes: readonly ElementNote[];
+}
+
+interface DocsContent extends Pick<Diagram, 'groups' | 'boxes' | 'arrows' | 'stacks' | 'fillers'> {
+  readonly drawn: ReadonlySet<ElementId>;
+}
+
+/** Collects the parts of all kinds. The result does not depend on the order of the elements in the file. */
+export function drawContent(kinds: readonly Kind[], context: DrawContext): DiagramContent {
+  const hiddenLayers = new Set(context.settings.hiddenLayers);
+  const isShown = (part: object): boolean => !('layer' in part && hiddenLayers.has(String(part.layer)));
+  const perKind = once(() => kinds.map((kind) => ({ kind, parts: kind.diagram(context) })));
+  const parts = once(() => perKind().flatMap((entry) => entry.parts));
+  const cardParts = once(() => kinds.flatMap((kind) => kind.cards(context)));
+  const isNamed = (entry: ReturnType<typeof perKind>[number]): boolean =>
+    entry.kind.graphName !== undefined && entry.parts.some((part) => part.part !== 'mark');
+  const content: DiagramContent = lazyObject<DiagramContent>({
+    context: () => context,
+    name: () => perKind().findLast(isNamed)?.kind.graphName ?? 'design',
+    hasVisibleParts: () => parts().some(isShown) || cardParts().some(isShown),
+    status: () =>
+      mergeStatus(
+        parts().filter((part) => part.part === 'mark'),
+        context,
+      ),
+    docs: () => drawDocsContent(parts().filter(isShown), hiddenLayers, context.settings.direction),
+    cards: () =>
+      resolveCards({
+        parts: cardParts(),
+        standIns: parts().filter((part) => part.part === 'stand-in'),
+        status: content.status,
+        hiddenLayers,
+        sortKeyOf: cardOrder(cardParts(), context),
+      }),
+    notes: () =>
+      collectNotes(context.index, (style) =>
+        style === 'docs'
+          ? { drawn: content.docs.drawn, parts: parts() }
+          : { drawn: elementsIn(content.cards), parts: cardParts() },
+      ),
+  });
+  return content;
+}
+
+function drawDocsContent(
+  parts: readonly DiagramPart[],
+  hidden: ReadonlySet<string>,
+  direction: Diagram['direction'],
+): DocsContent {
+  const marks = parts.filter((part) => part.part === 'mark');
+  const wishes = new Map(
+    marks.flatMap((mark) => (mark.inside === undefined ? [] : [[mark.elementId, mark.inside] as const])).reverse(),
+  );
+  const nesting = nestParts(
+    parts.filter((part) => part.part === 'group'),
+    parts.filter((part) => part.part === 'box').map((box) => withoutHiddenDetail(box, hidden)),
+    wishes,
+  );
+  const homes = new Map(nesting.boxes.map((box) => [box.elementId, box.parentId]));
+  const arrows = placeArrows(
+    parts.filter((part) => part.part === 'arrow'),
+    parts.filter((part) => part.part === 'stand-in'),
+    nesting,
+  );
+  const lines = direction === 'LR' ? reverseArrows(arrows, nesting) : arrows;
+  return {
+    ...nesting,
+    arrows: lines,
+    stacks: parts
+      .filter((part) => part.part === 'stack')
+      .filter(({ elementIds: [upper, lower] }) => homes.has(upper) && homes.get(upper) === homes.get(lower)),
+    fillers: parts
+      .filter((part) => part.part === 'filler')
+      .filter(({ below, groupId }) => homes.get(below) === groupId),
+    drawn: new Set([...nesting.groups, ...nesting.boxes, ...lines].map(({ elementId }) => elementId)),
+  };
+}
+
+function withoutHiddenDetail({ detailLayer, ...box }: DiagramBox, hidden: ReadonlySet<string>): DiagramBox {
+  if (detailLayer === undefined || !hidden.has(detailLayer)) return box;
+  const { detail: _detail, ...rest } = box;
+  return rest;
+}
+
+function mergeStatus(marks: readonly DiagramMark[], { simulation }: DrawContext): Diagram['status'] {
+  const status = new Map<ElementId, DiagramStatus>();
+  const add = (id: ElementId, more: DiagramStatus): unknown => status.set(id, { ...status.get(id), ...more });
+  for (const { part: _part, elementId, inside: _inside, ...mark } of marks) add(elementId, mark);
+  for (const id of simulation.failed) add(id, { failed: true });
+  for (const id of simulation.fenced) add(id, { fenced: true });
+  return status;
+}

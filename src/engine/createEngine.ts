@@ -13,6 +13,7 @@ import type { Finding, Rule } from '../core/rules/rule.ts';
 import type { StorageLayers } from '../core/storage/offer.ts';
 import type { CanvasTree } from '../diagram/canvas/canvasTree.ts';
 import type { Diagram } from '../diagram/model/diagram.ts';
+import type { SectionedDiagram } from '../diagram/model/sections.ts';
 import type { DotGraph } from '../formats/dot/dotGraph.ts';
 import type { Draft } from '../import/draft.ts';
 import { createDraftBuilder } from '../import/draftBuilder.ts';
@@ -29,6 +30,7 @@ import { createCanvas } from './createCanvas.ts';
 import { describeTopology, type DescriptionSection } from './describeTopology.ts';
 import { drawDiagram } from './drawDiagram.ts';
 import { drawPart } from './drawPart.ts';
+import { createSectionDrawer } from './drawSections.ts';
 import { fieldVerdict } from './fieldVerdict.ts';
 import { withFollowUpEdits } from './withFollowUpEdits.ts';
 
@@ -55,6 +57,8 @@ export interface Engine extends Clipboard, DesignEditor {
   checkGroup(group: GroupAnalysis): void;
   /** The diagram of an analysis; the same arguments give the same object. If `findings` are passed, no rule runs. */
   draw(analysis: Analysis, findings?: readonly Finding[]): Diagram;
+  /** The same without findings, in sections that are reused across edits. */
+  drawSections(analysis: Analysis): SectionedDiagram;
   /** The same for a small picture, which shows no findings: nothing is judged for it. */
   drawSmall(design: Design): Diagram;
   /** The part of the picture that is about some elements; undefined if nothing of them is drawn. */
@@ -159,6 +163,7 @@ export function createEngine(
     analyze,
     checkGroup: (group) => void checker().checkGroup(group),
     draw,
+    drawSections: createSectionDrawer(kinds),
     drawSmall: (design) => drawDiagram(kinds, analyze(design).view, design, []),
     drawPart: (analysis, ids) => drawPart(draw(analysis), analysis.index, ids),
     tell: (analysis) => describeTopology(kinds, analysis, draw(analysis)),

@@ -8,7 +8,7 @@ import { placeFindings, withWorst } from '../diagram/model/placeFindings.ts';
 import type { DrawContext, Kind, ViewContext } from '../kinds/contract/kind.ts';
 import { numberNotes } from './collectNotes.ts';
 import { drawContent, type DiagramContent } from './drawContent.ts';
-import { seriesColors } from './seriesColors.ts';
+import { coloredTypes, seriesColors, type SeriesColors } from './seriesColors.ts';
 
 /** The diagram of a whole design in the state that `view` holds. A style is computed when it is first read. */
 export function drawDiagram(
@@ -17,11 +17,12 @@ export function drawDiagram(
   design: Design,
   findings: readonly Finding[],
 ): Diagram {
-  const content = drawContent(kinds, drawContext(view, design.view, seriesColors(kinds, [view.index])));
+  const content = drawContent(kinds, drawContext(view, design.view, seriesColors(coloredTypes(kinds), [view.index])));
   return toDiagram(content, design.title, numberNotes(design, content.notes), findings);
 }
 
-export function drawContext(view: ViewContext, settings: ViewSettings, colorOf: DrawContext['colorOf']): DrawContext {
+export function drawContext(view: ViewContext, settings: ViewSettings, colors: SeriesColors): DrawContext {
+  const colorOf: DrawContext['colorOf'] = (id) => colors.get(id ?? '') ?? 0;
   const { index, paths, simulation, managed, managers, offerOf, afterLossOf } = view;
   return { index, paths, simulation, managed, managers, offerOf, afterLossOf, settings, colorOf };
 }

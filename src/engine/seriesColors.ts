@@ -1,11 +1,20 @@
 import { bySiblingOrder, type DesignIndex } from '../core/model/designIndex.ts';
-import type { DrawContext, Kind } from '../kinds/contract/kind.ts';
+import type { ElementBase, ElementId, ElementType } from '../core/model/element.ts';
+import type { Kind } from '../kinds/contract/kind.ts';
 
-/** Numbers the elements that have a color of their own, by type and then in sibling order. The indexes cover one design. */
-export function seriesColors(kinds: readonly Kind[], indexes: readonly DesignIndex[]): DrawContext['colorOf'] {
-  const colored = kinds
-    .flatMap((kind) => kind.coloredTypes ?? [])
-    .flatMap((type) => [...new Set(indexes.flatMap((index) => index.all(type)))].sort(bySiblingOrder));
-  const colors = new Map(colored.map(({ id }, at) => [id, at]));
-  return (id) => colors.get(id ?? '') ?? 0;
+/** The position of each colored element in the palette's series. */
+export type SeriesColors = ReadonlyMap<ElementId, number>;
+
+export function coloredTypes(kinds: readonly Kind[]): readonly ElementType[] {
+  return kinds.flatMap((kind) => kind.coloredTypes ?? []);
+}
+
+/** Numbers the elements by type, and then in sibling order. Together the indexes cover one design. */
+export function seriesColors(types: readonly ElementType[], indexes: readonly DesignIndex[]): SeriesColors {
+  const colored = types.flatMap((type) => {
+    const elements = new Set<ElementBase>();
+    for (const index of indexes) for (const element of index.all(type)) elements.add(element);
+    return [...elements].sort(bySiblingOrder);
+  });
+  return new Map(colored.map(({ id }, at) => [id, at]));
 }

@@ -46,7 +46,7 @@ describe("places are those of Graphviz's own SVG", () => {
     const nodes = [...plain.matchAll(/^node "?([^" ]+)"? (\S+) (\S+) (\S+) (\S+)/gm)];
     expect(nodes.map((match) => match[1]!).sort()).toEqual(job?.needs.boxes.toSorted());
     for (const [, name = '', ...numbers] of nodes) {
-      const { x, y, width, height } = layout.boxes[name]!;
+      const { x, y, width, height } = layout.boxes[job?.boxIds?.[job.needs.boxes.indexOf(name)] ?? '']!;
       [x + width / 2, layout.height - y - height / 2, width, height].forEach((value, at) =>
         expect(value).toBeCloseTo(72 * Number(numbers[at]), 1),
       );

@@ -1,9 +1,11 @@
 import { memoize } from '../../core/lazy.ts';
 import { isA, type ElementBase, type ElementId } from '../../core/model/element.ts';
 import { placementOf } from '../../core/model/simulationState.ts';
-import type { DiagramMark } from '../../diagram/model/diagram.ts';
+import type { DiagramStatus } from '../../diagram/model/diagram.ts';
 import type { GroupAnalysis } from '../../engine/analysis.ts';
 import type { Analysis } from '../../engine/createEngine.ts';
+import { drawContent } from '../../engine/drawContent.ts';
+import { drawContext } from '../../engine/drawDiagram.ts';
 import { engine } from '../../engine/editorEngine.ts';
 import { primariesOf, Replica, Resource } from '../../kinds/drbd/index.ts';
 
@@ -54,15 +56,12 @@ export function findingLabels(count = 0): string[] {
   return count === 0 ? [] : [`${count} ${count === 1 ? 'finding' : 'findings'}`];
 }
 
-const marksOf = memoize((group: GroupAnalysis): ReadonlyMap<ElementId, DiagramMark> => {
-  const marks = new Map<ElementId, DiagramMark>();
-  for (const part of engine.kinds.flatMap((kind) => kind.diagram(group.view))) {
-    if (part.part === 'mark') marks.set(part.elementId, { ...marks.get(part.elementId), ...part });
-  }
-  return marks;
-});
+/** Neither the view settings nor the colors affect the status. */
+const marksOf = memoize(
+  (group: GroupAnalysis) => drawContent(engine.kinds, drawContext(group.view, group.design.view, new Map())).status,
+);
 
-function markedRole(mark: DiagramMark | undefined, { design }: Analysis): string | undefined {
+function markedRole(mark: DiagramStatus | undefined, { design }: Analysis): string | undefined {
   if (mark?.isSecondary === true) return 'secondary';
   return design.view.titles === 'roles' ? (mark?.roleTitle ?? mark?.role) : mark?.role;
 }

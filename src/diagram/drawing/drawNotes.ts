@@ -9,11 +9,11 @@ const PARAGRAPH_GAP = 4;
 const MEASURE = { least: 280, most: 640 } as const;
 
 /** Adds the notes below a diagram of the given size. */
-export function addNotes(
-  drawing: Drawing,
+export function addNotes<T extends Pick<Drawing, 'view' | 'ink' | 'description' | 'items'>>(
+  drawing: T,
   notes: readonly string[],
   size: { readonly width: number; readonly height: number },
-): Drawing {
+): T {
   if (notes.length === 0) return drawing;
   const measure = Math.min(MEASURE.most, Math.max(MEASURE.least, size.width));
   let y = size.height + 12;

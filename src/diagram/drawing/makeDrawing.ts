@@ -1,3 +1,4 @@
+import { arrangeCards } from '../cards/arrangeCards.ts';
 import type { Layout } from '../layout/layout.ts';
 import { placeScene } from '../layout/placeScene.ts';
 import { boundsOf, moveScene, type Rect } from '../layout/scene.ts';
@@ -12,7 +13,7 @@ import { addNotes } from './drawNotes.ts';
 import { drawScene } from './drawScene.ts';
 
 /** Space around the diagram, in points; 4 is what Graphviz leaves. */
-const MARGIN: Readonly<Record<DrawingStyle, number>> = { docs: 4, workbench: 16 };
+export const MARGIN: Readonly<Record<DrawingStyle, number>> = { docs: 4, workbench: 16 };
 
 /** Turns a layout into shapes. Parts that the layout does not know, because it is stale, are left out. */
 export function makeDrawing(layout: Layout, diagram: Diagram, appearance: DiagramAppearance): Drawing {
@@ -22,7 +23,7 @@ export function makeDrawing(layout: Layout, diagram: Diagram, appearance: Diagra
   const isDocs = style === 'docs';
   const { items, size } = isDocs
     ? { items: drawDocs(layout, diagram, palette), size: layout }
-    : drawWorkbench(layout, diagram, palette, appearance);
+    : drawWorkbench(layout, diagram, palette);
   const drawing: Drawing = {
     view: { x: -margin, y: -margin, width: size.width + 2 * margin, height: size.height + 2 * margin },
     title: diagram.title,
@@ -38,16 +39,15 @@ function drawWorkbench(
   layout: Layout,
   { cards, lines = 'curved', frames }: Diagram,
   palette: Palette,
-  { findings }: DiagramAppearance,
 ): { readonly items: readonly DrawingItem[]; readonly size: Rect } {
-  const scene = placeScene(cards, layout, lines === 'straight' ? 'straight' : 'orthogonal');
+  const scene = placeScene(arrangeCards(cards), layout, lines);
   const size = boundsOf(scene);
   const items = drawScene(moveScene(scene, -size.x, -size.y), {
     palette,
     isOutlined: frames === 'outlined',
     isRounded: lines === 'curved',
     findings: cards.findings,
-    hasBadges: findings !== 'apart',
+    hasBadges: true,
   });
   return { items, size };
 }

@@ -5,28 +5,43 @@ const GAP = 24;
 /** Parts are laid in rows until the picture is about this much wider than high. */
 const RATIO = 1.6;
 
+/** Where each part begins, and the size of the whole. */
+export interface Packing extends Pick<Layout, 'width' | 'height'> {
+  readonly origins: readonly Point[];
+}
+
 /**
- * Puts the layouts of the parts of a picture side by side, in rows, in their order. Reading order is kept rather than
- * space saved, so that an edit in one part leaves the others near their places.
+ * Puts the parts of a diagram side by side, in rows, in their order. Reading order is kept rather than space saved, so that
+ * an edit in one part leaves the others near their places.
  */
-export function packLayouts(parts: readonly Layout[]): Layout {
-  const [only] = parts;
-  if (only && parts.length === 1) return only;
+export function packParts(parts: readonly Pick<Layout, 'width' | 'height'>[]): Packing {
   const area = parts.reduce((sum, part) => sum + (part.width + GAP) * (part.height + GAP), 0);
-  const widest = Math.max(0, ...parts.map((part) => part.width), Math.sqrt(area * RATIO));
-  const packed = { boxes: {}, groups: {}, arrows: {} } as Pick<Layout, 'boxes' | 'groups' | 'arrows'>;
+  const widest = parts.reduce((most, part) => Math.max(most, part.width), Math.sqrt(area * RATIO));
   let [x, y, rowHeight, width] = [0, 0, 0, 0];
-  for (const part of parts) {
+  const origins = parts.map((part): Point => {
     if (x > 0 && x + part.width > widest) [x, y, rowHeight] = [0, y + rowHeight + GAP, 0];
-    const moved = moveLayout(part, x, y);
-    Object.assign(packed.boxes, moved.boxes);
-    Object.assign(packed.groups, moved.groups);
-    Object.assign(packed.arrows, moved.arrows);
+    const origin: Point = [x, y];
     width = Math.max(width, x + part.width);
     rowHeight = Math.max(rowHeight, part.height);
     x += part.width + GAP;
-  }
-  return { width, height: y + rowHeight, ...packed };
+    return origin;
+  });
+  return { width, height: y + rowHeight, origins };
+}
+
+/** One layout from those of the parts. */
+export function packLayouts(parts: readonly Layout[]): Layout {
+  const [only] = parts;
+  if (only && parts.length === 1) return only;
+  const { width, height, origins } = packParts(parts);
+  const packed = { boxes: {}, groups: {}, arrows: {} } as Pick<Layout, 'boxes' | 'groups' | 'arrows'>;
+  parts.forEach((part, at) => {
+    const moved = moveLayout(part, ...(origins[at] ?? [0, 0]));
+    Object.assign(packed.boxes, moved.boxes);
+    Object.assign(packed.groups, moved.groups);
+    Object.assign(packed.arrows, moved.arrows);
+  });
+  return { width, height, ...packed };
 }
 
 function moveLayout(layout: Layout, dx: number, dy: number): Pick<Layout, 'boxes' | 'groups' | 'arrows'> {

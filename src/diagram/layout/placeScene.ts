@@ -1,7 +1,6 @@
 import { groupBy } from '../../core/model/groupBy.ts';
-import { arrangeCards } from '../cards/arrangeCards.ts';
-import type { EdgeEnd } from '../cards/arrangement.ts';
-import type { CardDiagram } from '../model/cardDiagram.ts';
+import type { Arrangement, EdgeEnd } from '../cards/arrangement.ts';
+import type { Diagram } from '../model/diagram.ts';
 import { PORT_PITCH } from './lanes.ts';
 import type { Layout, LayoutBox, Point } from './layout.ts';
 import { assignTracks, spread } from './routing.ts';
@@ -18,9 +17,9 @@ import {
 } from './tierGraph.ts';
 
 /** Draws the blocks where Graphviz put them and routes the edges. A part that the layout does not know is left out. */
-export function placeScene(diagram: CardDiagram, layout: Layout, lines: 'orthogonal' | 'straight'): Scene {
+export function placeScene(parts: readonly Arrangement[], layout: Layout, style: Diagram['lines']): Scene {
   return joinScenes(
-    arrangeCards(diagram).flatMap((part) => {
+    parts.flatMap((part) => {
       const graph = tierGraph(part);
       const boxes = new Map<TierNode, LayoutBox>();
       for (const node of graph.nodes) {
@@ -28,7 +27,7 @@ export function placeScene(diagram: CardDiagram, layout: Layout, lines: 'orthogo
         if (!box) return [];
         boxes.set(node, box);
       }
-      return [placePart(graph, boxes, lines)];
+      return [placePart(graph, boxes, style === 'straight' ? 'straight' : 'orthogonal')];
     }),
   );
 }

@@ -27,6 +27,22 @@ export function legendOf(diagram: Diagram, style: DrawingStyle): readonly Legend
   return style === 'docs' ? docsLegend(diagram) : cardsLegend(diagram.cards);
 }
 
+/** The legend of a diagram from those of its sections, and from the severities of its findings. */
+export function joinLegends(legends: readonly (readonly LegendEntry[])[], severities: ReadonlySet<string>): LegendEntry[] {
+  const entries = new Map(legends.flat().map((entry) => [entry.sample, entry]));
+  const samples: readonly LegendEntry['sample'][] = [
+    'active',
+    ...TONES.map(([, { sample }]) => sample),
+    'failed',
+    ...LINES.map(({ sample }) => sample),
+    'interrupted',
+  ];
+  return [
+    ...samples.flatMap((sample) => entries.get(sample) ?? []),
+    ...FINDINGS.filter(({ sample }) => severities.has(sample)),
+  ];
+}
+
 const STATES: readonly (readonly [LegendEntry['sample'], string, (status: DiagramStatus) => boolean])[] = [
   ['active', 'active server', ({ role, failed }) => role === 'active' && failed !== true],
   ['read-write', 'read-write or running', ({ access, failed }) => access === 'read-write' && failed !== true],

@@ -1,6 +1,7 @@
 import type { Result } from '../../core/result.ts';
 import type { Layout } from '../../diagram/layout/layout.ts';
 import type { LayoutJob } from '../../diagram/layout/layoutJobs.ts';
+import type { FindLayout } from './storedLayouts.ts';
 
 /** Parts of pictures that are remembered; a design of 1,000 servers has about 500. */
 const MAX_LAYOUTS = 2000;
@@ -15,11 +16,13 @@ export interface LayoutCache {
   learn(jobs: readonly LayoutJob[], layouts: readonly Result<Layout, string>[]): string | undefined;
 }
 
-/** An empty cache. When it is full, what was not used for the longest time is forgotten. */
-export function createLayoutCache(): LayoutCache {
+/** A cache in front of the stored layouts. When it is full, what was not used for the longest time is forgotten. */
+export function createLayoutCache(findStored?: FindLayout): LayoutCache {
   const known = new Map<string, Layout>();
-  const use = (dot: string): Layout | undefined => {
-    const layout = known.get(dot);
+  const use = (job: LayoutJob): Layout | undefined => {
+    const { dot, solution } = job;
+    if (solution) return solution;
+    const layout = known.get(dot) ?? findStored?.(job);
     if (layout) {
       known.delete(dot);
       known.set(dot, layout);
@@ -28,11 +31,11 @@ export function createLayoutCache(): LayoutCache {
   };
   return {
     missing: (jobs) => {
-      const open = jobs.filter((job) => !job.solution && !known.has(job.dot));
+      const open = jobs.filter((job) => !use(job));
       return [...new Map(open.map((job) => [job.dot, job])).values()];
     },
     all: (jobs) => {
-      const layouts = jobs.map((job) => job.solution ?? use(job.dot));
+      const layouts = jobs.map(use);
       return layouts.every((layout) => layout !== undefined) ? layouts : undefined;
     },
     learn: (jobs, layouts) => {

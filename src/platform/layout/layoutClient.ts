@@ -6,6 +6,7 @@ import { createLatestQueue } from '../workers/latestQueue.ts';
 import { createWorkerPool, type WorkerPort } from '../workers/workerPool.ts';
 import { createLayoutCache } from './layoutCache.ts';
 import type { LayoutRequest, LayoutResponse } from './layoutMessages.ts';
+import type { FindLayout } from './storedLayouts.ts';
 
 /** A layout that takes longer, in milliseconds, is given up and its worker replaced. */
 export const LAYOUT_TIMEOUT_MS = 5000;
@@ -33,8 +34,8 @@ export interface LayoutClient {
 }
 
 /** Makes a client over workers that `spawn` starts. A spare one stands by where a layout takes long. */
-export function createLayoutClient(spawn: () => LayoutPort): LayoutClient {
-  const cache = createLayoutCache();
+export function createLayoutClient(spawn: () => LayoutPort, findStored?: FindLayout): LayoutClient {
+  const cache = createLayoutCache(findStored);
   const pool = createWorkerPool(spawn, { spareAfter: SLOW_LAYOUT });
   const queue = createLatestQueue(pool, {
     longest: LAYOUT_TIMEOUT_MS,

@@ -1,7 +1,35 @@
+import { once } from '../../core/lazy.ts';
+import type { Layout } from '../../diagram/layout/layout.ts';
+import type { LayoutJob } from '../../diagram/layout/layoutJobs.ts';
+import { savePreference } from '../persistence/preferences.ts';
 import { createLayoutClient, type LayoutPort } from './layoutClient.ts';
+import { printLayouts, readLayouts } from './storedLayouts.ts';
+import templateLayouts from './templateLayouts.json?raw';
 
-/** The one layout client of the page, shared by the figure on the screen, exports and DOT import. */
+const KEY = 'quorate-layouts';
+/** The URL of this module changes with the worker's code, so the layouts of another Graphviz version are not used. */
+const BUILD = `${import.meta.url}\n`;
+
+const storedLayouts = once(() => readLayouts([templateLayouts, savedLayouts()]));
+
+/** The one layout client of the page, shared by the diagram on the screen, exports and DOT import. */
 export const layoutService = createLayoutClient(
   // Vite finds the worker by exactly this expression.
   () => new Worker(new URL('./layoutWorker.ts', import.meta.url), { type: 'module' }) as unknown as LayoutPort,
+  (job) => storedLayouts()(job),
 );
+
+/** Saves the layouts of the open design, so that its diagram appears without Graphviz when the page is opened again. */
+export function saveLayouts(jobs: readonly LayoutJob[], layouts: readonly Layout[]): void {
+  const text = printLayouts(jobs, layouts);
+  if (text !== savedLayouts()) savePreference(KEY, BUILD + text);
+}
+
+function savedLayouts(): string {
+  try {
+    const text = localStorage.getItem(KEY) ?? '';
+    return text.startsWith(BUILD) ? text.slice(BUILD.length) : '';
+  } catch {
+    return '';
+  }
+}

@@ -1,13 +1,17 @@
-import { useMemo } from 'react';
-import type { Finding, Severity } from '../../../core/rules/rule.ts';
-import type { Drawing, DrawingItem } from '../../../diagram/drawing/drawing.ts';
-import type { Analysis } from '../../../engine/createEngine.ts';
-import { useFindings } from '../../state/findings/checkedAnalysis.ts';
-import { countByPlace, type FindingCount } from '../../state/findings/countByPlace.ts';
+import { memo } from 'react';
+import { createKeyedCache } from '../../../core/keyedCache.ts';
+import type { Severity } from '../../../core/rules/rule.ts';
+import type { DrawingItem } from '../../../diagram/drawing/drawing.ts';
+import { MARGIN } from '../../../diagram/drawing/makeDrawing.ts';
+import type { Point } from '../../../diagram/layout/layout.ts';
+import type { Rect } from '../../../diagram/layout/scene.ts';
+import type { DrawnTile, TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
+import type { FindingCount } from '../../state/findings/countByPlace.ts';
 import { formatSeverities } from '../../ui/severity.ts';
 import { testIds } from '../../ui/testIds.ts';
+import { badgesOf, type Badge } from './badgesOf.ts';
+import { touches } from './itemsInView.ts';
 import { placeBadges } from './placeBadges.ts';
-import { placeInDiagram } from './placeInDiagram.ts';
 
 const TONES: Readonly<Record<Severity, { readonly pill: string; readonly text: string; readonly sign: string }>> = {
   error: { pill: 'fill-bad-soft stroke-bad', text: 'fill-bad', sign: '×' },
@@ -25,62 +29,77 @@ const HEIGHT = 16;
  */
 export function DiagramBadges({
   drawing,
-  analysis,
+  area,
   scale,
 }: {
-  readonly drawing: Drawing;
-  readonly analysis: Analysis;
+  readonly drawing: TiledDrawing;
+  /** The part of the drawing that is rendered. */
+  readonly area: Rect;
   readonly scale: number;
 }) {
-  const all = useFindings();
-  const badges = useMemo(() => badgesOf(drawing, analysis, all), [drawing, analysis, all]);
-  // In steps, so that badges need not look for places at every turn of the wheel.
+  // In steps, so that badges need not be placed again at every turn of the wheel.
   const size = Math.min(Math.ceil(10 / scale) / 10, LARGEST);
-  const places = useMemo(
-    () =>
-      placeBadges(
-        drawing,
-        badges.map(({ item, findings }) => ({
-          item,
-          width: widthOf(wordsOf(findings)) * size,
-          height: HEIGHT * size,
-        })),
-      ),
-    [drawing, badges, size],
-  );
+  const tiles = drawing.tiles.filter((tile) => touches(area, tile, tile.bounds));
   return (
     <g aria-hidden="true">
-      {badges.map(({ item, findings }, at) => {
-        const { pill, text } = TONES[findings.worst];
-        const words = wordsOf(findings);
-        const width = widthOf(words);
-        return (
-          <g
-            key={item.key}
-            transform={`translate(${places[at]?.join(' ')}) scale(${size})`}
-            className="cursor-pointer"
-            data-test={testIds.findingsBadge}
-            data-badge={item.key}
-          >
-            <title>{`${formatSeverities(findings.bySeverity)}; click for details`}</title>
-            <rect
-              x={-width / 2}
-              y={-HEIGHT / 2}
-              width={width}
-              height={HEIGHT}
-              rx={8}
-              className={pill}
-              strokeWidth={1.1}
+      {tiles.flatMap((tile) => {
+        const badges = badgesOf(drawing, tile);
+        const places = placesOf(tile, badges, size);
+        return badges.flatMap(({ item, findings }, at) => {
+          const [x, y] = places[at] ?? [0, 0];
+          if (!touches(area, tile, { x, y, width: 0, height: 0 })) return [];
+          return (
+            <BadgePill
+              key={item.key}
+              itemKey={item.key}
+              tileId={tile.id}
+              transform={`translate(${tile.x + x} ${tile.y + y}) scale(${size})`}
+              worst={findings.worst}
+              words={wordsOf(findings)}
+              summary={formatSeverities(findings.bySeverity)}
             />
-            <text y={3.8} textAnchor="middle" fontSize={10.5} fontWeight="bold" className={text}>
-              {words}
-            </text>
-          </g>
-        );
+          );
+        });
       })}
     </g>
   );
 }
+
+const knownPlaces = createKeyedCache<readonly DrawingItem[], readonly Point[]>();
+
+function placesOf(tile: DrawnTile, badges: readonly Badge[], size: number): readonly Point[] {
+  if (badges.length === 0) return [];
+  const items = tile.items();
+  const sized = badges.map(({ item, findings }) => ({ item, width: widthOf(wordsOf(findings)) * size, height: HEIGHT * size }));
+  return knownPlaces(items, [size, ...sized.flatMap(({ item, width }) => [item, width])], () => {
+    const [{ x, y, width, height }, margin] = [tile.bounds, MARGIN.workbench];
+    const view = { x: x - margin, y: y - margin, width: width + 2 * margin, height: height + 2 * margin };
+    return placeBadges({ view, items }, sized);
+  });
+}
+
+interface PillProps {
+  readonly itemKey: string;
+  readonly tileId: string;
+  readonly transform: string;
+  readonly worst: Severity;
+  readonly words: string;
+  readonly summary: string;
+}
+
+const BadgePill = memo(function BadgePill({ itemKey, tileId, transform, worst, words, summary }: PillProps) {
+  const { pill, text } = TONES[worst];
+  const width = widthOf(words);
+  return (
+    <g transform={transform} className="cursor-pointer" data-test={testIds.findingsBadge} data-badge={itemKey} data-tile={tileId}>
+      <title>{`${summary}; click for details`}</title>
+      <rect x={-width / 2} y={-HEIGHT / 2} width={width} height={HEIGHT} rx={8} className={pill} strokeWidth={1.1} />
+      <text y={3.8} textAnchor="middle" fontSize={10.5} fontWeight="bold" className={text}>
+        {words}
+      </text>
+    </g>
+  );
+});
 
 function wordsOf({ worst, bySeverity, count }: FindingCount): string {
   const ofWorst = bySeverity[worst];
@@ -89,24 +108,4 @@ function wordsOf({ worst, bySeverity, count }: FindingCount): string {
 
 function widthOf(words: string): number {
   return 11 + words.length * 5.5;
-}
-
-interface Badge {
-  readonly item: DrawingItem;
-  readonly findings: FindingCount;
-}
-
-/** The badges of a figure: one for each item that stands for elements with findings. */
-export function badgesOf(drawing: Drawing, { index }: Analysis, findings: readonly Finding[]): Badge[] {
-  const items = new Map<string, DrawingItem>();
-  const counts = countByPlace(findings, (id) => {
-    const item = placeInDiagram(drawing, index, id);
-    if (!item) return [];
-    items.set(item.key, item);
-    return [item.key];
-  });
-  return [...counts].flatMap(([key, count]) => {
-    const item = items.get(key);
-    return item ? [{ item, findings: count }] : [];
-  });
 }

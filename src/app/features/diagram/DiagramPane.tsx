@@ -1,22 +1,17 @@
 import { ScrollText, Shapes as ShapesIcon } from 'lucide-react';
-import { useCallback, useEffect, useRef, type MouseEvent, type RefObject } from 'react';
+import { useCallback, useEffect, useMemo, useRef, type MouseEvent, type RefObject } from 'react';
 import type { ElementId } from '../../../core/model/element.ts';
-import type { Drawing } from '../../../diagram/drawing/drawing.ts';
 import { drawSample, SAMPLE } from '../../../diagram/legend/drawSample.ts';
-import { legendOf } from '../../../diagram/legend/legendOf.ts';
 import { paletteOf, type DiagramAppearance, type DrawingTheme } from '../../../diagram/model/theme.ts';
-import type { Analysis } from '../../../engine/createEngine.ts';
-import { engine } from '../../../engine/editorEngine.ts';
+import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
 import { showFindingsOf } from '../../commands/showFindingsOf.ts';
 import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { openMenu, useElementUi } from '../../state/elementUi.ts';
-import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { reportFirstDiagram } from '../../state/firstDiagram.ts';
 import { isFocusedElement } from '../../state/selection.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { activeTool } from '../../state/tool.ts';
-import { useAnalysis } from '../../state/useAnalysis.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
 import { isFramed } from '../../ui/isFramed.ts';
@@ -24,12 +19,11 @@ import { moveFocus } from '../../ui/moveFocus.ts';
 import { Skeleton } from '../../ui/Skeleton.tsx';
 import { useFullScreen } from '../../ui/useFullScreen.ts';
 import { useLongPress } from '../../ui/useLongPress.ts';
-import { badgesOf, DiagramBadges } from './DiagramBadges.tsx';
+import { badgesOf } from './badgesOf.ts';
 import { DiagramTools } from './DiagramTools.tsx';
 import { DiagramView } from './DiagramView.tsx';
 import { frameOf } from './frameOf.ts';
 import { FullScreenNotices } from './FullScreenNotices.tsx';
-import { placeInDiagram } from './placeInDiagram.ts';
 import { Shapes } from './Shapes.tsx';
 import { useDrawing } from './useDrawing.ts';
 import { useRegisteredView } from './useRegisteredView.ts';
@@ -39,8 +33,8 @@ import { useViewport, type ViewportControls } from './useViewport.ts';
 const EDGE = 2;
 
 /** What the colours, lines and marks mean that are in the figure now, and the way to the figure in words. */
-function DiagramLegend({ look }: { readonly look: DiagramAppearance }) {
-  const entries = legendOf(engine.draw(useAnalysis(), useFindings()), look.style);
+function DiagramLegend({ drawing, look }: { readonly drawing: TiledDrawing | undefined; readonly look: DiagramAppearance }) {
+  const entries = useMemo(() => drawing?.legend() ?? [], [drawing]);
   const palette = paletteOf(look.style, look.theme, look.contrast);
   const [width, height] = [SAMPLE.width + 2 * EDGE, SAMPLE.height + 2 * EDGE];
   return (
@@ -70,19 +64,17 @@ export function DiagramPane({
 }: {
   readonly theme: DrawingTheme;
   readonly contrast: 'normal' | 'more';
-  /** Nothing can be done to the elements, so that they have no menu. */
+  /** For the viewer: the elements have no menu, and no layout is saved. */
   readonly isFixed?: boolean;
 }) {
   const { style, hasLegend } = useDiagramStyle();
-  const { drawing, isStale, problem, retry } = useDrawing(style, theme, contrast === 'more');
+  const { drawing, isStale, problem, retry } = useDrawing({ style, theme, contrast }, !isFixed);
   const selection = useEditor((state) => state.selection);
-  const analysis = useAnalysis();
-  const findings = useFindings();
   const pane = useRef<HTMLDivElement>(null);
   const controls = useViewport(pane, drawing);
-  useSelectionInView(drawing, analysis, controls);
-  useRegisteredView(drawing, analysis, controls);
-  useFocusInDiagram(pane, drawing, analysis);
+  useSelectionInView(drawing, controls);
+  useRegisteredView(drawing, controls);
+  useFocusInDiagram(pane, drawing);
   const onSelect = useCallback((id: ElementId, isAdding: boolean) => select(nextSelection(id, isAdding)), []);
   useEffect(() => drawing && reportFirstDiagram(), [drawing]);
   useLongPress(pane, isFixed ? ignore : openLongPressMenu);
@@ -90,13 +82,13 @@ export function DiagramPane({
     // Ignore buttons activated by keyboard, and the end of the long press that opened the menu.
     if (detail === 0 || useElementUi.getState().menu) return;
     const isAdding = shiftKey || ctrlKey || metaKey;
-    if (drawing && showClickedFindings(target, badgesOf(drawing, analysis, findings))) return;
+    if (drawing && showClickedFindings(target, drawing)) return;
     const id = elementAt(target)?.getAttribute('data-element');
     if (id) onSelect(id, isAdding);
     else if (!isAdding) select([]);
   };
   const isFull = useFullScreen();
-  const isEmpty = drawing !== undefined && drawing.items.length === 0 && !isStale;
+  const isEmpty = drawing !== undefined && drawing.tiles.length === 0 && !isStale;
   return (
     <div className="flex h-full min-h-0 flex-col" aria-busy={isStale && problem === undefined}>
       <DiagramTools style={style} controls={controls} />
@@ -109,11 +101,7 @@ export function DiagramPane({
       >
         {drawing && !isEmpty ? (
           <div className={`h-full transition-opacity delay-150 ${isStale ? 'opacity-50' : ''}`}>
-            <DiagramView drawing={drawing} controls={controls} selection={selection} onSelect={onSelect}>
-              {style === 'workbench' && (
-                <DiagramBadges drawing={drawing} analysis={analysis} scale={controls.viewport.scale} />
-              )}
-            </DiagramView>
+            <DiagramView drawing={drawing} controls={controls} selection={selection} onSelect={onSelect} hasBadges={style === 'workbench'} />
           </div>
         ) : null}
         {!drawing && problem === undefined ? <Skeleton label="Laying out the diagram" /> : null}
@@ -132,7 +120,7 @@ export function DiagramPane({
           </div>
         )}
       </div>
-      {hasLegend && !isEmpty && <DiagramLegend look={{ style, theme, contrast }} />}
+      {hasLegend && !isEmpty && <DiagramLegend drawing={drawing} look={{ style, theme, contrast }} />}
     </div>
   );
 }
@@ -140,9 +128,10 @@ export function DiagramPane({
 const ignore = (): void => {};
 
 /** True if the click was on a badge, whose findings are then shown. */
-function showClickedFindings(target: EventTarget, badges: ReturnType<typeof badgesOf>): boolean {
-  const key = target instanceof Element ? target.closest('[data-badge]')?.getAttribute('data-badge') : undefined;
-  const badge = badges.find(({ item }) => item.key === key);
+function showClickedFindings(target: EventTarget, drawing: TiledDrawing): boolean {
+  const pill = target instanceof Element ? target.closest('[data-badge]') : null;
+  const tile = pill && drawing.tiles.find(({ id }) => id === pill.getAttribute('data-tile'));
+  const badge = tile && badgesOf(drawing, tile).find(({ item }) => item.key === pill.getAttribute('data-badge'));
   if (!badge) return false;
   showFindingsOf(badge.item.elementId, badge.findings.elementIds);
   return true;
@@ -178,8 +167,7 @@ function openLongPressMenu(target: EventTarget, at: { readonly x: number; readon
  */
 function useFocusInDiagram(
   pane: RefObject<HTMLElement | null>,
-  drawing: Drawing | undefined,
-  { index }: Analysis,
+  drawing: TiledDrawing | undefined,
 ): void {
   const selection = useEditor((state) => state.selection);
   useEffect(() => {
@@ -187,18 +175,18 @@ function useFocusInDiagram(
     const id = pane.current?.contains(focused) === true ? focused?.getAttribute('data-element') : undefined;
     const [first] = selection;
     if (!drawing || !id || first === undefined || selection.includes(id) || isFocusedElement(id)) return;
-    const item = placeInDiagram(drawing, index, first);
+    const item = drawing.locate(first)?.item;
     if (!item || item.elementId === id) return;
     moveFocus(() => pane.current?.querySelector<SVGElement>(`[data-element="${CSS.escape(item.elementId)}"]`)?.focus());
-  }, [pane, drawing, index, selection]);
+  }, [pane, drawing, selection]);
 }
 
 /** What is selected elsewhere is brought into view in the figure, too; what stands for it, if it is not drawn itself. */
-function useSelectionInView(drawing: Drawing | undefined, { index }: Analysis, { show }: ViewportControls): void {
+function useSelectionInView(drawing: TiledDrawing | undefined, { show }: ViewportControls): void {
   const selectedId = useEditor((state) => state.selection[0]);
   useEffect(() => {
     if (!drawing || selectedId === undefined) return;
-    const item = placeInDiagram(drawing, index, selectedId);
+    const item = drawing.locate(selectedId);
     const frame = item && frameOf(item);
     if (frame) show(frame);
     // Only a new selection moves the figure, not every change of it.

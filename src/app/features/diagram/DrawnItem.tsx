@@ -4,22 +4,11 @@ import type { DrawingItem } from '../../../diagram/drawing/drawing.ts';
 import { sameItem } from './sameItem.ts';
 import { Shapes } from './Shapes.tsx';
 
-const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
-
-/** Moves the focus to the next or previous element of the figure with an arrow key. True if it did. */
-function navigateDiagram(event: KeyboardEvent<SVGGElement>): boolean {
-  const step = STEPS[event.key];
-  if (step === undefined || event.altKey || event.ctrlKey || event.metaKey) return false;
-  const all = [...(event.currentTarget.ownerSVGElement?.querySelectorAll<SVGGElement>('[role=button]') ?? [])];
-  const next = all[(all.indexOf(event.currentTarget) + step + all.length) % all.length];
-  if (!next) return false;
-  event.preventDefault();
-  next.focus();
-  return true;
-}
-
 interface Props {
   readonly item: DrawingItem;
+  /** The origin of its coordinates. */
+  readonly x: number;
+  readonly y: number;
   readonly isSelected: boolean;
   /** The one item that the tab key reaches; arrow keys walk on from it. */
   readonly isTabStop: boolean;
@@ -28,16 +17,17 @@ interface Props {
 
 /** One element of the figure. Clicks are told apart from drags by the pane, which finds the element by `data-element`. */
 export const DrawnItem = memo(
-  function DrawnItem({ item, isSelected, isTabStop, onSelect }: Props) {
+  function DrawnItem({ item, x, y, isSelected, isTabStop, onSelect }: Props) {
+    const transform = x === 0 && y === 0 ? undefined : `translate(${x} ${y})`;
     if (item.isCaption) {
       return (
-        <g className="pointer-events-none" aria-hidden="true">
+        <g transform={transform} className="pointer-events-none" aria-hidden="true">
           <Shapes shapes={item.shapes} />
         </g>
       );
     }
     const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
-      if (navigateDiagram(event) || event.altKey || event.ctrlKey || event.metaKey) return;
+      if (event.altKey || event.ctrlKey || event.metaKey) return;
       // Enter selects, and then means what it does elsewhere: a new name.
       if (event.key !== ' ' && (event.key !== 'Enter' || (isSelected && !event.shiftKey))) return;
       event.preventDefault();
@@ -45,6 +35,7 @@ export const DrawnItem = memo(
     };
     return (
       <g
+        transform={transform}
         role="button"
         aria-label={item.label}
         aria-pressed={isSelected}
@@ -60,6 +51,8 @@ export const DrawnItem = memo(
     );
   },
   (before, after) =>
+    before.x === after.x &&
+    before.y === after.y &&
     before.isSelected === after.isSelected &&
     before.isTabStop === after.isTabStop &&
     before.onSelect === after.onSelect &&

@@ -1,31 +1,32 @@
+import type { ReactElement } from 'react';
 import type { Shape } from '../../../diagram/drawing/drawing.ts';
 
 /** Shapes of the drawing as SVG elements; their attributes are presentation attributes, never markup. */
 export function Shapes({ shapes }: { readonly shapes: readonly Shape[] }) {
-  return shapes.map((shape, at) => <OneShape key={`${shape.tag} ${at}`} shape={shape} />);
+  return shapes.map(toElement);
 }
 
-function OneShape({ shape }: { readonly shape: Shape }) {
+function toElement(shape: Shape, key: number): ReactElement {
   switch (shape.tag) {
     case 'text': {
       const { tag: _tag, text, ...attributes } = shape;
-      return <text {...attributes}>{text}</text>;
+      return <text key={key} {...attributes}>{text}</text>;
     }
     case 'rect': {
       const { tag: _tag, ...attributes } = shape;
-      return <rect {...attributes} />;
+      return <rect key={key} {...attributes} />;
     }
     case 'ellipse': {
       const { tag: _tag, ...attributes } = shape;
-      return <ellipse {...attributes} />;
+      return <ellipse key={key} {...attributes} />;
     }
     case 'path': {
       const { tag: _tag, ...attributes } = shape;
-      return <path {...attributes} />;
+      return <path key={key} {...attributes} />;
     }
     case 'polygon': {
       const { tag: _tag, ...attributes } = shape;
-      return <polygon {...attributes} />;
+      return <polygon key={key} {...attributes} />;
     }
   }
 }

@@ -1,14 +1,13 @@
 import type { DrawingItem } from '../../../diagram/drawing/drawing.ts';
 import { pointOnCurve } from '../../../diagram/layout/geometry.ts';
 import type { Point } from '../../../diagram/layout/layout.ts';
+import type { Rect } from '../../../diagram/layout/scene.ts';
 
-/** Where an item lies in the figure, in points: its frame, or for an arrow the middle of its line, which has no size. */
-export function frameOf(
-  item: DrawingItem,
-): { readonly x: number; readonly y: number; readonly width: number; readonly height: number } | undefined {
-  if (item.frame) return item.frame;
+/** Where an item is in the diagram, in points: its frame, or for an arrow the middle of its line, which has no size. */
+export function frameOf({ tile, item }: { readonly tile: Pick<Rect, 'x' | 'y'>; readonly item: DrawingItem }): Rect | undefined {
+  if (item.frame) return { ...item.frame, x: tile.x + item.frame.x, y: tile.y + item.frame.y };
   const middle = pointOnLine(item, 0.5);
-  return middle && { x: middle[0], y: middle[1], width: 0, height: 0 };
+  return middle && { x: tile.x + middle[0], y: tile.y + middle[1], width: 0, height: 0 };
 }
 
 /** A point on the line of an arrow, `share` of its pieces from its beginning; undefined if there is no line. */

@@ -17,15 +17,14 @@ interface Badge {
  * The middle of each badge: at a corner of its box, or along its line, where it covers neither words nor another badge, and
  * within the figure. Where all places are taken, the one that covers least.
  */
-export function placeBadges(drawing: Drawing, badges: readonly Badge[]): readonly Point[] {
-  const words = drawing.items.flatMap(wordsOf);
-  const taken: Area[] = [];
+export function placeBadges(drawing: Pick<Drawing, 'view' | 'items'>, badges: readonly Badge[]): readonly Point[] {
+  const taken = drawing.items.flatMap(wordsOf);
   return badges.map((badge) => {
     const places = wishesOf(badge).map((centre) => within(drawing.view, areaAt(centre, badge)));
     let best = places[0] ?? areaAt([0, 0], badge);
     let least = Infinity;
     for (const place of places) {
-      const covered = [...words, ...taken].reduce((sum, area) => sum + overlap(place, area), 0);
+      const covered = taken.reduce((sum, area) => sum + overlap(place, area), 0);
       if (covered < least) [best, least] = [place, covered];
       if (covered === 0) break;
     }

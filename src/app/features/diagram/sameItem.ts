@@ -1,4 +1,6 @@
-import type { DrawingItem, Shape } from '../../../diagram/drawing/drawing.ts';
+import type { DrawingItem } from '../../../diagram/drawing/drawing.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
 
 /** True if two items look and read the same, so that React need not touch the page. */
 export function sameItem(a: DrawingItem, b: DrawingItem): boolean {
@@ -8,13 +10,13 @@ export function sameItem(a: DrawingItem, b: DrawingItem): boolean {
     a.elementId === b.elementId &&
     a.label === b.label &&
     a.shapes.length === b.shapes.length &&
-    a.shapes.every((shape, at) => sameShape(shape, b.shapes[at]))
+    a.shapes.every((shape, at) => sameShape(shape as unknown as Fields, b.shapes[at] as Fields | undefined))
   );
 }
 
-function sameShape(a: Shape, b: Shape | undefined): boolean {
+function sameShape(a: Fields, b: Fields | undefined): boolean {
   if (!b) return false;
-  const other: Readonly<Record<string, unknown>> = { ...b };
-  const entries = Object.entries(a);
-  return entries.length === Object.keys(other).length && entries.every(([name, value]) => other[name] === value);
+  for (const name in a) if (a[name] !== b[name]) return false;
+  for (const name in b) if (!(name in a)) return false;
+  return true;
 }

@@ -1,20 +1,21 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { Result } from '../../../core/result.ts';
-import type { Drawing } from '../../../diagram/drawing/drawing.ts';
-import { makeDrawing } from '../../../diagram/drawing/makeDrawing.ts';
 import type { Layout } from '../../../diagram/layout/layout.ts';
-import { layoutJobs, type LayoutJob } from '../../../diagram/layout/layoutJobs.ts';
-import type { DrawingStyle, DrawingTheme } from '../../../diagram/model/theme.ts';
+import type { LayoutJob } from '../../../diagram/layout/layoutJobs.ts';
+import type { DiagramAppearance, DrawingStyle } from '../../../diagram/model/theme.ts';
+import { drawTiles, type LaidOutTiles } from '../../../diagram/tiles/drawTiles.ts';
+import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
+import { tilesOf } from '../../../diagram/tiles/tilesOf.ts';
 import { engine } from '../../../engine/editorEngine.ts';
-import { layoutService } from '../../../platform/layout/layoutService.ts';
+import { layoutService, saveLayouts } from '../../../platform/layout/layoutService.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
 
-/** The figure of the design on the screen. */
+/** The diagram of the design on the screen. */
 export interface LiveDrawing {
-  /** The newest picture that could be made; undefined until there is a first one. */
-  readonly drawing: Drawing | undefined;
-  /** True while the picture shows an older state of the design. */
+  /** The newest drawing that could be made; undefined until there is a first one. */
+  readonly drawing: TiledDrawing | undefined;
+  /** True while the drawing shows an older state of the design. */
   readonly isStale: boolean;
   /** Why the present state cannot be drawn. */
   readonly problem: string | undefined;
@@ -24,46 +25,56 @@ export interface LiveDrawing {
 
 interface Answer {
   readonly jobs: readonly LayoutJob[];
-  readonly layout: Result<Layout, string | undefined>;
+  readonly layouts: Result<readonly Layout[], string | undefined>;
 }
 
+/** Layouts are saved when the diagram has been unchanged for this many milliseconds. */
+const SAVE_DELAY = 300;
+
 /**
- * Draws the design whenever it changes. Changes that move nothing (colours, roles, findings, failures) find their layout
- * known and are drawn at once; for the others a worker makes the layout while the last picture stays.
+ * Draws the design whenever it changes. If the layout of every tile is known, that happens at once. Otherwise a worker lays
+ * out the missing tiles while the last drawing stays. `savesLayouts`: for the next time that the page is opened.
  */
-export function useDrawing(style: DrawingStyle, theme: DrawingTheme, isStrong: boolean): LiveDrawing {
-  const diagram = engine.draw(useAnalysis(), useFindings());
-  const jobs = useMemo(() => layoutJobs(diagram, style), [diagram, style]);
+export function useDrawing({ style, theme, contrast }: Required<DiagramAppearance>, savesLayouts: boolean): LiveDrawing {
+  const diagram = engine.drawSections(useAnalysis());
+  const findings = useFindings();
+  const tiles = useMemo(() => tilesOf(diagram, style), [diagram, style]);
+  const jobs = useMemo(() => tiles.map((tile) => tile.job), [tiles]);
   const [answer, setAnswer] = useState<Answer>();
-  const [last, setLast] = useState<Drawing>();
+  const [last, setLast] = useState<LaidOutTiles & { readonly style: DrawingStyle }>();
 
   const isAnswered = answer?.jobs === jobs;
-  const layout = useMemo(
-    () => (isAnswered && answer.layout.ok ? answer.layout.value : layoutService.known(jobs)),
+  const layouts = useMemo(
+    () => (isAnswered && answer.layouts.ok ? answer.layouts.value : layoutService.knownParts(jobs)),
     [jobs, isAnswered, answer],
   );
   useEffect(() => {
-    if (isAnswered || layoutService.known(jobs)) return undefined;
+    if (isAnswered || layouts) return undefined;
     let isWanted = true;
-    void layoutService.layout(jobs, 'figure').then((result) => {
-      if (isWanted) setAnswer({ jobs, layout: result });
+    void layoutService.layoutParts(jobs, 'figure').then((result) => {
+      if (isWanted) setAnswer({ jobs, layouts: result });
     });
     return () => {
       isWanted = false;
     };
-  }, [jobs, isAnswered]);
+  }, [jobs, isAnswered, layouts]);
+  useEffect(() => {
+    // The page always opens in the workbench style.
+    if (!savesLayouts || !layouts || style !== 'workbench') return undefined;
+    const timer = setTimeout(() => saveLayouts(jobs, layouts), SAVE_DELAY);
+    return () => clearTimeout(timer);
+  }, [savesLayouts, style, jobs, layouts]);
 
-  const drawing = useMemo(
-    () =>
-      layout &&
-      makeDrawing(layout, diagram, { style, theme, findings: 'apart', ...(isStrong ? { contrast: 'more' } : {}) }),
-    [layout, diagram, style, theme, isStrong],
-  );
-  if (drawing && drawing !== last) setLast(drawing);
+  const current = useMemo(() => layouts && { diagram, tiles, layouts, style }, [diagram, tiles, layouts, style]);
+  if (current && current !== last) setLast(current);
+  const shown = current ?? last;
   return {
-    drawing: drawing ?? last,
-    isStale: drawing === undefined,
-    problem: isAnswered && !answer.layout.ok ? answer.layout.error : undefined,
+    drawing: useMemo(
+      () => shown && drawTiles(shown, findings, { style: shown.style, theme, contrast }),
+      [shown, findings, theme, contrast],
+    ),
+    isStale: current === undefined,
+    problem: isAnswered && !answer.layouts.ok ? answer.layouts.error : undefined,
     retry: useCallback(() => setAnswer(undefined), []),
   };
 }

@@ -1,47 +1,48 @@
 import { useLayoutEffect, useRef, type RefObject } from 'react';
-import type { Drawing, DrawingItem } from '../../../diagram/drawing/drawing.ts';
+import type { DrawingItem } from '../../../diagram/drawing/drawing.ts';
+import type { Rect } from '../../../diagram/layout/scene.ts';
+import type { TileItem } from '../../../diagram/tiles/tiledDrawing.ts';
+import { frameOf } from './frameOf.ts';
 import { sameItem } from './sameItem.ts';
 
 const GLIDE_MS = 240;
-/** More parts than this would move in jerks. */
-const MAX_ITEMS = 250;
 const stillness = matchMedia('(prefers-reduced-motion: reduce)');
 
+type Items = ReadonlyMap<string, TileItem>;
+
 /**
- * Lets the parts of a figure glide to their new places, so that the eye can follow; lines appear where they are now.
- * `parts` holds one child for each item, in their order. Nothing moves for those who want no motion.
+ * Moves the items of a diagram smoothly to their new places, and fades in changed lines. `parts` has one child for each item,
+ * in their order. Nothing moves if the user prefers reduced motion, or unless `isWhole`: `items` are the whole diagram.
  */
-export function useLayoutTransition(parts: RefObject<SVGGElement | null>, drawing: Drawing): void {
-  const before = useRef<Drawing>(undefined);
+export function useLayoutTransition(parts: RefObject<SVGGElement | null>, items: readonly TileItem[], isWhole: boolean): void {
+  const before = useRef<Items>(undefined);
   useLayoutEffect(() => {
-    const last = before.current;
-    before.current = drawing;
-    if (!last || last === drawing || stillness.matches || drawing.items.length > MAX_ITEMS) return;
-    const [known, present] = [itemsOf(last), itemsOf(drawing)];
-    drawing.items.forEach((item, at) => {
-      const motion = motionOf(item, known, present);
+    const known = before.current;
+    const present = isWhole ? new Map(items.map((one) => [one.item.key, one])) : undefined;
+    before.current = present;
+    if (!known || !present || stillness.matches) return;
+    items.forEach((one, at) => {
+      const motion = motionOf(one, known, present);
       if (motion) parts.current?.children[at]?.animate(motion, { duration: GLIDE_MS, easing: 'ease-out' });
     });
-  }, [parts, drawing]);
+  }, [parts, items, isWhole]);
 }
 
-type Items = ReadonlyMap<string, DrawingItem>;
-
-function itemsOf({ items }: Drawing): Items {
-  return new Map(items.map((item) => [item.key, item]));
-}
-
-function motionOf(item: DrawingItem, known: Items, present: Items): Keyframe[] | undefined {
-  const before = known.get(item.key);
+function motionOf({ tile, item }: TileItem, known: Items, present: Items): Keyframe[] | undefined {
   const [from, to] = [frameIn(item, known), frameIn(item, present)];
   if (from && to) {
     const [x, y] = [from.x - to.x, from.y - to.y];
-    return x === 0 && y === 0 ? undefined : [{ transform: `translate(${x}px, ${y}px)` }, { transform: 'none' }];
+    if (Math.hypot(x, y) < 0.01) return undefined;
+    // The animated transform replaces the attribute, which holds the position of the tile.
+    return [{ transform: `translate(${tile.x + x}px, ${tile.y + y}px)` }, { transform: `translate(${tile.x}px, ${tile.y}px)` }];
   }
-  return before && sameItem(before, item) ? undefined : [{ opacity: 0 }, { opacity: 1 }];
+  const before = known.get(item.key);
+  const isSame = before?.tile.x === tile.x && before.tile.y === tile.y && sameItem(before.item, item);
+  return isSame ? undefined : [{ opacity: 0 }, { opacity: 1 }];
 }
 
-/** A caption lies where its group does. */
-function frameIn({ key, elementId, isCaption }: DrawingItem, items: Items): DrawingItem['frame'] {
-  return items.get(isCaption ? `group ${elementId}` : key)?.frame;
+/** A caption moves with its group. */
+function frameIn({ key, elementId, isCaption }: DrawingItem, items: Items): Rect | undefined {
+  const framed = items.get(isCaption ? `group ${elementId}` : key);
+  return framed?.item.frame && frameOf(framed);
 }

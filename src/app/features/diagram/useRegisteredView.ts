@@ -1,9 +1,7 @@
 import { useEffect } from 'react';
-import type { Drawing } from '../../../diagram/drawing/drawing.ts';
-import type { Analysis } from '../../../engine/createEngine.ts';
+import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
 import { registerView } from '../../ui/imageView.ts';
 import { frameOf } from './frameOf.ts';
-import { placeInDiagram } from './placeInDiagram.ts';
 import type { ViewportControls } from './useViewport.ts';
 
 /** What one press of a key or button zooms by. */
@@ -11,8 +9,7 @@ export const ZOOM_STEP = 1.25;
 
 /** Lets keys and commands zoom and fit the figure. */
 export function useRegisteredView(
-  drawing: Drawing | undefined,
-  { index }: Analysis,
+  drawing: TiledDrawing | undefined,
   { fit, zoomBy, zoomTo }: ViewportControls,
 ): void {
   useEffect(() => {
@@ -22,10 +19,10 @@ export function useRegisteredView(
       zoomToActualSize: () => zoomTo(1),
       fitAll: () => fit(),
       fit: (ids) => {
-        const items = drawing ? ids.flatMap((id) => placeInDiagram(drawing, index, id) ?? []) : [];
+        const items = drawing ? ids.flatMap((id) => drawing.locate(id) ?? []) : [];
         fit(items.flatMap((item) => frameOf(item) ?? []));
       },
     });
     return () => registerView('figure', undefined);
-  }, [drawing, index, fit, zoomBy, zoomTo]);
+  }, [drawing, fit, zoomBy, zoomTo]);
 }

@@ -1,12 +1,15 @@
 import { select } from 'd3-selection';
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import type { Drawing } from '../../../diagram/drawing/drawing.ts';
+import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
 import { attachZoom } from './attachZoom.ts';
 import { createZoom, firstView, fitView, frameAround, panToShow, transformOf, type Viewport } from './viewport.ts';
 
 /** How the figure lies in its pane, and the gestures that move it. */
 export interface ViewportControls {
   readonly viewport: Viewport;
+  /** In CSS pixels. */
+  readonly paneSize: { readonly width: number; readonly height: number };
   /** Shows these parts of the figure, in its points, as large as they fit; without any, all of it. */
   readonly fit: (frames?: readonly Drawing['view'][]) => void;
   readonly zoomBy: (factor: number) => void;
@@ -20,7 +23,7 @@ export interface ViewportControls {
  * Shows as much of the figure as can be read until the user moves it; from then on it stays where it is put, until it is fitted
  * to its pane as a whole.
  */
-export function useViewport(paneRef: RefObject<HTMLDivElement | null>, drawing: Drawing | undefined): ViewportControls {
+export function useViewport(paneRef: RefObject<HTMLDivElement | null>, drawing: TiledDrawing | undefined): ViewportControls {
   const [size, setSize] = useState({ width: 0, height: 0 });
   const [own, setOwn] = useState<Viewport | 'whole'>();
   const fitted = useMemo(
@@ -74,6 +77,7 @@ export function useViewport(paneRef: RefObject<HTMLDivElement | null>, drawing: 
   );
   return {
     viewport,
+    paneSize: size,
     fit: useCallback(
       (frames: readonly Drawing['view'][] = []) => {
         const around = frameAround(frames);

@@ -28,13 +28,8 @@ test('a small figure is not blown up without end', () => {
 });
 
 test('a figure that could not be recognised as a whole is first seen where its boxes are', () => {
-  const box = { key: 'b', elementId: 'b', kind: 'box', label: '', shapes: [] } as const;
-  const drawing = { view: { x: 0, y: 0, width: 1000, height: 100 }, items: [] };
-  const at = (x: number): ReturnType<typeof firstView> =>
-    firstView(
-      { ...drawing, items: [{ ...box, frame: { x, y: 0, width: 100, height: 50 } }] },
-      { width: 300, height: 100 },
-    );
+  const drawing = { view: { x: 0, y: 0, width: 1000, height: 100 }, centerX: 0 };
+  const at = (x: number): Viewport => firstView({ ...drawing, centerX: x + 50 }, { width: 300, height: 100 });
   expect(at(450)).toEqual({ x: -150, y: 20, scale: 0.6 });
   expect(at(0).x).toBe(0);
   expect(at(900).x).toBe(-300);

@@ -1,5 +1,6 @@
 import { zoom, zoomIdentity, type ZoomBehavior, type ZoomTransform } from 'd3-zoom';
 import type { Drawing } from '../../../diagram/drawing/drawing.ts';
+import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
 
 /** Where the figure's origin lies in the pane, in CSS pixels, and how many pixels a point takes. */
 export interface Viewport {
@@ -49,14 +50,13 @@ const WHOLE = 0.35;
  * its top, where names stand, and with the middle of its boxes in the middle; the rest is reached by moving it.
  */
 export function firstView(
-  drawing: Pick<Drawing, 'view' | 'items'> | undefined,
+  drawing: Pick<TiledDrawing, 'view' | 'centerX'> | undefined,
   pane: { readonly width: number; readonly height: number },
 ): Viewport {
   const whole = fitView(drawing?.view, pane);
   if (!drawing || whole.scale >= WHOLE) return whole;
-  const { view, items } = drawing;
-  const middles = items.flatMap(({ kind, frame }) => (kind === 'box' && frame ? [frame.x + frame.width / 2] : []));
-  const heart = middles.reduce((sum, at) => sum + at, 0) / Math.max(1, middles.length) - view.x;
+  const { view, centerX } = drawing;
+  const heart = centerX - view.x;
   const free = { x: pane.width - view.width * READABLE, y: pane.height - view.height * READABLE };
   // Nothing of the pane stays empty while a part of the figure is outside.
   const left = free.x >= 0 ? free.x / 2 : Math.max(free.x, Math.min(0, pane.width / 2 - heart * READABLE));

@@ -1,0 +1,58 @@
+import { memoize } from '../../../core/lazy.ts';
+import type { DrawingItem } from '../../../diagram/drawing/drawing.ts';
+import type { Point } from '../../../diagram/layout/layout.ts';
+import type { Rect } from '../../../diagram/layout/scene.ts';
+import type { DrawnTile, TiledDrawing, TileItem } from '../../../diagram/tiles/tiledDrawing.ts';
+import type { Viewport } from './viewport.ts';
+
+/** A diagram with at most this many boxes is in the DOM as a whole, where screen readers and the browser's search find it. */
+const SMALL_DIAGRAM = 80;
+/** Pixels around the pane in which items are rendered too. They cover badges and the bends of curves. */
+const OVERSCAN = 48;
+
+export function isSmall({ boxCount }: TiledDrawing): boolean {
+  return boxCount <= SMALL_DIAGRAM;
+}
+
+/** The part of a drawing that needs DOM, in points. */
+export function renderedArea(drawing: TiledDrawing, { x, y, scale }: Viewport, pane: Pick<Rect, 'width' | 'height'>): Rect {
+  if (isSmall(drawing)) return drawing.view;
+  return {
+    x: (-x - OVERSCAN) / scale,
+    y: (-y - OVERSCAN) / scale,
+    width: (pane.width + 2 * OVERSCAN) / scale,
+    height: (pane.height + 2 * OVERSCAN) / scale,
+  };
+}
+
+/** The items that touch an area, and the pinned ones wherever they are, in painting order. No other tile is drawn. */
+export function itemsInView(drawing: TiledDrawing, area: Rect, pinned: readonly TileItem[]): TileItem[] {
+  const all = isSmall(drawing);
+  return drawing.tiles.flatMap((tile) => {
+    if (!all && !touches(area, tile, tile.bounds) && !pinned.some((one) => one.tile === tile)) return [];
+    return tile
+      .items()
+      .filter((item) => all || touches(area, tile, extentOf(item)) || pinned.some((one) => one.item === item))
+      .map((item) => ({ tile, item }));
+  });
+}
+
+/** True if a rectangle in the coordinates of a tile touches an area of the drawing. */
+export function touches(area: Rect, tile: DrawnTile, { x, y, width, height }: Rect): boolean {
+  const [left, top] = [tile.x + x - area.x, tile.y + y - area.y];
+  return left <= area.width && top <= area.height && left + width >= 0 && top + height >= 0;
+}
+
+/** A rectangle around the frame, the line and the text of an item. No letter is wider than its font size. */
+const extentOf = memoize(({ frame, connector, bus, shapes }: DrawingItem): Rect => {
+  const points: Point[] = [...(connector?.points ?? []), ...(bus ?? [])];
+  if (frame) points.push([frame.x, frame.y], [frame.x + frame.width, frame.y + frame.height]);
+  for (const shape of frame ? [] : shapes) {
+    if (shape.tag !== 'text') continue;
+    const width = shape.text.length * shape.fontSize;
+    points.push([shape.x - (shape.textAnchor ? width : 0), shape.y - shape.fontSize], [shape.x + width, shape.y]);
+  }
+  const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)];
+  const [x, y] = [Math.min(...xs), Math.min(...ys)];
+  return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
+});

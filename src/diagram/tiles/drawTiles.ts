@@ -1,0 +1,104 @@
+import { createKeyedCache } from '../../core/keyedCache.ts';
+import { memoize, once } from '../../core/lazy.ts';
+import type { ElementId } from '../../core/model/element.ts';
+import { groupBy } from '../../core/model/groupBy.ts';
+import { nearestShown } from '../../core/model/nearestShown.ts';
+import type { Finding } from '../../core/rules/rule.ts';
+import type { DrawingItem } from '../drawing/drawing.ts';
+import { addNotes } from '../drawing/drawNotes.ts';
+import { MARGIN } from '../drawing/makeDrawing.ts';
+import type { Layout } from '../layout/layout.ts';
+import { joinLegends, legendOf } from '../legend/legendOf.ts';
+import { notesOf } from '../model/notesOf.ts';
+import { placeFindings } from '../model/placeFindings.ts';
+import type { DiagramSection, SectionedDiagram } from '../model/sections.ts';
+import { paletteOf, type DiagramAppearance, type DrawingStyle } from '../model/theme.ts';
+import { placeTiles } from './placeTiles.ts';
+import type { PlacedTile, Tile } from './tile.ts';
+import type { DrawnTile, TiledDrawing } from './tiledDrawing.ts';
+import { ownersIn } from './tilesOf.ts';
+
+/** A diagram, its tiles in one style, and the layout of each tile. */
+export interface LaidOutTiles {
+  readonly diagram: SectionedDiagram;
+  readonly tiles: readonly Tile[];
+  readonly layouts: readonly Layout[];
+}
+
+const itemLists = createKeyedCache<PlacedTile, readonly DrawingItem[]>();
+const legends = createKeyedCache<DiagramSection, ReturnType<typeof legendOf>>();
+
+/** Puts the tiles together. This costs a few operations per tile; a tile's items are drawn when they are first read. */
+export function drawTiles(
+  { diagram, tiles, layouts }: LaidOutTiles,
+  findings: readonly Finding[],
+  { style, theme, contrast }: DiagramAppearance,
+): TiledDrawing {
+  const palette = paletteOf(style, theme, contrast);
+  const { placements, size, boxCount, centerX } = placeTiles(tiles, layouts);
+  const bySection = once(() => groupBy(findings, ({ elementId }) => diagram.sectionOf(elementId)));
+  const findingsIn = memoize((section: DiagramSection) => {
+    const own = bySection().get(section) ?? [];
+    const owners = ownersIn(section, style);
+    return {
+      worst: groupBy(placeFindings(own, section.index, owners), ([id]) => owners.get(id)?.tile),
+      all: groupBy(own, ({ elementId }) => owners.get(shownAs(elementId, section, style) ?? '')?.tile),
+    };
+  });
+  const drawn = placements.map(({ tile, placed, x, y }): DrawnTile => {
+    const draw = (): readonly DrawingItem[] => {
+      const worst = findingsIn(tile.section).worst.get(tile) ?? [];
+      const key = [theme, contrast, JSON.stringify(worst.toSorted(([a], [b]) => (a < b ? -1 : 1)))];
+      return itemLists(placed, key, () => placed.draw(palette, new Map(worst)));
+    };
+    const own = (): readonly Finding[] => findingsIn(tile.section).all.get(tile) ?? [];
+    return { id: tile.sortKey.id, x, y, bounds: placed.bounds, items: once(draw), findings: own };
+  });
+
+  const margin = MARGIN[style];
+  const view = { x: -margin, y: -margin, width: size.width + 2 * margin, height: size.height + 2 * margin };
+  const items: readonly DrawingItem[] = [];
+  const notes = addNotes({ view, ink: palette.ink, description: '', items }, notesOf(diagram, style), size);
+  const noteTiles = notes.items.map((item): DrawnTile => {
+    return { id: item.key, x: 0, y: 0, bounds: item.frame ?? notes.view, items: () => notes.items, findings: () => [] };
+  });
+  return {
+    title: diagram.title,
+    view: notes.view,
+    tiles: [...drawn, ...noteTiles],
+    boxCount,
+    centerX,
+    locate: (elementId) => {
+      const section = diagram.sectionOf(elementId);
+      const id = shownAs(elementId, section, style) ?? '';
+      const owner = ownersIn(section, style).get(id);
+      const tile = owner && drawn[tiles.indexOf(owner.tile)];
+      const item = tile && itemsById(tile.items()).get(id);
+      return item && { tile, item };
+    },
+    legend: () => {
+      const worst = diagram.sections.flatMap((section) =>
+        style === 'docs' || !bySection().has(section)
+          ? []
+          : [...findingsIn(section).worst].flatMap(([tile, own]) => (tile ? own.map(([, severity]) => severity) : [])),
+      );
+      const own = diagram.sections.map((section) => legends(section, [style], () => legendOf(section.diagram, style)));
+      return joinLegends(own, new Set(worst));
+    },
+  };
+}
+
+/** The drawn element that represents an element. */
+function shownAs(elementId: ElementId, section: DiagramSection, style: DrawingStyle): ElementId | undefined {
+  const owners = ownersIn(section, style);
+  return nearestShown(section.index, elementId, (id) =>
+    owners.has(id) ? id : section.index.children(id).find((child) => owners.get(child.id)?.isLine === true)?.id,
+  );
+}
+
+/** The first box of each element, or else its first line. */
+const itemsById = memoize((items: readonly DrawingItem[]): ReadonlyMap<ElementId, DrawingItem> => {
+  const all = items.filter((item) => !item.isCaption && !item.isStandby).toReversed();
+  const ranked = [...all.filter((item) => item.kind === 'arrow'), ...all.filter((item) => item.kind !== 'arrow')];
+  return new Map(ranked.flatMap((item) => [item.elementId, ...(item.alsoIds ?? [])].map((id) => [id, item] as const)));
+});

@@ -1,0 +1,34 @@
+import type { ElementId } from '../../core/model/element.ts';
+import type { Severity } from '../../core/rules/rule.ts';
+import type { DrawingItem } from '../drawing/drawing.ts';
+import type { Layout } from '../layout/layout.ts';
+import type { LayoutJob } from '../layout/layoutJobs.ts';
+import type { Rect } from '../layout/scene.ts';
+import type { DiagramSection } from '../model/sections.ts';
+import type { SortKey } from '../model/sortKey.ts';
+import type { Palette } from '../model/theme.ts';
+
+/** A connected part of a section. It is laid out and drawn on its own, in its own coordinates. */
+export interface Tile {
+  readonly section: DiagramSection;
+  readonly sortKey: SortKey;
+  readonly job: LayoutJob;
+  /** The elements that it shows as frames, boxes or rows. */
+  readonly boxIds: readonly ElementId[];
+  /** The elements that it shows as lines. */
+  readonly lineIds: readonly ElementId[];
+  /** `layout` is the result of `job`. The same layout gives the same object. */
+  place(layout: Layout): PlacedTile;
+}
+
+export interface PlacedTile {
+  readonly bounds: Rect;
+  /** How many boxes and rows it has, and the sum of the x of their centers. */
+  readonly boxes: { readonly count: number; readonly sumOfX: number };
+  /** The items in painting order. Their labels mention the findings, but they have no badges. */
+  draw(palette: Palette, findings: ReadonlyMap<ElementId, Severity>): readonly DrawingItem[];
+}
+
+export function measureBoxes(frames: readonly Rect[]): PlacedTile['boxes'] {
+  return { count: frames.length, sumOfX: frames.reduce((sum, { x, width }) => sum + x + width / 2, 0) };
+}

@@ -139,10 +139,3 @@ function finish({ elements }: Builder, title: string): Design {
   // As in the templates: drawn networks would connect all servers.
   return putElements({ ...empty, view: { ...empty.view, hiddenLayers: DETAIL_LAYERS } }, elements);
 }
-
-/** A design of pairs that has about as many elements as asked for. */
-export function designOfSize(elements: number): Design {
-  const onePair = Object.keys(designOfPairs(2).elements).length;
-  const perPair = Object.keys(designOfPairs(4).elements).length - onePair;
-  return designOfPairs(2 * Math.round((elements - onePair) / perPair + 1));
-}

@@ -1,166 +1,134 @@
-import type { Browser, Page } from '@playwright/test';
-import { testIds } from '../src/app/ui/testIds.ts';
-import { printDesign } from '../src/core/model/printDesign.ts';
+import type { Browser } from '@playwright/test';
+import type { Design } from '../src/core/model/design.ts';
 import { printDiagramDot } from '../src/diagram/dot/printDiagramDot.ts';
 import { engine } from '../src/engine/engine.ts';
-import { designOfPairs } from './designs.ts';
-import { timeNativeDot } from './native.ts';
-import { percentile } from './statistics.ts';
+import { openBaseline } from './baseline.ts';
+import { designOfGlusterPool, designOfPairs, designOfSanCluster } from './designs.ts';
+import { editRound, EDITS, openDesign, type TimedEdit } from './editRound.ts';
+import { table, type Report, type Target } from './report.ts';
+import { percentile, round } from './statistics.ts';
 
-/** Milliseconds from an edit to the frame that shows it. */
-export interface Spread {
-  readonly p50: number;
-  readonly p95: number;
+const FRAME = 1000 / 60;
+/** These rounds are not counted. */
+const WARM_UP = 2;
+
+interface Subject {
+  readonly design: Design;
+  readonly hasBaseline: boolean;
 }
 
-/** Edits of one design. */
-export interface EditTimes {
-  readonly servers: number;
-  readonly edits: readonly ({ readonly name: string } & Spread)[];
-  readonly all: Spread;
-  /** Native `dot` on the DOT of the same design. */
-  readonly native: number | undefined;
+/** Milliseconds for one edit: in the app, in the baseline, and of that in Graphviz. */
+interface Sample {
+  readonly title: string;
+  readonly name: TimedEdit['name'];
+  readonly own: number;
+  readonly baseline: number;
+  readonly graphviz: number;
 }
 
-const ROUNDS = 15;
+/** The edit targets for separate DRBD pairs. */
+export async function benchEdits(browser: Browser, url: string): Promise<Report> {
+  const subjects = [10, 100, 1_000].map((servers) => ({ design: designOfPairs(servers), hasBaseline: servers <= 100 }));
+  const rounds = 9;
+  const samples = await measure(browser, url, subjects, rounds);
+  const median = (servers: number, name: Sample['name'], field: 'own' | 'baseline'): number =>
+    percentile(valuesOf(samples, `${servers} servers`, name, field), 0.5);
+  const speedup = (servers: number, limit: number): Target[] =>
+    EDITS.map((name) => ({
+      what: `${name} at ${servers} servers, speed relative to the baseline`,
+      value: median(servers, name, 'baseline') / median(servers, name, 'own'),
+      bound: 'at least',
+      limit,
+      unit: '×',
+    }));
+  const growth = EDITS.map((name): Target => ({
+    what: `${name} at 1,000 servers, time relative to 100 servers`,
+    value: median(1_000, name, 'own') / median(100, name, 'own'),
+    bound: 'at most',
+    limit: 2,
+    unit: '×',
+  }));
+  return {
+    title: 'From an edit to the new diagram',
+    targets: [...speedup(100, 5), ...speedup(10, 1), ...growth],
+    blocks: [
+      [
+        `The time from the key event to the end of the frame in which the diagram shows the edit, in Chromium: median / longest of ${rounds} rounds.`,
+        'The designs are DRBD pairs, each a cluster of its own, with networks, sites and fence devices hidden as in the templates.',
+        'A server is failed from the command palette, so that time includes closing the palette and opening the simulation panel.',
+      ].join('\n'),
+      [
+        'The baseline is what an online DOT editor does: @hpcc-js/wasm lays out the exported workbench DOT of the whole edited design',
+        'on the main thread, and `innerHTML` shows the SVG. Every round goes through all designs and the baseline in one browser.',
+        'The baseline is not run at 1,000 servers.',
+      ].join('\n'),
+      printSamples(samples, subjects),
+    ],
+  };
+}
 
-/** Opens the design in the app and edits it again and again, as a user does with keys. */
-export async function benchEdits(browser: Browser, url: string, servers: number): Promise<EditTimes> {
-  const design = designOfPairs(servers);
-  const diagram = engine.draw(engine.analyze(design));
-  const native = await timeNativeDot(printDiagramDot(diagram, { style: 'workbench', theme: 'light' }));
+/** The edit target for designs that are one independent group. */
+export async function benchConnected(browser: Browser, url: string): Promise<Report> {
+  const subjects = [designOfGlusterPool(), designOfSanCluster()].map((design) => ({ design, hasBaseline: true }));
+  const rounds = 5;
+  const samples = await measure(browser, url, subjects, rounds);
+  const targets = subjects.flatMap(({ design: { title } }) =>
+    EDITS.map((name): Target => {
+      const median = (field: 'own' | 'graphviz'): number => percentile(valuesOf(samples, title, name, field), 0.5);
+      const what = `${name} in the ${title}, time less two frames relative to Graphviz`;
+      return { what, value: Math.max(0, median('own') - 2 * FRAME) / median('graphviz'), bound: 'at most', limit: 1.3, unit: '×' };
+    }),
+  );
+  return {
+    title: 'Edits in connected designs',
+    targets,
+    blocks: [
+      [
+        `Measured in the same way, over ${rounds} rounds. The pool has 50 clients, and the SAN cluster has 32 LUNs that every node can mount.`,
+        "Graphviz's time is that of its layout call in the baseline, for the exported DOT of the whole design.",
+      ].join('\n'),
+      printSamples(samples, subjects),
+    ],
+  };
+}
 
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
-  const page = await context.newPage();
-  await page.goto(url);
-  const file = { name: 'bench.json', mimeType: 'application/json', buffer: Buffer.from(printDesign(design)) };
-  await page.locator(`[data-test="${testIds.fileInput}"]`).setInputFiles(file);
-  await page.locator(`${DIAGRAM} [data-element="server-alice0"]`).waitFor({ timeout: 60_000 });
-  const times = new Map<string, number[]>(EDITS.map(({ name }) => [name, []]));
-  // The first round warms up and is not counted.
-  for (let round = 0; round <= ROUNDS; round += 1) {
-    for (const { name, perform } of EDITS) {
-      const time = await perform(page, round % Math.min(servers / 2, ROUNDS));
-      if (round > 0) times.get(name)?.push(time);
+/** Opens all designs and the baseline, and visits each of them in every round. */
+async function measure(browser: Browser, url: string, subjects: readonly Subject[], rounds: number): Promise<Sample[]> {
+  const baseline = await openBaseline(browser, url);
+  const sessions = [];
+  for (const subject of subjects) sessions.push({ ...subject, page: await openDesign(browser, url, subject.design) });
+  const samples: Sample[] = [];
+  for (let count = 0; count < WARM_UP + rounds; count += 1) {
+    for (const session of sessions) {
+      for (const { name, time, design, events } of await editRound(session.page, session.design, count)) {
+        const shown = session.hasBaseline ? await baseline.show(dotOf(design, events)) : { total: NaN, layout: NaN };
+        session.design = design;
+        if (count < WARM_UP) continue;
+        samples.push({ title: design.title, name, own: time, baseline: shown.total, graphviz: shown.layout });
+      }
     }
   }
-  await context.close();
-  return {
-    servers,
-    edits: [...times].map(([name, values]) => ({ name, ...spread(values) })),
-    all: spread([...times.values()].flat()),
-    native,
-  };
+  for (const { page } of sessions) await page.context().close();
+  await baseline.close();
+  return samples;
 }
 
-function spread(values: readonly number[]): Spread {
-  return { p50: percentile(values, 0.5), p95: percentile(values, 0.95) };
+function dotOf(design: Design, events: TimedEdit['events']): string {
+  return printDiagramDot(engine.draw(engine.analyze(design, events), []), { style: 'workbench', theme: 'light' });
 }
 
-const DIAGRAM = `[data-test="${testIds.diagram}"] svg[role="group"]`;
-
-interface Edit {
-  readonly name: string;
-  /** Makes the edit in the pair of servers and gives the milliseconds until it is seen. */
-  perform(page: Page, pair: number): Promise<number>;
+function valuesOf(samples: readonly Sample[], title: string, name: Sample['name'], field: 'own' | 'baseline' | 'graphviz'): number[] {
+  return samples.filter((sample) => sample.title === title && sample.name === name).map((sample) => sample[field]);
 }
 
-const EDITS: readonly Edit[] = [
-  {
-    name: 'rename a server',
-    perform: async (page, pair) => {
-      await selectInDiagram(page, `server-alice${pair}`);
-      await page.locator(`[id="server-alice${pair}-name"]`).focus();
-      await page.keyboard.press('End');
-      return timed(page, 'x', `server-alice${pair}`, 'different');
-    },
-  },
-  {
-    name: 'delete a disk',
-    perform: async (page, pair) => {
-      await selectInDiagram(page, `disk-bob${pair}-vdb`);
-      // Delete works where elements are shown, and not in fields.
-      await page.locator(`${DIAGRAM} [data-element="disk-bob${pair}-vdb"][tabindex]`).first().focus();
-      return timed(page, 'Delete', `disk-bob${pair}-vdb`, 'gone');
-    },
-  },
-  { name: 'add it again (undo)', perform: (page, pair) => timed(page, 'Control+z', `disk-bob${pair}-vdb`, 'there') },
-  {
-    name: 'fail a server',
-    perform: async (page, pair) => {
-      await selectInDiagram(page, `server-alice${pair}`);
-      await openCommand(page, 'Simulate failure');
-      return timed(page, 'Enter', `server-alice${pair}`, 'different');
-    },
-  },
-  {
-    name: 'recover it',
-    perform: async (page, pair) => {
-      await openCommand(page, 'Reset simulation');
-      const time = await timed(page, 'Enter', `server-alice${pair}`, 'different');
-      await openCommand(page, 'Show Inspector');
-      await page.keyboard.press('Enter');
-      return time;
-    },
-  },
-];
-
-/** Types into the list of all commands; Enter then runs the first. */
-async function openCommand(page: Page, words: string): Promise<void> {
-  await page.keyboard.press('Control+k');
-  await page.locator('dialog[open] input').fill(words);
-  await page.locator('dialog[open] [role="option"][aria-selected="true"]', { hasText: words }).waitFor();
-}
-
-async function selectInDiagram(page: Page, elementId: string): Promise<void> {
-  const element = page.locator(`${DIAGRAM} [data-element="${elementId}"]`).first();
-  // The element may be outside the viewport.
-  await element.dispatchEvent('click', { detail: 1 });
-  await page.locator(`[id="${elementId}-name"]`).waitFor();
-}
-
-/** What the element has to be in the figure for an edit to be seen. */
-type Wanted = 'gone' | 'there' | 'different';
-
-/** Presses the key and waits until the figure shows the edit; milliseconds. */
-async function timed(page: Page, key: string, elementId: string, wanted: Wanted): Promise<number> {
-  await page.evaluate(watchElement, { figure: DIAGRAM, elementId, wanted });
-  await page.keyboard.press(key);
-  return page.evaluate(() => (globalThis as unknown as { seen: Promise<number> }).seen);
-}
-
-interface Watch {
-  readonly figure: string;
-  readonly elementId: string;
-  readonly wanted: Wanted;
-}
-
-/** Runs in the page: promises the time from the next key to the end of the frame in which the figure shows the edit. */
-function watchElement({ figure, elementId, wanted }: Watch): void {
-  const look = (): string =>
-    [...document.querySelectorAll(`${figure} [data-element="${elementId}"]`)]
-      .map((node) => `${node.ariaLabel ?? ''} ${node.innerHTML}`)
-      .join('');
-  const before = look();
-  const isSeen = (now: string): boolean =>
-    wanted === 'different' ? now !== before : (now === '') === (wanted === 'gone');
-  let pressed = 0;
-  const note = (event: KeyboardEvent): void => {
-    if (event.key !== 'Control') pressed ||= event.timeStamp;
-  };
-  addEventListener('keydown', note, { capture: true });
-  (globalThis as unknown as { seen: Promise<number> }).seen = new Promise((resolve, reject) => {
-    const observer = new MutationObserver(() => {
-      if (pressed === 0 || !isSeen(look())) return;
-      observer.disconnect();
-      removeEventListener('keydown', note, { capture: true });
-      requestAnimationFrame(() => {
-        const { port1, port2 } = new MessageChannel();
-        port1.onmessage = () => resolve(performance.now() - pressed);
-        port2.postMessage(undefined);
-      });
-    });
-    observer.observe(document.body, { childList: true, subtree: true, attributes: true, characterData: true });
-    setTimeout(() => reject(new Error(`${elementId} is not ${wanted} in the figure after 20 s.`)), 20_000);
-  });
+function printSamples(samples: readonly Sample[], subjects: readonly Subject[]): string {
+  const columns = { own: 'Quorate', baseline: 'baseline', graphviz: 'of that, Graphviz' } as const;
+  const rows = subjects.flatMap(({ design: { title }, hasBaseline }) =>
+    (hasBaseline ? (['own', 'baseline', 'graphviz'] as const) : (['own'] as const)).map((field) => [
+      title,
+      columns[field],
+      ...EDITS.map((name) => [0.5, 1].map((share) => round(percentile(valuesOf(samples, title, name, field), share))).join(' / ')),
+    ]),
+  );
+  return table([['design', 'measured', ...EDITS], ...rows]);
 }

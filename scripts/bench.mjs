@@ -1,4 +1,4 @@
-// npm run bench: measures edits, checks and start of the built app, and writes docs/reference/performance.md.
+// npm run bench [-- PART ...]: measures the built app and CLI. A run of all parts writes docs/reference/performance.md.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, bundleForNode } from './build.mjs';
@@ -9,5 +9,5 @@ if ((await installDependencies()) && (await build())) {
   const { main } = await import(
     pathToFileURL(await bundleForNode('bench/main.ts', join(project, 'bench/.cache'))).href
   );
-  await main(join(project, 'docs/reference/performance.md'));
+  await main(process.argv.slice(2), join(project, 'docs/reference/performance.md'));
 } else process.exitCode = 1;

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import type { DrawingItem } from '../../src/diagram/drawing/drawing.ts';
 import { makeDrawing } from '../../src/diagram/drawing/makeDrawing.ts';
-import type { DiagramAppearance } from '../../src/diagram/model/theme.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { layoutDiagram } from '../../src/platform/layout/layoutDiagram.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
+import { tiledDrawingOf } from './tiledDrawingOf.ts';
 
 test.each([
   // The notes of the resource stand at its line.
@@ -15,11 +16,13 @@ test.each([
   const diagram = engine.draw(engine.analyze(design));
   const layout = await layoutDiagram(diagram, 'workbench');
   if (!layout.ok) throw new Error(layout.error);
-  const signs = (look: Pick<DiagramAppearance, 'findings'>): string[] =>
-    makeDrawing(layout.value, diagram, { style: 'workbench', theme: 'light', ...look }).items.flatMap(
-      ({ key, shapes }) =>
-        shapes.some((shape) => shape.tag === 'text' && shape.text === 'i') ? [key.replace(/~.*/, '~')] : [],
+  const signs = (items: readonly DrawingItem[]): string[] =>
+    items.flatMap(({ key, shapes }) =>
+      shapes.some((shape) => shape.tag === 'text' && shape.text === 'i') ? [key.replace(/~.*/, '~')] : [],
     );
-  expect(signs({})).toEqual(places);
-  expect(signs({ findings: 'apart' })).toEqual([]);
+  expect(signs(makeDrawing(layout.value, diagram, { style: 'workbench', theme: 'light' }).items)).toEqual(places);
+  const analysis = engine.analyze(design);
+  const { tiles } = await tiledDrawingOf(engine.drawSections(analysis), analysis.findings);
+  expect(tiles.flatMap((tile) => tile.findings())).not.toEqual([]);
+  expect(signs(tiles.flatMap((tile) => tile.items()))).toEqual([]);
 });

@@ -1,0 +1,109 @@
+import type { Browser, Page } from '@playwright/test';
+import { testIds } from '../src/app/ui/testIds.ts';
+import type { Design } from '../src/core/model/design.ts';
+import { printDesign } from '../src/core/model/printDesign.ts';
+import type { ScenarioEvent } from '../src/core/model/simulationState.ts';
+import { engine } from '../src/engine/engine.ts';
+import { timeKey } from './timeKey.ts';
+
+export const EDITS = ['rename', 'add disk', 'undo', 'fail server'] as const;
+
+/** One timed edit, and its result. */
+export interface TimedEdit {
+  readonly name: (typeof EDITS)[number];
+  readonly time: number;
+  readonly design: Design;
+  readonly events?: readonly ScenarioEvent[];
+}
+
+const PANE = `[data-test="${testIds.diagram}"]`;
+const DIAGRAM = `${PANE} svg[role="group"]`;
+/** Longer than the delay before the app saves an edit, in milliseconds. */
+const SAVE_TIME = 400;
+
+export async function openDesign(browser: Browser, url: string, design: Design): Promise<Page> {
+  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
+  const page = await context.newPage();
+  await page.goto(url);
+  const file = { name: 'bench.json', mimeType: 'application/json', buffer: Buffer.from(printDesign(design)) };
+  await page.locator(`[data-test="${testIds.fileInput}"]`).setInputFiles(file);
+  await page.locator(`${DIAGRAM} [data-element^="server-"]`).first().waitFor({ timeout: 60_000 });
+  return page;
+}
+
+/**
+ * Makes each edit once with the keyboard, on a server that is in view, and the same edit to `start`. One added disk stays, so
+ * the next round cannot find its layout in the cache.
+ */
+export async function editRound(page: Page, start: Design, round: number): Promise<TimedEdit[]> {
+  const id = await serverInView(page, start, round);
+  const server = `${DIAGRAM} [data-element="${id}"]`;
+  const name = `${start.elements[id]?.name ?? ''}x`;
+  const disks = `${DIAGRAM} [aria-label^="Data Disk"]:is([aria-label$=", in ${name}"], [aria-label*=", in ${name},"])`;
+  const select = async (): Promise<void> => {
+    await page.locator(server).dispatchEvent('click', { detail: 1 });
+    await page.locator(`[id="${id}-name"]`).waitFor();
+  };
+  const addDisk = async (): Promise<number> => {
+    await select();
+    await page.locator(server).focus();
+    return timeKey(page, 'd', { selector: disks, change: 1 });
+  };
+
+  await select();
+  await page.locator(`[id="${id}-name"]`).focus();
+  await page.keyboard.press('End');
+  const rename = await timeKey(page, 'x', { selector: `${server}[aria-label^="${name},"]`, change: 1 });
+  await addDisk();
+  const add = await addDisk();
+  const undo = await timeKey(page, 'Control+z', { selector: disks, change: -1 });
+  await select();
+  const down = `${server}:is([aria-label*=", failed"], [aria-label*=", fenced"])`;
+  await findCommand(page, 'Simulate failure');
+  const fail = await timeKey(page, 'Enter', { selector: down, change: 1 });
+  await findCommand(page, 'Reset simulation');
+  await timeKey(page, 'Enter', { selector: down, change: -1 });
+  await findCommand(page, 'Show Inspector');
+  await page.keyboard.press('Enter');
+  await page.waitForTimeout(SAVE_TIME);
+
+  const renamed = engine.rename(id, name)(start, (type) => `${type}-${round}`);
+  const design = withDisk(renamed, id, `disk-kept-${round}`);
+  return [
+    { name: 'rename', time: rename, design: renamed },
+    { name: 'add disk', time: add, design: withDisk(design, id, 'disk-undone') },
+    { name: 'undo', time: undo, design },
+    { name: 'fail server', time: fail, design, events: [{ type: 'fail', elementId: id }] },
+  ];
+}
+
+function withDisk(design: Design, serverId: string, diskId: string): Design {
+  const verdict = engine.dropVerdict(design, { new: 'disk-data' }, serverId);
+  if (!verdict.ok) throw new Error(verdict.why);
+  return verdict.edit(design, () => diskId);
+}
+
+/** The id of a server with data disks whose title is in view. Separate pairs take turns. */
+async function serverInView(page: Page, design: Design, round: number): Promise<string> {
+  const ids = await page.locator(DIAGRAM).evaluate((svg) => {
+    const pane = svg.getBoundingClientRect();
+    return [...svg.querySelectorAll<SVGGElement>('[data-element^="server-alice"], [data-element^="server-node"]')]
+      .filter((card) => {
+        const { left, right, top } = card.getBoundingClientRect();
+        return left >= pane.left && right <= pane.right && top >= pane.top && top < pane.bottom - 40;
+      })
+      .map((card) => card.dataset['element'] ?? '');
+  });
+  // The cards of one cluster have the same height, so only more disks on the same server change its layout.
+  const edited = ids.find((id) => id.startsWith('server-node') && design.elements[id]?.name.endsWith('x'));
+  const id = edited ?? ids[round % ids.length];
+  if (id === undefined) throw new Error('No server is in view.');
+  return id;
+}
+
+/** Searches the command palette; Enter then runs the command. */
+async function findCommand(page: Page, words: string): Promise<void> {
+  await page.keyboard.press('Control+k');
+  await page.locator('dialog[open] input').fill(words);
+  await page.locator('dialog[open] [role="option"][aria-selected="true"]', { hasText: words }).waitFor();
+}

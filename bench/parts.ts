@@ -1,0 +1,60 @@
+import type { Browser } from '@playwright/test';
+import { benchCanvas } from './canvas.ts';
+import { benchConnected, benchEdits } from './edits.ts';
+import { table, type Report } from './report.ts';
+import { benchStart, type Bytes } from './start.ts';
+import { round } from './statistics.ts';
+
+/** `url` is that of the built app. */
+export type Part = (browser: Browser, url: string) => Promise<Report>;
+
+/** The parts of the benchmark, by the name that selects them on the command line. */
+export const PARTS: Readonly<Record<string, Part>> = {
+  edits: benchEdits,
+  connected: benchConnected,
+  start: reportStart,
+  canvas: reportCanvas,
+};
+
+async function reportStart(browser: Browser, url: string): Promise<Report> {
+  const start = await benchStart(browser, url);
+  const what = 'bytes before the first diagram of a template, brotli';
+  return {
+    title: 'Start',
+    targets: [{ what, value: start.app.brotli / 1000, bound: 'at most', limit: 300, unit: 'kB' }],
+    blocks: [
+      table([
+        ['loaded', 'plain', 'gzip', 'brotli'],
+        ['until the start page can be used', ...kilobytes(start.startPage)],
+        ['until the first diagram, without Graphviz', ...kilobytes(start.app)],
+        ['the worker with Graphviz', ...kilobytes(start.graphviz)],
+      ]),
+      table([
+        ['from', 'to', 'ms'],
+        ['opening the page in a new profile', 'first paint', round(start.firstPaint)],
+        ['opening the page in a new profile', 'the start page accepts input', round(start.usable)],
+        ['click on a template, 0.3 s after hovering over it', 'its diagram', round(start.template)],
+        ['opening the page again', 'diagram of the stored design', round(start.reopened)],
+      ]),
+    ],
+  };
+}
+
+function kilobytes({ plain, gzip, brotli }: Bytes): string[] {
+  return [plain, gzip, brotli].map((bytes) => `${round(bytes / 1000)} kB`);
+}
+
+async function reportCanvas(browser: Browser, url: string): Promise<Report> {
+  const { elements, gestures } = await benchCanvas(browser, url);
+  return {
+    title: 'On the canvas',
+    targets: [],
+    blocks: [
+      `Main-thread time for each step of a gesture with ${elements} elements, from one frame to the next, as Chromium counts it.`,
+      table([
+        ['gesture', 'p50', 'p95', 'longest'],
+        ...gestures.map(({ name, p50, p95, longest }) => [name, round(p50), round(p95), round(longest)]),
+      ]),
+    ],
+  };
+}

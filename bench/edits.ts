@@ -76,7 +76,13 @@ export async function benchConnected(browser: Browser, url: string): Promise<Rep
     EDITS.map((name): Target => {
       const median = (field: 'own' | 'graphviz'): number => percentile(valuesOf(samples, title, name, field), 0.5);
       const what = `${name} in the ${title}, time less two frames relative to Graphviz`;
-      return { what, value: Math.max(0, median('own') - 2 * FRAME) / median('graphviz'), bound: 'at most', limit: 1.3, unit: '×' };
+      return {
+        what,
+        value: Math.max(0, median('own') - 2 * FRAME) / median('graphviz'),
+        bound: 'at most',
+        limit: 1.3,
+        unit: '×',
+      };
     }),
   );
   return {
@@ -117,7 +123,12 @@ function dotOf(design: Design, events: TimedEdit['events']): string {
   return printDiagramDot(engine.draw(engine.analyze(design, events), []), { style: 'workbench', theme: 'light' });
 }
 
-function valuesOf(samples: readonly Sample[], title: string, name: Sample['name'], field: 'own' | 'baseline' | 'graphviz'): number[] {
+function valuesOf(
+  samples: readonly Sample[],
+  title: string,
+  name: Sample['name'],
+  field: 'own' | 'baseline' | 'graphviz',
+): number[] {
   return samples.filter((sample) => sample.title === title && sample.name === name).map((sample) => sample[field]);
 }
 
@@ -127,7 +138,9 @@ function printSamples(samples: readonly Sample[], subjects: readonly Subject[]):
     (hasBaseline ? (['own', 'baseline', 'graphviz'] as const) : (['own'] as const)).map((field) => [
       title,
       columns[field],
-      ...EDITS.map((name) => [0.5, 1].map((share) => round(percentile(valuesOf(samples, title, name, field), share))).join(' / ')),
+      ...EDITS.map((name) =>
+        [0.5, 1].map((share) => round(percentile(valuesOf(samples, title, name, field), share))).join(' / '),
+      ),
     ]),
   );
   return table([['design', 'measured', ...EDITS], ...rows]);

@@ -24,7 +24,10 @@ async function watch({ selector, change }: Evidence): Promise<void> {
   };
   addEventListener('keydown', onKey, { capture: true });
   (globalThis as unknown as { shown: Promise<number> }).shown = new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error(`The edit did not happen: expected ${expected} of ${selector}.`)), 30_000);
+    const timer = setTimeout(
+      () => reject(new Error(`The edit did not happen: expected ${expected} of ${selector}.`)),
+      30_000,
+    );
     const observer = new MutationObserver(() => {
       if (pressed === 0 || count() !== expected) return;
       observer.disconnect();

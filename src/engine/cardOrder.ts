@@ -8,7 +8,10 @@ import type { DrawContext } from '../kinds/contract/kind.ts';
 const UNPLACED: Position = { x: Number.MAX_SAFE_INTEGER, y: Number.MAX_SAFE_INTEGER };
 
 /** Cards follow their boxes on the canvas from left to right, if the author has placed those, and else the design's order. */
-export function cardOrder(parts: readonly CardDiagramPart[], { index, settings }: DrawContext): CardSources['sortKeyOf'] {
+export function cardOrder(
+  parts: readonly CardDiagramPart[],
+  { index, settings }: DrawContext,
+): CardSources['sortKeyOf'] {
   const { positions } = settings;
   const frames = parts.filter((part) => part.part === 'frame');
   const frameIds = new Map(frames.flatMap((frame) => frame.memberIds.map((id) => [id, frame.elementId] as const)));

@@ -28,7 +28,10 @@ export function collectNotes(
 ): readonly ElementNote[] {
   const annotated = index.elements.filter((element) => (element.note ?? '').trim() !== '');
   if (annotated.length === 0) return [];
-  const [inDocs, inCards] = [createAnchorFinder(index, contentOf('docs')), createAnchorFinder(index, contentOf('workbench'))];
+  const [inDocs, inCards] = [
+    createAnchorFinder(index, contentOf('docs')),
+    createAnchorFinder(index, contentOf('workbench')),
+  ];
   return annotated.flatMap((element) => {
     const [docsAnchorId, cardAnchorId] = [inDocs(element.id), inCards(element.id)];
     if (docsAnchorId === undefined && cardAnchorId === undefined) return [];

@@ -42,31 +42,38 @@ export function createSectionDrawer(kinds: readonly Kind[]): (analysis: Analysis
         return drawContent(kinds, drawContext(group.view, ownSettings, ownColors));
       });
     };
-    if (contentOf(groups[0]).hasVisibleParts) {
+    const shared = contentOf(groups[0]);
+    if (shared.hasVisibleParts) {
       return asOneSection(drawDiagram(kinds, analysis.view, design, []), analysis.index);
     }
 
+    const drawn = groups.map((group) => ({ group, content: contentOf(group) }));
     const notes = numberNotes(
       design,
-      groups.flatMap((group) => contentOf(group).notes),
+      drawn.flatMap(({ content }) => content.notes),
     );
     const marked = groupBy(notes, ({ cardAnchorId: id }) => (id === undefined ? undefined : analysis.groupOf(id)));
-    const sectionOf = (group: GroupAnalysis): DiagramSection => {
-      const content = contentOf(group);
+    const byGroup = new Map<GroupAnalysis, DiagramSection>();
+    for (const { group, content } of drawn) {
       const own: readonly DiagramNote[] = marked.get(group) ?? [];
-      return sections(
-        content,
-        own.map(({ number }) => number),
-        () => ({ diagram: toDiagram(content, '', own, []), index: group.index }),
+      const numbers = own.map(({ number }) => number);
+      byGroup.set(
+        group,
+        sections(content, numbers, () => toSection(content, own)),
       );
-    };
+    }
+    const empty = toSection(shared, []);
     return {
       title: design.title,
       notes,
-      sections: groups.map(sectionOf),
-      sectionOf: (id) => sectionOf(analysis.groupOf(id)),
+      sections: [...byGroup.values()],
+      sectionOf: (id) => byGroup.get(analysis.groupOf(id)) ?? empty,
     };
   });
+}
+
+function toSection(content: DiagramContent, notes: readonly DiagramNote[]): DiagramSection {
+  return { diagram: toDiagram(content, '', notes, []), index: content.context.index };
 }
 
 /** The positions of the elements in an index. The key is undefined if there are none. */

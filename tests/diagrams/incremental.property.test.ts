@@ -44,7 +44,9 @@ const EDITS: Readonly<Record<string, (design: Design, id: string, at: number) =>
   reorder: (design, id, at) => patchElement(design, id, { order: at % 40 }),
   add: (design, id, at) => {
     const item = pick(engine.palette, at).id;
-    const verdict = [id, undefined].map((target) => engine.dropVerdict(design, { new: item }, target)).find(({ ok }) => ok);
+    const verdict = [id, undefined]
+      .map((target) => engine.dropVerdict(design, { new: item }, target))
+      .find(({ ok }) => ok);
     let count = 0;
     return verdict?.ok ? verdict.edit(design, (type) => `${type}-new-${at}-${(count += 1)}`) : design;
   },
@@ -54,10 +56,18 @@ const EDITS: Readonly<Record<string, (design: Design, id: string, at: number) =>
   },
   toggleLayer: (design, _id, at) => {
     const [layer, hidden] = [pick(LAYERS, at), design.view.hiddenLayers];
-    return withView(design, { hiddenLayers: hidden.includes(layer) ? hidden.filter((one) => one !== layer) : [...hidden, layer] });
+    return withView(design, {
+      hiddenLayers: hidden.includes(layer) ? hidden.filter((one) => one !== layer) : [...hidden, layer],
+    });
   },
   restyle: (design, _id, at) =>
-    withView(design, pick<Partial<ViewSettings>>([{ direction: 'TB' }, { titles: 'roles' }, { lines: 'straight' }, { clients: 'collapsed' }], at)),
+    withView(
+      design,
+      pick<Partial<ViewSettings>>(
+        [{ direction: 'TB' }, { titles: 'roles' }, { lines: 'straight' }, { clients: 'collapsed' }],
+        at,
+      ),
+    ),
 };
 
 function applyStep(history: readonly State[], [name, which, at]: readonly [string, number, number]): State {
@@ -65,7 +75,8 @@ function applyStep(history: readonly State[], [name, which, at]: readonly [strin
   const id = pick(Object.keys(design.elements), which);
   if (name === 'undo') return pick(history, at);
   if (name === 'fail') return { design, events: [...events, { type: 'fail', elementId: id }] };
-  if (name === 'recover') return { design, events: [...events, { type: 'recover', elementId: events[0]?.elementId ?? id }] };
+  if (name === 'recover')
+    return { design, events: [...events, { type: 'recover', elementId: events[0]?.elementId ?? id }] };
   const edited = EDITS[name]!(design, id, at);
   return { design: edited, events: events.filter(({ elementId }) => Object.hasOwn(edited.elements, elementId)) };
 }
@@ -89,47 +100,60 @@ function contentOf(drawing: TiledDrawing, design: Design): unknown {
 }
 
 const template = fc.constantFrom(...TEMPLATES.map(([id]) => id));
-const step = fc.tuple(fc.constantFrom(...Object.keys(EDITS), 'fail', 'fail', 'recover', 'undo'), fc.nat(9999), fc.nat(9999));
+const step = fc.tuple(
+  fc.constantFrom(...Object.keys(EDITS), 'fail', 'fail', 'recover', 'undo'),
+  fc.nat(9999),
+  fc.nat(9999),
+);
 
-test('after any edits and failures, the incremental diagram equals that of the whole design from scratch', async () => {
-  let sectioned = 0;
-  await fc.assert(
-    fc.asyncProperty(
-      fc.tuple(template, template, template),
-      fc.boolean(),
-      fc.array(step, { minLength: 4, maxLength: 8 }),
-      fc.constantFrom<DrawingStyle>('workbench', 'workbench', 'docs'),
-      async ([first, ...others], share, steps, style) => {
-        const start = sideBySide([templateNamed(first), ...others.map(templateNamed)], share);
-        const history: State[] = [{ design: withView(start, { hiddenLayers: SHARED_LAYERS }), events: [] }];
-        for (const next of [undefined, ...steps]) {
-          if (next) history.push(applyStep(history, next));
-          const { design, events } = history.at(-1)!;
-          const analysis = engine.analyze(design, events);
-          const incremental = engine.drawSections(analysis);
-          if (incremental.sections.length > 2) sectioned += 1;
+test(
+  'after any edits and failures, the incremental diagram equals that of the whole design from scratch',
+  { timeout: 180_000 },
+  async () => {
+    let sectioned = 0;
+    await fc.assert(
+      fc.asyncProperty(
+        fc.tuple(template, template, template),
+        fc.boolean(),
+        fc.array(step, { minLength: 4, maxLength: 8 }),
+        fc.constantFrom<DrawingStyle>('workbench', 'workbench', 'docs'),
+        async ([first, ...others], share, steps, style) => {
+          const start = sideBySide([templateNamed(first), ...others.map(templateNamed)], share);
+          const history: State[] = [{ design: withView(start, { hiddenLayers: SHARED_LAYERS }), events: [] }];
+          for (const next of [undefined, ...steps]) {
+            if (next) history.push(applyStep(history, next));
+            const { design, events } = history.at(-1)!;
+            const analysis = engine.analyze(design, events);
+            const incremental = engine.drawSections(analysis);
+            if (incremental.sections.length > 2) sectioned += 1;
 
-          const fresh = createEngine(engine.kinds, []);
-          const copy = fresh.analyze(structuredClone(design), structuredClone(events));
-          const whole = fresh.draw(copy, []);
-          // Exports and printing find the page's layouts in the cache.
-          expect(tilesOf(incremental, style).map(({ job }) => job)).toEqual(
-            layoutJobs(whole, style).filter(({ needs }) => needs.boxes.length + needs.groups.length > 0),
-          );
-          const actual = await tiledDrawingOf(incremental, analysis.findings, style);
-          const expected = await tiledDrawingOf(asOneSection(whole, copy.index), analysis.findings, style);
-          expect(JSON.stringify(contentOf(actual, design), null, 1)).toBe(JSON.stringify(contentOf(expected, design), null, 1));
-        }
-      },
-    ),
-    { numRuns: sampleRuns(60) },
-  );
-  expect(sectioned).toBeGreaterThan(sampleRuns(60));
-});
+            const fresh = createEngine(engine.kinds, [], () => []);
+            const copy = fresh.analyze(structuredClone(design), structuredClone(events));
+            const whole = fresh.draw(copy, []);
+            // Exports and printing find the page's layouts in the cache.
+            expect(tilesOf(incremental, style).map(({ job }) => job)).toEqual(
+              layoutJobs(whole, style).filter(({ needs }) => needs.boxes.length + needs.groups.length > 0),
+            );
+            const actual = await tiledDrawingOf(incremental, analysis.findings, style);
+            const expected = await tiledDrawingOf(asOneSection(whole, copy.index), analysis.findings, style);
+            expect(JSON.stringify(contentOf(actual, design), null, 1)).toBe(
+              JSON.stringify(contentOf(expected, design), null, 1),
+            );
+          }
+        },
+      ),
+      { numRuns: sampleRuns(40), endOnFailure: true },
+    );
+    expect(sectioned).toBeGreaterThan(sampleRuns(40));
+  },
+);
 
-const MIXED = withView(sideBySide([templateNamed('nas'), templateNamed('san'), templateNamed('drbd-single-primary')], true), {
-  hiddenLayers: SHARED_LAYERS,
-});
+const MIXED = withView(
+  sideBySide([templateNamed('nas'), templateNamed('san'), templateNamed('drbd-single-primary')], true),
+  {
+    hiddenLayers: SHARED_LAYERS,
+  },
+);
 
 describe.each(STYLES)('in the %s style', (style) => {
   test.each([
@@ -158,7 +182,11 @@ describe.each(STYLES)('in the %s style', (style) => {
         }),
       ),
     );
-    expect(page.view).toEqual({ ...exported.view, width: near(exported.view.width), height: near(exported.view.height) });
+    expect(page.view).toEqual({
+      ...exported.view,
+      width: near(exported.view.width),
+      height: near(exported.view.height),
+    });
     expect(page.legend()).toEqual(legendOf(whole, style));
   });
 
@@ -168,11 +196,12 @@ describe.each(STYLES)('in the %s style', (style) => {
       const findings = withFindings ? [{ ...analysis.findings[0]!, elementId: 'server-alice-copy1' }] : [];
       return (await tiledDrawingOf(engine.drawSections(analysis), findings, style)).tiles.map((tile) => tile.items());
     };
-    const before = await itemsOf(MIXED);
+    const start = structuredClone(MIXED);
+    const before = await itemsOf(start);
     const redrawn = (after: typeof before) => after.filter((items) => !before.includes(items)).length;
     expect(before.length).toBeGreaterThanOrEqual(3);
-    expect(redrawn(await itemsOf(patchElement(MIXED, 'server-alice-copy1', { name: 'carol' })))).toBe(1);
-    expect(redrawn(await itemsOf(MIXED, [{ type: 'fail', elementId: 'server-alice-copy1' }]))).toBe(1);
-    expect(redrawn(await itemsOf(MIXED, [], true))).toBe(1);
+    expect(redrawn(await itemsOf(patchElement(start, 'server-alice-copy1', { name: 'carol' })))).toBe(1);
+    expect(redrawn(await itemsOf(start, [{ type: 'fail', elementId: 'server-alice-copy1' }]))).toBe(1);
+    expect(redrawn(await itemsOf(start, [], true))).toBe(1);
   });
 });

@@ -1,5 +1,5 @@
 import { memoize } from '../../core/lazy.ts';
-import { isA, type ElementBase, type ElementId } from '../../core/model/element.ts';
+import { isA, type ElementBase } from '../../core/model/element.ts';
 import { placementOf } from '../../core/model/simulationState.ts';
 import type { DiagramStatus } from '../../diagram/model/diagram.ts';
 import type { GroupAnalysis } from '../../engine/analysis.ts';

@@ -47,20 +47,20 @@ function arrange(diagram: CardDiagram): Arrangement[] {
   );
   const findSpans = createSpanFinder(diagram.frames);
   const blocks = peers.map(({ cards, isClients }): Block => {
-      const id = cards[0].elementId;
-      const ownLinks = groupBy(inner.get(id) ?? [], ({ from, to, label }) => JSON.stringify([from, to, label]));
-      return {
-        id,
-        cards,
-        spans: findSpans(cards, framed.has(id) ? (isClients ? 'Clients' : '') : undefined),
-        links: [...ownLinks.values()].map(mergeLinks),
-        buses: buses.get(id) ?? [],
-        rank: rankOf(id),
-      };
-    });
+    const id = cards[0].elementId;
+    const ownLinks = groupBy(inner.get(id) ?? [], ({ from, to, label }) => JSON.stringify([from, to, label]));
+    return {
+      id,
+      cards,
+      spans: findSpans(cards, framed.has(id) ? (isClients ? 'Clients' : '') : undefined),
+      links: [...ownLinks.values()].map(mergeLinks),
+      buses: buses.get(id) ?? [],
+      rank: rankOf(id),
+    };
+  });
   const toEdge = ({ link, from, to }: SharedEdge): Edge => {
-      const isUpward = rankOf(from.blockId) > rankOf(to.blockId);
-      return { link, upper: isUpward ? to : from, lower: isUpward ? from : to, isUpward };
+    const isUpward = rankOf(from.blockId) > rankOf(to.blockId);
+    return { link, upper: isUpward ? to : from, lower: isUpward ? from : to, isUpward };
   };
   return [...groupBy(blocks, (block) => find(block.id))].map(([id, own]) => ({
     blocks: own,

@@ -11,8 +11,9 @@ export function describeDiagram(diagram: Diagram): readonly string[] {
   const names = new Map([...groups, ...boxes].map((part) => [part.elementId, part.label]));
   const { boxesIn, groupsIn } = diagramTree(diagram);
   const sentences = groups.map((group) => {
-    const held = boxesIn(group.elementId)
-      .map((box) => withWord(box.label, accessLabel(box, status.get(box.elementId) ?? {})));
+    const held = boxesIn(group.elementId).map((box) =>
+      withWord(box.label, accessLabel(box, status.get(box.elementId) ?? {})),
+    );
     const inner = groupsIn(group.elementId).map((other) => titleOf(other, diagram));
     const title = titleOf(group, diagram);
     // Replication is told by names, also where the figure titles servers by their roles.

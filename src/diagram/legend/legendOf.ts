@@ -28,7 +28,10 @@ export function legendOf(diagram: Diagram, style: DrawingStyle): readonly Legend
 }
 
 /** The legend of a diagram from those of its sections, and from the severities of its findings. */
-export function joinLegends(legends: readonly (readonly LegendEntry[])[], severities: ReadonlySet<string>): LegendEntry[] {
+export function joinLegends(
+  legends: readonly (readonly LegendEntry[])[],
+  severities: ReadonlySet<string>,
+): LegendEntry[] {
   const entries = new Map(legends.flat().map((entry) => [entry.sample, entry]));
   const samples: readonly LegendEntry['sample'][] = [
     'active',

@@ -35,7 +35,9 @@ function toTile(part: Arrangement, section: DiagramSection): Tile {
     lineIds: [...links, ...edges.map((edge) => edge.link)].flatMap(idsOf),
     place: memoize((layout: Layout): PlacedTile => {
       const scene = placeScene([part], withBoxIds(layout, job), lines);
-      const boxes = scene.cards.flatMap((card) => (card.rows.length === 0 ? [card] : card.rows).map(({ rect }) => rect));
+      const boxes = scene.cards.flatMap((card) =>
+        (card.rows.length === 0 ? [card] : card.rows).map(({ rect }) => rect),
+      );
       const look = { isOutlined: frames === 'outlined', isRounded: lines === 'curved', hasBadges: false };
       return {
         bounds: boundsOf(scene),

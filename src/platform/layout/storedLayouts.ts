@@ -45,7 +45,9 @@ export function readLayouts(texts: readonly string[]): FindLayout {
   return ({ dot, needs }) => {
     const entry = byText.get(dot);
     if (entry?.boxes.length !== needs.boxes.length) return undefined;
-    const boxes = entry.boxes.map(([x, y, width, height], at) => [needs.boxes[at] ?? '', { x, y, width, height, lines: [] }] as const);
+    const boxes = entry.boxes.map(
+      ([x, y, width, height], at) => [needs.boxes[at] ?? '', { x, y, width, height, lines: [] }] as const,
+    );
     const [width, height] = entry.size;
     const layout: Layout = { width, height, boxes: Object.fromEntries(boxes), groups: {}, arrows: {} };
     return checkLayout(layout, needs) === undefined ? layout : undefined;

@@ -70,7 +70,11 @@ const knownPlaces = createKeyedCache<readonly DrawingItem[], readonly Point[]>()
 function placesOf(tile: DrawnTile, badges: readonly Badge[], size: number): readonly Point[] {
   if (badges.length === 0) return [];
   const items = tile.items();
-  const sized = badges.map(({ item, findings }) => ({ item, width: widthOf(wordsOf(findings)) * size, height: HEIGHT * size }));
+  const sized = badges.map(({ item, findings }) => ({
+    item,
+    width: widthOf(wordsOf(findings)) * size,
+    height: HEIGHT * size,
+  }));
   return knownPlaces(items, [size, ...sized.flatMap(({ item, width }) => [item, width])], () => {
     const [{ x, y, width, height }, margin] = [tile.bounds, MARGIN.workbench];
     const view = { x: x - margin, y: y - margin, width: width + 2 * margin, height: height + 2 * margin };
@@ -91,7 +95,13 @@ const BadgePill = memo(function BadgePill({ itemKey, tileId, transform, worst, w
   const { pill, text } = TONES[worst];
   const width = widthOf(words);
   return (
-    <g transform={transform} className="cursor-pointer" data-test={testIds.findingsBadge} data-badge={itemKey} data-tile={tileId}>
+    <g
+      transform={transform}
+      className="cursor-pointer"
+      data-test={testIds.findingsBadge}
+      data-badge={itemKey}
+      data-tile={tileId}
+    >
       <title>{`${summary}; click for details`}</title>
       <rect x={-width / 2} y={-HEIGHT / 2} width={width} height={HEIGHT} rx={8} className={pill} strokeWidth={1.1} />
       <text y={3.8} textAnchor="middle" fontSize={10.5} fontWeight="bold" className={text}>

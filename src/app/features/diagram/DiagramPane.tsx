@@ -33,7 +33,13 @@ import { useViewport, type ViewportControls } from './useViewport.ts';
 const EDGE = 2;
 
 /** What the colours, lines and marks mean that are in the figure now, and the way to the figure in words. */
-function DiagramLegend({ drawing, look }: { readonly drawing: TiledDrawing | undefined; readonly look: DiagramAppearance }) {
+function DiagramLegend({
+  drawing,
+  look,
+}: {
+  readonly drawing: TiledDrawing | undefined;
+  readonly look: DiagramAppearance;
+}) {
   const entries = useMemo(() => drawing?.legend() ?? [], [drawing]);
   const palette = paletteOf(look.style, look.theme, look.contrast);
   const [width, height] = [SAMPLE.width + 2 * EDGE, SAMPLE.height + 2 * EDGE];
@@ -101,7 +107,13 @@ export function DiagramPane({
       >
         {drawing && !isEmpty ? (
           <div className={`h-full transition-opacity delay-150 ${isStale ? 'opacity-50' : ''}`}>
-            <DiagramView drawing={drawing} controls={controls} selection={selection} onSelect={onSelect} hasBadges={style === 'workbench'} />
+            <DiagramView
+              drawing={drawing}
+              controls={controls}
+              selection={selection}
+              onSelect={onSelect}
+              hasBadges={style === 'workbench'}
+            />
           </div>
         ) : null}
         {!drawing && problem === undefined ? <Skeleton label="Laying out the diagram" /> : null}
@@ -165,10 +177,7 @@ function openLongPressMenu(target: EventTarget, at: { readonly x: number; readon
  * Whoever works in the figure finds the focus on what is selected, also after undo has brought it back: the figure is drawn
  * later than canvas and outline.
  */
-function useFocusInDiagram(
-  pane: RefObject<HTMLElement | null>,
-  drawing: TiledDrawing | undefined,
-): void {
+function useFocusInDiagram(pane: RefObject<HTMLElement | null>, drawing: TiledDrawing | undefined): void {
   const selection = useEditor((state) => state.selection);
   useEffect(() => {
     const focused = document.activeElement;

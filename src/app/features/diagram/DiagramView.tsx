@@ -33,7 +33,13 @@ interface Stop {
  * The diagram itself: the Tab key reaches one item, arrow keys go to the others in reading order, Enter selects. Only the items
  * in view are in the DOM, and those that can have the focus: the tab stop and the first selected element.
  */
-export function DiagramView({ drawing, controls: { viewport, paneSize, show }, selection, onSelect, hasBadges }: Props) {
+export function DiagramView({
+  drawing,
+  controls: { viewport, paneSize, show },
+  selection,
+  onSelect,
+  hasBadges,
+}: Props) {
   // The frame around what is selected may follow a frame later; a marquee goes first.
   const followed = useDeferredValue(selection);
   const selected = useMemo(() => new Set(followed), [followed]);

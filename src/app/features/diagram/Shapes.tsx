@@ -10,7 +10,11 @@ function toElement(shape: Shape, key: number): ReactElement {
   switch (shape.tag) {
     case 'text': {
       const { tag: _tag, text, ...attributes } = shape;
-      return <text key={key} {...attributes}>{text}</text>;
+      return (
+        <text key={key} {...attributes}>
+          {text}
+        </text>
+      );
     }
     case 'rect': {
       const { tag: _tag, ...attributes } = shape;

@@ -4,7 +4,13 @@ import type { Point } from '../../../diagram/layout/layout.ts';
 import type { Rect } from '../../../diagram/layout/scene.ts';
 
 /** Where an item is in the diagram, in points: its frame, or for an arrow the middle of its line, which has no size. */
-export function frameOf({ tile, item }: { readonly tile: Pick<Rect, 'x' | 'y'>; readonly item: DrawingItem }): Rect | undefined {
+export function frameOf({
+  tile,
+  item,
+}: {
+  readonly tile: Pick<Rect, 'x' | 'y'>;
+  readonly item: DrawingItem;
+}): Rect | undefined {
   if (item.frame) return { ...item.frame, x: tile.x + item.frame.x, y: tile.y + item.frame.y };
   const middle = pointOnLine(item, 0.5);
   return middle && { x: tile.x + middle[0], y: tile.y + middle[1], width: 0, height: 0 };

@@ -10,7 +10,12 @@ function tileAt(id: string, y: number): DrawnTile {
   const points = [[100, 20] as const, [800, 20] as const];
   const items: DrawingItem[] = [
     { ...common, key: `${id} left`, frame: { x: 0, y: 0, width: 100, height: 40 } },
-    { ...common, key: `${id} caption`, isCaption: true, shapes: [{ tag: 'text', x: 5, y: 20, text: 'left', fontSize: 12 }] },
+    {
+      ...common,
+      key: `${id} caption`,
+      isCaption: true,
+      shapes: [{ tag: 'text', x: 5, y: 20, text: 'left', fontSize: 12 }],
+    },
     { ...common, key: `${id} right`, frame: { x: 800, y: 0, width: 100, height: 40 } },
     { ...common, key: `${id} line`, kind: 'arrow', connector: { fromKey: '', toKey: '', points, heads: 'none' } },
   ];

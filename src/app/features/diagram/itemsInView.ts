@@ -15,7 +15,11 @@ export function isSmall({ boxCount }: TiledDrawing): boolean {
 }
 
 /** The part of a drawing that needs DOM, in points. */
-export function renderedArea(drawing: TiledDrawing, { x, y, scale }: Viewport, pane: Pick<Rect, 'width' | 'height'>): Rect {
+export function renderedArea(
+  drawing: TiledDrawing,
+  { x, y, scale }: Viewport,
+  pane: Pick<Rect, 'width' | 'height'>,
+): Rect {
   if (isSmall(drawing)) return drawing.view;
   return {
     x: (-x - OVERSCAN) / scale,

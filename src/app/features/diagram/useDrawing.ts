@@ -35,7 +35,10 @@ const SAVE_DELAY = 300;
  * Draws the design whenever it changes. If the layout of every tile is known, that happens at once. Otherwise a worker lays
  * out the missing tiles while the last drawing stays. `savesLayouts`: for the next time that the page is opened.
  */
-export function useDrawing({ style, theme, contrast }: Required<DiagramAppearance>, savesLayouts: boolean): LiveDrawing {
+export function useDrawing(
+  { style, theme, contrast }: Required<DiagramAppearance>,
+  savesLayouts: boolean,
+): LiveDrawing {
   const diagram = engine.drawSections(useAnalysis());
   const findings = useFindings();
   const tiles = useMemo(() => tilesOf(diagram, style), [diagram, style]);

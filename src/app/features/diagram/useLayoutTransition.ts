@@ -14,7 +14,11 @@ type Items = ReadonlyMap<string, TileItem>;
  * Moves the items of a diagram smoothly to their new places, and fades in changed lines. `parts` has one child for each item,
  * in their order. Nothing moves if the user prefers reduced motion, or unless `isWhole`: `items` are the whole diagram.
  */
-export function useLayoutTransition(parts: RefObject<SVGGElement | null>, items: readonly TileItem[], isWhole: boolean): void {
+export function useLayoutTransition(
+  parts: RefObject<SVGGElement | null>,
+  items: readonly TileItem[],
+  isWhole: boolean,
+): void {
   const before = useRef<Items>(undefined);
   useLayoutEffect(() => {
     const known = before.current;
@@ -34,7 +38,10 @@ function motionOf({ tile, item }: TileItem, known: Items, present: Items): Keyfr
     const [x, y] = [from.x - to.x, from.y - to.y];
     if (Math.hypot(x, y) < 0.01) return undefined;
     // The animated transform replaces the attribute, which holds the position of the tile.
-    return [{ transform: `translate(${tile.x + x}px, ${tile.y + y}px)` }, { transform: `translate(${tile.x}px, ${tile.y}px)` }];
+    return [
+      { transform: `translate(${tile.x + x}px, ${tile.y + y}px)` },
+      { transform: `translate(${tile.x}px, ${tile.y}px)` },
+    ];
   }
   const before = known.get(item.key);
   const isSame = before?.tile.x === tile.x && before.tile.y === tile.y && sameItem(before.item, item);

@@ -8,10 +8,7 @@ import type { ViewportControls } from './useViewport.ts';
 export const ZOOM_STEP = 1.25;
 
 /** Lets keys and commands zoom and fit the figure. */
-export function useRegisteredView(
-  drawing: TiledDrawing | undefined,
-  { fit, zoomBy, zoomTo }: ViewportControls,
-): void {
+export function useRegisteredView(drawing: TiledDrawing | undefined, { fit, zoomBy, zoomTo }: ViewportControls): void {
   useEffect(() => {
     registerView('figure', {
       zoomIn: () => zoomBy(ZOOM_STEP),

@@ -23,7 +23,10 @@ export interface ViewportControls {
  * Shows as much of the figure as can be read until the user moves it; from then on it stays where it is put, until it is fitted
  * to its pane as a whole.
  */
-export function useViewport(paneRef: RefObject<HTMLDivElement | null>, drawing: TiledDrawing | undefined): ViewportControls {
+export function useViewport(
+  paneRef: RefObject<HTMLDivElement | null>,
+  drawing: TiledDrawing | undefined,
+): ViewportControls {
   const [size, setSize] = useState({ width: 0, height: 0 });
   const [own, setOwn] = useState<Viewport | 'whole'>();
   const fitted = useMemo(

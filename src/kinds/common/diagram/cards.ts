@@ -67,7 +67,10 @@ interface CardAddress {
 }
 
 /** An address as a fact on its card, and the link from the card to the network. */
-export function cardAddress({ elementId, cardId, networkId, ip }: CardAddress, { index, colorOf }: DrawContext): CardDiagramPart[] {
+export function cardAddress(
+  { elementId, cardId, networkId, ip }: CardAddress,
+  { index, colorOf }: DrawContext,
+): CardDiagramPart[] {
   const network = index.find(Network, networkId);
   const color = network && colorOf(network.id);
   const fact: RowPart = {
@@ -98,10 +101,7 @@ function serverCard({ id, name, hostName, order, siteId }: Server): CardDiagramP
   return { part: 'card', elementId: id, role: 'server', icon: 'server', name, title, subtitles, order, siteId };
 }
 
-function networkBus(
-  { id, name, cidr, order, domainIds = [] }: Network,
-  context: DrawContext,
-): CardDiagramPart {
+function networkBus({ id, name, cidr, order, domainIds = [] }: Network, context: DrawContext): CardDiagramPart {
   const { index, colorOf } = context;
   const domains = isLayerShown('failure-domains', context) ? domainIds.flatMap((one) => index.get(one) ?? []) : [];
   return {

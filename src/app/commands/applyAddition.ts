@@ -1,4 +1,5 @@
 import type { Verdict } from '../../core/edits/verdict.ts';
+import { changedElements } from '../../core/model/changedElements.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { referencesIn } from '../../core/model/reference.ts';
 import type { CanvasTree } from '../../diagram/canvas/canvasTree.ts';
@@ -16,11 +17,13 @@ export function applyAddition(verdict: Verdict): boolean {
   const { selection } = useEditor.getState();
   if (!applyVerdict(verdict)) return false;
   const tree = engine.canvas(currentDesign());
-  if (hasMovedIn(engine.canvas(design), tree, Object.keys(before))) {
+  if (hasMovedIn(engine.canvas(design), tree)) {
     select(selection.filter((id) => currentDesign().elements[id]));
     return true;
   }
-  const added = Object.keys(currentDesign().elements).filter((id) => !Object.hasOwn(before, id));
+  const added = changedElements(before, currentDesign().elements)
+    .added.map(({ id }) => id)
+    .filter((id) => !Object.hasOwn(before, id));
   const wanted = wantedBy(added);
   const asked = added.filter((id) => !wanted.has(id));
   const formOf = (id: ElementId): string | undefined => tree.node(id)?.box.form;
@@ -44,7 +47,10 @@ function wantedBy(ids: readonly ElementId[]): ReadonlySet<ElementId> {
 }
 
 /** True if a box that was elsewhere is now in one that was there before. */
-function hasMovedIn(before: CanvasTree, after: CanvasTree, ids: readonly ElementId[]): boolean {
+function hasMovedIn(before: CanvasTree, after: CanvasTree): boolean {
+  const unchanged = new Set(before.sections);
+  const changed = after.sections.filter((section) => !unchanged.has(section));
+  const ids = changed.flatMap(({ nodes }) => [...nodes.keys()]);
   return ids.some((id) => {
     const home = after.containerOf(id);
     return before.node(id) !== undefined && before.node(home) !== undefined && before.containerOf(id) !== home;

@@ -1,4 +1,4 @@
-import type { DesignIndex } from '../../core/model/designIndex.ts';
+import { bySiblingOrder, type DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../core/model/element.ts';
 import type { ReferenceSpec } from '../../core/model/reference.ts';
 import { engine } from '../../engine/editorEngine.ts';
@@ -13,12 +13,17 @@ export interface ReferenceTarget {
 
 /** Everything that `spec` allows, save the element itself, in sibling order. */
 export function referenceTargets(index: DesignIndex, spec: ReferenceSpec, self: ElementId): ReferenceTarget[] {
-  const fits = (element: ElementBase): boolean =>
-    spec.to === 'storage' ? Object.hasOwn(engine.layers, element.type) : spec.to.includes(element.type);
-  return targetsOf(
-    index,
-    index.elements.filter((element) => element.id !== self && fits(element)),
-  );
+  return targetsOf(index, referenceCandidates(index, spec, self));
+}
+
+/** The same without labels, which cost more than the list. */
+export function referenceCandidates(index: DesignIndex, spec: ReferenceSpec, self: ElementId): readonly ElementBase[] {
+  const types = spec.to === 'storage' ? Object.keys(engine.layers) : spec.to;
+  const lists = types.flatMap((type) => index.catalog.get(type) ?? []).map((type) => index.all(type));
+  return lists
+    .flat()
+    .filter(({ id }) => id !== self)
+    .sort(bySiblingOrder);
 }
 
 /** Elements to choose from. Those of one name in one place are told apart by what their boxes say, or are counted. */

@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import type { Edit } from '../../core/edits/edit.ts';
 import { baseOfStep, pushHistory, redo, startHistory, undo, type History } from '../../core/edits/history.ts';
 import type { Verdict } from '../../core/edits/verdict.ts';
+import { changedElements } from '../../core/model/changedElements.ts';
 import type { Design } from '../../core/model/design.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { NO_EVENTS, type ScenarioEvent } from '../../core/model/simulationState.ts';
@@ -95,8 +96,8 @@ export function applyVerdict(verdict: Verdict): boolean {
   commit(verdict.label, verdict.edit);
   // What is let go where it was has not been moved.
   if (currentDesign() === before) return true;
-  const added = Object.keys(currentDesign().elements).filter((id) => !before.elements[id]);
-  if (added[0] !== undefined) select([added[0]]);
+  const added = changedElements(before.elements, currentDesign().elements).added.find(({ id }) => !before.elements[id]);
+  if (added) select([added.id]);
   notify(toPastTense(verdict.label));
   return true;
 }

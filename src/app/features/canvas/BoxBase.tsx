@@ -18,10 +18,6 @@ const FINGER = 44;
 
 /** The point at the right border from which links are drawn; a click arms it, and the next click on a box links. */
 function LinkHandle({ id, isSelected }: { readonly id: ElementId; readonly isSelected: boolean }) {
-  // Boxes become smaller with the view, fingers do not.
-  const reach = useStore(({ transform: [, , zoom] }) =>
-    isSelected && hasCoarsePointer() ? Math.ceil(FINGER / zoom) : undefined,
-  );
   return (
     <Handle
       id="link"
@@ -34,9 +30,15 @@ function LinkHandle({ id, isSelected }: { readonly id: ElementId; readonly isSel
       }}
       className="link-handle"
     >
-      {reach !== undefined && <span className="link-reach" style={{ width: reach, height: reach }} />}
+      {isSelected && hasCoarsePointer() && <TouchTarget />}
     </Handle>
   );
+}
+
+/** Keeps its size on the screen at any zoom. */
+function TouchTarget() {
+  const size = useStore(({ transform: [, , zoom] }) => Math.ceil(FINGER / zoom));
+  return <span className="link-reach" style={{ width: size, height: size }} />;
 }
 
 const LOOKS: Readonly<Record<NonNullable<GestureStyle>, string>> = {

@@ -23,6 +23,7 @@ import { useWheelChoice } from '../../ui/wheel.ts';
 import type { BoxNode, LinkEdgeType } from './canvasNodes.ts';
 import { ContainerNode } from './ContainerNode.tsx';
 import { DesignNoteButton } from './DesignNoteButton.tsx';
+import { distanceAt, DistanceContext } from './distance.ts';
 import { setGesture, useGesture } from './gestures/gesture.ts';
 import { finishLink, linkSource } from './gestures/linking.ts';
 import { endMarquee, prepareMarquee } from './gestures/marquee.ts';
@@ -52,9 +53,7 @@ const WORDS = {
   'controls.ariaLabel': 'Canvas controls',
   'handle.ariaLabel': 'Link to another element',
 };
-/** Below this zoom boxes show their names alone, which grow; below the other one, only what is around others has a name. */
-const FAR = 0.55;
-const FARTHER = 0.25;
+const DISTANCE_CLASSES = { near: '', far: 'canvas-far', farther: 'canvas-far canvas-farther' } as const;
 /** With more boxes than this, what does not take a dragged thing is not dimmed: it would be felt. */
 const MANY = 150;
 const THICKEST_LINE = 8;
@@ -99,7 +98,7 @@ export function CanvasSurface() {
   const isCarrying = useDragging(layout);
   const pressAt = usePointer();
   const distance = useStore(({ transform: [, , zoom] }) => distanceAt(zoom));
-  const modes = `${distance} ${nodes.length > MANY ? 'canvas-large' : ''} ${isCarrying ? 'canvas-carrying' : ''}`;
+  const modes = `${DISTANCE_CLASSES[distance]} ${nodes.length > MANY ? 'canvas-large' : ''} ${isCarrying ? 'canvas-carrying' : ''}`;
   const chosen = useTool();
   const tool = useSpaceHeld() ? 'hand' : chosen;
   useMultiSelection(tool === 'several');
@@ -122,51 +121,53 @@ export function CanvasSurface() {
         }
       }}
     >
-      <ReactFlow<BoxNode, LinkEdgeType>
-        aria-label="Canvas. Use the arrow keys to navigate, Enter to rename, L to link, Shift+M to move and M to open the menu."
-        onKeyDown={handleCanvasKey}
-        onKeyUp={handleCanvasKeyUp}
-        nodes={nodes}
-        edges={edges}
-        nodeTypes={NODE_TYPES}
-        edgeTypes={EDGE_TYPES}
-        onNodesChange={onNodesChange}
-        onEdgesChange={onEdgesChange}
-        {...gestures}
-        onInit={onInit}
-        onSelectionStart={onSelectionStart}
-        {...HANDLERS}
-        isValidConnection={never}
-        connectionMode={ConnectionMode.Loose}
-        connectOnClick={false}
-        zIndexMode="manual"
-        elevateNodesOnSelect={false}
-        disableKeyboardA11y
-        nodesFocusable={false}
-        edgesFocusable={false}
-        deleteKeyCode={null}
-        selectionKeyCode={null}
-        panActivationKeyCode={null}
-        multiSelectionKeyCode={ADD_KEYS}
-        nodesDraggable={tool !== 'hand'}
-        selectionOnDrag={!isPanned}
-        panOnDrag={isPanned ? true : PAN_BUTTONS}
-        selectionMode={SelectionMode.Full}
-        panOnScroll={doesScroll}
-        zoomActivationKeyCode={ZOOM_KEYS}
-        zoomOnDoubleClick={false}
-        nodeDragThreshold={4}
-        // What a second finger has put back is not carried on at the edge.
-        autoPanOnNodeDrag={isDragging}
-        minZoom={MIN_ZOOM}
-        maxZoom={MAX_ZOOM}
-        ariaLabelConfig={WORDS}
-      >
-        <Background variant={BackgroundVariant.Dots} gap={20} size={1.4} />
-        <ZoomTools />
-        <DesignNoteButton />
-        <LandingLine />
-      </ReactFlow>
+      <DistanceContext value={distance}>
+        <ReactFlow<BoxNode, LinkEdgeType>
+          aria-label="Canvas. Use the arrow keys to navigate, Enter to rename, L to link, Shift+M to move and M to open the menu."
+          onKeyDown={handleCanvasKey}
+          onKeyUp={handleCanvasKeyUp}
+          nodes={nodes}
+          edges={edges}
+          nodeTypes={NODE_TYPES}
+          edgeTypes={EDGE_TYPES}
+          onNodesChange={onNodesChange}
+          onEdgesChange={onEdgesChange}
+          {...gestures}
+          onInit={onInit}
+          onSelectionStart={onSelectionStart}
+          {...HANDLERS}
+          isValidConnection={never}
+          connectionMode={ConnectionMode.Loose}
+          connectOnClick={false}
+          zIndexMode="manual"
+          elevateNodesOnSelect={false}
+          disableKeyboardA11y
+          nodesFocusable={false}
+          edgesFocusable={false}
+          deleteKeyCode={null}
+          selectionKeyCode={null}
+          panActivationKeyCode={null}
+          multiSelectionKeyCode={ADD_KEYS}
+          nodesDraggable={tool !== 'hand'}
+          selectionOnDrag={!isPanned}
+          panOnDrag={isPanned ? true : PAN_BUTTONS}
+          selectionMode={SelectionMode.Full}
+          panOnScroll={doesScroll}
+          zoomActivationKeyCode={ZOOM_KEYS}
+          zoomOnDoubleClick={false}
+          nodeDragThreshold={4}
+          // What a second finger has put back is not carried on at the edge.
+          autoPanOnNodeDrag={isDragging}
+          minZoom={MIN_ZOOM}
+          maxZoom={MAX_ZOOM}
+          ariaLabelConfig={WORDS}
+        >
+          <Background variant={BackgroundVariant.Dots} gap={20} size={1.4} />
+          <ZoomTools />
+          <DesignNoteButton />
+          <LandingLine />
+        </ReactFlow>
+      </DistanceContext>
       {frame !== undefined && <div className={`pointer-events-none absolute inset-0 border-2 ${frame}`} />}
       {layout.blocks.length === 0 && (
         <div className="pointer-events-none absolute inset-0 grid place-items-center">
@@ -203,11 +204,6 @@ function openAt(
 ): void {
   event.preventDefault();
   openMenu({ elementId, x: event.clientX, y: event.clientY }, useEditor.getState().selection);
-}
-
-function distanceAt(zoom: number): string {
-  if (zoom >= FAR) return '';
-  return zoom < FARTHER ? 'canvas-far canvas-farther' : 'canvas-far';
 }
 
 /** Says what letting go would do, or why it would do nothing; read out as well. */

@@ -4,11 +4,13 @@ import { ElementIcon } from '../../ui/ElementIcon.tsx';
 import { BoxBase } from './BoxBase.tsx';
 import { BoxName } from './BoxName.tsx';
 import type { BoxContent, BoxNode } from './canvasNodes.ts';
+import { useDistance } from './distance.ts';
 import { StateChips } from './StateChips.tsx';
 
 /** A thing: disk, mount, service, LUN, switch. */
 export const LeafNode = memo(function LeafNode({ data, selected, dragging }: NodeProps<BoxNode>) {
   const { element, box, state } = data;
+  const hasContent = useDistance() !== 'farther';
   const detail =
     state.runsOn === undefined ? box.detail : state.runsOn === 'nowhere' ? 'stopped' : `now on ${state.runsOn}`;
   return (
@@ -18,21 +20,23 @@ export const LeafNode = memo(function LeafNode({ data, selected, dragging }: Nod
       dragging={dragging}
       className={`rounded-md border ${groundOf(data)} ${state.failed ? 'failed-box contrast-more:border-bad' : ''}`}
     >
-      <div className="box-leaf flex h-full items-center gap-2 px-2">
-        <ElementIcon name={box.icon} size={15} className="box-detail text-muted" />
-        <div className="flex min-w-0 flex-1 flex-col">
-          <BoxName element={element} className="box-name text-[13px] leading-tight font-medium" />
-          {detail !== undefined && detail !== '' && (
-            <span
-              title={detail}
-              className={`box-detail truncate text-[11px] leading-tight ${state.runsOn === undefined ? 'text-muted' : 'font-medium text-info'}`}
-            >
-              {detail}
-            </span>
-          )}
+      {hasContent && (
+        <div className="flex h-full items-center gap-2 px-2">
+          <ElementIcon name={box.icon} size={15} className="box-detail text-muted" />
+          <div className="flex min-w-0 flex-1 flex-col">
+            <BoxName element={element} className="box-name text-[13px] leading-tight font-medium" />
+            {detail !== undefined && detail !== '' && (
+              <span
+                title={detail}
+                className={`box-detail truncate text-[11px] leading-tight ${state.runsOn === undefined ? 'text-muted' : 'font-medium text-info'}`}
+              >
+                {detail}
+              </span>
+            )}
+          </div>
+          <StateChips data={data} />
         </div>
-        <StateChips data={data} />
-      </div>
+      )}
     </BoxBase>
   );
 });
@@ -40,6 +44,7 @@ export const LeafNode = memo(function LeafNode({ data, selected, dragging }: Nod
 /** A small thing at the foot of its container: fence device, floating address, network. */
 export const ChipNode = memo(function ChipNode({ data, selected, dragging }: NodeProps<BoxNode>) {
   const { element, box, state } = data;
+  const hasContent = useDistance() !== 'farther';
   return (
     <BoxBase
       data={data}
@@ -47,14 +52,16 @@ export const ChipNode = memo(function ChipNode({ data, selected, dragging }: Nod
       dragging={dragging}
       className={`rounded-full border ${groundOf(data)} ${state.failed ? 'failed-box contrast-more:border-bad' : ''}`}
     >
-      <div className="box-leaf flex h-full items-center gap-1.5 px-2.5 text-[12px]">
-        <ElementIcon name={box.icon} size={13} className="box-detail text-muted" />
-        <BoxName element={element} className="box-name min-w-0 font-medium" />
-        <span title={box.detail} className="box-detail min-w-0 flex-1 truncate text-faint">
-          {box.detail}
-        </span>
-        <StateChips data={data} />
-      </div>
+      {hasContent && (
+        <div className="flex h-full items-center gap-1.5 px-2.5 text-[12px]">
+          <ElementIcon name={box.icon} size={13} className="box-detail text-muted" />
+          <BoxName element={element} className="box-name min-w-0 font-medium" />
+          <span title={box.detail} className="box-detail min-w-0 flex-1 truncate text-faint">
+            {box.detail}
+          </span>
+          <StateChips data={data} />
+        </div>
+      )}
     </BoxBase>
   );
 });

@@ -6,10 +6,11 @@ import type { ReferenceSpec } from '../../../core/model/reference.ts';
 import { parseSize, printSize } from '../../../core/model/size.ts';
 import { normalizeValue } from '../../../core/model/valueFormat.ts';
 import { fail, succeed, type Result } from '../../../core/result.ts';
-import { referenceTargets } from '../../state/referenceTargets.ts';
+import { referenceCandidates, referenceTargets } from '../../state/referenceTargets.ts';
+import { VirtualRows } from '../../ui/VirtualRows.tsx';
 import type { EditedField } from './editedField.ts';
 import { RowsField } from './RowsField.tsx';
-import { TargetOptions } from './TargetOptions.tsx';
+import { TargetSelect } from './TargetSelect.tsx';
 import { BOX, TextBox } from './TextBox.tsx';
 import { validate } from './validate.ts';
 
@@ -146,7 +147,9 @@ function SelectField({ options, ...field }: EditedField & { readonly options: re
 /** A choice among the elements that the reference may point at. */
 function ReferenceField({ spec, ...field }: EditedField & { readonly spec: ReferenceSpec }) {
   return (
-    <select
+    <TargetSelect
+      index={field.index}
+      elements={referenceCandidates(field.index, spec, field.selfId)}
       id={field.id}
       className={BOX}
       value={field.placeholder !== undefined ? MIXED : typeof field.value === 'string' ? field.value : ''}
@@ -155,8 +158,7 @@ function ReferenceField({ spec, ...field }: EditedField & { readonly spec: Refer
     >
       <MixedOption placeholder={field.placeholder} />
       {isOptional(field.schema) && <option value="">none</option>}
-      <TargetOptions targets={referenceTargets(field.index, spec, field.selfId)} />
-    </select>
+    </TargetSelect>
   );
 }
 
@@ -177,21 +179,28 @@ function ReferenceListField({ spec, ...field }: EditedField & { readonly spec: R
       aria-describedby={field.describedBy}
       className="max-h-44 overflow-y-auto rounded-md border border-line px-2 py-1"
     >
-      {targets.map((target) => (
-        <label key={target.id} className="flex min-h-6.5 items-center gap-2 py-0.5 text-sm max-lg:min-h-9">
-          <input
-            type="checkbox"
-            checked={chosen.includes(target.id)}
-            onChange={(event) =>
-              field.store(
-                event.target.checked ? [...chosen, target.id] : chosen.filter((id) => id !== target.id),
-                false,
-              )
-            }
-          />
-          <span className="min-w-0 truncate">{target.label}</span>
-        </label>
-      ))}
+      <VirtualRows keys={targets.map(({ id }) => id)} rowHeight={26} fullUpTo={50}>
+        {(at) => {
+          const target = targets[at];
+          return (
+            target && (
+              <label className="flex min-h-6.5 items-center gap-2 py-0.5 text-sm max-lg:min-h-9">
+                <input
+                  type="checkbox"
+                  checked={chosen.includes(target.id)}
+                  onChange={(event) =>
+                    field.store(
+                      event.target.checked ? [...chosen, target.id] : chosen.filter((id) => id !== target.id),
+                      false,
+                    )
+                  }
+                />
+                <span className="min-w-0 truncate">{target.label}</span>
+              </label>
+            )
+          );
+        }}
+      </VirtualRows>
     </div>
   );
 }

@@ -1,15 +1,23 @@
+import { useState } from 'react';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../../core/model/element.ts';
 import { referencesIn } from '../../../core/model/reference.ts';
 import { engine } from '../../../engine/editorEngine.ts';
 import { qualifiedName } from '../../state/referenceTargets.ts';
 import { select } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+
+/** A network or a rack can be used by thousands of elements. */
+const SHOWN_AT_FIRST = 50;
 
 /** Links to the elements that this one refers to, and to those that refer to it. */
 export function Relations({ element, index }: { readonly element: ElementBase; readonly index: DesignIndex }) {
   const paths = engine.catalog.get(element.type)?.references ?? [];
   const uses = referencesIn(element, paths).map((use) => use.targetId);
-  const usedBy = index.referrers(element.id).map((referrer) => referrer.element.id);
+  // Only its own group refers to an element that is not shared.
+  const isShared = engine.catalog.get(element.type)?.isShared === true;
+  const scope = isShared ? index : engine.analyze(index.design).groupOf(element.id).index;
+  const usedBy = scope.referrers(element.id).map((referrer) => referrer.element.id);
   return (
     <>
       <LinkList title="Uses" ids={uses} index={index} />
@@ -27,13 +35,14 @@ function LinkList({
   readonly ids: readonly ElementId[];
   readonly index: DesignIndex;
 }) {
+  const [isExpanded, setExpanded] = useState(false);
   const elements = [...new Set(ids)].flatMap((id) => index.get(id) ?? []);
   if (elements.length === 0) return null;
   return (
     <section className="border-t border-line pt-3">
       <h3 className="mb-1 text-xs font-semibold text-muted">{title}</h3>
       <ul className="flex flex-col">
-        {elements.map((element) => (
+        {(isExpanded ? elements : elements.slice(0, SHOWN_AT_FIRST)).map((element) => (
           <li key={element.id}>
             <button
               type="button"
@@ -48,6 +57,11 @@ function LinkList({
           </li>
         ))}
       </ul>
+      {elements.length > SHOWN_AT_FIRST && (
+        <Button look="quiet" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+          {isExpanded ? 'Show fewer' : `Show all ${elements.length}`}
+        </Button>
+      )}
     </section>
   );
 }

@@ -1,5 +1,6 @@
 import type { Edit } from '../../../core/edits/edit.ts';
 import { baseOfStep } from '../../../core/edits/history.ts';
+import { changedElements } from '../../../core/model/changedElements.ts';
 import type { ElementBase, ElementId } from '../../../core/model/element.ts';
 import { fieldValue } from '../../../core/model/fieldValue.ts';
 import { formatNames } from '../../../core/rules/formatNames.ts';
@@ -21,7 +22,7 @@ export function storeField(elementId: ElementId, field: string, value: unknown, 
   commit(verdict.label, verdict.edit, coalesceKey);
   const after = currentDesign();
   const tell = (): void => {
-    const others = Object.values(after.elements).filter(
+    const others = changedElements(before.elements, after.elements).added.filter(
       (element) => element.id !== elementId && isChanged(before.elements[element.id], element),
     );
     if (others.length > 0 && currentDesign() === after)

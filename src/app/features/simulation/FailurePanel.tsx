@@ -1,15 +1,14 @@
 import { RotateCcw, ShieldCheck, Zap } from 'lucide-react';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { ElementBase } from '../../../core/model/element.ts';
 import { engine } from '../../../engine/editorEngine.ts';
-import { targetsOf } from '../../state/referenceTargets.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { setScenario, useEditor } from '../../state/store.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
 import { testIds } from '../../ui/testIds.ts';
-import { TargetOptions } from '../inspector/TargetOptions.tsx';
+import { TargetSelect } from '../inspector/TargetSelect.tsx';
 import { BOX } from '../inspector/TextBox.tsx';
 import { ScenarioList } from './ScenarioList.tsx';
 
@@ -18,7 +17,10 @@ export function FailurePanel() {
   const { index, simulation, events } = useAnalysis();
   const selection = useEditor((state) => state.selection);
   const [picked, setPicked] = useState<string>();
-  const failable = index.elements.filter((element) => engine.catalog.get(element.type)?.canFail);
+  const failable = useMemo(
+    () => index.elements.filter((element) => engine.catalog.get(element.type)?.canFail),
+    [index],
+  );
   const has = (id: string | undefined): boolean => failable.some((element) => element.id === id);
   const chosen = [
     picked,
@@ -31,19 +33,19 @@ export function FailurePanel() {
   }
   const isServer = ({ type }: ElementBase): boolean => type === 'server';
   // What is let fail most often comes first.
-  const targets = targetsOf(index, [...failable.filter(isServer), ...failable.filter((element) => !isServer(element))]);
+  const targets = [...failable.filter(isServer), ...failable.filter((element) => !isServer(element))];
   const broken = isFailed(events, chosen);
   return (
     <div data-test={testIds.failure} className="flex flex-col gap-3 p-3">
       <div className="flex items-center gap-1.5">
-        <select
+        <TargetSelect
+          index={index}
+          elements={targets}
           aria-label="Element to fail"
           className={`${BOX} flex-1`}
           value={chosen}
           onChange={(event) => setPicked(event.target.value)}
-        >
-          <TargetOptions targets={targets} />
-        </select>
+        />
         <Button look={broken ? 'plain' : 'accent'} onClick={() => toggleFailure(chosen)}>
           <Zap aria-hidden="true" size={14} />
           {broken ? 'Recover' : 'Simulate failure'}

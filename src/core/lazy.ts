@@ -22,3 +22,18 @@ export function memoize<K extends object, V extends object>(compute: (key: K) =>
     return value;
   };
 }
+
+/** More than the addresses of the largest design. */
+const MAX_TEXTS = 20_000;
+
+/** Caches the results of a parser. The cache is emptied when it is full. */
+export function memoizeText<V>(parse: (text: string) => V): (text: string) => V {
+  const cache = new Map<string, V>();
+  return (text) => {
+    if (cache.has(text)) return cache.get(text) as V;
+    if (cache.size >= MAX_TEXTS) cache.clear();
+    const value = parse(text);
+    cache.set(text, value);
+    return value;
+  };
+}

@@ -1,9 +1,8 @@
 import { lazyObject, memoize, once } from '../core/lazy.ts';
 import type { Design } from '../core/model/design.ts';
-import { indexDesign, type DesignIndex } from '../core/model/designIndex.ts';
 import type { ElementId } from '../core/model/element.ts';
 import { NO_EVENTS, type ScenarioEvent, type SimulationState } from '../core/model/simulationState.ts';
-import { splitDesign, type Split, type SplitContext } from '../core/model/splitDesign.ts';
+import { createSplitter } from '../core/model/splitDesign.ts';
 import type { Finding } from '../core/rules/rule.ts';
 import { resolveOffers, type Offers } from '../core/storage/resolveOffers.ts';
 import type { ViewContext } from '../kinds/contract/kind.ts';
@@ -41,26 +40,18 @@ export type Analyze = (design: Design, events?: readonly ScenarioEvent[]) => Ana
 
 /** Creates the cache of analyses. A result never depends on what was analyzed before; only the time does. */
 export function createAnalyzer(context: AnalysisContext, check: (healthy: Analysis) => readonly Finding[]): Analyze {
-  const splitContext: SplitContext = {
+  const splitDesign = createSplitter({
     catalog: context.catalog,
     dependsOn: (element, shared) =>
       context.behaviours.flatMap(({ simulation }) => simulation.dependsOn?.(element, shared) ?? []),
-  };
-  // The next design is usually an edit of the last one.
-  let lastIndex: DesignIndex | undefined;
-  let lastSplit: Split | undefined;
-
+  });
   const healthyGroup = memoize((design: Design) => analyzeGroup(context, design));
   const groupsIn = memoize((events: readonly ScenarioEvent[]) =>
     memoize((design: Design) => playScenario(healthyGroup(design), events)),
   );
   const scenariosOf = memoize((design: Design) => {
-    const structure = lazyStructure(
-      context,
-      design,
-      () => (lastIndex = indexDesign(design, context.catalog, lastIndex)),
-    );
-    const split = once(() => (lastSplit = splitDesign(design, splitContext, lastSplit)));
+    const structure = lazyStructure(context, design);
+    const split = once(() => splitDesign(design));
     const findings = once(() => check(analyze(design)));
     return memoize((events: readonly ScenarioEvent[]) => {
       const groupIn = groupsIn(events);
@@ -69,7 +60,7 @@ export function createAnalyzer(context: AnalysisContext, check: (healthy: Analys
         findings,
         events: () => events,
         groups: () => [groupIn(split().shared), ...split().groups.map((group) => groupIn(group.design))],
-        groupOf: () => (elementId) => groupIn(split().byId.get(elementId)?.design ?? split().shared),
+        groupOf: () => (elementId) => groupIn(split().groupOf(elementId)?.design ?? split().shared),
         simulation: () => joinSimulations(analysis, analysis, context.behaviours),
         offers: () => resolveOffers(analysis.index, context.layers, analysis.simulation),
         view: () => viewOf(analysis),

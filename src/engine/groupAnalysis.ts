@@ -38,11 +38,10 @@ export interface GroupAnalysis extends Structure, ViewContext {
 
 /** The arguments of `lazyObject` for a structure. Analyses of the same design share them. */
 export function lazyStructure(
-  { kinds, layers }: AnalysisContext,
+  { kinds, catalog, layers }: AnalysisContext,
   design: Design,
-  indexOf: () => DesignIndex,
 ): { readonly [K in keyof Structure]: () => Structure[K] } {
-  const index = once(indexOf);
+  const index = once(() => indexDesign(design, catalog));
   const paths = once(() => resolvePaths(index(), layers));
   return {
     design: () => design,
@@ -55,8 +54,8 @@ export function lazyStructure(
 
 /** Analyzes the design of a group before any event. */
 export function analyzeGroup(context: AnalysisContext, design: Design): GroupAnalysis {
-  const { catalog, layers, behaviours } = context;
-  const structure = lazyStructure(context, design, () => indexDesign(design, catalog));
+  const { layers, behaviours } = context;
+  const structure = lazyStructure(context, design);
   const simulator = once((): Simulator => ({
     index: structure.index(),
     managed: structure.managed(),

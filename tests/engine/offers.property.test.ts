@@ -34,7 +34,7 @@ test('property: what stands on itself offers nothing', () => {
   fc.assert(
     fc.property(arbitraryDesign, (design) => {
       const { index, offers } = engine.analyze(design);
-      for (const elementId of offers.onCycle) {
+      for (const elementId of Object.keys(design.elements).filter((id) => offers.onCycle.has(id))) {
         for (const server of index.all(Server)) expect(offers.offerOf(elementId, server.id).access).toBe('none');
       }
     }),

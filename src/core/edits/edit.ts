@@ -1,3 +1,4 @@
+import { withElements } from '../model/changedElements.ts';
 import type { Design } from '../model/design.ts';
 import { indexDesign, type Referrer } from '../model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../model/element.ts';
@@ -12,21 +13,24 @@ export type Edit = (design: Design, newId: NewId) => Design;
 
 /** Adds the element, or replaces the one with its id. */
 export function putElement<T extends ElementBase>(design: Design, element: T): Design {
-  return { ...design, elements: { ...design.elements, [element.id]: element } };
+  return withElements(design, [element]);
 }
 
 /** Adds or replaces several elements at once. */
 export function putElements(design: Design, elements: readonly ElementBase[]): Design {
-  const added = Object.fromEntries(elements.map((element) => [element.id, element]));
-  return { ...design, elements: { ...design.elements, ...added } };
+  return elements.length === 0 ? design : withElements(design, elements);
 }
 
 /** Changes some fields of an element; a field set to undefined is taken out. Unknown ids leave the design as it is. */
 export function patchElement(design: Design, id: ElementId, fields: Readonly<Record<string, unknown>>): Design {
   const element = design.elements[id];
-  if (!element) return design;
+  return element ? putElement(design, withFields(element, fields)) : design;
+}
+
+/** A copy of an element with other values. A field that is set to undefined is removed. */
+export function withFields(element: ElementBase, fields: Readonly<Record<string, unknown>>): ElementBase {
   const entries = Object.entries({ ...element, ...fields }).filter(([, value]) => value !== undefined);
-  return putElement(design, Object.fromEntries(entries) as unknown as ElementBase);
+  return Object.fromEntries(entries) as unknown as ElementBase;
 }
 
 /** The rank that puts a new element behind all its future siblings. */
@@ -52,13 +56,11 @@ export function removeElements(catalog: ElementCatalog, design: Design, ids: rea
         .map((referrer) => referrer.element.id),
     );
   }
-  const touched = new Set([...doomed].flatMap((id) => index.referrers(id).map((referrer) => referrer.element.id)));
-  const kept = Object.values(design.elements)
-    .filter((element) => !doomed.has(element.id))
-    .map((element) => (touched.has(element.id) ? withoutTargets(element, catalog, doomed) : element));
+  const touched = [...new Set([...doomed].flatMap((id) => index.referrers(id).map(({ element }) => element)))]
+    .filter(({ id }) => !doomed.has(id))
+    .map((element) => withoutTargets(element, catalog, doomed));
   return {
-    ...withoutCanvasSettings(design, doomed),
-    elements: Object.fromEntries(kept.map((element) => [element.id, element])),
+    ...withElements(withoutCanvasSettings(design, doomed), touched, [...doomed]),
     waivers: Object.fromEntries(Object.entries(design.waivers).filter(([, waiver]) => !doomed.has(waiver.elementId))),
   };
 }

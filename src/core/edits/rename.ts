@@ -1,10 +1,11 @@
 import type { Design } from '../model/design.ts';
+import { indexDesign } from '../model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../model/element.ts';
 import type { FieldMetadata } from '../model/field.ts';
 import { fieldValue } from '../model/fieldValue.ts';
 import { isHostName } from '../network/isHostName.ts';
 import { derivedName } from './derivedName.ts';
-import { patchElement, putElements, type Edit } from './edit.ts';
+import { putElements, withFields, type Edit } from './edit.ts';
 
 const LONGEST = 63;
 
@@ -72,12 +73,16 @@ export function patchNamed(
   fields: Readonly<Record<string, unknown>>,
 ): Design {
   const before = design.elements[id];
-  const after = patchElement(design, id, fields);
-  const now = after.elements[id];
-  if (!before || !now) return after;
+  if (!before) return design;
+  const now = withFields(before, fields);
   const machine = changes(machineNamesOf(before), machineNamesOf(now));
   const shown = new Map([...machine, ...changes([['name', before.name]], [['name', now.name]])]);
-  const called = Object.values(after.elements).flatMap((element) => {
+  const referrers = new Set(
+    indexDesign(design, catalog)
+      .referrers(id)
+      .map(({ element }) => element),
+  );
+  const called = [...referrers].flatMap((element) => {
     if (element.id === id || !refersTo(element, id)) return [];
     // A service with the name of its server was called so by a person.
     const lender = catalog.get(element.type)?.namedAfter;
@@ -85,7 +90,7 @@ export function patchNamed(
     const name = derivedName(element.name, shown, machine);
     return name === element.name ? [] : [{ ...element, name }];
   });
-  return called.length === 0 ? after : putElements(after, called);
+  return putElements(design, [now, ...called]);
 }
 
 type Texts = readonly (readonly [field: string, text: string])[];

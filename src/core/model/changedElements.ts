@@ -1,5 +1,5 @@
 import type { Design } from './design.ts';
-import type { ElementBase } from './element.ts';
+import type { ElementBase, ElementId } from './element.ts';
 
 type Elements = Design['elements'];
 
@@ -9,25 +9,67 @@ export interface ElementChanges {
   readonly added: readonly ElementBase[];
 }
 
-const NONE: ElementChanges = { removed: [], added: [] };
+/** A record of one edit. It holds no elements, so it keeps no old version in memory. */
+interface Revision {
+  readonly history: object;
+  readonly parent: Revision | undefined;
+  readonly depth: number;
+  readonly ids: readonly ElementId[];
+}
 
-/** The index and the groups both ask for the same pair. Both keys are weak, so that no old version stays in memory. */
-const cache = new WeakMap<Elements, WeakMap<Elements, ElementChanges>>();
+/** After this many edits the chain of revisions starts again, at the cost of one full comparison. */
+const MAX_DEPTH = 200;
 
-/** Compares elements by identity, which edits preserve. */
+const revisions = new WeakMap<Elements, Revision>();
+
+/** Adds, replaces and deletes elements, and records which ones for `changedElements`. */
+export function withElements(design: Design, put: readonly ElementBase[], deleted: readonly ElementId[] = []): Design {
+  const elements = { ...design.elements };
+  for (const id of deleted) delete elements[id];
+  for (const element of put) elements[element.id] = element;
+  const last = revisionOf(design.elements);
+  const parent = last.depth < MAX_DEPTH ? last : undefined;
+  const ids = [...deleted, ...put.map(({ id }) => id)];
+  revisions.set(elements, { history: last.history, parent, depth: parent ? parent.depth + 1 : 0, ids });
+  return { ...design, elements };
+}
+
+/** A cache key that a design has in common with all designs that were made from it by edits. */
+export function historyOf({ elements }: Design): object {
+  return revisionOf(elements).history;
+}
+
+/** Compares elements by identity, which edits preserve. For versions that are a few edits apart, it visits only the edited ones. */
 export function changedElements(before: Elements, after: Elements): ElementChanges {
-  if (before === after) return NONE;
-  const known = cache.get(after)?.get(before);
-  if (known) return known;
+  const ids = editedBetween(revisions.get(before), revisions.get(after)) ?? [
+    ...Object.keys(before),
+    ...Object.keys(after),
+  ];
   const [removed, added]: [ElementBase[], ElementBase[]] = [[], []];
-  for (const id in after) {
-    const [old, element] = [before[id], after[id]];
-    if (old === element || !element) continue;
-    added.push(element);
-    if (old && Object.hasOwn(before, id)) removed.push(old);
+  for (const id of new Set(ids)) {
+    const old = Object.hasOwn(before, id) ? before[id] : undefined;
+    const element = Object.hasOwn(after, id) ? after[id] : undefined;
+    if (old === element) continue;
+    if (old) removed.push(old);
+    if (element) added.push(element);
   }
-  for (const id in before) if (!Object.hasOwn(after, id)) removed.push(before[id] as ElementBase);
-  const changes = { removed, added };
-  cache.set(after, new WeakMap([[before, changes]]));
-  return changes;
+  return { removed, added };
+}
+
+function revisionOf(elements: Elements): Revision {
+  let revision = revisions.get(elements);
+  if (!revision) revisions.set(elements, (revision = { history: {}, parent: undefined, depth: 0, ids: [] }));
+  return revision;
+}
+
+/** The ids on the way from each revision to their common ancestor, or undefined if they have none. */
+function editedBetween(first: Revision | undefined, second: Revision | undefined): readonly ElementId[] | undefined {
+  const edits: Revision[] = [];
+  let [a, b] = [first, second];
+  while (a && b && a !== b) {
+    if (a.depth < b.depth) [a, b] = [b, a];
+    edits.push(a);
+    a = a.parent;
+  }
+  return a && b ? edits.flatMap(({ ids }) => ids) : undefined;
 }

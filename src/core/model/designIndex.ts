@@ -1,4 +1,5 @@
-import { changedElements } from './changedElements.ts';
+import { memoize, once } from '../lazy.ts';
+import { changedElements, historyOf } from './changedElements.ts';
 import type { Design } from './design.ts';
 import { isA, type ElementBase, type ElementCatalog, type ElementId, type ElementType } from './element.ts';
 import { fieldValue } from './fieldValue.ts';
@@ -27,17 +28,25 @@ export interface DesignIndex {
   children(id?: ElementId): readonly ElementBase[];
 }
 
-const cache = new WeakMap<Design, WeakMap<ElementCatalog, DesignIndex>>();
+const cachesOf = memoize((catalog: ElementCatalog) => ({
+  referencesOf: memoize((element: ElementBase): readonly Referrer[] =>
+    referencesIn(element, catalog.get(element.type)?.references ?? []).map((use) => ({ ...use, element })),
+  ),
+  byDesign: new WeakMap<Design, DesignIndex>(),
+  latestByHistory: new WeakMap<object, DesignIndex>(),
+}));
 
-/**
- * Indexes a design; the same design and catalog give the same index object. `previous`, the index of a similar design, only
- * saves time.
- */
-export function indexDesign(design: Design, catalog: ElementCatalog, previous?: DesignIndex): DesignIndex {
-  let perCatalog = cache.get(design);
-  if (!perCatalog) cache.set(design, (perCatalog = new WeakMap()));
-  let index = perCatalog.get(catalog);
-  if (!index) perCatalog.set(catalog, (index = buildIndex(design, catalog, previous)));
+/** Indexes a design, by updating the index of an earlier version if there is one. The same design gives the same object. */
+export function indexDesign(design: Design, catalog: ElementCatalog): DesignIndex {
+  const { byDesign, latestByHistory } = cachesOf(catalog);
+  let index = byDesign.get(design);
+  if (!index) {
+    byDesign.set(
+      design,
+      (index = buildIndex(design, catalog, sortElements(design, latestByHistory.get(historyOf(design))))),
+    );
+    latestByHistory.set(historyOf(design), index);
+  }
   return index;
 }
 
@@ -46,23 +55,28 @@ export function bySiblingOrder(a: ElementBase, b: ElementBase): number {
   return a.order - b.order || (a.id < b.id ? -1 : a.id > b.id ? 1 : 0);
 }
 
-/** The elements of one type, and their lookup tables by field. Indexes share it while none of the elements changes. */
+/** The elements of one type, and their lookup tables. Indexes share it while none of the elements changes. */
 interface TypeTable {
   readonly elements: readonly ElementBase[];
   readonly byField: Map<string, Map<ElementId, ElementBase[]>>;
+  byTarget?: Map<ElementId, Referrer[]>;
+}
+
+interface SortedElements {
+  readonly elements: readonly ElementBase[];
+  readonly byType: ReadonlyMap<string, TypeTable>;
 }
 
 const typeTables = new WeakMap<DesignIndex, ReadonlyMap<string, TypeTable>>();
 
-function sortElements(
-  design: Design,
-  previous: DesignIndex | undefined,
-): { readonly elements: readonly ElementBase[]; readonly byType: ReadonlyMap<string, TypeTable> } {
+function sortElements(design: Design, previous: DesignIndex | undefined): SortedElements {
   const { removed, added } = changedElements(previous?.design.elements ?? {}, design.elements);
   const gone = new Set(removed);
-  // The sort is fast, because the old elements are one sorted run.
   const update = (old: readonly ElementBase[] = [], fresh: readonly ElementBase[] = []): ElementBase[] =>
-    [...old.filter((element) => !gone.has(element)), ...fresh].sort(bySiblingOrder);
+    mergeSorted(
+      old.filter((element) => !gone.has(element)),
+      fresh.toSorted(bySiblingOrder),
+    );
   const byType = new Map(previous && typeTables.get(previous));
   const addedByType = groupBy(added, ({ type }) => type);
   for (const type of new Set([...addedByType.keys(), ...removed.map((element) => element.type)])) {
@@ -71,12 +85,43 @@ function sortElements(
   return { elements: update(previous?.elements, added), byType };
 }
 
-function buildIndex(design: Design, catalog: ElementCatalog, previous: DesignIndex | undefined): DesignIndex {
-  const { elements, byType } = sortElements(design, previous);
+/** Inserts by binary search, which takes few comparisons if `fresh` is short. */
+function mergeSorted(old: readonly ElementBase[], fresh: readonly ElementBase[]): ElementBase[] {
+  const merged: ElementBase[] = [];
+  let next = 0;
+  const copyUpTo = (end: number): void => {
+    for (; next < end; next += 1) merged.push(old[next] as ElementBase);
+  };
+  for (const element of fresh) {
+    let [low, high] = [next, old.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (bySiblingOrder(old[middle] as ElementBase, element) < 0) low = middle + 1;
+      else high = middle;
+    }
+    copyUpTo(low);
+    merged.push(element);
+  }
+  copyUpTo(old.length);
+  return merged;
+}
+
+function buildIndex(design: Design, catalog: ElementCatalog, { elements, byType }: SortedElements): DesignIndex {
   const get = (id: ElementId | undefined): ElementBase | undefined =>
     id !== undefined && Object.hasOwn(design.elements, id) ? design.elements[id] : undefined;
-  let referrerMap: Map<ElementId, Referrer[]> | undefined;
-  let childMap: ReadonlyMap<ElementId | undefined, readonly ElementBase[]> | undefined;
+  const knownReferrers = new Map<ElementId, readonly Referrer[]>();
+  const referrers = (id: ElementId): readonly Referrer[] => {
+    const known = knownReferrers.get(id);
+    if (known) return known;
+    const found: Referrer[] = [];
+    for (const table of byType.values()) {
+      for (const referrer of (table.byTarget ??= mapReferrers(table.elements, catalog)).get(id) ?? [])
+        found.push(referrer);
+    }
+    knownReferrers.set(id, found);
+    return found.sort((a, b) => bySiblingOrder(a.element, b.element));
+  };
+  const childMap = once(() => groupBy(elements, (element) => parentOf(element)?.id));
 
   const parentOf = (element: ElementBase): ElementBase | undefined => {
     for (const field of catalog.get(element.type)?.parents ?? []) {
@@ -104,9 +149,9 @@ function buildIndex(design: Design, catalog: ElementCatalog, previous: DesignInd
       if (!map) table.byField.set(field, (map = mapField(table.elements, field)));
       return (map.get(id) ?? []) as unknown as readonly T[];
     },
-    referrers: (id) => (referrerMap ??= mapReferrers(elements, catalog)).get(id) ?? [],
+    referrers,
     parentOf,
-    children: (id) => (childMap ??= groupBy(elements, (element) => parentOf(element)?.id)).get(id) ?? [],
+    children: (id) => childMap().get(id) ?? [],
   };
   typeTables.set(index, byType);
   return index;
@@ -125,11 +170,8 @@ function mapField(elements: readonly ElementBase[], field: string): Map<ElementI
 
 function mapReferrers(elements: readonly ElementBase[], catalog: ElementCatalog): Map<ElementId, Referrer[]> {
   const map = new Map<ElementId, Referrer[]>();
-  for (const element of elements) {
-    for (const use of referencesIn(element, catalog.get(element.type)?.references ?? [])) {
-      push(map, use.targetId, { ...use, element });
-    }
-  }
+  const { referencesOf } = cachesOf(catalog);
+  for (const element of elements) for (const use of referencesOf(element)) push(map, use.targetId, use);
   return map;
 }
 

@@ -1,4 +1,4 @@
-import { changedElements } from './changedElements.ts';
+import { changedElements, historyOf } from './changedElements.ts';
 import { emptyDesign, type Design } from './design.ts';
 import { bySiblingOrder, indexDesign, type DesignIndex } from './designIndex.ts';
 import { createDisjointSets } from './disjointSets.ts';
@@ -22,8 +22,16 @@ export interface Split {
   /** In the order of their first members. */
   readonly groups: readonly Group[];
   /** The group of each member, and of each missing element that a member refers to. */
-  readonly byId: ReadonlyMap<ElementId, Group>;
+  groupOf(id: ElementId): Group | undefined;
 }
+
+/** A split whose lookup table is a large one from an earlier version plus the changes since, so that an edit copies little. */
+interface LayeredSplit extends Split {
+  readonly earlier: ReadonlyMap<ElementId, Group | undefined>;
+  readonly recent: ReadonlyMap<ElementId, Group | undefined>;
+}
+
+const MAX_RECENT = 1_000;
 
 /** What the split needs to know about the element types. */
 export interface SplitContext {
@@ -32,13 +40,17 @@ export interface SplitContext {
   dependsOn(element: ElementBase, shared: DesignIndex): readonly ElementId[];
 }
 
-const groupsByFirstMember = new WeakMap<ElementBase, Group>();
+/** Creates a function that splits designs. After an edit it visits only the changed groups, and the others keep their identity. */
+export function createSplitter(context: SplitContext): (design: Design) => Split {
+  const latestByHistory = new WeakMap<object, LayeredSplit>();
+  return (design) => {
+    const split = splitDesign(design, context, latestByHistory.get(historyOf(design)));
+    latestByHistory.set(historyOf(design), split);
+    return split;
+  };
+}
 
-/**
- * Splits a design. Unchanged groups keep their identity across edits. `previous`, the split of a similar design, only saves
- * time: the groups that are the same in both are not visited.
- */
-export function splitDesign(design: Design, context: SplitContext, previous?: Split): Split {
+function splitDesign(design: Design, context: SplitContext, previous: LayeredSplit | undefined): LayeredSplit {
   const isShared = ({ type }: ElementBase): boolean => context.catalog.get(type)?.isShared === true;
   const base = previous && hasSameSettings(previous.design, design) ? previous : undefined;
   const { removed, added } = changedElements(base?.design.elements ?? {}, design.elements);
@@ -52,7 +64,7 @@ export function splitDesign(design: Design, context: SplitContext, previous?: Sp
     hasSameShared
       ? changed
           .flatMap((element) => [element.id, ...targetsOf(element, context)])
-          .flatMap((id) => base.byId.get(id) ?? [])
+          .flatMap((id) => base.groupOf(id) ?? [])
       : base?.groups,
   );
   const gone = new Set(removed);
@@ -60,21 +72,33 @@ export function splitDesign(design: Design, context: SplitContext, previous?: Sp
     (element) => !isShared(element) && !gone.has(element),
   );
   const sharedIndex = indexDesign(shared, context.catalog);
-  const byId = new Map(hasSameShared ? base.byId : []);
+  const changes = new Map(hasSameShared ? base.recent : []);
   for (const group of hasSameShared ? stale : []) {
-    for (const member of group.members) for (const id of [member.id, ...targetsOf(member, context)]) byId.delete(id);
+    for (const member of group.members)
+      for (const id of [member.id, ...targetsOf(member, context)]) changes.set(id, undefined);
   }
   const fresh = connect(loose, sharedIndex, context).map(({ members, ids }) => {
     const elements = [...sharedUsedBy(members, sharedIndex, context), ...members];
-    const old = groupsByFirstMember.get(members[0]);
-    const isSame = old && hasSameSettings(old.design, design) && holdsExactly(old.design, elements);
-    const group = isSame ? old : { members, design: designOf(elements, design) };
-    groupsByFirstMember.set(members[0], group);
-    for (const id of ids) byId.set(id, group);
+    const old = base?.groupOf(members[0].id);
+    const group = old && holdsExactly(old.design, elements) ? old : { members, design: designOf(elements, design) };
+    for (const id of ids) changes.set(id, group);
     return group;
   });
   const groups = [...(base?.groups ?? []).filter((group) => !stale.has(group)), ...fresh];
-  return { design, shared, groups: groups.sort((a, b) => bySiblingOrder(a.members[0], b.members[0])), byId };
+  groups.sort((a, b) => bySiblingOrder(a.members[0], b.members[0]));
+  const before = hasSameShared ? base.earlier : new Map<ElementId, Group>();
+  return withLookup(
+    { design, shared, groups },
+    changes.size > MAX_RECENT ? [new Map([...before, ...changes]), new Map()] : [before, changes],
+  );
+}
+
+/** A function of its own, because a closure in `splitDesign` would keep all earlier splits in memory. */
+function withLookup(
+  split: Omit<Split, 'groupOf'>,
+  [earlier, recent]: readonly [LayeredSplit['earlier'], LayeredSplit['recent']],
+): LayeredSplit {
+  return { ...split, earlier, recent, groupOf: (id) => (recent.has(id) ? recent : earlier).get(id) };
 }
 
 function hasSameSettings(a: Design, b: Design): boolean {

@@ -1,3 +1,4 @@
+import { memoizeText } from '../lazy.ts';
 import { groupBy } from '../model/groupBy.ts';
 import ipaddr from 'ipaddr.js';
 import { isIpAddress, isIpv4, withHexTail } from './isIpAddress.ts';
@@ -15,14 +16,14 @@ export interface Subnet extends IpNumber {
 }
 
 /** Reads "10.1.1.0/24" or "fd00:1::/64" (RFC 4632, RFC 4291); undefined if it is no such text, or host bits are set. */
-export function parseSubnet(text: string): Subnet | undefined {
+export const parseSubnet = memoizeText((text): Subnet | undefined => {
   const [, address = '', length = ''] = /^([^/]+)\/(0|[1-9]\d{0,2})$/.exec(text) ?? [];
   const ip = parseIp(address);
   const prefix = Number(length);
   if (!ip || length === '' || prefix > ip.bits) return undefined;
   const hostBits = BigInt(ip.bits - prefix);
   return (ip.value >> hostBits) << hostBits === ip.value ? { ...ip, prefix } : undefined;
-}
+});
 
 /** True if the address lies in the subnet; false if either text is malformed or the families differ. */
 export function isInSubnet(address: string, subnet: string): boolean {
@@ -54,17 +55,17 @@ export function subnetLookup<T>(items: readonly T[], cidrOf: (item: T) => string
 }
 
 /** One spelling for each address, to compare by; undefined if the text is no address. */
-export function canonicalIp(text: string): string | undefined {
+export const canonicalIp = memoizeText((text): string | undefined => {
   const ip = parseIp(text);
   return ip && `${ip.bits}:${ip.value.toString(16)}`;
-}
+});
 
 /** The address as a number; undefined if the text is none. */
-export function parseIp(text: string): IpNumber | undefined {
+export const parseIp = memoizeText((text): IpNumber | undefined => {
   if (!isIpAddress(text)) return undefined;
   const bytes = (isIpv4(text) ? ipaddr.IPv4.parse(text) : ipaddr.IPv6.parse(withHexTail(text))).toByteArray();
   return { bits: bytes.length === 4 ? 32 : 128, value: bytes.reduce((sum, byte) => (sum << 8n) + BigInt(byte), 0n) };
-}
+});
 
 /** The canonical spelling of an address (RFC 5952, 4). */
 export function printIp({ bits, value }: IpNumber): string {

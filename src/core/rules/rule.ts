@@ -4,6 +4,7 @@ import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../model/element.ts';
 import type { SimulationState } from '../model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '../resources/managedResource.ts';
+import type { Cycles } from '../storage/findCycles.ts';
 import type { Offer, PathContext } from '../storage/offer.ts';
 
 /** `error`: the tools or the kernel refuse it, or data will be lost. `warning`: fails under a foreseeable fault. `info`: better practice. */
@@ -24,7 +25,7 @@ export interface RuleContext {
   readonly managers: readonly ResourceManager[];
   readonly paths: PathContext;
   /** Elements that stand on themselves. */
-  readonly onCycle: ReadonlySet<ElementId>;
+  readonly onCycle: Cycles;
   offerOf(elementId: ElementId | undefined, serverId: ElementId): Offer;
 }
 

@@ -12,7 +12,10 @@ function cyclesOf(graph: Graph): string[] {
     Object.keys(graph).map((id, order): [string, ElementBase] => [id, { id, type: 'disk', name: id, order }]),
   );
   const index = indexDesign({ ...engine.newDesign('x'), elements }, engine.catalog);
-  return [...findCycles(index, (id) => graph[id] ?? [])].sort();
+  const cycles = findCycles(index, (id) => graph[id] ?? []);
+  return Object.keys(graph)
+    .filter((id) => cycles.has(id))
+    .sort();
 }
 
 test.each<[string, Graph, string[]]>([

@@ -1,27 +1,40 @@
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementId } from '../model/element.ts';
 
-/**
- * All elements that reach themselves by `restsOn`. It looks for strongly connected parts (Kosaraju), because a plain
- * depth-first search misses circles that share elements, and which ones depends on where it starts.
- */
-export function findCycles(
-  index: DesignIndex,
-  restsOn: (id: ElementId) => readonly ElementId[],
-): ReadonlySet<ElementId> {
-  const below = new Map(index.elements.map(({ id }) => [id, restsOn(id).filter((other) => index.get(other))]));
-  const above = new Map<ElementId, ElementId[]>(index.elements.map(({ id }) => [id, []]));
-  for (const [id, others] of below) for (const other of others) above.get(other)?.push(id);
+/** The elements that depend on themselves. */
+export interface Cycles {
+  has(id: ElementId): boolean;
+}
 
-  const finished = listByFinish([...below.keys()], below);
-  const cyclic = new Set<ElementId>();
-  const seen = new Set<ElementId>();
-  for (const start of finished.reverse()) {
-    if (seen.has(start)) continue;
-    const part = listByFinish([start], above, seen);
-    if (part.length > 1 || below.get(start)?.includes(start)) for (const id of part) cyclic.add(id);
-  }
-  return cyclic;
+/**
+ * Finds the elements that reach themselves by `restsOn`. A query examines only the new elements below the one in question.
+ * It finds strongly connected components (Kosaraju), because a plain depth-first search misses cycles that share elements.
+ */
+export function findCycles(index: DesignIndex, restsOn: (id: ElementId) => readonly ElementId[]): Cycles {
+  const known = new Map<ElementId, boolean>();
+  const examine = (first: ElementId): void => {
+    const below = new Map<ElementId, readonly ElementId[]>();
+    const above = new Map<ElementId, ElementId[]>([[first, []]]);
+    // The loop also visits the entries that it adds.
+    for (const id of above.keys()) {
+      const others = restsOn(id).filter((other) => index.get(other) && !known.has(other));
+      below.set(id, others);
+      for (const other of others) {
+        if (!above.get(other)?.push(id)) above.set(other, [id]);
+      }
+    }
+    const seen = new Set<ElementId>();
+    for (const start of listByFinish([first], below).reverse()) {
+      const component = listByFinish([start], above, seen);
+      for (const id of component) known.set(id, component.length > 1 || below.get(id)?.includes(id) === true);
+    }
+  };
+  return {
+    has: (id) => {
+      if (!known.has(id)) examine(id);
+      return known.get(id) === true;
+    },
+  };
 }
 
 /** Everything that can be reached from the starts and was not seen, each after what it leads to; without recursion. */

@@ -1,14 +1,14 @@
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
 import type { SimulationState } from '../model/simulationState.ts';
-import { findCycles } from './findCycles.ts';
+import { findCycles, type Cycles } from './findCycles.ts';
 import { noOffer, type Need, type Offer, type PathContext, type StorageLayer, type StorageLayers } from './offer.ts';
 
 /** What each element offers to each server in one world. */
 export interface Offers {
   offerOf(elementId: ElementId | undefined, serverId: ElementId): Offer;
   /** Elements that stand on themselves in the end; they offer nothing. */
-  readonly onCycle: ReadonlySet<ElementId>;
+  readonly onCycle: Cycles;
 }
 
 type Layer = StorageLayer<ElementBase>;
@@ -73,10 +73,10 @@ export function layerOf(layers: StorageLayers, element: ElementBase): Layer | un
   return Object.hasOwn(layers, element.type) ? (layers[element.type] as unknown as Layer) : undefined;
 }
 
-const cycles = new WeakMap<DesignIndex, WeakMap<StorageLayers, ReadonlySet<ElementId>>>();
+const cycles = new WeakMap<DesignIndex, WeakMap<StorageLayers, Cycles>>();
 
 /** What rests on what is the same in every world: found once for a design. */
-function cyclesIn(index: DesignIndex, layers: StorageLayers): ReadonlySet<ElementId> {
+function cyclesIn(index: DesignIndex, layers: StorageLayers): Cycles {
   let perLayers = cycles.get(index);
   if (!perLayers) cycles.set(index, (perLayers = new WeakMap()));
   let found = perLayers.get(layers);

@@ -50,6 +50,11 @@ export function indexDesign(design: Design, catalog: ElementCatalog): DesignInde
   return index;
 }
 
+/** The references that an element holds. */
+export function referencesOf(element: ElementBase, catalog: ElementCatalog): readonly Referrer[] {
+  return cachesOf(catalog).referencesOf(element);
+}
+
 /** Sibling order: `order`, then id. */
 export function bySiblingOrder(a: ElementBase, b: ElementBase): number {
   return a.order - b.order || (a.id < b.id ? -1 : a.id > b.id ? 1 : 0);
@@ -107,19 +112,26 @@ function mergeSorted(old: readonly ElementBase[], fresh: readonly ElementBase[])
 }
 
 function buildIndex(design: Design, catalog: ElementCatalog, { elements, byType }: SortedElements): DesignIndex {
-  const get = (id: ElementId | undefined): ElementBase | undefined =>
-    id !== undefined && Object.hasOwn(design.elements, id) ? design.elements[id] : undefined;
+  // A map is faster than the record, but filling it for all elements after each edit is not.
+  const found = new Map<ElementId | undefined, ElementBase>();
+  const get = (id: ElementId | undefined): ElementBase | undefined => {
+    let element = found.get(id);
+    if (!element && id !== undefined && Object.hasOwn(design.elements, id)) {
+      found.set(id, (element = design.elements[id] as ElementBase));
+    }
+    return element;
+  };
   const knownReferrers = new Map<ElementId, readonly Referrer[]>();
   const referrers = (id: ElementId): readonly Referrer[] => {
     const known = knownReferrers.get(id);
     if (known) return known;
-    const found: Referrer[] = [];
+    const all: Referrer[] = [];
     for (const table of byType.values()) {
       for (const referrer of (table.byTarget ??= mapReferrers(table.elements, catalog)).get(id) ?? [])
-        found.push(referrer);
+        all.push(referrer);
     }
-    knownReferrers.set(id, found);
-    return found.sort((a, b) => bySiblingOrder(a.element, b.element));
+    knownReferrers.set(id, all);
+    return all.sort((a, b) => bySiblingOrder(a.element, b.element));
   };
   const childMap = once(() => groupBy(elements, (element) => parentOf(element)?.id));
 
@@ -170,8 +182,7 @@ function mapField(elements: readonly ElementBase[], field: string): Map<ElementI
 
 function mapReferrers(elements: readonly ElementBase[], catalog: ElementCatalog): Map<ElementId, Referrer[]> {
   const map = new Map<ElementId, Referrer[]>();
-  const { referencesOf } = cachesOf(catalog);
-  for (const element of elements) for (const use of referencesOf(element)) push(map, use.targetId, use);
+  for (const element of elements) for (const use of referencesOf(element, catalog)) push(map, use.targetId, use);
   return map;
 }
 

@@ -1,10 +1,9 @@
 import { changedElements, historyOf } from './changedElements.ts';
 import { emptyDesign, type Design } from './design.ts';
-import { bySiblingOrder, indexDesign, type DesignIndex } from './designIndex.ts';
+import { bySiblingOrder, indexDesign, referencesOf, type DesignIndex } from './designIndex.ts';
 import { createDisjointSets } from './disjointSets.ts';
 import type { ElementBase, ElementCatalog, ElementId } from './element.ts';
 import { groupBy } from './groupBy.ts';
-import { referencesIn } from './reference.ts';
 
 /** Elements that are connected by references: usually a cluster with its storage and clients. */
 export interface Group {
@@ -115,7 +114,7 @@ function holdsExactly({ elements }: Design, wanted: readonly ElementBase[]): boo
 }
 
 function targetsOf(element: ElementBase, { catalog }: SplitContext): readonly ElementId[] {
-  return referencesIn(element, catalog.get(element.type)?.references ?? []).map(({ targetId }) => targetId);
+  return referencesOf(element, catalog).map(({ targetId }) => targetId);
 }
 
 /** The connected components. `ids` includes the missing elements that a component refers to. */

@@ -16,18 +16,13 @@ type Layer = StorageLayer<ElementBase>;
 /** Resolves offers lazily, each once. Cycles are found beforehand, so that the answer never depends on who asks first. */
 export function resolveOffers(index: DesignIndex, layers: StorageLayers, simulation: SimulationState): Offers {
   const onCycle = cyclesIn(index, layers);
-  const known = new Map<string, Offer>();
-
-  const offerOf = (elementId: ElementId | undefined, serverId: ElementId): Offer => {
+  const offerOf: Offers['offerOf'] = memoizePairs((elementId, serverId): Offer => {
     const element = index.get(elementId);
     const layer = element && layerOf(layers, element);
     if (!element || !layer) return noOffer('block', 'No storage is connected.');
     if (onCycle.has(element.id)) return noOffer('block', `${element.name} has a circular storage dependency.`);
-    const key = `${element.id} ${serverId}`;
-    let offer = known.get(key);
-    if (!offer) known.set(key, (offer = layer.offer(element, serverId, { index, simulation, offerOf })));
-    return offer;
-  };
+    return layer.offer(element, serverId, { index, simulation, offerOf });
+  });
   return { offerOf, onCycle };
 }
 
@@ -41,10 +36,10 @@ export function resolvePaths(index: DesignIndex, layers: StorageLayers): PathCon
   };
   const paths: PathContext = {
     index,
-    systemPath: (id, serverId) => {
+    systemPath: memoizePairs((id, serverId) => {
       const found = layered(id);
       return found?.layer.systemPath?.(found.element, serverId, paths);
-    },
+    }),
     needs: (id): readonly Need[] => {
       const found = layered(id);
       if (!found) return [];
@@ -66,6 +61,19 @@ export function resolvePaths(index: DesignIndex, layers: StorageLayers): PathCon
     },
   };
   return paths;
+}
+
+/** Caches a function of a storage element and a server. */
+function memoizePairs<T>(
+  compute: (elementId: ElementId | undefined, serverId: ElementId) => T,
+): (elementId: ElementId | undefined, serverId: ElementId) => T {
+  const cache = new Map<ElementId | undefined, Map<ElementId, T>>();
+  return (elementId, serverId) => {
+    let byServer = cache.get(elementId);
+    if (!byServer) cache.set(elementId, (byServer = new Map()));
+    if (!byServer.has(serverId)) byServer.set(serverId, compute(elementId, serverId));
+    return byServer.get(serverId) as T;
+  };
 }
 
 /** The storage layer of an element, if its kind gave it one. */

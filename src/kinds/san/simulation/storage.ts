@@ -10,7 +10,7 @@ import {
   type StorageLoss,
 } from '../../../core/storage/offer.ts';
 import { activationNeeds, logicalVolume, offerThroughGroup } from '../../common/index.ts';
-import { SanArray, type Lun } from '../model/elements.ts';
+import { Initiator, SanArray, type Lun } from '../model/elements.ts';
 import { lunDevice } from '../model/lunDevice.ts';
 import { hasMultipath } from '../model/pathSettings.ts';
 import { arraysUsedBy, initiatorsOf, isAlive, pathsTo } from '../model/sanPaths.ts';
@@ -20,7 +20,8 @@ const lun: StorageLayer<Lun> = {
   restsOn: () => [],
   offer: offerLun,
   systemPath: (element, serverId, paths) => {
-    if (!reachesLun(element, paths).includes(serverId)) return undefined;
+    if (mappedOn(element, serverId, paths.index).length === 0) return undefined;
+    if (pathsTo(paths.index, element.arrayId, serverId).length === 0) return undefined;
     const device = element.volumeGroup === '' ? lunDevice(element, paths.index) : logicalVolume(element.volumeGroup);
     const array = paths.index.find(SanArray, element.arrayId);
     if (device === undefined || !array) return undefined;
@@ -59,6 +60,11 @@ function reachesLun(element: Lun, { index }: PathContext): readonly ElementId[] 
   return [...serverIds].filter((serverId) => pathsTo(index, element.arrayId, serverId).length > 0);
 }
 
+/** The initiators of a server that the LUN is mapped to. */
+function mappedOn({ initiatorIds }: Lun, serverId: ElementId, index: DesignIndex): readonly Initiator[] {
+  return index.by(Initiator, 'serverId', serverId).filter(({ id }) => initiatorIds.includes(id));
+}
+
 function offerLun(element: Lun, serverId: ElementId, context: StorageContext): Offer {
   return offerThroughGroup(offerDevice(element, serverId, context), element, serverId, context);
 }
@@ -71,7 +77,7 @@ function offerDevice(
   const { failed } = simulation;
   if (failed.has(element.id) || failed.has(element.arrayId)) return noOffer('block', `${element.name} is down.`);
   if (failed.has(serverId)) return noOffer('block', 'The server is down.');
-  const mapped = initiatorsOf(index, element).filter((initiator) => initiator.serverId === serverId);
+  const mapped = mappedOn(element, serverId, index);
   if (mapped.length === 0) return noOffer('block', `${element.name} is not mapped to the server.`);
   if (mapped.every((initiator) => failed.has(initiator.id))) return noOffer('block', 'The initiator is down.');
   const paths = pathsTo(index, element.arrayId, serverId);

@@ -59,7 +59,7 @@ export async function editRound(page: Page, start: Design, round: number): Promi
   const undo = await timeKey(page, 'Control+z', { selector: disks, change: -1 });
   await select();
   const down = `${server}:is([aria-label*=", failed"], [aria-label*=", fenced"])`;
-  await findCommand(page, 'Simulate failure');
+  await page.locator(`[data-test="${testIds.inspector}"]`).getByRole('button', { name: 'Simulate failure' }).focus();
   const fail = await timeKey(page, 'Enter', { selector: down, change: 1 });
   await findCommand(page, 'Reset simulation');
   await timeKey(page, 'Enter', { selector: down, change: -1 });

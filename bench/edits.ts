@@ -55,7 +55,7 @@ export async function benchEdits(browser: Browser, url: string): Promise<Report>
       [
         `The time from the key event to the end of the frame in which the diagram shows the edit, in Chromium: median / longest of ${rounds} rounds.`,
         'The designs are DRBD pairs, each a cluster of its own, with networks, sites and fence devices hidden as in the templates.',
-        'A server is failed from the command palette, so that time includes closing the palette and opening the simulation panel.',
+        'A server is failed with the button in the inspector.',
       ].join('\n'),
       [
         'The baseline is what an online DOT editor does: @hpcc-js/wasm lays out the exported workbench DOT of the whole edited design',

@@ -1,7 +1,9 @@
+import { resolve } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { benchCanvas } from './canvas.ts';
+import { benchCommands } from './commands.ts';
 import { benchConnected, benchEdits } from './edits.ts';
-import { table, type Report } from './report.ts';
+import { table, type Report, type Target } from './report.ts';
 import { benchStart, type Bytes } from './start.ts';
 import { round } from './statistics.ts';
 
@@ -14,6 +16,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
   connected: benchConnected,
   start: reportStart,
   canvas: reportCanvas,
+  commands: () => Promise.resolve(reportCommands()),
 };
 
 async function reportStart(browser: Browser, url: string): Promise<Report> {
@@ -54,6 +57,40 @@ async function reportCanvas(browser: Browser, url: string): Promise<Report> {
       table([
         ['gesture', 'p50', 'p95', 'longest'],
         ...gestures.map(({ name, p50, p95, longest }) => [name, round(p50), round(p95), round(longest)]),
+      ]),
+    ],
+  };
+}
+
+function reportCommands(): Report {
+  const results = benchCommands(resolve('dist/cli/quorate.js'));
+  return {
+    title: 'Commands',
+    targets: results.flatMap(({ command, small, large }): Target[] => [
+      {
+        what: `\`${command}\` at 1,000 servers, time relative to 100 servers`,
+        value: large.milliseconds / small.milliseconds,
+        bound: 'at most',
+        limit: 12,
+        unit: '×',
+      },
+      {
+        what: `\`${command}\` at 1,000 servers, peak memory`,
+        value: large.bytes / 1e6,
+        bound: 'at most',
+        limit: 1000,
+        unit: 'MB',
+      },
+    ]),
+    blocks: [
+      'The built CLI on DRBD pairs, including its start-up; medians.',
+      table([
+        ['command', '100 servers', '1,000 servers'],
+        ...results.map(({ command, small, large }) => [
+          `\`${command}\``,
+          round(small.milliseconds),
+          round(large.milliseconds),
+        ]),
       ]),
     ],
   };

@@ -10,6 +10,7 @@ test('among 500 elements one server is dragged to another cluster, and a frame s
   const design = manyPairs(16);
   expect(Object.keys(design.elements).length).toBeGreaterThan(500);
   await workbench.openDesign(design);
+  await workbench.part(testIds.diagram).getByRole('button', { name: 'Fit diagram' }).click();
   await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(16);
   const server = workbench.box(/^alice7, Server/);
   const from = await restOf(server);

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
+import { example } from './examples.ts';
 import { templateNamed } from '../tests/diagrams/drawingOf.ts';
 import { restOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
@@ -91,7 +92,8 @@ test('an element of the figure has the menu that it has on the canvas @full', as
 test('a layout that failed can be tried again @full', async ({ workbench, page }) => {
   await page.route(/layoutWorker/, (route) => route.abort());
   await page.reload();
-  await workbench.part(testIds.start).getByRole('button', { name: /^NAS/ }).click();
+  // With all layers, it does not have the stored layout of the template.
+  await workbench.openDesign({ ...example('nas'), view: { hiddenLayers: [], direction: 'LR', titles: 'names' } });
   const again = workbench.part(testIds.diagram).getByRole('button', { name: 'Try again' });
   await expect(again).toBeVisible();
   await page.unroute(/layoutWorker/);

@@ -54,8 +54,12 @@ function decodeEntity(match: string, name: string): string {
   return code > 0x10ffff ? match : String.fromCodePoint(code);
 }
 
+/** Printable ASCII with single spaces between words, as most labels are. */
+const PLAIN_LINE = /^[!-~]+(?: [!-~]+)*$/;
+
 /** Clean text on one line, with single spaces. */
 export function singleLine(text: string): string {
+  if (PLAIN_LINE.test(text)) return text;
   return cleanText(text).replace(/\s+/g, ' ').trim();
 }
 

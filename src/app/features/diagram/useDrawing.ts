@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useMemo, useState } from 'react';
+import { useCallback, useDeferredValue, useEffect, useMemo, useState } from 'react';
 import type { Result } from '../../../core/result.ts';
 import type { Layout } from '../../../diagram/layout/layout.ts';
 import type { LayoutJob } from '../../../diagram/layout/layoutJobs.ts';
@@ -28,6 +28,9 @@ interface Answer {
   readonly layouts: Result<readonly Layout[], string | undefined>;
 }
 
+/** A section of more elements takes longer than a frame to draw, so the rest of the page shows an edit first. */
+const LARGE_SECTION = 200;
+
 /** Layouts are saved when the diagram has been unchanged for this many milliseconds. */
 const SAVE_DELAY = 300;
 
@@ -39,12 +42,16 @@ export function useDrawing(
   { style, theme, contrast }: Required<DiagramAppearance>,
   savesLayouts: boolean,
 ): LiveDrawing {
-  const diagram = engine.drawSections(useAnalysis());
+  const [last, setLast] = useState<LaidOutTiles & { readonly style: DrawingStyle }>();
+  const analysis = useAnalysis();
+  const isSlow = last?.diagram.sections.some(({ index }) => index.elements.length > LARGE_SECTION) === true;
+  const deferred = useDeferredValue(isSlow ? analysis : undefined);
+  const drawn = (isSlow ? deferred : undefined) ?? analysis;
+  const diagram = engine.drawSections(drawn);
   const findings = useFindings();
   const tiles = useMemo(() => tilesOf(diagram, style), [diagram, style]);
   const jobs = useMemo(() => tiles.map((tile) => tile.job), [tiles]);
   const [answer, setAnswer] = useState<Answer>();
-  const [last, setLast] = useState<LaidOutTiles & { readonly style: DrawingStyle }>();
 
   const isAnswered = answer?.jobs === jobs;
   const layouts = useMemo(
@@ -76,7 +83,7 @@ export function useDrawing(
       () => shown && drawTiles(shown, findings, { style: shown.style, theme, contrast }),
       [shown, findings, theme, contrast],
     ),
-    isStale: current === undefined,
+    isStale: current === undefined || drawn !== analysis,
     problem: isAnswered && !answer.layouts.ok ? answer.layouts.error : undefined,
     retry: useCallback(() => setAnswer(undefined), []),
   };

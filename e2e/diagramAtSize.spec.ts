@@ -1,0 +1,61 @@
+import { testIds } from '../src/app/ui/testIds.ts';
+import { example, manyPairs } from './examples.ts';
+import { expect, test, Workbench } from './workbench.ts';
+
+test('a large diagram has DOM only for what is in view, and the keyboard and printing reach all of it', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.openDesign(manyPairs(30));
+  const clusters = workbench.drawn(/^kolab\d+(,|$)/);
+  const last = workbench.drawn(/^DRBD kolab29, protocol/);
+  await expect(workbench.drawn(/^alice/).first()).toBeAttached();
+  expect(await clusters.count()).toBeLessThan(20);
+  await expect(last).toHaveCount(0);
+
+  await workbench.figure().locator('[tabindex="0"]').focus();
+  await page.keyboard.press('ArrowLeft');
+  await expect(last).toBeFocused();
+  await expect(workbench.drawn(/^bob29,/)).toBeInViewport();
+  await expect(workbench.drawn(/^alice0,/)).toHaveCount(0);
+
+  // The focused item stays when it is moved out of view.
+  await workbench.figure().hover();
+  await page.mouse.wheel(-2000, -0.5);
+  await expect(workbench.drawn(/^bob29,/)).toHaveCount(0);
+  await expect(last).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  await expect(workbench.drawn(/^kolab0(,|$)/)).toBeFocused();
+
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  const printed = workbench.part(testIds.printSheet).locator('svg text', { hasText: /^DRBD kolab\d+$/ });
+  await expect(printed).toHaveCount(30);
+  await page.evaluate(() => dispatchEvent(new Event('afterprint')));
+
+  await page.getByRole('button', { name: 'Fit diagram' }).click();
+  await expect(clusters).toHaveCount(30);
+});
+
+test('a template and the last open design are drawn without Graphviz', async ({ context }) => {
+  // A tab of its own, because the blocked worker causes errors in the console.
+  const tab = new Workbench(await context.newPage());
+  const { page } = tab;
+  await page.route(/layoutWorker/, (route) => route.abort());
+  await tab.open();
+  await tab.startFrom('SAN');
+  await expect(tab.drawn(/^LUN 0/).first()).toBeVisible();
+
+  await page.unroute(/layoutWorker/);
+  await page.reload();
+  await tab.openDesign({ ...example('nas'), view: { hiddenLayers: [], direction: 'LR', titles: 'names' } });
+  const mount = tab.drawn(/^NFS Mount,/).first();
+  await expect(mount).toBeVisible();
+  const frame = await mount.locator('rect').first().getAttribute('x');
+  await tab.waitUntilSaved();
+  await expect.poll(() => page.evaluate(() => localStorage.getItem('quorate-layouts'))).toContain('digraph');
+
+  await page.route(/layoutWorker/, (route) => route.abort());
+  await page.reload();
+  await expect(mount.locator('rect').first()).toHaveAttribute('x', frame ?? '');
+  await expect(tab.part(testIds.diagram).getByRole('alert')).toHaveCount(0);
+});

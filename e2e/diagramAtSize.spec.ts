@@ -21,7 +21,7 @@ test('a large diagram has DOM only for what is in view, and the keyboard and pri
 
   // The focused item stays when it is moved out of view.
   await workbench.figure().hover();
-  await page.mouse.wheel(-2000, -0.5);
+  await page.mouse.wheel(-2000, 0);
   await expect(workbench.drawn(/^bob29,/)).toHaveCount(0);
   await expect(last).toBeFocused();
   await page.keyboard.press('ArrowRight');

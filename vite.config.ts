@@ -37,8 +37,16 @@ export default defineConfig({
     chunkSizeWarningLimit: 1000,
     rollupOptions: {
       input: ['index.html', 'view.html'],
-      // A file for the rule pages of each kind: one for each page would be hundreds to fetch for a search or for work offline.
-      output: { codeSplitting: { groups: [{ name: rulePagesOf }] } },
+      output: {
+        codeSplitting: {
+          groups: [
+            // One file compresses better than the dozens that lazy imports would split the start page into.
+            { name: 'start', tags: ['$initial'], test: (id) => !/\/src\/\w+\.tsx$|\.html$/.test(id) },
+            // A file for the rule pages of each kind: one for each page would be hundreds to fetch for a search or for work offline.
+            { name: rulePagesOf, debugName: 'rule pages' },
+          ],
+        },
+      },
     },
   },
   server: { host: '127.0.0.1' },

@@ -48,11 +48,19 @@ export class Workbench {
       .getByRole('button', { name: new RegExp(`^${title}`) })
       .click();
     await expect(this.figure()).toBeVisible();
+    await this.editorLoaded();
+  }
+
+  /** The keys and panels of the editor are loaded after the first diagram, and so are the rules. */
+  async editorLoaded(): Promise<void> {
+    await expect(this.page.getByRole('img', { name: /^Loading the (editor|canvas)$/ })).toHaveCount(0);
+    await expect(this.part(testIds.findingsCount)).toBeVisible();
   }
 
   async startEmpty(): Promise<void> {
     await this.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).click();
     await expect(this.part(testIds.canvas)).toBeVisible();
+    await this.editorLoaded();
   }
 
   /** Opens a design file. */
@@ -60,8 +68,7 @@ export class Workbench {
     const buffer = Buffer.from(JSON.stringify(design));
     await this.part(testIds.fileInput).setInputFiles({ name: 'x.quorate.json', mimeType: 'application/json', buffer });
     await expect(this.part(testIds.start)).toHaveCount(0);
-    // Its keys come with it.
-    await expect(this.page.getByRole('img', { name: 'Loading the editor' })).toHaveCount(0);
+    await this.editorLoaded();
   }
 
   figure(): Locator {

@@ -37,12 +37,12 @@ export const RESTRICTIONS = [
       (to === 'zod' && from === 'src/core/schema.ts'),
   },
   {
-    reason: 'a kind is imported through its index.ts, generate/index.ts, rules/index.ts or model/version.ts',
+    reason: 'a kind is imported through its index.ts, the index.ts of generate, import or rules, or model/version.ts',
     from: /^src\//,
     to: /^src\/kinds\/(?!contract\/)\w+\/(?!index\.ts$)/,
     except: (from, to) =>
       from.split('/')[2] === to.split('/')[2] ||
-      (/^src\/kinds\/\w+\.ts$/.test(from) && /\/(generate\/index|rules\/index|model\/version)\.ts$/.test(to)),
+      (/^src\/kinds\/\w+\.ts$/.test(from) && /\/((generate|import|rules)\/index|model\/version)\.ts$/.test(to)),
   },
   {
     reason: 'the platform adapters do not depend on the UI',

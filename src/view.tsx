@@ -1,8 +1,11 @@
 import { createRoot } from 'react-dom/client';
+import { lazyWithPreload } from './app/components/lazyWithPreload.tsx';
 import { ErrorBoundary } from './app/shell/ErrorBoundary.tsx';
 import { startTheme } from './app/state/theme.ts';
-import { ViewerPage } from './app/viewer/ViewerPage.tsx';
 import './app/theme.css';
+
+// Both pages share one file of initial code, so a static import would add the engine to the start page.
+const ViewerPage = lazyWithPreload(() => import('./app/viewer/ViewerPage.tsx').then((module) => module.ViewerPage));
 
 const root = document.getElementById('root');
 if (!root) throw new Error('The page has no root element.');

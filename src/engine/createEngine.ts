@@ -1,23 +1,20 @@
-import { putElements, removeElements, type Edit, type NewId } from '../core/edits/edit.ts';
+import { putElements, removeElements, type Edit } from '../core/edits/edit.ts';
 import { renameElement } from '../core/edits/rename.ts';
 import { PALETTE_SECTIONS, refuse, type PaletteItem, type Verdict } from '../core/edits/verdict.ts';
 import { once } from '../core/lazy.ts';
 import { emptyDesign, waiverKey, type Design, type TargetOs } from '../core/model/design.ts';
 import { indexDesign } from '../core/model/designIndex.ts';
-import type { ElementBase, ElementCatalog, ElementId } from '../core/model/element.ts';
+import type { ElementCatalog, ElementId } from '../core/model/element.ts';
 import type { LoadProblem } from '../core/model/integrity.ts';
 import { loadDesign } from '../core/model/loadDesign.ts';
 import type { ScenarioEvent } from '../core/model/simulationState.ts';
-import { fail, succeed, type Result } from '../core/result.ts';
+import type { Result } from '../core/result.ts';
 import type { Finding, Rule } from '../core/rules/rule.ts';
 import type { StorageLayers } from '../core/storage/offer.ts';
 import type { CanvasTree } from '../diagram/canvas/canvasTree.ts';
 import type { Diagram } from '../diagram/model/diagram.ts';
 import type { SectionedDiagram } from '../diagram/model/sections.ts';
-import type { DotGraph } from '../formats/dot/dotGraph.ts';
 import type { Draft } from '../import/draft.ts';
-import { createDraftBuilder } from '../import/draftBuilder.ts';
-import { expandCards } from '../import/expandCards.ts';
 import type { EditContext, Kind } from '../kinds/contract/kind.ts';
 import { createBuilder, type DesignEditor } from '../templates/builder.ts';
 import type { Template } from '../templates/template.ts';
@@ -65,8 +62,6 @@ export interface Engine extends Clipboard, DesignEditor {
   drawPart(analysis: Analysis, ids: readonly ElementId[]): Diagram | undefined;
   /** The design in its world as sentences. */
   tell(analysis: Analysis): readonly DescriptionSection[];
-  /** Recognises a foreign DOT graph; the error is a sentence that says what would have been understood. */
-  importDot(graph: DotGraph, newId: NewId, earlier?: readonly ElementBase[]): Result<Draft, string>;
   /** A new design from what an import understood. */
   openDraft(draft: Draft): Design;
   remove(design: Design, ids: readonly ElementId[]): Design;
@@ -167,7 +162,6 @@ export function createEngine(
     drawSmall: (design) => drawDiagram(kinds, analyze(design).view, design, []),
     drawPart: (analysis, ids) => drawPart(draw(analysis), analysis.index, ids),
     tell: (analysis) => describeTopology(kinds, analysis, draw(analysis)),
-    importDot: (graph, newId, earlier) => importDot(kinds, expandCards(graph), newId, earlier),
     openDraft: (draft) => {
       const empty = emptyDesign(draft.title, versions);
       return putElements({ ...empty, view: { ...empty.view, ...draft.view } }, draft.elements);
@@ -214,29 +208,4 @@ function fillTemplate(engine: Engine, template: Template): Design {
     (waiver) => [waiverKey(waiver.ruleId, waiver.elementId), waiver] as const,
   );
   return { ...builder.design, view: { ...empty.view, ...template.view }, waivers: Object.fromEntries(waivers) };
-}
-
-/**
- * Asks the kinds, the most specific one first, whether the graph is one of theirs; the others may add to what is found.
- * Attributes of the graph are evidence, and none is taken over. The error is a sentence. `earlier` are the elements of
- * other graphs in the same design: the draft joins their networks and avoids their names and addresses.
- */
-function importDot(
-  kinds: readonly Kind[],
-  graph: DotGraph,
-  newId: NewId,
-  earlier: readonly ElementBase[] = [],
-): Result<Draft, string> {
-  const complete = (draft: Draft, kind: Kind): Draft =>
-    kind.completeDraft?.(draft, createDraftBuilder(newId, [...earlier, ...draft.elements])) ?? draft;
-  for (const kind of kinds.toReversed()) {
-    const draft = kind.importDot?.(graph, createDraftBuilder(newId, earlier));
-    if (draft) return succeed(kinds.reduce(complete, draft));
-  }
-  const readers = kinds.filter((kind) => kind.importDot).map((kind) => kind.title);
-  const size = `${graph.nodes.length} nodes, ${graph.edges.length} edges`;
-  return fail(
-    `The graph (${size}) is not recognized as a storage deployment. Quorate imports diagrams of ${readers.join(' and ')}: ` +
-      'one cluster subgraph per server, with disks as nodes and replication as edges between disks on different servers.',
-  );
 }

@@ -9,7 +9,7 @@ import type { GraphSource } from './findGraphs.ts';
 /** Graphviz's parser. The web app runs it in a worker. */
 export type DotReader = (dot: string) => Promise<Result<DotGraph, string>>;
 
-/** Recognizes a storage deployment in a graph: `Workbench.importDot`. */
+/** Recognizes a storage deployment in a graph: `importDot` of the engine. */
 export type DotImporter = (graph: DotGraph, newId: NewId, earlier: readonly ElementBase[]) => Result<Draft, string>;
 
 /** A graph of a file after parsing. */

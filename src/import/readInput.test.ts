@@ -5,6 +5,7 @@ import { sequentialIds } from '../cli/sequentialIds.ts';
 import { printDesign } from '../core/model/printDesign.ts';
 import { printAsciidoc, printRest } from '../diagram/dot/printRest.ts';
 import { engine } from '../engine/engine.ts';
+import { importDot } from '../engine/importDot.ts';
 import { quoteXml } from '../formats/xml.ts';
 import { readDot } from '../platform/layout/readDot.ts';
 import { importGraphs, parseGraphs } from './importGraphs.ts';
@@ -29,7 +30,7 @@ async function imported(text: string) {
   const input = readInput(text, engine.load);
   if (!input.ok || input.value.format !== 'dot') throw new Error(errorOf(text));
   const graphs = await parseGraphs(input.value.graphs, readDot);
-  return importGraphs(graphs, { importDot: engine.importDot, newId: sequentialIds() });
+  return importGraphs(graphs, { importDot, newId: sequentialIds() });
 }
 
 async function draftOf(text: string) {

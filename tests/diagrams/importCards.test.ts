@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
 import { printDiagramDot } from '../../src/diagram/dot/printDiagramDot.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { importDot } from '../../src/engine/importDot.ts';
 import { Disk, Mount, Server, Service } from '../../src/kinds/common/index.ts';
 import { Replica } from '../../src/kinds/drbd/index.ts';
 import { Brick, GlusterVolume } from '../../src/kinds/gluster/index.ts';
@@ -14,7 +15,7 @@ async function reimport(design: Design): Promise<Design> {
   );
   if (!graph.ok) throw new Error(graph.error);
   let count = 0;
-  const draft = engine.importDot(graph.value, (type) => `${type}-${(count += 1)}`);
+  const draft = importDot(graph.value, (type) => `${type}-${(count += 1)}`);
   if (!draft.ok) throw new Error(draft.error);
   return engine.openDraft(draft.value);
 }

@@ -4,6 +4,7 @@ import type { Design } from '../../src/core/model/design.ts';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import { printDiagramDot } from '../../src/diagram/dot/printDiagramDot.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { importDot } from '../../src/engine/importDot.ts';
 import { readDot } from '../../src/platform/layout/readDot.ts';
 import { hasShared, sharedPath } from '../support/shared.ts';
 import { canonicalGraph, type CanonicalGraph } from './canonicalGraph.ts';
@@ -58,7 +59,7 @@ describe.skipIf(!here)('the figures of the Kolab documentation', () => {
     const graph = await readDot(seed(file));
     if (!graph.ok) throw new Error(graph.error);
     let count = 0;
-    const draft = engine.importDot(graph.value, (type) => `${type}-${(count += 1)}`);
+    const draft = importDot(graph.value, (type) => `${type}-${(count += 1)}`);
     if (!draft.ok) throw new Error(draft.error);
     const design = engine.openDraft(draft.value);
     expect(engine.load(printDesign(design))).toMatchObject({ ok: true });

@@ -31,7 +31,7 @@ test('the start page comes without engine, kinds, canvas and panels', () => {
   expect([...reached].filter((name) => heavy.test(name))).toEqual([]);
 });
 
-test.each(['src/app/shell/Editor.tsx', 'src/app/features/canvas/Canvas.tsx', 'src/view.tsx'])(
+test.each(['src/app/shell/Editor.tsx', 'src/app/shell/editorParts.ts', 'src/app/viewer/ViewerPage.tsx'])(
   '%s has the kinds without their rules',
   (file) => {
     const reached = [...reach(file)];
@@ -39,3 +39,11 @@ test.each(['src/app/shell/Editor.tsx', 'src/app/features/canvas/Canvas.tsx', 'sr
     expect(reached.filter((name) => /^src\/kinds\/\w+\/rules\//.test(name))).toEqual([]);
   },
 );
+
+test('the first diagram does not wait for the canvas, the panels or the DOT import', () => {
+  const reached = [...reach('src/app/shell/Editor.tsx')];
+  expect(reached).toContain('src/app/features/diagram/DiagramPane.tsx');
+  const later =
+    /^src\/app\/features\/(canvas|inspector|outline|palette)\/|^src\/kinds\/importers\.ts$|^@xyflow|^@tanstack/;
+  expect(reached.filter((name) => later.test(name))).toEqual([]);
+});

@@ -2,6 +2,7 @@ import type { LoadProblem } from '../../core/model/integrity.ts';
 import { succeed, type Result } from '../../core/result.ts';
 import { looksLikePart } from '../../engine/clipboard/partText.ts';
 import { engine } from '../../engine/editorEngine.ts';
+import { importDot } from '../../engine/importDot.ts';
 import type { ImportChoice, ImportProblem } from '../../import/draft.ts';
 import { importGraphs, parseGraphs, type ParsedGraph } from '../../import/importGraphs.ts';
 import { readInput, type Input } from '../../import/readInput.ts';
@@ -46,7 +47,7 @@ export async function openText(text: string, source: string): Promise<Input['for
 export function importChoices(
   graphs: readonly ParsedGraph[],
 ): Result<readonly [ImportChoice, ...ImportChoice[]], readonly ImportProblem[]> {
-  const importer = { importDot: engine.importDot, newId };
+  const importer = { importDot, newId };
   const all = importGraphs(graphs, importer);
   if (!all.ok) return all;
   const singles = (graphs.length === 1 ? [] : graphs).flatMap((parsed): ImportChoice[] => {

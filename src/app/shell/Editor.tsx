@@ -1,43 +1,27 @@
 import { useEffect, useLayoutEffect } from 'react';
-import { useCopyKeys } from '../commands/useCopyKeys.ts';
-import { useElementKeys } from '../commands/useElementKeys.ts';
-import { useFocusOnSelection } from '../commands/useFocusOnSelection.ts';
-import { ElementOverlays } from '../components/ElementOverlays.tsx';
-import { Announcer } from '../features/findings/Announcer.tsx';
+import { elementCount } from '../state/elementCount.ts';
 import { startChecking } from '../state/findings/checkedAnalysis.ts';
-import { afterFirstDiagram } from '../state/firstDiagram.ts';
-import { useFocusedElement } from '../state/selection.ts';
+import { reportFirstDiagram } from '../state/firstDiagram.ts';
+import { currentDesign } from '../state/store.ts';
 import { testIds } from '../ui/testIds.ts';
-import { useWide } from '../ui/useWide.ts';
-import { designCommands } from './commands/commands.ts';
-import { useShortcuts } from './commands/useShortcuts.ts';
-import { preloadShortcutDialogs } from './Dialogs.tsx';
-import { preloadPanels } from './lazyPanels.tsx';
+import { isWide, useWide } from '../ui/useWide.ts';
+import { EditorTools } from './lazyEditorParts.tsx';
 import { NarrowWorkspace } from './NarrowWorkspace.tsx';
 import { Workspace } from './Workspace.tsx';
 
-/** Where a design is worked on, with its keys. `afterStart`: it takes the place of the start page. */
+/** Where a design is worked on. It shows the diagram first and loads the rest afterwards. `afterStart`: it replaces the start page. */
 export function Editor({ afterStart }: { readonly afterStart: boolean }) {
   useEffect(startChecking, []);
-  useEffect(preloadRest, []);
-  useFocusedElement();
-  useElementKeys();
-  useFocusOnSelection();
-  useShortcuts(designCommands);
-  useCopyKeys();
+  useEffect(() => {
+    if (!isWide() || elementCount(currentDesign()) === 0) reportFirstDiagram();
+  }, []);
   useFocusAfterStart(afterStart);
   return (
     <>
       {useWide() ? <Workspace /> : <NarrowWorkspace />}
-      <ElementOverlays />
-      <Announcer />
+      <EditorTools />
     </>
   );
-}
-
-/** A part that cannot be fetched now reports this when it is opened. */
-function preloadRest(): void {
-  void afterFirstDiagram().then(() => Promise.allSettled([preloadShortcutDialogs(), preloadPanels()]));
 }
 
 /**

@@ -1,6 +1,6 @@
 import { lazyWithPreload } from '../components/lazyWithPreload.tsx';
-import { Canvas } from '../features/canvas/LazyCanvas.tsx';
 import { Skeleton } from '../ui/Skeleton.tsx';
+import { preloadEditorParts } from './lazyEditorParts.tsx';
 
 /** Where a design is worked on: everything but the start page and the frame around it. */
 export const Editor = lazyWithPreload(
@@ -10,7 +10,9 @@ export const Editor = lazyWithPreload(
 
 /** Fetches what comes after the start page, so that it is there when it is wanted. */
 export async function preloadEditor(): Promise<void> {
-  await Promise.all([Editor.fetch(), Canvas.fetch(), prepareLayout()]);
+  await Promise.all([Editor.fetch(), prepareLayout()]);
+  // A part that cannot be fetched reports this in its own place.
+  preloadEditorParts().catch(() => undefined);
 }
 
 async function prepareLayout(): Promise<void> {

@@ -1,8 +1,8 @@
 import { ListTree } from 'lucide-react';
 import { Tabs } from 'radix-ui';
 import { openOutline, showNarrowTab, useShell, type NarrowTab } from '../state/shellState.ts';
-import { DetailTabs } from './DetailTabs.tsx';
 import { FindingsCount } from './FindingsCount.tsx';
+import { DetailTabs } from './lazyEditorParts.tsx';
 import { CanvasArea, DiagramArea, OutlineArea, PaletteArea } from './Workspace.tsx';
 
 const TABS: readonly { readonly id: NarrowTab; readonly label: string }[] = [

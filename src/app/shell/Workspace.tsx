@@ -1,16 +1,13 @@
 import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
 import { savedPanes } from '../../platform/persistence/savedPanes.ts';
-import { Canvas } from '../features/canvas/LazyCanvas.tsx';
 import { DiagramPane } from '../features/diagram/DiagramPane.tsx';
-import { Outline } from '../features/outline/Outline.tsx';
-import { Palette } from '../features/palette/Palette.tsx';
 import { useShell } from '../state/shellState.ts';
 import { useContrast, useTheme } from '../state/theme.ts';
 import { testIds } from '../ui/testIds.ts';
 import { isWide } from '../ui/useWide.ts';
 import { setDiagramSize } from './commands/diagramPanel.ts';
 import { panes } from './commands/paneCommands.ts';
-import { DetailTabs } from './DetailTabs.tsx';
+import { Canvas, DetailTabs, Outline, Palette } from './lazyEditorParts.tsx';
 
 /** Three columns: what can be added and what there is, the canvas, the figure above its details. */
 export function Workspace() {

@@ -1,16 +1,16 @@
-/** A narrow screen may never show the diagram, and a layout may fail or take long. */
-const MAX_WAIT_MS = 1_000;
+/** A layout may fail or take long, and the user may stay on the start page. */
+const MAX_WAIT_MS = 1_500;
 
 let release = (): void => {};
 const shown = new Promise<void>((resolve) => (release = resolve));
 
-/** Resolves when the first diagram is on the screen. Code that it does not need is loaded afterwards. */
+/** Resolves when the first diagram is on the screen, or after a timeout. Code that it does not need is loaded afterwards. */
 export function afterFirstDiagram(): Promise<void> {
   setTimeout(release, MAX_WAIT_MS);
   return shown;
 }
 
-/** Called when a diagram has been rendered. */
+/** Called when a diagram has been rendered, or when none is coming. */
 export function reportFirstDiagram(): void {
   requestAnimationFrame(() => setTimeout(release));
 }

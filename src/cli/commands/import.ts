@@ -1,6 +1,7 @@
 import type { Design } from '../../core/model/design.ts';
 import { printDesign } from '../../core/model/printDesign.ts';
 import { engine } from '../../engine/engine.ts';
+import { importDot } from '../../engine/importDot.ts';
 import type { Draft } from '../../import/draft.ts';
 import type { GraphSource } from '../../import/findGraphs.ts';
 import { importGraphs, parseGraphs } from '../../import/importGraphs.ts';
@@ -32,7 +33,7 @@ export const importFiles: Command = {
 };
 
 async function importDesign(paths: readonly string[], number: number | undefined): Promise<Design> {
-  const importer = { importDot: engine.importDot, newId: sequentialIds() };
+  const importer = { importDot, newId: sequentialIds() };
   let draft: Draft | undefined;
   for (const path of paths) {
     const file = await readFileText(path);

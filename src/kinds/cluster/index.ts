@@ -2,7 +2,6 @@ import { defineKind } from '../contract/kind.ts';
 import { cards } from './diagram/cards.ts';
 import { diagram, layers } from './diagram/index.ts';
 import { edits } from './edits/index.ts';
-import { completeDraft } from './import/completeDraft.ts';
 import { Cluster, FenceDevice, Member, QuorumDevice } from './model/elements.ts';
 import { managers } from './model/managers.ts';
 import { version } from './model/version.ts';
@@ -26,7 +25,6 @@ export const cluster = defineKind({
   describeState,
   managed,
   managers,
-  completeDraft,
   migrations: [],
 });
 

@@ -10,9 +10,6 @@ import type { Offer, PathContext, StorageLayers } from '../../core/storage/offer
 import type { CanvasPart } from '../../diagram/canvas/canvasPart.ts';
 import type { CardDiagramPart } from '../../diagram/model/cardParts.ts';
 import type { DiagramLayer, DiagramPart } from '../../diagram/model/diagram.ts';
-import type { DotGraph } from '../../formats/dot/dotGraph.ts';
-import type { Draft } from '../../import/draft.ts';
-import type { DraftBuilder } from '../../import/draftBuilder.ts';
 import type { HostCell } from './hostCell.ts';
 
 /** A design and who manages what in it. */
@@ -101,10 +98,6 @@ export interface Kind {
   managed?(index: DesignIndex, paths: PathContext): readonly ManagedResource[];
   /** Who starts and moves what all kinds name in `managed`. */
   managers?(index: DesignIndex): readonly ResourceManager[];
-  /** Recognises a DOT graph that somebody else drew; undefined if it is not of this kind. */
-  importDot?(graph: DotGraph, builder: DraftBuilder): Draft | undefined;
-  /** Adds to a draft that another kind recognised what this kind has to say to it: a cluster around its servers. */
-  completeDraft?(draft: Draft, builder: DraftBuilder): Draft;
   readonly migrations: readonly Migration[];
 }
 

@@ -2,7 +2,6 @@ import { defineKind } from '../contract/kind.ts';
 import { cards } from './diagram/cards.ts';
 import { diagram, layers } from './diagram/index.ts';
 import { edits } from './edits/index.ts';
-import { importDot } from './import/index.ts';
 import { Replica, Resource, Volume } from './model/elements.ts';
 import { version } from './model/version.ts';
 import { describeState } from './simulation/describeState.ts';
@@ -25,7 +24,6 @@ export const drbd = defineKind({
   cards,
   describeState,
   managed,
-  importDot,
   migrations: [],
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { engine } from '../../engine/engine.ts';
+import { importDot } from '../../engine/importDot.ts';
 import { readDot } from './readDot.ts';
 
 describe('what cannot be read is refused with one sentence', () => {
@@ -51,7 +51,7 @@ describe('other graphs are not taken for deployments', () => {
   ])('%s', async (_what, dot) => {
     const graph = await readDot(dot);
     if (!graph.ok) throw new Error(graph.error);
-    const draft = engine.importDot(graph.value, (type) => `${type}-1`);
+    const draft = importDot(graph.value, (type) => `${type}-1`);
     expect(draft).toMatchObject({ ok: false, error: expect.stringMatching(/not recognized as a storage deployment/) });
   });
 });
@@ -65,7 +65,7 @@ test('no attribute of a foreign graph comes out again', async () => {
   }`);
   if (!graph.ok) throw new Error(graph.error);
   let count = 0;
-  const draft = engine.importDot(graph.value, (type) => `${type}-${(count += 1)}`);
+  const draft = importDot(graph.value, (type) => `${type}-${(count += 1)}`);
   if (!draft.ok) throw new Error(draft.error);
   expect(JSON.stringify(draft.value)).not.toMatch(/marker|evil|javascript/);
 });
@@ -77,7 +77,7 @@ test('cylinders with a plain arrow between two servers are replication, and labe
     x -> y }`);
   if (!graph.ok) throw new Error(graph.error);
   let count = 0;
-  const draft = engine.importDot(graph.value, (type) => `${type}-${(count += 1)}`);
+  const draft = importDot(graph.value, (type) => `${type}-${(count += 1)}`);
   const elements = draft.ok ? draft.value.elements : [];
   expect(elements.filter(({ type }) => type === 'disk')).toMatchObject([
     { name: 'Data', size: 400e9 },

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { engine } from '../../../engine/engine.ts';
+import { importDot } from '../../../engine/importDot.ts';
 import { readDot } from '../../../platform/layout/readDot.ts';
 import { Resource } from '../model/elements.ts';
 
@@ -12,7 +13,7 @@ test.each<[string, string, string[]]>([
   const graph = await readDot(`digraph { node [shape=cylinder]; ${servers.join(' ')} ${edges} }`);
   if (!graph.ok) throw new Error(graph.error);
   let count = 0;
-  const draft = engine.importDot(graph.value, (type) => `${type}-${(count += 1)}`);
+  const draft = importDot(graph.value, (type) => `${type}-${(count += 1)}`);
   if (!draft.ok) throw new Error(draft.error);
   const { index } = engine.analyze(engine.openDraft(draft.value));
   expect(index.all(Resource).map(({ generation }) => generation)).toEqual(versions);

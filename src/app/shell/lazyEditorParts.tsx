@@ -1,0 +1,25 @@
+import type { ReactNode } from 'react';
+import { lazyWithPreload, type LazyComponent } from '../components/lazyWithPreload.tsx';
+import { afterFirstDiagram } from '../state/firstDiagram.ts';
+import { Skeleton } from '../ui/Skeleton.tsx';
+import { preloadShortcutDialogs } from './Dialogs.tsx';
+import type * as parts from './editorParts.ts';
+
+function lazyPart(name: keyof typeof parts, waiting: ReactNode): LazyComponent<object> {
+  return lazyWithPreload(async () => {
+    await afterFirstDiagram();
+    const [loaded] = await Promise.all([import('./editorParts.ts'), preloadShortcutDialogs()]);
+    return loaded[name];
+  }, waiting);
+}
+
+export const Canvas = lazyPart('Canvas', <Skeleton label="Loading the canvas" />);
+export const Palette = lazyPart('Palette', <></>);
+export const Outline = lazyPart('Outline', <></>);
+export const DetailTabs = lazyPart('DetailTabs', <></>);
+export const EditorTools = lazyPart('EditorTools', <></>);
+
+/** Fetches all parts. If the user stays on the start page, the editor then appears complete. */
+export async function preloadEditorParts(): Promise<void> {
+  await Promise.all([Canvas, Palette, Outline, DetailTabs, EditorTools].map((part) => part.fetch()));
+}

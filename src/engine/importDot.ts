@@ -1,0 +1,30 @@
+import type { NewId } from '../core/edits/edit.ts';
+import type { ElementBase } from '../core/model/element.ts';
+import { fail, succeed, type Result } from '../core/result.ts';
+import type { DotGraph } from '../formats/dot/dotGraph.ts';
+import type { Draft } from '../import/draft.ts';
+import { createDraftBuilder } from '../import/draftBuilder.ts';
+import { expandCards } from '../import/expandCards.ts';
+import type { KindImporter } from '../kinds/contract/kindImporter.ts';
+import { importers } from '../kinds/importers.ts';
+
+/**
+ * Asks the kinds, the most specific one first, whether the graph is one of theirs; the others may add to what is found.
+ * Attributes of the graph are evidence, and none is taken over. The error is a sentence. `earlier` are the elements of
+ * other graphs in the same design: the draft joins their networks and avoids their names and addresses.
+ */
+export function importDot(source: DotGraph, newId: NewId, earlier: readonly ElementBase[] = []): Result<Draft, string> {
+  const graph = expandCards(source);
+  const complete = (draft: Draft, kind: KindImporter): Draft =>
+    kind.completeDraft?.(draft, createDraftBuilder(newId, [...earlier, ...draft.elements])) ?? draft;
+  for (const kind of importers.toReversed()) {
+    const draft = kind.importDot?.(graph, createDraftBuilder(newId, earlier));
+    if (draft) return succeed(importers.reduce(complete, draft));
+  }
+  const readers = importers.filter((kind) => kind.importDot).map((kind) => kind.title);
+  const size = `${graph.nodes.length} nodes, ${graph.edges.length} edges`;
+  return fail(
+    `The graph (${size}) is not recognized as a storage deployment. Quorate imports diagrams of ${readers.join(' and ')}: ` +
+      'one cluster subgraph per server, with disks as nodes and replication as edges between disks on different servers.',
+  );
+}

@@ -42,6 +42,8 @@ export default defineConfig({
           groups: [
             // One file compresses better than the dozens that lazy imports would split the start page into.
             { name: 'start', tags: ['$initial'], test: (id) => !/\/src\/\w+\.tsx$|\.html$/.test(id) },
+            // The same for what the first diagram needs. A group includes the static imports of its modules.
+            { name: 'editor', test: /\/shell\/(Editor|DesignStatus)\.tsx$/ },
             // A file for the rule pages of each kind: one for each page would be hundreds to fetch for a search or for work offline.
             { name: rulePagesOf, debugName: 'rule pages' },
           ],

@@ -14,7 +14,7 @@ export interface Bytes {
 export interface StartTimes {
   /** What is loaded before the start page can be used; the rest comes when somebody is there, or when it is wanted. */
   readonly startPage: Bytes;
-  /** Everything that is loaded for the first diagram, without Graphviz. */
+  /** Everything that is requested before the first diagram is on the screen, without Graphviz. */
   readonly app: Bytes;
   /** The worker that holds Graphviz. */
   readonly graphviz: Bytes;
@@ -39,6 +39,8 @@ interface Run extends Pick<StartTimes, 'firstPaint' | 'usable' | 'template' | 'r
   readonly files: readonly Loaded[];
   /** Paths of those that were asked for before the start page could be used. */
   readonly early: ReadonlySet<string>;
+  /** The same before the first diagram. */
+  readonly beforeDiagram: ReadonlySet<string>;
 }
 
 /** Opens the app in new profiles, takes a template, and opens the page again. */
@@ -49,7 +51,7 @@ export async function benchStart(browser: Browser, url: string): Promise<StartTi
   const median = (pick: (run: Run) => number): number => percentile(runs.map(pick), 0.5);
   return {
     startPage: sum(files.filter(({ path }) => runs[0]?.early.has(path))),
-    app: sum(files.filter((file) => !WORKER.test(file.path))),
+    app: sum(files.filter(({ path }) => !WORKER.test(path) && runs[0]?.beforeDiagram.has(path))),
     graphviz: sum(files.filter((file) => WORKER.test(file.path))),
     firstPaint: median((run) => run.firstPaint),
     usable: median((run) => run.usable),
@@ -80,14 +82,7 @@ async function startOnce(browser: Browser, url: string): Promise<Run> {
   const usable = await page.evaluate(
     () => (globalThis as unknown as { startUsable?: number }).startUsable ?? Number.NaN,
   );
-  const early = await page.evaluate(
-    (until) =>
-      performance
-        .getEntries()
-        .filter(({ entryType, startTime }) => /^(navigation|resource)$/.test(entryType) && startTime < until)
-        .map(({ name }) => new URL(name).pathname),
-    usable,
-  );
+  const early = await requestedBefore(page, usable);
   await page.waitForLoadState('networkidle');
   const firstPaint = await page.evaluate(
     () => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? Number.NaN,
@@ -99,7 +94,10 @@ async function startOnce(browser: Browser, url: string): Promise<Run> {
     document.querySelector<HTMLElement>(`[data-test="${mark}"] li button`)?.click();
     return started;
   }, testIds.start);
-  const template = (await firstDiagram(page)) - clicked;
+  const shown = await firstDiagram(page);
+  // A request has a timing entry only when it has ended.
+  await page.locator(`[data-test="${testIds.findingsCount}"]`).waitFor();
+  const beforeDiagram = await requestedBefore(page, shown);
   page.off('response', collect);
   // A second worker comes out of the cache.
   const loaded = [...new Map((await Promise.all(files)).map((file) => [file.path, file])).values()];
@@ -107,7 +105,20 @@ async function startOnce(browser: Browser, url: string): Promise<Run> {
   await page.reload();
   const reopened = await firstDiagram(page);
   await context.close();
-  return { files: loaded, early: new Set(early), firstPaint, usable, template, reopened };
+  return { files: loaded, early, beforeDiagram, firstPaint, usable, template: shown - clicked, reopened };
+}
+
+/** The paths that the page requested before a time. */
+async function requestedBefore(page: Page, time: number): Promise<ReadonlySet<string>> {
+  const paths = await page.evaluate(
+    (until) =>
+      performance
+        .getEntries()
+        .filter(({ entryType, startTime }) => /^(navigation|resource)$/.test(entryType) && startTime < until)
+        .map(({ name }) => new URL(name).pathname),
+    time,
+  );
+  return new Set(paths);
 }
 
 /** What is waited for, and the name under which the page notes when it was first seen. */

@@ -31,6 +31,28 @@ test('among 500 elements one server is dragged to another cluster, and a frame s
   await expect(workbench.part(testIds.inspector)).toContainText(/\d+ elements selected/);
 });
 
+test('a large canvas renders only what is in view, and keeps the focused box and reaches the others', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.openDesign(manyPairs(16));
+  const clusters = workbench.box(/^kolab\d+, Cluster/);
+  await expect(clusters).toHaveCount(16);
+  const first = workbench.box(/^kolab0, Cluster/);
+  await first.focus();
+  const canvas = workbench.part(testIds.canvas);
+  for (let step = 0; step < 8; step += 1) await canvas.getByRole('button', { name: 'Zoom in' }).dispatchEvent('click');
+  await expect.poll(() => clusters.count()).toBeLessThan(8);
+  await expect(first).not.toBeInViewport();
+  await expect(first).toBeFocused();
+  await page.keyboard.press('End');
+  const focused = canvas.locator('[data-element]:focus');
+  await expect(focused).toHaveAccessibleName(/, Network/);
+  await expect(focused).toBeInViewport();
+  await canvas.getByRole('button', { name: 'Zoom to fit' }).click();
+  await expect(clusters).toHaveCount(16);
+});
+
 test('findings are marked on a small canvas, and a 4K screen is used @full', async ({ workbench, page }) => {
   await page.setViewportSize({ width: 1180, height: 820 });
   await workbench.openDesign(example('san', { 'service-imap': { dataPath: '/elsewhere' } }));

@@ -27,7 +27,7 @@ test('the start page comes without engine, kinds, canvas and panels', () => {
     expect.arrayContaining(['src/app/shell/start/StartPanel.tsx', 'react', 'src/kinds/versions.ts']),
   );
   const heavy =
-    /^src\/engine\/(engine|editorEngine|generator|rulePages)\.ts$|^src\/kinds\/\w+\/(?!model\/version\.ts)|^@xyflow|^react-resizable|^cmdk/;
+    /^src\/engine\/(engine|editorEngine|generator|rulePages)\.ts$|^src\/kinds\/\w+\/(?!model\/version\.ts)|^@xyflow|^react-resizable|^cmdk|^radix-ui/;
   expect([...reached].filter((name) => heavy.test(name))).toEqual([]);
 });
 

@@ -2,91 +2,26 @@ import {
   CircleHelp,
   Download,
   File,
-  FilePlus2,
-  FolderOpen,
-  History,
   LayoutGrid,
   LayoutTemplate,
   PackageCheck,
-  Printer,
   Redo2,
-  Save,
-  SaveAll,
   Search,
   SlidersHorizontal,
-  SquarePen,
-  Stamp,
   Table2,
   Undo2,
 } from 'lucide-react';
 import { MAX_NAME_LENGTH } from '../../core/model/nameLength.ts';
 import { fail, succeed } from '../../core/result.ts';
-import { templateList } from '../../templates/basic/info.ts';
-import { startFromTemplate } from '../commands/startFrom.ts';
-import { openFilePicker } from '../features/import/filePicker.ts';
-import { RecentFiles } from '../features/import/RecentFiles.tsx';
 import { useDraft } from '../features/inspector/useDraft.ts';
 import { useSaving } from '../state/saving.ts';
 import { openDialog, showStart } from '../state/shellState.ts';
 import { commit, currentDesign, redoStep, undoStep, useEditor } from '../state/store.ts';
-import {
-  chooseContrast,
-  chooseDensity,
-  chooseTheme,
-  useContrastChoice,
-  useDensity,
-  useThemeChoice,
-} from '../state/theme.ts';
 import { Button } from '../ui/Button.tsx';
 import { IconButton } from '../ui/IconButton.tsx';
-import { Menu, MenuChoice, MenuItem } from '../ui/Menu.tsx';
-import { chooseSingleKeys, useSingleKeys } from '../ui/singleKeys.ts';
 import { testIds } from '../ui/testIds.ts';
-import { chooseWheel, useWheelChoice } from '../ui/wheel.ts';
-import { pageCommands } from './commands/pageCommands.ts';
-import { TopologyThumbnail } from './start/TopologyThumbnail.tsx';
+import { LazyMenu } from './LazyMenu.tsx';
 import { useIsStartPage } from './useIsStartPage.ts';
-
-const THEMES = [
-  ['system', 'System default'],
-  ['light', 'Light'],
-  ['dark', 'Dark'],
-] as const;
-const CONTRASTS = [
-  ['system', 'System default'],
-  ['normal', 'Normal contrast'],
-  ['more', 'High contrast'],
-] as const;
-const DENSITIES = [
-  ['dense', 'Compact'],
-  ['roomy', 'Comfortable'],
-] as const;
-const SINGLE_KEYS = [
-  ['on', 'Enabled (S, D, F, H, 1, …)'],
-  ['off', 'Disabled'],
-] as const;
-const WHEEL = [
-  ['scrolls', 'Scroll (Ctrl to zoom)'],
-  ['zooms', 'Zoom'],
-] as const;
-
-/** Light or dark, how strong, how dense, and what the wheel does; the command list offers the same. */
-function PreferencesMenu() {
-  return (
-    <Menu trigger={<IconButton icon={SlidersHorizontal} label="Preferences" />}>
-      <MenuChoice label="Theme" choices={THEMES} chosen={useThemeChoice()} onChoose={chooseTheme} />
-      <MenuChoice label="Contrast" choices={CONTRASTS} chosen={useContrastChoice()} onChoose={chooseContrast} />
-      <MenuChoice label="Density" choices={DENSITIES} chosen={useDensity()} onChoose={chooseDensity} />
-      <MenuChoice label="Mouse wheel" choices={WHEEL} chosen={useWheelChoice()} onChoose={chooseWheel} />
-      <MenuChoice
-        label="Single-key shortcuts"
-        choices={SINGLE_KEYS}
-        chosen={useSingleKeys()}
-        onChoose={chooseSingleKeys}
-      />
-    </Menu>
-  );
-}
 
 /** Name, undo, templates, files, export, theme and help. */
 export function TopBar() {
@@ -101,8 +36,16 @@ export function TopBar() {
       <DesignsButton />
       {isEditing && <BundleButton className="ml-1 sm:hidden" />}
       <div className="basis-full sm:hidden" />
-      <TemplatesMenu />
-      <FileMenu />
+      <LazyMenu name="TemplatesMenu">
+        <Button look="quiet" className="max-sm:px-1">
+          <LayoutTemplate aria-hidden="true" size={15} className="max-lg:hidden" /> Templates
+        </Button>
+      </LazyMenu>
+      <LazyMenu name="FileMenu">
+        <Button look="quiet" className="max-sm:px-1">
+          <File aria-hidden="true" size={15} className="max-lg:hidden" /> File
+        </Button>
+      </LazyMenu>
       {isEditing && (
         <Button
           look="quiet"
@@ -127,7 +70,9 @@ export function TopBar() {
         className="xl:hidden"
         onClick={() => openDialog({ name: 'commands' })}
       />
-      <PreferencesMenu />
+      <LazyMenu name="PreferencesMenu">
+        <IconButton icon={SlidersHorizontal} label="Preferences" />
+      </LazyMenu>
       <IconButton icon={CircleHelp} label="Help and shortcuts" onClick={() => openDialog({ name: 'help' })} />
     </header>
   );
@@ -184,76 +129,6 @@ function UndoButtons() {
         onClick={redoStep}
       />
     </>
-  );
-}
-
-function TemplatesMenu() {
-  return (
-    <Menu
-      wide
-      trigger={
-        <Button look="quiet" className="max-sm:px-1">
-          <LayoutTemplate aria-hidden="true" size={15} className="max-lg:hidden" /> Templates
-        </Button>
-      }
-    >
-      {templateList.map((template) => (
-        <MenuItem
-          key={template.id}
-          icon={
-            <span className="block w-20 rounded border border-line bg-surface">
-              <TopologyThumbnail templateId={template.id} />
-            </span>
-          }
-          label={template.title}
-          hint={template.summary}
-          onSelect={() => void startFromTemplate(template.id)}
-        />
-      ))}
-      <MenuItem
-        icon={<Stamp size={15} />}
-        label="Insert into this design…"
-        hint="Add a customized cluster or volume to the current design"
-        onSelect={() => openDialog({ name: 'wizard', target: 'open design' })}
-      />
-    </Menu>
-  );
-}
-
-function FileMenu() {
-  const run = (id: string): void => pageCommands.find((command) => command.id === id)?.run();
-  return (
-    <Menu
-      trigger={
-        <Button look="quiet" className="max-sm:px-1">
-          <File aria-hidden="true" size={15} className="max-lg:hidden" /> File
-        </Button>
-      }
-    >
-      <MenuItem icon={<FilePlus2 size={15} />} label="New design" onSelect={() => run('new')} />
-      <MenuItem
-        icon={<FolderOpen size={15} />}
-        label="Open a file…"
-        hint="A design or a DOT graph"
-        keys="Ctrl+O"
-        onSelect={openFilePicker}
-      />
-      <MenuItem icon={<Save size={15} />} label="Save" keys="Ctrl+S" onSelect={() => run('save')} />
-      <MenuItem icon={<SaveAll size={15} />} label="Save as…" keys="Ctrl+Shift+S" onSelect={() => run('save-as')} />
-      <MenuItem
-        icon={<SquarePen size={15} />}
-        label="Paste DOT or a design…"
-        onSelect={() => openDialog({ name: 'paste' })}
-      />
-      <MenuItem icon={<Printer size={15} />} label="Print…" hint="Diagram and findings" onSelect={() => run('print')} />
-      <MenuItem
-        icon={<History size={15} />}
-        label="Version history…"
-        hint="Saved automatically in this browser"
-        onSelect={() => openDialog({ name: 'versions' })}
-      />
-      <RecentFiles />
-    </Menu>
   );
 }
 

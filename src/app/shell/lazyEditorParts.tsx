@@ -4,11 +4,12 @@ import { afterFirstDiagram } from '../state/firstDiagram.ts';
 import { Skeleton } from '../ui/Skeleton.tsx';
 import { preloadShortcutDialogs } from './Dialogs.tsx';
 import type * as parts from './editorParts.ts';
+import { preloadMenus } from './LazyMenu.tsx';
 
 function lazyPart(name: keyof typeof parts, waiting: ReactNode): LazyComponent<object> {
   return lazyWithPreload(async () => {
     await afterFirstDiagram();
-    const [loaded] = await Promise.all([import('./editorParts.ts'), preloadShortcutDialogs()]);
+    const [loaded] = await Promise.all([import('./editorParts.ts'), preloadShortcutDialogs(), preloadMenus()]);
     return loaded[name];
   }, waiting);
 }

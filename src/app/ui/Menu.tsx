@@ -2,21 +2,27 @@ import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import type { ReactNode } from 'react';
 
+/** The button of a menu, and whether the menu is open when it is first rendered. */
+export interface MenuOpener {
+  readonly trigger: ReactNode;
+  readonly defaultOpen?: boolean;
+}
+
 /**
  * A drop-down menu below its trigger. Not modal: a modal one injects styles, which the page's policy refuses. Without a
  * portal it stays inside the landmark of its trigger.
  */
 export function Menu({
   trigger,
+  defaultOpen = false,
   children,
   wide = false,
-}: {
-  readonly trigger: ReactNode;
+}: MenuOpener & {
   readonly children: ReactNode;
   readonly wide?: boolean;
 }) {
   return (
-    <DropdownMenu.Root modal={false}>
+    <DropdownMenu.Root modal={false} defaultOpen={defaultOpen}>
       <DropdownMenu.Trigger asChild>{trigger}</DropdownMenu.Trigger>
       <DropdownMenu.Content
         align="start"

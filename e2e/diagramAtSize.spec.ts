@@ -16,13 +16,13 @@ test('a large diagram has DOM only for what is in view, and the keyboard and pri
   await workbench.figure().locator('[tabindex="0"]').focus();
   await page.keyboard.press('ArrowLeft');
   await expect(last).toBeFocused();
-  await expect(workbench.drawn(/^bob29,/)).toBeInViewport();
+  await expect(workbench.drawn(/^alice29,/)).toBeInViewport();
   await expect(workbench.drawn(/^alice0,/)).toHaveCount(0);
 
   // The focused item stays when it is moved out of view.
   await workbench.figure().hover();
   await page.mouse.wheel(-2000, 0);
-  await expect(workbench.drawn(/^bob29,/)).toHaveCount(0);
+  await expect(workbench.drawn(/^alice29,/)).toHaveCount(0);
   await expect(last).toBeFocused();
   await page.keyboard.press('ArrowRight');
   await expect(workbench.drawn(/^kolab0(,|$)/)).toBeFocused();

@@ -97,7 +97,7 @@ export function DiagramPane({
   const isEmpty = drawing !== undefined && drawing.tiles.length === 0 && !isStale;
   return (
     <div className="flex h-full min-h-0 flex-col" aria-busy={isStale && problem === undefined}>
-      <DiagramTools style={style} controls={controls} />
+      <DiagramTools style={style} scale={controls.viewport.scale} zoomBy={controls.zoomBy} fit={controls.fit} />
       <div
         ref={pane}
         className={`relative min-h-0 grow overflow-hidden bg-surface forced-color-adjust-none ${isFramed && !isFull ? 'touch-pan-y' : 'touch-none'}`}

@@ -1,4 +1,5 @@
 import { Expand, Info, Maximize, Shrink, ZoomIn, ZoomOut } from 'lucide-react';
+import { memo } from 'react';
 import type { DrawingStyle } from '../../../diagram/model/theme.ts';
 import { setDiagramStyle, toggleLegend, useDiagramStyle } from '../../state/diagramStyle.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -12,14 +13,13 @@ const STYLES: readonly (readonly [DrawingStyle, string])[] = [
   ['docs', 'Docs'],
 ];
 
-/** The small bar above the figure: its style, and buttons to zoom and to give it the screen. */
-export function DiagramTools({
-  style,
-  controls,
-}: {
+interface Props extends Pick<ViewportControls, 'zoomBy' | 'fit'> {
   readonly style: DrawingStyle;
-  readonly controls: ViewportControls;
-}) {
+  readonly scale: number;
+}
+
+/** The toolbar above the diagram: its style, the legend, zoom and full screen. */
+export const DiagramTools = memo(function DiagramTools({ style, scale, zoomBy, fit }: Props) {
   const isFull = useFullScreen();
   const hasLegend = useDiagramStyle((state) => state.hasLegend);
   return (
@@ -50,12 +50,12 @@ export function DiagramTools({
         onClick={toggleLegend}
       />
       <span className="grow" />
-      <IconButton icon={ZoomOut} label="Zoom out" onClick={() => controls.zoomBy(1 / ZOOM_STEP)} />
+      <IconButton icon={ZoomOut} label="Zoom out" onClick={() => zoomBy(1 / ZOOM_STEP)} />
       <output aria-label="Zoom" className="w-11 text-center text-xs tabular-nums text-muted max-sm:sr-only">
-        {Math.round(controls.viewport.scale * 100)}%
+        {Math.round(scale * 100)}%
       </output>
-      <IconButton icon={ZoomIn} label="Zoom in" onClick={() => controls.zoomBy(ZOOM_STEP)} />
-      <IconButton icon={Maximize} label="Fit diagram" onClick={() => controls.fit()} />
+      <IconButton icon={ZoomIn} label="Zoom in" onClick={() => zoomBy(ZOOM_STEP)} />
+      <IconButton icon={Maximize} label="Fit diagram" onClick={() => fit()} />
       {document.fullscreenEnabled && (
         <IconButton
           icon={isFull ? Shrink : Expand}
@@ -66,4 +66,4 @@ export function DiagramTools({
       )}
     </div>
   );
-}
+});

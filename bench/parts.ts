@@ -3,6 +3,7 @@ import type { Browser } from '@playwright/test';
 import { benchCanvas } from './canvas.ts';
 import { benchCommands } from './commands.ts';
 import { benchConnected, benchEdits } from './edits.ts';
+import { benchHeap } from './heap.ts';
 import { table, type Report, type Target } from './report.ts';
 import { benchStart, type Bytes } from './start.ts';
 import { round } from './statistics.ts';
@@ -16,6 +17,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
   connected: benchConnected,
   start: reportStart,
   canvas: reportCanvas,
+  heap: benchHeap,
   commands: () => Promise.resolve(reportCommands()),
 };
 

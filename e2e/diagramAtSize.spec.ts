@@ -7,10 +7,10 @@ test('a large diagram has DOM only for what is in view, and the keyboard and pri
   page,
 }) => {
   await workbench.openDesign(manyPairs(30));
-  const clusters = workbench.drawn(/^kolab\d+(,|$)/);
+  const primaries = workbench.drawn(/^alice\d+,/);
   const last = workbench.drawn(/^DRBD kolab29, protocol/);
-  await expect(workbench.drawn(/^alice/).first()).toBeAttached();
-  expect(await clusters.count()).toBeLessThan(20);
+  await expect(workbench.drawn(/^alice4,/)).toBeAttached();
+  expect(await primaries.count()).toBeLessThan(25);
   await expect(last).toHaveCount(0);
 
   await workbench.figure().locator('[tabindex="0"]').focus();
@@ -25,7 +25,7 @@ test('a large diagram has DOM only for what is in view, and the keyboard and pri
   await expect(workbench.drawn(/^alice29,/)).toHaveCount(0);
   await expect(last).toBeFocused();
   await page.keyboard.press('ArrowRight');
-  await expect(workbench.drawn(/^kolab0(,|$)/)).toBeFocused();
+  await expect(workbench.drawn(/^alice0,/)).toBeFocused();
 
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   const printed = workbench.part(testIds.printSheet).locator('svg text', { hasText: /^DRBD kolab\d+$/ });
@@ -33,7 +33,7 @@ test('a large diagram has DOM only for what is in view, and the keyboard and pri
   await page.evaluate(() => dispatchEvent(new Event('afterprint')));
 
   await page.getByRole('button', { name: 'Fit diagram' }).click();
-  await expect(clusters).toHaveCount(30);
+  await expect(primaries).toHaveCount(30);
 });
 
 test('a template and the last open design are drawn without Graphviz', async ({ context }) => {

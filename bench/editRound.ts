@@ -33,13 +33,12 @@ export async function openDesign(browser: Browser, url: string, design: Design):
 
 /**
  * Makes each edit once with the keyboard, on a server that is in view, and the same edit to `start`. One added disk stays, so
- * the next round cannot find its layout in the cache.
+ * the next round cannot find its layout in the cache. `addedIds` collects the ids of the added disks.
  */
-export async function editRound(page: Page, start: Design, round: number): Promise<TimedEdit[]> {
+export async function editRound(page: Page, start: Design, round: number, addedIds: string[]): Promise<TimedEdit[]> {
   const id = await serverInView(page, start, round);
   const server = `${DIAGRAM} [data-element="${id}"]`;
   const name = `${start.elements[id]?.name ?? ''}x`;
-  const disks = `${DIAGRAM} [aria-label^="Data Disk"]:is([aria-label$=", in ${name}"], [aria-label*=", in ${name},"])`;
   const select = async (): Promise<void> => {
     await page.locator(server).dispatchEvent('click', { detail: 1 });
     await page.locator(`[id="${id}-name"]`).waitFor();
@@ -47,7 +46,12 @@ export async function editRound(page: Page, start: Design, round: number): Promi
   const addDisk = async (): Promise<number> => {
     await select();
     await page.locator(server).focus();
-    return timeKey(page, 'd', { selector: disks, change: 1 });
+    // Other disks may come into view, so the new one is recognized by its unknown id.
+    const known = ['[data-element$="-vdb"]', ...addedIds.map((one) => `[data-element="${one}"]`)];
+    const selector = `${DIAGRAM} [aria-label^="Data Disk"]:not(${known.join(', ')})`;
+    const time = await timeKey(page, 'd', { selector, change: 1 });
+    addedIds.push((await page.locator(selector).getAttribute('data-element')) ?? '');
+    return time;
   };
 
   await select();
@@ -56,7 +60,10 @@ export async function editRound(page: Page, start: Design, round: number): Promi
   const rename = await timeKey(page, 'x', { selector: `${server}[aria-label^="${name},"]`, change: 1 });
   await addDisk();
   const add = await addDisk();
-  const undo = await timeKey(page, 'Control+z', { selector: disks, change: -1 });
+  const undo = await timeKey(page, 'Control+z', {
+    selector: `${DIAGRAM} [data-element="${addedIds.at(-1)}"]`,
+    change: -1,
+  });
   await select();
   const down = `${server}:is([aria-label*=", failed"], [aria-label*=", fenced"])`;
   await page.locator(`[data-test="${testIds.inspector}"]`).getByRole('button', { name: 'Simulate failure' }).focus();

@@ -102,11 +102,17 @@ export async function benchConnected(browser: Browser, url: string): Promise<Rep
 async function measure(browser: Browser, url: string, subjects: readonly Subject[], rounds: number): Promise<Sample[]> {
   const baseline = await openBaseline(browser, url);
   const sessions = [];
-  for (const subject of subjects) sessions.push({ ...subject, page: await openDesign(browser, url, subject.design) });
+  for (const subject of subjects)
+    sessions.push({ ...subject, addedIds: [] as string[], page: await openDesign(browser, url, subject.design) });
   const samples: Sample[] = [];
   for (let count = 0; count < WARM_UP + rounds; count += 1) {
     for (const session of sessions) {
-      for (const { name, time, design, events } of await editRound(session.page, session.design, count)) {
+      for (const { name, time, design, events } of await editRound(
+        session.page,
+        session.design,
+        count,
+        session.addedIds,
+      )) {
         const shown = session.hasBaseline ? await baseline.show(dotOf(design, events)) : { total: NaN, layout: NaN };
         session.design = design;
         if (count < WARM_UP) continue;

@@ -78,7 +78,7 @@ export function DiagramPane({
   const selection = useEditor((state) => state.selection);
   const pane = useRef<HTMLDivElement>(null);
   const controls = useViewport(pane, drawing);
-  useSelectionInView(drawing, controls);
+  useSelectionInView(isStale ? undefined : drawing, controls);
   useRegisteredView(drawing, controls);
   useFocusInDiagram(pane, drawing);
   const onSelect = useCallback((id: ElementId, isAdding: boolean) => select(nextSelection(id, isAdding)), []);
@@ -190,15 +190,15 @@ function useFocusInDiagram(pane: RefObject<HTMLElement | null>, drawing: TiledDr
   }, [pane, drawing, selection]);
 }
 
-/** What is selected elsewhere is brought into view in the figure, too; what stands for it, if it is not drawn itself. */
+/** Brings a newly selected element into view, or what represents it. A new element waits for the drawing that contains it. */
 function useSelectionInView(drawing: TiledDrawing | undefined, { show }: ViewportControls): void {
   const selectedId = useEditor((state) => state.selection[0]);
+  const shownId = useRef(selectedId);
   useEffect(() => {
-    if (!drawing || selectedId === undefined) return;
-    const item = drawing.locate(selectedId);
+    if (!drawing || shownId.current === selectedId) return;
+    shownId.current = selectedId;
+    const item = selectedId === undefined ? undefined : drawing.locate(selectedId);
     const frame = item && frameOf(item);
     if (frame) show(frame);
-    // Only a new selection moves the figure, not every change of it.
-    // eslint-disable-next-line react/exhaustive-deps
-  }, [selectedId]);
+  }, [selectedId, drawing, show]);
 }

@@ -35,7 +35,7 @@ test('lines and frames of the figure are chosen for the design, and go into what
   // With the networks, some lines have corners.
   await workbench.part(testIds.inspector).getByLabel('View', { exact: true }).selectOption('Everything');
   await expect(frame).not.toHaveAttribute('fill', PAPER);
-  expect(await workbench.bow()).toBeGreaterThan(2);
+  await expect.poll(() => workbench.bow()).toBeGreaterThan(2);
   await workbench.part(testIds.inspector).getByLabel('Line style').selectOption('Straight');
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
   await workbench.part(testIds.inspector).getByLabel('Frame style').selectOption('Outlined');

@@ -9,16 +9,16 @@ import { openFilePicker } from '../../features/import/filePicker.ts';
 import { LazySavedDesigns } from '../../features/saved-designs/LazySavedDesigns.tsx';
 import { RestoreButton } from '../../features/saved-designs/RestoreButton.tsx';
 import { TourOffer } from '../../features/tour/TourOffer.tsx';
+import { loadEditor } from '../../state/editorLoader.ts';
 import { openDialog, showStart, useShell } from '../../state/shellState.ts';
 import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { testIds } from '../../ui/testIds.ts';
-import { preloadEditor } from '../LazyEditor.tsx';
 import { TopologyThumbnail } from './TopologyThumbnail.tsx';
 
 /** The first page: designs that are kept in this browser, deployments to start from, and the other ways in. */
 export function StartPanel() {
-  useEffect(() => onFirstInteraction(preloadEditor), []);
+  useEffect(() => onFirstInteraction(loadEditor), []);
   return (
     <main data-test={testIds.start} className="h-full overflow-y-auto bg-sunken">
       <div className="mx-auto flex min-h-full max-w-5xl flex-col gap-5 px-5 py-7">

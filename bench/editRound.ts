@@ -24,10 +24,12 @@ const SAVE_TIME = 400;
 export async function openDesign(browser: Browser, url: string, design: Design): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
   const page = await context.newPage();
+  // Opening 1,000 servers takes long on a busy machine.
+  page.setDefaultTimeout(120_000);
   await page.goto(url);
   const file = { name: 'bench.json', mimeType: 'application/json', buffer: Buffer.from(printDesign(design)) };
   await page.locator(`[data-test="${testIds.fileInput}"]`).setInputFiles(file);
-  await page.locator(`${DIAGRAM} [data-element^="server-"]`).first().waitFor({ timeout: 60_000 });
+  await page.locator(`${DIAGRAM} [data-element^="server-"]`).first().waitFor();
   return page;
 }
 

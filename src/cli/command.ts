@@ -1,4 +1,4 @@
-import { progress } from './io/progress.ts';
+import { progress } from './progress.ts';
 
 /** Exit codes of all commands. */
 export const EXIT = {

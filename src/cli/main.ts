@@ -13,7 +13,7 @@ import { rules } from './commands/rules.ts';
 import { serve } from './commands/serve.ts';
 import { templates } from './commands/templates.ts';
 import { writeOutput } from './io/output.ts';
-import { progress } from './io/progress.ts';
+import { progress } from './progress.ts';
 
 /** All commands, in the order of the help text. */
 const commands: readonly Command[] = [

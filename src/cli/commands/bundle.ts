@@ -5,7 +5,7 @@ import { readArguments, singleArgument, textOption, UsageError } from '../argume
 import { EXIT, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { isStandardOutput, refuseToReplaceInput, writeFolder, writeOutput } from '../io/output.ts';
-import { progress } from '../io/progress.ts';
+import { progress } from '../progress.ts';
 
 export const bundle: Command = {
   name: 'bundle',

@@ -18,7 +18,7 @@ import { EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { isSameFile, requireDesignFileName, writeOutput } from '../io/output.ts';
 import { sequentialIds } from '../sequentialIds.ts';
-import { progress } from '../io/progress.ts';
+import { progress } from '../progress.ts';
 
 interface Options {
   readonly format: 'text' | 'json' | 'sarif';

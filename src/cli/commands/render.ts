@@ -14,7 +14,7 @@ import { EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
 import { reasonOf } from '../io/systemError.ts';
-import { progress } from '../io/progress.ts';
+import { progress } from '../progress.ts';
 
 type Format = 'dot' | 'svg' | 'png' | 'drawio';
 

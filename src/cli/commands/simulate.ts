@@ -3,7 +3,7 @@ import { listOption, readArguments, singleArgument } from '../arguments.ts';
 import { EXIT, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { writeOutput } from '../io/output.ts';
-import { progress } from '../io/progress.ts';
+import { progress } from '../progress.ts';
 
 export const simulate: Command = {
   name: 'simulate',

@@ -4,7 +4,7 @@ import type { BundleEntry } from '../../bundle/files/bundleEntry.ts';
 import { Failure } from '../command.ts';
 import { writeFileAtomically, writeFolderAtomically } from './atomicWrite.ts';
 import { codeOf, reasonOf } from './systemError.ts';
-import { progress } from './progress.ts';
+import { progress } from '../progress.ts';
 
 const STANDARD_OUTPUT = new Set(['-', '/dev/stdout', '/dev/fd/1', '/proc/self/fd/1']);
 const STANDARD_ERROR = new Set(['/dev/stderr', '/dev/fd/2', '/proc/self/fd/2']);

@@ -9,7 +9,9 @@ import { preloadMenus } from './LazyMenu.tsx';
 function lazyPart(name: keyof typeof parts, waiting: ReactNode): LazyComponent<object> {
   return lazyWithPreload(async () => {
     await afterFirstDiagram();
-    const [loaded] = await Promise.all([import('./editorParts.ts'), preloadShortcutDialogs(), preloadMenus()]);
+    // Dialogs and menus report their own load errors when they are opened.
+    const extras = Promise.allSettled([preloadShortcutDialogs(), preloadMenus()]);
+    const [loaded] = await Promise.all([import('./editorParts.ts'), extras]);
     return loaded[name];
   }, waiting);
 }
@@ -18,7 +20,7 @@ export const Canvas = lazyPart('Canvas', <Skeleton label="Loading the canvas" />
 export const Palette = lazyPart('Palette', <></>);
 export const Outline = lazyPart('Outline', <></>);
 export const DetailTabs = lazyPart('DetailTabs', <></>);
-export const EditorTools = lazyPart('EditorTools', <></>);
+export const EditorTools = lazyPart('EditorTools', null);
 
 /** Fetches all parts. If the user stays on the start page, the editor then appears complete. */
 export async function preloadEditorParts(): Promise<void> {

@@ -7,7 +7,7 @@ export interface CanvasNode {
   readonly id: ElementId;
   readonly element: ElementBase;
   readonly box: CanvasBox;
-  /** That of the box, except that a container is a chip if all that it holds stands in others: the rack of clustered servers. */
+  /** The form of the box. A container becomes a chip if all its children are shown elsewhere, like a rack of clustered servers. */
   readonly form: CanvasBox['form'];
   readonly parentId: ElementId | undefined;
   readonly children: readonly CanvasNode[];
@@ -35,7 +35,7 @@ export interface CanvasSection {
   readonly pills: ReadonlySet<ElementId>;
 }
 
-/** Who stands in what on the canvas, and the lines between them, before layout. */
+/** The nesting of the boxes on the canvas, and the lines between them, before layout. */
 export interface CanvasTree {
   readonly roots: readonly CanvasNode[];
   readonly links: readonly CanvasLink[];

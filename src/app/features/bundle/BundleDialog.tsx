@@ -1,9 +1,9 @@
 import { PackageCheck, Table2 } from 'lucide-react';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { isBlocking } from '../../../core/rules/runRules.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { elementCount } from '../../state/elementCount.ts';
-import { useFindings, useFindingsOf } from '../../state/findings/checkedAnalysis.ts';
+import { useFindings, useFindingsOf, withFindings } from '../../state/findings/checkedAnalysis.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -26,6 +26,9 @@ export function BundleDialog({ onClose }: { readonly onClose: () => void }) {
   // The findings decide what gets the initial focus, so the dialog waits for them once.
   const [isOpen, setOpen] = useState(false);
   if (isChecked && !isOpen) setOpen(true);
+  useEffect(() => {
+    if (!isOpen) withFindings(() => undefined, onClose);
+  }, [isOpen, onClose]);
   const blocking = findings.filter(isBlocking);
   const isEmpty = elementCount(design) === 0;
   if (!isOpen && !isEmpty) return null;

@@ -1,8 +1,9 @@
 import type { NodeProps } from '@xyflow/react';
 import { memo } from 'react';
+import type { ElementBase } from '../../../core/model/element.ts';
 import { ElementIcon } from '../../ui/ElementIcon.tsx';
 import { BoxBase } from './BoxBase.tsx';
-import { BoxName } from './BoxName.tsx';
+import { BoxName, useIsRenaming } from './BoxName.tsx';
 import type { BoxContent, BoxNode } from './canvasNodes.ts';
 import { useDistance } from './distance.ts';
 import { StateChips } from './StateChips.tsx';
@@ -10,7 +11,7 @@ import { StateChips } from './StateChips.tsx';
 /** A thing: disk, mount, service, LUN, switch. */
 export const LeafNode = memo(function LeafNode({ data, selected, dragging }: NodeProps<BoxNode>) {
   const { element, box, state } = data;
-  const hasContent = useDistance() !== 'farther';
+  const hasContent = useHasContent(element);
   const detail =
     state.runsOn === undefined ? box.detail : state.runsOn === 'nowhere' ? 'stopped' : `now on ${state.runsOn}`;
   return (
@@ -44,7 +45,7 @@ export const LeafNode = memo(function LeafNode({ data, selected, dragging }: Nod
 /** A small thing at the foot of its container: fence device, floating address, network. */
 export const ChipNode = memo(function ChipNode({ data, selected, dragging }: NodeProps<BoxNode>) {
   const { element, box, state } = data;
-  const hasContent = useDistance() !== 'farther';
+  const hasContent = useHasContent(element);
   return (
     <BoxBase
       data={data}
@@ -65,6 +66,12 @@ export const ChipNode = memo(function ChipNode({ data, selected, dragging }: Nod
     </BoxBase>
   );
 });
+
+/** A box that is too small to read stays empty, unless it is being renamed. */
+function useHasContent(element: ElementBase): boolean {
+  const isRenaming = useIsRenaming(element);
+  return useDistance() !== 'farther' || isRenaming;
+}
 
 /** Green and red as in the Kolab documentation, for what holds data and what has lost it; what runs elsewhere leaves its outline. */
 function groundOf({ state, showsAccess, isAway }: BoxContent): string {

@@ -1,5 +1,5 @@
 import { useEffect, useState, type ComponentType } from 'react';
-import { flushSync } from 'react-dom';
+import { createPortal, flushSync } from 'react-dom';
 import { afterFirstDiagram } from '../../state/firstDiagram.ts';
 
 /** Takes the place of the workbench on paper: the sheet is there only while the browser prints. */
@@ -10,8 +10,11 @@ export function LazyPrintSheet() {
     const sheet = afterFirstDiagram()
       .then(() => import('./PrintSheet.tsx'))
       .then(({ PrintSheet }) => PrintSheet);
-    let ready: ComponentType | undefined;
-    void sheet.then((component) => (ready = component));
+    let ready: ComponentType = NotReady;
+    sheet.then(
+      (component) => (ready = component),
+      () => undefined,
+    );
     const begin = (): void => flushSync(() => setSheet(() => ready));
     const end = (): void => setSheet(undefined);
     addEventListener('beforeprint', begin);
@@ -22,4 +25,8 @@ export function LazyPrintSheet() {
     };
   }, []);
   return Sheet ? <Sheet /> : null;
+}
+
+function NotReady() {
+  return createPortal(<p>The print layout has not loaded yet. Try again, or reload the page.</p>, document.body);
 }

@@ -26,8 +26,8 @@ export function useFindingsOf(design: Design): readonly Finding[] | undefined {
 }
 
 /** For commands: checks the current design now and passes its analysis to `run`. Synchronous once the rules are loaded. */
-export function withFindings(run: (analysis: Analysis) => void): void {
-  withRules((engine) => run(check(engine)));
+export function withFindings(run: (analysis: Analysis) => void, onLoadError?: () => void): void {
+  withRules((engine) => run(check(engine)), onLoadError);
 }
 
 /** Runs the rules after the frame that shows each edit. Returns a function that stops this. */
@@ -70,11 +70,14 @@ function checkInBackground(): () => void {
   };
 }
 
-function withRules(run: (engine: Engine) => void): void {
+function withRules(run: (engine: Engine) => void, onLoadError?: () => void): void {
   if (engineWithRules) return run(engineWithRules);
   import('../../../engine/engine.ts').then(
     ({ engine }) => run((engineWithRules = engine)),
-    () => notify('The checks could not be loaded. Reload the page when you are back online.', 'bad'),
+    () => {
+      notify('The checks could not be loaded. Reload the page when you are back online.', 'bad');
+      onLoadError?.();
+    },
   );
 }
 

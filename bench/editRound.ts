@@ -92,14 +92,14 @@ function withDisk(design: Design, serverId: string, diskId: string): Design {
   return verdict.edit(design, () => diskId);
 }
 
-/** The id of a server with data disks whose title is in view. Separate pairs take turns. */
+/** The id of a server with data disks that is in view. Separate pairs take turns. */
 async function serverInView(page: Page, design: Design, round: number): Promise<string> {
   const ids = await page.locator(DIAGRAM).evaluate((svg) => {
     const pane = svg.getBoundingClientRect();
     return [...svg.querySelectorAll<SVGGElement>('[data-element^="server-alice"], [data-element^="server-node"]')]
       .filter((card) => {
-        const { left, right, top } = card.getBoundingClientRect();
-        return left >= pane.left && right <= pane.right && top >= pane.top && top < pane.bottom - 40;
+        const { left, right, top, bottom } = card.getBoundingClientRect();
+        return left >= pane.left && right <= pane.right && bottom > pane.top + 40 && top < pane.bottom - 40;
       })
       .map((card) => card.dataset['element'] ?? '');
   });

@@ -5,6 +5,7 @@ import { preview } from 'vite';
 import { findBrowser } from '../scripts/findBrowser.mjs';
 import { PARTS } from './parts.ts';
 import { printReports, type Report } from './report.ts';
+import { round } from './statistics.ts';
 
 /** Runs the named parts and prints their results. Without names, runs all parts and also writes the results to the file. */
 export async function main(names: readonly string[], file: string): Promise<void> {
@@ -34,7 +35,9 @@ async function runParts(names: readonly string[], url: string): Promise<string> 
       if (names.length > 0 && !names.includes(name)) continue;
       console.log(`Measuring ${name} ...`);
       const started = performance.now();
-      reports.push(await run(browser, url));
+      const report = await run(browser, url);
+      reports.push(report);
+      for (const { what, value, unit } of report.targets) console.log(`  ${what}: ${round(value)} ${unit}`);
       console.log(`  ${Math.round((performance.now() - started) / 1000)} s`);
     }
     return printReports(machine(browser.version()), reports);

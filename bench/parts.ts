@@ -23,7 +23,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
 
 async function reportStart(browser: Browser, url: string): Promise<Report> {
   const start = await benchStart(browser, url);
-  const what = 'bytes before the first diagram of a template that is chosen at once, brotli';
+  const what = 'bytes before the first diagram of a template, with what the start page has preloaded, brotli';
   return {
     title: 'Start',
     targets: [{ what, value: start.app.brotli / 1000, bound: 'at most', limit: 300, unit: 'kB' }],

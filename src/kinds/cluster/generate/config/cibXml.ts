@@ -9,7 +9,7 @@ import { fenceLevels, type FenceLevel } from './fenceLevels.ts';
 import { checkLevelOf, operationAttributes, type CibOperation } from './operations.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import type { FencePlan } from './planFence.ts';
-import { fenceMeta, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
+import { propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
 import { TARGET_SYSTEMS } from '../../../common/index.ts';
 
 /**
@@ -34,10 +34,7 @@ export function cibXml(
         elementIds: [member.id, member.serverId],
       })),
     ),
-    node('resources', {}, [
-      ...plan.fences.map((fence) => fenceNode(fence, fenceMeta(cluster))),
-      ...plan.units.map(unitNode),
-    ]),
+    node('resources', {}, [...plan.fences.map(fenceNode), ...plan.units.map(unitNode)]),
     node('constraints', {}, constraints.map(constraintNode)),
     ...(levels.length === 0 ? [] : [node('fencing-topology', {}, levels.map(levelNode))]),
     node('rsc_defaults', {}, [nvset('meta_attributes', 'rsc_defaults', resourceDefaults(cluster))]),
@@ -77,7 +74,7 @@ function nvsetIfAny(tag: string, owner: string, values: Readonly<Record<string, 
   return Object.keys(values).length > 0 ? [nvset(tag, owner, values)] : [];
 }
 
-function fenceNode({ id, agent, device, parameters }: FencePlan, meta: Readonly<Record<string, string>>): XmlNode {
+function fenceNode({ id, agent, device, parameters, meta }: FencePlan): XmlNode {
   const operations = [operationNode(id, { name: 'monitor', interval: '60s' })];
   const children = [
     nvset('instance_attributes', id, parameters),

@@ -11,7 +11,7 @@ import { fenceLevels } from './fenceLevels.ts';
 import { operationWords } from './operations.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import type { FencePlan } from './planFence.ts';
-import { assignments, fenceMeta, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
+import { assignments, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
 
 /**
  * The equivalent of cib.xml for `crm configure load update FILE` (crm(8)), for a running cluster.
@@ -23,7 +23,7 @@ export function crmCommands(plan: ClusterPlan, constraints: readonly OwnedConstr
   return [
     command(['property', 'cib-bootstrap-options:', ...assignments(propertiesOf(plan))], [cluster.id]),
     command(['rsc_defaults', 'rsc_defaults-meta_attributes:', ...assignments(resourceDefaults(cluster))], [cluster.id]),
-    ...plan.fences.map((fence) => fenceCommand(fence, fenceMeta(cluster))),
+    ...plan.fences.map(fenceCommand),
     ...levelCommands(plan),
     ...plan.units.flatMap(unitCommands),
     ...constraints.map((constraint) => command(constraintWords(constraint), constraint.elementIds)),
@@ -40,10 +40,7 @@ function titled(title: string, values: Readonly<Record<string, string>>): readon
   return words.length === 0 ? [] : [title, ...words];
 }
 
-function fenceCommand(
-  { id, agent, device, parameters }: FencePlan,
-  meta: Readonly<Record<string, string>>,
-): ConfigLine {
+function fenceCommand({ id, agent, device, parameters, meta }: FencePlan): ConfigLine {
   const words = [...titled('params', parameters), ...titled('meta', meta), 'op', 'monitor', 'interval=60s'];
   return command(['primitive', id, `stonith:${agent}`, ...words], [device.id]);
 }

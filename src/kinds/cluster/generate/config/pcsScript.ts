@@ -12,7 +12,7 @@ import { fenceLevels } from './fenceLevels.ts';
 import { operationWords } from './operations.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import type { FencePlan } from './planFence.ts';
-import { assignments, fenceMeta, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
+import { assignments, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
 
 /** The equivalent of cib.xml as pcs(8) commands, for a running cluster. */
 export function pcsScript(
@@ -31,7 +31,7 @@ export function pcsScript(
   const commands = [
     command(['property', 'set', ...assignments(propertiesOf(plan))], [cluster.id]),
     command(['resource', 'defaults', 'update', ...assignments(resourceDefaults(cluster))], [cluster.id]),
-    ...plan.fences.map((fence) => fenceCommand(fence, assignments(fenceMeta(cluster)))),
+    ...plan.fences.map(fenceCommand),
     ...levelCommands(plan),
     ...plan.units.flatMap((unit) => unitCommands(unit, syntax)),
     ...constraints.map((constraint) => constraintCommand(constraint, syntax)),
@@ -55,9 +55,9 @@ function command(words: readonly string[], elementIds: readonly ElementId[]): Co
   return { text: ['pcs', ...words.map(quoteShell)].join(' '), elementIds };
 }
 
-function fenceCommand({ id, agent, device, parameters }: FencePlan, meta: readonly string[]): ConfigLine {
+function fenceCommand({ id, agent, device, parameters, meta }: FencePlan): ConfigLine {
   const words = ['stonith', 'create', id, agent, ...assignments(parameters), 'op', 'monitor', 'interval=60s'];
-  return command([...words, ...(meta.length > 0 ? ['meta', ...meta] : [])], [device.id]);
+  return command([...words, 'meta', ...assignments(meta)], [device.id]);
 }
 
 function levelCommands(plan: ClusterPlan): readonly ConfigLine[] {

@@ -98,7 +98,7 @@ export function planCluster(cluster: Cluster, context: ViewContext): ClusterPlan
       const targets = members
         .filter(({ member }) => device.targetIds.includes(member.serverId))
         .map(({ member, host }) => ({ serverId: member.serverId, host }));
-      return targets.length === 0 ? [] : [planFence(device, idOf(device), targets, sbd)];
+      return targets.length === 0 ? [] : [planFence(device, idOf(device), targets, { cluster, sbd, context })];
     }),
     sbd,
     hostOf,

@@ -2,7 +2,8 @@ import { requireGrammar } from '../../../../bundle/files/configProblem.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { isHostName } from '../../../../core/network/isHostName.ts';
 import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
-import type { FenceDevice } from '../../model/elements.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import type { Cluster, FenceDevice } from '../../model/elements.ts';
 import { isLoginName, isPlug, plugsOf } from '../../model/fenceTexts.ts';
 import { isDiskless } from '../../model/sbdTimings.ts';
 import type { SbdPlan } from './planSbd.ts';
@@ -19,6 +20,7 @@ export interface FencePlan {
   /** "fence_ipmilan". */
   readonly agent: string;
   readonly parameters: Readonly<Record<string, string>>;
+  readonly meta: Readonly<Record<string, string>>;
   /** The host that must not run it, because it is its only target. */
   readonly avoids: string | undefined;
 }
@@ -28,6 +30,13 @@ export interface FencePlan {
  * operation (pacemaker-fenced(7)).
  */
 export const MONITOR_TIMEOUT = 'pcmk_monitor_timeout';
+
+/** The cluster of a fence device. */
+interface FenceContext {
+  readonly cluster: Cluster;
+  readonly sbd: SbdPlan | undefined;
+  readonly context: ViewContext;
+}
 
 /** A node that a device fences. */
 export interface FenceTarget {
@@ -45,7 +54,7 @@ export function planFence(
   device: FenceDevice,
   id: string,
   targets: readonly FenceTarget[],
-  sbd: SbdPlan | undefined,
+  { cluster, sbd }: FenceContext,
 ): FencePlan {
   const hosts = targets.map(({ host }) => host);
   const list = { pcmk_host_list: hosts.join(' ') };
@@ -67,8 +76,17 @@ export function planFence(
     id,
     agent: isDiskless(device) ? 'fence_watchdog' : device.agent,
     parameters: { ...parameters[device.agent](), ...delaysOf(device), [MONITOR_TIMEOUT]: '60s' },
+    meta: fenceMeta(cluster),
     avoids: hosts.length === 1 && !isDiskless(device) ? hosts[0] : undefined,
   };
+}
+
+/**
+ * The meta attributes of a fence device. It does not count toward node priority. Failures expire, because one failed start
+ * would otherwise keep the device stopped, and no longer monitored, until someone cleans it up.
+ */
+function fenceMeta(cluster: Cluster): Readonly<Record<string, string>> {
+  return { 'failure-timeout': '300s', ...(cluster.priorityDelay === undefined ? {} : { priority: '0' }) };
 }
 
 /**

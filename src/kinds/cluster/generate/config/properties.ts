@@ -27,14 +27,6 @@ export function resourceDefaults(cluster: Cluster): Readonly<Record<string, stri
   };
 }
 
-/**
- * The meta attributes of a fence device. It does not count toward node priority. Failures expire, because one failed start
- * would otherwise keep the device stopped, and no longer monitored, until someone cleans it up.
- */
-export function fenceMeta(cluster: Cluster): Readonly<Record<string, string>> {
-  return { 'failure-timeout': '300s', ...(cluster.priorityDelay === undefined ? {} : { priority: '0' }) };
-}
-
 /** The meta attributes of a resource (Pacemaker Explained, resource meta-attributes). */
 export function resourceMeta({ failureTimeout }: ManagedResource): Readonly<Record<string, string>> {
   return failureTimeout === undefined ? {} : { 'failure-timeout': `${failureTimeout}s` };

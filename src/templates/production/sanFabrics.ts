@@ -48,6 +48,7 @@ export const sanFabrics: Template = {
       ip: '',
       delay: 0,
       diskIds: [sbd],
+      watchdogTimeout: 40,
     });
     const [first, second, third] = servers;
     const mailHosts = [first, second, third] as const;

@@ -15,13 +15,13 @@ export interface DataPlace {
   readonly isHome: boolean;
   /**
    * How the mount is provided before the service starts: by the host, by the cluster while it keeps the service
-   * stopped, or manually, because drbd-reactor starts the service together with the mount.
+   * stopped, or manually, because drbd-reactor or the switchover script starts the service together with the mount.
    */
   readonly mountedBy: 'host' | 'cluster' | 'hand';
 }
 
 /** The data locations of all services whose mount is provided by a host or cluster manager. */
-export function dataPlaces({ index, managed, managers }: ViewContext): readonly DataPlace[] {
+export function dataPlaces({ index, managed, managers, paths }: ViewContext): readonly DataPlace[] {
   return index.all(Service).flatMap((service) =>
     candidateServersOf(service).flatMap((hostId): DataPlace[] => {
       const mount = dataMountOf(service, hostId, index);
@@ -33,7 +33,8 @@ export function dataPlaces({ index, managed, managers }: ViewContext): readonly 
       const place = { service, hostId, mount, isHome };
       if (manager?.decidesBy === 'votes') return [{ ...place, mountedBy: 'cluster' }];
       if (isFixed(mount, index)) return [{ ...place, mountedBy: 'host' }];
-      return manager ? [{ ...place, mountedBy: 'hand' }] : [];
+      const isPromoted = paths.needs(mount.sourceId).some(({ action }) => action === 'promote');
+      return manager || (isFloating(mount) && isPromoted) ? [{ ...place, mountedBy: 'hand' }] : [];
     }),
   );
 }

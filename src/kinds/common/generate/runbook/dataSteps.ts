@@ -161,7 +161,7 @@ function copyByHand(at: DataPlace, words: Words, { paths }: ViewContext): Part {
   const device = paths.systemPath(at.mount.sourceId, at.hostId)?.device ?? '';
   const mount = quoteShell(words.mount);
   const mark = copyMark(words);
-  const elsewhere = `cannot mount ${device} on this host. If it is in use on another host, run drbd-reactorctl evict there to move ${words.mount} to this host, then run this script again`;
+  const elsewhere = `cannot mount ${device} on this host. If it is in use on another host, move ${words.mount} to this host (with drbd-reactor, run drbd-reactorctl evict there), then run this script again`;
   if (words.isLabeled) {
     return {
       title: copyTitle(words),

@@ -37,10 +37,21 @@ export function serviceSteps({ index, managed, managers }: ViewContext): readonl
       return { unit, ...(daemon === unit ? {} : { daemon }), socket: socketUnit(same[0].role), hostIds, elementIds };
     });
   const leftTo = (use: UnitUse): UnitUse => ({ ...use, hostIds: use.hostIds.filter((id) => managerOn(id, managers)) });
+  const manual = (use: UnitUse): UnitUse => ({ ...use, hostIds: use.hostIds.filter((id) => !managerOn(id, managers)) });
   return [
+    ...uses(services.filter(isManaged)).map(manual).flatMap(manualSteps),
     ...uses(services.filter(isManaged)).map(leftTo).flatMap(disableManagedUnitSteps),
     ...uses(services.filter((service) => !isManaged(service))).flatMap(startSteps),
   ];
+}
+
+/** Without a cluster, the storage of a service with standby servers is not mounted at boot. */
+function manualSteps({ unit, socket, hostIds, elementIds }: UnitUse): readonly RunbookStep[] {
+  if (hostIds.length === 0) return [];
+  return [unit, ...(socket === undefined ? [] : [socket])].map((name) => ({
+    ...disableStep({ unit: name, hostIds, elementIds }, { phase: 'files', stage: 'disable-services' }),
+    title: `Disable ${name} at boot (started manually)`,
+  }));
 }
 
 /** Keeps systemd from starting at boot what the cluster manager starts. */

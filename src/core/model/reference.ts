@@ -17,6 +17,8 @@ export interface ReferenceSpec {
   readonly namesHosts?: boolean;
   /** True if several such references may name one piece of storage: each takes a slot of its own in it. */
   readonly takesSlot?: boolean;
+  /** False if the element names the storage without storing anything on it. Absent: it always does. */
+  readonly occupies?: (element: object) => boolean;
 }
 
 /** A place inside an element that holds a reference; `*` stands for every entry of an array. */
@@ -50,6 +52,11 @@ export function namingNetworkRef(): z.ZodString {
  */
 export function storageRef(onDelete: OnDelete, use: 'alone' | 'shared' = 'alone'): z.ZodString {
   return declare({ to: 'storage', onDelete, ...(use === 'shared' ? { takesSlot: true } : {}) });
+}
+
+/** Like a shared `storageRef`, for a field that occupies the storage only in some elements. */
+export function occasionalStorageRef(onDelete: OnDelete, occupies: (element: object) => boolean): z.ZodString {
+  return declare({ to: 'storage', onDelete, takesSlot: true, occupies });
 }
 
 function declare(spec: ReferenceSpec): z.ZodString {

@@ -15,7 +15,9 @@ export const rule = defineRule({
   ],
   appliesTo: 'all',
   check(element, { index }) {
-    const uses = index.referrers(element.id).filter(({ spec }) => spec.to === 'storage');
+    const uses = index
+      .referrers(element.id)
+      .filter((use) => use.spec.to === 'storage' && use.spec.occupies?.(use.element) !== false);
     const owners = uses.filter((use) => !isA(Mount, use.element));
     if (owners.length === 0 || uses.length < 2 || uses.every(({ spec }) => spec.takesSlot === true)) return [];
     const users = [...new Set(uses.map((use) => use.element))];

@@ -6,7 +6,15 @@ import { expect, test } from '@playwright/test';
 import { isFull } from '../tests/support/full.ts';
 
 const TEMPLATES = ['drbd-single-primary', 'drbd-cross-link', 'drbd-dual-primary', 'san', 'nas', 'glusterfs'];
-const GALLERY = ['drbd-tie-breaker', 'drbd-two-sites', 'gluster-arbiters', 'ha-nfs', 'san-fabrics', 'groupware'];
+const GALLERY = [
+  'drbd-tie-breaker',
+  'drbd-two-sites',
+  'gluster-arbiters',
+  'ha-nfs',
+  'san-fabrics',
+  'groupware',
+  'postgresql-drbd',
+];
 
 let folder = '';
 test.beforeAll(() => {

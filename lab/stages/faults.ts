@@ -8,6 +8,7 @@ import type { WriterPlan } from '../plan/planLab.ts';
 import { progress, type RunResult } from '../support/system.ts';
 import { afterEvent, faultsOf, fencedIn, isWritable, outcomesOf } from '../plan/faultPlan.ts';
 import { sendMail } from './mail.ts';
+import { postgresWriters, RowWriter } from './postgres.ts';
 import { list, probesOf } from './probes.ts';
 import { RecordWriter } from './recordWriter.ts';
 import { isFailed, type Check, type Lab, type Report } from './stage.ts';
@@ -33,7 +34,10 @@ interface Event {
 
 /** Causes and ends each fault while clients write. Stops at the first event whose outcome is not the simulated one. */
 export async function injectFaults(lab: Lab, report: Report): Promise<void> {
-  const clients = lab.plan.writers.map((plan) => ({ plan, writer: new RecordWriter(plan.ip, plan.mount.path) }));
+  const clients = [
+    ...lab.plan.writers.map((plan) => ({ plan, writer: new RecordWriter(plan.ip, plan.mount.path) })),
+    ...postgresWriters(lab.plan).map((plan) => ({ plan, writer: new RowWriter(plan.ip, plan.mount.path) })),
+  ];
   for (const { writer } of clients) void writer.write();
   let state = lab.plan.analysis;
   const play = async (event: Event, lastCheck?: () => Promise<Check>): Promise<boolean> => {
@@ -174,15 +178,18 @@ function runProbes({ plan, guests }: Lab): Promise<readonly Probed[]> {
 function writeCheck({ plan, writer }: Client, state: Analysis): Check {
   const text = (succeeds: boolean): string => (succeeds ? 'succeed' : 'stop');
   return {
-    subject: `Writes to ${writer.ip}`,
+    subject: `Writes of ${writer.noun} to ${writer.ip}`,
     expected: text(isWritable(plan, state)),
     observed: text(writer.isWriting),
   };
 }
 
 async function recordChecks(writer: RecordWriter, since: number, isOutageAllowed = false): Promise<readonly Check[]> {
-  const outage = { subject: `Write outage at ${writer.ip}`, observed: `${writer.outageSince(since).toFixed(0)} s` };
+  const outage = {
+    subject: `Outage of ${writer.noun} at ${writer.ip}`,
+    observed: `${writer.outageSince(since).toFixed(0)} s`,
+  };
   if (isOutageAllowed && !writer.isWriting) return [outage];
-  const subject = `Lost records, of ${writer.count} acknowledged`;
+  const subject = `Lost ${writer.noun}, of ${writer.count} acknowledged`;
   return [outage, { subject, expected: '0', observed: String((await writer.countLost()) ?? 'unreadable') }];
 }

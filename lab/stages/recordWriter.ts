@@ -7,9 +7,20 @@ const INTERVAL_MS = 250;
 /** A client gives up on a silent connection after this time, and connects again. */
 const TIMEOUT_MS = 5000;
 
+/** A connection to a server that stores records. */
+export interface RecordSession {
+  /** True once the server has acknowledged the record. */
+  store(number: number): Promise<boolean>;
+  /** Undefined if the server cannot be asked. */
+  list(): Promise<readonly number[] | undefined>;
+  close(): void;
+}
+
 /** A client that writes numbered records and remembers which of them the server acknowledged. */
 export class RecordWriter {
   readonly ip: string;
+  /** What the report calls the records. */
+  readonly noun: string = 'records';
   readonly #file: string;
   readonly #port: number;
   /** The time of each acknowledgment, by record number. */
@@ -30,12 +41,12 @@ export class RecordWriter {
   async write(): Promise<void> {
     let number = 0;
     while (!this.#isStopped) {
-      const { socket, ask } = this.#connect(TIMEOUT_MS);
-      while (!this.#isStopped && (await ask(`${this.#file}\t${(number += 1)}`)) === 'ok') {
+      const session = this.open(TIMEOUT_MS);
+      while (!this.#isStopped && (await session.store((number += 1)))) {
         this.#acknowledged.set(number, Date.now());
         await sleep(INTERVAL_MS);
       }
-      socket.destroy();
+      session.close();
       await sleep(1000);
     }
   }
@@ -58,12 +69,21 @@ export class RecordWriter {
   /** How many acknowledged records the server does not have. Undefined if it cannot be asked. */
   async countLost(): Promise<number | undefined> {
     const expected = [...this.#acknowledged.keys()];
-    const { socket, ask } = this.#connect(60_000);
-    const stored = await ask(this.#file);
-    socket.destroy();
+    const session = this.open(60_000);
+    const stored = await session.list();
+    session.close();
     if (stored === undefined) return undefined;
-    const numbers = new Set(stored.split(' ').map(Number));
+    const numbers = new Set(stored);
     return expected.filter((number) => !numbers.has(number)).length;
+  }
+
+  protected open(timeout: number): RecordSession {
+    const { socket, ask } = this.#connect(timeout);
+    return {
+      store: async (number) => (await ask(`${this.#file}\t${number}`)) === 'ok',
+      list: async () => (await ask(this.#file))?.split(' ').map(Number),
+      close: () => socket.destroy(),
+    };
   }
 
   /** `ask` returns undefined if the connection ends before the reply. */

@@ -7,6 +7,7 @@ import { DEVICE_PASSWORD } from '../devices/startDevices.ts';
 import type { Guest } from '../hosts/guest.ts';
 import { outputOf, progress, run } from '../support/system.ts';
 import { configureMail } from './mail.ts';
+import { configurePostgres } from './postgres.ts';
 import type { Lab } from './stage.ts';
 
 const SECRETS = '/etc/quorate/secrets';
@@ -48,7 +49,7 @@ export async function runPhase(lab: Lab, phase: Phase, confirm = confirmations(l
   const header = /Run it as root on: (.*)\.$/m.exec(readFileSync(scriptFile(lab.folder, phase), 'utf8'));
   const hosts = (header?.[1] ?? '').split(', ').flatMap((name) => lab.guests.filter((guest) => guest.name === name));
   // The runbook asks for the configuration of the services before this script.
-  if (phase === 'clients') await configureMail(lab);
+  if (phase === 'clients') await Promise.all([configureMail(lab), configurePostgres(lab)]);
   if (phase !== 'secrets' && !SERIAL_PHASES.has(phase) && !SUPERVISED_PHASES.has(phase)) {
     await Promise.all(hosts.map((guest) => runScript(guest, phase, confirm)));
     return;

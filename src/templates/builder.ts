@@ -4,7 +4,17 @@ import type { Design } from '../core/model/design.ts';
 import { bySiblingOrder } from '../core/model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../core/model/element.ts';
 import { Cluster, FenceDevice, Member } from '../kinds/cluster/index.ts';
-import { Address, Disk, Filesystem, FloatingAddress, Mount, Network, Server, Service } from '../kinds/common/index.ts';
+import {
+  Address,
+  Disk,
+  Filesystem,
+  FloatingAddress,
+  Mount,
+  Network,
+  presetOf,
+  Server,
+  Service,
+} from '../kinds/common/index.ts';
 import { Replica, Resource, Volume } from '../kinds/drbd/index.ts';
 
 /** Bytes in a gibibyte. */
@@ -100,14 +110,6 @@ export interface DrbdOptions {
   readonly replicas: readonly (readonly [ElementId, ElementId])[];
 }
 
-const SERVICE_NAMES: Readonly<Record<Service['role'], string>> = {
-  ldap: 'LDAP',
-  imap: 'IMAP',
-  smtp: 'SMTP',
-  web: 'Web',
-  database: 'Database',
-};
-
 /** Starts building on a design. */
 export function createBuilder(editor: DesignEditor, start: Design, newId: NewId): Builder {
   let design = start;
@@ -198,7 +200,7 @@ export function createBuilder(editor: DesignEditor, start: Design, newId: NewId)
         path,
         options: [],
       }),
-    service: (role, dataPath, [serverId, ...standbyIds], name = SERVICE_NAMES[role]) =>
+    service: (role, dataPath, [serverId, ...standbyIds], name = presetOf({ role }).name) =>
       add(Service, `service-${role}`, name, { serverId, standbyIds, role, dataPath }),
     cluster: (options) => addCluster(add, options),
     floatingAddress: (ip, networkId, clusterId, followsId) =>

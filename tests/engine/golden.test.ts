@@ -3,6 +3,7 @@ import { printDesign } from '../../src/core/model/printDesign.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
 import { findingsAsText } from '../../src/formats/findings/printFindings.ts';
+import { postgresql } from '../../src/templates/production/postgresql.ts';
 
 /**
  * Files whose every line decides over data: one host's share, as all hosts of a kind have the like, and the scripts that look
@@ -11,8 +12,8 @@ import { findingsAsText } from '../../src/formats/findings/printFindings.ts';
 const DECISIVE =
   /^(hosts\/(alice|kolab1|gluster1|nas1)\/etc\/(drbd\.d\/.*|corosync\/.*|multipath\.conf|fstab|exports|lvm\/.*)|cluster\/mkfs\.sh|gluster\/setup-.*\.sh|runbook\/(00|30|35)-.*\.sh)$/;
 
-describe.each(engine.templates.map(({ id }) => id))('example %s', (id) => {
-  const design = engine.fromTemplate(id) ?? engine.newDesign(id);
+describe.each([...engine.templates, postgresql].map((one) => [one.id, one] as const))('example %s', (id, template) => {
+  const design = engine.startFrom(template);
   const golden = (name: string): string => `../golden/${id}/${name}`;
 
   test('is this design', async () => {

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import { blankDesign } from '../../src/engine/blankDesign.ts';
@@ -50,10 +50,12 @@ test('the page begins with the design that the engine would make', () => {
   expect(blankDesign('x')).toEqual(engine.newDesign('x'));
 });
 
-test.each([...engine.templates, ...productionExamples])(
-  '$id has its released title, which names the bundle folder',
-  ({ id, title }) => {
-    const released = new URL(`../fixtures/released/81006b82/templates/${id}.quorate.json`, import.meta.url);
-    expect(title).toBe(JSON.parse(readFileSync(released, 'utf8')).title);
+const RELEASED = new URL('../fixtures/released/81006b82/templates/', import.meta.url);
+
+test.each(readdirSync(RELEASED).filter((file) => file.endsWith('.quorate.json')))(
+  'the template of %s has its released title, which names the bundle folder',
+  (file) => {
+    const template = [...engine.templates, ...productionExamples].find(({ id }) => file === `${id}.quorate.json`);
+    expect(template?.title).toBe(JSON.parse(readFileSync(new URL(file, RELEASED), 'utf8')).title);
   },
 );

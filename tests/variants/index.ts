@@ -11,6 +11,7 @@ import { reactorVariants } from './reactorVariants.ts';
 import { sanVariants } from './sanVariants.ts';
 import { sharedVolumeVariants } from './sharedVolumeVariants.ts';
 import type { Variant } from './variant.ts';
+import { workloadVariants } from './workloadVariants.ts';
 
 const templates: readonly Variant[] = engine.templates.map(({ id, title }) => ({
   id,
@@ -36,5 +37,6 @@ export const variants: readonly Variant[] = [
   ...glusterVariants,
   ...fencingVariants,
   ...mixedVariants,
+  ...workloadVariants,
   ...examples,
 ];

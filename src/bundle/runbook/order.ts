@@ -38,6 +38,7 @@ const STAGES = {
     'stop-default-cluster',
     // dscreate starts the new instance. Once its drop-in is installed, that would need storage that does not exist yet.
     'service-instance',
+    'service-installed',
     'built-in',
     'loopback-hostname',
     'hostnames',
@@ -127,6 +128,7 @@ const STAGES = {
     'nfs-idmap',
     'mounts',
     'client-access',
+    'create-data',
     'copy-data',
     'data-check',
     'start-services',

@@ -119,8 +119,13 @@ export function followName(
   const old: unknown = Object.entries(element).find(([name]) => name === field)?.[1];
   if (typeof old !== 'string' || typeof value !== 'string') return {};
   if (old === element.name) return { name: value };
-  const isCalledSo = [old.toUpperCase(), options[old]].includes(element.name);
-  return isCalledSo ? { name: asName(value, options[value]) } : {};
+  const isCalledSo = [old.toUpperCase(), options[old], shortLabel(options[old])].includes(element.name);
+  return isCalledSo ? { name: shortLabel(options[value]) ?? asName(value, options[value]) } : {};
+}
+
+/** "Web" for the label "Web (Apache HTTP Server)"; undefined for a label without parentheses. */
+function shortLabel(label: string | undefined): string | undefined {
+  return /^(.+) \(.+\)$/.exec(label ?? '')?.[1];
 }
 
 /** A value with the capitals of its word ("Web"); all in capitals where that has none, or says more. */

@@ -1,5 +1,5 @@
 import type { z } from '../schema.ts';
-import type { ValueFormat } from './valueFormat.ts';
+import type { ValueContext, ValueFormat } from './valueFormat.ts';
 
 /** What the inspector shows beside a field: label, help, unit and the manual page that the field comes from. */
 export interface FieldMetadata {
@@ -14,6 +14,8 @@ export interface FieldMetadata {
   readonly options?: Readonly<Record<string, string>>;
   /** Word for an enum that is not set, which means a default: "Pacemaker (default)". */
   readonly unset?: string;
+  /** What applies while the field is empty, if that depends on other fields. Empty if nothing does. */
+  readonly defaultOf?: (context: ValueContext) => string;
   /** Shown only while another field of the same element has one of these values, or none of those. */
   readonly when?: {
     readonly field: string;

@@ -1,5 +1,6 @@
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementId } from '../model/element.ts';
+import type { Option } from '../model/optionList.ts';
 import type { SimulationState } from '../model/simulationState.ts';
 import type { Need } from '../storage/offer.ts';
 
@@ -59,6 +60,8 @@ export interface ManagedResource {
   readonly agent: { readonly standard: 'ocf' | 'systemd'; readonly provider?: string; readonly type: string };
   readonly parameters: Readonly<Record<string, string>>;
   readonly operations: readonly ManagedOperation[];
+  /** True if the agent's metadata may list more operations, which are not to be configured. */
+  readonly omitsOperations?: boolean;
   readonly form: ManagedForm;
   /** Servers that may run it, preferred one first. */
   readonly serverIds: readonly ElementId[];
@@ -73,6 +76,8 @@ export interface ManagedResource {
   readonly ownQuorum?: OwnQuorum;
   /** Seconds after which a failure on a server is forgotten, and it is tried there again. Absent: never. */
   readonly failureTimeout?: number;
+  /** Meta attributes that the user entered. They are written to the configuration, but not simulated. */
+  readonly metaOptions?: readonly Option[] | undefined;
   /** Why it cannot be stopped on a server in this world, so that only fencing lets it move; undefined while it can. */
   whyStuck?(serverId: ElementId, simulation: SimulationState): string | undefined;
   /** Why a server on which it runs resets itself in this world, whatever its manager wants; undefined if it does not. */

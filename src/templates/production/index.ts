@@ -2,6 +2,7 @@ import type { Template } from '../template.ts';
 import { glusterArbiters } from './glusterArbiters.ts';
 import { groupware } from './groupware.ts';
 import { haNfs } from './haNfs.ts';
+import { postgresql } from './postgresql.ts';
 import { quorumThreeNodes } from './quorumThreeNodes.ts';
 import { sanFabrics } from './sanFabrics.ts';
 import { twoSites } from './twoSites.ts';
@@ -14,4 +15,5 @@ export const productionExamples: readonly Template[] = [
   haNfs,
   sanFabrics,
   groupware,
+  postgresql,
 ];

@@ -48,6 +48,12 @@ export const about = {
       'Mail and database on cross-linked DRBD, attachments on three GlusterFS nodes, and the archive on a NAS filer.',
     servers: 5,
   },
+  postgresql: {
+    id: 'postgresql-drbd',
+    title: 'PostgreSQL on DRBD',
+    summary: 'An active/passive pair with synchronous replication. Clients connect to a virtual IP address.',
+    servers: 2,
+  },
 } as const satisfies Record<string, ExampleInfo>;
 
 /** The same as a list. */

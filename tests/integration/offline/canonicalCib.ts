@@ -11,7 +11,7 @@ export function canonicalCib(xml: string): readonly string[] {
       continue;
     }
     const pairs = [...attributes.matchAll(/([\w-]+)="([^"]*)"/g)].map(
-      ([, name = '', value = '']) => [name, value] as const,
+      ([, name = '', value = '']) => [name, value.replaceAll('&apos;', "'")] as const,
     );
     const id = pairs.find(([name]) => name === 'id')?.[1] ?? '';
     const others = pairs

@@ -48,13 +48,15 @@ export function ElementForm({
 function SchemaField({
   element,
   index,
-  field: { name, schema, note },
+  field: { name, schema, note: fixed },
 }: {
   readonly element: ElementBase;
   readonly index: DesignIndex;
   readonly field: NamedField;
 }) {
   const id = `${element.id}-${name}`;
+  const fallback = fixed?.defaultOf?.({ element, index }) || undefined;
+  const note = fixed && fallback ? { ...fixed, help: `${fixed.help ?? ''} Default: ${fallback}.`.trim() } : fixed;
   const label = note?.label ?? name;
   const hasNote = note?.help !== undefined || note?.source !== undefined;
   return (
@@ -64,6 +66,7 @@ function SchemaField({
         schema={schema}
         note={note}
         value={fieldValue(element, name)}
+        placeholder={fallback}
         index={index}
         selfId={element.id}
         describedBy={hasNote ? `${id}-note` : undefined}

@@ -68,6 +68,7 @@ function manageAddresses(index: DesignIndex): readonly ManagedResource[] {
         prefersFirst: true,
         needs: [],
         elementIds: [address.id],
+        ...(address.metaOptions && { metaOptions: address.metaOptions }),
         title: `Address ${address.ip}`,
       },
     ];

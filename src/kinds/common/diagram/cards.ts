@@ -15,6 +15,7 @@ import {
   Site,
 } from '../model/elements/index.ts';
 import { dependentsOf } from '../model/failureDomains.ts';
+import { presetOf } from '../model/servicePresets.ts';
 import { currentHost } from '../simulation/currentHost.ts';
 import { DOMAIN_WORDS } from './drawFailureDomains.ts';
 
@@ -144,7 +145,7 @@ function domainRows(domain: FailureDomain, { index }: DrawContext): RowPart[] {
 function serviceParts(service: Service, context: DrawContext): CardDiagramPart[] {
   const { serverId } = currentHost(service, context);
   const { id: elementId, name: label } = service;
-  const layer = `service-${service.role}`;
+  const layer = `service-${presetOf(service).layer}`;
   const rows = floatingRows(
     { elementId, section: 'service', icon: 'service', label, details: [], layer },
     serverId,

@@ -2,6 +2,7 @@ import type { DiagramLayer, DiagramPart } from '../../../diagram/model/diagram.t
 import type { DrawContext } from '../../contract/kind.ts';
 import { dataMountOf } from '../model/dataMount.ts';
 import { Service } from '../model/elements/index.ts';
+import { presetOf } from '../model/servicePresets.ts';
 import { currentHost } from '../simulation/currentHost.ts';
 import { hasStorage } from '../simulation/standby.ts';
 import { drawFailureDomains } from './drawFailureDomains.ts';
@@ -21,6 +22,7 @@ export const layers: readonly DiagramLayer[] = [
   { id: 'service-smtp', label: 'SMTP', views: ['services'] },
   { id: 'service-web', label: 'Web', views: ['services'] },
   { id: 'service-database', label: 'Database', views: ['services'] },
+  { id: 'service-other', label: 'Other services', views: ['services'] },
   { id: 'networks', label: 'Networks', views: ['network'] },
   { id: 'addresses', label: 'Addresses', views: ['network'] },
 ];
@@ -43,7 +45,7 @@ function drawServices(context: DrawContext): DiagramPart[] {
 
 function drawService(service: Service, context: DrawContext): DiagramPart[] {
   const { serverId, runs } = currentHost(service, context);
-  const layer = `service-${service.role}`;
+  const layer = `service-${presetOf(service).layer}`;
   const mount = dataMountOf(service, serverId, context.index);
   return [
     {

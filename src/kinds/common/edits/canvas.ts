@@ -4,6 +4,7 @@ import { printSize } from '../../../core/model/size.ts';
 import type { CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
 import { Disk, FailureDomain, Filesystem, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
 import { dependentsOf } from '../model/failureDomains.ts';
+import { presetOf } from '../model/servicePresets.ts';
 
 /** Sites, failure domains and networks as the canvas shows them. */
 export function sharedCanvas(index: DesignIndex): readonly CanvasPart[] {
@@ -58,7 +59,7 @@ export function canvas(index: DesignIndex): readonly CanvasPart[] {
       .all(Filesystem)
       .map((filesystem): CanvasPart => ({ part: 'stand-in', elementId: filesystem.id, byIds: [filesystem.backingId] })),
     ...index.all(Mount).flatMap((mount) => mountParts(index, mount)),
-    ...index.all(Service).map((service) => leaf(service, service.role, service.dataPath)),
+    ...index.all(Service).map((service) => leaf(service, presetOf(service).icon, service.dataPath)),
   ];
 }
 

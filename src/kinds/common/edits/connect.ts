@@ -80,7 +80,7 @@ export function addServiceStandby(service: Service, server: Server, { index }: E
     .some((twin) => twin.path === holder.path && twin.serverId === server.id);
   if (!isThere) return undefined;
   if (service.standbyIds.includes(server.id)) return refuse(`${service.name} can already fail over to ${server.name}.`);
-  const second = refuseSecondService(service.role, [server.id], index);
+  const second = refuseSecondService(service, [server.id], index);
   if (second) return second;
   return allow(
     `Allow ${service.name} to fail over to ${server.name}`,

@@ -4,6 +4,7 @@ import { isA, type ElementBase } from '../../../core/model/element.ts';
 import type { EditContext } from '../../contract/kind.ts';
 import { candidateServersOf } from '../model/dataMount.ts';
 import { Disk, Filesystem, Mount, Server, Site } from '../model/elements/index.ts';
+import { presetOf, type Role } from '../model/servicePresets.ts';
 import { addDisk, nameWithServer, whyDiskIsTaken } from './disks.ts';
 import { dropDomain, isDomainItem } from './failureDomains.ts';
 import { addMount, formatWith } from './mounts.ts';
@@ -11,7 +12,7 @@ import { addNetwork } from './networks.ts';
 import { SERVICE_ITEMS } from './palette.ts';
 import { refuseSecondService } from './refuseSecondService.ts';
 import { addServer } from './servers.ts';
-import { addService, SERVICE_LABELS, type Role } from './services.ts';
+import { addService, newServiceName } from './services.ts';
 
 /** What dropping an item of this kind's palette onto the target makes; undefined where another kind may know. */
 export function dropNew(item: string, target: ElementBase | undefined, context: EditContext): Verdict | undefined {
@@ -128,11 +129,12 @@ function mountFilesystem(filesystem: Filesystem, { index, paths }: EditContext):
 }
 
 function dropService(role: Role, target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
-  const { name } = SERVICE_LABELS[role];
+  const { name } = presetOf({ role });
+  const program = { role, name: newServiceName(role, index) };
   if (!target) return refuse(`${name} must run on a server. Drop it onto a server or a mount.`);
   if (isA(Mount, target)) {
     return (
-      refuseSecondService(role, candidateServersOf(target), index) ??
+      refuseSecondService(program, candidateServersOf(target), index) ??
       allow(
         `Add ${name} in ${target.path}`,
         buildEdit(index.catalog, (sketch) => {
@@ -143,7 +145,7 @@ function dropService(role: Role, target: ElementBase | undefined, { index }: Edi
   }
   if (!isA(Server, target)) return undefined;
   return (
-    refuseSecondService(role, [target.id], index) ??
+    refuseSecondService(program, [target.id], index) ??
     allow(
       `Add ${name} to ${target.name}`,
       buildEdit(index.catalog, (sketch) => {

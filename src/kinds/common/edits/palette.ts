@@ -1,16 +1,8 @@
 import type { PaletteItem } from '../../../core/edits/verdict.ts';
-import { SERVICE_LABELS, SERVICE_ROLES, type Role } from './services.ts';
+import { SERVICE_PRESETS, SERVICE_ROLES, type Role } from '../model/servicePresets.ts';
 
 /** Palette ids of services, `service-imap`, by role. */
 export const SERVICE_ITEMS = new Map<string, Role>(SERVICE_ROLES.map((role) => [`service-${role}`, role]));
-
-const SERVICE_HINTS: Readonly<Record<Role, string>> = {
-  ldap: 'The user directory. Drop it onto a server, or onto the mount that will store its data.',
-  imap: 'The mail store. Drop it onto a server, or onto the mount that will store the mail.',
-  smtp: 'The mail transfer agent and its queue. Drop it onto a server or a mount.',
-  web: 'The web client and administration interface. Drop it onto a server or a mount.',
-  database: 'The SQL database. Drop it onto a server or a mount.',
-};
 
 /** Places, servers, disks, mounts, services and networks. */
 export const palette: readonly PaletteItem[] = [
@@ -86,10 +78,10 @@ export const palette: readonly PaletteItem[] = [
   },
   ...[...SERVICE_ITEMS].map(([id, role]): PaletteItem => ({
     id,
-    label: SERVICE_LABELS[role].name,
-    icon: SERVICE_LABELS[role].icon,
+    label: SERVICE_PRESETS[role].name,
+    icon: SERVICE_PRESETS[role].icon,
     section: 'Services',
-    hint: SERVICE_HINTS[role],
+    hint: SERVICE_PRESETS[role].hint,
   })),
   {
     id: 'network',

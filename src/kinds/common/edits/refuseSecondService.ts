@@ -2,17 +2,17 @@ import { refuse, type Verdict } from '../../../core/edits/verdict.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import { formatName } from '../../../core/rules/formatNames.ts';
-import { servicesOfRole } from '../model/servicesOfRole.ts';
-import type { Role } from './services.ts';
+import { findRival } from '../model/findRival.ts';
+import type { ServiceProgram } from '../model/workload.ts';
 
 /** The refusal of another service of this kind on these servers; undefined if none of them has one yet. */
 export function refuseSecondService(
-  role: Role,
+  program: ServiceProgram,
   serverIds: readonly ElementId[],
   index: DesignIndex,
 ): Verdict | undefined {
   for (const serverId of serverIds) {
-    const [first] = servicesOfRole(role, serverId, index);
+    const first = findRival(program, serverId, index)?.service;
     if (!first) continue;
     const how = first.serverId === serverId ? 'already runs on' : 'can already fail over to';
     return refuse(

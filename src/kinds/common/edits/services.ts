@@ -5,45 +5,33 @@ import type { ElementId } from '../../../core/model/element.ts';
 import { isPlainPath } from '../../../core/model/isPlainPath.ts';
 import { candidateServersOf, isBelow } from '../model/dataMount.ts';
 import { Mount, Service } from '../model/elements/index.ts';
-import { servicesOfRole } from '../model/servicesOfRole.ts';
+import { findRival } from '../model/findRival.ts';
+import { presetOf, type Role } from '../model/servicePresets.ts';
 
-export type Role = Service['role'];
+/** The name that a new service gets. */
+export function newServiceName(role: Role, index: DesignIndex): string {
+  return unusedName(index.all(Service), presetOf({ role }).name);
+}
 
-/** Name, directory under a mount, and path on the OS disk of each service (the last as Debian packages have it). */
-export const SERVICE_LABELS: Readonly<
-  Record<Role, { readonly name: string; readonly directory: string; readonly home: string; readonly icon: string }>
-> = {
-  ldap: { name: 'LDAP', directory: 'ldap', home: '/var/lib/ldap', icon: 'ldap' },
-  imap: { name: 'IMAP', directory: 'imap', home: '/var/spool/imap', icon: 'imap' },
-  smtp: { name: 'SMTP', directory: 'postfix', home: '/var/spool/postfix', icon: 'smtp' },
-  web: { name: 'Web', directory: 'www', home: '/var/www', icon: 'web' },
-  database: { name: 'Database', directory: 'mysql', home: '/var/lib/mysql', icon: 'database' },
-};
-
-/** All roles of services, in the order of the palette. */
-export const SERVICE_ROLES = Object.keys(SERVICE_LABELS) as Role[];
-
-/** Adds a service to a server; in the mount if one is given, else in the first that lives there. */
+/** Adds a service to a server; in the mount if one is given, else in the first one there, unless it needs no data. */
 export function addService(
   sketch: EditBuilder,
   role: Role,
   { serverId, mount }: { serverId: ElementId; mount?: Mount | undefined },
 ): Service {
-  const { name, directory, home } = SERVICE_LABELS[role];
-  const below = mount ?? mountForService(sketch.index, serverId);
-  const dataPath = below ? freeDataPath(sketch.index, below, directory) : home;
+  const { inMount, local } = presetOf({ role }).dataPath;
+  const below = mount ?? (local === '' ? undefined : mountForService(sketch.index, serverId));
+  const dataPath = below ? freeDataPath(sketch.index, below, inMount) : local;
   const standbyIds = below ? standbysIn(sketch.index, below, serverId) : [];
-  return sketch.add(Service, unusedName(sketch.index.all(Service), name), { serverId, standbyIds, role, dataPath });
+  return sketch.add(Service, newServiceName(role, sketch.index), { serverId, standbyIds, role, dataPath });
 }
 
 /** Puts the data of a service into a mount: it runs where the mount lives and moves with it. */
 export function putIntoMount(sketch: EditBuilder, service: Service, mount: Mount): void {
-  const dataPath = freeDataPath(sketch.index, mount, SERVICE_LABELS[service.role].directory, service.id);
-  // A server has one unit per role, so it does not become a standby if another service uses that unit.
+  const dataPath = freeDataPath(sketch.index, mount, presetOf(service).dataPath.inMount, service.id);
+  // A server does not become a standby if another service uses the same unit there.
   const standbyIds = standbysIn(sketch.index, mount, mount.serverId).filter(
-    (id) =>
-      candidateServersOf(service).includes(id) ||
-      servicesOfRole(service.role, id, sketch.index).every((other) => other.id === service.id),
+    (id) => candidateServersOf(service).includes(id) || !findRival(service, id, sketch.index),
   );
   sketch.patch(service, { serverId: mount.serverId, standbyIds, dataPath });
 }

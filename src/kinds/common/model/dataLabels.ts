@@ -1,5 +1,7 @@
 import type { PathContext } from '../../../core/storage/offer.ts';
 import type { Mount, Service } from './elements/index.ts';
+import { packagedDirectories } from './serviceData.ts';
+import { presetOf, SERVICE_PRESETS } from './servicePresets.ts';
 
 /** How the data of a service gets SELinux labels that the service may use. */
 export type DataLabels =
@@ -9,7 +11,7 @@ export type DataLabels =
   | { readonly by: 'context' }
   /** A boolean grants access to the default label of the storage. */
   | { readonly by: 'boolean'; readonly name: string }
-  /** The mount has a context in the design. */
+  /** The mount has a context in the design, or the type of a directory is unknown. */
   | { readonly by: 'administrator' }
   /** Postfix needs different labels for its queue and its sockets, which are in one directory. */
   | { readonly by: 'nothing' };
@@ -21,26 +23,27 @@ const UNLABELED: ReadonlyMap<string, string> = new Map([
   ['glusterfs', 'httpd_use_fusefs'],
 ]);
 
-/** Source: selinux-policy, the .fc files of cyrus, mta, dirsrv and mysql. */
-const TYPES: readonly (readonly [prefix: string, type: string])[] = [
-  ['/var/lib/imap', 'cyrus_var_lib_t'],
-  ['/var/spool/imap', 'mail_spool_t'],
-  ['/etc/dirsrv/', 'dirsrv_config_t'],
-  ['/var/lib/dirsrv/', 'dirsrv_var_lib_t'],
-  ['/var/lib/mysql', 'mysqld_db_t'],
-];
+const TYPES = Object.values(SERVICE_PRESETS).flatMap(({ selinux }) =>
+  typeof selinux === 'object' ? Object.entries(selinux) : [],
+);
 
-export function dataLabels({ role }: Service, mount: Mount, paths: PathContext): DataLabels {
+function typeOf(directory: string): string | undefined {
+  return TYPES.find(([prefix]) => directory.startsWith(prefix))?.[1];
+}
+
+export function dataLabels(service: Service, mount: Mount, paths: PathContext): DataLabels {
   if (mount.options.some((option) => /(^|,)context=/.test(option))) return { by: 'administrator' };
   const name = UNLABELED.get(paths.systemPath(mount.sourceId, mount.serverId)?.fstype ?? '');
   if (name === undefined) return { by: 'files' };
-  if (role === 'web') return { by: 'boolean', name };
-  return { by: role === 'smtp' ? 'nothing' : 'context' };
+  const { selinux } = presetOf(service);
+  if (selinux === 'httpd') return { by: 'boolean', name };
+  if (selinux === 'several') return { by: 'nothing' };
+  return { by: packagedDirectories(service, paths.index.design.targetOs).every(typeOf) ? 'context' : 'administrator' };
 }
 
-/** The mount option that gives all files the label of a data directory of Cyrus, 389 Directory Server or MariaDB. */
+/** The mount option that gives all files the label of a data directory of a preset. */
 export function labelContext(directory: string): string {
-  const found = TYPES.find(([prefix]) => directory.startsWith(prefix));
-  if (!found) throw new Error(`${directory} has no SELinux type.`);
-  return `context=system_u:object_r:${found[1]}:s0`;
+  const type = typeOf(directory);
+  if (type === undefined) throw new Error(`${directory} has no SELinux type.`);
+  return `context=system_u:object_r:${type}:s0`;
 }

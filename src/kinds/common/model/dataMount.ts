@@ -3,6 +3,7 @@ import { isA, type ElementId } from '../../../core/model/element.ts';
 import { perIndex } from '../../../core/rules/perIndex.ts';
 import { isClusterFilesystem, usesDlm } from './elements/filesystem.ts';
 import { Filesystem, Mount, Server, type Service } from './elements/index.ts';
+import { isStateless } from './workload.ts';
 
 /** Mounts that live or may live on a server, longest path first; ties keep the sibling order. */
 const mountsByServer = perIndex((index) => {
@@ -19,7 +20,7 @@ const mountsByServer = perIndex((index) => {
 
 /** The mount that holds the data of a service on a server. */
 export function dataMountOf(service: Service, serverId: ElementId, index: DesignIndex): Mount | undefined {
-  return mountAround(service.dataPath, serverId, index);
+  return isStateless(service) ? undefined : mountAround(service.dataPath, serverId, index);
 }
 
 /** The mount that a path of a server lies in: the longest path at or above it there. */

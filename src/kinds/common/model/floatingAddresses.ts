@@ -5,6 +5,7 @@ import { ref } from '../../../core/model/reference.ts';
 import { perIndex } from '../../../core/rules/perIndex.ts';
 import { z } from '../../../core/schema.ts';
 import { addressFormat } from './addressFormats.ts';
+import { metaOptionsField } from './elements/fieldSchemas.ts';
 import { groupOf, type ServiceGroup } from './serviceGroups.ts';
 
 export const FloatingAddress = defineElement(
@@ -19,6 +20,7 @@ export const FloatingAddress = defineElement(
     networkId: field(ref('network', 'cascade'), { label: 'Network' }),
     ip: field(z.string().max(60), { label: 'IP address', format: addressFormat, own: 'design' }),
     followsId: field(ref(['mount', 'service'], 'clear').optional(), { label: 'Colocated with' }),
+    metaOptions: metaOptionsField(),
   },
 );
 export type FloatingAddress = ElementOf<typeof FloatingAddress>;

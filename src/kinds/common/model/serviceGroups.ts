@@ -1,12 +1,15 @@
 import { bySiblingOrder, type DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import { groupBy } from '../../../core/model/groupBy.ts';
+import { slugOf } from '../../../core/model/slug.ts';
 import { elementsByKey } from '../../../core/rules/elementsByKey.ts';
 import { perIndex } from '../../../core/rules/perIndex.ts';
 import { candidateServersOf, dataMountOf, isBelow, isClusterMount, isFloating } from './dataMount.ts';
 import { Mount, Service } from './elements/index.ts';
 import { idEnd } from './managedIds.ts';
+import { presetOf } from './servicePresets.ts';
 import { uniqueNames } from './uniqueNames.ts';
+import { isStateless, workloadOf } from './workload.ts';
 
 /** Mounts and services that move together: one Pacemaker group. */
 export interface ServiceGroup {
@@ -109,14 +112,25 @@ function outermost(mount: Mount, mounts: readonly Mount[]): Mount {
     .reduce((best, other) => (other.path.length < best.path.length ? other : best), mount);
 }
 
-/** Services over resting data are managed if they may move, or if their data is mounted by the cluster manager. */
+/** Services over resting data are managed if they may move, have an OCF agent, or if the cluster manager mounts their data. */
 function isManaged(service: Service, index: DesignIndex): boolean {
   const mount = dataMountOf(service, service.serverId, index);
-  return service.standbyIds.length > 0 || (mount !== undefined && isClusterMount(mount, index));
+  const { agent } = workloadOf(service, index.design.targetOs);
+  return service.standbyIds.length > 0 || agent !== undefined || (mount !== undefined && isClusterMount(mount, index));
 }
 
 function restingKey(service: Service, index: DesignIndex): string {
+  if (isPlacedAlone(service)) return service.id;
   return [dataOf(service, index), ...candidateServersOf(service)].join(' ');
+}
+
+function isPlacedAlone(service: Service): boolean {
+  return presetOf(service).isIndividual === true || isStateless(service);
+}
+
+/** The service as a part of a Pacemaker id. */
+export function serviceIdPart(service: Service): string {
+  return presetOf(service).isIndividual ? `${service.role}_${slugOf(service.name).replaceAll('-', '_')}` : service.role;
 }
 
 function dataOf(service: Service, index: DesignIndex): ElementId {
@@ -126,5 +140,5 @@ function dataOf(service: Service, index: DesignIndex): ElementId {
 /** The name of the data, if all services on it move together; else of the first service. */
 function restingName(first: Service, isAlone: boolean, index: DesignIndex): string {
   const mount = dataMountOf(first, first.serverId, index);
-  return mount?.sourceId !== undefined && isAlone ? idPart(mount.path) : first.role;
+  return mount?.sourceId !== undefined && isAlone && !isPlacedAlone(first) ? idPart(mount.path) : serviceIdPart(first);
 }

@@ -33,6 +33,8 @@ export interface TargetSystem {
   readonly ldapModule: string | undefined;
   /** postfix.service only runs `/bin/true`; the daemon is the instance `postfix@-`. */
   readonly hasPostfixInstances: boolean;
+  /** The default major version of PostgreSQL, where it is part of the unit and the paths. */
+  readonly postgresqlVersion: number | undefined;
   /** SELinux is enforcing by default. Service directories are then mounts instead of symbolic links. */
   readonly hasSelinux: boolean;
   /** The folder with the environment files of services. */
@@ -59,6 +61,7 @@ const DEBIAN: TargetSystem = {
   hasSlowFenceHandler: false,
   ldapModule: undefined,
   hasPostfixInstances: true,
+  postgresqlVersion: 15,
   hasSelinux: false,
   defaultsFolder: 'etc/default',
   lvm: { hasDevicesFile: false, hasAutoactivation: true },
@@ -79,6 +82,7 @@ const RED_HAT: TargetSystem = {
   resourceAgents: [],
   fenceAgents: { packages: [], separate: 'all' },
   hasPostfixInstances: false,
+  postgresqlVersion: undefined,
   hasSelinux: true,
   defaultsFolder: 'etc/sysconfig',
   lvm: { hasDevicesFile: true, hasAutoactivation: true },
@@ -91,6 +95,7 @@ const SUSE: TargetSystem = {
   resourceAgents: [],
   hasKmpPackages: true,
   hasPostfixInstances: false,
+  postgresqlVersion: undefined,
   defaultsFolder: 'etc/sysconfig',
   glusterSource: 'package-hub',
 };
@@ -105,14 +110,16 @@ export const TARGET_SYSTEMS: Readonly<Record<TargetOs, TargetSystem>> = {
     fenceAgents: { packages: ['fence-agents'], separate: ['fence_sbd'] },
     hasSlowFenceHandler: true,
     hasPostfixInstances: false,
+    postgresqlVersion: 17,
   },
   'ubuntu-22.04': {
     ...UBUNTU,
     cib: PACEMAKER_2_1_2,
+    postgresqlVersion: 14,
     lvm: { ...UBUNTU.lvm, hasAutoactivation: false },
     nfs: { ...UBUNTU.nfs, hasServerScope: false },
   },
-  'ubuntu-24.04': { ...UBUNTU, pcs: '0.11.7' },
+  'ubuntu-24.04': { ...UBUNTU, pcs: '0.11.7', postgresqlVersion: 16 },
   'el-8': {
     ...RED_HAT,
     ldapModule: '389-ds:1.4',

@@ -3,6 +3,7 @@ import { rule as addressDuplicate } from './address-duplicate/rule.ts';
 import { rule as addressMalformed } from './address-malformed/rule.ts';
 import { rule as addressOfWholeSubnet } from './address-of-whole-subnet/rule.ts';
 import { rule as addressOutsideSubnet } from './address-outside-subnet/rule.ts';
+import { rule as agentWithoutCluster } from './agent-without-cluster/rule.ts';
 import { rule as backupNotTold } from './backup-not-told/rule.ts';
 import { rule as clockRunsFree } from './clock-runs-free/rule.ts';
 import { rule as clusterFilesystemMoves } from './cluster-filesystem-moves/rule.ts';
@@ -38,10 +39,14 @@ import { rule as oneServerOnRedundantStorage } from './one-server-on-redundant-s
 import { rule as placeInsideSmaller } from './place-inside-smaller/rule.ts';
 import { rule as placeNotTold } from './place-not-told/rule.ts';
 import { rule as quotasExceedStorage } from './quotas-exceed-storage/rule.ts';
+import { rule as resourceOptionMalformed } from './resource-option-malformed/rule.ts';
 import { rule as serverInTwoEnclosures } from './server-in-two-enclosures/rule.ts';
 import { rule as serverOverloadedAfterFailover } from './server-overloaded-after-failover/rule.ts';
 import { rule as serviceApartFromMount } from './service-apart-from-mount/rule.ts';
 import { rule as serviceCallsOneServer } from './service-calls-one-server/rule.ts';
+import { rule as serviceParametersUnused } from './service-parameters-unused/rule.ts';
+import { rule as serviceSettingMalformed } from './service-setting-malformed/rule.ts';
+import { rule as serviceSoftwareMismatch } from './service-software-mismatch/rule.ts';
 import { rule as serviceStandbyWithoutData } from './service-standby-without-data/rule.ts';
 import { rule as serviceWithoutMount } from './service-without-mount/rule.ts';
 import { rule as servicesShareAUnit } from './services-share-a-unit/rule.ts';
@@ -62,6 +67,7 @@ export const rules: readonly Rule[] = [
   addressMalformed,
   addressOfWholeSubnet,
   addressOutsideSubnet,
+  agentWithoutCluster,
   backupNotTold,
   clockRunsFree,
   clusterFilesystemMoves,
@@ -97,10 +103,14 @@ export const rules: readonly Rule[] = [
   placeInsideSmaller,
   placeNotTold,
   quotasExceedStorage,
+  resourceOptionMalformed,
   serverInTwoEnclosures,
   serverOverloadedAfterFailover,
   serviceApartFromMount,
   serviceCallsOneServer,
+  serviceParametersUnused,
+  serviceSettingMalformed,
+  serviceSoftwareMismatch,
   serviceStandbyWithoutData,
   serviceWithoutMount,
   servicesShareAUnit,

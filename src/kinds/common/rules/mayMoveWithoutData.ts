@@ -1,6 +1,8 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
 import type { Service } from '../model/elements/index.ts';
+import { presetOf } from '../model/servicePresets.ts';
+import { isStateless } from '../model/workload.ts';
 
 /**
  * True if a service can fail over but stores its data on the OS disk. Web content is exempt because it is installed on
@@ -8,7 +10,8 @@ import type { Service } from '../model/elements/index.ts';
  */
 export function mayMoveWithoutData(service: Service, index: DesignIndex): boolean {
   return (
-    service.role !== 'web' &&
+    presetOf(service).data !== 'static' &&
+    !isStateless(service) &&
     candidateServersOf(service).length > 1 &&
     dataMountOf(service, service.serverId, index) === undefined
   );

@@ -2,9 +2,7 @@ import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import type { RuleContext, Violation } from '../../../core/rules/rule.ts';
 import { mountThatFollows, putIntoMount } from '../edits/services.ts';
 import type { Service } from '../model/elements/index.ts';
-
-/** Services whose data is unsuitable for network storage; other rules warn about that. */
-const WANTS_DISK: ReadonlySet<Service['role']> = new Set(['database', 'ldap']);
+import { presetOf } from '../model/servicePresets.ts';
 
 /** Moves the data of a service into a mount that is available on all of its servers. No fix if there is none. */
 export function moveDataToMount(
@@ -12,7 +10,8 @@ export function moveDataToMount(
   { index, offerOf }: Pick<RuleContext, 'index' | 'offerOf'>,
 ): Violation['fix'] {
   const mount = mountThatFollows(index, service);
-  if (mount && WANTS_DISK.has(service.role) && offerOf(mount.sourceId, mount.serverId).medium === 'file')
+  // Other rules warn about a database on network storage.
+  if (mount && presetOf(service).data === 'database' && offerOf(mount.sourceId, mount.serverId).medium === 'file')
     return undefined;
   return (
     mount && {

@@ -5,9 +5,10 @@ import { dataBinds } from '../model/dataBinds.ts';
 import { dataMountOf, isClusterMount, isDlmMount, isFloating } from '../model/dataMount.ts';
 import type { Mount, Service } from '../model/elements/index.ts';
 import { DLM_ID, GROUP_RANK } from '../model/managedIds.ts';
-import { groupServices, idPart, type ClusterMounts, type ServiceGroup } from '../model/serviceGroups.ts';
-import { daemonUnit } from '../model/serviceUnits.ts';
+import { groupServices, idPart, serviceIdPart, type ClusterMounts, type ServiceGroup } from '../model/serviceGroups.ts';
+import { presetOf } from '../model/servicePresets.ts';
 import { uniqueNames } from '../model/uniqueNames.ts';
+import { resourceAgentOf, workloadOf } from '../model/workload.ts';
 import { lossOf, needStorage, resetOnLoss, stuckOnLoss } from './lostStorage.ts';
 import { manageLvmLocks } from './manageLvmLocks.ts';
 
@@ -26,13 +27,19 @@ export function managed(index: DesignIndex, paths: PathContext): readonly Manage
       })),
       ...group.services.map((service, at) => ({
         ...manageService(service, at, group, index),
-        id: unique(`p_${service.role}`),
+        id: unique(`p_${serviceIdPart(service)}`),
+        ...extraOptions(service),
       })),
       ...group.services.flatMap((service, at) =>
         manageBinds(service, at, group, paths).map((bind) => ({ ...bind, id: unique(bind.id) })),
       ),
     ]),
   ];
+}
+
+function extraOptions(...elements: readonly (Mount | Service)[]): Pick<ManagedResource, 'metaOptions'> {
+  const metaOptions = elements.flatMap((element) => element.metaOptions ?? []);
+  return metaOptions.length > 0 ? { metaOptions } : {};
 }
 
 function manageClone({ id, mounts }: ClusterMounts, index: DesignIndex, paths: PathContext): ManagedResource {
@@ -46,6 +53,7 @@ function manageClone({ id, mounts }: ClusterMounts, index: DesignIndex, paths: P
     serverIds,
     prefersFirst: false,
     elementIds: mounts.map((mount) => mount.id),
+    ...extraOptions(...mounts),
     ...needStorage(lossOn, serverIds, id),
     ...(isDlmMount(mounts[0], index) ? {} : resetOnLoss(lossOn)),
   };
@@ -66,6 +74,7 @@ function manageMount(
     serverIds: group.serverIds,
     prefersFirst: true,
     elementIds: [mount.id],
+    ...extraOptions(mount),
     ...needStorage(lossOn, group.serverIds),
     ...(lossOn(mount.serverId)?.isEndless === true ? stuckOnLoss(lossOn) : {}),
   };
@@ -146,15 +155,19 @@ function manageService(
 ): Omit<ManagedResource, 'id'> {
   const mount = dataMountOf(service, service.serverId, index);
   const clone = groupServices(index).clones.find(({ mounts }) => mount !== undefined && mounts.includes(mount));
+  const preset = presetOf(service);
+  const workload = workloadOf(service, index.design.targetOs);
   return {
-    agent: { standard: 'systemd', type: daemonUnit(service, index.design.targetOs) },
-    parameters: {},
+    agent: resourceAgentOf(workload),
+    parameters: workload.parameters,
     // Databases and mail servers repair their files when they start after a crash; the 20 s of Pacemaker would end that.
     operations: [
       { name: 'start', interval: '0s', timeout: '300s' },
       { name: 'stop', interval: '0s', timeout: '180s' },
       { name: 'monitor', interval: '30s', timeout: '100s' },
+      ...(workload.agent !== undefined && workload.agent === preset.agent ? (preset.operations ?? []) : []),
     ],
+    ...(workload.agent === undefined ? {} : { omitsOperations: true }),
     form: { type: 'member', group: group.id, rank: GROUP_RANK.service + at },
     serverIds: group.serverIds,
     prefersFirst: true,

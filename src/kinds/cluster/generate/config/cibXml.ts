@@ -6,10 +6,11 @@ import type { Unit } from '../../model/units.ts';
 import { cloneOptions } from './cloneOptions.ts';
 import type { OwnedConstraint } from './constraints.ts';
 import { fenceLevels, type FenceLevel } from './fenceLevels.ts';
+import { metaAttributes } from './metaAttributes.ts';
 import { checkLevelOf, operationAttributes, type CibOperation } from './operations.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import type { FencePlan } from './planFence.ts';
-import { propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
+import { propertiesOf, resourceDefaults } from './properties.ts';
 import { TARGET_SYSTEMS } from '../../../common/index.ts';
 
 /**
@@ -103,7 +104,7 @@ function unitNode(unit: Unit): XmlNode {
 
 function primitiveNode(resource: ManagedResource): XmlNode {
   const { id, agent, parameters, operations, elementIds } = resource;
-  const meta = resourceMeta(resource);
+  const meta = metaAttributes(resource);
   const provider: Record<string, string> = agent.provider === undefined ? {} : { provider: agent.provider };
   const children = [
     ...nvsetIfAny('instance_attributes', id, parameters),

@@ -8,10 +8,11 @@ import { agentName } from './agentName.ts';
 import { cloneOptions } from './cloneOptions.ts';
 import type { OwnedConstraint } from './constraints.ts';
 import { fenceLevels } from './fenceLevels.ts';
+import { metaAttributes } from './metaAttributes.ts';
 import { operationWords } from './operations.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import type { FencePlan } from './planFence.ts';
-import { assignments, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
+import { assignments, propertiesOf, resourceDefaults } from './properties.ts';
 
 /**
  * The equivalent of cib.xml for `crm configure load update FILE` (crm(8)), for a running cluster.
@@ -72,7 +73,7 @@ function primitiveCommand(resource: ManagedResource): ConfigLine {
   const words = [
     ...titled('params', parameters),
     ...operations.flatMap(operationWords),
-    ...titled('meta', resourceMeta(resource)),
+    ...titled('meta', metaAttributes(resource)),
   ];
   return command(['primitive', id, agentName(resource), ...words], elementIds);
 }

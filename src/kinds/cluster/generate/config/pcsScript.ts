@@ -1,6 +1,7 @@
 import type { ConfigLine } from '../../../../bundle/files/configFragment.ts';
 import type { TargetOs } from '../../../../core/model/design.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { optionsByName } from '../../../../core/model/optionList.ts';
 import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
 import { TARGET_SYSTEMS, type PcsSyntax } from '../../../common/index.ts';
@@ -9,10 +10,11 @@ import { agentName } from './agentName.ts';
 import { cloneOptions } from './cloneOptions.ts';
 import type { OwnedConstraint } from './constraints.ts';
 import { fenceLevels } from './fenceLevels.ts';
+import { metaAttributes } from './metaAttributes.ts';
 import { operationWords } from './operations.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import type { FencePlan } from './planFence.ts';
-import { assignments, propertiesOf, resourceDefaults, resourceMeta } from './properties.ts';
+import { assignments, propertiesOf, resourceDefaults } from './properties.ts';
 
 /** The equivalent of cib.xml as pcs(8) commands, for a running cluster. */
 export function pcsScript(
@@ -70,9 +72,9 @@ function levelCommands(plan: ClusterPlan): readonly ConfigLine[] {
 }
 
 function unitCommands(unit: Unit, syntax: PcsSyntax): readonly ConfigLine[] {
-  return unit.resources.map((resource) => {
+  return unit.resources.flatMap((resource) => {
     const { id, agent, parameters, operations, elementIds } = resource;
-    const meta = assignments(resourceMeta(resource));
+    const meta = assignments(metaAttributes(resource));
     const words = [
       'resource',
       'create',
@@ -82,10 +84,13 @@ function unitCommands(unit: Unit, syntax: PcsSyntax): readonly ConfigLine[] {
       ...operations.flatMap(operationWords),
       ...(meta.length > 0 ? ['meta', ...meta] : []),
       ...formWords(resource, unit, syntax),
+      ...(resource.omitsOperations ? ['--no-default-ops'] : []),
       // Without --force, pcs accepts only units that are installed on this host.
       ...(agent.standard === 'systemd' ? ['--force'] : []),
     ];
-    return command(words, elementIds);
+    const extra = Object.keys(optionsByName(resource.metaOptions));
+    const note = extra.length > 0 ? [{ text: `# Extra options, not simulated: ${extra.join(', ')}`, elementIds }] : [];
+    return [...note, command(words, elementIds)];
   });
 }
 

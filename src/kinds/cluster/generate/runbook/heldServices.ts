@@ -24,7 +24,7 @@ export function heldServices({ units }: ClusterPlan, context: ViewContext): read
       const [first] = own;
       if (!first) return [];
       const { service } = first;
-      const owner = dataOwner(service.role, context.index.design.targetOs);
+      const owner = dataOwner(service, context.index.design.targetOs);
       return [{ id, service, isMount: agent.type === 'Filesystem', owner, hostIds: own.map(({ hostId }) => hostId) }];
     }),
   );

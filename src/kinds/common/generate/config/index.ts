@@ -7,8 +7,8 @@ import { quoteSystemd } from '../../../../formats/systemd.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
 import { Address, Server, Service } from '../../model/elements/index.ts';
-import { isLdapInstanceName, ldapInstanceOf } from '../../model/ldapInstance.ts';
-import { daemonUnit } from '../../model/serviceUnits.ts';
+import { serviceTexts } from '../../model/serviceTexts.ts';
+import { workloadOf } from '../../model/workload.ts';
 import { bindLines } from './bindLines.ts';
 import { FSTAB_ORDER, fstabLines, isFixed } from './fstabLines.ts';
 import { HOSTS_ORDER, hostsLines, LOOPBACK_LINES } from './hostsLines.ts';
@@ -18,7 +18,7 @@ import { lvmGlobals } from './lvmLocalConf.ts';
  * The files of every server: hostnames, addresses, fixed mounts, and drop-ins that make services wait for those mounts.
  */
 export function configs({ index, paths }: ViewContext): readonly ConfigFragment[] {
-  index.all(Service).forEach(requireInstanceName);
+  for (const service of index.all(Service)) requireTexts(service, index);
   const servers = index.all(Server);
   const known = hostsLines(index);
   return [
@@ -34,10 +34,10 @@ export function configs({ index, paths }: ViewContext): readonly ConfigFragment[
   ];
 }
 
-/** The name is written without quotes to unit names, paths, the answer file of dscreate and the runbook. */
-function requireInstanceName(service: Service): void {
-  if (service.role !== 'ldap') return;
-  requireGrammar(ldapInstanceOf(service), isLdapInstanceName, { elementId: service.id, field: 'instanceName' });
+/** These texts are written without quotes to unit names, paths, the answer file of dscreate and the runbook. */
+function requireTexts(service: Service, index: DesignIndex): void {
+  for (const { field, text, isGood } of serviceTexts(service, index.design.targetOs))
+    requireGrammar(text, isGood, { elementId: service.id, field });
 }
 
 function addressLines(serverId: string, index: ViewContext['index']): ConfigFragment['lines'] {
@@ -58,7 +58,8 @@ function whenFilled(fragment: ConfigFragment): ConfigFragment[] {
 function serviceDropIns(index: DesignIndex): readonly ConfigFragment[] {
   const files = new Map<string, ConfigFragment>();
   for (const service of index.all(Service)) {
-    const unit = daemonUnit(service, index.design.targetOs);
+    const unit = workloadOf(service, index.design.targetOs).daemon;
+    if (unit === undefined) continue;
     const path = `etc/systemd/system/${unit}.service.d/quorate-storage.conf`;
     for (const hostId of candidateServersOf(service)) {
       const line = requirement(service, hostId, index);

@@ -9,8 +9,9 @@ import { isBelow } from '../../model/dataMount.ts';
 import { mountsOn } from '../../model/mountsOf.ts';
 import { listData, packagedDirectories } from '../../model/serviceData.ts';
 import { daemonUnit } from '../../model/serviceUnits.ts';
+import { workloadOf } from '../../model/workload.ts';
 import { isFixed } from '../config/fstabLines.ts';
-import { dataPlaces, type DataPlace } from './dataPlaces.ts';
+import { movedPlaces, type DataPlace } from './dataPlaces.ts';
 
 type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
 
@@ -18,12 +19,12 @@ type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
 export function bindSteps(context: ViewContext): readonly RunbookStep[] {
   const { targetOs } = context.index.design;
   if (!usesBinds(targetOs)) return [];
-  return dataPlaces(context).flatMap((at) => {
+  return movedPlaces(context).flatMap((at) => {
     const unit = daemonUnit(at.service, targetOs);
     const bound = boundDirectories(at, context);
     const parts = [
       preflightPart(at, unit, context),
-      ...(bound.length === 0
+      ...(bound.length === 0 || workloadOf(at.service, targetOs).daemon === undefined
         ? []
         : [dropInPart(unit, bound, isFixed(at.mount, context.index)), verifyPart(unit, bound)]),
     ];

@@ -4,6 +4,7 @@ import type { ViewContext } from '../../../contract/kind.ts';
 import { isDataMoved } from '../../model/dataBinds.ts';
 import { candidateServersOf, dataMountOf, isFloating } from '../../model/dataMount.ts';
 import { Service, type Mount } from '../../model/elements/index.ts';
+import { packagedDirectories } from '../../model/serviceData.ts';
 import { isFixed } from '../config/fstabLines.ts';
 
 /** Where a service's data must be on one of its servers. */
@@ -37,4 +38,10 @@ export function dataPlaces({ index, managed, managers, paths }: ViewContext): re
       return manager || (isFloating(mount) && isPromoted) ? [{ ...place, mountedBy: 'hand' }] : [];
     }),
   );
+}
+
+/** The data locations to which the runbook moves directories. Other services are configured to use their location. */
+export function movedPlaces(context: ViewContext): readonly DataPlace[] {
+  const { targetOs } = context.index.design;
+  return dataPlaces(context).filter(({ service }) => packagedDirectories(service, targetOs).length > 0);
 }

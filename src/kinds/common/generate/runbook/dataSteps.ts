@@ -7,9 +7,10 @@ import { usesBinds } from '../../model/dataBinds.ts';
 import { dataLabels } from '../../model/dataLabels.ts';
 import { Server } from '../../model/elements/index.ts';
 import { findUnsent, listAllData, listData } from '../../model/serviceData.ts';
+import { presetOf } from '../../model/servicePresets.ts';
 import { daemonUnit, serviceUnit } from '../../model/serviceUnits.ts';
 import { boundDirectories, needBindable } from './bindSteps.ts';
-import { dataPlaces, type DataPlace } from './dataPlaces.ts';
+import { movedPlaces, type DataPlace } from './dataPlaces.ts';
 
 /**
  * Packages put service data on local storage. Before a host goes into service, those directories are replaced with
@@ -17,7 +18,7 @@ import { dataPlaces, type DataPlace } from './dataPlaces.ts';
  * copied once, on the preferred server, when the storage is available. With SELinux, mounts take the place of the links.
  */
 export function dataSteps(context: ViewContext): readonly RunbookStep[] {
-  const places = dataPlaces(context);
+  const places = movedPlaces(context);
   return places.flatMap((at): RunbookStep[] => {
     const home = places.find(({ service, isHome }) => isHome && service.id === at.service.id) ?? at;
     const words = wordsOf(at, home, context);
@@ -66,6 +67,8 @@ interface Words {
   readonly unit: string;
   /** The unit that runs the process. */
   readonly daemon: string;
+  /** Several services can have the same `unit`, each with its own `daemon`. */
+  readonly hasInstances: boolean;
   readonly mount: string;
   readonly target: string;
   /** The hostname of the server that provides the initial data. */
@@ -84,6 +87,7 @@ function wordsOf({ service, mount }: DataPlace, home: DataPlace, { index, paths 
     name: singleLine(service.name),
     unit: serviceUnit(service, targetOs),
     daemon: daemonUnit(service, targetOs),
+    hasInstances: presetOf(service).instance !== undefined,
     mount: mount.path,
     target: service.dataPath,
     home: singleLine(index.find(Server, home.hostId)?.hostName ?? ''),
@@ -196,8 +200,8 @@ fi
 }
 
 /** A marker is needed because the data might later be mounted on another server. */
-function copyMark({ unit }: Words): string {
-  return `"$STATE/$DESIGN/copied-${unit}"`;
+function copyMark({ unit, daemon, hasInstances }: Words): string {
+  return `"$STATE/$DESIGN/copied-${hasInstances ? daemon : unit}"`;
 }
 
 /** Uses the unit, because steps are sorted by title and service names are arbitrary. */

@@ -20,6 +20,7 @@ import { ports } from './ports.ts';
 import { selinuxPackages, selinuxSteps } from './selinuxSteps.ts';
 import { serviceSteps } from './serviceSteps.ts';
 import { systemSteps } from './systemSteps.ts';
+import { workloadSteps } from './workloadSteps.ts';
 
 /** Our CIB does not enable this. It is the agent's default since June 2025 (resource-agents, pull request 2056). */
 const LINK_WATCHED =
@@ -69,6 +70,7 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...selinuxSteps(context),
       ...cyrusSteps(index),
       ...ldapSteps(context),
+      ...workloadSteps(context),
       ...listenerSteps(context),
       ...serviceSteps(context),
     ],

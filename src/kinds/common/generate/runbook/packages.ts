@@ -4,8 +4,9 @@ import { candidateServersOf } from '../../model/dataMount.ts';
 import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
 import { Filesystem, Mount, Server, Service } from '../../model/elements/index.ts';
 import { mountsOf } from '../../model/mountsOf.ts';
-import { TARGET_SYSTEMS, type SystemFamily } from '../../model/targetSystems.ts';
+import { TARGET_SYSTEMS } from '../../model/targetSystems.ts';
 import { groupedStorage, volumeGroupUse } from '../../model/volumeGroups.ts';
+import { workloadOf } from '../../model/workload.ts';
 
 /** The packages with mkfs and fsck. GFS2 and OCFS2 are available on few systems, under the same names. */
 const MAKERS: Readonly<Record<Filesystem['fsType'], string>> = {
@@ -15,18 +16,9 @@ const MAKERS: Readonly<Record<Filesystem['fsType'], string>> = {
   ocfs2: 'ocfs2-tools',
 };
 
-/** The packages that provide the units of `serviceUnit`. */
-const SERVICES: Readonly<Record<Service['role'], Readonly<Record<SystemFamily, string>>>> = {
-  ldap: { debian: '389-ds-base', 'red-hat': '389-ds-base', suse: '389-ds' },
-  imap: { debian: 'cyrus-imapd', 'red-hat': 'cyrus-imapd', suse: 'cyrus-imapd' },
-  smtp: { debian: 'postfix', 'red-hat': 'postfix', suse: 'postfix' },
-  web: { debian: 'apache2', 'red-hat': 'httpd', suse: 'apache2' },
-  database: { debian: 'mariadb-server', 'red-hat': 'mariadb-server', suse: 'mariadb' },
-};
-
 /** The packages for time synchronization, filesystems and services. */
 export function packages(index: DesignIndex): readonly PackageNeed[] {
-  const { family, hasKmpPackages, ldapModule } = TARGET_SYSTEMS[index.design.targetOs];
+  const { hasKmpPackages, ldapModule } = TARGET_SYSTEMS[index.design.targetOs];
   return [
     { hostIds: index.all(Server).map(({ id }) => id), packages: ['chrony'], elementIds: [] },
     ...index.all(Filesystem).map((filesystem) => ({
@@ -39,7 +31,7 @@ export function packages(index: DesignIndex): readonly PackageNeed[] {
     })),
     ...index.all(Service).map((service) => ({
       hostIds: candidateServersOf(service),
-      packages: [SERVICES[service.role][family]],
+      packages: workloadOf(service, index.design.targetOs).packages,
       ...(service.role === 'ldap' && ldapModule !== undefined && { source: moduleSource(ldapModule) }),
       elementIds: [service.id],
     })),

@@ -1,4 +1,5 @@
 import type { OpenPort } from '../../../../bundle/runbook/deployment.ts';
+import type { TargetOs } from '../../../../core/model/design.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
@@ -6,44 +7,35 @@ import { isInSubnet, parseSubnet } from '../../../../core/network/subnet.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
 import { Address, Network, Service } from '../../model/elements/index.ts';
 import { floatingAddressesOf } from '../../model/floatingAddresses.ts';
+import { parsePorts, type PortRange } from '../../model/serviceFormats.ts';
 import { groupOf } from '../../model/serviceGroups.ts';
+import { presetOf } from '../../model/servicePresets.ts';
+import { workloadOf } from '../../model/workload.ts';
 
-/** Ports that are open to all sources (IANA, service names and port numbers). */
-const FOR_ALL: Readonly<Partial<Record<Service['role'], readonly string[]>>> = {
-  imap: ['143', '993'],
-  smtp: ['25', '465', '587'],
-  web: ['80', '443'],
-};
-
-/** Ports for other services. Other sources are allowed only if the design specifies them. */
-const FOR_SERVICES: Readonly<Partial<Record<Service['role'], readonly string[]>>> = {
-  ldap: ['389', '636'],
-  database: ['3306'],
-};
-
-/** The TCP ports on which a service may listen. */
-export function servicePorts(role: Service['role']): readonly string[] {
-  return FOR_ALL[role] ?? FOR_SERVICES[role] ?? [];
+/** The valid ports of a service. */
+export function servicePorts(service: Service, targetOs: TargetOs): readonly PortRange[] {
+  return workloadOf(service, targetOs).ports.flatMap((text) => parsePorts(text) ?? []);
 }
 
 /**
  * The ports of each service, on every server that it can fail over to. Directories and databases are open to the
- * servers of the services that call them, or of all services if the design specifies no callers. A directory is also
- * open to its client networks.
+ * servers of the services that call them, or of all services if the design specifies no callers. Some presets are also
+ * open to their client networks.
  */
 export function ports(index: DesignIndex): readonly OpenPort[] {
   const services = index.all(Service);
   return services.flatMap((service): OpenPort[] => {
     const homes = candidateServersOf(service);
-    const open = (hostId: ElementId, list: readonly string[], from: readonly string[]): OpenPort[] =>
-      list.map((port) => ({
+    const open = (hostId: ElementId, from: readonly string[]): OpenPort[] =>
+      servicePorts(service, index.design.targetOs).map(({ protocol, first, last }) => ({
         hostId,
-        protocol: 'tcp',
-        ports: port,
+        protocol,
+        ports: first === last ? String(first) : `${first}-${last}`,
         from,
         why: service.role.toUpperCase(),
         elementIds: [service.id],
       }));
+    if (presetOf(service).access === undefined) return homes.flatMap((hostId) => open(hostId, []));
     const callers = callersOf(service, services).flatMap(candidateServersOf);
     const clients = clientSubnets(service, index);
     return homes.flatMap((hostId) => {
@@ -52,21 +44,18 @@ export function ports(index: DesignIndex): readonly OpenPort[] {
         .flatMap((id) => index.by(Address, 'serverId', id).map(({ ip }) => ip))
         .filter((ip) => isIpAddress(ip) && !clients.some((subnet) => isInSubnet(ip, subnet)));
       const sources = [...from, ...clients];
-      return [
-        ...open(hostId, FOR_ALL[service.role] ?? [], []),
-        // A port without sources would be open to everyone.
-        ...(sources.length === 0 ? [] : open(hostId, FOR_SERVICES[service.role] ?? [], sources)),
-      ];
+      // A port without sources would be open to everyone.
+      return sources.length === 0 ? [] : open(hostId, sources);
     });
   });
 }
 
 /**
- * The client networks in which a directory has its own virtual IP address. An address that follows another service or a
- * shared mount does not count. Clients never connect to a database.
+ * The client networks in which a service has its own virtual IP address. An address that follows another service or a
+ * shared mount does not count.
  */
 function clientSubnets(service: Service, index: DesignIndex): readonly string[] {
-  const group = service.role === 'ldap' ? groupOf(service.id, index) : undefined;
+  const group = presetOf(service).access === 'clients' ? groupOf(service.id, index) : undefined;
   if (!group) return [];
   const subnets = floatingAddressesOf(group, index)
     .filter(({ followsId }) => followsId === service.id || group.services.length === 1)

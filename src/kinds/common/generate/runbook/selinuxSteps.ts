@@ -7,7 +7,7 @@ import { isBelow } from '../../model/dataMount.ts';
 import { packagedDirectories } from '../../model/serviceData.ts';
 import { daemonUnit } from '../../model/serviceUnits.ts';
 import { boundDirectories } from './bindSteps.ts';
-import { dataPlaces, type DataPlace } from './dataPlaces.ts';
+import { movedPlaces, type DataPlace } from './dataPlaces.ts';
 
 type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
 
@@ -30,7 +30,7 @@ export function selinuxPackages(context: ViewContext): readonly PackageNeed[] {
 }
 
 function confinedPlaces(context: ViewContext): readonly DataPlace[] {
-  return usesBinds(context.index.design.targetOs) ? dataPlaces(context) : [];
+  return usesBinds(context.index.design.targetOs) ? movedPlaces(context) : [];
 }
 
 function partsOf(at: DataPlace, context: ViewContext): readonly Part[] {

@@ -6,7 +6,8 @@ import { managerOn } from '../../../../core/resources/managerOn.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
-import { daemonUnit, serviceUnit, socketUnit } from '../../model/serviceUnits.ts';
+import { daemonUnit, serviceUnit } from '../../model/serviceUnits.ts';
+import { workloadOf } from '../../model/workload.ts';
 import { disableStep, isDisabled, verifyDisabledStep, type ClusterUnit } from './bootSteps.ts';
 import { isEnabledCheck } from './isEnabledCheck.ts';
 
@@ -15,8 +16,8 @@ interface UnitUse {
   readonly unit: string;
   /** The unit that runs the process, if it differs. */
   readonly daemon?: string;
-  /** The socket unit that starts it when a client connects. */
-  readonly socket?: string | undefined;
+  /** Units that would start it, or use its data, such as its socket. */
+  readonly companions?: readonly string[];
   readonly hostIds: readonly ElementId[];
   readonly elementIds: readonly ElementId[];
 }
@@ -27,14 +28,15 @@ interface UnitUse {
  */
 export function serviceSteps({ index, managed, managers }: ViewContext): readonly RunbookStep[] {
   const { targetOs } = index.design;
-  const services = index.all(Service);
+  const services = index.all(Service).filter((service) => workloadOf(service, targetOs).unit !== undefined);
   const isManaged = (service: Service): boolean => managed.some(({ elementIds }) => elementIds.includes(service.id));
   const uses = (chosen: readonly Service[]): readonly UnitUse[] =>
-    [...groupBy(chosen, (service) => serviceUnit(service, targetOs))].map(([unit, same]) => {
+    [...groupBy(chosen, (service) => daemonUnit(service, targetOs))].map(([daemon, same]) => {
       const hostIds = [...new Set(same.flatMap(candidateServersOf))];
-      const daemon = daemonUnit(same[0], targetOs);
+      const unit = serviceUnit(same[0], targetOs);
+      const { companions } = workloadOf(same[0], targetOs);
       const elementIds = same.map(({ id }) => id);
-      return { unit, ...(daemon === unit ? {} : { daemon }), socket: socketUnit(same[0].role), hostIds, elementIds };
+      return { unit, ...(daemon === unit ? {} : { daemon }), companions, hostIds, elementIds };
     });
   const leftTo = (use: UnitUse): UnitUse => ({ ...use, hostIds: use.hostIds.filter((id) => managerOn(id, managers)) });
   const manual = (use: UnitUse): UnitUse => ({ ...use, hostIds: use.hostIds.filter((id) => !managerOn(id, managers)) });
@@ -46,9 +48,9 @@ export function serviceSteps({ index, managed, managers }: ViewContext): readonl
 }
 
 /** Without a cluster, the storage of a service with standby servers is not mounted at boot. */
-function manualSteps({ unit, socket, hostIds, elementIds }: UnitUse): readonly RunbookStep[] {
+function manualSteps({ unit, companions = [], hostIds, elementIds }: UnitUse): readonly RunbookStep[] {
   if (hostIds.length === 0) return [];
-  return [unit, ...(socket === undefined ? [] : [socket])].map((name) => ({
+  return [unit, ...companions].map((name) => ({
     ...disableStep({ unit: name, hostIds, elementIds }, { phase: 'files', stage: 'disable-services' }),
     title: `Disable ${name} at boot (started manually)`,
   }));
@@ -58,7 +60,7 @@ function manualSteps({ unit, socket, hostIds, elementIds }: UnitUse): readonly R
 export function disableManagedUnitSteps({
   unit,
   daemon = unit,
-  socket,
+  companions = [],
   hostIds,
   elementIds,
 }: UnitUse): readonly RunbookStep[] {
@@ -94,7 +96,7 @@ export function disableManagedUnitSteps({
       check: isDisabled(unit),
       elementIds,
     },
-    ...(socket === undefined ? [] : socketSteps({ unit: socket, hostIds, elementIds })),
+    ...companions.flatMap((companion) => socketSteps({ unit: companion, hostIds, elementIds })),
   ];
 }
 

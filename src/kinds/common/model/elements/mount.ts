@@ -3,7 +3,7 @@ import { field } from '../../../../core/model/field.ts';
 import { ref, storageRef } from '../../../../core/model/reference.ts';
 import { z } from '../../../../core/schema.ts';
 import { pathFormat } from '../pathFormat.ts';
-import { hostPath } from './fieldSchemas.ts';
+import { hostPath, metaOptionsField } from './fieldSchemas.ts';
 
 export const Mount = defineElement(
   'mount',
@@ -26,6 +26,7 @@ export const Mount = defineElement(
       source: 'mount(8)',
       advanced: true,
     }),
+    metaOptions: metaOptionsField(),
     backup: field(z.enum(['none', 'same-storage', 'other-machine', 'other-site']).optional(), {
       label: 'Backup',
       fact: true,

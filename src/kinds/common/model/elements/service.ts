@@ -1,16 +1,20 @@
-import { defineElement, type ElementOf } from '../../../../core/model/element.ts';
-import { field } from '../../../../core/model/field.ts';
+import { defineElement, type ElementBase, type ElementOf } from '../../../../core/model/element.ts';
+import { field, type FieldMetadata } from '../../../../core/model/field.ts';
+import { optionList } from '../../../../core/model/optionList.ts';
 import { ref } from '../../../../core/model/reference.ts';
 import { z } from '../../../../core/schema.ts';
 import { ldapInstanceFormat } from '../ldapInstance.ts';
 import { pathFormat } from '../pathFormat.ts';
-import { hostPath } from './fieldSchemas.ts';
+import { agentFormat, unitFormat } from '../serviceFormats.ts';
+import { presetOf, SERVICE_ROLES, type Role } from '../servicePresets.ts';
+import { workloadOf, type ServiceProgram, type Workload } from '../workload.ts';
+import { hostPath, metaOptionsField } from './fieldSchemas.ts';
 
 export const Service = defineElement(
   'service',
   {
     label: 'Service',
-    summary: 'A mail, directory, web or database application that stores its data in a directory.',
+    summary: 'An application or virtual machine that runs as a systemd unit or through an OCF agent.',
     parents: ['serverId'],
   },
   {
@@ -23,22 +27,68 @@ export const Service = defineElement(
       exceptIn: 'serverId',
       help: 'Servers that take over the service if its server fails.',
     }),
-    role: field(z.enum(['ldap', 'imap', 'smtp', 'web', 'database']), {
-      label: 'Service type',
-      options: { ldap: 'LDAP', imap: 'IMAP', smtp: 'SMTP', web: 'Web', database: 'Database' },
+    role: field(z.enum(SERVICE_ROLES), {
+      label: 'Software',
+      help: 'Provides the defaults for the unit, packages, directories and ports.',
+      options: Object.fromEntries(SERVICE_ROLES.map((role) => [role, roleLabel(role)])),
     }),
     instanceName: field(z.string().max(300).optional(), {
       label: 'Instance name',
-      format: ldapInstanceFormat,
-      help: 'The 389 Directory Server instance, as in /etc/dirsrv/slapd-NAME. The Kolab setup names it after the host. Default: kolab.',
-      source: 'dscreate(8)',
-      when: { field: 'role', is: ['ldap'] },
+      format: (text, { element }) =>
+        programOf(element).role === 'ldap' ? ldapInstanceFormat(text) : { text, causes: [] },
+      help: 'The 389 DS instance (/etc/dirsrv/slapd-NAME), the PostgreSQL cluster on Debian and Ubuntu, or the libvirt domain.',
+      defaultOf: presetValue('instanceName', ({ instance }) => instance),
+      when: { field: 'role', is: SERVICE_ROLES.filter((role) => presetOf({ role }).instance) },
+    }),
+    unit: field(z.string().max(300).optional(), {
+      label: 'systemd unit',
+      format: unitFormat,
+      help: 'The unit that runs the service, unless it has an OCF agent.',
+      defaultOf: presetValue('unit', ({ daemon }) => daemon),
+    }),
+    agent: field(z.string().max(300).optional(), {
+      label: 'OCF agent',
+      format: agentFormat,
+      help: 'Runs the service instead of the unit, for example ocf:heartbeat:pgsql.',
+      defaultOf: presetValue('agent', ({ agent }) => agent),
+    }),
+    parameters: field(optionList(), {
+      label: 'Agent parameters',
+      help: 'Passed to the OCF agent. A row replaces the default of the same name.',
+      defaultOf: presetValue('parameters', ({ parameters }) =>
+        Object.entries(parameters).map((pair) => pair.join('=')),
+      ),
     }),
     dataPath: field(hostPath(), {
       label: 'Data directory',
       format: pathFormat,
       help: 'The data is stored on the mount at or above this path.',
     }),
+    directories: field(z.array(hostPath()).max(20).optional(), {
+      label: 'Directories to move',
+      format: pathFormat,
+      help: 'The runbook moves them into the data directory. Without any, configure the software to use the data directory.',
+      defaultOf: presetValue('directories', ({ directories }) => directories),
+      advanced: true,
+    }),
+    user: field(z.string().max(100).optional(), {
+      label: 'Data owner',
+      help: 'This user must have the same UID on all servers.',
+      defaultOf: presetValue('user', ({ user }) => user),
+      advanced: true,
+    }),
+    ports: field(z.array(z.string().max(30)).max(50).optional(), {
+      label: 'Ports',
+      help: 'Opened in the firewall, for example 8080, 53/udp or 8000-8010.',
+      defaultOf: presetValue('ports', ({ ports }) => ports),
+      advanced: true,
+    }),
+    packages: field(z.array(z.string().max(100)).max(50).optional(), {
+      label: 'Packages',
+      defaultOf: presetValue('packages', ({ packages }) => packages),
+      advanced: true,
+    }),
+    metaOptions: metaOptionsField(),
     logPath: field(hostPath().optional(), {
       label: 'Log directory',
       format: pathFormat,
@@ -82,5 +132,20 @@ export const Service = defineElement(
 );
 export type Service = ElementOf<typeof Service>;
 
-/** The fields that determine the unit and the directories of a service. */
-export type ServiceProgram = Pick<Service, 'role' | 'instanceName'>;
+function roleLabel(role: Role): string {
+  const { name, software } = presetOf({ role });
+  return name === software ? name : `${name} (${software})`;
+}
+
+function programOf(element: ElementBase): ServiceProgram {
+  return element as ElementBase & ServiceProgram;
+}
+
+/** Shows what applies if the field is left empty. */
+function presetValue(
+  name: keyof ServiceProgram,
+  read: (workload: Workload) => string | readonly string[] | undefined,
+): NonNullable<FieldMetadata['defaultOf']> {
+  return ({ element, index }) =>
+    [read(workloadOf({ ...programOf(element), [name]: undefined }, index.design.targetOs)) ?? []].flat().join(', ');
+}

@@ -2,6 +2,7 @@ import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
 import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Service } from '../../model/elements/index.ts';
+import { isStateless } from '../../model/workload.ts';
 
 export const rule = defineRule({
   id: 'common/data-path-malformed',
@@ -11,6 +12,7 @@ export const rule = defineRule({
   sources: [{ title: 'systemd.unit(5), RequiresMountsFor=' }],
   appliesTo: [Service],
   check(service, { index }) {
+    if (isStateless(service)) return [];
     return reportMalformed({
       owner: service,
       index,

@@ -1,7 +1,7 @@
 import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Service } from '../../model/elements/index.ts';
-import { isLdapInstanceName, ldapInstanceOf } from '../../model/ldapInstance.ts';
+import { serviceTexts } from '../../model/serviceTexts.ts';
 
 export const rule = defineRule({
   id: 'common/ldap-instance-name-malformed',
@@ -12,14 +12,8 @@ export const rule = defineRule({
   appliesTo: [Service],
   check(service, { index }) {
     if (service.role !== 'ldap') return [];
-    return reportMalformed({
-      owner: service,
-      index,
-      field: 'instanceName',
-      text: ldapInstanceOf(service),
-      what: 'instance name',
-      grammar: 'at most 80 letters, digits, _ and -, not starting with - or slapd-, and not admin',
-      isGood: isLdapInstanceName,
-    });
+    return serviceTexts(service, index.design.targetOs)
+      .filter(({ field }) => field === 'instanceName')
+      .flatMap((text) => reportMalformed({ ...text, owner: service, index }));
   },
 });

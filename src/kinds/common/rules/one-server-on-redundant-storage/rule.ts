@@ -5,6 +5,7 @@ import { perIndex } from '../../../../core/rules/perIndex.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
 import { Disk, Filesystem, Server, Service } from '../../model/elements/index.ts';
+import { presetOf } from '../../model/servicePresets.ts';
 
 export const rule = defineRule({
   id: 'common/one-server-on-redundant-storage',
@@ -24,7 +25,7 @@ export const rule = defineRule({
   check(server, { index }) {
     const bound = index
       .by(Service, 'serverId', server.id)
-      .filter((service) => serversOf(index).get(service.role)?.size === 1 && liesOnShared(service, index));
+      .filter((service) => serversOf(index).get(softwareOf(service))?.size === 1 && liesOnShared(service, index));
     if (bound.length === 0) return [];
     const stores = new Set(bound.map((service) => dataSourceOf(service, index)));
     return [
@@ -38,14 +39,19 @@ export const rule = defineRule({
 
 /** Servers that can run a service of a role; another service of the same role also counts as a standby. */
 const serversOf = perIndex((index) => {
-  const servers = new Map<Service['role'], Set<string>>();
+  const servers = new Map<string, Set<string>>();
   for (const service of index.all(Service)) {
-    const known = servers.get(service.role) ?? new Set();
-    servers.set(service.role, known);
+    const known = servers.get(softwareOf(service)) ?? new Set();
+    servers.set(softwareOf(service), known);
     for (const id of candidateServersOf(service)) known.add(id);
   }
   return servers;
 });
+
+/** One guest or custom service cannot stand in for another. */
+function softwareOf(service: Service): string {
+  return presetOf(service).isIndividual ? service.id : service.role;
+}
 
 /** True if the data is stored on more than a local disk. */
 function liesOnShared(service: Service, index: DesignIndex): boolean {

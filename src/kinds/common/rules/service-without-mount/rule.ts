@@ -2,6 +2,7 @@ import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { dataMountOf } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
+import { isStateless } from '../../model/workload.ts';
 import { mayMoveWithoutData } from '../mayMoveWithoutData.ts';
 import { moveDataToMount } from '../moveDataToMount.ts';
 
@@ -17,6 +18,7 @@ export const rule = defineRule({
   appliesTo: [Service],
   check(service, context) {
     const { index } = context;
+    if (isStateless(service)) return [];
     if (dataMountOf(service, service.serverId, index) || mayMoveWithoutData(service, index)) return [];
     return [
       {

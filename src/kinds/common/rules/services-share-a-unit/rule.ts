@@ -2,8 +2,7 @@ import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
-import { servicesOfRole } from '../../model/servicesOfRole.ts';
-import { serviceUnit } from '../../model/serviceUnits.ts';
+import { findRival } from '../../model/findRival.ts';
 
 export const rule = defineRule({
   id: 'common/services-share-a-unit',
@@ -14,10 +13,9 @@ export const rule = defineRule({
   appliesTo: [Service],
   check(service, { index }) {
     for (const serverId of candidateServersOf(service)) {
-      const other = servicesOfRole(service.role, serverId, index).find(({ id }) => id !== service.id);
-      if (!other) continue;
-      const unit = serviceUnit(service, index.design.targetOs);
-      const shared = unit === serviceUnit(other, index.design.targetOs) ? `the systemd unit ${unit}` : 'the LDAP ports';
+      const rival = findRival(service, serverId, index);
+      if (!rival) continue;
+      const { service: other, shared } = rival;
       const message = `${service.name} and ${other.name} would both use ${shared} on ${formatName(index, serverId)}.`;
       return [{ message, related: [other.id, serverId] }];
     }

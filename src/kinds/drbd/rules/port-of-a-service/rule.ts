@@ -1,18 +1,13 @@
+import type { TargetOs } from '../../../../core/model/design.ts';
 import { elementsByKey } from '../../../../core/rules/elementsByKey.ts';
 import { byName, formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { candidateServersOf, Service } from '../../../common/index.ts';
+import { candidateServersOf, presetOf, Service, servicePorts } from '../../../common/index.ts';
 import { Replica, Resource } from '../../model/elements.ts';
 
-/** The standard TCP ports of each service type (services(5), IANA); a design does not specify them. */
-const PORTS: Readonly<Record<Service['role'], readonly number[]>> = {
-  ldap: [389, 636],
-  imap: [110, 143, 993, 995, 4190],
-  smtp: [25, 465, 587],
-  web: [80, 443],
-  database: [3306, 5432],
-};
+/** Standard TCP ports of each group of services that their presets do not open (services(5), IANA). */
+const RELATED_PORTS: Readonly<Record<string, readonly number[]>> = { imap: [110, 995, 4190], database: [3306, 5432] };
 
 export const rule = defineRule({
   id: 'drbd/port-of-a-service',
@@ -29,9 +24,10 @@ export const rule = defineRule({
   appliesTo: [Resource],
   check(resource, { index }) {
     const replicas = index.by(Replica, 'resourceId', resource.id);
-    const listeners = listenersByPort(index);
     return byName(replicas).flatMap(({ serverId }) => {
-      const services = listeners.get(`${serverId} ${resource.port}`) ?? [];
+      const services = (servicesByServer(index).get(serverId) ?? []).filter((service) =>
+        usesPort(service, resource.port, index.design.targetOs),
+      );
       if (services.length === 0) return [];
       const names = `${formatNames(services)} on ${formatName(index, serverId)}`;
       return [
@@ -48,6 +44,13 @@ export const rule = defineRule({
   },
 });
 
-const listenersByPort = elementsByKey(Service, (service) =>
-  candidateServersOf(service).flatMap((serverId) => PORTS[service.role].map((port) => `${serverId} ${port}`)),
-);
+const servicesByServer = elementsByKey(Service, candidateServersOf);
+
+function usesPort(service: Service, port: number, targetOs: TargetOs): boolean {
+  return (
+    RELATED_PORTS[presetOf(service).layer]?.includes(port) === true ||
+    servicePorts(service, targetOs).some(
+      ({ protocol, first, last }) => protocol === 'tcp' && first <= port && port <= last,
+    )
+  );
+}

@@ -1,6 +1,6 @@
 import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { servicesOn, type Service } from '../../../common/index.ts';
+import { presetOf, servicesOn } from '../../../common/index.ts';
 import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
@@ -21,7 +21,7 @@ export const rule = defineRule({
   appliesTo: [GlusterVolume],
   check(volume, { index }) {
     if (volume.form !== 'disperse') return [];
-    const services = servicesOn(volume, index).filter(({ role }) => SMALL_WRITES.includes(role));
+    const services = servicesOn(volume, index).filter((service) => SMALL_WRITES.has(presetOf(service).data));
     if (services.length === 0) return [];
     return [
       {
@@ -32,8 +32,8 @@ export const rule = defineRule({
   },
 });
 
-/** Service types that issue small writes. */
-const SMALL_WRITES: readonly Service['role'][] = ['imap', 'smtp', 'ldap', 'database'];
+/** Types of data that get small writes. */
+const SMALL_WRITES: ReadonlySet<string> = new Set(['mailbox', 'queue', 'database']);
 
 /** The maximum number of related elements, which keeps the check linear. */
 const MAX_RELATED = 9;

@@ -1,6 +1,6 @@
 import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { servicesOn } from '../../../common/index.ts';
+import { presetOf, servicesOn } from '../../../common/index.ts';
 import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
@@ -21,7 +21,7 @@ export const rule = defineRule({
   ],
   appliesTo: [GlusterVolume],
   check(volume, { index }) {
-    const stores = servicesOn(volume, index).filter(({ role }) => role === 'database' || role === 'ldap');
+    const stores = servicesOn(volume, index).filter((service) => presetOf(service).data === 'database');
     if (stores.length === 0) return [];
     return [
       {

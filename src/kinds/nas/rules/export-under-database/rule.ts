@@ -1,6 +1,6 @@
 import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { servicesOn } from '../../../common/index.ts';
+import { presetOf, servicesOn } from '../../../common/index.ts';
 import { Export } from '../../model/elements.ts';
 
 export const rule = defineRule({
@@ -22,7 +22,7 @@ export const rule = defineRule({
   ],
   appliesTo: [Export],
   check(element, { index }) {
-    const stores = servicesOn(element, index).filter(({ role }) => role === 'database' || role === 'ldap');
+    const stores = servicesOn(element, index).filter((service) => presetOf(service).data === 'database');
     if (stores.length === 0) return [];
     return [
       {

@@ -1,6 +1,6 @@
 import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Mount, servicesOn } from '../../../common/index.ts';
+import { Mount, presetOf, servicesOn } from '../../../common/index.ts';
 import { removeOptions } from '../../edits/removeOptions.ts';
 import { Export } from '../../model/elements.ts';
 import { formatOptions } from '../../model/formatOptions.ts';
@@ -19,7 +19,7 @@ export const rule = defineRule({
     const served = index.find(Export, mount.sourceId);
     const local = localLocks(mount, served);
     if (!served || local.length === 0 || mountingServers(mount, index).all > 1) return [];
-    const services = servicesOn(served, index).filter(({ role }) => LOCKING.has(role));
+    const services = servicesOn(served, index).filter((service) => LOCKING.has(presetOf(service).data));
     if (services.length === 0) return [];
     const said = formatOptions(local);
     return [
@@ -32,5 +32,5 @@ export const rule = defineRule({
   },
 });
 
-/** Roles whose programs rely on the locks of their files. */
-const LOCKING: ReadonlySet<string> = new Set(['database', 'imap', 'ldap']);
+/** Types of data whose programs rely on the locks of their files. */
+const LOCKING: ReadonlySet<string> = new Set(['database', 'mailbox']);

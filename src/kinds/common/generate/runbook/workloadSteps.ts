@@ -1,0 +1,130 @@
+import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+import { singleLine } from '../../../../bundle/runbook/singleLine.ts';
+import type { ElementId } from '../../../../core/model/element.ts';
+import { quoteShell } from '../../../../formats/shell.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { candidateServersOf, isBelow, mountAround } from '../../model/dataMount.ts';
+import { Service } from '../../model/elements/index.ts';
+import { presetOf } from '../../model/servicePresets.ts';
+import { resourceAgentOf, workloadOf, type Workload } from '../../model/workload.ts';
+import { dataPlaces, type DataPlace } from './dataPlaces.ts';
+
+type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
+
+/** Checks that the unit or agent of each service is usable on its hosts, and creates data that no package provides. */
+export function workloadSteps(context: ViewContext): readonly RunbookStep[] {
+  const { index } = context;
+  const places = dataPlaces(context);
+  return index.all(Service).flatMap((service) => {
+    const workload = workloadOf(service, index.design.targetOs);
+    return candidateServersOf(service).flatMap((hostId) => {
+      const place = places.find((at) => at.service.id === service.id && at.hostId === hostId);
+      const parts = [
+        ...requiredFileParts(service, workload, hostId, context),
+        ...installedParts(service, workload),
+        ...initializeParts(workload, place),
+        ...(place?.isHome && workload.directories.length === 0 ? [directoryPart(workload, place)] : []),
+      ];
+      return parts.map((part) => ({ ...part, hostIds: [hostId], elementIds: [service.id] }));
+    });
+  });
+}
+
+/** A file on a mount of the design cannot exist before the deployment. */
+function requiredFileParts(
+  service: Service,
+  { label, parameters }: Workload,
+  hostId: ElementId,
+  { index }: ViewContext,
+): readonly Part[] {
+  const { requiredFile } = presetOf(service);
+  const path = requiredFile && parameters[requiredFile.parameter];
+  if (!requiredFile || path === undefined || mountAround(path, hostId, index)) return [];
+  const remedy = `Copy the ${requiredFile.what} of ${label} to ${singleLine(path)} on every host that can run it`;
+  return [
+    {
+      phase: 'preflight',
+      stage: 'service-instance',
+      title: `Check that the ${requiredFile.what} of ${label} exists`,
+      requires: `${remedy}.`,
+      run: `[ -r ${quoteShell(path)} ] || fail ${quoteShell(remedy)}`,
+    },
+  ];
+}
+
+/**
+ * Only the host can tell whether a unit, an agent or a parameter exists. Pacemaker ignores an unknown parameter.
+ */
+function installedParts(service: Service, workload: Workload): readonly Part[] {
+  const { label, daemon, agent, parameters } = workload;
+  const { manualSetup } = presetOf(service);
+  if (agent === undefined && service.unit === undefined && manualSetup === undefined) return [];
+  const common = {
+    phase: 'files',
+    stage: 'service-installed',
+    ...(manualSetup === undefined ? {} : { wants: manualSetup }),
+  } as const;
+  if (agent === undefined) {
+    const run = `systemctl cat ${daemon} >/dev/null || fail 'the unit ${daemon} is not installed'`;
+    return [{ ...common, title: `Check that ${daemon} is installed`, run }];
+  }
+  const { provider, type } = resourceAgentOf(workload);
+  const names = Object.keys(parameters).filter((name) => !GENERIC_PARAMETER.test(name));
+  const read = `OCF_ROOT=/usr/lib/ocf /usr/lib/ocf/resource.d/${provider}/${type} meta-data`;
+  const missing = `fail 'the agent ${agent} is not installed'`;
+  const lines = [
+    names.length === 0 ? `${read} >/dev/null ||\n  ${missing}` : `metadata=$(${read}) ||\n  ${missing}`,
+    ...names.map(
+      (name) =>
+        `grep -E "<parameter [^>]*name=.${name}[\\"']" <<<"$metadata" >/dev/null ||\n  fail '${agent} has no parameter ${name}. Correct it in the design'`,
+    ),
+  ];
+  return [{ ...common, title: `Check the agent and the parameters of ${label}`, run: lines.join('\n') }];
+}
+
+/** Parameters that ocf-shellfuncs handles for every agent. */
+const GENERIC_PARAMETER = /^(trace_|OCF_)/;
+
+/** Data that is directly on the mount is created once, when that is mounted. Other data is created locally, then moved. */
+function initializeParts(workload: Workload, place: DataPlace | undefined): readonly Part[] {
+  const { label, daemon = label, initialize, directories } = workload;
+  const [directory] = directories;
+  if (!initialize || directory === undefined) return [];
+  const title = `Initialize the data of ${daemon}`;
+  const exists = `[ -e ${initialize.marker} ]`;
+  if (!place || !isBelow(initialize.marker, place.mount.path)) {
+    const done = `${exists} || [ -e ${directory}.before-quorate ]`;
+    return [{ phase: 'files', stage: 'service-instance', title, done, run: initialize.run }];
+  }
+  return place.isHome ? [onMount(place, { title, isDone: exists, run: initialize.run })] : [];
+}
+
+function directoryPart({ label, user }: Workload, place: DataPlace): Part {
+  const { dataPath } = place.service;
+  return onMount(place, {
+    title: `Create the data directory ${dataPath} of ${label}`,
+    isDone: `[ -d ${quoteShell(dataPath)} ]`,
+    run: `(umask 022 && install -d -o ${user} ${quoteShell(dataPath)})`,
+  });
+}
+
+/** A step that writes to the mount once. It leaves a marker, because the mount may later be on another server. */
+function onMount(
+  { service, mount }: DataPlace,
+  { title, isDone, run }: { readonly title: string; readonly isDone: string; readonly run: string },
+): Part {
+  const mark = `"$STATE/$DESIGN/created${service.dataPath.replaceAll(/\W/g, '_')}"`;
+  const why = `nothing is mounted at ${mount.path} on this host. Check findmnt and crm_mon -1`;
+  return {
+    phase: 'clients',
+    stage: 'create-data',
+    title,
+    done: `[ -e ${mark} ]`,
+    run: `mountpoint -q ${quoteShell(mount.path)} || fail ${quoteShell(why)}
+if ! ${isDone}; then
+  ${run.replaceAll('\n', '\n  ')}
+fi
+mkdir -p "$STATE/$DESIGN"
+: >${mark}`,
+  };
+}

@@ -1,0 +1,91 @@
+import type { ManagedOperation } from '../../../core/resources/managedResource.ts';
+import type { SystemFamily, TargetSystem } from './targetSystems.ts';
+
+/** What the values of a preset may depend on. */
+export interface PresetContext {
+  readonly system: TargetSystem;
+  /** The instance name; empty for software that has none. */
+  readonly instance: string;
+}
+
+/** A value that is the same everywhere, or that depends on the target system or the instance. */
+export type Varying<T> = T | ((context: PresetContext) => T);
+
+/** One value for each family of systems. */
+export function byFamily<T>(debian: T, redHat: T, suse: T = redHat): (context: PresetContext) => T {
+  const values: Readonly<Record<SystemFamily, T>> = { debian, 'red-hat': redHat, suse };
+  return ({ system }) => values[system.family];
+}
+
+/** Shell that detects, and lifts, a packaged restriction to the loopback address. */
+export interface LoopbackDefault {
+  readonly isLocal: string;
+  readonly change: string;
+}
+
+/** The defaults for one piece of software, as its packages install it. */
+export interface ServicePreset {
+  /** The name of a new service. */
+  readonly name: string;
+  readonly software: string;
+  /** Matches the names and paths that are typical of this software. */
+  readonly pattern?: RegExp;
+  /** The palette's description. */
+  readonly hint: string;
+  readonly icon: string;
+  /** The diagram layer, without the prefix `service-`. */
+  readonly layer: 'ldap' | 'imap' | 'smtp' | 'web' | 'database' | 'other';
+  /** The data directory of a new service: its name below a mount, and its path without one. */
+  readonly dataPath: { readonly inMount: string; readonly local: string };
+  /**
+   * How it uses its data. A `database`, `mailbox` or `queue` has one owner at a time. `static` files can be installed on every
+   * server. With `optional` data, the data directory may be empty.
+   */
+  readonly data: 'database' | 'mailbox' | 'queue' | 'files' | 'static' | 'optional';
+  /** Services of this type are unrelated to each other, so each has its own resource id and is placed separately. */
+  readonly isIndividual?: true;
+  readonly instance?: {
+    readonly initial: (system: TargetSystem, serviceName: string) => string;
+    readonly grammar: string;
+    readonly isValid: (text: string) => boolean;
+  };
+  readonly packages: Varying<readonly string[]>;
+  /** The unit that starts it at boot. */
+  readonly unit?: Varying<string>;
+  /** The unit that runs the process, if `unit` only starts other units. */
+  readonly daemon?: Varying<string | undefined>;
+  /** Units that would start it, or use its data, on a standby server. */
+  readonly companions?: Varying<readonly string[]>;
+  /** The OCF agent that runs it instead of a unit. */
+  readonly agent?: string;
+  readonly parameters?: Varying<Readonly<Record<string, string>>>;
+  /** The operations of the agent besides start, stop and monitor. */
+  readonly operations?: readonly ManagedOperation[];
+  /** The parameter with a file that the administrator must provide, and what that file is. */
+  readonly requiredFile?: { readonly parameter: string; readonly what: string };
+  /** The directories that the runbook moves to the data directory. */
+  readonly directories?: Varying<readonly string[]>;
+  /** Shell that prints the directories that the host's configuration specifies instead, one per line. */
+  readonly configuredDirectories?: Varying<string | undefined>;
+  /** Shell that creates the initial data in the first directory if the package does not, and a file that shows it has run. */
+  readonly initialize?: Varying<{ readonly marker: string; readonly run: string } | undefined>;
+  /** Below the first directory: what was accepted and is not delivered yet. */
+  readonly unsent?: readonly string[];
+  readonly user: Varying<string>;
+  /** A further group that some of the data belongs to. */
+  readonly group?: string;
+  /**
+   * How it uses storage without SELinux labels: with one type for each directory prefix, through the booleans of httpd, or
+   * not at all, because one directory needs several types.
+   */
+  readonly selinux?: Readonly<Record<string, string>> | 'httpd' | 'several';
+  /** TCP ports. */
+  readonly ports: readonly string[];
+  /** Who may connect. Default: everyone. `clients` adds the client networks of its own virtual IP addresses to `services`. */
+  readonly access?: 'services' | 'clients';
+  /** The setting that decides on which addresses it listens. */
+  readonly listenSetting?: string;
+  readonly loopbackDefault?: Varying<LoopbackDefault | undefined>;
+  /** What the administrator must configure, as a Markdown sentence. */
+  readonly manualSetup?: string;
+}

@@ -1,0 +1,299 @@
+import { slugOf } from '../../../core/model/slug.ts';
+import { isLdapInstanceName, ldapInstanceOf } from './ldapInstance.ts';
+import { byFamily, type PresetContext, type ServicePreset } from './servicePreset.ts';
+
+const isDebian = ({ system }: PresetContext): boolean => system.family === 'debian';
+
+/** The directory of a Debian PostgreSQL cluster below /etc/postgresql and /var/lib/postgresql: "15/main". */
+const clusterPath = ({ instance }: PresetContext): string => instance.replace('-', '/');
+
+const PGDATA = '/var/lib/pgsql/data';
+const LISTEN_EVERYWHERE = `echo "listen_addresses = '*'"`;
+
+/** Sources: the unit files and file lists of the packages, the .fc files of selinux-policy, and the IANA port registry. */
+const PRESETS = {
+  ldap: {
+    name: 'LDAP',
+    software: '389 Directory Server',
+    pattern: /dirsrv|\b389\b/i,
+    hint: 'The user directory. Drop it onto a server, or onto the mount that will store its data.',
+    icon: 'ldap',
+    layer: 'ldap',
+    dataPath: { inMount: 'ldap', local: '/var/lib/ldap' },
+    data: 'database',
+    instance: {
+      initial: () => ldapInstanceOf({}),
+      grammar: 'at most 80 letters, digits, _ and -, not starting with - or slapd-, and not admin',
+      isValid: isLdapInstanceName,
+    },
+    packages: byFamily(['389-ds-base'], ['389-ds-base'], ['389-ds']),
+    unit: ({ instance }) => `dirsrv@${instance}`,
+    directories: ({ instance }) => [`/etc/dirsrv/slapd-${instance}`, `/var/lib/dirsrv/slapd-${instance}`],
+    user: 'dirsrv',
+    selinux: { '/etc/dirsrv/': 'dirsrv_config_t', '/var/lib/dirsrv/': 'dirsrv_var_lib_t' },
+    ports: ['389', '636'],
+    access: 'clients',
+    listenSetting: 'nsslapd-listenhost',
+  },
+  imap: {
+    name: 'IMAP',
+    software: 'Cyrus IMAP',
+    pattern: /cyrus/i,
+    hint: 'The mail store. Drop it onto a server, or onto the mount that will store the mail.',
+    icon: 'imap',
+    layer: 'imap',
+    dataPath: { inMount: 'imap', local: '/var/spool/imap' },
+    data: 'mailbox',
+    packages: ['cyrus-imapd'],
+    unit: 'cyrus-imapd',
+    directories: byFamily(
+      ['/var/lib/cyrus', '/var/spool/cyrus/mail', '/var/spool/sieve'],
+      ['/var/lib/imap', '/var/spool/imap'],
+    ),
+    configuredDirectories: String.raw`sed -nE 's/^(configdirectory|sievedir|[a-z0-9]*partition-[A-Za-z0-9]+):[[:space:]]*([^[:space:]]+).*$/\2/p' /etc/imapd.conf`,
+    user: 'cyrus',
+    selinux: { '/var/lib/imap': 'cyrus_var_lib_t', '/var/spool/imap': 'mail_spool_t' },
+    ports: ['143', '993'],
+    listenSetting: 'the listen options in /etc/cyrus.conf',
+  },
+  smtp: {
+    name: 'SMTP',
+    software: 'Postfix',
+    pattern: /postfix/i,
+    hint: 'The mail transfer agent and its queue. Drop it onto a server or a mount.',
+    icon: 'smtp',
+    layer: 'smtp',
+    dataPath: { inMount: 'postfix', local: '/var/spool/postfix' },
+    data: 'queue',
+    packages: ['postfix'],
+    unit: 'postfix',
+    daemon: ({ system }) => (system.hasPostfixInstances ? 'postfix@-' : undefined),
+    directories: ['/var/spool/postfix', '/var/lib/postfix'],
+    configuredDirectories: 'postconf -h queue_directory data_directory',
+    unsent: ['maildrop', 'incoming', 'active', 'deferred', 'hold'],
+    user: 'postfix',
+    group: 'postdrop',
+    selinux: 'several',
+    ports: ['25', '465', '587'],
+    listenSetting: 'inet_interfaces',
+    loopbackDefault: {
+      isLocal: "postconf -h inet_interfaces | grep -Ex 'localhost|loopback-only'",
+      change: "keep_old /etc/postfix/main.cf\npostconf -e 'inet_interfaces = all'",
+    },
+  },
+  web: {
+    name: 'Web',
+    software: 'Apache HTTP Server',
+    pattern: /apache|httpd/i,
+    hint: 'The web client and administration interface. Drop it onto a server or a mount.',
+    icon: 'web',
+    layer: 'web',
+    dataPath: { inMount: 'www', local: '/var/www' },
+    data: 'static',
+    packages: byFamily(['apache2'], ['httpd'], ['apache2']),
+    unit: byFamily('apache2', 'httpd', 'apache2'),
+    directories: byFamily(['/var/www'], ['/var/www'], ['/srv/www']),
+    user: byFamily('www-data', 'apache', 'wwwrun'),
+    selinux: 'httpd',
+    ports: ['80', '443'],
+    listenSetting: 'the Listen directives',
+  },
+  database: {
+    name: 'Database',
+    software: 'MariaDB',
+    pattern: /mariadb|mysql/i,
+    hint: 'The MariaDB database. Drop it onto a server or a mount.',
+    icon: 'database',
+    layer: 'database',
+    dataPath: { inMount: 'mysql', local: '/var/lib/mysql' },
+    data: 'database',
+    packages: byFamily(['mariadb-server'], ['mariadb-server'], ['mariadb']),
+    unit: 'mariadb',
+    companions: ['mariadb.socket'],
+    directories: ['/var/lib/mysql'],
+    configuredDirectories: "my_print_defaults --mysqld | sed -nE 's/^--datadir=//p' | tail -n 1",
+    user: 'mysql',
+    selinux: { '/var/lib/mysql': 'mysqld_db_t' },
+    ports: ['3306'],
+    access: 'services',
+    listenSetting: 'bind-address',
+    loopbackDefault: (context) => {
+      const file = `${isDebian(context) ? '/etc/mysql/mariadb.conf.d' : '/etc/my.cnf.d'}/zz-quorate.cnf`;
+      return {
+        isLocal: "my_print_defaults --mysqld | sed -n 's/^--bind[-_]address=//p' | tail -n 1 | grep -Fx 127.0.0.1",
+        change: `printf '%s\\n' '[mysqld]' 'bind-address = *' >${file}\nchmod 644 ${file}`,
+      };
+    },
+  },
+  postgresql: {
+    name: 'PostgreSQL',
+    software: 'PostgreSQL',
+    pattern: /postgres|pgsql|pgdata/i,
+    hint: 'A PostgreSQL server whose data directory fails over. Drop it onto a server or a mount.',
+    icon: 'database',
+    layer: 'database',
+    dataPath: { inMount: 'postgresql', local: '/var/lib/postgresql' },
+    data: 'database',
+    instance: {
+      initial: ({ postgresqlVersion }) => (postgresqlVersion === undefined ? '' : `${postgresqlVersion}-main`),
+      grammar: 'a major version and a cluster name, such as 15-main',
+      isValid: (text) => /^\d+-\w+$/.test(text),
+    },
+    packages: (context) => [isDebian(context) ? `postgresql-${context.instance.split('-')[0]}` : 'postgresql-server'],
+    unit: 'postgresql',
+    daemon: (context) => (isDebian(context) ? `postgresql@${context.instance}` : undefined),
+    directories: (context) => [isDebian(context) ? `/var/lib/postgresql/${clusterPath(context)}` : PGDATA],
+    configuredDirectories: (context) =>
+      isDebian(context) ? `pg_conftool -s ${context.instance.replace('-', ' ')} show data_directory` : undefined,
+    initialize: (context) =>
+      isDebian(context)
+        ? {
+            marker: `/etc/postgresql/${clusterPath(context)}/postgresql.conf`,
+            run: `pg_createcluster ${context.instance.replace('-', ' ')}`,
+          }
+        : {
+            marker: `${PGDATA}/PG_VERSION`,
+            run: `install -d -o postgres -g postgres -m 700 ${PGDATA}
+! selinuxenabled 2>/dev/null || restorecon -R /var/lib/pgsql
+runuser -l postgres -c 'initdb --pgdata=${PGDATA} --auth-local=peer --auth-host=scram-sha-256'
+${LISTEN_EVERYWHERE} >>${PGDATA}/postgresql.conf`,
+          },
+    user: 'postgres',
+    selinux: { '/var/lib/pgsql': 'postgresql_db_t' },
+    ports: ['5432'],
+    access: 'clients',
+    listenSetting: 'listen_addresses',
+    loopbackDefault: (context) => {
+      if (!isDebian(context)) return undefined;
+      const folder = `/etc/postgresql/${clusterPath(context)}`;
+      return {
+        isLocal: String.raw`{ ! grep -rqsP --include='*.conf' "^\s*listen_addresses\b(?!\s*=?\s*'localhost')" ${folder}; }`,
+        change: `keep_old ${folder}/postgresql.conf\n${LISTEN_EVERYWHERE} >>${folder}/postgresql.conf`,
+      };
+    },
+    manualSetup: 'Allow the clients of PostgreSQL in `pg_hba.conf`. Debian and Ubuntu have one on each host.',
+  },
+  dovecot: {
+    name: 'Dovecot',
+    software: 'Dovecot',
+    pattern: /dovecot/i,
+    hint: 'The Dovecot IMAP server. Drop it onto a server, or onto the mount that will store the mail.',
+    icon: 'imap',
+    layer: 'imap',
+    dataPath: { inMount: 'mail', local: '/var/mail' },
+    data: 'mailbox',
+    packages: byFamily(['dovecot-imapd'], ['dovecot']),
+    unit: 'dovecot',
+    companions: ['dovecot.socket'],
+    user: 'root',
+    ports: ['143', '993'],
+    listenSetting: 'the listen setting',
+    manualSetup:
+      'Set the mail location of Dovecot to a path in its data directory. Mail in other places does not fail over.',
+  },
+  samba: {
+    name: 'Samba',
+    software: 'Samba',
+    pattern: /samba|\bsmbd?\b/i,
+    hint: 'An SMB file server. Drop it onto the mount that will store the shares.',
+    icon: 'service',
+    layer: 'other',
+    dataPath: { inMount: 'samba', local: '/var/lib/samba' },
+    data: 'files',
+    packages: ['samba'],
+    unit: byFamily('smbd', 'smb'),
+    companions: byFamily(['nmbd'], ['nmb']),
+    directories: ['/var/lib/samba'],
+    user: 'root',
+    ports: ['445'],
+    listenSetting: 'the interfaces setting',
+    manualSetup:
+      'Define the Samba shares on the mount of its data directory, and set the same `netbios name` on all hosts.',
+  },
+  nginx: {
+    name: 'nginx',
+    software: 'nginx',
+    pattern: /nginx/i,
+    hint: 'A web server or reverse proxy. Drop it onto a server or a mount.',
+    icon: 'web',
+    layer: 'web',
+    dataPath: { inMount: 'nginx', local: '' },
+    data: 'optional',
+    packages: ['nginx'],
+    unit: 'nginx',
+    user: byFamily('www-data', 'nginx'),
+    ports: ['80', '443'],
+    listenSetting: 'the listen directives',
+    manualSetup: 'Set the `root` of each nginx site that fails over to a path in its data directory.',
+  },
+  haproxy: {
+    name: 'HAProxy',
+    software: 'HAProxy',
+    pattern: /haproxy/i,
+    hint: 'A load balancer. It needs no storage. Drop it onto a server.',
+    icon: 'service',
+    layer: 'other',
+    dataPath: { inMount: 'haproxy', local: '' },
+    data: 'optional',
+    packages: ['haproxy'],
+    unit: 'haproxy',
+    user: 'haproxy',
+    ports: [],
+    listenSetting: 'the bind lines',
+  },
+  guest: {
+    name: 'Virtual machine',
+    software: 'libvirt guest',
+    hint: 'A KVM guest that the cluster starts through libvirt. Drop it onto the mount that will store its disk images.',
+    icon: 'hypervisor',
+    layer: 'other',
+    dataPath: { inMount: 'images', local: '' },
+    data: 'optional',
+    isIndividual: true,
+    instance: {
+      initial: (_system, serviceName) => slugOf(serviceName),
+      grammar: 'letters, digits and _ . -, starting with a letter or digit',
+      isValid: (text) => /^[A-Za-z0-9][\w.-]{0,79}$/.test(text),
+    },
+    packages: byFamily(
+      ['libvirt-daemon-system', 'libvirt-clients', 'qemu-system-x86'],
+      ['libvirt', 'qemu-kvm'],
+      ['libvirt', 'qemu-x86'],
+    ),
+    agent: 'ocf:heartbeat:VirtualDomain',
+    parameters: ({ instance }) => ({ config: `/etc/libvirt/qemu/${instance}.xml`, hypervisor: 'qemu:///system' }),
+    operations: [
+      { name: 'migrate_to', interval: '0s', timeout: '300s' },
+      { name: 'migrate_from', interval: '0s', timeout: '60s' },
+    ],
+    requiredFile: { parameter: 'config', what: 'domain XML' },
+    user: 'root',
+    ports: [],
+    manualSetup: 'Copy the disk images of each guest to its data directory, and disable its autostart in libvirt.',
+  },
+  custom: {
+    name: 'Custom service',
+    software: 'any unit or agent',
+    hint: 'Any systemd unit or OCF resource agent. Drop it onto a server or a mount.',
+    icon: 'service',
+    layer: 'other',
+    dataPath: { inMount: 'data', local: '' },
+    data: 'optional',
+    isIndividual: true,
+    packages: [],
+    user: 'root',
+    ports: [],
+  },
+} satisfies Record<string, ServicePreset>;
+
+/** The key of a preset, as a design stores it. */
+export type Role = keyof typeof PRESETS;
+
+export const SERVICE_PRESETS: Readonly<Record<Role, ServicePreset>> = PRESETS;
+
+/** In the order of the palette. */
+export const SERVICE_ROLES = Object.keys(PRESETS) as [Role, ...Role[]];
+
+export function presetOf({ role }: { readonly role: Role }): ServicePreset {
+  return SERVICE_PRESETS[role];
+}

@@ -1,0 +1,61 @@
+import type { TargetOs } from '../../../core/model/design.ts';
+import { isPlainPath } from '../../../core/model/isPlainPath.ts';
+import type { Service } from './elements/index.ts';
+import { isAgentName, isPackageName, isUnitName, isUserName, parsePorts } from './serviceFormats.ts';
+import { presetOf } from './servicePresets.ts';
+import { workloadOf } from './workload.ts';
+
+/** A text of a service that is written to files and scripts without quotes. */
+export interface ServiceText {
+  readonly field: 'instanceName' | 'unit' | 'agent' | 'packages' | 'directories' | 'user' | 'ports';
+  readonly text: string;
+  readonly what: string;
+  readonly grammar: string;
+  readonly isGood: (text: string) => boolean;
+}
+
+/** The texts that the rules and the generator check. A service with neither a unit nor an agent has an empty unit. */
+export function serviceTexts(service: Service, targetOs: TargetOs): readonly ServiceText[] {
+  const { instance } = presetOf(service);
+  const { unit, agent } = workloadOf(service, targetOs);
+  const hasInstance = workloadOf({ role: service.role }, targetOs).instance !== '';
+  const settings: readonly Setting[] = [
+    ...(instance && hasInstance
+      ? [{ field: 'instanceName', what: 'instance name', grammar: instance.grammar, isGood: instance.isValid } as const]
+      : []),
+    ...SETTINGS,
+  ];
+  const values = { ...service, unit: (unit ?? agent) === undefined ? '' : service.unit };
+  return settings.flatMap((setting) => [values[setting.field] ?? []].flat().map((text) => ({ ...setting, text })));
+}
+
+type Setting = Omit<ServiceText, 'text'>;
+
+const SETTINGS: readonly Setting[] = [
+  {
+    field: 'unit',
+    what: 'systemd unit',
+    grammar: 'a service name of letters, digits and _ . -, optionally followed by @ and an instance',
+    isGood: isUnitName,
+  },
+  { field: 'agent', what: 'OCF agent', grammar: 'ocf:PROVIDER:NAME, such as ocf:heartbeat:pgsql', isGood: isAgentName },
+  { field: 'packages', what: 'package', grammar: 'letters, digits and _ . + -', isGood: isPackageName },
+  {
+    field: 'directories',
+    what: 'moved directory',
+    grammar: 'an absolute path other than / that contains only letters, digits and _ . , : = + @ % -',
+    isGood: (text) => text !== '/' && isPlainPath(text),
+  },
+  {
+    field: 'user',
+    what: 'data owner',
+    grammar: 'a user name of at most 32 letters, digits and _ . -',
+    isGood: isUserName,
+  },
+  {
+    field: 'ports',
+    what: 'port',
+    grammar: '5432, 53/udp or 8000-8010',
+    isGood: (text) => parsePorts(text) !== undefined,
+  },
+];

@@ -1,0 +1,92 @@
+import type { TargetOs } from '../../../core/model/design.ts';
+import { optionsByName, type Option } from '../../../core/model/optionList.ts';
+import { slugOf } from '../../../core/model/slug.ts';
+import type { ManagedResource } from '../../../core/resources/managedResource.ts';
+import type { LoopbackDefault, PresetContext, Varying } from './servicePreset.ts';
+import { presetOf, type Role } from './servicePresets.ts';
+import { TARGET_SYSTEMS } from './targetSystems.ts';
+
+/** The fields of a service that determine what runs. Each optional one overrides the preset. */
+export interface ServiceProgram {
+  readonly role: Role;
+  readonly name?: string;
+  readonly instanceName?: string | undefined;
+  readonly unit?: string | undefined;
+  readonly agent?: string | undefined;
+  readonly parameters?: readonly Option[] | undefined;
+  readonly packages?: readonly string[] | undefined;
+  readonly directories?: readonly string[] | undefined;
+  readonly user?: string | undefined;
+  readonly ports?: readonly string[] | undefined;
+}
+
+/** The preset of a service for one target system, with the overrides of the service. */
+export interface Workload {
+  /** Identifies it in the runbook: its unit, or a word made from its name. */
+  readonly label: string;
+  /** Empty for software without instances. */
+  readonly instance: string;
+  /** The unit that starts it at boot. It is disabled if the cluster runs the service, even through an OCF agent. */
+  readonly unit: string | undefined;
+  /** The unit that runs the process. */
+  readonly daemon: string | undefined;
+  readonly companions: readonly string[];
+  /** The OCF agent that runs it instead of the unit: "ocf:heartbeat:pgsql". */
+  readonly agent: string | undefined;
+  readonly parameters: Readonly<Record<string, string>>;
+  readonly packages: readonly string[];
+  readonly directories: readonly string[];
+  readonly configuredDirectories: string | undefined;
+  readonly initialize: { readonly marker: string; readonly run: string } | undefined;
+  readonly user: string;
+  /** Ports and ranges, TCP unless they end with "/udp". */
+  readonly ports: readonly string[];
+  readonly loopbackDefault: LoopbackDefault | undefined;
+}
+
+export function workloadOf(service: ServiceProgram, targetOs: TargetOs): Workload {
+  const preset = presetOf(service);
+  const system = TARGET_SYSTEMS[targetOs];
+  const initial = preset.instance?.initial(system, service.name ?? preset.name) ?? '';
+  const context: PresetContext = { system, instance: initial && (service.instanceName ?? initial) };
+  const resolve = <T>(value: Varying<T>): T =>
+    typeof value === 'function' ? (value as (context: PresetContext) => T)(context) : value;
+  const packaged = resolve(preset.unit);
+  const packagedDaemon = resolve(preset.daemon) ?? packaged;
+  // Entering either of the preset's own units changes nothing. Another unit has its own configuration.
+  const isPackaged = service.unit === undefined || [packaged, packagedDaemon].includes(service.unit);
+  const unit = isPackaged ? packaged : service.unit;
+  const agent = service.agent ?? (service.unit === undefined ? preset.agent : undefined);
+  const hasPackagedData = isPackaged && service.directories === undefined;
+  return {
+    label: unit ?? `${service.role}-${context.instance || slugOf(service.name ?? preset.name)}`,
+    instance: context.instance,
+    unit,
+    daemon: isPackaged ? packagedDaemon : unit,
+    companions: (isPackaged && resolve(preset.companions)) || [],
+    agent,
+    parameters:
+      agent === undefined
+        ? {}
+        : { ...(agent === preset.agent ? resolve(preset.parameters) : {}), ...optionsByName(service.parameters) },
+    packages: service.packages ?? resolve(preset.packages),
+    directories: [...new Set(service.directories ?? resolve(preset.directories))],
+    configuredDirectories: hasPackagedData ? resolve(preset.configuredDirectories) : undefined,
+    initialize: hasPackagedData ? resolve(preset.initialize) : undefined,
+    user: service.user ?? resolve(preset.user),
+    ports: service.ports ?? preset.ports,
+    loopbackDefault: isPackaged ? resolve(preset.loopbackDefault) : undefined,
+  };
+}
+
+/** What the cluster manager starts. */
+export function resourceAgentOf({ agent, daemon, label }: Workload): ManagedResource['agent'] {
+  if (agent === undefined) return { standard: 'systemd', type: daemon ?? label };
+  const [, provider = '', type = ''] = agent.split(':');
+  return { standard: 'ocf', provider, type };
+}
+
+/** True if the service has no data directory and needs none. */
+export function isStateless(service: { readonly role: Role; readonly dataPath: string }): boolean {
+  return service.dataPath === '' && presetOf(service).data === 'optional';
+}

@@ -1,0 +1,20 @@
+import { managerOn } from '../../../../core/resources/managerOn.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
+import { defineRule } from '../../../../core/rules/rule.ts';
+import { Service } from '../../model/elements/index.ts';
+import { workloadOf } from '../../model/workload.ts';
+
+export const rule = defineRule({
+  id: 'common/agent-without-cluster',
+  title: 'OCF agent without a cluster',
+  severity: 'warning',
+  remedy: 'Add the server to a cluster, or run the service as a systemd unit.',
+  sources: [{ title: 'Pacemaker Explained, resource standards' }],
+  appliesTo: [Service],
+  check(service, { index, managers }) {
+    const { agent } = workloadOf(service, index.design.targetOs);
+    if (agent === undefined || managerOn(service.serverId, managers)) return [];
+    const message = `${service.name} runs through an OCF agent, but ${formatName(index, service.serverId)} is not in a cluster, so nothing starts it.`;
+    return [{ message, related: [service.serverId] }];
+  },
+});

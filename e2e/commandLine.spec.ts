@@ -14,6 +14,7 @@ const GALLERY = [
   'san-fabrics',
   'groupware',
   'postgresql-drbd',
+  'san-guests',
 ];
 
 let folder = '';

@@ -4,6 +4,8 @@ import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
 import { openLab, until, type Lab, type Outcome } from '../lab/lab.ts';
 import { drbdHaLvmDesign, drbdSharedGfs2Design } from '../support/sharedVolumeDesigns.ts';
+import { change, extend } from '../rules/designs.ts';
+import { twoVolumesOnDrbd } from '../variants/volumeVariants.ts';
 import { hasTools } from './hasTools.ts';
 
 /** Tells that the resource is primary or not, as the file /run/role says. */
@@ -113,3 +115,26 @@ describe.skipIf(!hasTools('vgcreate', 'lvmlockd', 'losetup', 'unshare'))('a shar
     expect((await ground.run('lvmlockctl --info')).output).toMatch(LOCKSPACE);
   });
 });
+
+test.skipIf(!hasTools('vgcreate', 'losetup', 'unshare'))(
+  'logical volumes get their sizes, or equal shares of the rest',
+  async () => {
+    const design = change(
+      extend(twoVolumesOnDrbd, (build) => void build.filesystem('archive', 'xfs')),
+      {
+        'filesystem-projects': { size: 10 * 1024 ** 2 },
+        'filesystem-archive': { backingId: 'drbd-kolab-volume-0', logicalVolume: 'archive' },
+      },
+    )();
+    const ground = await play(design, '/dev/vg0/kolab', ['prepare-kolab-0.sh']);
+    try {
+      expect(await ground.run(`echo Primary >/run/role; ${INSTALL}; bash /bundle/prepare-kolab-0.sh`)).toMatchObject({
+        code: 0,
+      });
+      const { output } = await ground.run(quietly('lvs --noheadings --units m -o lv_name,lv_size vg_shares'));
+      expect(output).toBe('archive 24.00m\ndata 24.00m\nprojects 12.00m\n');
+    } finally {
+      await ground.leave();
+    }
+  },
+);

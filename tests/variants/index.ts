@@ -11,6 +11,7 @@ import { reactorVariants } from './reactorVariants.ts';
 import { sanVariants } from './sanVariants.ts';
 import { sharedVolumeVariants } from './sharedVolumeVariants.ts';
 import type { Variant } from './variant.ts';
+import { volumeVariants } from './volumeVariants.ts';
 import { workloadVariants } from './workloadVariants.ts';
 
 const templates: readonly Variant[] = engine.templates.map(({ id, title }) => ({
@@ -38,5 +39,6 @@ export const variants: readonly Variant[] = [
   ...fencingVariants,
   ...mixedVariants,
   ...workloadVariants,
+  ...volumeVariants,
   ...examples,
 ];

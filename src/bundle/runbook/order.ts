@@ -93,6 +93,7 @@ const STAGES = {
   ],
   cluster: [
     'authkeys',
+    'migration-login',
     'join-volume-group',
     'qdevice-certificates',
     'sbd-unit',

@@ -74,6 +74,8 @@ export interface ManagedResource {
   readonly title: string;
   /** Only of what replicates data: what managers go by that leave the decision to the data. */
   readonly ownQuorum?: OwnQuorum;
+  /** Whether a planned move is a live migration instead of a stop and a start. */
+  readonly allowsMigration?: true;
   /** Seconds after which a failure on a server is forgotten, and it is tried there again. Absent: never. */
   readonly failureTimeout?: number;
   /** Meta attributes that the user entered. They are written to the configuration, but not simulated. */

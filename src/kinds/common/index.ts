@@ -82,14 +82,16 @@ export { presetOf } from './model/servicePresets.ts';
 export { isMapName } from './model/isMapName.ts';
 export { uniqueNames } from './model/uniqueNames.ts';
 export { activationNeeds, manageVolumeGroup, offerThroughGroup } from './simulation/manageVolumeGroup.ts';
-export { logicalVolume, needsDlm, sharersOfVolumeGroup, volumeGroupOn, volumeGroupUse } from './model/volumeGroups.ts';
+export { logicalDeviceOf, logicalVolumePath, logicalVolumesOn } from './model/logicalVolumes.ts';
+export { rawUsersOf, storageUsersOf } from './model/rawVolumes.ts';
+export { dlmUsers, sharersOfVolumeGroup, volumeGroupOn, volumeGroupUse } from './model/volumeGroups.ts';
 export {
   groupGuards,
   hasDevicesFile,
   joinGroup,
   makeGroup,
+  newVolumeGroup,
   prepareHead,
-  type NewVolumeGroup,
   type PreparedDevice,
 } from './generate/config/groupScripts.ts';
 export { actionOf, MAX_TARGETS } from './edits/actions.ts';

@@ -5,6 +5,7 @@ import { haNfs } from './haNfs.ts';
 import { postgresql } from './postgresql.ts';
 import { quorumThreeNodes } from './quorumThreeNodes.ts';
 import { sanFabrics } from './sanFabrics.ts';
+import { sanGuests } from './sanGuests.ts';
 import { twoSites } from './twoSites.ts';
 
 /** Larger deployments as they stand in production, fetched by the page only when somebody looks at them. */
@@ -16,4 +17,5 @@ export const productionExamples: readonly Template[] = [
   sanFabrics,
   groupware,
   postgresql,
+  sanGuests,
 ];

@@ -54,6 +54,12 @@ export const about = {
     summary: 'An active/passive pair with synchronous replication. Clients connect to a virtual IP address.',
     servers: 2,
   },
+  sanGuests: {
+    id: 'san-guests',
+    title: 'Virtual machines on a SAN',
+    summary: 'Three KVM hosts share a volume group on a LUN. Each guest has a raw logical volume and can migrate live.',
+    servers: 3,
+  },
 } as const satisfies Record<string, ExampleInfo>;
 
 /** The same as a list. */

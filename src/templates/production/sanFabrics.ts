@@ -1,8 +1,9 @@
 import type { ElementId } from '../../core/model/element.ts';
 import { FenceDevice } from '../../kinds/cluster/index.ts';
 import type { Template } from '../template.ts';
-import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../../kinds/san/index.ts';
-import { TIB, type Builder } from '../builder.ts';
+import { Lun } from '../../kinds/san/index.ts';
+import { TIB } from '../builder.ts';
+import { addFabrics } from './addFabrics.ts';
 import { about } from './info.ts';
 import { ALL_BUT_STORAGE } from './layers.ts';
 
@@ -27,7 +28,7 @@ export const sanFabrics: Template = {
       serverIds: servers,
       ringNetworkIds: [ring, client],
     });
-    const { arrayId, initiatorIds } = layFabrics(builder, servers);
+    const { arrayId, initiatorIds } = addFabrics(builder, servers);
     const lun = (number: number, alias: string, size: number, volumeGroup: string): ElementId =>
       builder.add(Lun, `lun-${alias}`, `LUN ${alias}`, {
         arrayId,
@@ -67,43 +68,3 @@ export const sanFabrics: Template = {
     builder.service('database', '/srv/database/mysql', databaseHosts);
   },
 };
-
-/** An array with two controllers, a port of each in either fabric; gives the initiators of the servers. */
-function layFabrics(
-  builder: Builder,
-  servers: readonly ElementId[],
-): { arrayId: ElementId; initiatorIds: ElementId[] } {
-  const arrayId = builder.add(SanArray, 'san-array', 'SAN Array', {
-    transport: 'fc',
-    targetName: '',
-    failoverSeconds: 30,
-  });
-  const fabrics = ['a', 'b'].map((letter, fabric) => ({
-    letter,
-    switchId: builder.add(SanSwitch, `san-switch-${letter}`, `Switch ${letter.toUpperCase()}`, {
-      zoning: 'single-initiator',
-    }),
-    controllers: [1, 2].map((number) =>
-      builder.add(
-        SanController,
-        `san-controller-${number}${letter}`,
-        `Controller ${number}, port ${letter.toUpperCase()}`,
-        {
-          arrayId,
-          port: `50:06:01:60:3b:a0:${number}${fabric}:01`,
-        },
-      ),
-    ),
-  }));
-  const initiatorIds = servers.flatMap((serverId, at) =>
-    fabrics.map(({ letter, switchId, controllers }, fabric) => {
-      controllers.forEach((controllerId, port) => {
-        const name = `Path ${at + 1}${letter.toUpperCase()}${port + 1}`;
-        builder.add(SanPath, `san-path-${at + 1}${letter}${port + 1}`, name, { serverId, switchId, controllerId });
-      });
-      const wwn = `21:00:00:24:ff:4a:1${at + 1}:0${fabric + 1}`;
-      return builder.add(Initiator, `san-initiator-${at + 1}${letter}`, wwn, { serverId, wwn, switchId });
-    }),
-  );
-  return { arrayId, initiatorIds };
-}

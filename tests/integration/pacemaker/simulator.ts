@@ -21,6 +21,8 @@ export interface Simulator {
   failStop(scores: Scores, resource: string, host: string): void;
   /** The host comes back. */
   start(host: string): Roles;
+  /** Puts the host in standby, and returns the resources that are migrated live. */
+  standby(host: string): readonly string[];
   /** The partition of the cluster manager gains or loses quorum. */
   setQuorum(quorate: boolean): void;
   /** Hosts that were fenced by the last `crash`. */
@@ -61,6 +63,12 @@ export function openSimulator(cibPath: string, hosts: Readonly<Record<string, st
     },
     crash: (host) => run('-f', host),
     start: (host) => run('-u', host),
+    standby: (host) => {
+      const attributes = `<instance_attributes id="standby-${host}"><nvpair id="standby-${host}-on" name="standby" value="on"/></instance_attributes>`;
+      cib = cib.replace(new RegExp(`(<node [^>]*uname="${host}"[^>]*?)/>`), `$1>${attributes}</node>`);
+      run();
+      return [...report.matchAll(/<rsc_action resource="([^"]+)" op="migrate_to"/g)].map(([, id]) => id ?? '');
+    },
     setQuorum: (quorate) => {
       cib = cib.replace(/have-quorum="[01]"/, `have-quorum="${quorate ? '1' : '0'}"`);
     },

@@ -4,12 +4,11 @@ import type { PathContext } from '../../../core/storage/offer.ts';
 import {
   candidateServersOf,
   DLM_ID,
+  dlmUsers,
   FloatingAddress,
   GROUP_RANK,
   groupOf,
   groupServices,
-  Mount,
-  needsDlm,
   Network,
   uniqueNames,
 } from '../../common/index.ts';
@@ -22,8 +21,8 @@ export function managed(index: DesignIndex, _paths: PathContext): readonly Manag
 
 /** Lock manager on every server that mounts a cluster filesystem or shares a volume group (Clusters from Scratch, active/active). */
 function manageLocks(index: DesignIndex): readonly ManagedResource[] {
-  const mounts = index.all(Mount).filter((mount) => needsDlm(mount, index));
-  if (mounts.length === 0) return [];
+  const users = dlmUsers(index);
+  if (users.length === 0) return [];
   return [
     {
       id: DLM_ID,
@@ -35,10 +34,10 @@ function manageLocks(index: DesignIndex): readonly ManagedResource[] {
         { name: 'monitor', interval: '60s', timeout: '60s', onFail: 'fence' },
       ],
       form: { type: 'clone', interleave: true },
-      serverIds: [...new Set(mounts.flatMap((mount) => candidateServersOf(mount)))],
+      serverIds: [...new Set(users.flatMap(candidateServersOf))],
       prefersFirst: false,
       needs: [],
-      elementIds: mounts.map((mount) => mount.id),
+      elementIds: users.map(({ id }) => id),
       title: 'The lock manager (DLM)',
     },
   ];

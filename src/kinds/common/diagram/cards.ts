@@ -15,6 +15,8 @@ import {
   Site,
 } from '../model/elements/index.ts';
 import { dependentsOf } from '../model/failureDomains.ts';
+import { logicalVolumesOn } from '../model/logicalVolumes.ts';
+import { migratesLive, rawStorageOf } from '../model/rawVolumes.ts';
 import { presetOf } from '../model/servicePresets.ts';
 import { currentHost } from '../simulation/currentHost.ts';
 import { DOMAIN_WORDS } from './drawFailureDomains.ts';
@@ -146,22 +148,43 @@ function serviceParts(service: Service, context: DrawContext): CardDiagramPart[]
   const { serverId } = currentHost(service, context);
   const { id: elementId, name: label } = service;
   const layer = `service-${presetOf(service).layer}`;
+  const details = [
+    ...rawStorageOf(service).flatMap((id) => volumeDetails(id, elementId, context)),
+    ...(migratesLive(service) ? ['live migration'] : []),
+  ];
   const rows = floatingRows(
-    { elementId, section: 'service', icon: 'service', label, details: [], layer },
+    { elementId, section: 'service', icon: 'service', label, details, layer },
     serverId,
     candidateServersOf(service),
   );
   const mount = dataMountOf(service, serverId, context.index);
-  if (!mount) return rows;
+  const raw = rawStorageOf(service).map((to): CardDiagramPart => ({
+    part: 'link',
+    elementId,
+    key: to,
+    from: elementId,
+    to,
+    serverId,
+    meaning: 'use',
+    heads: 'forward',
+    label: [],
+    layer,
+  }));
+  if (!mount) return [...rows, ...raw];
   const ends = { from: elementId, to: mount.id, serverId };
-  return [...rows, { part: 'link', elementId, ...ends, meaning: 'use', heads: 'forward', label: [], layer }];
+  return [...rows, ...raw, { part: 'link', elementId, ...ends, meaning: 'use', heads: 'forward', label: [], layer }];
 }
 
 function mountParts(mount: Mount, context: DrawContext): CardDiagramPart[] {
   const { serverId } = currentHost(mount, context);
   const { id: elementId, name, path, sourceId } = mount;
   const filesystem = context.index.find(Filesystem, sourceId);
-  const details = [...(path === name ? [] : [path]), ...(filesystem ? [FILESYSTEM_NAMES[filesystem.fsType]] : [])];
+  const details = [
+    ...(path === name ? [] : [path]),
+    ...(filesystem
+      ? [FILESYSTEM_NAMES[filesystem.fsType], ...volumeDetails(filesystem.backingId, filesystem.id, context)]
+      : []),
+  ];
   const row = { elementId, section: 'mount', icon: 'mount', label: name, details, usedAs: path } as const;
   const rows = floatingRows({ ...row, layer: 'mounts' }, serverId, candidateServersOf(mount));
   if (sourceId === undefined) return rows;
@@ -170,6 +193,14 @@ function mountParts(mount: Mount, context: DrawContext): CardDiagramPart[] {
     ...rows,
     { part: 'link', elementId, ...ends, meaning: 'use', heads: 'forward', label: [path], layer: 'mounts' },
   ];
+}
+
+/** The logical volumes of a filesystem or service, if their group has several. */
+function volumeDetails(storageId: ElementId, ownerId: ElementId, { index }: DrawContext): string[] {
+  const volumes = logicalVolumesOn(storageId, index);
+  return volumes.length < 2
+    ? []
+    : volumes.filter((volume) => volume.ownerId === ownerId).map(({ name }) => `LV ${name}`);
 }
 
 const FILESYSTEM_NAMES: Readonly<Record<Filesystem['fsType'], string>> = {

@@ -2,6 +2,7 @@ import type { DiagramLayer, DiagramPart } from '../../../diagram/model/diagram.t
 import type { DrawContext } from '../../contract/kind.ts';
 import { dataMountOf } from '../model/dataMount.ts';
 import { Service } from '../model/elements/index.ts';
+import { rawStorageOf } from '../model/rawVolumes.ts';
 import { presetOf } from '../model/servicePresets.ts';
 import { currentHost } from '../simulation/currentHost.ts';
 import { hasStorage } from '../simulation/standby.ts';
@@ -73,5 +74,16 @@ function drawService(service: Service, context: DrawContext): DiagramPart[] {
       meaning: 'use',
       layer,
     },
+    ...rawStorageOf(service).map((to): DiagramPart => ({
+      part: 'arrow',
+      elementId: service.id,
+      key: to,
+      from: service.id,
+      to,
+      serverId,
+      heads: 'forward',
+      meaning: 'use',
+      layer,
+    })),
   ];
 }

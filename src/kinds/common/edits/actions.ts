@@ -9,6 +9,7 @@ import { dropNew, mountDisk } from './dropNew.ts';
 import { domainActions } from './failureDomains.ts';
 import { formatActions } from './formatActions.ts';
 import { SERVICE_ITEMS } from './palette.ts';
+import { volumeActions } from './volumeActions.ts';
 
 /** The longest list of servers or places that a menu offers; "Link to…" and "Move to…" list them all. */
 export const MAX_TARGETS = 8;
@@ -20,7 +21,11 @@ export function actionOf(id: string, verdict: Verdict | undefined, label?: strin
 
 /** What can be done with places, servers, disks, mounts and services, besides renaming and deleting. */
 export function actions(element: ElementBase, context: EditContext): readonly Action[] {
-  return [...ownActions(element, context), ...domainActions(element, context, MAX_TARGETS)];
+  return [
+    ...ownActions(element, context),
+    ...volumeActions(element, context),
+    ...domainActions(element, context, MAX_TARGETS),
+  ];
 }
 
 function ownActions(element: ElementBase, context: EditContext): readonly Action[] {

@@ -4,6 +4,7 @@ import { printSize } from '../../../core/model/size.ts';
 import type { CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
 import { Disk, FailureDomain, Filesystem, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
 import { dependentsOf } from '../model/failureDomains.ts';
+import { rawStorageOf } from '../model/rawVolumes.ts';
 import { presetOf } from '../model/servicePresets.ts';
 
 /** Sites, failure domains and networks as the canvas shows them. */
@@ -59,7 +60,7 @@ export function canvas(index: DesignIndex): readonly CanvasPart[] {
       .all(Filesystem)
       .map((filesystem): CanvasPart => ({ part: 'stand-in', elementId: filesystem.id, byIds: [filesystem.backingId] })),
     ...index.all(Mount).flatMap((mount) => mountParts(index, mount)),
-    ...index.all(Service).map((service) => leaf(service, presetOf(service).icon, service.dataPath)),
+    ...index.all(Service).flatMap(serviceParts),
   ];
 }
 
@@ -69,6 +70,22 @@ function leaf(
   detail: string,
 ): CanvasPart {
   return { part: 'box', elementId: element.id, form: 'leaf', insideIds: [element.serverId], icon, detail };
+}
+
+function serviceParts(service: Service): CanvasPart[] {
+  const { id } = service;
+  return [
+    leaf(service, presetOf(service).icon, service.dataPath),
+    ...rawStorageOf(service).map((toId): CanvasPart => ({
+      part: 'line',
+      elementId: id,
+      key: toId,
+      fromId: id,
+      toId,
+      heads: 'none',
+      meaning: 'use',
+    })),
+  ];
 }
 
 function mountParts(index: DesignIndex, mount: Mount): CanvasPart[] {

@@ -10,6 +10,7 @@ import { moveDomain } from './failureDomains.ts';
 import { addMountStandby, formatWith } from './mounts.ts';
 import { assignAddress, hasAddress, spareAddress } from './networks.ts';
 import { refuseSecondService } from './refuseSecondService.ts';
+import { linkRawVolume } from './volumeActions.ts';
 
 /** What linking two elements makes, whichever end the link was begun at; undefined where another kind may know. */
 export function connectPair(a: ElementBase, b: ElementBase, context: EditContext): Verdict | undefined {
@@ -22,6 +23,7 @@ function connectOneWay(from: ElementBase, to: ElementBase, context: EditContext)
   if (isA(Service, from) && isA(Server, to))
     return addServiceStandby(from, to, context) ?? dropMoved(from, to, context);
   if (isA(Service, from) && isA(Mount, to)) return dropMoved(from, to, context);
+  if (isA(Service, from)) return linkRawVolume(from, to, context);
   if (isA(Mount, from) && isA(Disk, to)) return mountSource(from, to, context);
   if (isA(Mount, from) && isA(Filesystem, to)) return linkSource(from, to, context);
   if (isA(Mount, from) && isA(Server, to)) return letMove(from, to, context);

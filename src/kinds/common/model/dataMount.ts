@@ -67,7 +67,7 @@ export function isDlmMount(mount: Mount, index: DesignIndex): boolean {
   return isA(Filesystem, source) && usesDlm(source);
 }
 
-/** True if the mount moves between servers. */
-export function isFloating(mount: Mount): boolean {
-  return mount.standbyIds.length > 0;
+/** True if the mount or service moves between servers. */
+export function isFloating(element: Mount | Service): boolean {
+  return element.standbyIds.length > 0;
 }

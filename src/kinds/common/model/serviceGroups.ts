@@ -1,4 +1,5 @@
 import { bySiblingOrder, type DesignIndex } from '../../../core/model/designIndex.ts';
+import { createDisjointSets } from '../../../core/model/disjointSets.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import { groupBy } from '../../../core/model/groupBy.ts';
 import { slugOf } from '../../../core/model/slug.ts';
@@ -7,8 +8,10 @@ import { perIndex } from '../../../core/rules/perIndex.ts';
 import { candidateServersOf, dataMountOf, isBelow, isClusterMount, isFloating } from './dataMount.ts';
 import { Mount, Service } from './elements/index.ts';
 import { idEnd } from './managedIds.ts';
+import { rawStorageOf, rawUsersOf } from './rawVolumes.ts';
 import { presetOf } from './servicePresets.ts';
 import { uniqueNames } from './uniqueNames.ts';
+import { movingGroupUnder, volumeGroupUse } from './volumeGroups.ts';
 import { isStateless, workloadOf } from './workload.ts';
 
 /** Mounts and services that move together: one Pacemaker group. */
@@ -77,6 +80,13 @@ function makeGrouping(index: DesignIndex): Grouping {
 
 function groupAround(mounts: readonly [Mount, ...Mount[]], name: string, index: DesignIndex): ServiceGroup {
   const placed = new Set(mounts.flatMap((mount) => servicesOn(index).get(mount.id) ?? []));
+  for (const storageId of new Set(mounts.flatMap((mount) => movingGroupUnder(mount, index) ?? []))) {
+    for (const service of rawUsersOf(index, storageId)) {
+      const isAlike = candidateServersOf(service).join(' ') === candidateServersOf(mounts[0]).join(' ');
+      const data = dataMountOf(service, service.serverId, index);
+      if (isAlike && movingGroupUnder(service, index) === storageId && !(data && isFloating(data))) placed.add(service);
+    }
+  }
   const services = [...placed].sort(bySiblingOrder);
   return { id: `g_${name}`, name, serverIds: candidateServersOf(mounts[0]), mounts, services };
 }
@@ -92,13 +102,18 @@ function groupClones(index: DesignIndex): readonly (readonly [Mount, ...Mount[]]
   return [...groupBy(mounts, (mount) => `${mount.sourceId} ${mount.path}`).values()];
 }
 
-/** Floating mounts, each with the floating mounts below its path on the same servers; outer ones first. */
+/** The floating mounts with the same servers that are nested or share a volume group; outer ones first. */
 function floatingFamilies(index: DesignIndex): readonly (readonly [Mount, ...Mount[]])[] {
   const mounts = index.all(Mount).filter(isFloating);
   return [...groupBy(mounts, (mount) => candidateServersOf(mount).join(' ')).values()]
-    .flatMap((together) => [
-      ...groupBy(together.toSorted(byPathLength), (mount) => outermost(mount, together).id).values(),
-    ])
+    .flatMap((together) => {
+      const sets = createDisjointSets();
+      for (const mount of together) {
+        sets.join(outermost(mount, together).id, mount.id);
+        sets.join(movingGroupUnder(mount, index) ?? mount.id, mount.id);
+      }
+      return [...groupBy(together.toSorted(byPathLength), ({ id }) => sets.find(id)).values()];
+    })
     .sort(([a], [b]) => bySiblingOrder(a, b));
 }
 
@@ -116,12 +131,19 @@ function outermost(mount: Mount, mounts: readonly Mount[]): Mount {
 function isManaged(service: Service, index: DesignIndex): boolean {
   const mount = dataMountOf(service, service.serverId, index);
   const { agent } = workloadOf(service, index.design.targetOs);
-  return service.standbyIds.length > 0 || agent !== undefined || (mount !== undefined && isClusterMount(mount, index));
+  const isOnManagedGroup = rawStorageOf(service).some((id) => volumeGroupUse(id, index) !== 'fixed');
+  return (
+    isFloating(service) ||
+    agent !== undefined ||
+    isOnManagedGroup ||
+    (mount !== undefined && isClusterMount(mount, index))
+  );
 }
 
 function restingKey(service: Service, index: DesignIndex): string {
-  if (isPlacedAlone(service)) return service.id;
-  return [dataOf(service, index), ...candidateServersOf(service)].join(' ');
+  const volumeGroup = movingGroupUnder(service, index);
+  if (volumeGroup === undefined && isPlacedAlone(service)) return service.id;
+  return [volumeGroup ?? dataOf(service, index), ...candidateServersOf(service)].join(' ');
 }
 
 function isPlacedAlone(service: Service): boolean {

@@ -1,14 +1,14 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import type { ElementBase, ElementId } from '../../../core/model/element.ts';
+import { isA, type ElementBase, type ElementId } from '../../../core/model/element.ts';
 import { byName } from '../../../core/rules/formatNames.ts';
 import { perIndex } from '../../../core/rules/perIndex.ts';
-import { isFloating } from './dataMount.ts';
-import { isClusterFilesystem, usesDlm } from './elements/filesystem.ts';
-import { Filesystem, type Mount } from './elements/index.ts';
-import { mountsOf } from './mountsOf.ts';
+import { isDlmMount, isFloating } from './dataMount.ts';
+import { isClusterFilesystem } from './elements/filesystem.ts';
+import { Filesystem, Mount, Service } from './elements/index.ts';
+import { migratesLive, rawStorageOf, rawUsersOf, storageUsersOf } from './rawVolumes.ts';
 
 /**
- * How servers use the one logical volume of a group: `shared` by several at once under locks (lvmlockd(8)), `by-turns`
+ * How servers use the logical volumes of a group: `shared` by several at once under locks (lvmlockd(8)), `by-turns`
  * where the cluster manager activates it on one after the other (lvmsystemid(7)), `fixed` where LVM itself activates it on
  * the server that owns it.
  */
@@ -22,22 +22,29 @@ export function volumeGroupOn(storage: ElementBase | undefined): string {
 /** How servers use the volume group on a piece of storage. */
 export function volumeGroupUse(storageId: ElementId, index: DesignIndex): VolumeGroupUse {
   if (index.by(Filesystem, 'backingId', storageId).some(isClusterFilesystem)) return 'shared';
-  return mountsOf(index, storageId).some(isFloating) ? 'by-turns' : 'fixed';
+  if (rawUsersOf(index, storageId).some(migratesLive)) return 'shared';
+  return storageUsersOf(index, storageId).some(isFloating) ? 'by-turns' : 'fixed';
 }
 
-/** The path of the one logical volume in a group. */
-export function logicalVolume(volumeGroup: string): string {
-  return `/dev/${volumeGroup}/${LOGICAL_VOLUME}`;
+/** The mounts and services that need the cluster's lock manager on their servers, for a filesystem or a shared volume group. */
+export function dlmUsers(index: DesignIndex): readonly (Mount | Service)[] {
+  const inSharedGroups = new Set(
+    groupedStorage(index).flatMap(({ id }) =>
+      volumeGroupUse(id, index) === 'shared' ? storageUsersOf(index, id) : [],
+    ),
+  );
+  return [
+    ...index.all(Mount).filter((mount) => isDlmMount(mount, index) || inSharedGroups.has(mount)),
+    ...index.all(Service).filter((service) => inSharedGroups.has(service)),
+  ];
 }
 
-/** The name of the one logical volume in each group. */
-export const LOGICAL_VOLUME = 'data';
-
-/** True if the mount needs the lock manager of the cluster on its servers: for its filesystem, or for the group below. */
-export function needsDlm(mount: Mount, index: DesignIndex): boolean {
-  const filesystem = index.find(Filesystem, mount.sourceId);
-  if (!filesystem || !isClusterFilesystem(filesystem)) return false;
-  return usesDlm(filesystem) || volumeGroupOn(index.get(filesystem.backingId)) !== '';
+/** The block device whose volume group moves with the mount or service, if there is one. */
+export function movingGroupUnder(user: Mount | Service, index: DesignIndex): ElementId | undefined {
+  const storageIds = isA(Service, user) ? rawStorageOf(user) : [index.find(Filesystem, user.sourceId)?.backingId];
+  return storageIds.find(
+    (id) => id !== undefined && volumeGroupOn(index.get(id)) !== '' && volumeGroupUse(id, index) === 'by-turns',
+  );
 }
 
 /** All storage that carries a volume group, in sibling order. */

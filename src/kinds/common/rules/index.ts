@@ -26,6 +26,8 @@ import { rule as gfs2WithoutVolumeGroup } from './gfs2-without-volume-group/rule
 import { rule as hostNameDuplicate } from './host-name-duplicate/rule.ts';
 import { rule as hostNameMalformed } from './host-name-malformed/rule.ts';
 import { rule as ldapInstanceNameMalformed } from './ldap-instance-name-malformed/rule.ts';
+import { rule as liveMigrationImpossible } from './live-migration-impossible/rule.ts';
+import { rule as logicalVolumeMalformed } from './logical-volume-malformed/rule.ts';
 import { rule as mountHiddenByAnother } from './mount-hidden-by-another/rule.ts';
 import { rule as mountOfForeignDisk } from './mount-of-foreign-disk/rule.ts';
 import { rule as mountOfRawStorage } from './mount-of-raw-storage/rule.ts';
@@ -39,6 +41,7 @@ import { rule as oneServerOnRedundantStorage } from './one-server-on-redundant-s
 import { rule as placeInsideSmaller } from './place-inside-smaller/rule.ts';
 import { rule as placeNotTold } from './place-not-told/rule.ts';
 import { rule as quotasExceedStorage } from './quotas-exceed-storage/rule.ts';
+import { rule as rawVolumeInaccessible } from './raw-volume-inaccessible/rule.ts';
 import { rule as resourceOptionMalformed } from './resource-option-malformed/rule.ts';
 import { rule as serverInTwoEnclosures } from './server-in-two-enclosures/rule.ts';
 import { rule as serverOverloadedAfterFailover } from './server-overloaded-after-failover/rule.ts';
@@ -59,6 +62,8 @@ import { rule as subnetDuplicate } from './subnet-duplicate/rule.ts';
 import { rule as subnetMalformed } from './subnet-malformed/rule.ts';
 import { rule as tooFewInodes } from './too-few-inodes/rule.ts';
 import { rule as twoOwnersOfOneDataSet } from './two-owners-of-one-data-set/rule.ts';
+import { rule as volumeGroupTooSmall } from './volume-group-too-small/rule.ts';
+import { rule as volumeGroupUsersApart } from './volume-group-users-apart/rule.ts';
 import { rule as waiverUnused } from './waiver-unused/rule.ts';
 
 /** The rules of this kind, by id. */
@@ -90,6 +95,8 @@ export const rules: readonly Rule[] = [
   hostNameDuplicate,
   hostNameMalformed,
   ldapInstanceNameMalformed,
+  liveMigrationImpossible,
+  logicalVolumeMalformed,
   mountHiddenByAnother,
   mountOfForeignDisk,
   mountOfRawStorage,
@@ -103,6 +110,7 @@ export const rules: readonly Rule[] = [
   placeInsideSmaller,
   placeNotTold,
   quotasExceedStorage,
+  rawVolumeInaccessible,
   resourceOptionMalformed,
   serverInTwoEnclosures,
   serverOverloadedAfterFailover,
@@ -123,5 +131,7 @@ export const rules: readonly Rule[] = [
   subnetMalformed,
   tooFewInodes,
   twoOwnersOfOneDataSet,
+  volumeGroupTooSmall,
+  volumeGroupUsersApart,
   waiverUnused,
 ];

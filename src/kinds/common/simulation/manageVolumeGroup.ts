@@ -4,10 +4,11 @@ import { placementOf } from '../../../core/model/simulationState.ts';
 import type { ManagedOperation, ManagedResource } from '../../../core/resources/managedResource.ts';
 import { noOffer, type Need, type Offer, type PathContext, type StorageContext } from '../../../core/storage/offer.ts';
 import { candidateServersOf, isFloating } from '../model/dataMount.ts';
+import { logicalVolumesOn } from '../model/logicalVolumes.ts';
 import { GROUP_RANK, idEnd } from '../model/managedIds.ts';
-import { mountsOf } from '../model/mountsOf.ts';
+import { storageUsersOf } from '../model/rawVolumes.ts';
 import { groupOf } from '../model/serviceGroups.ts';
-import { groupedStorage, LOGICAL_VOLUME, volumeGroupOn, volumeGroupUse } from '../model/volumeGroups.ts';
+import { groupedStorage, volumeGroupOn, volumeGroupUse } from '../model/volumeGroups.ts';
 import { lossOf, needStorage, stuckOnLoss } from './lostStorage.ts';
 import { LVMLOCKD_ID } from './manageLvmLocks.ts';
 
@@ -45,7 +46,7 @@ export function offerThroughGroup(
 
 /**
  * The resource that activates the volume group on a piece of storage, none where LVM does it by itself: a clone with
- * shared locks for a cluster filesystem, else the first member of the group that mounts it. `below` is what the storage itself
+ * shared locks for a cluster filesystem or live migration, else the first member of the group that uses it. `below` is what the storage itself
  * needs on a server first.
  */
 export function manageVolumeGroup(
@@ -67,14 +68,16 @@ export function manageVolumeGroup(
     title: `Volume group ${name}`,
   };
   if (use === 'shared') {
-    const serverIds = [...new Set(mountsOf(index, storage.id).flatMap(candidateServersOf))];
+    const [volume, ...others] = logicalVolumesOn(storage.id, index);
+    const serverIds = [...new Set(storageUsersOf(index, storage.id).flatMap(candidateServersOf))];
     return [
       {
         ...common,
         ...needStorage(lossOn, serverIds, common.id),
         parameters: {
           activation_mode: 'shared',
-          lvname: LOGICAL_VOLUME,
+          // Without a name, the agent activates all volumes.
+          ...(volume && others.length === 0 && { lvname: volume.name }),
           vg_access_mode: 'lvmlockd',
           vgname: name,
         },
@@ -86,8 +89,8 @@ export function manageVolumeGroup(
       },
     ];
   }
-  const [mount] = mountsOf(index, storage.id).filter(isFloating);
-  const group = mount && groupOf(mount.id, index);
+  const [user] = storageUsersOf(index, storage.id).filter(isFloating);
+  const group = user && groupOf(user.id, index);
   if (!group) return [];
   return [
     {

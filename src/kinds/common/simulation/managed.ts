@@ -11,6 +11,7 @@ import { uniqueNames } from '../model/uniqueNames.ts';
 import { resourceAgentOf, workloadOf } from '../model/workload.ts';
 import { lossOf, needStorage, resetOnLoss, stuckOnLoss } from './lostStorage.ts';
 import { manageLvmLocks } from './manageLvmLocks.ts';
+import { withLiveMigration, withRawVolumes } from './withRawVolumes.ts';
 
 /** What the cluster manager has to start for the elements of this kind. */
 export function managed(index: DesignIndex, paths: PathContext): readonly ManagedResource[] {
@@ -25,11 +26,14 @@ export function managed(index: DesignIndex, paths: PathContext): readonly Manage
         ...manageMount(mount, at, group, { index, paths }),
         id: at === 0 ? `p_fs_${group.name}` : unique(`p_fs_${group.name}_${idPart(mount.path)}`),
       })),
-      ...group.services.map((service, at) => ({
-        ...manageService(service, at, group, index),
-        id: unique(`p_${serviceIdPart(service)}`),
-        ...extraOptions(service),
-      })),
+      ...group.services.map((service, at) => {
+        const resource = {
+          ...manageService(service, at, group, index),
+          id: unique(`p_${serviceIdPart(service)}`),
+          ...extraOptions(service),
+        };
+        return withLiveMigration(withRawVolumes(resource, service, paths), service);
+      }),
       ...group.services.flatMap((service, at) =>
         manageBinds(service, at, group, paths).map((bind) => ({ ...bind, id: unique(bind.id) })),
       ),

@@ -2,6 +2,7 @@ import { isA, type ElementId } from '../../../core/model/element.ts';
 import type { ViewContext } from '../../contract/kind.ts';
 import { dataMountOf } from '../model/dataMount.ts';
 import { Service, type Mount } from '../model/elements/index.ts';
+import { rawStorageOf } from '../model/rawVolumes.ts';
 import { currentHost, type Running } from './currentHost.ts';
 
 /** True if a mount or service that is on the server finds its data there: a service also needs the mount to be there. */
@@ -10,6 +11,8 @@ export function hasStorage(
   serverId: ElementId,
   context: Running & Pick<ViewContext, 'index' | 'offerOf'>,
 ): boolean {
+  const rawIds = isA(Service, element) ? rawStorageOf(element) : [];
+  if (rawIds.some((id) => context.offerOf(id, serverId).access === 'none')) return false;
   const mount = isA(Service, element) ? dataMountOf(element, serverId, context.index) : element;
   if (!mount) return true;
   const { serverId: mountedOn, runs } = currentHost(mount, context);

@@ -2,6 +2,7 @@ import { placementOf } from '../../../core/model/simulationState.ts';
 import { noOffer, type StorageLayer, type StorageLayers } from '../../../core/storage/offer.ts';
 import { isClusterFilesystem, usesDlm } from '../model/elements/filesystem.ts';
 import { Server, type Disk, type Filesystem } from '../model/elements/index.ts';
+import { logicalDeviceOf } from '../model/logicalVolumes.ts';
 import { DLM_ID } from '../model/managedIds.ts';
 
 /** A disk belongs to one server: that server may read and write it while both work. */
@@ -36,7 +37,8 @@ const filesystemLayer: StorageLayer<Filesystem> = {
   },
   systemPath: (filesystem, serverId, paths) => {
     const below = paths.systemPath(filesystem.backingId, serverId);
-    return below && { ...below, fstype: filesystem.fsType };
+    const device = logicalDeviceOf(filesystem.backingId, { ownerId: filesystem.id }, paths.index);
+    return below && { ...below, device: device ?? below.device, fstype: filesystem.fsType };
   },
   reaches: (filesystem, paths) => paths.reaches(filesystem.backingId),
   size: (filesystem, paths) => filesystem.size ?? paths.sizeOf(filesystem.backingId),

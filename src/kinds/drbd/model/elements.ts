@@ -108,7 +108,7 @@ export const Volume = defineElement(
     }),
     volumeGroup: field(z.string().max(100).optional(), {
       label: 'Volume group',
-      help: 'An LVM volume group on the device, shared by both primaries with GFS2 or OCFS2. Default: none; the filesystem is created directly on the device.',
+      help: 'An LVM volume group on the device, with a logical volume for each filesystem and raw volume. Default: none; the filesystem is created directly on the device.',
       source: "DRBD user's guide, LVM with DRBD",
       advanced: true,
     }),

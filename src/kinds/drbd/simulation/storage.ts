@@ -7,7 +7,7 @@ import {
   type StorageLayer,
   type StorageLayers,
 } from '../../../core/storage/offer.ts';
-import { activationNeeds, logicalVolume, offerThroughGroup, volumeGroupOn } from '../../common/index.ts';
+import { activationNeeds, logicalVolumePath, offerThroughGroup, volumeGroupOn } from '../../common/index.ts';
 import { deviceSize } from '../model/deviceSize.ts';
 import { drbdDevice, promotionNeeds } from '../model/drbdDevice.ts';
 import { Replica, Resource, type Volume } from '../model/elements.ts';
@@ -26,7 +26,7 @@ const volumeLayer: StorageLayer<Volume> = {
   systemPath: (volume, serverId, paths) => {
     if (!volumeLayer.reaches(volume, paths).includes(serverId)) return undefined;
     const group = volumeGroupOn(volume);
-    return { device: group === '' ? drbdDevice(volume) : logicalVolume(group) };
+    return { device: group === '' ? drbdDevice(volume) : logicalVolumePath(group) };
   },
   needs: (volume, index) => [...promotionNeeds(volume, index), ...activationNeeds(volume, index)],
   reaches: (volume, { index }) =>

@@ -155,7 +155,7 @@ export const Lun = defineElement(
     volumeGroup: field(z.string().max(100), {
       label: 'Volume group',
       own: 'design',
-      help: 'An LVM volume group on the LUN, either active on one server at a time or shared with GFS2 or OCFS2. Default: none; the filesystem is created directly on the LUN.',
+      help: 'An LVM volume group on the LUN, with a logical volume for each filesystem and raw volume. Default: none; the filesystem is created directly on the LUN.',
       source: 'lvmsystemid(7), lvmlockd(8)',
       advanced: true,
     }),

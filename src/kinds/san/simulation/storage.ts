@@ -9,7 +9,7 @@ import {
   type StorageLayers,
   type StorageLoss,
 } from '../../../core/storage/offer.ts';
-import { activationNeeds, logicalVolume, offerThroughGroup } from '../../common/index.ts';
+import { activationNeeds, logicalVolumePath, offerThroughGroup } from '../../common/index.ts';
 import { Initiator, SanArray, type Lun } from '../model/elements.ts';
 import { lunDevice } from '../model/lunDevice.ts';
 import { hasMultipath } from '../model/pathSettings.ts';
@@ -22,7 +22,8 @@ const lun: StorageLayer<Lun> = {
   systemPath: (element, serverId, paths) => {
     if (mappedOn(element, serverId, paths.index).length === 0) return undefined;
     if (pathsTo(paths.index, element.arrayId, serverId).length === 0) return undefined;
-    const device = element.volumeGroup === '' ? lunDevice(element, paths.index) : logicalVolume(element.volumeGroup);
+    const device =
+      element.volumeGroup === '' ? lunDevice(element, paths.index) : logicalVolumePath(element.volumeGroup);
     const array = paths.index.find(SanArray, element.arrayId);
     if (device === undefined || !array) return undefined;
     return { device, options: ['_netdev'], loss: lunLoss(element, array, serverId, paths.index) };

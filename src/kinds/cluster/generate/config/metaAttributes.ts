@@ -4,5 +4,9 @@ import { resourceMeta } from './properties.ts';
 
 /** All meta attributes of a resource. Those that the user entered replace the generated ones. */
 export function metaAttributes(resource: ManagedResource): Readonly<Record<string, string>> {
-  return { ...resourceMeta(resource), ...optionsByName(resource.metaOptions) };
+  return {
+    ...resourceMeta(resource),
+    ...(resource.allowsMigration && { 'allow-migrate': 'true' }),
+    ...optionsByName(resource.metaOptions),
+  };
 }

@@ -1,5 +1,6 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { guestsOnSan } from '../../../../../tests/variants/volumeVariants.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -67,6 +68,7 @@ ruleCases(rule, {
     },
   },
   good: {
+    'guests have their own addresses': guestsOnSan,
     'an address follows the mount': template('drbd-single-primary'),
     'an address follows another service of the group': template('nas'),
     'the service stays where the cluster manager mounts its data': change('drbd-dual-primary', {

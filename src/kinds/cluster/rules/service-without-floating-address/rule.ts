@@ -24,6 +24,8 @@ export const rule = defineRule({
   appliesTo: [Service],
   scope: 'design',
   check(service, { index }) {
+    // A guest takes its own addresses along.
+    if (service.role === 'guest') return [];
     const group = groupOf(service.id, index);
     if (service.standbyIds.length === 0 || !group || floatingAddressesOf(group, index).length > 0) return [];
     return [

@@ -1,6 +1,11 @@
+import { requireGrammar } from '../../../../bundle/files/configProblem.ts';
 import { TARGET_OS, type TargetOs } from '../../../../core/model/design.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import type { ElementBase } from '../../../../core/model/element.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
-import { LOGICAL_VOLUME, type VolumeGroupUse } from '../../model/volumeGroups.ts';
+import { isMapName } from '../../model/isMapName.ts';
+import { isLogicalVolumeName, logicalVolumesOn, type LogicalVolume } from '../../model/logicalVolumes.ts';
+import { volumeGroupOn, volumeGroupUse, type VolumeGroupUse } from '../../model/volumeGroups.ts';
 import { LVMLOCKD_ID } from '../../simulation/manageLvmLocks.ts';
 import { activationId } from '../../simulation/manageVolumeGroup.ts';
 import { TARGET_SYSTEMS } from '../../model/targetSystems.ts';
@@ -19,6 +24,28 @@ export interface NewVolumeGroup {
   readonly name: string;
   readonly use: VolumeGroupUse;
   readonly targetOs: TargetOs;
+  readonly volumes: readonly LogicalVolume[];
+}
+
+/**
+ * The volume group on a block device.
+ *
+ * @throws ConfigProblem for an invalid name of the group or of a logical volume.
+ */
+export function newVolumeGroup(storage: ElementBase, index: DesignIndex): NewVolumeGroup {
+  const volumes = logicalVolumesOn(storage.id, index);
+  for (const { name, ownerId, row } of volumes) {
+    requireGrammar(name, isLogicalVolumeName, {
+      elementId: ownerId,
+      field: row === undefined ? 'logicalVolume' : 'rawVolumes',
+    });
+  }
+  return {
+    name: requireGrammar(volumeGroupOn(storage), isMapName, { elementId: storage.id, field: 'volumeGroup' }),
+    use: volumeGroupUse(storage.id, index),
+    targetOs: index.design.targetOs,
+    volumes,
+  };
 }
 
 /**
@@ -51,21 +78,34 @@ export function groupGuards({ use }: NewVolumeGroup): readonly string[] {
 }
 
 /**
- * Creates the volume group and its logical volume on `$disk`. A shared group gets its locks from the running cluster
+ * Creates the volume group and its logical volumes on `$disk`. A shared group gets its locks from the running cluster
  * (lvmlockd(8), vgcreate(8) --shared). Autoactivation is disabled for a group that the cluster activates.
  */
-export function makeGroup({ name, use, targetOs }: NewVolumeGroup): string {
-  if (use === 'shared') {
-    return `vgcreate --shared ${name} "$disk"
-lvcreate --yes --activate sy --name ${LOGICAL_VOLUME} --extents 100%FREE ${name}`;
-  }
+export function makeGroup(group: NewVolumeGroup): string {
+  const { name, use, targetOs } = group;
+  if (use === 'shared') return [`vgcreate --shared ${name} "$disk"`, ...createVolumes(group)].join('\n');
   const options = use === 'by-turns' && hasAutoactivation(targetOs) ? '--setautoactivation n ' : '';
   return [
     'pvcreate "$disk"',
     ...(use === 'by-turns' && !hasAutoactivation(targetOs) ? [activatesItself(targetOs)] : []),
     `vgcreate ${options}${name} "$disk"`,
-    `lvcreate --yes --name ${LOGICAL_VOLUME} --extents 100%FREE ${name}`,
+    ...createVolumes(group),
   ].join('\n');
+}
+
+/** The volumes with a size come first. Each of the others takes its share of what is still free. */
+function createVolumes({ name: group, use, volumes }: NewVolumeGroup): readonly string[] {
+  const create = (name: string, size: string): string =>
+    `lvcreate --yes ${use === 'shared' ? '--activate sy ' : ''}--name ${name} ${size} ${group}`;
+  const sharing = volumes.filter(({ size }) => size === undefined);
+  return [
+    ...volumes.flatMap(({ name, size }) =>
+      size === undefined ? [] : [create(name, `--size ${Math.ceil(size / 1024 ** 2)}m`)],
+    ),
+    ...sharing.map(({ name }, at) =>
+      create(name, `--extents ${Math.max(1, Math.floor(100 / (sharing.length - at)))}%FREE`),
+    ),
+  ];
 }
 
 /**

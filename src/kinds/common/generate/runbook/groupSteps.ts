@@ -2,13 +2,15 @@ import { recordDeployed, recordSteps, wasDeployed } from '../../../../bundle/run
 import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
-import { logicalVolume, type VolumeGroupUse } from '../../model/volumeGroups.ts';
+import { logicalVolumePath, type LogicalVolume } from '../../model/logicalVolumes.ts';
+import type { VolumeGroupUse } from '../../model/volumeGroups.ts';
 import { LVMLOCKD_ID } from '../../simulation/manageLvmLocks.ts';
 
 /** A volume group and the bundle scripts that create it. */
 export interface GroupScripts {
   readonly volumeGroup: string;
   readonly use: VolumeGroupUse;
+  readonly volumes: readonly LogicalVolume[];
   /** The name that CONFIRM must contain. */
   readonly name: string;
   /** The state key of the underlying device, which survives renaming: "LUN 3600...". */
@@ -34,8 +36,9 @@ export function groupSteps(group: GroupScripts): readonly RunbookStep[] {
   if (first === undefined) return [];
   // Once this is recorded, the cluster manages the group, and it might be active on another host.
   const left = `volume group ${volumeGroup} on ${thing}`;
-  const device = quoteShell(logicalVolume(volumeGroup));
-  const seen = `lvs --foreign --noheadings ${volumeGroup}/${logicalVolume(volumeGroup).replace(/^.*\//, '')}`;
+  const names = group.volumes.map((volume) => volume.name);
+  const device = quoteShell(logicalVolumePath(volumeGroup, names[0]));
+  const seen = `lvs --foreign --noheadings ${names.map((one) => quoteShell(`${volumeGroup}/${one}`)).join(' ')}`;
   // The underlying device might be in use on another host and unreadable here.
   const exists = use === 'fixed' ? seen : `{ ${seen} || ${wasDeployed(left)}; }`;
   const isShared = use === 'shared';

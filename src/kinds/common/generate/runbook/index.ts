@@ -17,6 +17,7 @@ import { mountSteps } from './mountSteps.ts';
 import { nameSteps } from './nameSteps.ts';
 import { moduleSteps, packages } from './packages.ts';
 import { ports } from './ports.ts';
+import { migrationPorts, rawVolumeSteps } from './rawVolumeSteps.ts';
 import { selinuxPackages, selinuxSteps } from './selinuxSteps.ts';
 import { serviceSteps } from './serviceSteps.ts';
 import { systemSteps } from './systemSteps.ts';
@@ -57,7 +58,7 @@ export function deploy(context: ViewContext): DeploymentPart {
   return {
     hostIds: index.all(Server).map(({ id }) => id),
     packages: [...packages(index), ...selinuxPackages(context)],
-    ports: ports(index),
+    ports: [...ports(index), ...migrationPorts(index)],
     secrets: ldapSecrets(index),
     steps: [
       ...moduleSteps(index),
@@ -71,6 +72,7 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...cyrusSteps(index),
       ...ldapSteps(context),
       ...workloadSteps(context),
+      ...rawVolumeSteps(context),
       ...listenerSteps(context),
       ...serviceSteps(context),
     ],

@@ -3,7 +3,7 @@ import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
 import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
 import { Filesystem, Mount, Server, Service } from '../../model/elements/index.ts';
-import { mountsOf } from '../../model/mountsOf.ts';
+import { storageUsersOf } from '../../model/rawVolumes.ts';
 import { TARGET_SYSTEMS } from '../../model/targetSystems.ts';
 import { groupedStorage, volumeGroupUse } from '../../model/volumeGroups.ts';
 import { workloadOf } from '../../model/workload.ts';
@@ -36,7 +36,7 @@ export function packages(index: DesignIndex): readonly PackageNeed[] {
       elementIds: [service.id],
     })),
     ...groupedStorage(index).map((storage) => ({
-      hostIds: [...new Set(mountsOf(index, storage.id).flatMap(candidateServersOf))],
+      hostIds: [...new Set(storageUsersOf(index, storage.id).flatMap(candidateServersOf))],
       packages: volumeGroupUse(storage.id, index) === 'shared' ? ['lvm2', 'lvm2-lockd'] : ['lvm2'],
       elementIds: [storage.id],
     })),

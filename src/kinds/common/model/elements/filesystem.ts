@@ -14,11 +14,17 @@ export const Filesystem = defineElement(
       source: 'gfs2(5)',
       options: { ext4: 'ext4', xfs: 'XFS', gfs2: 'GFS2 (cluster)', ocfs2: 'OCFS2 (cluster)' },
     }),
+    logicalVolume: field(z.string().max(100).optional(), {
+      label: 'Logical volume',
+      help: 'Applies if the block device has a volume group. The first volume is named data by default.',
+      source: 'lvcreate(8)',
+      advanced: true,
+    }),
     size: field(z.int().min(1).optional(), {
       label: 'Size',
       fact: true,
       unit: 'bytes',
-      help: 'Default: the size of the block device.',
+      help: 'Default: the size of the block device, or an equal share of the free space in its volume group.',
       advanced: true,
     }),
     journals: field(z.int().min(1).max(255).optional(), {

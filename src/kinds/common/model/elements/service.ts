@@ -1,7 +1,7 @@
 import { defineElement, type ElementBase, type ElementOf } from '../../../../core/model/element.ts';
 import { field, type FieldMetadata } from '../../../../core/model/field.ts';
 import { optionList } from '../../../../core/model/optionList.ts';
-import { ref } from '../../../../core/model/reference.ts';
+import { ref, storageRef } from '../../../../core/model/reference.ts';
 import { z } from '../../../../core/schema.ts';
 import { ldapInstanceFormat } from '../ldapInstance.ts';
 import { pathFormat } from '../pathFormat.ts';
@@ -63,6 +63,28 @@ export const Service = defineElement(
       label: 'Data directory',
       format: pathFormat,
       help: 'The data is stored on the mount at or above this path.',
+    }),
+    rawVolumes: field(
+      z
+        .array(
+          z.strictObject({
+            storageId: field(storageRef('drop'), { label: 'Block device' }),
+            logicalVolume: field(z.string().max(100).optional(), { label: 'Logical volume' }),
+            size: field(z.int().min(1).optional(), { label: 'Size of the logical volume', unit: 'bytes' }),
+          }),
+        )
+        .max(50)
+        .optional(),
+      {
+        label: 'Raw volumes',
+        help: 'Block devices that it uses without a filesystem, such as the disks of a guest. In a volume group, each is a logical volume.',
+      },
+    ),
+    liveMigration: field(z.boolean().optional(), {
+      label: 'Live migration',
+      help: 'Moves the guest without a restart. Both servers need access to its storage at the same time. After a server failure, the guest still restarts.',
+      source: 'ocf_heartbeat_VirtualDomain(7)',
+      when: { field: 'role', is: ['guest'] },
     }),
     directories: field(z.array(hostPath()).max(20).optional(), {
       label: 'Directories to move',

@@ -19,8 +19,8 @@ ruleCases(rule, {
       }),
       reports: ['disk-alice-kolab'],
     },
-    'two filesystems on a LUN': {
-      design: extend('san', (build) => {
+    'two filesystems on a LUN without a volume group': {
+      design: extend(change('san', { 'lun-0': { volumeGroup: '' } }), (build) => {
         build.add(Filesystem, 'second', 'second', { backingId: 'lun-0', fsType: 'ext4' });
       }),
       reports: ['lun-0'],
@@ -68,6 +68,10 @@ ruleCases(rule, {
     },
   },
   good: {
+    'two filesystems in a volume group': extend(
+      'san',
+      (build) => void build.add(Filesystem, 'second', 'second', { backingId: 'lun-0', fsType: 'ext4' }),
+    ),
     'each disk has one user': template('drbd-cross-link'),
     'two volumes keep their metadata on one disk, which has slots': change(
       extend('drbd-cross-link', (build) => {

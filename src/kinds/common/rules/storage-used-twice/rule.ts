@@ -1,13 +1,16 @@
+import type { Referrer } from '../../../../core/model/designIndex.ts';
 import { isA } from '../../../../core/model/element.ts';
 import { formatNames, formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Mount } from '../../model/elements/index.ts';
+import { Filesystem, Mount, Service } from '../../model/elements/index.ts';
+import { volumeGroupOn } from '../../model/volumeGroups.ts';
 
 export const rule = defineRule({
   id: 'common/storage-used-twice',
   title: 'Block device used more than once',
   severity: 'error',
-  remedy: 'Use a separate disk, partition or logical volume for each purpose.',
+  remedy:
+    'Use a separate block device for each purpose. Filesystems and raw volumes can share a DRBD volume or LUN that has a volume group.',
   sources: [
     { title: "DRBD user's guide, preparing your lower-level storage" },
     { title: 'drbdsetup(8): lower device is already claimed' },
@@ -20,6 +23,8 @@ export const rule = defineRule({
       .filter((use) => use.spec.to === 'storage' && use.spec.occupies?.(use.element) !== false);
     const owners = uses.filter((use) => !isA(Mount, use.element));
     if (owners.length === 0 || uses.length < 2 || uses.every(({ spec }) => spec.takesSlot === true)) return [];
+    const hasOwnVolume = ({ element: user }: Referrer): boolean => isA(Filesystem, user) || isA(Service, user);
+    if (volumeGroupOn(element) !== '' && uses.every(hasOwnVolume)) return [];
     const users = [...new Set(uses.map((use) => use.element))];
     const who =
       users.length === 1 ? `${formatNames(users)} for two purposes` : `${formatNames(users)} at the same time`;

@@ -1,15 +1,12 @@
 import { linesOf, type ConfigLine } from '../../../../bundle/files/configFragment.ts';
-import { requireGrammar } from '../../../../bundle/files/configProblem.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import {
   groupGuards,
-  isMapName,
   joinGroup,
   makeGroup,
+  newVolumeGroup,
   prepareHead,
   volumeGroupOn,
-  volumeGroupUse,
-  type NewVolumeGroup,
   type PreparedDevice,
 } from '../../../common/index.ts';
 import { drbdDevice } from '../../model/drbdDevice.ts';
@@ -32,7 +29,7 @@ export function groupScripts({ name, volumes }: ResourcePlan, index: DesignIndex
   return volumes
     .filter((volume) => volumeGroupOn(volume) !== '')
     .flatMap((volume) => {
-      const group = groupOf(volume, index);
+      const group = newVolumeGroup(volume, index);
       const device = deviceOf(volume, name);
       const file = (verb: 'join' | 'prepare', text: string): GroupFile => ({
         path: groupScriptPath(verb, name, volume),
@@ -55,14 +52,6 @@ export function groupScriptPath(verb: 'join' | 'prepare', resourceName: string, 
 /** The name that CONFIRM must contain before a volume is overwritten. */
 export function volumeWord(resourceName: string, { number }: Volume): string {
   return `${resourceName}/${number}`;
-}
-
-function groupOf(volume: Volume, index: DesignIndex): NewVolumeGroup {
-  return {
-    name: requireGrammar(volumeGroupOn(volume), isMapName, { elementId: volume.id, field: 'volumeGroup' }),
-    use: volumeGroupUse(volume.id, index),
-    targetOs: index.design.targetOs,
-  };
 }
 
 function deviceOf(volume: Volume, resourceName: string): PreparedDevice {

@@ -1,6 +1,6 @@
 import type { ElementId } from '../../../../core/model/element.ts';
 import { managerOn } from '../../../../core/resources/managerOn.ts';
-import { mountsOf } from '../../../common/index.ts';
+import { storageUsersOf } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import type { ReplicaPlan, ResourcePlan } from '../config/planResource.ts';
 
@@ -14,7 +14,7 @@ export function withDisk({ replicas }: ResourcePlan): readonly ReplicaPlan[] {
  */
 export function preferredServerOf(plan: ResourcePlan, { index }: ViewContext): ReplicaPlan | undefined {
   const disks = withDisk(plan);
-  const [mount] = plan.volumes.flatMap(({ id }) => mountsOf(index, id));
+  const [mount] = plan.volumes.flatMap(({ id }) => storageUsersOf(index, id));
   return (
     disks.find(({ replica }) => replica.serverId === mount?.serverId) ??
     disks.find(({ replica }) => replica.role === 'primary') ??

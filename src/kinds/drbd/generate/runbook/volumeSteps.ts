@@ -6,8 +6,9 @@ import {
   formatStep,
   groupSteps,
   inServerOrder,
+  logicalVolumesOn,
   mkfsLine,
-  mountsOf,
+  storageUsersOf,
   volumeGroupOn,
   volumeGroupUse,
 } from '../../../common/index.ts';
@@ -38,12 +39,13 @@ function groupStepsOf(
   const volumeGroup = volumeGroupOn(volume);
   if (volumeGroup === '') return [];
   const use = volumeGroupUse(volume.id, index);
-  const users = new Set(mountsOf(index, volume.id).flatMap(candidateServersOf));
+  const users = new Set(storageUsersOf(index, volume.id).flatMap(candidateServersOf));
   const mounting = serversOf(withDisk(plan)).filter((id) => users.has(id));
   const name = volumeWord(plan.name, volume);
   return groupSteps({
     volumeGroup,
     use,
+    volumes: logicalVolumesOn(volume.id, index),
     name,
     what: `Destroys all data on volume ${volume.number} of ${plan.name}`,
     thing: `DRBD ${plan.name} volume ${volume.number}`,

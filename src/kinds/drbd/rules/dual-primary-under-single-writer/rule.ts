@@ -1,7 +1,7 @@
 import { isA, type ElementBase } from '../../../../core/model/element.ts';
 import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Filesystem, Mount } from '../../../common/index.ts';
+import { Filesystem, Mount, Service } from '../../../common/index.ts';
 import { Resource, Volume } from '../../model/elements.ts';
 
 export const rule = defineRule({
@@ -37,6 +37,7 @@ export const rule = defineRule({
   },
 });
 
+/** Other rules check filesystems and mounts. A service with a raw volume runs on one server at a time. */
 function isShared(element: ElementBase): boolean {
-  return isA(Filesystem, element) || isA(Mount, element);
+  return isA(Filesystem, element) || isA(Mount, element) || isA(Service, element);
 }

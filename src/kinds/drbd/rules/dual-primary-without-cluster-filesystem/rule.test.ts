@@ -1,5 +1,6 @@
 import { change, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { guestsOnDrbd } from '../../../../../tests/variants/volumeVariants.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -27,6 +28,7 @@ ruleCases(rule, {
     },
   },
   good: {
+    'guests use raw volumes on it': guestsOnDrbd,
     'GFS2 lies on it': template('drbd-dual-primary'),
     'a single primary needs none': change('drbd-single-primary', { 'filesystem-drbd-kolab-volume-0': null }),
   },

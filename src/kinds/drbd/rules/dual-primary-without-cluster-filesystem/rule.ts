@@ -2,7 +2,7 @@ import { nextOrder, putElement, type Edit } from '../../../../core/edits/edit.ts
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { isA, type ElementId } from '../../../../core/model/element.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Filesystem } from '../../../common/index.ts';
+import { Filesystem, rawUsersOf } from '../../../common/index.ts';
 import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
 import { Resource, Volume } from '../../model/elements.ts';
 import { holdsData } from '../holdsData.ts';
@@ -10,8 +10,8 @@ import { holdsData } from '../holdsData.ts';
 export const rule = defineRule({
   id: 'drbd/dual-primary-without-cluster-filesystem',
   title: 'Dual-primary without a cluster filesystem',
-  severity: 'error',
-  remedy: 'Add GFS2 or OCFS2 to the volume, or make the resource single-primary.',
+  severity: 'warning',
+  remedy: 'Add GFS2, OCFS2 or a virtual machine to the volume, or make the resource single-primary.',
   sources: [
     {
       title: "DRBD user's guide, dual-primary mode",
@@ -23,6 +23,8 @@ export const rule = defineRule({
   check(volume, { index }) {
     const resource = index.find(Resource, volume.resourceId);
     if (resource?.mode !== 'dual-primary' || index.by(Filesystem, 'backingId', volume.id).length > 0) return [];
+    // A guest writes from one server at a time, also during live migration.
+    if (rawUsersOf(index, volume.id).length > 0) return [];
     const isFree =
       usersOf(volume.id, index).length === 0 &&
       !diskfulReplicas(resource.id, index).some((replica) => holdsData(replica, index));

@@ -1,7 +1,7 @@
 import { linesOf, type ConfigLine } from '../../../../bundle/files/configFragment.ts';
 import { requireGrammar } from '../../../../bundle/files/configProblem.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
-import { isClusterMount, isFloating, isMapName, mountsOf } from '../../../common/index.ts';
+import { isClusterMount, isFloating, isMapName, mountsOf, rawUsersOf } from '../../../common/index.ts';
 import type { Lun } from '../../model/elements.ts';
 import { isWwid } from '../../model/isWwid.ts';
 import { lunDevice } from '../../model/lunDevice.ts';
@@ -20,8 +20,10 @@ export const BOOT_ORDER_PATH = 'etc/systemd/system/resource-agents-deps.target.d
  * @throws ConfigProblem for an alias or WWID that is invalid.
  */
 export function bootOrder({ server, arrays, luns }: SanClient, index: DesignIndex): readonly ConfigLine[] {
-  const used = luns.filter((lun) =>
-    mountsOf(index, lun.id).some((mount) => isFloating(mount) || isClusterMount(mount, index)),
+  const used = luns.filter(
+    (lun) =>
+      rawUsersOf(index, lun.id).length > 0 ||
+      mountsOf(index, lun.id).some((mount) => isFloating(mount) || isClusterMount(mount, index)),
   );
   if (used.length === 0) return [];
   const own = arrays.filter(({ id }) => used.some(({ arrayId }) => arrayId === id));

@@ -9,7 +9,8 @@ import {
   groupSteps,
   inServerOrder,
   isClusterFilesystem,
-  mountsOf,
+  logicalVolumesOn,
+  storageUsersOf,
   volumeGroupUse,
 } from '../../../common/index.ts';
 import { Lun } from '../../model/elements.ts';
@@ -41,6 +42,7 @@ export function lunSteps(index: DesignIndex): readonly RunbookStep[] {
       ...script,
       volumeGroup: lun.volumeGroup,
       use: volumeGroupUse(lun.id, index),
+      volumes: logicalVolumesOn(lun.id, index),
       join: joinLunScript(lun, index).length > 0 ? `san/join-${lun.alias}.sh` : undefined,
     });
   });
@@ -52,7 +54,7 @@ export function lunSteps(index: DesignIndex): readonly RunbookStep[] {
  */
 function hostsOf(lun: Lun, index: DesignIndex): readonly ElementId[] {
   const mapped = initiatorsOf(index, lun).map(({ serverId }) => serverId);
-  const homes = mountsOf(index, lun.id)
+  const homes = storageUsersOf(index, lun.id)
     .flatMap(candidateServersOf)
     .filter((id) => mapped.includes(id));
   if (volumeGroupUse(lun.id, index) === 'shared') return inServerOrder(homes, index);

@@ -1,6 +1,6 @@
 import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { mountsOf } from '../../../common/index.ts';
+import { storageUsersOf } from '../../../common/index.ts';
 import { Lun, SanArray } from '../../model/elements.ts';
 import { resetToDefault } from '../resetToDefault.ts';
 
@@ -13,7 +13,7 @@ export const rule = defineRule({
   appliesTo: [SanArray],
   check(array, { index }) {
     if (array.transport !== 'iscsi' || array.startup !== 'manual') return [];
-    const used = index.by(Lun, 'arrayId', array.id).filter((lun) => mountsOf(index, lun.id).length > 0);
+    const used = index.by(Lun, 'arrayId', array.id).filter((lun) => storageUsersOf(index, lun.id).length > 0);
     if (used.length === 0) return [];
     return [
       {

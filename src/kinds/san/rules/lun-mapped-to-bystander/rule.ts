@@ -1,7 +1,7 @@
 import { isA } from '../../../../core/model/element.ts';
 import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { candidateServersOf, Filesystem, Mount, mountsOf } from '../../../common/index.ts';
+import { candidateServersOf, Filesystem, Mount, storageUsersOf } from '../../../common/index.ts';
 import { Lun } from '../../model/elements.ts';
 import { initiatorsOf } from '../../model/sanPaths.ts';
 
@@ -17,7 +17,7 @@ export const rule = defineRule({
     const isMountsOnly = index
       .referrers(lun.id)
       .every(({ element }) => isA(Filesystem, element) || isA(Mount, element));
-    const users = new Set(mountsOf(index, lun.id).flatMap(candidateServersOf));
+    const users = new Set(storageUsersOf(index, lun.id).flatMap(candidateServersOf));
     if (!isMountsOnly || users.size === 0) return [];
     const idle = initiatorsOf(index, lun).filter(({ serverId }) => !users.has(serverId));
     if (idle.length === 0) return [];

@@ -2,7 +2,7 @@ import { patchElement, type Edit } from '../../../../core/edits/edit.ts';
 import { isA, type ElementId } from '../../../../core/model/element.ts';
 import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { candidateServersOf, mountsOf } from '../../../common/index.ts';
+import { candidateServersOf, storageUsersOf } from '../../../common/index.ts';
 import { Initiator, Lun } from '../../model/elements.ts';
 import { pathsTo } from '../../model/sanPaths.ts';
 
@@ -15,7 +15,7 @@ export const rule = defineRule({
   appliesTo: [Lun],
   check(lun, { index }) {
     const mapped = new Set(lun.initiatorIds.map((id) => index.find(Initiator, id)?.serverId));
-    const servers = new Set(mountsOf(index, lun.id).flatMap(candidateServersOf));
+    const servers = new Set(storageUsersOf(index, lun.id).flatMap(candidateServersOf));
     return [...servers]
       .filter((serverId) => !mapped.has(serverId))
       .map((serverId) => {

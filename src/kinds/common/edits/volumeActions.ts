@@ -1,0 +1,124 @@
+import { buildEdit, type EditBuilder } from '../../../core/edits/editBuilder.ts';
+import { allow, refuse, type Action, type Verdict } from '../../../core/edits/verdict.ts';
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import { isA, type ElementBase, type ElementId } from '../../../core/model/element.ts';
+import { slugOf } from '../../../core/model/slug.ts';
+import type { EditContext } from '../../contract/kind.ts';
+import { Disk, Filesystem, Mount, Service } from '../model/elements/index.ts';
+import { logicalVolumesOn } from '../model/logicalVolumes.ts';
+import { rawStorageOf, rawUsersOf, storageUsersOf } from '../model/rawVolumes.ts';
+import { volumeGroupOn } from '../model/volumeGroups.ts';
+import { candidateServersOf } from '../model/dataMount.ts';
+import { describeUser, userOf } from './disks.ts';
+import { addMount } from './mounts.ts';
+import { newServiceName } from './services.ts';
+
+/** For a block device of any kind that can have a volume group: add a logical volume, or a guest on a raw volume. */
+export function volumeActions(storage: ElementBase, { index, paths }: EditContext): Action[] {
+  if (!canHaveVolumeGroup(storage, index)) return [];
+  const [filesystem] = index.by(Filesystem, 'backingId', storage.id);
+  const [user] = storageUsersOf(index, storage.id);
+  const reached = paths.reaches(storage.id);
+  const [serverId, ...standbyIds] = user && user.standbyIds.length > 0 ? candidateServersOf(user) : reached;
+  const actions: Action[] = [];
+  if (filesystem) {
+    const edit = buildEdit(index.catalog, (sketch) => addFilesystemLike(sketch, filesystem, storage));
+    actions.push({ id: 'add-logical-volume', label: 'Add a logical volume with a filesystem', edit });
+  }
+  if (serverId !== undefined && whyTaken(storage, index) === undefined) {
+    const edit = buildEdit(index.catalog, (sketch) => {
+      const guest = sketch.add(Service, newServiceName('guest', index), {
+        serverId,
+        standbyIds,
+        role: 'guest',
+        dataPath: '',
+      });
+      addRawVolume(sketch, guest, storage);
+    });
+    actions.push({ id: 'add-guest', label: 'Add a virtual machine on a raw volume', edit });
+  }
+  return actions;
+}
+
+/** Linking a guest to a block device gives it a raw volume there. Undefined for other services and elements. */
+export function linkRawVolume(
+  service: Service,
+  storage: ElementBase,
+  { index, paths }: EditContext,
+): Verdict | undefined {
+  if (service.role !== 'guest' || !(isA(Disk, storage) || canHaveVolumeGroup(storage, index))) return undefined;
+  if (rawStorageOf(service).includes(storage.id)) return refuse(`${service.name} already uses ${storage.name}.`);
+  const why = whyTaken(storage, index);
+  if (why !== undefined) return refuse(why);
+  const reached = paths.reaches(storage.id);
+  if (!reached.includes(service.serverId)) {
+    return refuse(`${index.get(service.serverId)?.name ?? 'The server'} cannot access ${storage.name}.`);
+  }
+  const isFirst = service.dataPath === '' && rawStorageOf(service).length === 0;
+  return allow(
+    `Give ${service.name} a raw volume on ${storage.name}`,
+    buildEdit(index.catalog, (sketch) => {
+      if (isFirst) sketch.patch(service, { standbyIds: reached.filter((id) => id !== service.serverId) });
+      addRawVolume(sketch, service, storage);
+    }),
+  );
+}
+
+function canHaveVolumeGroup({ type }: ElementBase, index: DesignIndex): boolean {
+  return index.catalog.get(type)?.fields['volumeGroup'] !== undefined;
+}
+
+/** Filesystems and raw volumes can share a device through a volume group. */
+function whyTaken(storage: ElementBase, index: DesignIndex): string | undefined {
+  if (isA(Disk, storage) && storage.purpose === 'os') return `${storage.name} contains the operating system.`;
+  const user = userOf(index, storage.id);
+  const isDivisible = canHaveVolumeGroup(storage, index) && (isA(Filesystem, user) || isA(Service, user));
+  return user && !isDivisible ? `${storage.name} is in use by ${describeUser(index, user)}.` : undefined;
+}
+
+function addRawVolume(sketch: EditBuilder, service: Service, storage: ElementBase): void {
+  const isDivided = volumeGroupOn(storage) !== '' || userOf(sketch.index, storage.id) !== undefined;
+  const volume = isDivided ? { logicalVolume: prepareVolume(sketch, storage, slugOf(service.name)) } : {};
+  sketch.patch(service, { rawVolumes: [...(service.rawVolumes ?? []), { storageId: storage.id, ...volume }] });
+}
+
+/** The new filesystem is mounted on the same servers as the model. */
+function addFilesystemLike(sketch: EditBuilder, model: Filesystem, storage: ElementBase): void {
+  const logicalVolume = prepareVolume(sketch, storage, 'volume');
+  const { id } = sketch.add(Filesystem, model.name, { backingId: storage.id, fsType: model.fsType, logicalVolume });
+  for (const { serverId, standbyIds } of sketch.index.by(Mount, 'sourceId', model.id)) {
+    addMount(sketch, { sourceId: id, serverId, standbyIds, stem: logicalVolume });
+  }
+}
+
+/** Creates the volume group if there is none, and returns an unused volume name. */
+function prepareVolume(sketch: EditBuilder, storage: ElementBase, stem: string): string {
+  if (volumeGroupOn(storage) === '') {
+    const groups = sketch.index.elements.map(volumeGroupOn);
+    const volumeGroup = unused(`vg_${slugOf(storage.name).replaceAll('-', '_')}`, groups);
+    sketch.patch<ElementBase & { readonly volumeGroup?: string }>(storage, { volumeGroup });
+  }
+  pinNames(sketch, storage.id);
+  return unused(
+    stem,
+    logicalVolumesOn(storage.id, sketch.index).map(({ name }) => name),
+  );
+}
+
+/** The default name of a raw volume depends on what comes before it in the group. */
+function pinNames(sketch: EditBuilder, storageId: ElementId): void {
+  const volumes = logicalVolumesOn(storageId, sketch.index);
+  for (const service of rawUsersOf(sketch.index, storageId)) {
+    const rawVolumes = (service.rawVolumes ?? []).map((raw, row) => {
+      const volume = volumes.find((one) => one.ownerId === service.id && one.row === row);
+      return volume ? { ...raw, logicalVolume: volume.name } : raw;
+    });
+    sketch.patch(service, { rawVolumes });
+  }
+}
+
+function unused(stem: string, taken: readonly string[]): string {
+  let name = stem;
+  for (let count = 2; taken.includes(name); count += 1) name = `${stem}${count}`;
+  return name;
+}

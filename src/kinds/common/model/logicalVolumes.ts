@@ -1,0 +1,69 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import { Filesystem } from './elements/index.ts';
+import { rawUsersOf } from './rawVolumes.ts';
+import { volumeGroupOn } from './volumeGroups.ts';
+
+/** A logical volume. Each filesystem and each raw volume in a volume group has its own. */
+export interface LogicalVolume {
+  readonly name: string;
+  /** In bytes. Volumes without a size share the remaining space equally. */
+  readonly size: number | undefined;
+  /** The filesystem or service that uses it, or the block device if nothing does. */
+  readonly ownerId: ElementId;
+  /** For a service, the index in its raw volumes. */
+  readonly row?: number;
+}
+
+/** The default name of the first volume in a group. */
+const FIRST_VOLUME = 'data';
+
+/** The logical volumes in the volume group on a block device; none if it has no group. */
+export function logicalVolumesOn(storageId: ElementId, index: DesignIndex): readonly LogicalVolume[] {
+  if (volumeGroupOn(index.get(storageId)) === '') return [];
+  const uses = [
+    ...index
+      .by(Filesystem, 'backingId', storageId)
+      .map(({ id, logicalVolume, size }) => ({ ownerId: id, logicalVolume, size })),
+    ...rawUsersOf(index, storageId).flatMap(({ id, rawVolumes = [] }) =>
+      rawVolumes.flatMap(({ storageId: usedId, logicalVolume, size }, row) =>
+        usedId === storageId ? [{ ownerId: id, row, logicalVolume, size }] : [],
+      ),
+    ),
+  ];
+  const [only] = uses;
+  // A sole filesystem without a volume name fills the group, whatever size it states.
+  if (!only || (uses.length === 1 && !('row' in only) && only.logicalVolume === undefined)) {
+    return [{ name: FIRST_VOLUME, size: undefined, ownerId: only?.ownerId ?? storageId }];
+  }
+  return uses.map(({ logicalVolume, ...use }, at) => ({
+    ...use,
+    name: logicalVolume ?? (at === 0 ? FIRST_VOLUME : nameFromId(use)),
+  }));
+}
+
+/** Unlike a name or a mount point, the id never changes. */
+function nameFromId({ ownerId, row = 0 }: Pick<LogicalVolume, 'ownerId' | 'row'>): string {
+  return `${ownerId.replaceAll(/[^A-Za-z0-9]/g, '-')}${row === 0 ? '' : `-${row}`}`;
+}
+
+export function logicalVolumePath(volumeGroup: string, name = FIRST_VOLUME): string {
+  return `/dev/${volumeGroup}/${name}`;
+}
+
+/** The device of the logical volume that a filesystem or a row of a service has; undefined outside a volume group. */
+export function logicalDeviceOf(
+  storageId: ElementId,
+  { ownerId, row }: Pick<LogicalVolume, 'ownerId' | 'row'>,
+  index: DesignIndex,
+): string | undefined {
+  const volume = logicalVolumesOn(storageId, index).find((one) => one.ownerId === ownerId && one.row === row);
+  return volume && logicalVolumePath(volumeGroupOn(index.get(storageId)), volume.name);
+}
+
+/** The grammar and the reserved words of lvm(8), VALID NAMES. */
+export function isLogicalVolumeName(name: string): boolean {
+  const reserved =
+    /^(\.\.?$|snapshot|pvmove)|_(cdata|cmeta|corig|iorig|mimage|mlog|pmspare|rimage|rmeta|tdata|tmeta|vdata|vorigin|wcorig)/;
+  return /^[\w+.][\w+.-]*$/.test(name) && !reserved.test(name);
+}

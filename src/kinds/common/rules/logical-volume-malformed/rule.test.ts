@@ -1,0 +1,25 @@
+import { change } from '../../../../../tests/rules/designs.ts';
+import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { guestsOnSan, twoVolumesOnDrbd } from '../../../../../tests/variants/volumeVariants.ts';
+import { rule } from './rule.ts';
+
+ruleCases(rule, {
+  bad: {
+    'a reserved word': {
+      design: change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: 'a_mlog' } }),
+      reports: ['filesystem-projects'],
+    },
+    'the default name of another volume': {
+      design: change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: 'data' } }),
+      reports: ['filesystem-drbd-kolab-volume-0', 'filesystem-projects'],
+    },
+    'a space in a raw volume': {
+      design: change(guestsOnSan, { 'guest-web': { rawVolumes: [{ storageId: 'lun-guests', logicalVolume: 'a b' }] } }),
+      reports: ['guest-web'],
+    },
+  },
+  good: {
+    'different names': guestsOnSan,
+    'default names': change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: undefined } }),
+  },
+});

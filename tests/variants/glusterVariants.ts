@@ -1,6 +1,28 @@
-import { waiverKey } from '../../src/core/model/design.ts';
+import { waiverKey, type Design } from '../../src/core/model/design.ts';
+import { Brick } from '../../src/kinds/gluster/index.ts';
+import { extend } from '../rules/designs.ts';
 import { glusterDesign } from '../support/glusterDesign.ts';
 import type { Variant } from './variant.ts';
+
+/** A dispersed set of six bricks, two on each of three servers. */
+export function twoBricksPerServerDesign(redundancy = 2): Design {
+  const base = extend(
+    () => glusterDesign({ form: 'disperse', bricks: 3, setSize: 6, redundancy, serverQuorum: 'on' }),
+    (build) => {
+      for (const number of [1, 2, 3]) {
+        const serverId = `server-n${number}`;
+        build.add(Brick, `brick-${number + 3}`, `Brick ${number + 3}`, {
+          volumeId: 'gv0',
+          serverId,
+          backingId: build.dataDisk(serverId, '/dev/vdc'),
+          position: number + 2,
+          path: '/data/glusterfs/gv0-2/brick',
+        });
+      }
+    },
+  );
+  return base();
+}
 
 /** Volumes in all forms. */
 export const glusterVariants: readonly Variant[] = [
@@ -18,6 +40,11 @@ export const glusterVariants: readonly Variant[] = [
     id: 'gluster-disperse',
     title: 'GlusterFS, disperse 4 + 2',
     design: () => glusterDesign({ form: 'disperse', bricks: 6, redundancy: 2, serverQuorum: 'on' }),
+  },
+  {
+    id: 'gluster-disperse-three-servers',
+    title: 'GlusterFS, disperse 4 + 2 on three servers',
+    design: twoBricksPerServerDesign,
   },
   {
     id: 'gluster-distributed-replicate',

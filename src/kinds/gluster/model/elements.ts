@@ -78,7 +78,7 @@ export const GlusterVolume = defineElement(
         disperse: 'Disperse (erasure coding)',
       },
     }),
-    setSize: field(z.int().min(1).max(32), {
+    setSize: field(z.int().min(1).max(64), {
       label: 'Bricks per set',
       help: 'The replica count, or the total of data and redundancy bricks.',
       when: { field: 'form', is: ['replicate', 'disperse'] },

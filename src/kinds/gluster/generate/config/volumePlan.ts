@@ -4,8 +4,9 @@ import type { ElementId } from '../../../../core/model/element.ts';
 import { isHostName } from '../../../../core/network/isHostName.ts';
 import { Server } from '../../../common/index.ts';
 import { isAllowEntry } from '../../model/allowEntry.ts';
-import { bricksOf, bricksPerSet } from '../../model/brickSets.ts';
+import { brickSetsOf, bricksOf, bricksPerSet } from '../../model/brickSets.ts';
 import { clientAddresses } from '../../model/clientAddresses.ts';
+import { crowdedServers } from '../../model/crowdedServers.ts';
 import { Peer, Pool, type Brick, type GlusterVolume } from '../../model/elements.ts';
 import { isProbeName } from '../../model/isProbeName.ts';
 import { isVolumeName } from '../../model/isVolumeName.ts';
@@ -28,6 +29,8 @@ export interface VolumePlan {
   /** The words between the name and the bricks: "replica 3 arbiter 1 transport tcp". */
   readonly layout: string;
   readonly bricks: readonly { readonly brick: Brick; readonly text: string }[];
+  /** True if bricks of a dispersed set share a server, which `volume create` accepts only with `force`. */
+  readonly needsForce: boolean;
   /** Options of the volume, by name. */
   readonly options: Readonly<Record<string, string>>;
 }
@@ -66,6 +69,8 @@ export function planVolume(volume: GlusterVolume, index: DesignIndex): VolumePla
       .filter(Boolean)
       .join(' '),
     bricks,
+    needsForce:
+      volume.form === 'disperse' && brickSetsOf(index, volume).some((set) => crowdedServers(set.bricks, 1).length > 0),
     options: optionsOf(volume, index),
   };
 }

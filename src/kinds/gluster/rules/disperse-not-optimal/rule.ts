@@ -15,7 +15,7 @@ export const rule = defineRule({
   appliesTo: [GlusterVolume],
   check(volume) {
     const data = volume.setSize - volume.redundancy;
-    if (volume.form !== 'disperse' || data < 1 || Number.isInteger(Math.log2(data))) return [];
+    if (volume.form !== 'disperse' || data < 1 || data > 16 || Number.isInteger(Math.log2(data))) return [];
     return [
       {
         message: `${volume.name} has ${data} data bricks, which is not a power of two, so most writes require a read-modify-write cycle.`,

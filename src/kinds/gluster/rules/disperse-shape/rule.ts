@@ -5,7 +5,7 @@ export const rule = defineRule({
   id: 'gluster/disperse-shape',
   title: 'Invalid dispersed volume configuration',
   severity: 'error',
-  remedy: 'Use at least three bricks per set, of which fewer than half are redundancy bricks.',
+  remedy: 'Use 2 to 16 data bricks per set, and at least one redundancy brick but fewer than data bricks.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',
@@ -17,11 +17,18 @@ export const rule = defineRule({
   check(volume) {
     if (volume.form !== 'disperse') return [];
     const { setSize, redundancy } = volume;
-    if (setSize >= 3 && redundancy >= 1 && redundancy * 2 < setSize && setSize - redundancy <= 16) return [];
+    const limit = violatedLimit(setSize, redundancy);
+    if (limit === undefined) return [];
     return [
-      {
-        message: `${volume.name} has a disperse count of ${setSize} and a redundancy of ${redundancy}, which GlusterFS rejects.`,
-      },
+      { message: `${volume.name} has a disperse count of ${setSize} and a redundancy of ${redundancy}, but ${limit}.` },
     ];
   },
 });
+
+function violatedLimit(setSize: number, redundancy: number): string | undefined {
+  if (setSize < 3) return 'a dispersed set requires at least 3 bricks';
+  if (redundancy < 1) return 'a dispersed set requires at least 1 redundancy brick';
+  if (redundancy * 2 >= setSize) return 'the redundancy must be less than half of the bricks';
+  const data = setSize - redundancy;
+  return data > 16 ? `GlusterFS supports at most 16 data bricks per set, not ${data}` : undefined;
+}

@@ -1,5 +1,6 @@
 import { change, extend, template } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { twoBricksPerServerDesign } from '../../../../../tests/variants/glusterVariants.ts';
 import { Brick } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
@@ -20,6 +21,12 @@ const serverByServer = change(
 
 ruleCases(rule, {
   bad: {
+    'dispersed 5 + 1 on three servers': {
+      design: () => twoBricksPerServerDesign(1),
+      reports: ['gv0', 'gv0', 'gv0'],
+      message: /loss of only 1/,
+      fixable: false,
+    },
     'both bricks on one server': {
       design: change('glusterfs', { 'brick-2': { serverId: 'server-gluster1', backingId: 'disk-gluster1-os' } }),
       reports: ['gluster-volume-gv0'],
@@ -38,6 +45,7 @@ ruleCases(rule, {
     },
   },
   good: {
+    'dispersed 4 + 2 on three servers': twoBricksPerServerDesign,
     'one brick on each': template('glusterfs'),
     'bricks without copies may share a server': change('glusterfs', {
       'gluster-volume-gv0': { form: 'distribute' },

@@ -3,15 +3,17 @@ import type { ElementId } from '../../../../core/model/element.ts';
 import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { brickSetsOf, bricksOf, bricksPerSet } from '../../model/brickSets.ts';
+import { crowdedServers } from '../../model/crowdedServers.ts';
 import { GlusterVolume, type Brick } from '../../model/elements.ts';
 import { hasClearOrder } from '../hasClearOrder.ts';
 import { isInUse } from '../isInUse.ts';
 
 export const rule = defineRule({
   id: 'gluster/set-on-one-server',
-  title: 'Two bricks of a set on the same server',
+  title: 'Too many bricks of a set on one server',
   severity: 'error',
-  remedy: 'Order the bricks so that every server is listed once before any is repeated, or add servers.',
+  remedy:
+    'Reorder the bricks or add servers, so that a server holds one brick of a replica set, or no more bricks of a dispersed set than its redundancy.',
   sources: [
     {
       title: 'Gluster docs, Setting up volumes',
@@ -29,10 +31,11 @@ export const rule = defineRule({
     const bricks = bricksOf(index, volume);
     // The order of bricks that hold files is fixed; changing it would only make the design differ from the volume.
     const isSettled = volume.form === 'arbiter' || bricks.some((brick) => isInUse(brick, index));
-    const better = isSettled ? undefined : spreadBricks(bricks, size);
+    const limit = volume.form === 'disperse' ? Math.max(1, volume.redundancy) : 1;
+    const better = isSettled ? undefined : spreadBricks(bricks, size, limit);
     return brickSetsOf(index, volume).flatMap((set, at) =>
-      crowdedServers(set.bricks).map((crowd) => ({
-        message: `Set ${at + 1} of ${volume.name} has ${formatNames(crowd)} on ${formatName(index, crowd[0]?.serverId ?? '')}.`,
+      crowdedServers(set.bricks, limit).map((crowd) => ({
+        message: `Set ${at + 1} of ${volume.name} has ${formatNames(crowd)} on ${formatName(index, crowd[0]?.serverId ?? '')}${volume.form === 'disperse' ? `, but tolerates the loss of only ${limit}` : ''}.`,
         related: crowd.map(({ id }) => id),
         fix: better && { label: `Reorder the bricks of ${volume.name} across servers`, edit: orderBricks(better) },
       })),
@@ -40,28 +43,26 @@ export const rule = defineRule({
   },
 });
 
-/** Bricks of a set that share a server, one list for each such server. */
-function crowdedServers(bricks: readonly Brick[]): readonly (readonly Brick[])[] {
-  const servers = [...new Set(bricks.map(({ serverId }) => serverId))];
-  return servers.map((id) => bricks.filter(({ serverId }) => serverId === id)).filter((crowd) => crowd.length > 1);
-}
-
 function orderBricks(bricks: readonly Brick[]): Edit {
   return (design) => bricks.reduce((current, { id }, position) => patchElement(current, id, { position }), design);
 }
 
 /**
- * Orders bricks so that no set of `size` consecutive bricks has two on one server, preferring the servers with the most
- * left; undefined if there is no such order.
+ * Orders bricks so that no set of `size` consecutive bricks has more than `limit` on one server, preferring the servers
+ * with the most left; undefined if there is no such order.
  */
-function spreadBricks(bricks: readonly Brick[], size: number): readonly Brick[] | undefined {
+function spreadBricks(bricks: readonly Brick[], size: number, limit: number): readonly Brick[] | undefined {
   const left = new Map<ElementId, Brick[]>();
   for (const brick of bricks) left.set(brick.serverId, [...(left.get(brick.serverId) ?? []), brick]);
   const order: Brick[] = [];
   while (order.length < bricks.length) {
-    const fullest = [...left.values()].filter((list) => list.length > 0).sort((a, b) => b.length - a.length);
-    if (fullest.length < size) return undefined;
-    for (const list of fullest.slice(0, size)) order.push(...list.splice(0, 1));
+    const set: Brick[] = [];
+    for (let round = 0; round < limit; round += 1) {
+      const fullest = [...left.values()].filter((list) => list.length > 0).sort((a, b) => b.length - a.length);
+      for (const list of fullest.slice(0, size - set.length)) set.push(...list.splice(0, 1));
+    }
+    if (set.length < size) return undefined;
+    order.push(...set);
   }
   return order;
 }

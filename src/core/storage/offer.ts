@@ -29,6 +29,8 @@ export interface SystemPath {
 export interface StorageLoss {
   /** For so many seconds reads and writes may wait, and be answered all the same. */
   readonly longestWait: number;
+  /** How many seconds I/O can stall while another path or controller takes over. Absent without a second path. */
+  readonly failoverStall?: number | undefined;
   /** They wait without an end once it is lost: what uses it cannot be stopped then. */
   readonly isEndless: boolean;
   /** Why the server cannot use the storage in this world; undefined while it can. */

@@ -10,6 +10,9 @@ export const LOGIN_AGENTS = ['fence_ipmilan', 'fence_apc_snmp', 'fence_virsh'] a
 const WITH_LOGIN = { field: 'agent', is: LOGIN_AGENTS } as const;
 const SBD = { field: 'agent', is: ['fence_sbd'] } as const;
 
+/** In seconds. */
+export const MAX_WATCHDOG_TIMEOUT = 600;
+
 export const FenceDevice = defineElement(
   'fence-device',
   {
@@ -106,7 +109,7 @@ export const FenceDevice = defineElement(
       when: SBD,
       advanced: true,
     }),
-    watchdogTimeout: field(z.int().min(1).max(600).optional(), {
+    watchdogTimeout: field(z.int().min(1).max(MAX_WATCHDOG_TIMEOUT).optional(), {
       label: 'Watchdog timeout',
       unit: 'seconds',
       help: 'Must be longer than a path failover of the SBD disks. Default: 15 with disks, 10 without disks, 35 with a quorum device.',

@@ -63,6 +63,7 @@ import { rule as twoMembersWithoutWaitForAll } from './two-members-without-wait-
 import { rule as twoQuorumDevices } from './two-quorum-devices/rule.ts';
 import { rule as unequalVotes } from './unequal-votes/rule.ts';
 import { rule as unusedBesideReactor } from './unused-beside-reactor/rule.ts';
+import { rule as watchdogShorterThanPathFailover } from './watchdog-shorter-than-path-failover/rule.ts';
 import { rule as watchdogShorterThanQuorumDevice } from './watchdog-shorter-than-quorum-device/rule.ts';
 
 /** The rules of this kind, by id. */
@@ -131,5 +132,6 @@ export const rules: readonly Rule[] = [
   twoQuorumDevices,
   unequalVotes,
   unusedBesideReactor,
+  watchdogShorterThanPathFailover,
   watchdogShorterThanQuorumDevice,
 ];

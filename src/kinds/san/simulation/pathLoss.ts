@@ -18,6 +18,19 @@ function holdsFor(array: SanArray, arrays: readonly SanArray[]): number {
   return array.transport === 'fc' ? devLoss : sessionTimes(array).replacementTimeout;
 }
 
+/** The seconds until a lost path is detected and releases its I/O. */
+function pathStall(array: SanArray, arrays: readonly SanArray[]): number {
+  const times = sessionTimes(array);
+  const notices =
+    array.transport === 'fc' ? 0 : asksPortal(times) ? times.noopInterval + times.noopTimeout : TCP_GIVES_UP;
+  return notices + holdsFor(array, arrays);
+}
+
+/** The seconds that I/O stalls during a failover. The path and the controller fail over at the same time. */
+export function failoverStall(array: SanArray, arrays: readonly SanArray[]): number {
+  return Math.max(pathStall(array, arrays), array.failoverSeconds);
+}
+
 /** How long I/O of a lost path stalls before another path takes it, in words; `arrays` are all that the server uses. */
 export function formatStall(array: SanArray, arrays: readonly SanArray[]): string {
   const holds = holdsFor(array, arrays);
@@ -32,10 +45,7 @@ export function formatStall(array: SanArray, arrays: readonly SanArray[]): strin
  * `arrays` are all that the server uses.
  */
 export function longestWait(array: SanArray, arrays: readonly SanArray[]): number {
-  const times = sessionTimes(array);
-  const notices =
-    array.transport === 'fc' ? 0 : asksPortal(times) ? times.noopInterval + times.noopTimeout : TCP_GIVES_UP;
-  const lastPath = notices + holdsFor(array, arrays);
+  const lastPath = pathStall(array, arrays);
   if (!hasMultipath(array)) return lastPath;
   const { pollingInterval } = serverSettings(arrays);
   const retries = noPathRetry(array, pollingInterval);

@@ -14,7 +14,7 @@ import { Initiator, SanArray, type Lun } from '../model/elements.ts';
 import { lunDevice } from '../model/lunDevice.ts';
 import { hasMultipath } from '../model/pathSettings.ts';
 import { arraysUsedBy, initiatorsOf, isAlive, pathsTo } from '../model/sanPaths.ts';
-import { longestWait } from './pathLoss.ts';
+import { failoverStall, longestWait } from './pathLoss.ts';
 
 const lun: StorageLayer<Lun> = {
   restsOn: () => [],
@@ -46,8 +46,11 @@ export const noStorage: Readonly<Record<string, string>> = {
 };
 
 function lunLoss(element: Lun, array: SanArray, serverId: ElementId, index: DesignIndex): StorageLoss {
+  const arrays = arraysUsedBy(index, serverId);
+  const canFailOver = hasMultipath(array) && pathsTo(index, array.id, serverId).length > 1;
   return {
-    longestWait: longestWait(array, arraysUsedBy(index, serverId)),
+    longestWait: longestWait(array, arrays),
+    failoverStall: canFailOver ? failoverStall(array, arrays) : undefined,
     isEndless: hasMultipath(array) && array.whenNoPath === 'queue',
     whyLost: (simulation) => {
       const { access, why } = offerDevice(element, serverId, { index, simulation });

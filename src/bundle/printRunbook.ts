@@ -14,6 +14,7 @@ import { wholeTeardown } from './runbook/stateTeardown.ts';
 /** The manual procedures of the runbook. */
 const PAGES = {
   outside: { file: '01-outside-the-hosts.md', title: 'External prerequisites' },
+  switchover: { file: '92-manual-switchover.md', title: 'Manual switchover' },
   'split-brain': { file: '95-split-brain-recovery.md', title: 'Split-brain recovery' },
   teardown: { file: '99-teardown.md', title: 'Teardown' },
 } as const;
@@ -39,7 +40,7 @@ function page(path: string, lines: ConfigFragment['lines']): ConfigFragment {
 
 function sectionPages(context: RunbookContext): readonly ConfigFragment[] {
   const { deployment } = context;
-  return (['outside', 'split-brain', 'teardown'] as const).flatMap((name) => {
+  return (['outside', 'switchover', 'split-brain', 'teardown'] as const).flatMap((name) => {
     const told = [...deployment.sections, ...firewallTeardown(context)]
       .filter((section) => section.page === name)
       .toSorted(byTopicOrder);

@@ -6,7 +6,13 @@ import { Address, FloatingAddress, Network } from '../../src/kinds/common/index.
 import { Replica, Volume } from '../../src/kinds/drbd/index.ts';
 import { emptyBuilder } from '../support/builder.ts';
 import { change, extend } from '../rules/designs.ts';
-import { drbd9Design, externalMetadataDesign, threeReplicaDesign, tieBreakerDesign } from '../support/drbdVariants.ts';
+import {
+  drbd9Design,
+  externalMetadataDesign,
+  threeReplicaDesign,
+  tieBreakerDesign,
+  templateDesign,
+} from '../support/drbdVariants.ts';
 import type { Variant } from './variant.ts';
 
 /** A second volume of the resource `kolab`, with a disk on each server, its own filesystem and mount. */
@@ -88,6 +94,11 @@ function secondPair(): Design {
   return putElements(change('drbd-single-primary', {})(), build.elements);
 }
 
+/** The single-primary template without its cluster. */
+export function manualSwitchoverDesign(): Design {
+  return change(() => templateDesign('drbd-single-primary'), { 'cluster-kolab': null })();
+}
+
 /** Replication by DRBD in all its forms. */
 export const drbdVariants: readonly Variant[] = [
   { id: 'drbd-9', title: 'DRBD 9, single-primary', design: () => drbd9Design('drbd-single-primary') },
@@ -102,5 +113,6 @@ export const drbdVariants: readonly Variant[] = [
     title: 'DRBD 8.4, metadata on separate disks',
     design: () => externalMetadataDesign('8.4'),
   },
+  { id: 'drbd-manual', title: 'DRBD without a cluster, switched over manually', design: manualSwitchoverDesign },
   { id: 'drbd-tuned', title: 'DRBD 9.2 with all settings of links and resync', design: tuned },
 ];

@@ -169,6 +169,7 @@ const STAGES = {
 /** The order of the sections on each page of the runbook. */
 const PAGE_TOPICS = {
   outside: ['san-arrays', 'nas-filers', 'nfs-servers', 'san-zones', 'power-loss'],
+  switchover: ['drbd'],
   'split-brain': ['gluster', 'drbd'],
   teardown: [
     'data',

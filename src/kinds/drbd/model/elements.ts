@@ -32,6 +32,7 @@ export const Resource = defineElement(
     }),
     fencing: field(z.enum(['dont-care', 'resource-only', 'resource-and-stonith']), {
       label: 'Fencing policy',
+      help: 'Requires Pacemaker. A single-primary resource without a cluster uses dont-care.',
       source: 'drbd.conf(5), fencing',
     }),
     quorum: field(z.enum(['off', 'majority', 'all', 'number']), {

@@ -5,6 +5,7 @@ import { storageUnder } from '../model/storageUnder.ts';
 import { usedNetworkIds } from '../model/usedNetworkIds.ts';
 import { pairOf } from './facts.ts';
 import { isAhead } from './isAhead.ts';
+import { isManaged } from './primaries.ts';
 import { diskful, logEvent, replicaOn, serverName, updateReplica, type ResourceContext } from './resourceContext.ts';
 
 /** Finds out which replicas hear each other now, and which have lost or regained their disks. */
@@ -19,7 +20,8 @@ export function connectReplicas(scene: ResourceContext): void {
     if (connected.includes(key) || !before.includes(key) || !isUp(scene, a) || !isUp(scene, b)) continue;
     const text = `${serverName(scene, a)} and ${serverName(scene, b)} stop replicating ${scene.resource.resourceName}.`;
     const pause =
-      scene.resource.fencing === 'resource-and-stonith'
+      scene.resource.fencing === 'resource-and-stonith' &&
+      (scene.resource.mode === 'dual-primary' || isManaged(scene.resource, scene.context.simulation))
         ? ' Writes are suspended until the fence-peer handler succeeds.'
         : '';
     logEvent(scene, { text, why: `The replication link is down.${pause}`, mood: 'bad' }, [a, b]);

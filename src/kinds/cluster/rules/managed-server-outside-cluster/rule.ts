@@ -9,7 +9,8 @@ export const rule = defineRule({
   id: 'cluster/managed-server-outside-cluster',
   title: 'Server has no cluster manager',
   severity: 'warning',
-  remedy: 'Add the server to the cluster.',
+  remedy:
+    'For automatic failover, add the server to a cluster. Otherwise, waive this finding and switch over manually.',
   sources: [
     { title: 'Clusters from Scratch, introduction' },
     { title: 'Kolab documentation, deployment on redundant servers' },

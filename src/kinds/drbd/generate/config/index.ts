@@ -9,7 +9,9 @@ import { groupScripts } from './groupScript.ts';
 import { lvmFilter } from './lvmFilter.ts';
 import { sharedPeerStatements } from './netLines.ts';
 import { planResource, type ResourcePlan } from './planResource.ts';
+import { planSwitchovers } from './planSwitchovers.ts';
 import { resourceFile } from './resourceFile.ts';
+import { switchoverScript } from './switchoverScript.ts';
 import { verifyCron } from './verifyCron.ts';
 
 /** The main file of drbdadm: it only includes the others. */
@@ -46,6 +48,12 @@ export function configs(context: ViewContext): readonly ConfigFragment[] {
     ...plans
       .flatMap((plan) => groupScripts(plan, context.index))
       .map((script) => ({ ...script, exclusive: true, executable: true })),
+    ...planSwitchovers(plans, context).flatMap((switchover) =>
+      switchover.hostIds.map((hostId) => {
+        const lines = switchoverScript(switchover, hostId);
+        return { hostId, path: switchover.path, lines, exclusive: true, executable: true };
+      }),
+    ),
     ...(old ? [{ path: 'drbd-version', lines: linesOf('8.4.11'), exclusive: true }] : []),
   ];
 }

@@ -7,6 +7,7 @@ import { Address, Server } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { Replica, Volume, type Resource } from '../../model/elements.ts';
 import { isResourceName } from '../../model/isResourceName.ts';
+import { isSwitchedManually } from '../../model/isSwitchedManually.ts';
 import { usedNetworkIds } from '../../model/usedNetworkIds.ts';
 import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 import { hasSlowFenceHandler } from '../../model/hasSlowFenceHandler.ts';
@@ -36,6 +37,8 @@ export interface ResourcePlan {
   readonly volumes: readonly Volume[];
   /** Sorted by node id. */
   readonly replicas: readonly ReplicaPlan[];
+  /** True if an administrator switches the primary. */
+  readonly isManual: boolean;
   /** True if its cluster manager relies on DRBD quorum to choose the primary. */
   readonly decidesItself: boolean;
   readonly needsFenceWrapper: boolean;
@@ -46,8 +49,11 @@ export interface ResourcePlan {
  *
  * @throws ConfigProblem if a name, address or device is missing or invalid.
  */
-export function planResource(resource: Resource, context: ViewContext): ResourcePlan {
+export function planResource(designed: Resource, context: ViewContext): ResourcePlan {
   const { index } = context;
+  const isManual = isSwitchedManually(designed, context);
+  // The fence handlers require Pacemaker. Without it they fail, and resource-and-stonith suspends I/O indefinitely.
+  const resource: Resource = isManual ? { ...designed, fencing: 'dont-care' } : designed;
   const volumes = [...index.by(Volume, 'resourceId', resource.id)].sort((a, b) => a.number - b.number);
   const replicas = [...index.by(Replica, 'resourceId', resource.id)].sort((a, b) => a.nodeId - b.nodeId);
   return {
@@ -55,6 +61,7 @@ export function planResource(resource: Resource, context: ViewContext): Resource
     name: requireGrammar(resource.resourceName, isResourceName, { elementId: resource.id, field: 'resourceName' }),
     volumes,
     replicas: replicas.map((replica) => planReplica(replica, { resource, volumes, context })),
+    isManual,
     decidesItself: usesDrbdQuorumManager(resource, context),
     needsFenceWrapper: hasSlowFenceHandler(resource, index.design.targetOs),
   };

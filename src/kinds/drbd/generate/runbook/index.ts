@@ -16,6 +16,7 @@ import type { ViewContext } from '../../../contract/kind.ts';
 import { Resource } from '../../model/elements.ts';
 import { usedNetworkIds } from '../../model/usedNetworkIds.ts';
 import { planResource, type ResourcePlan } from '../config/planResource.ts';
+import { planSwitchovers } from '../config/planSwitchovers.ts';
 import { withModuleSource } from './moduleSource.ts';
 import { moduleSteps, packages } from './packages.ts';
 import { recordResource, resourceStateKey } from './recordResource.ts';
@@ -23,6 +24,7 @@ import { serversOf, withDisk } from './resourceHosts.ts';
 import { sharedSteps } from './sharedSteps.ts';
 import { splitBrain } from './splitBrain.ts';
 import { storageSteps } from './storageSteps.ts';
+import { firstStartSteps, switchoverPackages, switchoverSection } from './switchover.ts';
 import { verifySteps } from './verifySteps.ts';
 import { volumeSteps } from './volumeSteps.ts';
 
@@ -30,8 +32,9 @@ import { volumeSteps } from './volumeSteps.ts';
 export function deploy(context: ViewContext): DeploymentPart {
   const plans = context.index.all(Resource).map((resource) => planResource(resource, context));
   if (plans.length === 0) return {};
+  const switchovers = planSwitchovers(plans, context);
   return {
-    packages: packages(plans, context),
+    packages: [...packages(plans, context), ...switchovers.flatMap((one) => switchoverPackages(one, context))],
     ports: plans.flatMap((plan) => ports(plan, context.index)),
     secrets: sharedSecret(plans),
     steps: [
@@ -43,9 +46,13 @@ export function deploy(context: ViewContext): DeploymentPart {
         ...volumeSteps(plan, context),
         ...recordResource(plan, context),
       ]),
+      ...switchovers.flatMap((one) => firstStartSteps(one, context)),
       ...plans.flatMap((plan) => verifySteps(plan, context)),
     ],
-    sections: plans.flatMap((plan) => [splitBrain(plan, context), teardown(plan)]),
+    sections: [
+      ...switchovers.map(switchoverSection),
+      ...plans.flatMap((plan) => [splitBrain(plan, context), teardown(plan)]),
+    ],
     watches: watches(plans),
   };
 }

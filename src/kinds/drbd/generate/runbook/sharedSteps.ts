@@ -3,11 +3,9 @@ import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import type { ResourcePlan } from '../config/planResource.ts';
+import { CONNECTED } from '../config/switchoverScript.ts';
 import { resourceStateKey } from './recordResource.ts';
 import { isHealthyCheck, isManaged, preferredServerOf, withDisk } from './resourceHosts.ts';
-
-/** All connected states. DRBD 8.4 also reports resynchronization here (drbdadm(8), cstate). */
-const TALKING = '^(Connected|(WFBitMap|Sync|PausedSync|Verify).*)$';
 
 /**
  * The steps that run once, on one host, after the resource is up everywhere: start the initial synchronization and stay
@@ -28,7 +26,7 @@ export function sharedSteps(plan: ResourcePlan, context: ViewContext): readonly 
   // Once in service, the resource might be stopped or up to date only on another host, so the script leaves it alone.
   const isLeftOrGood = `${isLeft} || { ${isHealthyCheck(name)}; }`;
   const isPrimary = `drbdadm role ${name} | grep '^Primary' >/dev/null`;
-  const test = `drbdadm cstate ${name} | grep -E '${TALKING}' && ! drbdadm cstate ${name} | grep -Ev '${TALKING}'`;
+  const test = `drbdadm cstate ${name} | grep -E '${CONNECTED}' && ! drbdadm cstate ${name} | grep -Ev '${CONNECTED}'`;
   return [
     {
       ...common,

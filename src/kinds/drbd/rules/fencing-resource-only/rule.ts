@@ -3,6 +3,7 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { isFloating } from '../../../common/index.ts';
 import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
 import { Resource } from '../../model/elements.ts';
+import { isSwitchedManually } from '../../model/isSwitchedManually.ts';
 import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 import { mountsOfResource } from '../mountsOfResource.ts';
 
@@ -13,7 +14,8 @@ export const rule = defineRule({
   remedy: 'If the cluster has node fencing, set the fencing policy to resource-and-stonith.',
   sources: [{ title: 'ocf_linbit_drbd(7), fencing' }, { title: 'drbd.conf(5), fencing' }],
   appliesTo: [Resource],
-  check(resource, { index }) {
+  check(resource, { index, managers }) {
+    if (isSwitchedManually(resource, { index, managers })) return [];
     // Dual-primary is covered by a separate rule, and protocol A does not support the stronger policy.
     if (resource.fencing !== 'resource-only' || resource.mode === 'dual-primary' || resource.protocol === 'A')
       return [];

@@ -22,6 +22,7 @@ ruleCases(rule, {
     },
   },
   good: {
+    'no cluster': change('drbd-single-primary', { 'drbd-kolab': { fencing: 'dont-care' }, 'cluster-kolab': null }),
     fencing: template('drbd-single-primary'),
     quorum: change('drbd-single-primary', { 'drbd-kolab': { fencing: 'dont-care', quorum: 'majority' } }),
     'nothing moves': change('drbd-single-primary', {

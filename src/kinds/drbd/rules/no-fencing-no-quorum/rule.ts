@@ -3,6 +3,7 @@ import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { isFloating } from '../../../common/index.ts';
 import { Resource } from '../../model/elements.ts';
+import { isSwitchedManually } from '../../model/isSwitchedManually.ts';
 import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 import { mountsOfResource } from '../mountsOfResource.ts';
 
@@ -25,6 +26,7 @@ export const rule = defineRule({
     if (resource.mode === 'dual-primary' || resource.fencing !== 'dont-care' || hasQuorum) return [];
     // drbd-reactor uses only quorum and is covered by a separate rule.
     if (usesDrbdQuorumManager(resource, { index, managers })) return [];
+    if (isSwitchedManually(resource, { index, managers })) return [];
     const moving = mountsOfResource(resource.id, index).filter(isFloating);
     if (moving.length === 0) return [];
     const fencing = resource.protocol === 'A' ? 'resource-only' : 'resource-and-stonith';

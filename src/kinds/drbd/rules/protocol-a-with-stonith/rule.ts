@@ -1,6 +1,7 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Resource } from '../../model/elements.ts';
+import { isSwitchedManually } from '../../model/isSwitchedManually.ts';
 
 export const rule = defineRule({
   id: 'drbd/protocol-a-with-stonith',
@@ -9,7 +10,8 @@ export const rule = defineRule({
   remedy: 'Set the protocol to C, or choose another fencing policy.',
   sources: [{ title: 'drbd.conf(5), fencing' }],
   appliesTo: [Resource],
-  check(resource) {
+  check(resource, context) {
+    if (isSwitchedManually(resource, context)) return [];
     if (resource.protocol !== 'A' || resource.fencing !== 'resource-and-stonith') return [];
     return [
       {

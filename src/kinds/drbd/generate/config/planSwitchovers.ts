@@ -1,0 +1,67 @@
+import type { ElementId } from '../../../../core/model/element.ts';
+import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
+import { isFixed, mountsOf, type Mount } from '../../../common/index.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { managedIdOf } from '../../model/drbdDevice.ts';
+import type { ResourcePlan } from './planResource.ts';
+
+/** DRBD resources without a cluster manager that an administrator switches over together, and what runs on them. */
+export interface Switchover {
+  /** The first one gives its name to the script. */
+  readonly plans: readonly [ResourcePlan, ...ResourcePlan[]];
+  /** The path of the script on the hosts, without the leading slash. */
+  readonly path: string;
+  /** The hosts that have a disk of every resource. */
+  readonly hostIds: readonly ElementId[];
+  /** Volume groups, mounts and services, in start order. */
+  readonly resources: readonly ManagedResource[];
+  /** The mounts that are in the fstab of one host. */
+  readonly fixedMounts: readonly Mount[];
+}
+
+/** Plans the manual switchovers. Resources that one service group uses are switched together. */
+export function planSwitchovers(plans: readonly ResourcePlan[], context: ViewContext): readonly Switchover[] {
+  let sets: { plans: Switchover['plans']; groups: readonly string[] }[] = [];
+  for (const plan of plans.filter(({ isManual }) => isManual)) {
+    const id = managedIdOf(plan.resource);
+    const groups = context.managed.flatMap(({ form, needs }) =>
+      form.type === 'member' && needs.some(({ managedId }) => managedId === id) ? form.group : [],
+    );
+    const joined = sets.filter((set) => set.groups.some((group) => groups.includes(group)));
+    const [first, ...rest] = [...joined.flatMap((set) => set.plans), plan];
+    sets = [
+      ...sets.filter((set) => !joined.includes(set)),
+      { plans: [first, ...rest], groups: [...new Set([...joined.flatMap((set) => set.groups), ...groups])] },
+    ];
+  }
+  return sets.map((set) => planSwitchover(set.plans, set.groups, context)).filter(({ hostIds }) => hostIds.length > 0);
+}
+
+function planSwitchover(
+  plans: Switchover['plans'],
+  groups: readonly string[],
+  { index, managed }: ViewContext,
+): Switchover {
+  const hasDisk = ({ replicas }: ResourcePlan, hostId: ElementId): boolean =>
+    replicas.some(({ replica }) => replica.serverId === hostId && replica.role !== 'tie-breaker');
+  const rankOf = ({ form }: ManagedResource): number => (form.type === 'member' ? form.rank : 0);
+  return {
+    plans,
+    path: `etc/drbd.d/switchover-${plans[0].name}.sh`,
+    hostIds: plans[0].replicas
+      .map(({ replica }) => replica.serverId)
+      .filter((hostId) => plans.every((plan) => hasDisk(plan, hostId))),
+    resources: managed
+      .filter(({ form }) => form.type === 'member' && groups.includes(form.group))
+      .toSorted((a, b) => rankOf(a) - rankOf(b)),
+    fixedMounts: plans
+      .flatMap(({ volumes }) => volumes.flatMap(({ id }) => mountsOf(index, id)))
+      .filter((mount) => isFixed(mount, index))
+      .toSorted((a, b) => a.path.length - b.path.length),
+  };
+}
+
+/** True if the script calls an OCF agent for the resource. It mounts filesystems and starts units itself. */
+export function needsAgent({ agent }: ManagedResource): boolean {
+  return agent.standard === 'ocf' && agent.type !== 'Filesystem';
+}

@@ -1,0 +1,71 @@
+import { linesOf } from '../../../../bundle/files/configFragment.ts';
+import { recordDeployed, wasDeployed } from '../../../../bundle/runbook/deployedState.ts';
+import type { PackageNeed, RunbookSection, RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+import { escapeMarkdown } from '../../../../formats/markdown.ts';
+import { TARGET_SYSTEMS } from '../../../common/index.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+import { needsAgent, type Switchover } from '../config/planSwitchovers.ts';
+import { preferredServerOf, withDisk } from './resourceHosts.ts';
+
+/** The resource agents, if the switchover script calls one. */
+export function switchoverPackages({ hostIds, resources }: Switchover, { index }: ViewContext): readonly PackageNeed[] {
+  const elementIds = resources.filter(needsAgent).flatMap((resource) => resource.elementIds);
+  if (elementIds.length === 0) return [];
+  const { family, resourceAgents } = TARGET_SYSTEMS[index.design.targetOs];
+  if (family === 'debian') return [{ hostIds, packages: resourceAgents, elementIds }];
+  const source = { hint: 'Enable the High Availability repository, which provides the resource agents' };
+  return [{ hostIds, packages: ['resource-agents'], source, elementIds }];
+}
+
+/** Starts the mounts and services once. After that, the administrator decides where they run. */
+export function firstStartSteps(switchover: Switchover, context: ViewContext): readonly RunbookStep[] {
+  const { plans, path, hostIds, resources } = switchover;
+  const home = preferredServerOf(plans[0], context);
+  if (!home || !hostIds.includes(home.replica.serverId) || resources.length === 0) return [];
+  const key = `first start of ${plans[0].name}`;
+  return [
+    {
+      phase: 'clients',
+      stage: 'start-services',
+      title: `Start the mounts and services of ${plans[0].name} on ${home.host}`,
+      hostIds: [home.replica.serverId],
+      done: wasDeployed(key),
+      run: `/${path} start\n${recordDeployed(key)}`,
+      elementIds: plans.map(({ resource }) => resource.id),
+    },
+  ];
+}
+
+/** The procedures for a planned switchover, a failed primary and a reboot (DRBD user's guide, basic manual failover). */
+export function switchoverSection({ plans, path, hostIds }: Switchover): RunbookSection {
+  const names = plans.map(({ name }) => name);
+  const hosts = withDisk(plans[0]).filter(({ replica }) => hostIds.includes(replica.serverId));
+  const each = (command: string): string => names.map((name) => `\`drbdadm ${command} ${name}\``).join(' and ');
+  const text = `## DRBD ${names.length === 1 ? 'resource' : 'resources'} ${names.map(escapeMarkdown).join(', ')}
+
+No cluster manager promotes a host or moves the services. The script \`/${path}\` is installed on
+${hosts.map(({ host }) => `\`${host}\``).join(' and ')}. \`start\` promotes the host, mounts the filesystems and starts the services that have it
+as preferred or standby server. \`stop\` does the reverse. Stop any other service that uses the data before you run \`stop\`.
+
+### Planned switchover
+
+1. Check that ${each('dstate')} reports \`UpToDate\` for all disks.
+1. On the current primary, run \`/${path} stop\`
+1. On the new primary, run \`/${path} start\`
+1. Redirect the clients to the new primary, for example in DNS.
+
+### The primary has failed
+
+1. Power off the failed host, or confirm on its console that it is off. **If it is only unreachable and still writes, the next
+   step causes a split brain.**
+1. On the new primary, run \`/${path} start --peer-is-down\`. If replication was interrupted before the
+   failure, the changes made since then are missing. DRBD refuses to promote an \`Inconsistent\` or \`Outdated\` disk.
+1. Redirect the clients to the new primary.
+1. Power on the repaired host. It starts as secondary and resynchronizes. If ${each('cstate')} reports
+   \`StandAlone\`, see \`95-split-brain-recovery.md\`.
+
+### After a reboot
+
+Every host boots as secondary, with nothing mounted. If no host is primary, run \`/${path} start\` on one.`;
+  return { page: 'switchover', topic: 'drbd', lines: linesOf(text, ...plans.map(({ resource }) => resource.id)) };
+}

@@ -8,10 +8,10 @@ import type { SimulateOptions, Simulation } from './types.ts';
 /** Fails the named elements one after the other. */
 export function simulateDesign(design: Design, { fail }: SimulateOptions): Simulation {
   const analysis = engine.analyze(design, fail === undefined ? undefined : failuresOf(design, fail));
-  const { failed, fenced, steps } = analysis.simulation;
+  const { failed, fenced, revoked, steps } = analysis.simulation;
   return {
     failed: [...failed],
-    fenced: [...fenced],
+    fenced: [...fenced, ...revoked.keys()],
     events: steps.map(({ elementIds, text, why }) => ({ elementIds: [...elementIds], message: text, reason: why })),
     report: printDescription(engine.tell(analysis)),
   };

@@ -27,6 +27,7 @@ export function joinSimulations(
   const joined: SimulationState = lazyObject<SimulationState>({
     broken: () => events.reduce(applyEvent, INITIAL_STATE).broken,
     fenced: () => new Set(states().flatMap(({ fenced }) => [...fenced])),
+    revoked: () => new Map(states().flatMap(({ revoked }) => [...revoked])),
     failed: () =>
       propagateFailures(
         [...joined.broken, ...joined.fenced],

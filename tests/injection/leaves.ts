@@ -9,9 +9,15 @@ export function leavesOf(path: string, text: string): readonly string[] {
   if (path.endsWith('.sh')) return shellLeaves(text);
   if (path.endsWith('.xml')) return xmlLeaves(text);
   if (/\/(fstab|exports)$/.test(path)) return text.split(/[ \t\n]+/).map(fromOctal);
+  if (path.endsWith('/corosync.conf')) return corosyncLeaves(text);
   if (path.endsWith('.tsv')) return text.split(/[\t\n]/);
   if (path.includes('/systemd/system/')) return quotedLeaves(text).map(fromUnitName);
   return quotedLeaves(text);
+}
+
+/** Corosync has no quoting. A value is the rest of its line, but a brace anywhere opens or closes a section. */
+function corosyncLeaves(text: string): readonly string[] {
+  return text.split(/([{}\n])/).flatMap((part) => part.split(/:(.*)/s, 2).map((word) => word.trim()));
 }
 
 function fromOctal(word: string): string {

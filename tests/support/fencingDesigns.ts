@@ -112,6 +112,52 @@ export function sbdWithQuorumDeviceDesign(): Design {
   return { ...change(base, { ...WITHOUT_IPMI, [CLUSTER]: HEAD_START })(), targetOs: 'el-9' };
 }
 
+/** The SAN pair, fenced by reservations on its data LUN. */
+export function reservationDesign(agent: 'fence_mpath' | 'fence_scsi' = 'fence_mpath'): Design {
+  const base = extend('san', (build) => {
+    const targetIds = ['server-kolab1', 'server-kolab2'];
+    addDevice(build, 'reservation', { agent, targetIds, diskIds: ['lun-0'], randomDelay: 15 });
+  });
+  return change(base, { 'fence-kolab1': null, 'fence-kolab2': null })();
+}
+
+/** An agent that is given by name, with parameters. */
+export function redfishDesign(): Design {
+  const fields = {
+    agent: 'other',
+    agentName: 'fence_redfish',
+    agentPackage: 'fence-agents',
+    method: 'bmc',
+    userName: 'cluster',
+    parameters: [
+      { name: 'systems_uri', value: '/redfish/v1/Systems/1' },
+      { name: 'ssl_insecure', value: '1' },
+    ],
+  };
+  return change('drbd-single-primary', { 'fence-alice': fields, 'fence-bob': fields })();
+}
+
+/** Extra cluster properties and Corosync options, two of which replace generated ones. */
+export function extraClusterOptionsDesign(): Design {
+  return change(quorumDeviceDesign, {
+    [CLUSTER]: {
+      extraProperties: [
+        { name: 'cluster-recheck-interval', value: '5min' },
+        { name: 'stonith-action', value: 'reboot' },
+      ],
+      extraCorosyncOptions: [
+        { section: 'totem', name: 'max_messages', value: '20' },
+        { section: 'totem', name: 'crypto_hash', value: 'sha512' },
+        { section: 'quorum.device', name: 'timeout', value: '12000' },
+        { section: 'quorum.device.heuristics', name: 'mode', value: 'sync' },
+        { section: 'quorum.device.heuristics', name: 'exec_ping', value: '/bin/ping -q -c 1 "192.0.2.1"' },
+        { section: 'logging', name: 'timestamp', value: 'hires' },
+        { section: 'system', name: 'sched_rr', value: 'no' },
+      ],
+    },
+  })();
+}
+
 /** Every fencing and every quorum device, by what an engineer calls it. */
 export const fencingDesigns: Readonly<Record<string, () => Design>> = {
   'IPMI with a delay': ipmiDesign,
@@ -125,6 +171,9 @@ export const fencingDesigns: Readonly<Record<string, () => Design>> = {
   'quorum device, ffsplit': quorumDeviceDesign,
   'quorum device, lms': lastManQuorumDeviceDesign,
   'SLES with SBD': slesDesign,
+  'reservations by fence_mpath': reservationDesign,
+  'reservations by fence_scsi': () => reservationDesign('fence_scsi'),
+  'an agent by name': redfishDesign,
 };
 
 function addDevice(build: Builder, id: ElementId, fields: Partial<FenceDevice> & Pick<FenceDevice, 'agent'>): void {

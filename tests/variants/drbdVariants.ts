@@ -99,6 +99,23 @@ export function manualSwitchoverDesign(): Design {
   return change(() => templateDesign('drbd-single-primary'), { 'cluster-kolab': null })();
 }
 
+/** An extra option in each section. One replaces a generated handler, and one needs quoting. */
+export function extraOptionsDesign(generation: '8.4' | '9' = '9'): Design {
+  const extraOptions = [
+    { section: 'net', name: 'max-buffers', value: '8000' },
+    { section: 'disk', name: 'c-fill-target', value: '1M' },
+    { section: 'options', name: 'cpu-mask', value: 'f' },
+    { section: 'handlers', name: 'out-of-sync', value: 'logger "out of sync"; echo \\ }' },
+    {
+      section: 'handlers',
+      name: 'fence-peer',
+      value: `/usr/lib/drbd/crm-fence-peer${generation === '9' ? '.9' : ''}.sh --timeout 30`,
+    },
+    { section: 'startup', name: 'wait-after-sb', value: '' },
+  ];
+  return change('drbd-single-primary', { 'drbd-kolab': { generation, extraOptions } })();
+}
+
 /** Replication by DRBD in all its forms. */
 export const drbdVariants: readonly Variant[] = [
   { id: 'drbd-9', title: 'DRBD 9, single-primary', design: () => drbd9Design('drbd-single-primary') },
@@ -114,5 +131,7 @@ export const drbdVariants: readonly Variant[] = [
     design: () => externalMetadataDesign('8.4'),
   },
   { id: 'drbd-manual', title: 'DRBD without a cluster, switched over manually', design: manualSwitchoverDesign },
+  { id: 'drbd-extra-options', title: 'DRBD 9 with extra options', design: extraOptionsDesign },
+  { id: 'drbd-8.4-extra-options', title: 'DRBD 8.4 with extra options', design: () => extraOptionsDesign('8.4') },
   { id: 'drbd-tuned', title: 'DRBD 9.2 with all settings of links and resync', design: tuned },
 ];

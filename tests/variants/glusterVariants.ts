@@ -77,6 +77,21 @@ export const glusterVariants: readonly Variant[] = [
       }),
   },
   {
+    id: 'gluster-extra-options',
+    title: 'GlusterFS with extra volume options',
+    design: () =>
+      glusterDesign({
+        form: 'replicate',
+        bricks: 3,
+        volume: {
+          extraOptions: [
+            { name: 'performance.cache-size', value: '256MB' },
+            { name: 'user.note', value: 'a;b' },
+          ],
+        },
+      }),
+  },
+  {
     id: 'gluster-options',
     title: 'GlusterFS with options of volume, bricks and ports specified',
     design: () =>

@@ -22,3 +22,11 @@ export function requireGrammar(
   if (isValid(text)) return text;
   throw new ConfigProblem(`${field} "${text.slice(0, 80)}" is not valid in a configuration file.`, elementId, field);
 }
+
+/** Throws a ConfigProblem with the first of the problems of a field. */
+export function requireNoProblems(
+  [problem]: readonly string[],
+  { elementId, field }: { readonly elementId: ElementId; readonly field: string },
+): void {
+  if (problem !== undefined) throw new ConfigProblem(problem, elementId, field);
+}

@@ -32,6 +32,7 @@ const STAGES = {
     'disable-lock-daemons',
     'sctp',
     'drbd-module',
+    'fence-agents',
     'clock',
   ],
   files: [

@@ -40,6 +40,8 @@ export interface SimulationState {
   readonly failed: ReadonlySet<ElementId>;
   /** Servers that the cluster switched off itself. */
   readonly fenced: ReadonlySet<ElementId>;
+  /** Servers that are fenced from storage but still powered on, with the disks that reject their writes. */
+  readonly revoked: ReadonlyMap<ElementId, readonly ElementId[]>;
   /** By id of the managed resource. */
   readonly placements: ReadonlyMap<string, Placement>;
   /** What each kind remembers, by kind id: replica states, blame of bricks, quorum. */
@@ -52,6 +54,7 @@ export const INITIAL_STATE: SimulationState = {
   broken: new Set(),
   failed: new Set(),
   fenced: new Set(),
+  revoked: new Map(),
   placements: new Map(),
   facts: {},
   steps: [],

@@ -31,6 +31,8 @@ export interface Decision extends Reaction {
   readonly placements: ReadonlyMap<string, Placement>;
   /** Servers to switch off, in order. */
   readonly fence: readonly ElementId[];
+  /** All servers that are fenced from storage now. */
+  readonly revoked: SimulationState['revoked'];
 }
 
 /**

@@ -98,8 +98,8 @@ function decide(
   for (const { kindId, simulation: behaviour } of engine.behaviours) {
     if (!behaviour.decide) continue;
     const decision = behaviour.decide(next.facts[kindId], contextOf(engine, next, event, at));
-    const { facts, steps } = decision;
-    next = remember({ ...next, placements: decision.placements }, { kindId, facts, steps, at });
+    const { facts, steps, placements, revoked } = decision;
+    next = remember({ ...next, placements, revoked }, { kindId, facts, steps, at });
     fence.push(...decision.fence);
   }
   return { next, fence };

@@ -10,6 +10,8 @@ export interface Offer {
   readonly access: Access;
   /** True if several servers may use it read-write at once without harm (cluster filesystem, NFS, GlusterFS, raw LUN). */
   readonly concurrent: boolean;
+  /** True if the server sees the device, although a layer on it, such as an inactive volume group, allows no access. */
+  readonly isAttached?: true;
   /** Why the access is what it is, for tooltips and the failure list. */
   readonly why?: string;
 }
@@ -21,6 +23,8 @@ export interface SystemPath {
   /** Only for storage that can be mounted: "xfs", "nfs4", "glusterfs". */
   readonly fstype?: string;
   readonly options?: readonly string[];
+  /** The SCSI device below it, which can hold a persistent reservation. */
+  readonly scsi?: { readonly device: string; readonly isMultipath: boolean } | undefined;
   /** Only for storage that a server can lose while another one keeps it. */
   readonly loss?: StorageLoss;
 }

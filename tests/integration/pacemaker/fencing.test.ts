@@ -5,7 +5,9 @@ import { describe, expect, test } from 'vitest';
 import type { Design } from '../../../src/core/model/design.ts';
 import { engine } from '../../../src/engine/engine.ts';
 import { generator } from '../../../src/engine/generator.ts';
+import { FENCE_AGENTS } from '../../../src/kinds/cluster/rules/fenceAgentMetadata.ts';
 import { fencingDesigns, sbdOnLunDesign, snmpCommunityDesign } from '../../support/fencingDesigns.ts';
+import { everyNth, sample } from '../../support/full.ts';
 import { withFolder, writeBundleTo } from '../../support/writeBundle.ts';
 import { ENVIRONMENT, hasTools } from '../hasTools.ts';
 
@@ -67,8 +69,10 @@ describe.skipIf(!hasTools('crm_resource', 'fence_ipmilan'))('fence agents know a
         return options.length > 0 && !options.includes(value);
       });
       expect(strange).toEqual([]);
+      // Pacemaker passes the node name to fence_scsi as `plug`.
       const missing = [...known].filter(
-        ([name, { required }]) => required && name !== 'action' && !parameters.has(name),
+        ([name, { required }]) =>
+          required && name !== 'action' && !(agent === 'fence_scsi' && name === 'plug') && !parameters.has(name),
       );
       // The agent that Pacemaker holds inside itself is never called.
       expect(agent === 'fence_watchdog' ? [] : missing.map(([name]) => name)).toEqual([]);
@@ -138,3 +142,14 @@ function withDisk(folder: string, use: (disk: string) => void): void {
     execute('losetup', ['--detach', disk]);
   }
 }
+
+test.skipIf(!hasTools('fence_redfish')).each(sample([...FENCE_AGENTS], everyNth(12)))(
+  'the table has the parameters of %s',
+  (agent, { parameters, required }) => {
+    const { stdout } = spawnSync(agent, ['-o', 'metadata'], { encoding: 'utf8', env: ENVIRONMENT });
+    const found = [...stdout.matchAll(/<parameter name="([^"]+)"([^>]*)>/g)];
+    expect([...parameters].sort()).toEqual([...new Set(found.map(([, name = '']) => name))].sort());
+    const marked = found.filter(([, , attributes = '']) => attributes.includes('required="1"')).map(([, name]) => name);
+    expect(marked).toEqual(expect.arrayContaining([...required]));
+  },
+);

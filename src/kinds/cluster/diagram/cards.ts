@@ -6,6 +6,7 @@ import { FloatingAddress, floatingRows } from '../../common/index.ts';
 import type { ViewContext } from '../../contract/kind.ts';
 import { Cluster, FenceDevice, QuorumDevice } from '../model/elements.ts';
 import { fenceAddress } from '../model/fenceAddress.ts';
+import { fenceAgentName, usesReservations } from '../model/fenceMethod.ts';
 import { isReactor } from '../model/managers.ts';
 import { memberServers } from '../model/memberServers.ts';
 import { isUsed } from './isUsed.ts';
@@ -42,6 +43,9 @@ const FENCING: Readonly<Record<FenceDevice['agent'], string>> = {
   fence_virsh: 'libvirt fencing',
   fence_sbd: 'SBD fencing',
   fence_kdump: 'kdump fencing',
+  fence_scsi: 'SCSI fencing',
+  fence_mpath: 'SCSI fencing',
+  other: 'Fencing',
 };
 
 function fenceRows(device: FenceDevice): CardDiagramPart[] {
@@ -52,7 +56,10 @@ function fenceRows(device: FenceDevice): CardDiagramPart[] {
     section: 'fact',
     icon: 'fence',
     label: FENCING[device.agent],
-    details: [fenceAddress(device)],
+    details: [
+      ...(device.agent === 'other' || usesReservations(device) ? [fenceAgentName(device)] : []),
+      fenceAddress(device),
+    ],
     layer: 'fence-devices',
   }));
 }

@@ -14,6 +14,7 @@ import {
 import type { HostCell, HostColumn } from '../../contract/hostCell.ts';
 import { FenceDevice } from '../model/elements.ts';
 import { LOGIN_AGENTS } from '../model/fenceDevice.ts';
+import { isInsideTarget } from '../model/fenceMethod.ts';
 import { FIRST_FLOATING } from './guards.ts';
 
 const FENCE_COLUMN: HostColumn = {
@@ -25,7 +26,9 @@ const FENCE_COLUMN: HostColumn = {
 
 /** The addresses of fence devices, and the virtual IP addresses. */
 export function hostCells(index: DesignIndex): readonly HostCell[] {
-  const devices = index.all(FenceDevice).filter(({ agent }) => LOGIN_AGENTS.some((login) => login === agent));
+  const devices = index
+    .all(FenceDevice)
+    .filter(({ agent, ip }) => (agent === 'other' ? ip !== '' : LOGIN_AGENTS.some((login) => login === agent)));
   return [
     ...devices.map((device) => fenceCell(device, index)),
     ...index.all(FloatingAddress).map((address) => virtualIpCell(address, index)),
@@ -43,7 +46,7 @@ function fenceCell(device: FenceDevice, index: DesignIndex): HostCell {
     column: FENCE_COLUMN,
     syntax: { expected: 'an IP address or a hostname', test: (text) => isIpAddress(text) || isHostName(text) },
     // Several devices can be outlets of one PDU, or guests of one hypervisor.
-    uniqueIn: device.agent === 'fence_ipmilan' ? 'addresses' : undefined,
+    uniqueIn: isInsideTarget(device) ? 'addresses' : undefined,
     network: network && { id: network.id, role: 'routed' },
     isDefault: isDefaultAddress(device.ip, index.all(FenceDevice).length + index.all(Server).length),
   };

@@ -1,11 +1,23 @@
 import { defineElement, type ElementOf } from '../../../core/model/element.ts';
 import { field } from '../../../core/model/field.ts';
+import { EXTRA_OPTIONS_HELP, optionList } from '../../../core/model/optionList.ts';
 import { ref } from '../../../core/model/reference.ts';
 import { z } from '../../../core/schema.ts';
 
 /** Fields that only Pacemaker and Corosync read. */
 const UNDER_PACEMAKER = { field: 'manager', isNot: ['drbd-reactor'] } as const;
 const UNDER_REACTOR = { field: 'manager', is: ['drbd-reactor'] } as const;
+
+const COROSYNC_SECTIONS = [
+  'totem',
+  'quorum',
+  'quorum.device',
+  'quorum.device.net',
+  'quorum.device.heuristics',
+  'logging',
+  'system',
+  'resources',
+] as const;
 
 export const Cluster = defineElement(
   'cluster',
@@ -103,6 +115,20 @@ export const Cluster = defineElement(
       unit: 'seconds',
       help: 'In an even split, delays fencing of the node that runs more resources.',
       source: 'Pacemaker Explained, priority-fencing-delay',
+      advanced: true,
+      when: UNDER_PACEMAKER,
+    }),
+    extraProperties: field(optionList(), {
+      label: 'Extra cluster properties',
+      help: EXTRA_OPTIONS_HELP,
+      source: 'Pacemaker Explained, Cluster Options',
+      advanced: true,
+      when: UNDER_PACEMAKER,
+    }),
+    extraCorosyncOptions: field(optionList({ section: field(z.enum(COROSYNC_SECTIONS), { label: 'Section' }) }), {
+      label: 'Extra Corosync options',
+      help: EXTRA_OPTIONS_HELP,
+      source: 'corosync.conf(5), votequorum(5), corosync-qdevice(8)',
       advanced: true,
       when: UNDER_PACEMAKER,
     }),

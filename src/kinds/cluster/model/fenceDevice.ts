@@ -1,14 +1,18 @@
 import { defineElement, type ElementOf } from '../../../core/model/element.ts';
 import { field } from '../../../core/model/field.ts';
-import { ref, storageRef } from '../../../core/model/reference.ts';
+import { optionList } from '../../../core/model/optionList.ts';
+import { occasionalStorageRef, ref } from '../../../core/model/reference.ts';
 import { z } from '../../../core/schema.ts';
 import { hostOrAddressFormat, pathFormat } from '../../common/index.ts';
 
-const WITH_PLUGS = { field: 'agent', is: ['fence_apc_snmp', 'fence_virsh'] } as const;
+const WITH_PLUGS = { field: 'agent', is: ['fence_apc_snmp', 'fence_virsh', 'other'] } as const;
 /** Agents that log in to the device at its address; the others ask the servers themselves. */
-export const LOGIN_AGENTS = ['fence_ipmilan', 'fence_apc_snmp', 'fence_virsh'] as const;
+export const LOGIN_AGENTS = ['fence_ipmilan', 'fence_apc_snmp', 'fence_virsh', 'other'] as const;
 const WITH_LOGIN = { field: 'agent', is: LOGIN_AGENTS } as const;
 const SBD = { field: 'agent', is: ['fence_sbd'] } as const;
+const OTHER = { field: 'agent', is: ['other'] } as const;
+/** An SBD disk holds message slots. A reservation stores nothing on its disk. */
+const writesToDisks = (device: object): boolean => 'agent' in device && device.agent === 'fence_sbd';
 
 /** In seconds. */
 export const MAX_WATCHDOG_TIMEOUT = 600;
@@ -17,22 +21,54 @@ export const FenceDevice = defineElement(
   'fence-device',
   {
     label: 'Fence device',
-    summary: 'Powers off a node that the cluster has lost contact with (STONITH).',
+    summary: 'Powers off a node that the cluster has lost contact with, or revokes its storage access (STONITH).',
     parents: ['clusterId'],
     canFail: true,
   },
   {
     clusterId: field(ref('cluster', 'cascade'), { label: 'Cluster' }),
     targetIds: field(z.array(ref('server', 'drop-or-cascade')), { label: 'Fenced servers' }),
-    agent: field(z.enum(['fence_ipmilan', 'fence_apc_snmp', 'fence_virsh', 'fence_sbd', 'fence_kdump']), {
-      label: 'Fence agent',
-      options: {
-        fence_ipmilan: 'IPMI',
-        fence_apc_snmp: 'Switched PDU (SNMP)',
-        fence_virsh: 'Hypervisor (libvirt)',
-        fence_sbd: 'SBD (watchdog, with or without shared disks)',
-        fence_kdump: 'Kernel crash dump (kdump)',
+    agent: field(
+      z.enum([
+        'fence_ipmilan',
+        'fence_apc_snmp',
+        'fence_virsh',
+        'fence_sbd',
+        'fence_kdump',
+        'fence_scsi',
+        'fence_mpath',
+        'other',
+      ]),
+      {
+        label: 'Fence agent',
+        options: {
+          fence_ipmilan: 'IPMI',
+          fence_apc_snmp: 'Switched PDU (SNMP)',
+          fence_virsh: 'Hypervisor (libvirt)',
+          fence_sbd: 'SBD (watchdog, with or without shared disks)',
+          fence_kdump: 'Kernel crash dump (kdump)',
+          fence_scsi: 'SCSI reservations (fence_scsi)',
+          fence_mpath: 'SCSI reservations on multipath (fence_mpath)',
+          other: 'Other agent',
+        },
       },
+    ),
+    agentName: field(z.string().max(100).optional(), {
+      label: 'Agent name',
+      help: 'For example fence_redfish. The device address, username and host map are passed to it if they are set.',
+      source: 'stonith_admin(8), --list-installed',
+      when: OTHER,
+    }),
+    method: field(z.enum(['power', 'bmc', 'storage']).optional(), {
+      label: 'Fencing method',
+      help: 'Determines how the agent is simulated. Storage fencing also enables unfencing.',
+      unset: 'External power control (default)',
+      options: {
+        power: 'External power control (PDU, hypervisor, cloud)',
+        bmc: 'Management controller in the server',
+        storage: 'Storage access (the node stays on)',
+      },
+      when: OTHER,
     }),
     ip: field(z.string().max(100), {
       label: 'Device address',
@@ -60,11 +96,11 @@ export const FenceDevice = defineElement(
         when: WITH_PLUGS,
       },
     ),
-    diskIds: field(z.array(storageRef('drop', 'shared')).max(3).optional(), {
-      label: 'SBD disks',
-      help: 'One or three small disks that all nodes can access. Default: watchdog only, which requires at least three nodes.',
-      source: 'sbd(8)',
-      when: SBD,
+    diskIds: field(z.array(occasionalStorageRef('drop', writesToDisks)).max(100).optional(), {
+      label: 'Shared disks',
+      help: 'For SBD, one or three small disks that all nodes can access, or none to use only the watchdog, which requires at least three nodes. For SCSI reservations, every LUN that the cluster writes to.',
+      source: 'sbd(8); fence_scsi(8), fence_mpath(8): devices',
+      when: { field: 'agent', is: ['fence_sbd', 'fence_scsi', 'fence_mpath'] },
     }),
     delay: field(z.int().min(0).max(600), {
       label: 'Fencing delay',
@@ -87,7 +123,7 @@ export const FenceDevice = defineElement(
     }),
     userName: field(z.string().max(64).optional(), {
       label: 'Username',
-      help: 'Default: fence.',
+      help: 'The password is a secret that is stored on the hosts. Default: fence, or no login for an agent given by name.',
       source: 'fence_ipmilan(8), fence_apc_snmp(8), fence_virsh(8): username',
       when: WITH_LOGIN,
       advanced: true,
@@ -115,6 +151,17 @@ export const FenceDevice = defineElement(
       help: 'Must be longer than a path failover of the SBD disks. Default: 15 with disks, 10 without disks, 35 with a quorum device.',
       source: 'sbd(8), -1; SBD_WATCHDOG_TIMEOUT',
       when: SBD,
+      advanced: true,
+    }),
+    parameters: field(optionList(), {
+      label: 'Agent parameters',
+      help: 'Passed to the agent as entered, and not simulated. Do not enter passwords; set a username instead.',
+      source: 'stonith_admin(8), --metadata; pacemaker-fenced(7)',
+    }),
+    agentPackage: field(z.string().max(100).optional(), {
+      label: 'Agent package',
+      help: "Default: the distribution's collection of fence agents.",
+      when: OTHER,
       advanced: true,
     }),
     domainIds: field(z.array(ref('failure-domain', 'drop')).optional(), {

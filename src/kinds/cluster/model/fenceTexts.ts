@@ -5,12 +5,23 @@ export function isLoginName(text: string): boolean {
   return /^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,63}$/.test(text);
 }
 
+/** True for the name of a fence agent. Pacemaker lists the programs that start with `fence_`. */
+export function isFenceAgentName(text: string): boolean {
+  return /^fence_\w[\w-]*$/.test(text);
+}
+
+/** True for a package name that is one word for apt, dnf and zypper. */
+export function isPackageName(text: string): boolean {
+  return /^[A-Za-z0-9][\w.+-]*$/.test(text) && !text.endsWith('-');
+}
+
 /**
  * True for what a device knows a server by: numbers of outlets with commas between them on a PDU (fence_apc_snmp(8)), the
  * name of a machine on a hypervisor (fence_virsh(8)); without the signs that separate servers in `pcmk_host_map`.
  */
 export function isPlug(agent: FenceDevice['agent'], text: string): boolean {
   if (agent === 'fence_virsh') return /^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,199}$/.test(text);
+  if (agent === 'other') return /^[A-Za-z0-9_/][A-Za-z0-9_.,/+-]{0,199}$/.test(text);
   return /^[1-9]\d{0,2}(,[1-9]\d{0,2})*$/.test(text);
 }
 

@@ -5,6 +5,9 @@ import { rule as clusterNameMalformed } from './cluster-name-malformed/rule.ts';
 import { rule as clusterNameTooLongForOcfs2 } from './cluster-name-too-long-for-ocfs2/rule.ts';
 import { rule as consensusBelowToken } from './consensus-below-token/rule.ts';
 import { rule as evenVotes } from './even-votes/rule.ts';
+import { rule as extraOptionInvalid } from './extra-option-invalid/rule.ts';
+import { rule as extraPropertyUnknown } from './extra-property-unknown/rule.ts';
+import { rule as fenceAgentMismatch } from './fence-agent-mismatch/rule.ts';
 import { rule as fenceDeviceAddressMalformed } from './fence-device-address-malformed/rule.ts';
 import { rule as fenceDeviceAtItsTarget } from './fence-device-at-its-target/rule.ts';
 import { rule as fenceDeviceInRingNetwork } from './fence-device-in-ring-network/rule.ts';
@@ -44,6 +47,7 @@ import { rule as quorumDeviceOutOfReach } from './quorum-device-out-of-reach/rul
 import { rule as quorumDeviceSharesFate } from './quorum-device-shares-fate/rule.ts';
 import { rule as quorumIgnored } from './quorum-ignored/rule.ts';
 import { rule as reactorCannotStart } from './reactor-cannot-start/rule.ts';
+import { rule as reservationUnusable } from './reservation-unusable/rule.ts';
 import { rule as ringNamedTwice } from './ring-named-twice/rule.ts';
 import { rule as ringsShareFate } from './rings-share-fate/rule.ts';
 import { rule as sbdDiskOutOfReach } from './sbd-disk-out-of-reach/rule.ts';
@@ -54,6 +58,7 @@ import { rule as serviceWithoutFloatingAddress } from './service-without-floatin
 import { rule as sharedWriterOutsideCluster } from './shared-writer-outside-cluster/rule.ts';
 import { rule as singleRing } from './single-ring/rule.ts';
 import { rule as stickinessBelowPreference } from './stickiness-below-preference/rule.ts';
+import { rule as storageNotFenced } from './storage-not-fenced/rule.ts';
 import { rule as tokenTooShort } from './token-too-short/rule.ts';
 import { rule as tooFewMembers } from './too-few-members/rule.ts';
 import { rule as tooManyRings } from './too-many-rings/rule.ts';
@@ -74,6 +79,9 @@ export const rules: readonly Rule[] = [
   clusterNameTooLongForOcfs2,
   consensusBelowToken,
   evenVotes,
+  extraOptionInvalid,
+  extraPropertyUnknown,
+  fenceAgentMismatch,
   fenceDeviceAddressMalformed,
   fenceDeviceAtItsTarget,
   fenceDeviceInRingNetwork,
@@ -113,6 +121,7 @@ export const rules: readonly Rule[] = [
   quorumDeviceSharesFate,
   quorumIgnored,
   reactorCannotStart,
+  reservationUnusable,
   ringNamedTwice,
   ringsShareFate,
   sbdDiskOutOfReach,
@@ -123,6 +132,7 @@ export const rules: readonly Rule[] = [
   sharedWriterOutsideCluster,
   singleRing,
   stickinessBelowPreference,
+  storageNotFenced,
   tokenTooShort,
   tooFewMembers,
   tooManyRings,

@@ -15,6 +15,7 @@ import { findResets } from './findResets.ts';
 import { findPartitions, serversOf, type Partition } from './partitions.ts';
 import { placeUnits } from './placeUnits.ts';
 import { countPartitions } from './quorum.ts';
+import { describeRevoked, stillRevoked } from './storageFencing.ts';
 
 /** What one cluster decides. */
 export interface ClusterDecision {
@@ -26,25 +27,46 @@ export interface ClusterDecision {
 
 /** Membership, quorum, fencing, placement: what Corosync and Pacemaker make of the present failures. */
 export function decideCluster(cluster: Cluster, context: SimulationContext): ClusterDecision {
+  const decision = decideRound(cluster, context);
+  const { state, fence, steps } = decision;
+  // Storage fencing fails no server, which is what makes the simulation ask again. The next round follows here.
+  if (fence.length > 0 || !state.running.some((id) => state.revoked?.has(id))) return decision;
+  const { simulation } = context;
+  const facts = { ...simulation.facts, cluster: { [cluster.id]: state } };
+  const placements = new Map([...simulation.placements, ...decision.placements]);
+  const next = decideCluster(cluster, { ...context, simulation: { ...simulation, facts, placements } });
+  return { ...next, steps: [...steps, ...next.steps] };
+}
+
+function decideRound(cluster: Cluster, context: SimulationContext): ClusterDecision {
   const { index, simulation, managed, offerOf } = context;
   const members = [...index.by(Member, 'clusterId', cluster.id)].sort((a, b) => a.nodeId - b.nodeId);
   const memberIds = serversOf(members);
   const before = clusterState(simulation, cluster.id);
-  const partitions = findPartitions(cluster, members, index, simulation);
+  const excluded = stillRevoked(before, context);
+  const partitions = findPartitions(
+    cluster,
+    members.filter(({ serverId }) => !excluded.has(serverId)),
+    index,
+    simulation,
+  );
   const running = partitions.flatMap(serversOf);
   const { counts, ...poll } = countPartitions({ cluster, members, partitions, before, index, simulation });
   const quorate = partitions.filter((_, at) => counts[at]?.quorate === true || cluster.noQuorumPolicy === 'ignore');
   const off = (before?.off ?? []).filter((serverId) => !running.includes(serverId));
   const unsure = before?.unclean ?? [];
   const contest = { cluster, quorate, memberIds, off, unclean: unsure, index, simulation, managed, offerOf };
-  const { fenced, unclean, steps } = fenceAll(contest);
+  const { fenced, revoked, unclean, steps } = fenceAll(contest);
+  const cutOff = [...revoked].filter(([id]) => running.includes(id));
   const block = blockStuck(contest, before?.blocked);
   const fewest = quorumOptions(cluster, index).twoNode ? 2 : 1;
   const backed = partitions.filter(({ length }, at) => counts[at]?.quorate && length >= fewest).flatMap(serversOf);
   const spared = running.filter((serverId) => !fenced.includes(serverId));
   const resets = findResets({ clusterId: cluster.id, running: spared, backed, unclean }, context);
   const suicides = cluster.noQuorumPolicy === 'suicide' ? outside(partitions, quorate).flatMap(serversOf) : [];
-  const fence = [...fenced.filter((id) => running.includes(id)), ...suicides, ...resets.map((one) => one.serverId)];
+  const poweredOff = fenced.filter((id) => running.includes(id) && !revoked.has(id));
+  const fence = [...poweredOff, ...suicides, ...resets.map((one) => one.serverId)];
+  const isFencing = fence.length > 0 || cutOff.length > 0;
   const vote = describeVote(cluster, before, context);
   const units = arrangeUnits(managed, memberIds);
   const state: ClusterState = {
@@ -53,21 +75,20 @@ export function decideCluster(cluster: Cluster, context: SimulationContext): Clu
     quorate: quorate.flatMap(serversOf),
     ...poll,
     off: [...off, ...fenced],
+    ...(excluded.size + cutOff.length > 0 ? { revoked: new Map([...excluded, ...cutOff]) } : {}),
     unclean,
     blocked: block.blocked,
-    ranBefore: fence.length > 0 ? units.filter((unit) => wasUp(unit, cluster, simulation)).map(({ id }) => id) : [],
+    ranBefore: isFencing ? units.filter((unit) => wasUp(unit, cluster, simulation)).map(({ id }) => id) : [],
     lacksVote: vote.lacksVote,
   };
   const stalled = unclean.length > 0 ? running : partitions.filter((_, at) => !counts[at]?.quorate).flatMap(serversOf);
-  const placements =
-    fence.length > 0
-      ? keepPlacements(units, running, context)
-      : placeAll({ cluster, units, partitions, quorate, frozen: unclean.length > 0, stalled }, context);
+  const placements = isFencing
+    ? keepPlacements(units, running, context)
+    : placeAll({ cluster, units, partitions, quorate, frozen: unclean.length > 0, stalled }, context);
   const membership = describeMembership({ cluster, before, state, counts, partitions }, context);
-  const told =
-    fence.length > 0
-      ? resets.map((one) => one.told)
-      : [...describePlacement({ cluster, units, placements, state }, context), ...describeStall(placements, context)];
+  const told = isFencing
+    ? [...resets.map((one) => one.told), ...cutOff.map(([id]) => describeRevoked(id, index))]
+    : [...describePlacement({ cluster, units, placements, state }, context), ...describeStall(placements, context)];
   return { state, placements, fence, steps: [...vote.steps, ...membership, ...steps, ...block.steps, ...told] };
 }
 
@@ -75,8 +96,8 @@ export function decideCluster(cluster: Cluster, context: SimulationContext): Clu
 function fenceAll(contest: FenceRace): Outcome {
   const lost = resolveFenceRace(contest);
   if (lost.fenced.length > 0) return lost;
-  const { fenced, unclean, steps } = fenceStuck(contest);
-  return { fenced, unclean: [...lost.unclean, ...unclean], steps: [...lost.steps, ...steps] };
+  const { fenced, revoked, unclean, steps } = fenceStuck(contest);
+  return { fenced, revoked, unclean: [...lost.unclean, ...unclean], steps: [...lost.steps, ...steps] };
 }
 
 function outside(all: readonly Partition[], some: readonly Partition[]): readonly Partition[] {

@@ -9,10 +9,14 @@ export function describeState({ index, simulation }: ViewContext): readonly stri
   return index.all(Cluster).flatMap((cluster) => {
     // Without cluster messages there is no quorum but that of the data.
     const state = isReactor(cluster) ? undefined : clusterState(simulation, cluster.id);
-    return (state?.partitions ?? []).map((members) => {
+    const fenced = [...(state?.revoked?.keys() ?? [])].map(
+      (id) => `${formatEach(index, [id])} is fenced from the shared storage and must be rebooted.`,
+    );
+    const partitions = (state?.partitions ?? []).map((members) => {
       const names = formatEach(index, members);
       const quorum = members.some((id) => state?.quorate.includes(id)) ? 'quorum' : 'no quorum';
       return `${names} ${members.length === 1 ? 'has' : 'have'} ${quorum} in ${cluster.name}.`;
     });
+    return [...partitions, ...fenced];
   });
 }

@@ -17,6 +17,8 @@ export interface ClusterState {
   readonly expected: Readonly<Record<ElementId, number>>;
   /** Lost members that are known to be off. */
   readonly off: readonly ElementId[];
+  /** Members that are fenced from storage and still powered on, with their reserved disks. */
+  readonly revoked?: SimulationState['revoked'];
   /** Lost members that could not be fenced: nothing is taken over because of them. */
   readonly unclean: readonly ElementId[];
   /** Members on which something cannot be stopped, and stays because fencing is off. */

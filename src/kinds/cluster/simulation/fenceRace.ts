@@ -5,6 +5,7 @@ import type { ManagedResource } from '../../../core/resources/managedResource.ts
 import { joinNames } from '../../../core/rules/formatNames.ts';
 import type { EventDescription, SimulationContext } from '../../../core/simulation/behavior.ts';
 import type { Cluster } from '../model/elements.ts';
+import { fencesStorage, reservedDisks } from '../model/fenceMethod.ts';
 import { findFence, type FencePath } from './findFence.ts';
 import { nodePriority } from './nodePriority.ts';
 import { serversOf, type Partition } from './partitions.ts';
@@ -27,9 +28,13 @@ export interface FenceRace {
 /** Who was switched off, and who ought to be but cannot. */
 export interface Outcome {
   readonly fenced: readonly ElementId[];
+  /** Those of `fenced` that only lose their storage, with the reserved disks. */
+  readonly revoked: SimulationState['revoked'];
   readonly unclean: readonly ElementId[];
   readonly steps: readonly EventDescription[];
 }
+
+const NO_FENCING: Outcome = { fenced: [], revoked: new Map(), unclean: [], steps: [] };
 
 /**
  * Lets the partition that fires first switch off all members that it misses. The device of a server may wait
@@ -38,20 +43,20 @@ export interface Outcome {
  */
 export function resolveFenceRace(contest: FenceRace): Outcome {
   const { cluster, quorate, index } = contest;
-  if (cluster.fencing === 'off' || quorate.length === 0) return { fenced: [], unclean: [], steps: [] };
+  if (cluster.fencing === 'off' || quorate.length === 0) return NO_FENCING;
   const ranked = quorate
     .map((partition) => ({ partition, shots: aimAt(partition, contest) }))
     .map(({ partition, shots }) => ({ shots, delay: delayOf(partition, shots, contest) }))
     .sort((a, b) => countMisses(a.shots) - countMisses(b.shots) || a.delay - b.delay);
   const [winner, second] = ranked;
-  if (!winner) return { fenced: [], unclean: [], steps: [] };
+  if (!winner) return NO_FENCING;
   const race: readonly EventDescription[] =
     second && second.delay === winner.delay && winner.shots.some(({ way }) => way.ok)
       ? [
           {
             elementIds: [cluster.id],
             text: 'Both partitions attempt fencing at the same time.',
-            why: 'No fence device has a delay, so either partition can win, or both can be fenced.',
+            why: whyEitherWins([...winner.shots, ...second.shots]),
             mood: 'bad',
           },
         ]
@@ -59,6 +64,7 @@ export function resolveFenceRace(contest: FenceRace): Outcome {
   const shots = winner.shots.flatMap((shot) => describeFencing(shot, contest));
   return {
     fenced: winner.shots.filter(({ way }) => way.ok).map(({ target }) => target),
+    revoked: revokedBy(winner.shots),
     unclean: winner.shots.filter(({ way }) => !way.ok).map(({ target }) => target),
     steps: [...race, ...shots.map((told) => ({ ...told, elementIds: told.elementIds.filter((id) => index.get(id)) }))],
   };
@@ -67,6 +73,21 @@ export function resolveFenceRace(contest: FenceRace): Outcome {
 interface Shot {
   readonly target: ElementId;
   readonly way: FencePath;
+}
+
+function whyEitherWins(shots: readonly Shot[]): string {
+  const devices = shots.flatMap(({ way }) => (way.ok ? way.devices : []));
+  if (devices.some(({ randomDelay = 0 }) => randomDelay > 0)) return 'A random delay decides which partition wins.';
+  return 'No fence device has a delay, so either partition can win, or both can be fenced.';
+}
+
+/** The targets that stay powered on, because all devices that fence them act on storage. */
+export function revokedBy(shots: readonly Shot[]): SimulationState['revoked'] {
+  return new Map(
+    shots.flatMap(({ target, way }) =>
+      way.ok && way.devices.every(fencesStorage) ? [[target, way.devices.flatMap(reservedDisks)] as const] : [],
+    ),
+  );
 }
 
 function aimAt(partition: Partition, contest: FenceRace): readonly Shot[] {
@@ -117,7 +138,7 @@ export function describeFencing(
     {
       elementIds: [target, ...way.devices.map(({ id }) => id), way.runner],
       text: `${runner} fences ${name} using ${joinNames(way.devices.map((device) => device.name))}.`,
-      why: `Resources from ${name} cannot start elsewhere until it is powered off.`,
+      why: `Resources from ${name} cannot start elsewhere until ${way.devices.every(fencesStorage) ? 'its storage access is revoked' : 'it is powered off'}.`,
       mood: 'neutral',
     },
   ];

@@ -2,7 +2,7 @@ import type { ElementId } from '../../../core/model/element.ts';
 import type { ManagedResource } from '../../../core/resources/managedResource.ts';
 import type { EventDescription } from '../../../core/simulation/behavior.ts';
 import { isFilesystem } from './describePlacement.ts';
-import { describeFencing, type FenceRace, type Outcome } from './fenceRace.ts';
+import { describeFencing, revokedBy, type FenceRace, type Outcome } from './fenceRace.ts';
 import { findFence } from './findFence.ts';
 import { serversOf, type Partition } from './partitions.ts';
 import { whyStuck } from './placeUnits.ts';
@@ -23,6 +23,7 @@ export function fenceStuck(contest: FenceRace): Outcome {
   const misses = shots.filter(({ way }) => !way.ok);
   return {
     fenced: hit ? [hit.target] : [],
+    revoked: revokedBy(hit ? [hit] : []),
     unclean: misses.map(({ target }) => target),
     steps: [...misses, ...(hit ? [hit] : [])].flatMap((shot) => [
       ...(unclean.includes(shot.target) ? [] : [shot.told]),

@@ -10,6 +10,7 @@ import { FailureDomain, Network, placesAround, Server } from '../../common/index
 import type { Cluster, FenceDevice } from '../model/elements.ts';
 import { fenceAddress } from '../model/fenceAddress.ts';
 import { fenceAlternatives } from '../model/fenceAlternatives.ts';
+import { isInsideTarget, reservedDisks } from '../model/fenceMethod.ts';
 import { NEEDS_TARGET } from '../model/needsTarget.ts';
 
 /** How a lost server is switched off, or why it cannot be. */
@@ -74,9 +75,11 @@ function troubleOf(device: FenceDevice, target: ElementId, runner: ElementId, st
   // With one of two disks SBD goes on, and switches nobody off: it takes more than half (sbd(8), number of devices).
   if (lost.length > 0 && lost.length * 2 >= disks.length)
     return `${device.name} has lost access to ${formatEach(index, lost)}.`;
+  const unseen = reservedDisks(device).filter((id) => isLost(id, runner, state));
+  if (unseen.length > 0) return `${device.name} has lost access to ${formatEach(index, unseen)}.`;
   if (NEEDS_TARGET.has(device.agent))
     return `${device.name} depends on the operating system of the node that it must fence.`;
-  if (device.agent === 'fence_ipmilan' && hasLostPower(device, target, index, simulation)) {
+  if (isInsideTarget(device) && hasLostPower(device, target, index, simulation)) {
     return `${device.name} has lost power together with its server.`;
   }
   return undefined;
@@ -86,15 +89,16 @@ function troubleOf(device: FenceDevice, target: ElementId, runner: ElementId, st
 export function sbdDisks(
   device: FenceDevice,
   serverId: ElementId,
-  { index, simulation, offerOf }: FenceState,
+  state: FenceState,
 ): { readonly disks: readonly ElementId[]; readonly lost: readonly ElementId[] } {
   const disks = device.agent === 'fence_sbd' ? (device.diskIds ?? []) : [];
-  const lost = disks.filter(
-    (id) =>
-      ancestorsOf(index, id).some((part) => simulation.failed.has(part.id)) ||
-      (offerOf !== undefined && offerOf(id, serverId).access === 'none'),
-  );
-  return { disks, lost };
+  return { disks, lost: disks.filter((id) => isLost(id, serverId, state)) };
+}
+
+function isLost(diskId: ElementId, serverId: ElementId, { index, simulation, offerOf }: FenceState): boolean {
+  if (ancestorsOf(index, diskId).some((part) => simulation.failed.has(part.id))) return true;
+  const offer = offerOf?.(diskId, serverId);
+  return offer?.access === 'none' && offer.isAttached !== true;
 }
 
 /**

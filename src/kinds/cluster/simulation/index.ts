@@ -31,6 +31,7 @@ function decide(_facts: unknown, context: SimulationContext): Decision {
     facts: Object.fromEntries(decisions.map(({ cluster, decision }) => [cluster.id, decision.state])),
     placements,
     fence: decisions.flatMap(({ decision }) => decision.fence),
+    revoked: new Map(decisions.flatMap(({ decision }) => [...(decision.state.revoked ?? [])])),
     steps: decisions.flatMap(({ decision }) => decision.steps),
   };
 }

@@ -1,5 +1,6 @@
 import { defineElement, type ElementOf } from '../../../core/model/element.ts';
 import { field } from '../../../core/model/field.ts';
+import { EXTRA_OPTIONS_HELP, optionList } from '../../../core/model/optionList.ts';
 import { ref, storageRef } from '../../../core/model/reference.ts';
 import { z } from '../../../core/schema.ts';
 import { linkSettings } from './linkSettings.ts';
@@ -91,6 +92,10 @@ export const Resource = defineElement(
       advanced: true,
     }),
     ...linkSettings,
+    extraOptions: field(
+      optionList({ section: field(z.enum(['net', 'disk', 'options', 'handlers', 'startup']), { label: 'Section' }) }),
+      { label: 'Extra options', help: EXTRA_OPTIONS_HELP, source: 'drbd.conf(5)', advanced: true },
+    ),
   },
 );
 export type Resource = ElementOf<typeof Resource>;

@@ -23,6 +23,8 @@ import { rule as dualPrimaryUnderSingleWriter } from './dual-primary-under-singl
 import { rule as dualPrimaryWithLocalFilesystem } from './dual-primary-with-local-filesystem/rule.ts';
 import { rule as dualPrimaryWithOnePrimary } from './dual-primary-with-one-primary/rule.ts';
 import { rule as dualPrimaryWithoutClusterFilesystem } from './dual-primary-without-cluster-filesystem/rule.ts';
+import { rule as extraOptionInvalid } from './extra-option-invalid/rule.ts';
+import { rule as extraOptionUnknown } from './extra-option-unknown/rule.ts';
 import { rule as fencingResourceOnly } from './fencing-resource-only/rule.ts';
 import { rule as filesystemLargerThanDevice } from './filesystem-larger-than-device/rule.ts';
 import { rule as firstSyncTakesDays } from './first-sync-takes-days/rule.ts';
@@ -127,6 +129,8 @@ export const rules: readonly Rule[] = [
   dualPrimaryWithLocalFilesystem,
   dualPrimaryWithOnePrimary,
   dualPrimaryWithoutClusterFilesystem,
+  extraOptionInvalid,
+  extraOptionUnknown,
   fencingResourceOnly,
   filesystemLargerThanDevice,
   firstSyncTakesDays,

@@ -1,5 +1,6 @@
 import { defineElement, type ElementOf } from '../../../core/model/element.ts';
 import { field } from '../../../core/model/field.ts';
+import { EXTRA_OPTIONS_HELP, optionList } from '../../../core/model/optionList.ts';
 import { namingNetworkRef, ref, storageRef } from '../../../core/model/reference.ts';
 import { z } from '../../../core/schema.ts';
 import { hostOrAddressFormat, pathFormat } from '../../common/index.ts';
@@ -180,6 +181,12 @@ export const GlusterVolume = defineElement(
         failover: 'Failover target',
         'both-ways': 'Writable at both sites',
       },
+      advanced: true,
+    }),
+    extraOptions: field(optionList(), {
+      label: 'Extra options',
+      help: EXTRA_OPTIONS_HELP,
+      source: 'gluster(8), volume set',
       advanced: true,
     }),
   },

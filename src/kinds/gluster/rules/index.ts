@@ -35,6 +35,7 @@ import { rule as dataInPlain } from './data-in-plain/rule.ts';
 import { rule as disperseNotOptimal } from './disperse-not-optimal/rule.ts';
 import { rule as disperseShape } from './disperse-shape/rule.ts';
 import { rule as disperseUnderMail } from './disperse-under-mail/rule.ts';
+import { rule as extraOptionInvalid } from './extra-option-invalid/rule.ts';
 import { rule as favoriteChildPolicy } from './favorite-child-policy/rule.ts';
 import { rule as fixedQuorumOfAll } from './fixed-quorum-of-all/rule.ts';
 import { rule as geoReplicationAsFailover } from './geo-replication-as-failover/rule.ts';
@@ -125,6 +126,7 @@ export const rules: readonly Rule[] = [
   disperseNotOptimal,
   disperseShape,
   disperseUnderMail,
+  extraOptionInvalid,
   favoriteChildPolicy,
   fixedQuorumOfAll,
   geoReplicationAsFailover,

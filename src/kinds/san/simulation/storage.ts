@@ -26,7 +26,9 @@ const lun: StorageLayer<Lun> = {
       element.volumeGroup === '' ? lunDevice(element, paths.index) : logicalVolumePath(element.volumeGroup);
     const array = paths.index.find(SanArray, element.arrayId);
     if (device === undefined || !array) return undefined;
-    return { device, options: ['_netdev'], loss: lunLoss(element, array, serverId, paths.index) };
+    const raw = lunDevice(element, paths.index);
+    const scsi = raw === undefined ? undefined : { device: raw, isMultipath: hasMultipath(array) };
+    return { device, options: ['_netdev'], scsi, loss: lunLoss(element, array, serverId, paths.index) };
   },
   needs: activationNeeds,
   reaches: reachesLun,
@@ -70,7 +72,9 @@ function mappedOn({ initiatorIds }: Lun, serverId: ElementId, index: DesignIndex
 }
 
 function offerLun(element: Lun, serverId: ElementId, context: StorageContext): Offer {
-  return offerThroughGroup(offerDevice(element, serverId, context), element, serverId, context);
+  const device = offerDevice(element, serverId, context);
+  const offer = offerThroughGroup(device, element, serverId, context);
+  return offer.access === 'none' && device.access !== 'none' ? { ...offer, isAttached: true } : offer;
 }
 
 function offerDevice(
@@ -87,6 +91,9 @@ function offerDevice(
   const paths = pathsTo(index, element.arrayId, serverId);
   const alive = paths.filter((path) => isAlive(path, { index, failed })).length;
   if (alive === 0) return noOffer('block', `All paths to ${element.name} are down (${paths.length} configured).`);
+  if (simulation.revoked.get(serverId)?.includes(element.id)) {
+    return { medium: 'block', access: 'read-only', concurrent: true, why: 'A SCSI reservation rejects its writes.' };
+  }
   const why = `${alive} of ${paths.length} paths are up.`;
   return { medium: 'block', access: 'read-write', concurrent: true, why };
 }

@@ -1,10 +1,12 @@
 import type { ConfigLine } from '../../../../bundle/files/configFragment.ts';
-import { ConfigProblem, requireGrammar } from '../../../../bundle/files/configProblem.ts';
+import { ConfigProblem, requireGrammar, requireNoProblems } from '../../../../bundle/files/configProblem.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { EXTRA_OPTION_NOTE } from '../../../../core/model/extraOptions.ts';
 import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
 import { Address, TARGET_SYSTEMS } from '../../../common/index.ts';
-import type { Member, QuorumDevice } from '../../model/elements.ts';
+import type { Cluster, Member, QuorumDevice } from '../../model/elements.ts';
+import { corosyncOptionProblems } from '../../model/optionSyntax.ts';
 import { quorumDeviceAddress } from '../../model/quorumDeviceAddress.ts';
 import { quorumOptions } from '../../model/quorumOptions.ts';
 import type { ClusterPlan } from './planCluster.ts';
@@ -18,6 +20,7 @@ const NO_CRYPTO = ['crypto_cipher: none', 'crypto_hash: none'];
  */
 export function corosyncConf(plan: ClusterPlan, index: DesignIndex): readonly ConfigLine[] {
   const { cluster, members } = plan;
+  requireNoProblems(corosyncOptionProblems(cluster, index), { elementId: cluster.id, field: 'extraCorosyncOptions' });
   const totem = [
     'version: 2',
     `cluster_name: ${plan.name}`,
@@ -36,10 +39,12 @@ export function corosyncConf(plan: ClusterPlan, index: DesignIndex): readonly Co
   });
   const logging = ['to_syslog: yes', 'timestamp: on'];
   return [
-    ...section('totem', totem.map(plain), cluster.id),
+    ...section('totem', withExtras(totem, 'totem', cluster), cluster.id),
     ...section('nodelist', nodes, cluster.id),
     ...section('quorum', quorumLines(plan, index), cluster.id),
-    ...section('logging', logging.map(plain), cluster.id),
+    ...section('logging', withExtras(logging, 'logging', cluster), cluster.id),
+    ...section('system', withExtras([], 'system', cluster), cluster.id),
+    ...section('resources', withExtras([], 'resources', cluster), cluster.id),
   ];
 }
 
@@ -61,14 +66,21 @@ function quorumLines({ cluster, device }: ClusterPlan, index: DesignIndex): read
     ...(autoTieBreaker === 'highest' ? ['auto_tie_breaker_node: highest'] : []),
     ...(lastManStanding === 'on' ? ['last_man_standing: 1'] : []),
   ];
-  return [...options.map(plain), ...(device ? section('device', deviceLines(device, index), device.id) : [])];
+  return [
+    ...withExtras(options, 'quorum', cluster),
+    ...(device ? section('device', deviceLines(device, cluster, index), device.id) : []),
+  ];
 }
 
 /** lms sets its own votes; ffsplit has one (corosync-qdevice(8)). */
-function deviceLines(device: QuorumDevice, index: DesignIndex): readonly ConfigLine[] {
+function deviceLines(device: QuorumDevice, cluster: Cluster, index: DesignIndex): readonly ConfigLine[] {
   const net = [`algorithm: ${device.algorithm}`, `host: ${deviceHost(device, index)}`];
-  const votes = device.algorithm === 'ffsplit' ? [plain('votes: 1')] : [];
-  return [plain('model: net'), ...votes, ...section('net', net.map(plain), device.id, device.serverId)];
+  const votes = device.algorithm === 'ffsplit' ? ['votes: 1'] : [];
+  return [
+    ...withExtras(['model: net', ...votes], 'quorum.device', cluster),
+    ...section('net', withExtras(net, 'quorum.device.net', cluster), device.id, device.serverId),
+    ...section('heuristics', withExtras([], 'quorum.device.heuristics', cluster), cluster.id),
+  ];
 }
 
 function deviceHost(device: QuorumDevice, index: DesignIndex): string {
@@ -90,11 +102,29 @@ function ringAddress(member: Member, networkId: ElementId, index: DesignIndex): 
   return requireGrammar(address.ip, isIpAddress, { elementId: address.id, field: 'ip' });
 }
 
+type SectionName = NonNullable<Cluster['extraCorosyncOptions']>[number]['section'];
+
+/** The options of a section. An extra option replaces a generated one of the same name. */
+function withExtras(generated: readonly string[], name: SectionName, cluster: Cluster): readonly ConfigLine[] {
+  const extras = (cluster.extraCorosyncOptions ?? []).filter((option) => option.section === name);
+  return [
+    ...generated.filter((text) => !extras.some((option) => text.startsWith(`${option.name}:`))).map(plain),
+    ...extras.flatMap((option) =>
+      [`# ${EXTRA_OPTION_NOTE}`, `${option.name}: ${option.value}`].map((text) => ({
+        text,
+        elementIds: [cluster.id],
+      })),
+    ),
+  ];
+}
+
 function plain(text: string): ConfigLine {
   return { text, elementIds: [] };
 }
 
+/** Empty sections are omitted. */
 function section(head: string, body: readonly ConfigLine[], ...elementIds: ElementId[]): readonly ConfigLine[] {
+  if (body.length === 0) return [];
   return [
     { text: `${head} {`, elementIds },
     ...body.map(({ text, elementIds: own }) => ({ text: `  ${text}`, elementIds: own.length > 0 ? own : elementIds })),

@@ -8,7 +8,7 @@ import { secretName } from './secretName.ts';
 /** The secrets for fence devices: passwords stored on the hosts, and placeholder values in the files. */
 export function fenceSecrets({ fences, members }: ClusterPlan): readonly Secret[] {
   const hostIds = members.map(({ member }) => member.serverId);
-  return fences.flatMap(({ device, targets }) => {
+  return fences.flatMap(({ id, device, targets }) => {
     const secret = (name: string, title: string): Secret => ({
       name,
       title,
@@ -16,14 +16,17 @@ export function fenceSecrets({ fences, members }: ClusterPlan): readonly Secret[
       origin: { type: 'given' },
       elementIds: [device.id],
     });
-    const password = {
-      ...secret(secretName(device), `Password of the user ${userOf(device)} on the fence device at ${device.ip}`),
-      otherSide: `On the device at ${escapeMarkdown(device.ip)}, configure the user ${userOf(device)} with this password and with permission to power off, power on and query the power status.`,
-    };
+    const place = device.ip === '' ? id : `at ${device.ip}`;
+    const password = (): Secret => ({
+      ...secret(secretName(device), `Password of the user ${userOf(device)} on the fence device ${place}`),
+      otherSide: `On the device ${escapeMarkdown(place)}, configure the user ${userOf(device)} with this password and with permission to power off, power on and query the power status.`,
+    });
     switch (device.agent) {
       case 'fence_ipmilan':
       case 'fence_virsh':
-        return [password];
+        return [password()];
+      case 'other':
+        return device.userName === undefined ? [] : [password()];
       case 'fence_apc_snmp': {
         const untold = targets.filter(({ serverId }) => plugsOf(device, serverId).length === 0);
         const outlets = untold.map(({ host }) =>
@@ -33,7 +36,7 @@ export function fenceSecrets({ fences, members }: ClusterPlan): readonly Secret[
           return [secret(secretName(device), `SNMP community of the PDU at ${device.ip}`), ...outlets];
         }
         return [
-          password,
+          password(),
           secret(secretName(device, 'privacy'), `SNMP privacy passphrase of the PDU at ${device.ip}`),
           ...outlets,
         ];

@@ -8,6 +8,7 @@ import { constraintsOf } from './constraints.ts';
 import { corosyncConf } from './corosyncConf.ts';
 import { crmCommands } from './crmCommands.ts';
 import { dlmFiles } from './dlmFiles.ts';
+import { extraOptionNotes } from './extraOptionNotes.ts';
 import { mkfsScript } from './mkfsScript.ts';
 import { o2cbFiles } from './o2cbFiles.ts';
 import { pcsScript } from './pcsScript.ts';
@@ -71,19 +72,21 @@ export function configs(context: ViewContext): readonly ConfigFragment[] {
 function pacemakerFiles(plan: ClusterPlan, folder: string, context: ViewContext): readonly ConfigFragment[] {
   const constraints = constraintsOf(plan, context.index, context.simulation);
   const corosync = corosyncConf(plan, context.index);
+  const { targetOs } = context.index.design;
+  const notes = extraOptionNotes(plan, 'shell');
   return [
     ...plan.members.map(({ member }) => ({
       hostId: member.serverId,
       ...file('etc/corosync/corosync.conf', corosync),
     })),
     ...dlmFiles(plan),
-    ...sbdFiles(plan, folder, context.index.design.targetOs),
-    file(`${folder}/cib.xml`, cibXml(plan, constraints, context.index.design.targetOs)),
+    ...sbdFiles(plan, folder, targetOs),
+    file(`${folder}/cib.xml`, [...extraOptionNotes(plan, 'xml'), ...cibXml(plan, constraints, targetOs)]),
     {
-      ...file(`${folder}/pcs-setup.sh`, pcsScript(plan, constraints, context.index.design.targetOs)),
+      ...file(`${folder}/pcs-setup.sh`, pcsScript(plan, constraints, targetOs).toSpliced(1, 0, ...notes)),
       executable: true,
     },
-    file(`${folder}/crm-commands.txt`, crmCommands(plan, constraints)),
+    file(`${folder}/crm-commands.txt`, [...notes, ...crmCommands(plan, constraints)]),
   ];
 }
 

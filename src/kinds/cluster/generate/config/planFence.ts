@@ -1,10 +1,15 @@
-import { requireGrammar } from '../../../../bundle/files/configProblem.ts';
+import { requireGrammar, requireNoProblems } from '../../../../bundle/files/configProblem.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
+import { optionsByName } from '../../../../core/model/optionList.ts';
 import { isHostName } from '../../../../core/network/isHostName.ts';
 import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
-import type { Cluster, FenceDevice } from '../../model/elements.ts';
-import { isLoginName, isPlug, plugsOf } from '../../model/fenceTexts.ts';
+import { Member, type Cluster, type FenceDevice } from '../../model/elements.ts';
+import { fenceAgentName, fencesStorage, reservedDisks } from '../../model/fenceMethod.ts';
+import { isLoginName, isPlug, plugsOf, isFenceAgentName } from '../../model/fenceTexts.ts';
+import { fenceParameterProblems } from '../../model/optionSyntax.ts';
+import { reservationProblems } from '../../model/reservationProblems.ts';
 import { isDiskless } from '../../model/sbdTimings.ts';
 import type { SbdPlan } from './planSbd.ts';
 import { passwordFrom, secretName } from './secretName.ts';
@@ -54,8 +59,9 @@ export function planFence(
   device: FenceDevice,
   id: string,
   targets: readonly FenceTarget[],
-  { cluster, sbd }: FenceContext,
+  { cluster, sbd, context }: FenceContext,
 ): FencePlan {
+  requireNoProblems(fenceParameterProblems(device), { elementId: device.id, field: 'parameters' });
   const hosts = targets.map(({ host }) => host);
   const list = { pcmk_host_list: hosts.join(' ') };
   // Only for agents that have outlets. The others ignore them.
@@ -68,16 +74,37 @@ export function planFence(
     fence_virsh: () => ({ ip: addressOf(device), ...loginOf(device), ...map() }),
     fence_sbd: () => (isDiskless(device) ? list : { ...sbdParameters(sbd), ...list }),
     fence_kdump: () => ({ ...KDUMP, ...list }),
+    fence_scsi: () => ({ ...reservationsOf(device, targets, context), ...list }),
+    fence_mpath: () => ({
+      ...reservationsOf(device, targets, context),
+      pcmk_host_map: keyMap(device, targets, context),
+    }),
+    other: () => ({
+      ...(device.ip === '' ? {} : { ip: addressOf(device) }),
+      ...(device.userName === undefined ? {} : loginOf(device)),
+      ...(device.plugs?.length ? map() : list),
+    }),
   };
+  const isStorage = fencesStorage(device);
   return {
     device,
     targets,
     hosts,
     id,
-    agent: isDiskless(device) ? 'fence_watchdog' : device.agent,
-    parameters: { ...parameters[device.agent](), ...delaysOf(device), [MONITOR_TIMEOUT]: '60s' },
-    meta: fenceMeta(cluster),
-    avoids: hosts.length === 1 && !isDiskless(device) ? hosts[0] : undefined,
+    agent: isDiskless(device)
+      ? 'fence_watchdog'
+      : requireGrammar(fenceAgentName(device), isFenceAgentName, { elementId: device.id, field: 'agentName' }),
+    parameters: {
+      ...parameters[device.agent](),
+      // A node must not regain its storage before it has restarted.
+      ...(isStorage ? { pcmk_reboot_action: 'off' } : {}),
+      ...delaysOf(device),
+      [MONITOR_TIMEOUT]: '60s',
+      ...optionsByName(device.parameters),
+    },
+    meta: { ...fenceMeta(cluster), ...(isStorage ? { provides: 'unfencing' } : {}) },
+    // Unfencing runs on the target itself.
+    avoids: hosts.length === 1 && !isDiskless(device) && !isStorage ? hosts[0] : undefined,
   };
 }
 
@@ -135,11 +162,11 @@ function snmpOf(device: FenceDevice): Readonly<Record<string, string>> {
   };
 }
 
-/** fence_virsh defaults to the hostname. Devices with numbered outlets have no default, so they get a placeholder. */
+/** The default is the hostname. A PDU has numbered outlets and no default, so it gets a placeholder. */
 function plugText(device: FenceDevice, { serverId, host }: FenceTarget): string {
   const told = plugsOf(device, serverId);
   if (told.length === 0) {
-    return device.agent === 'fence_virsh' ? host : `CHANGE_ME_${secretName(device, `outlet_of_${host}`)}`;
+    return device.agent === 'fence_apc_snmp' ? `CHANGE_ME_${secretName(device, `outlet_of_${host}`)}` : host;
   }
   const isGood = (text: string): boolean => isPlug(device.agent, text);
   return told.map((plug) => requireGrammar(plug, isGood, { elementId: device.id, field: 'plugs' })).join(',');
@@ -148,4 +175,33 @@ function plugText(device: FenceDevice, { serverId, host }: FenceTarget): string 
 /** The agent's timeout must exceed msgwait (fence_sbd(8), power_timeout). */
 function sbdParameters(sbd: SbdPlan | undefined): Readonly<Record<string, string>> {
   return sbd ? { devices: sbd.disks.join(','), power_timeout: String(sbd.timings.agent) } : {};
+}
+
+function reservationsOf(
+  device: FenceDevice,
+  targets: readonly FenceTarget[],
+  { paths }: ViewContext,
+): Readonly<Record<string, string>> {
+  const at = { elementId: device.id, field: 'diskIds' };
+  requireNoProblems(reservationProblems(device, paths), at);
+  const pathOf = (diskId: ElementId): string =>
+    paths.systemPath(diskId, targets[0]?.serverId ?? '')?.scsi?.device ?? '';
+  return {
+    devices: reservedDisks(device)
+      .map((id) => requireGrammar(pathOf(id), isPlainPath, at))
+      .join(','),
+  };
+}
+
+/**
+ * The reservation key of each node is its node ID. fence_mpath compares keys as lowercase hexadecimal text. multipathd
+ * learns the key at registration (multipath.conf(5), reservation_key file).
+ */
+function keyMap(device: FenceDevice, targets: readonly FenceTarget[], { index }: ViewContext): string {
+  const members = index.by(Member, 'clusterId', device.clusterId);
+  return targets
+    .flatMap(({ serverId, host }) =>
+      members.filter((member) => member.serverId === serverId).map(({ nodeId }) => `${host}:${nodeId.toString(16)}`),
+    )
+    .join(';');
 }

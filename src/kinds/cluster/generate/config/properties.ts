@@ -1,5 +1,8 @@
+import { requireNoProblems } from '../../../../bundle/files/configProblem.ts';
+import { optionsByName } from '../../../../core/model/optionList.ts';
 import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
 import type { Cluster } from '../../model/elements.ts';
+import { propertyProblems } from '../../model/optionSyntax.ts';
 import type { ClusterPlan } from './planCluster.ts';
 
 /**
@@ -7,12 +10,14 @@ import type { ClusterPlan } from './planCluster.ts';
  * node has reset after `stonith-watchdog-timeout`.
  */
 export function propertiesOf({ cluster, sbd }: ClusterPlan): Readonly<Record<string, string>> {
+  requireNoProblems(propertyProblems(cluster), { elementId: cluster.id, field: 'extraProperties' });
   return {
     'stonith-enabled': cluster.fencing === 'on' ? 'true' : 'false',
     'no-quorum-policy': cluster.noQuorumPolicy,
     ...(cluster.priorityDelay === undefined ? {} : { 'priority-fencing-delay': `${cluster.priorityDelay}s` }),
     ...(sbd ? { 'stonith-timeout': `${sbd.timings.fencing}s` } : {}),
     ...(sbd?.disks.length === 0 ? { 'stonith-watchdog-timeout': `${sbd.timings.wait}s` } : {}),
+    ...optionsByName(cluster.extraProperties),
   };
 }
 

@@ -2,8 +2,8 @@ import { SECRETS_FOLDER } from '../../../../bundle/runbook/library/index.ts';
 import type { FenceDevice } from '../../model/elements.ts';
 
 /** The name of a device's secret, in letters, digits and `_`. Elements with the same address share it. */
-export function secretName({ ip }: FenceDevice, part?: string): string {
-  return ['fence', ip, ...(part === undefined ? [] : [part])].join('_').replaceAll(/[^A-Za-z0-9]+/g, '_');
+export function secretName({ id, ip }: FenceDevice, part?: string): string {
+  return ['fence', ip || id, ...(part === undefined ? [] : [part])].join('_').replaceAll(/[^A-Za-z0-9]+/g, '_');
 }
 
 /** A command that prints the secret on the host, which keeps it out of the CIB (fence_ipmilan(8), password_script). */

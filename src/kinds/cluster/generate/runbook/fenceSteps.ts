@@ -1,10 +1,12 @@
 import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
+import { fencesStorage, usesReservations } from '../../model/fenceMethod.ts';
 import { NEEDS_TARGET } from '../../model/needsTarget.ts';
 import { isDiskless } from '../../model/sbdTimings.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import { awaitMembers, clusterHosts, hasJoined, type ClusterHost } from './clusterHosts.ts';
+import { fenceAgentSteps } from './fenceAgentSteps.ts';
 import { fenceTestRecord } from './fenceTestRecord.ts';
 import { fenceTests, PROVEN, provenLine, type FenceTest } from './fenceTests.ts';
 
@@ -16,6 +18,7 @@ export function fenceSteps(plan: ClusterPlan, index: DesignIndex): readonly Runb
   if (plan.cluster.fencing === 'off') return [];
   const hosts = clusterHosts(plan, index);
   return [
+    ...fenceAgentSteps(plan.fences, hosts),
     {
       phase: 'fencing',
       stage: 'nodes-online',
@@ -46,10 +49,15 @@ export function answerSteps(
     hostIds: hosts.flatMap(({ id: hostId, host }) => (host === avoids ? [] : [hostId])),
     run: `device=${id} wait_for 300 'stonith_admin --list-registered | grep -Fw "$device"' 'Pacemaker to register the fence device ${id}' ||
   fail 'Pacemaker has not registered ${id} on this node. Check crm_mon -1 -rf and journalctl -u pacemaker'
-wait_for 90 'stonith_admin --query ${id} --timeout 60' 'fence device ${id} to respond' ||
-  fail '${id} does not respond. Check its address, username and password'`,
+${phase === 'fencing' && fencesStorage(device) ? `${unfenceLine('"$(crm_node --name)"')}\n` : ''}wait_for 90 'stonith_admin --query ${id} --timeout 60' 'fence device ${id} to respond' ||
+  fail '${id} does not respond. Check ${usesReservations(device) ? 'that its disks support SCSI-3 persistent reservations' : 'its address, username and password'}'`,
     elementIds: [device.id],
   }));
+}
+
+/** Pacemaker unfences a node before it starts resources there, which maintenance mode delays. */
+function unfenceLine(node: string): string {
+  return `stonith_admin --unfence ${node} --timeout 120 || fail 'unfencing failed. Check journalctl -u pacemaker'`;
 }
 
 function fenceStep(
@@ -61,7 +69,9 @@ function fenceStep(
   const mark = `"$STATE/$DESIGN/fenced-${target.host}"`;
   const { devices, digest } = fenceTestRecord(plan, target.host);
   const proof = quoteShell(devices);
-  const gone = quoteShell(`! crm_node --list | grep -q ' ${target.host} member'`);
+  // A node that learns of its own fencing stops Pacemaker, but not Corosync (pacemaker-controld(7), fence-reaction).
+  const staysOn = plan.fences.some((fence) => fence.hosts.includes(target.host) && fencesStorage(fence.device));
+  const gone = quoteShell(staysOn ? `! ${hasJoined(target)}` : `! crm_node --list | grep -q ' ${target.host} member'`);
   return {
     phase: 'fencing',
     stage: 'fence-tests',
@@ -72,15 +82,21 @@ function fenceStep(
     done: `printf '%s\\n' ${proof} | cmp -s - ${mark}`,
     destroys: {
       name: target.host,
-      what: `Power-cycles ${target.host}, which stops everything that runs on it. No data is erased`,
+      what: staysOn
+        ? `Revokes the storage access of ${target.host}, which you must then reboot. No data is erased`
+        : `Power-cycles ${target.host}, which stops everything that runs on it. No data is erased`,
     },
     run: [
       ...after.map(({ host }) => provenLine(plan, host, `fence ${host} from ${hosts[0]?.host ?? ''} first`)),
       awaitMembers(hosts, BOOT),
+      ...(staysOn ? [unfenceLine(target.host)] : []),
       `stonith_admin --reboot ${target.host} --timeout 300 || fail '${target.host} was not fenced. Check journalctl -u pacemaker'`,
-      `wait_for 120 ${gone} '${target.host} to leave the cluster' || fail '${target.host} is still in the cluster, so the fence device did not power it off'`,
+      `wait_for 120 ${gone} '${target.host} to leave the cluster' || fail '${target.host} is still in the cluster, so the fence device did not ${staysOn ? 'isolate it' : 'power it off'}'`,
       // Fencing is verified at this point. Membership is checked again before the next node is fenced.
       `printf '%s\\n' ${proof} >${mark}`,
+      ...(staysOn
+        ? [`say '  Storage fencing does not restart ${target.host}. Reboot it now, unless another device has.'`]
+        : []),
       `wait_for ${BOOT} ${quoteShell(hasJoined(target))} '${target.host} to boot and rejoin the cluster' ||
   fail '${target.host} did not rejoin the cluster. Check its console, and check that corosync and pacemaker are enabled at boot'`,
     ].join('\n'),

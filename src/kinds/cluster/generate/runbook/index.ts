@@ -14,6 +14,7 @@ import { filesystemStateKey, formatStep } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { QuorumDevice } from '../../model/elements.ts';
 import { fenceAddress } from '../../model/fenceAddress.ts';
+import { usesReservations } from '../../model/fenceMethod.ts';
 import { isReactor } from '../../model/managers.ts';
 import { tokenTimeout } from '../../model/tokenTimeout.ts';
 import { clusterPlans, type PlacedPlan } from '../config/clusterPlans.ts';
@@ -116,6 +117,12 @@ function filesystemSteps({ plan, folder }: PlacedPlan, context: ViewContext): re
   });
 }
 
+const RESERVATIONS_REMAIN = `
+
+The SCSI reservations remain, and reject writes from unregistered hosts. After you remove the cluster permanently, clear them
+on one node: list the keys with \`sg_persist --in --read-keys DEVICE\`, then run
+\`sg_persist --out --clear --param-rk=KEY DEVICE\` with the key of that node. For fence_mpath, use \`mpathpersist\` instead.`;
+
 /** Checks early that fence devices are reachable from their nodes, long before 50-fencing-test.sh uses them. */
 function reachabilitySteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookStep[] {
   const hosts = clusterHosts(plan, index);
@@ -182,7 +189,7 @@ The files in \`/etc/drbd-reactor.d\` and all data are preserved.`
    secrets in \`/etc/quorate/secrets\`.
 
 All data is preserved. To restart the cluster instead of removing it, enable and start the same services, then run
-\`crm_attribute --type crm_config --name stop-all-resources --delete\`.`;
+\`crm_attribute --type crm_config --name stop-all-resources --delete\`.${plan.fences.some(({ device }) => usesReservations(device)) ? RESERVATIONS_REMAIN : ''}`;
   return { page: 'teardown', topic: 'cluster', lines: linesOf(text, plan.cluster.id) };
 }
 

@@ -1,8 +1,10 @@
+import { requireGrammar } from '../../../../bundle/files/configProblem.ts';
 import type { PackageNeed, PackageSource, RunbookStep } from '../../../../bundle/runbook/deployment.ts';
 import type { TargetOs } from '../../../../core/model/design.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { systemFamily, type SystemFamily, TARGET_SYSTEMS } from '../../../common/index.ts';
 import type { FenceDevice } from '../../model/elements.ts';
+import { isPackageName } from '../../model/fenceTexts.ts';
 import { isReactor } from '../../model/managers.ts';
 import { usesLocks } from '../config/dlmFiles.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
@@ -27,6 +29,7 @@ const CALLED: Readonly<Partial<Record<FenceDevice['agent'], Readonly<Record<Syst
   fence_ipmilan: { debian: 'ipmitool', 'red-hat': 'ipmitool', suse: 'ipmitool' },
   fence_apc_snmp: { debian: 'snmp', 'red-hat': 'net-snmp-utils', suse: 'net-snmp' },
   fence_sbd: { debian: 'sbd', 'red-hat': 'sbd', suse: 'sbd' },
+  fence_scsi: { debian: 'sg3-utils', 'red-hat': 'sg3_utils', suse: 'sg3_utils' },
 };
 
 /**
@@ -67,7 +70,7 @@ export function packages(plan: ClusterPlan, index: DesignIndex): readonly Packag
     ...(usesLocks(plan) ? [{ hostIds, packages: LOCKS[family], ...source, elementIds: [cluster.id] }] : []),
     ...(cluster.fencing === 'off' ? [] : plan.fences).map(({ device: fence }) => ({
       hostIds,
-      packages: [...fenceAgents(fence.agent, targetOs), ...[CALLED[fence.agent]?.[family] ?? []].flat()],
+      packages: [...fenceAgents(fence, targetOs), ...[CALLED[fence.agent]?.[family] ?? []].flat()],
       ...source,
       elementIds: [fence.id],
     })),
@@ -80,8 +83,13 @@ export function packages(plan: ClusterPlan, index: DesignIndex): readonly Packag
   ];
 }
 
-function fenceAgents(agent: FenceDevice['agent'], targetOs: TargetOs): readonly string[] {
+function fenceAgents({ id, agent, agentPackage }: FenceDevice, targetOs: TargetOs): readonly string[] {
   const { packages: shared, separate } = TARGET_SYSTEMS[targetOs].fenceAgents;
+  if (agent === 'other') {
+    // The name of an agent does not determine its package: fence_idrac is in fence-agents-ipmilan.
+    if (agentPackage === undefined) return separate === 'all' ? ['fence-agents-all'] : shared;
+    return [requireGrammar(agentPackage, isPackageName, { elementId: id, field: 'agentPackage' })];
+  }
   const isSeparate = separate === 'all' || separate.includes(agent);
   return isSeparate ? [agent.replace('fence_', 'fence-agents-').replaceAll('_', '-')] : shared;
 }

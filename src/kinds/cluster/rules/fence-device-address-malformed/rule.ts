@@ -2,6 +2,7 @@ import { isHostName } from '../../../../core/network/isHostName.ts';
 import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
 import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { FenceDevice } from '../../model/elements.ts';
+import { LOGIN_AGENTS } from '../../model/fenceDevice.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
@@ -13,7 +14,8 @@ export const rule = definePacemakerRule({
   appliesTo: [FenceDevice],
   scope: 'design',
   check(device, { index }) {
-    if (device.agent === 'fence_sbd' || device.agent === 'fence_kdump') return [];
+    if (!LOGIN_AGENTS.some((agent) => agent === device.agent)) return [];
+    if (device.agent === 'other' && device.ip === '') return [];
     return reportMalformed({
       owner: device,
       index,

@@ -49,6 +49,7 @@ ruleCases(rule, {
     },
   },
   good: {
+    'a random delay': change('drbd-single-primary', { 'fence-alice': { delay: 0, randomDelay: 15 } }),
     'one of them waits': template('drbd-single-primary'),
     'the busier one has a head start': change('drbd-single-primary', {
       'cluster-kolab': { priorityDelay: 15 },

@@ -10,7 +10,8 @@ export const rule = definePacemakerRule({
   id: 'cluster/fence-race',
   title: 'Fence race in a two-node cluster',
   severity: 'warning',
-  remedy: 'Set a delay of several seconds on the fence device that targets the preferred server.',
+  remedy:
+    'Set a fencing delay of several seconds on the device that targets the preferred server. If one device fences both nodes, set a random delay on it.',
   sources: [
     { title: 'pacemaker-fenced(7), pcmk_delay_base' },
     { title: 'Pacemaker Explained, priority-fencing-delay' },
@@ -27,6 +28,7 @@ export const rule = definePacemakerRule({
     const delays = devices.map((list) => list.reduce((sum, { delay }) => sum + delay, 0));
     const [own = []] = devices;
     if (devices.some((list) => list.length === 0) || delays[0] !== delays[1]) return [];
+    if (devices.flat().some(({ randomDelay = 0 }) => randomDelay > 0)) return [];
     const target = own.every(({ targetIds }) => targetIds.length === 1) ? own[0] : undefined;
     const delay = delays[0] === 0 ? 5 : 0;
     return [

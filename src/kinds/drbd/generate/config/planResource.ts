@@ -1,4 +1,4 @@
-import { ConfigProblem, requireGrammar } from '../../../../bundle/files/configProblem.ts';
+import { ConfigProblem, requireGrammar, requireNoProblems } from '../../../../bundle/files/configProblem.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
 import { isHostName } from '../../../../core/network/isHostName.ts';
@@ -8,6 +8,7 @@ import type { ViewContext } from '../../../contract/kind.ts';
 import { Replica, Volume, type Resource } from '../../model/elements.ts';
 import { isResourceName } from '../../model/isResourceName.ts';
 import { isSwitchedManually } from '../../model/isSwitchedManually.ts';
+import { drbdOptionProblems } from '../../model/optionSyntax.ts';
 import { usedNetworkIds } from '../../model/usedNetworkIds.ts';
 import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 import { hasSlowFenceHandler } from '../../model/hasSlowFenceHandler.ts';
@@ -51,6 +52,7 @@ export interface ResourcePlan {
  */
 export function planResource(designed: Resource, context: ViewContext): ResourcePlan {
   const { index } = context;
+  requireNoProblems(drbdOptionProblems(designed), { elementId: designed.id, field: 'extraOptions' });
   const isManual = isSwitchedManually(designed, context);
   // The fence handlers require Pacemaker. Without it they fail, and resource-and-stonith suspends I/O indefinitely.
   const resource: Resource = isManual ? { ...designed, fencing: 'dont-care' } : designed;

@@ -1,5 +1,7 @@
 import type { ConfigLine } from '../../../../bundle/files/configFragment.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { EXTRA_OPTION_NOTE } from '../../../../core/model/extraOptions.ts';
+import { quoteDrbd } from '../../../../formats/drbd.ts';
 import type { Resource, Volume } from '../../model/elements.ts';
 import { pairsOf } from '../../model/pairs.ts';
 import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
@@ -54,11 +56,26 @@ function settings(
   const disks = replicas.filter(({ replica }) => replica.role !== 'tie-breaker').length;
   const own = peerStatements(resource).filter((statement) => !common.includes(statement));
   return [
-    ...block('disk', diskLines(resource), resource.id),
-    ...block('net', [...netLines(resource), ...own.map(line)], resource.id),
-    ...block('options', optionLines(resource, disks, decidesItself), resource.id),
-    ...block('handlers', handlerLines(resource, needsFenceWrapper), resource.id),
+    ...section('disk', diskLines(resource), resource),
+    ...section('net', [...netLines(resource), ...own.map(line)], resource),
+    ...section('options', optionLines(resource, disks, decidesItself), resource),
+    ...section('handlers', handlerLines(resource, needsFenceWrapper), resource),
+    ...section('startup', [], resource),
   ];
+}
+
+/** A section with its extra options. drbdadm rejects a repeated option, so an extra one replaces a generated one. */
+function section(
+  head: NonNullable<Resource['extraOptions']>[number]['section'],
+  generated: readonly ConfigLine[],
+  { id, extraOptions = [] }: Resource,
+): readonly ConfigLine[] {
+  const extras = extraOptions.filter((option) => option.section === head);
+  const kept = generated.filter(({ text }) => !extras.some(({ name }) => text.startsWith(`${name} `)));
+  const added = extras.map(({ name, value }) =>
+    line(`${value === '' ? name : `${name} ${quoteDrbd(value)}`}; # ${EXTRA_OPTION_NOTE}`),
+  );
+  return block(head, [...kept, ...added], id);
 }
 
 function bodyOf9(plan: ResourcePlan): readonly ConfigLine[] {

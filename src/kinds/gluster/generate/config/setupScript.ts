@@ -1,4 +1,5 @@
 import { linesOf, type ConfigLine } from '../../../../bundle/files/configFragment.ts';
+import { EXTRA_OPTION_NOTE } from '../../../../core/model/extraOptions.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
 import type { VolumePlan } from './volumePlan.ts';
 
@@ -24,6 +25,9 @@ export function setupScript(plan: VolumePlan): readonly ConfigLine[] {
     ...Object.entries(plan.options)
       .filter(([option]) => !FOR_EMPTY_VOLUMES.has(option))
       .flatMap(([option, value]) => linesOf(`g volume set ${name} ${option} ${quoteShell(value)}`, volume.id)),
+    ...Object.entries(plan.extraOptions).flatMap(([option, value]) =>
+      linesOf(`g volume set ${name} ${option} ${quoteShell(value)} # ${EXTRA_OPTION_NOTE}`, volume.id),
+    ),
     ...(serverQuorumRatio === undefined
       ? []
       : linesOf(`g volume set all cluster.server-quorum-ratio ${serverQuorumRatio}%`, volume.poolId)),

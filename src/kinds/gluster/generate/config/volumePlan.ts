@@ -1,6 +1,7 @@
-import { ConfigProblem, requireGrammar } from '../../../../bundle/files/configProblem.ts';
+import { ConfigProblem, requireGrammar, requireNoProblems } from '../../../../bundle/files/configProblem.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
+import { optionsByName } from '../../../../core/model/optionList.ts';
 import { isHostName } from '../../../../core/network/isHostName.ts';
 import { Server } from '../../../common/index.ts';
 import { isAllowEntry } from '../../model/allowEntry.ts';
@@ -10,6 +11,7 @@ import { crowdedServers } from '../../model/crowdedServers.ts';
 import { Peer, Pool, type Brick, type GlusterVolume } from '../../model/elements.ts';
 import { isProbeName } from '../../model/isProbeName.ts';
 import { isVolumeName } from '../../model/isVolumeName.ts';
+import { volumeOptionProblems } from '../../model/optionSyntax.ts';
 import { quorumTypeOf } from '../../simulation/clientQuorum.ts';
 import { SERVER_QUORUM_RATIO } from '../../simulation/serverQuorum.ts';
 import { isBrickPath } from './brickPlaces.ts';
@@ -33,6 +35,8 @@ export interface VolumePlan {
   readonly needsForce: boolean;
   /** Options of the volume, by name. */
   readonly options: Readonly<Record<string, string>>;
+  /** Not verified after setup, because glusterd normalizes their names and values. */
+  readonly extraOptions: Readonly<Record<string, string>>;
 }
 
 /**
@@ -43,6 +47,8 @@ export interface VolumePlan {
  */
 export function planVolume(volume: GlusterVolume, index: DesignIndex): VolumePlan {
   requireGrammar(volume.volumeName, isVolumeName, { elementId: volume.id, field: 'volumeName' });
+  requireNoProblems(volumeOptionProblems(volume), { elementId: volume.id, field: 'extraOptions' });
+  const extraOptions = optionsByName(volume.extraOptions);
   const hostOf = (serverId: ElementId): string =>
     requireGrammar(index.find(Server, serverId)?.hostName ?? '', isHostName, {
       elementId: serverId,
@@ -71,7 +77,10 @@ export function planVolume(volume: GlusterVolume, index: DesignIndex): VolumePla
     bricks,
     needsForce:
       volume.form === 'disperse' && brickSetsOf(index, volume).some((set) => crowdedServers(set.bricks, 1).length > 0),
-    options: optionsOf(volume, index),
+    options: Object.fromEntries(
+      Object.entries(optionsOf(volume, index)).filter(([name]) => !Object.hasOwn(extraOptions, name)),
+    ),
+    extraOptions,
   };
 }
 

@@ -1,0 +1,27 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import type { FenceDevice } from './fenceDevice.ts';
+
+/** The name of the program that fences. */
+export function fenceAgentName({ agent, agentName = '' }: FenceDevice): string {
+  return agent === 'other' ? agentName : agent;
+}
+
+/** True if the device fences by SCSI-3 persistent reservations on its shared disks. */
+export function usesReservations({ agent }: FenceDevice): boolean {
+  return agent === 'fence_scsi' || agent === 'fence_mpath';
+}
+
+/** The disks on which the device holds reservations. */
+export function reservedDisks(device: FenceDevice): readonly ElementId[] {
+  return usesReservations(device) ? (device.diskIds ?? []) : [];
+}
+
+/** True if the device revokes storage access and leaves the node powered on (Pacemaker Explained, unfencing). */
+export function fencesStorage(device: FenceDevice): boolean {
+  return usesReservations(device) || (device.agent === 'other' && device.method === 'storage');
+}
+
+/** True if the device is a management controller inside its target, and loses power with it. */
+export function isInsideTarget({ agent, method }: FenceDevice): boolean {
+  return agent === 'fence_ipmilan' || (agent === 'other' && method === 'bmc');
+}

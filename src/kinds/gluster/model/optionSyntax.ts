@@ -1,0 +1,38 @@
+import { extraOptionProblems, fieldLookup } from '../../../core/model/extraOptions.ts';
+import type { GlusterVolume } from './elements.ts';
+
+const OPTIONS_OF_FIELDS: Readonly<Record<string, string>> = {
+  'Client quorum': 'cluster.quorum-type',
+  'Quorum count': 'cluster.quorum-count',
+  'Server quorum': 'cluster.server-quorum-type',
+  'Server quorum ratio (%)': 'cluster.server-quorum-ratio',
+  'Ping timeout': 'network.ping-timeout',
+  Sharding: 'features.shard',
+  'Self-heal daemon': 'cluster.self-heal-daemon cluster.disperse-self-heal-daemon',
+  'Split-brain policy': 'cluster.favorite-child-policy',
+  'Allowed clients': 'auth.allow',
+  'Rejected clients': 'auth.reject',
+  'Encryption in transit': 'client.ssl server.ssl',
+};
+
+const byFullName = fieldLookup(OPTIONS_OF_FIELDS);
+
+/** glusterd also accepts a name without its prefix. */
+function fieldOf(name: string): string | undefined {
+  return ['', 'cluster.', 'network.', 'features.', 'auth.'].map((prefix) => byFullName(prefix + name)).find(Boolean);
+}
+
+/** Why the extra options of a volume cannot be set. */
+export function volumeOptionProblems({ extraOptions }: GlusterVolume): readonly string[] {
+  return extraOptionProblems(extraOptions, {
+    fieldOf: ({ name }) => fieldOf(name),
+    problemOf: ({ name, value }) => {
+      if (name === 'group')
+        return '"group" sets options that have fields, such as sharding; enter its options one by one.';
+      if (value.trim() === '') return `"${name}" has no value.`;
+      return value.startsWith('--')
+        ? `The value of "${name}" would be read as an option of the gluster command.`
+        : undefined;
+    },
+  });
+}

@@ -25,7 +25,7 @@ export interface Simulator {
   standby(host: string): readonly string[];
   /** The partition of the cluster manager gains or loses quorum. */
   setQuorum(quorate: boolean): void;
-  /** Hosts that were fenced by the last `crash`. */
+  /** Hosts that were fenced by the last `crash`. Unfencing is reported as `Fence (on)` and does not count. */
   fenced(): readonly string[];
 }
 
@@ -72,7 +72,10 @@ export function openSimulator(cibPath: string, hosts: Readonly<Record<string, st
     setQuorum: (quorate) => {
       cib = cib.replace(/have-quorum="[01]"/, `have-quorum="${quorate ? '1' : '0'}"`);
     },
-    fenced: () => [...report.matchAll(/<node_action task="Fence[^"]*" node="([^"]+)"/g)].map(([, host]) => host ?? ''),
+    fenced: () =>
+      [...report.matchAll(/<node_action task="Fence \((?:reboot|off)\)" node="([^"]+)"/g)].map(
+        ([, host]) => host ?? '',
+      ),
   };
 }
 

@@ -12,7 +12,7 @@ import { Address, Network } from '../../model/elements/index.ts';
 export const rule = defineRule({
   id: 'common/address-outside-subnet',
   title: 'IP address outside its subnet',
-  severity: 'error',
+  severity: 'warning',
   remedy: 'Choose an address in the subnet, or correct the subnet.',
   sources: [{ title: 'ip-address(8)' }],
   appliesTo: [Address],

@@ -46,6 +46,7 @@ import { rule as quorumDeviceOnMember } from './quorum-device-on-member/rule.ts'
 import { rule as quorumDeviceOutOfReach } from './quorum-device-out-of-reach/rule.ts';
 import { rule as quorumDeviceSharesFate } from './quorum-device-shares-fate/rule.ts';
 import { rule as quorumIgnored } from './quorum-ignored/rule.ts';
+import { rule as quorumIgnoredWithFencing } from './quorum-ignored-with-fencing/rule.ts';
 import { rule as reactorCannotStart } from './reactor-cannot-start/rule.ts';
 import { rule as reservationUnusable } from './reservation-unusable/rule.ts';
 import { rule as ringNamedTwice } from './ring-named-twice/rule.ts';
@@ -120,6 +121,7 @@ export const rules: readonly Rule[] = [
   quorumDeviceOutOfReach,
   quorumDeviceSharesFate,
   quorumIgnored,
+  quorumIgnoredWithFencing,
   reactorCannotStart,
   reservationUnusable,
   ringNamedTwice,

@@ -13,7 +13,8 @@ function clusterOfThree(): Hand {
 }
 
 const clusterOf = (hand: Hand): string => hand.all('cluster')[0]?.name ?? '';
-const drbdErrors = (hand: Hand): string[] => hand.errors().filter((error) => error.startsWith('drbd/reactor'));
+const reactorFindings = (hand: Hand): string[] =>
+  engine.analyze(hand.design).findings.flatMap(({ ruleId }) => (ruleId.startsWith('drbd/reactor') ? ruleId : []));
 
 test('handing a cluster to drbd-reactor sets what drbd-reactor goes by, in the same step', () => {
   const hand = clusterOfThree();
@@ -21,7 +22,7 @@ test('handing a cluster to drbd-reactor sets what drbd-reactor goes by, in the s
   expect(hand.all('drbd-resource')).toMatchObject([
     { fencing: 'dont-care', quorum: 'majority', onNoQuorum: 'io-error' },
   ]);
-  expect(drbdErrors(hand)).toEqual([expect.stringMatching(/^drbd\/reactor-needs-three-servers/)]);
+  expect(reactorFindings(hand)).toEqual([expect.stringMatching(/^drbd\/reactor-needs-three-servers/)]);
 });
 
 test('the tie-breaker is offered on the cluster, and nothing is left to mend after it', () => {
@@ -31,7 +32,7 @@ test('the tie-breaker is offered on the cluster, and nothing is left to mend aft
   const [offer] = hand.actionIds(cluster).filter((id) => id.startsWith('add-tie-breaker-'));
   hand.act(cluster, offer ?? 'none');
   expect(hand.all<{ role: string }>('drbd-replica').map(({ role }) => role)).toContain('tie-breaker');
-  expect(drbdErrors(hand)).toEqual([]);
+  expect(reactorFindings(hand)).toEqual([]);
 });
 
 test('the way back to Pacemaker brings the fencing policy back', () => {

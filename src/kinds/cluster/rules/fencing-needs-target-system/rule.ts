@@ -7,8 +7,7 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 export const rule = definePacemakerRule({
   id: 'cluster/fencing-needs-target-system',
   title: 'Fencing depends on the target node',
-  severity: 'error',
-  labSeverity: 'warning',
+  severity: 'warning',
   remedy: 'Add a device that cuts power or storage access as the next fencing level.',
   sources: [
     { title: 'fence_kdump(8)', url: 'https://manpages.debian.org/bookworm/fence-agents/fence_kdump.8.en.html' },

@@ -5,7 +5,7 @@ import { definePacemakerRule } from '../definePacemakerRule.ts';
 export const rule = definePacemakerRule({
   id: 'cluster/quorum-device-on-member',
   title: 'Quorum device runs on a cluster node',
-  severity: 'error',
+  severity: 'warning',
   remedy: 'Run the quorum device on a machine outside the cluster.',
   sources: [{ title: 'corosync-qdevice(8)' }, { title: 'Red Hat, quorum devices' }],
   appliesTo: [QuorumDevice],

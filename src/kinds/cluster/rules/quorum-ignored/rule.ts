@@ -1,7 +1,6 @@
-import { patchElement } from '../../../../core/edits/edit.ts';
 import { Cluster } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
-import { mountsClusterFilesystem } from '../mountsClusterFilesystem.ts';
+import { fencesWithoutQuorum, respectQuorum } from '../ignoredQuorum.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/quorum-ignored',
@@ -11,16 +10,8 @@ export const rule = definePacemakerRule({
   sources: [{ title: 'Pacemaker Explained, no-quorum-policy' }],
   appliesTo: [Cluster],
   check(cluster, { index }) {
-    if (cluster.noQuorumPolicy !== 'ignore') return [];
-    const noQuorumPolicy = mountsClusterFilesystem(cluster, index) ? 'freeze' : 'stop';
-    return [
-      {
-        message: `${cluster.name} ignores loss of quorum, so every partition runs all services.`,
-        fix: {
-          label: `Set the no-quorum policy of ${cluster.name} to ${noQuorumPolicy}`,
-          edit: (design) => patchElement(design, cluster.id, { noQuorumPolicy }),
-        },
-      },
-    ];
+    if (cluster.noQuorumPolicy !== 'ignore' || fencesWithoutQuorum(cluster, index)) return [];
+    const message = `${cluster.name} ignores loss of quorum, so every partition runs all services.`;
+    return [{ message, fix: respectQuorum(cluster, index) }];
   },
 });

@@ -7,7 +7,7 @@ import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 export const rule = defineRule({
   id: 'drbd/quorum-with-two-replicas',
   title: 'DRBD quorum with only two servers',
-  severity: 'error',
+  severity: 'warning',
   remedy: 'Add a third server, which can be a diskless tiebreaker, or disable quorum.',
   sources: [
     {

@@ -5,7 +5,7 @@ import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 export const rule = defineRule({
   id: 'drbd/reactor-needs-three-servers',
   title: 'drbd-reactor requires three servers',
-  severity: 'error',
+  severity: 'warning',
   remedy: 'Add a third replica, which can be a diskless tiebreaker.',
   sources: [
     {

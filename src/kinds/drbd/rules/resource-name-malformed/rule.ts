@@ -7,7 +7,8 @@ export const rule = defineRule({
   id: 'drbd/resource-name-malformed',
   title: 'Invalid DRBD resource name',
   severity: 'error',
-  remedy: 'Choose a resource name of letters, digits, _ and -.',
+  remedy:
+    'Choose a resource name other than "all", of at most 128 letters, digits, _, . and -, that starts with a letter or digit.',
   sources: [
     {
       title: "DRBD user's guide, the resource section",
@@ -23,7 +24,7 @@ export const rule = defineRule({
       field: 'resourceName',
       text: resource.resourceName,
       what: 'resource name',
-      grammar: 'letters, digits and . _ -, other than "all"',
+      grammar: 'at most 128 letters, digits and . _ -, starting with a letter or digit, other than "all"',
       isGood: isResourceName,
     });
   },

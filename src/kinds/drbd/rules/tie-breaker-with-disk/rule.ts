@@ -5,7 +5,7 @@ import { Replica } from '../../model/elements.ts';
 export const rule = defineRule({
   id: 'drbd/tie-breaker-with-disk',
   title: 'Tiebreaker has a backing disk',
-  severity: 'error',
+  severity: 'warning',
   remedy: 'Remove the backing disk from the tiebreaker, or make it a secondary.',
   sources: [
     {

@@ -7,7 +7,8 @@ export const rule = defineRule({
   id: 'drbd/volume-group-malformed',
   title: 'Invalid volume group name on a DRBD volume',
   severity: 'error',
-  remedy: 'Choose a name of letters, digits, _ and -, or leave it empty.',
+  remedy:
+    'Choose a name of at most 127 letters, digits, _, . and - that starts with a letter or digit, or leave it empty.',
   sources: [{ title: 'lvm(8), valid names' }],
   appliesTo: [Volume],
   check(volume, { index }) {
@@ -19,7 +20,7 @@ export const rule = defineRule({
       field: 'volumeGroup',
       text,
       what: 'volume group',
-      grammar: 'letters, digits and _ . -',
+      grammar: 'at most 127 letters, digits and _ . -, not starting with a hyphen, other than "." or ".."',
       isGood: isMapName,
     });
   },

@@ -1,10 +1,15 @@
 import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
+import { glusterDesign } from '../../../../../tests/support/glusterDesign.ts';
 import { Brick, Peer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
+const fixed = (quorumCount: number) => () =>
+  glusterDesign({ form: 'arbiter', bricks: 3, quorumType: 'fixed', quorumCount });
+
 ruleCases(rule, {
   bad: {
+    'fixed at one brick': { design: fixed(1), reports: ['gv0'], fixable: true },
     none: {
       design: change(
         extend('glusterfs', (build) => {
@@ -26,6 +31,7 @@ ruleCases(rule, {
     },
   },
   good: {
+    'fixed at two bricks': fixed(2),
     default: change(
       extend('glusterfs', (build) => {
         const third = build.server('gluster3', { 'network-storage': '10.10.1.23' });

@@ -4,7 +4,7 @@ import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/arbiter-quorum-changed',
-  title: 'Arbiter volume requires client quorum auto',
+  title: 'Client quorum defeats the arbiter',
   severity: 'error',
   remedy: 'Set the client quorum to auto.',
   sources: [
@@ -16,9 +16,11 @@ export const rule = defineRule({
   appliesTo: [GlusterVolume],
   check(volume) {
     if (volume.form !== 'arbiter' || volume.quorumType === 'default' || volume.quorumType === 'auto') return [];
+    // Two of three bricks is a majority, as with auto.
+    if (volume.quorumType === 'fixed' && volume.quorumCount !== 1) return [];
     return [
       {
-        message: `${volume.name} has the client quorum ${volume.quorumType}, but its arbiter requires auto.`,
+        message: `${volume.name} has the client quorum ${volume.quorumType}, but its arbiter requires a majority of the bricks.`,
         fix: {
           label: `Set the client quorum of ${volume.name} to auto`,
           edit: (design) => patchElement(design, volume.id, { quorumType: 'auto', quorumCount: undefined }),

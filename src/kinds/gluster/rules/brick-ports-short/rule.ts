@@ -30,7 +30,7 @@ export const rule = defineRule({
   id: 'gluster/brick-ports-short',
   title: 'Not enough brick ports',
   severity: 'error',
-  remedy: 'Extend the brick port range, and open the entire range in the firewall.',
+  remedy: 'Set “First brick port” and “Last brick port” to a range with at least one port for each brick on a server.',
   sources: [
     {
       title: 'Gluster docs, Setting up clients',
@@ -48,7 +48,7 @@ export const rule = defineRule({
       bricks === 0 ? '' : `, but must serve ${bricks} ${bricks === 1 ? 'brick' : 'bricks'} on ${formatNames(servers)}`;
     return [
       {
-        message: `${pool.name} has ${ports} brick ${ports === 1 ? 'port' : 'ports'} (${first} to ${last})${need}.`,
+        message: `${pool.name} has ${ports} brick ${ports === 1 ? 'port' : 'ports'} (${first} to ${Math.min(last, LAST_PORT)})${need}.`,
         related: servers.map(({ id }) => id),
         fix:
           bricks <= DEFAULT_PORTS

@@ -9,8 +9,9 @@ import { isMountOption } from '../../model/mountOptions.ts';
 export const rule = defineRule({
   id: 'gluster/mount-option-unknown',
   title: 'Unknown GlusterFS mount option',
-  severity: 'error',
-  remedy: 'Remove the option, or spell it as documented in mount.glusterfs(8).',
+  severity: 'warning',
+  remedy:
+    'Remove the option, or spell it as documented in mount.glusterfs(8). If your version supports it, waive this finding.',
   sources: [
     { title: 'mount.glusterfs(8)' },
     {

@@ -6,7 +6,7 @@ export const rule = defineRule({
   id: 'gluster/ping-timeout-short',
   title: 'Ping timeout too short or disabled',
   severity: 'warning',
-  remedy: 'Set the ping timeout to a value from 10 to 42 seconds.',
+  remedy: 'Set the ping timeout to a value from 10 to 20 seconds.',
   sources: [
     {
       title: 'Gluster docs, Tuning volume options',
@@ -21,7 +21,7 @@ export const rule = defineRule({
         message:
           volume.pingTimeout === 0
             ? `${volume.name} never times out an unresponsive server, so its clients hang until the server returns.`
-            : `${volume.name} disconnects a server after ${volume.pingTimeout} seconds, which high load alone can trigger.`,
+            : `${volume.name} disconnects a server after ${volume.pingTimeout} ${volume.pingTimeout === 1 ? 'second' : 'seconds'}, which high load alone can trigger.`,
         fix: {
           label: `Set the ping timeout of ${volume.name} to 20 seconds`,
           edit: (design) => patchElement(design, volume.id, { pingTimeout: 20 }),

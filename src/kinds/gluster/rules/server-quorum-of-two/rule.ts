@@ -6,7 +6,7 @@ import { peersNeeded } from '../../simulation/serverQuorum.ts';
 export const rule = defineRule({
   id: 'gluster/server-quorum-of-two',
   title: 'Server quorum with only two peers',
-  severity: 'error',
+  severity: 'warning',
   remedy: 'Add a third peer, or disable server quorum.',
   sources: [
     {

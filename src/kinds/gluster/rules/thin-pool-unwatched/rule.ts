@@ -10,7 +10,7 @@ export const rule = defineRule({
   title: 'Brick in an overcommitted, unmonitored thin pool',
   severity: 'error',
   labSeverity: 'warning',
-  remedy: 'Enlarge the thin pool to the total size of its volumes, or configure an alert well before it is full.',
+  remedy: 'Enlarge the thin pool to the total size of its volumes, or enable monitoring on the server.',
   sources: [
     {
       title: 'Gluster docs, Formatting and mounting bricks',

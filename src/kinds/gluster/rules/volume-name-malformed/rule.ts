@@ -7,7 +7,8 @@ export const rule = defineRule({
   id: 'gluster/volume-name-malformed',
   title: 'Invalid GlusterFS volume name',
   severity: 'error',
-  remedy: 'Choose a volume name of at most 63 letters, digits, _ and -.',
+  remedy:
+    'Choose a volume name of at most 63 letters, digits, _ and - that does not start with a hyphen and is not "all", "volume" or "help".',
   sources: [{ title: 'gluster(8), volume create' }],
   appliesTo: [GlusterVolume],
   check(volume, { index }) {
@@ -17,7 +18,7 @@ export const rule = defineRule({
       field: 'volumeName',
       text: volume.volumeName,
       what: 'volume name',
-      grammar: 'at most 63 letters, digits, _ and -, other than "all", "volume" or "help"',
+      grammar: 'at most 63 letters, digits, _ and -, not starting with a hyphen, other than "all", "volume" or "help"',
       isGood: isVolumeName,
     });
   },

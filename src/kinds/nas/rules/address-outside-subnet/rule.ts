@@ -7,7 +7,7 @@ import { Filer } from '../../model/elements.ts';
 export const rule = defineRule({
   id: 'nas/address-outside-subnet',
   title: 'Filer address outside its subnet',
-  severity: 'error',
+  severity: 'warning',
   remedy: 'Choose an address in the subnet, or select another network.',
   sources: [{ title: 'ip-address(8)' }],
   appliesTo: [Filer],

@@ -7,7 +7,7 @@ export const rule = defineRule({
   id: 'nas/export-path-malformed',
   title: 'Invalid export path',
   severity: 'error',
-  remedy: 'Enter an absolute path, such as /export/kolab.',
+  remedy: 'Enter an absolute path without spaces or special characters, such as /export/kolab.',
   sources: [{ title: 'exports(5)' }],
   appliesTo: [Export],
   check(element, { index }) {

@@ -5,7 +5,7 @@ import { Filer } from '../../model/elements.ts';
 export const rule = defineRule({
   id: 'nas/head-address-in-use',
   title: 'Clients use the static address of one NAS head',
-  severity: 'error',
+  severity: 'warning',
   remedy: 'Use the virtual IP address, which fails over to the healthy NAS head.',
   sources: [{ title: 'ocf_heartbeat_IPaddr2(7)' }, { title: 'nfs(5)' }],
   appliesTo: [Filer],

@@ -8,7 +8,7 @@ export const rule = defineRule<NfsHost>({
   id: 'nas/host-name-malformed',
   title: 'Invalid NFS server hostname',
   severity: 'error',
-  remedy: 'Enter a hostname that contains only letters, digits and hyphens.',
+  remedy: 'Enter a hostname such as nas1 or nas1.example.org, with only letters, digits, inner hyphens and dots.',
   sources: [{ title: 'hostname(7)' }, { title: 'nfs(5)' }],
   appliesTo: [Filer, NfsServer],
   check(host, { index }) {

@@ -4,7 +4,7 @@ import { Filer } from '../../model/elements.ts';
 export const rule = defineRule({
   id: 'nas/locks-of-one-head',
   title: 'NAS heads do not share lock state',
-  severity: 'error',
+  severity: 'warning',
   remedy: 'Store the lock and client state on storage that fails over with the virtual IP address.',
   sources: [
     { title: 'ocf_heartbeat_nfsserver(7), nfs_shared_infodir' },

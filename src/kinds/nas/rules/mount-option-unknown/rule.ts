@@ -9,8 +9,8 @@ import { isMountOption } from '../../model/mountOptions.ts';
 export const rule = defineRule({
   id: 'nas/mount-option-unknown',
   title: 'Unknown NFS mount option',
-  severity: 'error',
-  remedy: 'Remove the option, or spell it as documented in nfs(5).',
+  severity: 'warning',
+  remedy: 'Remove the option, or spell it as documented in nfs(5). If your kernel supports it, waive this finding.',
   sources: [{ title: 'nfs(5), mount options' }, { title: 'mount(8), filesystem-independent mount options' }],
   appliesTo: [Mount],
   check(mount, { index }) {

@@ -7,7 +7,7 @@ export const rule = defineRule({
   id: 'san/alias-malformed',
   title: 'Missing or invalid multipath alias',
   severity: 'error',
-  remedy: 'Choose an alias of letters, digits, _ and -.',
+  remedy: 'Choose an alias of at most 127 letters, digits, _, . and - that starts with a letter or digit.',
   sources: [{ title: 'multipath.conf(5), alias' }],
   appliesTo: [Lun],
   check(lun, { index }) {
@@ -17,7 +17,7 @@ export const rule = defineRule({
       field: 'alias',
       text: lun.alias,
       what: 'alias',
-      grammar: 'letters, digits and _ . -',
+      grammar: 'at most 127 letters, digits and _ . -, not starting with a hyphen, other than "." or ".."',
       isGood: isMapName,
     });
   },

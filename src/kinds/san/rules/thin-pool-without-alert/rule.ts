@@ -7,7 +7,7 @@ export const rule = defineRule({
   id: 'san/thin-pool-without-alert',
   title: 'Overcommitted thin pool has no capacity alerts',
   severity: 'error',
-  remedy: 'Configure alerts at 70%, 80% and 90% of the pool capacity.',
+  remedy: 'Set “Pool capacity alerts” and configure them on the array, or increase the usable capacity.',
   sources: [{ title: 'lvmthin(7)', url: 'https://man7.org/linux/man-pages/man7/lvmthin.7.html' }],
   appliesTo: [SanArray],
   check(array, { index }) {

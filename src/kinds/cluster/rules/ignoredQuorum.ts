@@ -1,0 +1,20 @@
+import { patchElement } from '../../../core/edits/edit.ts';
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { Violation } from '../../../core/rules/rule.ts';
+import { FenceDevice, type Cluster } from '../model/elements.ts';
+import { isDiskless } from '../model/sbdTimings.ts';
+import { mountsClusterFilesystem } from './mountsClusterFilesystem.ts';
+
+/** True if fencing keeps two partitions apart even without quorum. Diskless SBD relies on quorum itself (sbd(8)). */
+export function fencesWithoutQuorum(cluster: Cluster, index: DesignIndex): boolean {
+  return cluster.fencing === 'on' && !index.by(FenceDevice, 'clusterId', cluster.id).some(isDiskless);
+}
+
+/** Replaces the no-quorum policy `ignore`. */
+export function respectQuorum(cluster: Cluster, index: DesignIndex): Violation['fix'] {
+  const noQuorumPolicy = mountsClusterFilesystem(cluster, index) ? 'freeze' : 'stop';
+  return {
+    label: `Set the no-quorum policy of ${cluster.name} to ${noQuorumPolicy}`,
+    edit: (design) => patchElement(design, cluster.id, { noQuorumPolicy }),
+  };
+}

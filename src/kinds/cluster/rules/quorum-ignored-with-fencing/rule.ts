@@ -1,0 +1,17 @@
+import { Cluster } from '../../model/elements.ts';
+import { definePacemakerRule } from '../definePacemakerRule.ts';
+import { fencesWithoutQuorum, respectQuorum } from '../ignoredQuorum.ts';
+
+export const rule = definePacemakerRule({
+  id: 'cluster/quorum-ignored-with-fencing',
+  title: 'A partition without quorum can fence the others',
+  severity: 'warning',
+  remedy: 'Set the no-quorum policy to stop, or to freeze if the cluster mounts a cluster filesystem.',
+  sources: [{ title: 'Pacemaker Explained, no-quorum-policy' }],
+  appliesTo: [Cluster],
+  check(cluster, { index }) {
+    if (cluster.noQuorumPolicy !== 'ignore' || !fencesWithoutQuorum(cluster, index)) return [];
+    const message = `${cluster.name} ignores loss of quorum, so an isolated node can fence the healthy ones.`;
+    return [{ message, fix: respectQuorum(cluster, index) }];
+  },
+});

@@ -7,6 +7,7 @@ import { Export, NfsServer } from '../../src/kinds/nas/index.ts';
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../../src/kinds/san/index.ts';
 import { PAIR_FENCE_IPS } from '../../src/templates/basic/serverPair.ts';
 import { TIB, type Builder } from '../../src/templates/builder.ts';
+import { extend } from '../rules/designs.ts';
 import { emptyBuilder } from './builder.ts';
 
 /** Alice and bob, who serve NFS from one filesystem on DRBD by the server of the kernel, to two web servers. */
@@ -19,7 +20,45 @@ export function kernelNfs3OnDrbd(): Design {
   return patchElement(kernelNfsOnDrbd(), 'export-www', { version: '3' });
 }
 
-/** The same by NFS-Ganesha. */
+/** A second volume that bob normally serves, under its own address. */
+export function crosswiseNfs(): Design {
+  return extend(kernelNfsOnDrbd, (build) => {
+    const servers = ['server-bob', 'server-alice'] as const;
+    const volume = build.drbd({
+      resourceName: 'home',
+      minor: 1,
+      port: 7789,
+      networkIds: ['network-replication'],
+      replicas: [
+        [servers[0], build.dataDisk(servers[0], '/dev/vg0/home')],
+        [servers[1], build.dataDisk(servers[1], '/dev/vg0/home')],
+      ],
+    });
+    const mountId = build.mount('/srv/home', build.filesystem(volume, 'xfs'), servers);
+    build.floatingAddress('10.20.1.11', 'network-storage', 'cluster-nfs', mountId);
+    const settings = { idDomain: 'example.org', leaseSeconds: 20, graceSeconds: 25 };
+    const filerId = build.add(NfsServer, 'nfs-server-2', 'NFS 2', {
+      mountId,
+      hostName: 'nfs2',
+      implementation: 'kernel',
+      ...settings,
+    });
+    const exportId = build.add(Export, 'export-home', '/srv/home/users', {
+      filerId,
+      path: '/srv/home/users',
+      size: TIB / 4,
+      clientIds: ['server-web1'],
+      commit: 'sync',
+      rootSquash: 'root_squash',
+      fsid: 2,
+      version: '3',
+      recovery: 'hard',
+    });
+    build.mount('/srv/users', exportId, ['server-web1']);
+  })();
+}
+
+/** One volume, served by NFS-Ganesha. */
 export function ganeshaOnDrbd(): Design {
   return onDrbd('HA-NFS on DRBD, Ganesha', 'ganesha');
 }

@@ -2,6 +2,7 @@ import type { CardDiagramPart, RowPart } from '../../../diagram/model/cardParts.
 import { cardAddress, candidateServersOf, currentHost, floatingRows, Mount, sizeDetail } from '../../common/index.ts';
 import type { DrawContext } from '../../contract/kind.ts';
 import { Export, Filer, NfsServer } from '../model/elements.ts';
+import { sharedDaemonOf } from '../model/sharedDaemon.ts';
 import { placesOfServing } from '../simulation/serving.ts';
 
 /** A filer is a card with its exports. An NFS server and its exports are rows on the servers that can run it. */
@@ -37,7 +38,7 @@ function serverParts(server: NfsServer, context: DrawContext): CardDiagramPart[]
     section: 'service',
     icon: 'service',
     label: server.name,
-    details: [server.hostName],
+    details: [server.hostName, ...(sharedDaemonOf(server, index) ? ['cloned nfsd'] : [])],
     isGroup: true,
     state: isRunning ? { word: 'running', tone: 'active' } : { word: 'stopped', tone: 'bad' },
   };

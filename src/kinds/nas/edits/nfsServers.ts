@@ -2,7 +2,7 @@ import { buildEdit, type EditBuilder } from '../../../core/edits/editBuilder.ts'
 import { unusedName } from '../../../core/edits/unused.ts';
 import { allow, firstAllowed, refuse, type Verdict } from '../../../core/edits/verdict.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { isFloating, Mount, Server, spareHostName } from '../../common/index.ts';
+import { isFloating, Mount, Server, spareHostName, groupOf } from '../../common/index.ts';
 import { NfsServer, type Export } from '../model/elements.ts';
 import { rootOf } from '../model/exportRoot.ts';
 import { ownServersOn } from '../model/ownServersOn.ts';
@@ -34,7 +34,11 @@ export function addNfsService(server: Server | undefined, index: DesignIndex): V
 function whyNotServed(mount: Mount, index: DesignIndex): string | undefined {
   if (!isFloating(mount)) return `${mount.name} cannot fail over. Add a standby server to it first.`;
   for (const serverId of [mount.serverId, ...mount.standbyIds]) {
-    const [other] = ownServersOn(serverId, index);
+    // Kernel NFS servers of different resource groups share one daemon.
+    const other = ownServersOn(serverId, index).find(
+      ({ implementation, mountId }) =>
+        implementation !== 'kernel' || groupOf(mountId, index) === groupOf(mount.id, index),
+    );
     if (other) return `${index.find(Server, serverId)?.name ?? 'The server'} already has ${other.name}.`;
   }
   return undefined;

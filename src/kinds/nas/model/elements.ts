@@ -119,7 +119,7 @@ export const NfsServer = defineElement(
     stateDir: field(z.string().max(300).optional(), {
       label: 'State directory',
       format: pathFormat,
-      help: 'Stores client and lock state for use after a failover. Default: .nfs on the mount.',
+      help: 'Stores client and lock state for use after a failover. Default: .nfs on the mount. Not used if several kernel NFS servers share their nodes.',
       source: 'ocf_heartbeat_nfsserver(7), nfs_shared_infodir; ganesha-core-config(8), RecoveryRoot',
       advanced: true,
     }),

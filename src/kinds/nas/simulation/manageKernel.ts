@@ -6,8 +6,10 @@ import { Export, type NfsServer } from '../model/elements.ts';
 import { exportOptions } from '../model/exportOptions.ts';
 import { ipOf } from '../model/nfsHosts.ts';
 import { agentSupportsScope } from '../model/serverScope.ts';
+import { sharedDaemonOf, type SharedDaemon } from '../model/sharedDaemon.ts';
 import { stateDirOf } from '../model/stateDir.ts';
 import type { PlaceInGroup } from './placeInGroup.ts';
+import { nfsManagedId } from './serving.ts';
 
 const START: ManagedOperation = { name: 'start', interval: '0s', timeout: '40s' };
 const MONITOR: ManagedOperation = { name: 'monitor', interval: '10s', timeout: '60s' };
@@ -26,6 +28,15 @@ export function manageKernel(
   unique: (wanted: string) => string,
 ): readonly ManagedResource[] {
   const exports = place.index.by(Export, 'filerId', server.id);
+  const shared = sharedDaemonOf(server, place.index);
+  if (shared) {
+    const [first = server] = shared.servers;
+    const needs = [{ managedId: nfsManagedId(first, place.index) ?? place.id, action: 'start' } as const];
+    return [
+      ...(first === server ? [manageSharedDaemon(shared, place.id)] : []),
+      ...manageExports(server, exports, place, unique).map((resource) => ({ ...resource, needs })),
+    ];
+  }
   return [
     manageDaemon(server, place),
     ...manageExports(server, exports, place, unique),
@@ -44,6 +55,25 @@ function manageDaemon(server: NfsServer, { index, id, member }: PlaceInGroup): M
     operations: [START, { name: 'stop', interval: '0s', timeout: '60s' }, MONITOR],
     elementIds: [server.id],
     title: server.name,
+  };
+}
+
+/**
+ * The agent refuses a shared state directory in a clone (ocf_heartbeat_nfsserver(7)). The nodes also keep separate server
+ * scopes, because they serve at the same time.
+ */
+function manageSharedDaemon({ servers, hostIds }: SharedDaemon, id: string): ManagedResource {
+  return {
+    id,
+    agent: { standard: 'ocf', provider: 'heartbeat', type: 'nfsserver' },
+    parameters: {},
+    operations: [START, { name: 'stop', interval: '0s', timeout: '60s' }, MONITOR],
+    form: { type: 'clone', interleave: true },
+    serverIds: hostIds,
+    prefersFirst: false,
+    needs: [],
+    elementIds: servers.map((server) => server.id),
+    title: 'NFS daemon',
   };
 }
 

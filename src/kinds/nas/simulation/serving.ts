@@ -6,6 +6,7 @@ import type { Offer } from '../../../core/storage/offer.ts';
 import { groupOf, Mount, uniqueNames } from '../../common/index.ts';
 import { NfsServer } from '../model/elements.ts';
 import { floatingAddressOf } from '../model/nfsHosts.ts';
+import { sharedDaemonOf } from '../model/sharedDaemon.ts';
 
 const idsOfServers = perIndex((index) => {
   const unique = uniqueNames();
@@ -51,7 +52,9 @@ export function placesOfServing(
   }
   if (!floatingAddressOf(server, index)) return { places: [], why: `${server.name} has no virtual IP address.` };
   const { sourceId } = mount;
-  const { startedOn } = placementOf(simulation, managedId);
+  // A shared daemon runs everywhere. The exports and the address are where the mount is.
+  const groupName = sharedDaemonOf(server, index) && groupOf(mount.id, index)?.name;
+  const { startedOn } = placementOf(simulation, groupName === undefined ? managedId : `p_fs_${groupName}`);
   const running = startedOn.filter((serverId) => !simulation.failed.has(serverId));
   const isReadOnly = mount.options.includes('ro');
   const offers = running.map((serverId) => ({ serverId, offer: narrow(offerOf(sourceId, serverId), isReadOnly) }));

@@ -13,7 +13,7 @@ export interface Switchover {
   readonly path: string;
   /** The hosts that have a disk of every resource. */
   readonly hostIds: readonly ElementId[];
-  /** Volume groups, mounts and services, in start order. */
+  /** The clones that they need, then volume groups, mounts and services, in start order. */
   readonly resources: readonly ManagedResource[];
   /** The mounts that are in the fstab of one host. */
   readonly fixedMounts: readonly Mount[];
@@ -45,15 +45,18 @@ function planSwitchover(
   const hasDisk = ({ replicas }: ResourcePlan, hostId: ElementId): boolean =>
     replicas.some(({ replica }) => replica.serverId === hostId && replica.role !== 'tie-breaker');
   const rankOf = ({ form }: ManagedResource): number => (form.type === 'member' ? form.rank : 0);
+  const members = managed.filter(({ form }) => form.type === 'member' && groups.includes(form.group));
+  const needed = new Set(members.flatMap(({ needs }) => needs.map(({ managedId }) => managedId)));
   return {
     plans,
     path: `etc/drbd.d/switchover-${plans[0].name}.sh`,
     hostIds: plans[0].replicas
       .map(({ replica }) => replica.serverId)
       .filter((hostId) => plans.every((plan) => hasDisk(plan, hostId))),
-    resources: managed
-      .filter(({ form }) => form.type === 'member' && groups.includes(form.group))
-      .toSorted((a, b) => rankOf(a) - rankOf(b)),
+    resources: [
+      ...managed.filter(({ id, form }) => form.type === 'clone' && needed.has(id)),
+      ...members.toSorted((a, b) => rankOf(a) - rankOf(b)),
+    ],
     fixedMounts: plans
       .flatMap(({ volumes }) => volumes.flatMap(({ id }) => mountsOf(index, id)))
       .filter((mount) => isFixed(mount, index))

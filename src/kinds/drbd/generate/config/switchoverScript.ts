@@ -10,7 +10,8 @@ export const CONNECTED = '^(Connected|(WFBitMap|Sync|PausedSync|Verify).*)$';
 /** Shell commands that can be repeated safely. */
 interface Action {
   readonly start: string;
-  readonly stop: string;
+  /** Absent for a clone, which other resources may still need. */
+  readonly stop?: string | undefined;
   readonly elementIds: readonly ElementId[];
 }
 
@@ -31,10 +32,12 @@ export function switchoverScript(
       elementIds: [resource.id],
     })),
     ...fixedMounts.filter(({ serverId }) => serverId === hostId).map(({ id, path }) => mountAction(path, [], [id])),
-    ...resources.filter(({ serverIds }) => serverIds.includes(hostId)).map(actionOf),
+    ...resources
+      .filter(({ serverIds }) => serverIds.includes(hostId))
+      .map((resource) => ({ ...actionOf(resource), ...(resource.form.type === 'clone' ? { stop: undefined } : {}) })),
   ];
   const body = (list: readonly Action[], verb: 'start' | 'stop'): readonly ConfigLine[] =>
-    list.flatMap((action) => linesOf(`    ${action[verb]}`, ...action.elementIds));
+    list.flatMap((action) => (action[verb] === undefined ? [] : linesOf(`    ${action[verb]}`, ...action.elementIds)));
   return [
     ...linesOf(
       `#!/bin/bash

@@ -18,6 +18,7 @@ import { Export, Filer, NfsServer } from '../../model/elements.ts';
 import { KERNEL_PORTS } from '../../model/helperPorts.ts';
 import { floatingAddressOf, ipOf, nfsHosts, nfsHostsOf, type NfsHost } from '../../model/nfsHosts.ts';
 import { ownServersOn } from '../../model/ownServersOn.ts';
+import { serversOfDaemon } from '../../model/sharedDaemon.ts';
 import { exportsLines } from './exportsLines.ts';
 import { ganeshaConf } from './ganeshaConf.ts';
 
@@ -47,7 +48,8 @@ function idmapdConf(hosts: readonly NfsHost[], targetOs: TargetOs): readonly Con
  * helper ports of a clustered server. Empty if nothing is specified.
  */
 function nfsConf(host: NfsHost, index: DesignIndex): readonly ConfigLine[] {
-  const exports = index.by(Export, 'filerId', host.id);
+  const hosts = isA(NfsServer, host) ? serversOfDaemon(host, index) : [host];
+  const exports = hosts.flatMap(({ id }) => index.by(Export, 'filerId', id));
   const isUdp = exports.some(({ transport }) => transport === 'udp');
   const serves3 = exports.some(({ version }) => version === '3');
   const settings = [
@@ -57,7 +59,7 @@ function nfsConf(host: NfsHost, index: DesignIndex): readonly ConfigLine[] {
   ];
   const nfsd = settings.length === 0 ? [] : ['[nfsd]', ...settings];
   const lines = [...nfsd, ...(isA(NfsServer, host) && serves3 ? HELPERS : [])];
-  return lines.length === 0 ? [] : linesOf(lines.join('\n'), host.id);
+  return lines.length === 0 ? [] : linesOf(lines.join('\n'), ...hosts.map(({ id }) => id));
 }
 
 /** A fixed port for each helper, for both TCP and UDP. */
@@ -104,7 +106,7 @@ export function configs({ index }: ViewContext): readonly ConfigFragment[] {
 function serverFiles({ id }: Server, index: DesignIndex): readonly ConfigFragment[] {
   const own = ownServersOn(id, index);
   const users = idmapdConf([...new Set([...own, ...nfsHostsOf(id, index)])], index.design.targetOs);
-  // A host runs one NFS server. A rule reports a second one.
+  // A host runs one daemon. A rule reports NFS servers that cannot share it.
   const [server] = own;
   return [
     ...ownFile(id, 'etc/idmapd.conf', users),

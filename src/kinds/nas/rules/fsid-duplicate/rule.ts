@@ -1,14 +1,17 @@
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import type { ElementId } from '../../../../core/model/element.ts';
 import { findDuplicates } from '../../../../core/rules/findDuplicates.ts';
 import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { takeFreeNumber } from '../../../../core/rules/takeFreeNumber.ts';
-import { Export } from '../../model/elements.ts';
+import { Export, NfsServer } from '../../model/elements.ts';
+import { serversOfDaemon } from '../../model/sharedDaemon.ts';
 
 export const rule = defineRule({
   id: 'nas/fsid-duplicate',
   title: 'Duplicate fsid',
   severity: 'error',
-  remedy: 'Assign a unique fsid to each export of the filer.',
+  remedy: 'Assign a unique fsid to each export.',
   sources: [{ title: 'exports(5), fsid=' }],
   appliesTo: [Export],
   check(element, { index }) {
@@ -26,7 +29,7 @@ export const rule = defineRule({
             field: 'fsid',
             least: 1,
             most: 65_535,
-            isRival: ({ filerId }) => filerId === element.filerId,
+            isRival: ({ filerId }) => daemonIdOf(filerId, index) === daemonIdOf(element.filerId, index),
           }),
         },
       },
@@ -34,4 +37,10 @@ export const rule = defineRule({
   },
 });
 
-const findSharers = findDuplicates(Export, ({ filerId, fsid }) => [`${filerId} ${fsid}`]);
+const findSharers = findDuplicates(Export, ({ filerId, fsid }, index) => [`${daemonIdOf(filerId, index)} ${fsid}`]);
+
+/** NFS servers that share a daemon also share its fsids. */
+function daemonIdOf(filerId: ElementId, index: DesignIndex): ElementId {
+  const server = index.find(NfsServer, filerId);
+  return (server && serversOfDaemon(server, index)[0]?.id) ?? filerId;
+}

@@ -2,6 +2,7 @@ import { TARGET_OS } from '../../../../core/model/design.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Export, NfsServer } from '../../model/elements.ts';
 import { agentSupportsScope } from '../../model/serverScope.ts';
+import { sharedDaemonOf } from '../../model/sharedDaemon.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-server-scopes-differ',
@@ -18,6 +19,7 @@ export const rule = defineRule({
   ],
   appliesTo: [NfsServer],
   check(server, { design, index }) {
+    if (sharedDaemonOf(server, index)) return [];
     const speaks4 = index.by(Export, 'filerId', server.id).some(({ version }) => version !== '3');
     if (server.implementation !== 'kernel' || !speaks4 || agentSupportsScope(design.targetOs)) return [];
     return [

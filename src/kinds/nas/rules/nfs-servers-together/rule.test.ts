@@ -1,6 +1,6 @@
-import { extend } from '../../../../../tests/rules/designs.ts';
+import { change, extend } from '../../../../../tests/rules/designs.ts';
 import { ruleCases } from '../../../../../tests/rules/ruleCases.ts';
-import { kernelNfsOnDrbd } from '../../../../../tests/support/nfsDesigns.ts';
+import { crosswiseNfs, kernelNfsOnDrbd } from '../../../../../tests/support/nfsDesigns.ts';
 import { NfsServer } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
@@ -13,6 +13,10 @@ const second = (servers: readonly [string, ...string[]]) =>
 
 ruleCases(rule, {
   bad: {
+    'different lease times': {
+      design: change(crosswiseNfs, { 'nfs-server-2': { leaseSeconds: 10 } }),
+      reports: ['nfs-server', 'nfs-server-2'],
+    },
     crosswise: {
       design: second(['server-bob', 'server-alice']),
       reports: ['nfs-server', 'nfs-server-2'],
@@ -36,6 +40,7 @@ ruleCases(rule, {
   },
   good: {
     one: kernelNfsOnDrbd,
+    'two kernel servers, crosswise': crosswiseNfs,
     'on other servers': second(['server-web1', 'server-web2']),
   },
 });

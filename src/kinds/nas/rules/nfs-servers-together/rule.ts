@@ -1,14 +1,17 @@
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { candidateServersOf, Mount } from '../../../common/index.ts';
+import { candidateServersOf, Mount, groupOf } from '../../../common/index.ts';
 import { NfsServer } from '../../model/elements.ts';
 import { ownServersOn } from '../../model/ownServersOn.ts';
+import { sharedDaemonOf } from '../../model/sharedDaemon.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-servers-together',
-  title: 'Two NFS servers can run on the same node',
+  title: 'NFS servers on one node cannot share a daemon',
   severity: 'error',
-  remedy: 'Export all mounts of these servers from one NFS server, or keep the mounts on separate servers.',
+  remedy:
+    'Use the kernel NFS server with the same lease time, grace period and NFSv4 domain for both. Keep only one NFS server for mounts that fail over together.',
   sources: [{ title: 'ocf_heartbeat_nfsserver(7)' }, { title: 'nfsd(7)' }],
   appliesTo: [NfsServer],
   check(server, { index }) {
@@ -16,7 +19,7 @@ export const rule = defineRule({
     const shared = (mount ? candidateServersOf(mount) : []).flatMap((id) => {
       const others = ownServersOn(id, index)
         .slice(0, MAX_NAMED + 1)
-        .filter((other) => other.id !== server.id);
+        .filter((other) => other.id !== server.id && !canShareDaemon(server, other, index));
       return others.length === 0 ? [] : [{ id, others: others.slice(0, MAX_NAMED) }];
     });
     if (shared.length === 0) return [];
@@ -24,12 +27,23 @@ export const rule = defineRule({
     const places = shared.map(({ id }) => id);
     return [
       {
-        message: `${server.name} can run together with ${formatNames(others)} on ${formatNames(places.map((id) => index.get(id)))}, but a node can run only one NFS server at a time.`,
+        message: `${server.name} can run together with ${formatNames(others)} on ${formatNames(places.map((id) => index.get(id)))}, but a node runs only one NFS daemon, and they cannot share it.`,
         related: [...others.map(({ id }) => id), ...places],
       },
     ];
   },
 });
+
+/** True for kernel servers in different resource groups with the same daemon settings. */
+function canShareDaemon(a: NfsServer, b: NfsServer, index: DesignIndex): boolean {
+  const daemon = sharedDaemonOf(a, index);
+  return (
+    daemon !== undefined &&
+    daemon === sharedDaemonOf(b, index) &&
+    groupOf(a.mountId, index) !== groupOf(b.mountId, index) &&
+    (['leaseSeconds', 'graceSeconds', 'idDomain'] as const).every((name) => a[name] === b[name])
+  );
+}
 
 /** The maximum number named, which keeps the check linear when all are on one machine. */
 const MAX_NAMED = 8;

@@ -3,6 +3,7 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { isBelow } from '../../../common/index.ts';
 import { Export, NfsServer } from '../../model/elements.ts';
 import { nfsHostOf } from '../../model/nfsHosts.ts';
+import { sharedDaemonOf } from '../../model/sharedDaemon.ts';
 import { stateDirOf } from '../../model/stateDir.ts';
 
 export const rule = defineRule({
@@ -18,7 +19,7 @@ export const rule = defineRule({
   appliesTo: [Export],
   check(element, { index }) {
     const server = nfsHostOf(element, index);
-    if (!isA(NfsServer, server) || !element.path.startsWith('/')) return [];
+    if (!isA(NfsServer, server) || sharedDaemonOf(server, index) || !element.path.startsWith('/')) return [];
     const stateDir = stateDirOf(server, index);
     if (!isBelow(stateDir, element.path)) return [];
     return [

@@ -3,12 +3,13 @@ import { isA } from '../../../../core/model/element.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { isBelow, Mount } from '../../../common/index.ts';
 import { NfsServer } from '../../model/elements.ts';
+import { sharedDaemonOf } from '../../model/sharedDaemon.ts';
 import { stateDirOf } from '../../model/stateDir.ts';
 
 export const rule = defineRule({
   id: 'nas/nfs-state-outside-mount',
   title: 'NFS state directory does not fail over',
-  severity: 'error',
+  severity: 'warning',
   remedy: 'Place the state directory within the mount that fails over with the NFS server.',
   sources: [
     { title: 'ocf_heartbeat_nfsserver(7), nfs_shared_infodir' },
@@ -20,6 +21,7 @@ export const rule = defineRule({
   ],
   appliesTo: [NfsServer],
   check(server, { index }) {
+    if (sharedDaemonOf(server, index)) return [];
     const mount = index.find(Mount, server.mountId);
     const stateDir = stateDirOf(server, index);
     if (!mount || (isBelow(stateDir, mount.path) && !isBelow(mount.path, stateDir))) return [];

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'vitest';
 import type { ScenarioEvent } from '../../src/core/model/simulationState.ts';
@@ -14,9 +14,11 @@ import {
   recover,
   succeed,
   switchCachesOff,
+  THIN_ARBITER_CLEARED,
+  THIN_ARBITER_FAILS,
 } from '../lab/glusterEvents.ts';
 import { openLab, type Lab } from '../lab/lab.ts';
-import { everyNth, sample } from '../support/full.ts';
+import { everyNth, isFull, sample } from '../support/full.ts';
 import { glusterDesign, type GlusterDesign } from '../support/glusterDesign.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';
@@ -67,6 +69,17 @@ const STORIES: readonly Story[] = [
     title: 'replica 2 with quorum auto depends on its first brick',
     design: { form: 'replicate', bricks: 2, quorumType: 'auto' },
     events: [fail(2), recover(2), HEALED, fail(1)],
+  },
+  {
+    title: 'thin arbiter: either brick alone',
+    design: { form: 'thin-arbiter', bricks: 2 },
+    events: [fail(1), recover(1), HEALED, THIN_ARBITER_CLEARED, fail(2)],
+  },
+  {
+    title: 'thin arbiter: the good brick is lost before the heal',
+    design: { form: 'thin-arbiter', bricks: 2 },
+    beforeHeal: true,
+    events: [fail(1), recover(1), fail(2), recover(2)],
   },
   {
     title: 'disperse 2+1 spares one brick',
@@ -162,6 +175,34 @@ describe.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'unshare', 'nsenter'))(
   },
 );
 
+// Only writes are tried, because a read in this state can block the client.
+if (isFull) {
+  test.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'unshare', 'nsenter'))(
+    'without its thin arbiter, a volume needs both bricks',
+    async ({ expect }) => {
+      const design = glusterDesign({ form: 'thin-arbiter', bricks: 2 });
+      const events = [THIN_ARBITER_FAILS, fail(1)];
+      const lab = await openLab();
+      try {
+        await setUp(lab, 2, writeConfigs(design));
+        expect(await accessNow(lab)).toBe('read-write');
+        for (const [at, event] of events.entries()) {
+          await enact(lab, event);
+          const { access } = engine.analyze(design, events.slice(0, at + 1)).offers.offerOf('gv0', `server-${CLIENT}`);
+          expect(access).toBe(at === 0 ? 'read-write' : 'none');
+          expect((await lab.run(CLIENT, 'date >/srv/mail/message', 20)).code).toBe(at);
+        }
+        // With TLS, clients also require it of the thin arbiter, whose packaged configuration has none.
+        await gluster(lab, 'volume set gv0 client.ssl on');
+        const section = "sed -n '/^volume gv0-ta-2/,/^end-volume/p' /var/lib/glusterd/vols/gv0/gv0.tcp-fuse.vol";
+        expect(await succeed(lab, 'n1', section)).toContain('ssl-enabled on');
+      } finally {
+        await lab.close();
+      }
+    },
+  );
+}
+
 /** Runs the bundle's own scripts in the order in which they are meant. */
 async function setUp(lab: Lab, bricks: number, bundle: string): Promise<void> {
   const nodes = Array.from({ length: bricks }, (_, at) => `n${at + 1}`);
@@ -178,6 +219,12 @@ async function setUp(lab: Lab, bricks: number, bundle: string): Promise<void> {
       await succeed(lab, node, standIn + read('hosts', node, 'gluster-prepare.sh'));
     }),
   );
+  if (existsSync(join(bundle, 'hosts/ta'))) {
+    await lab.add('ta', read('hosts/ta/addresses').trim(), read('hosts/ta/etc/hosts'));
+    const unit = read('hosts/ta/etc/systemd/system/gluster-thin-arbiter.service');
+    const [prepare, start] = [...unit.matchAll(/^ExecStart(?:Pre)?=(.*)$/gm)].map(([, command]) => command);
+    await succeed(lab, 'ta', `${prepare}\n${start} >/dev/null 2>&1 &`);
+  }
   await succeed(lab, 'n1', read('gluster/setup-gv0.sh'));
   await succeed(lab, 'n1', read('gluster/setup-gv0.sh'));
   await succeed(lab, CLIENT, read('gluster/clients.sh'));

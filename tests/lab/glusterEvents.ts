@@ -14,6 +14,11 @@ export const HEALED: ScenarioEvent = { type: 'recover', elementId: 'gv0' };
 /** Time passes, and nobody heals; to the engine an event like any other. */
 export const LATER: ScenarioEvent = { type: 'recover', elementId: 'gv0' };
 
+/** The next pass of the self-heal daemons, which removes the mark of a healed brick from the thin arbiter. */
+export const THIN_ARBITER_CLEARED: ScenarioEvent = { type: 'recover', elementId: 'gv0' };
+/** The thin arbiter daemon ends. */
+export const THIN_ARBITER_FAILS: ScenarioEvent = { type: 'fail', elementId: 'server-ta' };
+
 /** Runs a script that has to succeed, and gives what it says. */
 export async function succeed(lab: Lab, name: string, script: string): Promise<string> {
   const { code, output } = await lab.run(name, script, 120);
@@ -41,6 +46,13 @@ export async function enact(lab: Lab, event: ScenarioEvent): Promise<void> {
   } else if (event === LATER) {
     // Starts at once whatever healing would happen over time. The command fails if self-heal is off.
     if ((await lab.run('n1', 'gluster --mode=script volume heal gv0')).code === 0) await waitUntilHealed(lab);
+  } else if (event === THIN_ARBITER_CLEARED) {
+    await until(async () => {
+      await gluster(lab, 'volume heal gv0');
+      return !/=0x0*[1-9a-f]/.test(await succeed(lab, 'ta', 'sleep 1; getfattr -d -m afr -e hex /mnt/thin-arbiter/*'));
+    }, 60);
+  } else if (event === THIN_ARBITER_FAILS) {
+    await succeed(lab, 'ta', 'pkill -9 -x glusterfsd; while pgrep -x glusterfsd; do sleep 0.1; done');
   } else if (event.type === 'fail') {
     await succeed(lab, node, 'pkill -9 -x glusterfsd; while pgrep -x glusterfsd; do sleep 0.1; done');
     await waitForBrick(lab, node, false);

@@ -23,7 +23,7 @@ export interface GlusterDesign {
   readonly inodeShare?: number;
 }
 
-/** Lays the design; ids are server-n1, brick-1, address-n1-storage, server-k1, gv0. */
+/** Lays the design; ids are server-n1, brick-1, address-n1-storage, server-k1, gv0, and server-ta for a thin arbiter. */
 export function glusterDesign(options: GlusterDesign): Design {
   const build = emptyBuilder();
   const storage = build.network('storage', '10.77.0.0/16', 'storage');
@@ -38,6 +38,7 @@ export function glusterDesign(options: GlusterDesign): Design {
     ...(options.quorumCount === undefined ? {} : { quorumCount: options.quorumCount }),
     serverQuorum: options.serverQuorum ?? 'off',
     pingTimeout: 20,
+    ...(options.form === 'thin-arbiter' ? { thinArbiterId: build.server('ta', { [storage]: '10.77.0.30' }) } : {}),
     ...options.volume,
   });
   for (let number = 1; number <= options.bricks; number += 1) {

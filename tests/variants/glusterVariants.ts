@@ -37,6 +37,11 @@ export const glusterVariants: readonly Variant[] = [
     design: () => glusterDesign({ form: 'arbiter', bricks: 3 }),
   },
   {
+    id: 'gluster-thin-arbiter',
+    title: 'GlusterFS, two replica sets with a thin arbiter',
+    design: () => glusterDesign({ form: 'thin-arbiter', bricks: 4 }),
+  },
+  {
     id: 'gluster-disperse',
     title: 'GlusterFS, disperse 4 + 2',
     design: () => glusterDesign({ form: 'disperse', bricks: 6, redundancy: 2, serverQuorum: 'on' }),

@@ -5,6 +5,7 @@ import { Disk, isConnected, Server, sizeDetail } from '../../common/index.ts';
 import type { DrawContext } from '../../contract/kind.ts';
 import { brickSetsOf, bricksOf, type BrickSet } from '../model/brickSets.ts';
 import { GlusterVolume, Peer, Pool, type Brick } from '../model/elements.ts';
+import { thinArbiterOf } from '../model/thinArbiter.ts';
 import { usableSize } from '../model/usableSize.ts';
 import { stopsBricks } from '../simulation/serverQuorum.ts';
 
@@ -104,12 +105,21 @@ function volumeParts(
       label: [],
       isCut: isDown(brick),
     })),
+    ...thinArbiterLink(volume, context),
   ];
+}
+
+function thinArbiterLink(volume: GlusterVolume, { simulation }: DrawContext): CardDiagramPart[] {
+  const to = thinArbiterOf(volume);
+  if (to === undefined) return [];
+  const link = { part: 'link', elementId: volume.id, key: 'thin-arbiter', from: volume.id, to } as const;
+  return [{ ...link, meaning: 'vote', heads: 'none', label: ['thin arbiter'], isCut: simulation.failed.has(to) }];
 }
 
 /** The layout in the words of `gluster volume create`. */
 function describeLayout({ form, setSize, redundancy }: GlusterVolume): string {
   if (form === 'distribute') return 'distributed';
+  if (form === 'thin-arbiter') return 'replica 2 thin-arbiter 1';
   if (form === 'arbiter') return 'replica 3 arbiter 1';
   return form === 'disperse' ? `disperse ${setSize} redundancy ${redundancy}` : `replica ${setSize}`;
 }

@@ -5,13 +5,14 @@ import { isConnected, Mount, Server } from '../../common/index.ts';
 import type { ViewContext } from '../../contract/kind.ts';
 import { brickSetsOf, bricksOf } from '../model/brickSets.ts';
 import { GlusterVolume, Pool, type Brick } from '../model/elements.ts';
+import { thinArbiterOf } from '../model/thinArbiter.ts';
 import { stopsBricks } from '../simulation/serverQuorum.ts';
 
 /** Bricks that copy each other, and for each client the brick at which its arrow to the volume ends. */
 export function drawVolumes(context: ViewContext): DiagramPart[] {
   return context.index
     .all(GlusterVolume)
-    .flatMap((volume) => [...drawPeers(volume, context), ...placeClients(volume, context)]);
+    .flatMap((volume) => [...drawPeers(volume, context), ...drawThinArbiter(volume), ...placeClients(volume, context)]);
 }
 
 /** Within a replica set every later brick points to the one before it, both ways, as in the Kolab documentation. */
@@ -43,6 +44,23 @@ function drawPeers(volume: GlusterVolume, { index, simulation: { failed } }: Vie
     }),
   );
   return [...stands.flat(), ...arrows, ...sets.flatMap(({ arbiter }) => markArbiter(arbiter))];
+}
+
+function drawThinArbiter(volume: GlusterVolume): DiagramPart[] {
+  const from = thinArbiterOf(volume);
+  if (from === undefined) return [];
+  return [
+    {
+      part: 'arrow',
+      elementId: volume.id,
+      key: 'thin-arbiter',
+      from,
+      to: volume.poolId,
+      label: 'thin arbiter',
+      heads: 'none',
+      meaning: 'access',
+    },
+  ];
 }
 
 function markArbiter(brick: Brick | undefined): DiagramPart[] {

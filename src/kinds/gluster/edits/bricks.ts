@@ -11,6 +11,7 @@ import {
   type Disk,
   type Mount,
 } from '../../common/index.ts';
+import { maxBricksPerServer } from '../model/crowdedServers.ts';
 import { Pool, type GlusterVolume } from '../model/elements.ts';
 import { addBrick, bricksInSameSet } from './volumes.ts';
 
@@ -19,11 +20,10 @@ export function brickVerdict(disk: Disk, volume: GlusterVolume, index: DesignInd
   const why = whyDiskIsTaken(index, disk);
   if (why !== undefined) return refuse(why);
   const server = index.find(Server, disk.serverId)?.name ?? 'The server';
-  if (
-    volume.form !== 'distribute' &&
-    bricksInSameSet(index, volume).some((brick) => brick.serverId === disk.serverId)
-  ) {
-    return refuse(`${server} already has a brick in this set of ${volume.name}. Both bricks would fail together.`);
+  const { length } = bricksInSameSet(index, volume).filter((brick) => brick.serverId === disk.serverId);
+  if (volume.form !== 'distribute' && length >= maxBricksPerServer(volume)) {
+    const [has, all] = length === 1 ? ['a brick', 'Both'] : [`${length} bricks`, 'Too many'];
+    return refuse(`${server} already has ${has} in this set of ${volume.name}. ${all} bricks would fail together.`);
   }
   return allow(
     `Add ${nameWithServer(index, disk)} to ${volume.name} as a brick`,

@@ -2,6 +2,7 @@ import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
 import { bricksOf } from '../model/brickSets.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
+import { thinArbiterOf } from '../model/thinArbiter.ts';
 
 /** Pools around their peers, volumes inside them, and a line from each brick's disk to its volume. */
 export function canvas(index: DesignIndex): readonly CanvasPart[] {
@@ -26,6 +27,7 @@ export function canvas(index: DesignIndex): readonly CanvasPart[] {
       icon: 'gluster-volume',
       detail: describeForm(index, volume),
     })),
+    ...index.all(GlusterVolume).flatMap(thinArbiterLine),
     ...index.all(Brick).flatMap(brickParts),
   ];
 }
@@ -37,9 +39,16 @@ function describeForm(index: DesignIndex, volume: GlusterVolume): string {
     distribute: 'distribute',
     replicate: `replica ${volume.setSize}`,
     arbiter: 'replica 2 + arbiter',
+    'thin-arbiter': 'replica 2 + thin arbiter',
     disperse: `disperse ${volume.setSize - volume.redundancy}+${volume.redundancy}`,
   }[volume.form];
   return `${words} · ${count} ${count === 1 ? 'brick' : 'bricks'}`;
+}
+
+function thinArbiterLine(volume: GlusterVolume): CanvasPart[] {
+  const fromId = thinArbiterOf(volume);
+  if (fromId === undefined) return [];
+  return [{ part: 'line', elementId: volume.id, fromId, toId: volume.id, heads: 'none', meaning: 'use' }];
 }
 
 function brickParts(brick: Brick): CanvasPart[] {

@@ -13,6 +13,7 @@ export interface BrickSet {
 /** How many bricks `volume create` puts into one set of the volume (gluster(8)). */
 export function bricksPerSet(volume: GlusterVolume): number {
   if (volume.form === 'distribute') return 1;
+  if (volume.form === 'thin-arbiter') return 2;
   return volume.form === 'arbiter' ? 3 : volume.setSize;
 }
 

@@ -69,13 +69,14 @@ export const GlusterVolume = defineElement(
       own: 'design',
       source: 'gluster(8), volume create',
     }),
-    form: field(z.enum(['distribute', 'replicate', 'arbiter', 'disperse']), {
+    form: field(z.enum(['distribute', 'replicate', 'arbiter', 'thin-arbiter', 'disperse']), {
       label: 'Volume type',
       help: 'How data is stored within a set of bricks. A volume with several sets is distributed.',
       options: {
         distribute: 'Distribute (no redundancy)',
         replicate: 'Replicate',
         arbiter: 'Replicate 2 + arbiter',
+        'thin-arbiter': 'Replicate 2 + thin arbiter',
         disperse: 'Disperse (erasure coding)',
       },
     }),
@@ -88,10 +89,17 @@ export const GlusterVolume = defineElement(
       label: 'Redundancy bricks',
       when: { field: 'form', is: ['disperse'] },
     }),
+    thinArbiterId: field(ref('server', 'clear').optional(), {
+      label: 'Thin arbiter server',
+      help: 'A server outside the pool that records which brick of each set is stale. It needs no data disk.',
+      source: 'gluster(8), volume create',
+      when: { field: 'form', is: ['thin-arbiter'] },
+    }),
     quorumType: field(z.enum(['default', 'auto', 'none', 'fixed']), {
       label: 'Client quorum',
       source: 'gluster: cluster.quorum-type',
       options: { default: 'Default (auto with three or more bricks)', auto: 'auto', none: 'none', fixed: 'fixed' },
+      when: { field: 'form', isNot: ['thin-arbiter'] },
     }),
     quorumCount: field(z.int().min(1).max(32).optional(), {
       label: 'Quorum count',
@@ -123,7 +131,7 @@ export const GlusterVolume = defineElement(
       label: 'Self-heal daemon',
       help: 'Updates bricks that missed writes.',
       source: 'gluster: cluster.self-heal-daemon, cluster.disperse-self-heal-daemon',
-      when: { field: 'form', is: ['replicate', 'arbiter', 'disperse'] },
+      when: { field: 'form', is: ['replicate', 'arbiter', 'thin-arbiter', 'disperse'] },
       advanced: true,
     }),
     favoriteChild: field(z.enum(['none', 'size', 'ctime', 'mtime', 'majority']).optional(), {

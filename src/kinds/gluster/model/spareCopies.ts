@@ -8,6 +8,7 @@ export function spareCopies(volume: GlusterVolume): number {
     case 'replicate':
       return volume.setSize - 1;
     case 'arbiter':
+    case 'thin-arbiter':
       return 1;
     case 'disperse':
       return volume.redundancy;

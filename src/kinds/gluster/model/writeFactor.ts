@@ -11,6 +11,7 @@ export function writeFactor(volume: GlusterVolume): number {
     case 'replicate':
       return volume.setSize;
     case 'arbiter':
+    case 'thin-arbiter':
       return 2;
     case 'disperse':
       return volume.setSize / Math.max(volume.setSize - volume.redundancy, 1);

@@ -53,6 +53,7 @@ export interface SeenBricks {
  * True if the volume settles a split brain by itself, throwing all versions of a file but one away
  * (cluster.favorite-child-policy). A majority is never found where each copy was written alone.
  */
-export function resolvesSplitBrain({ favoriteChild }: GlusterVolume): boolean {
+export function resolvesSplitBrain({ form, favoriteChild }: GlusterVolume): boolean {
+  if (form === 'thin-arbiter') return false;
   return favoriteChild === 'size' || favoriteChild === 'ctime' || favoriteChild === 'mtime';
 }

@@ -23,6 +23,7 @@ export function clientQuorum(volume: GlusterVolume, set: BrickSet, up: readonly 
     return { held: count >= needed, why: `${answer}; ${needed} required.` };
   }
   if (!up.some((brick) => brick !== set.arbiter)) return { held: false, why: 'No data brick is online.' };
+  if (volume.form === 'thin-arbiter') return { held: true, why: `${answer}.` };
   const type = quorumTypeOf(volume, total);
   if (type === 'none') return { held: true, why: `${answer}; client quorum is disabled.` };
   if (type === 'fixed') {
@@ -36,7 +37,7 @@ export function clientQuorum(volume: GlusterVolume, set: BrickSet, up: readonly 
 
 /** The quorum type in force for a set of `total` bricks. */
 export function quorumTypeOf(volume: GlusterVolume, total: number): 'auto' | 'none' | 'fixed' {
-  if (volume.form === 'distribute') return 'none';
+  if (volume.form === 'distribute' || volume.form === 'thin-arbiter') return 'none';
   if (volume.quorumType !== 'default') return volume.quorumType;
   return total > 2 ? 'auto' : 'none';
 }

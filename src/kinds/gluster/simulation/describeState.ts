@@ -3,6 +3,7 @@ import { formatEach } from '../../../core/rules/formatNames.ts';
 import type { ViewContext } from '../../contract/kind.ts';
 import { brickSetsOf, type BrickSet } from '../model/brickSets.ts';
 import { GlusterVolume, type Brick } from '../model/elements.ts';
+import { thinArbiterOf } from '../model/thinArbiter.ts';
 import { blameIn } from './blame.ts';
 import { clientStatuses, serverStatuses } from './volumeStatuses.ts';
 
@@ -12,9 +13,17 @@ export function describeState(context: ViewContext): readonly string[] {
     .all(GlusterVolume)
     .flatMap((volume) => [
       ...describeSets(volume, context),
+      ...describeThinArbiter(volume, context),
       ...serverStatuses(volume, context).flatMap(({ isUsual, text }) => (isUsual ? [] : [text])),
       ...clientStatuses(volume, context).map(({ text }) => text),
     ]);
+}
+
+function describeThinArbiter(volume: GlusterVolume, { index, simulation }: ViewContext): readonly string[] {
+  const serverId = thinArbiterOf(volume);
+  if (serverId === undefined) return [];
+  const state = simulation.failed.has(serverId) ? 'is down, so no brick can fail' : 'is up';
+  return [`The thin arbiter of ${volume.name} on ${formatEach(index, [serverId])} ${state}.`];
 }
 
 function describeSets(volume: GlusterVolume, context: ViewContext): readonly string[] {

@@ -3,8 +3,9 @@ import type { StorageContext } from '../../../core/storage/offer.ts';
 import { isConnected } from '../../common/index.ts';
 import { bricksOf, type BrickSet } from '../model/brickSets.ts';
 import { Pool, type Brick, type GlusterVolume } from '../model/elements.ts';
+import { thinArbiterOf } from '../model/thinArbiter.ts';
 import { blameIn, isSplit, resolvesSplitBrain, sourcesAmong } from './blame.ts';
-import { clientQuorum } from './clientQuorum.ts';
+import { clientQuorum, type Quorum } from './clientQuorum.ts';
 
 /** What one client can do with one set of a volume. */
 export interface SetAccess {
@@ -43,7 +44,10 @@ export function setAccess(
   context: StorageContext,
 ): SetAccess {
   const up = bricksUp(volume, set, clientId, context);
-  const quorum = clientQuorum(volume, set, up);
+  const quorum =
+    volume.form === 'thin-arbiter' && up.length === 1
+      ? askThinArbiter(volume, set, { clientId, up }, context)
+      : clientQuorum(volume, set, up);
   if (!quorum.held) return { usable: false, why: quorum.why, up };
   const sources = sourcesAmong(set, up, blameIn(context.simulation)).length;
   const needed = volume.form === 'disperse' ? Math.max(1, set.bricks.length - volume.redundancy) : 1;
@@ -59,5 +63,28 @@ export function setAccess(
       ? 'Split brain: every copy is missing writes from another copy. Access to changed files fails.'
       : 'The online bricks missed writes. Files that changed in the meantime are inaccessible.',
     up,
+  };
+}
+
+/**
+ * A single brick is used only if the thin arbiter confirms that it is not stale. Every write to a single brick marks the
+ * other one there, so the thin arbiter has the same marks as the bricks.
+ */
+function askThinArbiter(
+  volume: GlusterVolume,
+  set: BrickSet,
+  { clientId, up }: { readonly clientId: ElementId; readonly up: readonly Brick[] },
+  { index, simulation }: StorageContext,
+): Quorum {
+  const serverId = thinArbiterOf(volume);
+  const networkId = index.find(Pool, volume.poolId)?.networkId;
+  if (serverId === undefined || !isConnected({ index, failed: simulation.failed }, clientId, serverId, networkId)) {
+    return { held: false, why: '1 of 2 bricks is online, and the thin arbiter is unreachable.' };
+  }
+  const blame = blameIn(simulation);
+  const isStale = set.bricks.some(({ id }) => up.some((brick) => blame[id]?.includes(brick.id)));
+  return {
+    held: !isStale,
+    why: `1 of 2 bricks is online, and the thin arbiter reports that it is ${isStale ? 'stale' : 'up to date'}.`,
   };
 }

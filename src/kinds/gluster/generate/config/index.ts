@@ -3,11 +3,13 @@ import { FSTAB_ORDER } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { bricksPerSet } from '../../model/brickSets.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../model/elements.ts';
+import { thinArbiterHosts } from '../../model/thinArbiter.ts';
 import { brickPlaces } from './brickPlaces.ts';
 import { clientsScript } from './clientsScript.ts';
 import { glusterdVol } from './glusterdVol.ts';
 import { brickFstabLine, prepareScript } from './prepareScript.ts';
 import { setupScript } from './setupScript.ts';
+import { THIN_ARBITER_UNIT, thinArbiterUnit } from './thinArbiterUnit.ts';
 import { planVolume, type VolumePlan } from './volumePlan.ts';
 
 /**
@@ -30,6 +32,12 @@ export function configs(context: ViewContext): readonly ConfigFragment[] {
     ...onePerKey(index.all(GlusterVolume), (volume) => volume.volumeName).flatMap((volume) =>
       volumeFiles(volume, context),
     ),
+    ...[...thinArbiterHosts(index)].map(([hostId, volumes]): ConfigFragment => ({
+      hostId,
+      path: `etc/systemd/system/${THIN_ARBITER_UNIT}.service`,
+      exclusive: true,
+      lines: thinArbiterUnit(volumes),
+    })),
     ...(clients.length > 0 ? [script('gluster/clients.sh', clients)] : []),
   ];
 }
@@ -66,7 +74,7 @@ function onePerKey<T>(items: readonly T[], key: (item: T) => string): readonly T
  */
 function setupAsserts({ volume, bricks, options }: VolumePlan): readonly ConfigLine[] {
   const counts: Record<string, number> = { brickCount: bricks.length };
-  if (volume.form === 'replicate' || volume.form === 'arbiter') counts['replicaCount'] = bricksPerSet(volume);
+  if (volume.form !== 'distribute' && volume.form !== 'disperse') counts['replicaCount'] = bricksPerSet(volume);
   if (volume.form === 'arbiter') counts['arbiterCount'] = 1;
   if (volume.form === 'disperse') {
     counts['disperseCount'] = volume.setSize;

@@ -62,15 +62,15 @@ const FORCE_NOTE = `# Bricks of a set share a server, which requires "force". It
 # filesystem, so make sure that all bricks are mounted.`;
 
 /** One brick per line. The order determines which bricks form a set. */
-function createLines({ volume, layout, bricks, needsForce, options }: VolumePlan): readonly ConfigLine[] {
+function createLines({ volume, layout, bricks, thinArbiter, needsForce, options }: VolumePlan): readonly ConfigLine[] {
   const command = ['g volume create', volume.volumeName, layout].filter(Boolean).join(' ');
+  const end = `${thinArbiter === undefined ? '' : ` \\\n    ${thinArbiter}`}${needsForce ? ' force' : ''}`;
   return [
     ...(needsForce ? linesOf(FORCE_NOTE, volume.id) : []),
     ...linesOf(`if ! g volume info ${volume.volumeName} >/dev/null 2>&1; then\n  ${command} \\`, volume.id),
-    ...bricks.map(({ brick, text }, at) => ({
-      text: `    ${text}${at < bricks.length - 1 ? ' \\' : needsForce ? ' force' : ''}`,
-      elementIds: [brick.id, brick.serverId],
-    })),
+    ...bricks.flatMap(({ brick, text }, at) =>
+      linesOf(`    ${text}${at < bricks.length - 1 ? ' \\' : end}`, brick.id, brick.serverId),
+    ),
     ...Object.entries(options)
       .filter(([option]) => FOR_EMPTY_VOLUMES.has(option))
       .flatMap(([option, value]) =>

@@ -12,6 +12,7 @@ import { Peer, Pool, type Brick, type GlusterVolume } from '../../model/elements
 import { isProbeName } from '../../model/isProbeName.ts';
 import { isVolumeName } from '../../model/isVolumeName.ts';
 import { volumeOptionProblems } from '../../model/optionSyntax.ts';
+import { THIN_ARBITER_PATH, thinArbiterOf } from '../../model/thinArbiter.ts';
 import { quorumTypeOf } from '../../simulation/clientQuorum.ts';
 import { SERVER_QUORUM_RATIO } from '../../simulation/serverQuorum.ts';
 import { isBrickPath } from './brickPlaces.ts';
@@ -31,6 +32,8 @@ export interface VolumePlan {
   /** The words between the name and the bricks: "replica 3 arbiter 1 transport tcp". */
   readonly layout: string;
   readonly bricks: readonly { readonly brick: Brick; readonly text: string }[];
+  /** The last argument of `volume create`, as `host:path`. */
+  readonly thinArbiter: string | undefined;
   /** True if bricks of a dispersed set share a server, which `volume create` accepts only with `force`. */
   readonly needsForce: boolean;
   /** Options of the volume, by name. */
@@ -62,6 +65,10 @@ export function planVolume(volume: GlusterVolume, index: DesignIndex): VolumePla
     const sentence = `${volume.name} has ${bricks.length} bricks, which is not a multiple of the set size ${bricksPerSet(volume)}.`;
     throw new ConfigProblem(sentence, volume.id, 'setSize');
   }
+  const arbiterId = thinArbiterOf(volume);
+  if (volume.form === 'thin-arbiter' && arbiterId === undefined) {
+    throw new ConfigProblem(`${volume.name} has no thin arbiter server.`, volume.id, 'thinArbiterId');
+  }
   const peers = index.by(Peer, 'poolId', volume.poolId);
   const serverIds = [...new Set([...bricks.map(({ brick }) => brick.serverId), ...peers.map((peer) => peer.serverId)])];
   const pool = index.find(Pool, volume.poolId);
@@ -75,6 +82,7 @@ export function planVolume(volume: GlusterVolume, index: DesignIndex): VolumePla
       .filter(Boolean)
       .join(' '),
     bricks,
+    thinArbiter: arbiterId === undefined ? undefined : `${hostOf(arbiterId)}:${THIN_ARBITER_PATH}`,
     needsForce:
       volume.form === 'disperse' && brickSetsOf(index, volume).some((set) => crowdedServers(set.bricks, 1).length > 0),
     options: Object.fromEntries(
@@ -99,6 +107,8 @@ function layoutOf(volume: GlusterVolume): string {
       return volume.setSize > 1 ? `replica ${volume.setSize}` : '';
     case 'arbiter':
       return 'replica 3 arbiter 1';
+    case 'thin-arbiter':
+      return 'replica 2 thin-arbiter 1';
     case 'disperse':
       return `disperse ${volume.setSize} redundancy ${volume.redundancy}`;
   }
@@ -128,7 +138,9 @@ function healOptions({ form, selfHeal, favoriteChild }: GlusterVolume): Record<s
   if (form === 'disperse') return selfHeal === undefined ? {} : { 'cluster.disperse-self-heal-daemon': selfHeal };
   return {
     ...(selfHeal === undefined ? {} : { 'cluster.self-heal-daemon': selfHeal }),
-    ...(favoriteChild === undefined ? {} : { 'cluster.favorite-child-policy': favoriteChild }),
+    ...(favoriteChild === undefined || form === 'thin-arbiter'
+      ? {}
+      : { 'cluster.favorite-child-policy': favoriteChild }),
   };
 }
 

@@ -15,6 +15,7 @@ import { brickSteps } from './brickSteps.ts';
 import { packages, poolHosts, repositorySteps } from './packages.ts';
 import { splitBrainSection } from './splitBrainSection.ts';
 import { teardownSection } from './teardownSection.ts';
+import { thinArbiterPorts, thinArbiterSteps } from './thinArbiter.ts';
 import { volumeSteps } from './volumeSteps.ts';
 
 /** The port of glusterd (glusterd.vol, transport.socket.listen-port). */
@@ -52,12 +53,13 @@ function toldClients({ allow = [] }: GlusterVolume): readonly string[] {
 export function deploy(context: ViewContext): DeploymentPart {
   return {
     packages: packages(context.index),
-    ports: ports(context.index),
+    ports: [...ports(context.index), ...thinArbiterPorts(context.index)],
     steps: [
       ...repositorySteps(context.index),
       ...conflictSteps(context.index),
       ...certificateSteps(context.index),
       ...brickSteps(context),
+      ...thinArbiterSteps(context.index),
       ...volumeSteps(context),
       ...clientSteps(context),
     ],

@@ -4,18 +4,28 @@ import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { candidateServersOf, Mount, systemFamily, TARGET_SYSTEMS, type SystemFamily } from '../../../common/index.ts';
 import { Brick, GlusterVolume, Peer } from '../../model/elements.ts';
+import { thinArbiterHosts } from '../../model/thinArbiter.ts';
 
 /** The package names for glusterd and the mount helper. */
 interface PackageNames {
   readonly server: readonly string[];
   readonly client: readonly string[];
+  readonly thinArbiter: readonly string[];
 }
 
 /** With separate packages, the server package does not include mount.glusterfs(8) on every system. */
-const APART: PackageNames = { server: ['glusterfs-server'], client: ['glusterfs-client'] };
-const OF_RED_HAT: PackageNames = { server: ['glusterfs-server'], client: ['glusterfs-fuse'] };
+const APART: PackageNames = {
+  server: ['glusterfs-server'],
+  client: ['glusterfs-client'],
+  thinArbiter: ['glusterfs-server'],
+};
+const OF_RED_HAT: PackageNames = {
+  server: ['glusterfs-server'],
+  client: ['glusterfs-fuse'],
+  thinArbiter: ['glusterfs-thin-arbiter'],
+};
 /** SUSE Package Hub has a single package. */
-const IN_ONE: PackageNames = { server: ['glusterfs'], client: ['glusterfs'] };
+const IN_ONE: PackageNames = { server: ['glusterfs'], client: ['glusterfs'], thinArbiter: ['glusterfs'] };
 
 const NAMES: Readonly<Record<SystemFamily, PackageNames>> = { debian: APART, 'red-hat': OF_RED_HAT, suse: IN_ONE };
 
@@ -24,12 +34,19 @@ const MAKERS = { xfs: 'xfsprogs', ext4: 'e2fsprogs', btrfs: 'btrfs-progs' } as c
 
 /** The packages for the pool's hosts and its clients. */
 export function packages(index: DesignIndex): readonly PackageNeed[] {
-  const { server, client } = NAMES[systemFamily(index.design.targetOs)];
+  const { server, client, thinArbiter } = NAMES[systemFamily(index.design.targetOs)];
   const bricks = index.all(Brick);
   return [
     ...needs(poolHosts(index), server, sourceOf(index.design.targetOs)),
     ...needs(poolHosts(index), ['attr']),
     ...needs(clientHosts(index), client, sourceOf(index.design.targetOs)),
+    ...needs(
+      gather(
+        [...thinArbiterHosts(index)].flatMap(([hostId, volumes]) => volumes.map(({ id }) => [hostId, id] as const)),
+      ),
+      thinArbiter,
+      sourceOf(index.design.targetOs),
+    ),
     ...bricks.map((brick) => ({
       hostIds: [brick.serverId],
       packages: [brick.format === 'btrfs' ? btrfsPrograms(index.design.targetOs) : MAKERS[brick.format ?? 'xfs']],
@@ -92,7 +109,9 @@ function sourceOf(targetOs: TargetOs): PackageSource | undefined {
 
 /** Enables the GlusterFS repository. */
 export function repositorySteps(index: DesignIndex): readonly RunbookStep[] {
-  const hostIds = [...new Set([...poolHosts(index).keys(), ...clientHosts(index).keys()])];
+  const hostIds = [
+    ...new Set([...poolHosts(index).keys(), ...clientHosts(index).keys(), ...thinArbiterHosts(index).keys()]),
+  ];
   if (TARGET_SYSTEMS[index.design.targetOs].glusterSource !== 'storage-sig' || hostIds.length === 0) return [];
   return [
     {

@@ -3,8 +3,10 @@ import type { RunbookSection } from '../../../../bundle/runbook/deployment.ts';
 import { Server } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { Brick, GlusterVolume } from '../../model/elements.ts';
+import { thinArbiterHosts } from '../../model/thinArbiter.ts';
 import { volumeMounts } from '../../model/volumeMounts.ts';
 import { brickPlaces } from '../config/brickPlaces.ts';
+import { THIN_ARBITER_UNIT } from '../config/thinArbiterUnit.ts';
 import { planVolume } from '../config/volumePlan.ts';
 
 /**
@@ -42,6 +44,12 @@ export function teardownSection(context: ViewContext): readonly RunbookSection[]
         ...uniqueLines(
           plans.flatMap(({ hosts, probes, volume }) =>
             probes.flatMap((probe) => linesOf(`    ${hosts[0]}# ${g} peer detach ${probe}`, volume.poolId)),
+          ),
+        ),
+        ...[...thinArbiterHosts(context.index)].flatMap(([hostId]) =>
+          linesOf(
+            `    ${context.index.find(Server, hostId)?.hostName}# systemctl disable --now ${THIN_ARBITER_UNIT}`,
+            hostId,
           ),
         ),
         ...linesOf('\n3. **This step destroys the files.** Wipe the bricks only if the data is no longer needed:\n'),

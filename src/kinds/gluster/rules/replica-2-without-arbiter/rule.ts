@@ -11,7 +11,7 @@ export const rule = defineRule({
   title: 'Replica 2 without an arbiter',
   severity: 'error',
   labSeverity: 'warning',
-  remedy: 'Add a third replica or an arbiter brick on a third server, which can be a peer that currently only votes.',
+  remedy: 'Add a third replica or an arbiter brick on a third server, or change the volume type to use a thin arbiter.',
   sources: [
     {
       title: 'Gluster docs, Split brain and the ways to deal with it',

@@ -3,7 +3,7 @@ import type { ElementId } from '../../../../core/model/element.ts';
 import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { brickSetsOf, bricksOf, bricksPerSet } from '../../model/brickSets.ts';
-import { crowdedServers } from '../../model/crowdedServers.ts';
+import { crowdedServers, maxBricksPerServer } from '../../model/crowdedServers.ts';
 import { GlusterVolume, type Brick } from '../../model/elements.ts';
 import { hasClearOrder } from '../hasClearOrder.ts';
 import { isInUse } from '../isInUse.ts';
@@ -31,7 +31,7 @@ export const rule = defineRule({
     const bricks = bricksOf(index, volume);
     // The order of bricks that hold files is fixed; changing it would only make the design differ from the volume.
     const isSettled = volume.form === 'arbiter' || bricks.some((brick) => isInUse(brick, index));
-    const limit = volume.form === 'disperse' ? Math.max(1, volume.redundancy) : 1;
+    const limit = maxBricksPerServer(volume);
     const better = isSettled ? undefined : spreadBricks(bricks, size, limit);
     return brickSetsOf(index, volume).flatMap((set, at) =>
       crowdedServers(set.bricks, limit).map((crowd) => ({

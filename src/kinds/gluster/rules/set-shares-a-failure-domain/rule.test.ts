@@ -34,6 +34,17 @@ const shelf: Fields = { domainIds: ['shelf'] };
 
 ruleCases(rule, {
   bad: {
+    'a brick and the thin arbiter on one power feed': {
+      design: change(
+        extend(
+          () => glusterDesign({ form: 'thin-arbiter', bricks: 2 }),
+          (build) => void build.add(FailureDomain, 'feed', 'Feed', { sort: 'power-feed' }),
+        ),
+        { 'server-n1': { domainIds: ['feed'] }, 'server-ta': { domainIds: ['feed'] } },
+      ),
+      reports: ['gv0'],
+      message: /Brick 1 and its thin arbiter/,
+    },
     'two of three in one rack': {
       design: placed(copies(3), { 'server-n1': rack('a'), 'server-n2': rack('a'), 'server-n3': rack('b') }),
       reports: ['gv0'],

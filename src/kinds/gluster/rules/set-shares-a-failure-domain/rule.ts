@@ -4,6 +4,7 @@ import { defineRule } from '../../../../core/rules/rule.ts';
 import { Disk, Server, sharedFailures, type SharedFailure } from '../../../common/index.ts';
 import { brickSetsOf, type BrickSet } from '../../model/brickSets.ts';
 import { GlusterVolume, type Brick } from '../../model/elements.ts';
+import { thinArbiterOf } from '../../model/thinArbiter.ts';
 import { hasClearOrder } from '../hasClearOrder.ts';
 
 export const rule = defineRule({
@@ -26,10 +27,15 @@ export const rule = defineRule({
   check(volume, { index }) {
     if (volume.form === 'distribute' || !hasClearOrder(volume, index)) return [];
     const hits = new Map<SharedFailure['domain'], Brick[][]>();
+    const thinArbiter = index.find(Server, thinArbiterOf(volume));
     for (const set of brickSetsOf(index, volume)) {
-      for (const { domain, elements } of sharedFailures(standingOf(set, index), index)) {
+      for (const { domain, elements } of sharedFailures(
+        [...standingOf(set, index), ...(thinArbiter ? [thinArbiter] : [])],
+        index,
+      )) {
         const lost = takenWith(new Set(elements.map(({ id }) => id)), set);
-        if (!isTooMany(volume, set, lost)) continue;
+        const losesArbiter = lost.length > 0 && elements.some(({ id }) => id === thinArbiter?.id);
+        if (!losesArbiter && !isTooMany(volume, set, lost)) continue;
         const sets = hits.get(domain);
         if (sets) sets.push(lost);
         else hits.set(domain, [lost]);
@@ -38,7 +44,8 @@ export const rule = defineRule({
     return byName([...hits.keys()]).map((domain) => {
       const sets = hits.get(domain) ?? [];
       const [first = []] = sets;
-      const what = sets.length === 1 ? formatNames(first) : `bricks of ${sets.length} sets`;
+      const bricks = sets.length === 1 ? formatNames(first) : `bricks of ${sets.length} sets`;
+      const what = thinArbiter && first.length === 1 ? `${bricks} and its thin arbiter` : bricks;
       return {
         message: `If ${domain.name} fails, ${volume.name} loses ${what}, which is more than a set can tolerate.`,
         related: [domain.id, ...first.map(({ id }) => id)],

@@ -1,0 +1,50 @@
+import type { OpenPort, RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { isEnabledCheck } from '../../../common/index.ts';
+import { addressesTowards, clientAddresses } from '../../model/clientAddresses.ts';
+import { Peer } from '../../model/elements.ts';
+import { thinArbiterHosts } from '../../model/thinArbiter.ts';
+import { THIN_ARBITER_PORT, THIN_ARBITER_UNIT } from '../config/thinArbiterUnit.ts';
+
+/** The port of each thin arbiter, for the clients and for the self-heal daemons of the peers. */
+export function thinArbiterPorts(index: DesignIndex): readonly OpenPort[] {
+  return [...thinArbiterHosts(index)].flatMap(([hostId, volumes]): OpenPort[] => {
+    const from = volumes.flatMap((volume) => [
+      ...index.by(Peer, 'poolId', volume.poolId).flatMap(({ serverId }) => addressesTowards(volume, serverId, index)),
+      ...clientAddresses(volume, index),
+    ]);
+    // A port without sources would be open to everyone.
+    if (from.length === 0) return [];
+    const port = { hostId, protocol: 'tcp', ports: String(THIN_ARBITER_PORT), why: 'GlusterFS thin arbiter' } as const;
+    return [{ ...port, from: [...new Set(from)], elementIds: volumes.map(({ id }) => id) }];
+  });
+}
+
+/** Starts each thin arbiter before the volumes are created. The packages enable glusterd, which would take its port. */
+export function thinArbiterSteps(index: DesignIndex): readonly RunbookStep[] {
+  return [...thinArbiterHosts(index)].flatMap(([hostId, volumes]): RunbookStep[] => {
+    const scope = { hostIds: [hostId], elementIds: volumes.map(({ id }) => id) };
+    return [
+      {
+        ...scope,
+        phase: 'storage',
+        stage: 'glusterd',
+        title: 'Start the thin arbiter',
+        done: isEnabledCheck(THIN_ARBITER_UNIT),
+        run: `[ -z "$(ls -A /var/lib/glusterd/vols 2>/dev/null)" ] ||
+  fail 'this host has GlusterFS volumes. The thin arbiter needs the port of glusterd, so use a host outside any pool'
+systemctl disable --now glusterd 2>/dev/null || true
+systemctl daemon-reload
+systemctl enable --now ${THIN_ARBITER_UNIT}`,
+      },
+      {
+        ...scope,
+        phase: 'verify',
+        stage: 'gluster-volumes',
+        title: 'Check that the thin arbiter is running',
+        run: `systemctl --no-pager --lines=0 status ${THIN_ARBITER_UNIT} || true`,
+        check: isEnabledCheck(THIN_ARBITER_UNIT),
+      },
+    ];
+  });
+}

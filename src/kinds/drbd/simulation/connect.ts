@@ -44,7 +44,13 @@ function hears(scene: ResourceContext, a: ElementId, b: ElementId): boolean {
   return isLinked({ between: [a, b], networkIds: usedNetworkIds(resource) }, context.index, context.simulation);
 }
 
-/** on-io-error detach: a replica whose disk fails goes on without it (drbd.conf(5)). */
+const ON_IO_ERROR = {
+  detach: 'DRBD detaches a failed disk (on-io-error).',
+  pass_on: 'DRBD marks the disk inconsistent and uses the peer instead (on-io-error pass_on).',
+  'call-local-io-error': 'DRBD calls the local-io-error handler, which halts the server (on-io-error).',
+} as const;
+
+/** A replica whose disk fails no longer has usable local data, whatever the policy (drbd.conf(5), on-io-error). */
 function checkDisks(scene: ResourceContext): void {
   const { offerOf } = scene.context;
   for (const replica of diskful(scene).filter(({ serverId }) => isUp(scene, serverId))) {
@@ -57,7 +63,7 @@ function checkDisks(scene: ResourceContext): void {
     if (!works && disk !== 'Diskless') {
       updateReplica(scene, serverId, { disk: 'Diskless' });
       const text = `${name} has lost its backing disk for ${scene.resource.resourceName}.`;
-      logEvent(scene, { text, why: 'DRBD detaches a failed disk (on-io-error).', mood: 'bad' }, [serverId]);
+      logEvent(scene, { text, why: ON_IO_ERROR[scene.resource.onIoError ?? 'detach'], mood: 'bad' }, [serverId]);
     }
     // The kernel refuses to attach data older than what the peers have seen (drbd_nl.c, exposed data generation).
     if (works && disk === 'Diskless') {

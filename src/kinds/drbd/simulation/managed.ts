@@ -7,6 +7,7 @@ import { Replica, Resource, Volume } from '../model/elements.ts';
 import { quorumPolicyOf } from '../model/quorumPolicy.ts';
 import { hasSlowFenceHandler } from '../model/hasSlowFenceHandler.ts';
 import { promotionEligibility } from './eligibility.ts';
+import { resourceFacts } from './facts.ts';
 import { whySuspended } from './whySuspended.ts';
 
 /**
@@ -52,6 +53,12 @@ function manageResource(resource: Resource, index: DesignIndex): ManagedResource
     title: resource.resourceName,
     ownQuorum: ownQuorumOf(resource, replicas.filter(({ role }) => role !== 'tie-breaker').length),
     whyStuck: (serverId, simulation) => whySuspended(resource, serverId, simulation),
+    whyReset: (serverId, simulation) =>
+      resource.onIoError === 'call-local-io-error' &&
+      replicas.some((replica) => replica.serverId === serverId && replica.role !== 'tie-breaker') &&
+      resourceFacts(simulation, resource.id)?.replicas[serverId]?.disk === 'Diskless'
+        ? `The local-io-error handler of ${resource.resourceName} halts it.`
+        : undefined,
     eligible: (serverId, simulation, ownIndex) => promotionEligibility(resource, serverId, simulation, ownIndex),
   };
 }

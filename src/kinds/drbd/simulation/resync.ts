@@ -1,5 +1,6 @@
 import type { ElementId } from '../../../core/model/element.ts';
 import { pairsOf } from '../model/pairs.ts';
+import { splitBrainPolicies } from '../model/splitBrainPolicies.ts';
 import { isConnectedTo } from './connect.ts';
 import { pairOf } from './facts.ts';
 import { isAhead } from './isAhead.ts';
@@ -43,7 +44,31 @@ function resyncPair(scene: ResourceContext, a: ElementId, b: ElementId): boolean
   }
   if (theirsLast === undefined || ours.generations.includes(theirsLast)) return copy(scene, a, b);
   if (oursLast === undefined || theirs.generations.includes(oursLast)) return copy(scene, b, a);
-  return part(scene, a, b);
+  return discardSecondary(scene, a, b) || part(scene, a, b);
+}
+
+function primariesAmong({ resource, context }: ResourceContext, ...pair: readonly ElementId[]): readonly ElementId[] {
+  return primariesOf(resource, context.simulation).filter((id) => pair.includes(id));
+}
+
+/** Resolves a split brain with one primary if the policy is `discard-secondary` (drbd.conf(5), after-sb-1pri). */
+function discardSecondary(scene: ResourceContext, a: ElementId, b: ElementId): boolean {
+  const [survivor, other] = primariesAmong(scene, a, b);
+  if (survivor === undefined || other !== undefined || replicaOn(scene, survivor).disk !== 'UpToDate') return false;
+  if (splitBrainPolicies(scene.resource)[1] !== 'discard-secondary') return false;
+  const victim = survivor === a ? b : a;
+  const text = `${serverName(scene, victim)} discards its changes to ${scene.resource.resourceName}.`;
+  const why = 'Both servers have written independently, and the split-brain policy is discard-secondary.';
+  logEvent(scene, { text, why, mood: 'bad' }, [survivor, victim]);
+  return copy(scene, survivor, victim);
+}
+
+/** The policy that may choose a victim by the amount or the age of the changes, which the simulation does not track. */
+function unpredictablePolicy(scene: ResourceContext, a: ElementId, b: ElementId): string | undefined {
+  const policies = splitBrainPolicies(scene.resource);
+  const [withoutPrimary] = policies;
+  if (policies[primariesAmong(scene, a, b).length] === 'disconnect') return undefined;
+  return withoutPrimary === 'disconnect' || withoutPrimary === 'discard-zero-changes' ? undefined : withoutPrimary;
 }
 
 /** A node that has lost its disk still knows the last generation, so that older data is not taken for good. */
@@ -76,7 +101,10 @@ function part(scene: ResourceContext, a: ElementId, b: ElementId): boolean {
   };
   const names = `${serverName(scene, a)} and ${serverName(scene, b)}`;
   const text = `Split brain on ${scene.resource.resourceName}: ${names} disconnect.`;
-  const why = 'Both servers have written independently. One of them must discard its changes.';
+  const policy = unpredictablePolicy(scene, a, b);
+  const automatic =
+    policy === undefined ? '' : ` The policy ${policy} may do so automatically, which is not simulated.`;
+  const why = `Both servers have written independently. One of them must discard its changes.${automatic}`;
   logEvent(scene, { text, why, mood: 'bad' }, [a, b]);
   return true;
 }

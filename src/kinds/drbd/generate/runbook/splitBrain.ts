@@ -6,7 +6,7 @@ import { escapeMarkdown } from '../../../../formats/markdown.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { managedIdOf } from '../../model/drbdDevice.ts';
 import { pairsOf } from '../../model/pairs.ts';
-import { splitBrainPolicies } from '../config/netLines.ts';
+import { splitBrainPolicies } from '../../model/splitBrainPolicies.ts';
 import type { ReplicaPlan, ResourcePlan } from '../config/planResource.ts';
 import { outOfService } from './outOfService.ts';
 import { preferredServerOf, withDisk } from './resourceHosts.ts';

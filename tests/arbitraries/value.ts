@@ -51,6 +51,7 @@ export function arbitraryValue(name: string, schema: z.core.$ZodType, candidates
   if (schema instanceof z.ZodEnum) return fc.constantFrom(...schema.options);
   const [own] = referencePaths(schema);
   if (own) return fc.constantFrom(...candidates(own.spec.to));
+  if (schema instanceof z.ZodBoolean) return fc.boolean();
   if (schema instanceof z.ZodNumber) return arbitraryNumber(schema);
   if (schema instanceof z.ZodString) return arbitraryText(name, schema);
   throw new Error(`There is no arbitrary for the field "${name}".`);

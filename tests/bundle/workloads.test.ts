@@ -33,7 +33,7 @@ test.each(Object.keys(TARGET_OS) as TargetOs[])('every preset gives a bundle on 
 test('an agent replaces the unit in the cluster, and the unit is still disabled at boot', () => {
   const design = agentDesign();
   expect(agentOf(design, 'p_postgresql')).toEqual({ standard: 'ocf', provider: 'heartbeat', type: 'pgsql' });
-  expect(fileOf(design, 'runbook/20-files.sh')).toContain('systemctl disable postgresql');
+  expect(fileOf(design, 'runbook/15-files.sh')).toContain('systemctl disable postgresql');
   expect(fileOf(design, 'cluster/cib.xml')).toMatch(/p_postgresql-meta.* name="migration-threshold" value="3"/);
   expect(fileOf(design, 'cluster/pcs-setup.sh')).toContain('# Extra options, not simulated: migration-threshold');
 });

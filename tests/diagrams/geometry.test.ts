@@ -20,11 +20,11 @@ async function pictureOf(
   return readPicture((await renderDesign(design, { format: 'svg', style, view })) as string);
 }
 
-describe('the twelve templates', () => {
+describe('the templates', () => {
   test('have at most 24 crossings in total with everything shown', async () => {
     const found = [];
     for (const [, design] of TEMPLATES) found.push(...crossings(await pictureOf(design)));
-    expect(TEMPLATES).toHaveLength(12);
+    expect(TEMPLATES).toHaveLength(14);
     expect(found.length, found.join('\n')).toBeLessThanOrEqual(24);
   });
 

@@ -4,9 +4,11 @@ import { templateDesign } from '../support/drbdVariants.ts';
 import { drbdVariants } from './drbdVariants.ts';
 import { fencingVariants } from './fencingVariants.ts';
 import { glusterVariants } from './glusterVariants.ts';
+import { linkVariants } from './linkVariants.ts';
 import { mixedVariants } from './mixedVariants.ts';
 import { nasVariants } from './nasVariants.ts';
 import { nfsServerVariants } from './nfsServerVariants.ts';
+import { placementVariants } from './placementVariants.ts';
 import { reactorVariants } from './reactorVariants.ts';
 import { sanVariants } from './sanVariants.ts';
 import { sharedVolumeVariants } from './sharedVolumeVariants.ts';
@@ -39,6 +41,8 @@ export const variants: readonly Variant[] = [
   ...fencingVariants,
   ...mixedVariants,
   ...workloadVariants,
+  ...placementVariants,
+  ...linkVariants,
   ...volumeVariants,
   ...examples,
 ];

@@ -11,6 +11,7 @@ const STAGES = {
     'clock',
     'addresses',
     'built-in',
+    'links',
     'disks',
     'fc-ports',
     'other-cluster',

@@ -53,6 +53,12 @@ export interface ResourceManager {
   readonly decidesBy: 'votes' | 'data';
 }
 
+/** A mandatory constraint: run on the same server as another resource, on a different one, or only once it is running. */
+export interface Relation {
+  readonly type: 'with' | 'apart' | 'after';
+  readonly managedId: string;
+}
+
 /** Something that a cluster manager starts, stops and moves. Printed to the CIB, and obeyed by replay: one list for both. */
 export interface ManagedResource {
   /** Pacemaker id, unique in the cluster: "p_drbd_r0". */
@@ -67,6 +73,11 @@ export interface ManagedResource {
   readonly serverIds: readonly ElementId[];
   /** Whether the first of `serverIds` is a wish to be written down (two groups that share the load). */
   readonly prefersFirst: boolean;
+  /** The location score of the first server, if the user has set one. */
+  readonly preference?: number;
+  readonly relations?: readonly Relation[];
+  /** A node attribute that must be positive where it runs. `eligible` tells the simulation where it is. */
+  readonly requiredAttribute?: string;
   /** Managed resources that must be active on the same server first. */
   readonly needs: readonly Need[];
   readonly elementIds: readonly ElementId[];

@@ -74,7 +74,8 @@ export { cardAddress, floatingRows, isLayerShown, sizeDetail } from './diagram/c
 export { drawAddress } from './diagram/drawNetworks.ts';
 export { mountsOf } from './model/mountsOf.ts';
 export { FloatingAddress, floatingAddressesOf } from './model/floatingAddresses.ts';
-export { groupOf, groupServices, idPart, type ServiceGroup } from './model/serviceGroups.ts';
+export { needLink } from './simulation/manageLinkMonitors.ts';
+export { clonedServiceNeeds, groupOf, groupServices, idPart, type ServiceGroup } from './model/serviceGroups.ts';
 export { DLM_ID, GROUP_RANK, idEnd } from './model/managedIds.ts';
 export { dataOwner, dataUser } from './model/serviceData.ts';
 export { servicePorts } from './generate/runbook/ports.ts';

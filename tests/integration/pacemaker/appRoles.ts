@@ -23,21 +23,25 @@ export function appRoles({ index, managed, simulation }: Analysis): Roles {
   );
 }
 
-/** The scores that the agents would report in the app's world. */
+/** The promotion scores and link attributes that the agents would report in the app's world. */
 export function appScores({ index, managed, simulation }: Analysis): Scores {
-  const members = index.all(Member);
+  const byHost = (valueOn: (serverId: ElementId) => number | null): Scores[string] =>
+    Object.fromEntries(
+      index
+        .all(Member)
+        .map(({ serverId }) => [
+          hostOf(index.find(Server, serverId)),
+          simulation.failed.has(serverId) ? null : valueOn(serverId),
+        ]),
+    );
   return Object.fromEntries(
-    managed
-      .filter((resource) => resource.form.type === 'promotable')
-      .map((resource) => [
-        resource.id,
-        Object.fromEntries(
-          members.map(({ serverId }) => [
-            hostOf(index.find(Server, serverId)),
-            simulation.failed.has(serverId) ? null : (resource.eligible?.(serverId, simulation, index).score ?? null),
-          ]),
-        ),
-      ]),
+    managed.flatMap((resource) => {
+      const scoreOn = (serverId: ElementId): number | null =>
+        resource.eligible?.(serverId, simulation, index).score ?? null;
+      if (resource.form.type === 'promotable') return [[`master-${resource.id}`, byHost(scoreOn)]];
+      const { requiredAttribute } = resource;
+      return requiredAttribute ? [[requiredAttribute, byHost((id) => (scoreOn(id) === null ? 0 : 1))]] : [];
+    }),
   );
 }
 

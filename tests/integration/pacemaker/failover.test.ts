@@ -11,6 +11,8 @@ import { everyNth, sample } from '../../support/full.ts';
 import { SHARED_VOLUME_DESIGNS } from '../../support/sharedVolumeDesigns.ts';
 import { withFolder, writeBundleTo } from '../../support/writeBundle.ts';
 import { variants } from '../../variants/index.ts';
+import { linkVariants } from '../../variants/linkVariants.ts';
+import { placementVariants } from '../../variants/placementVariants.ts';
 import { hasTools } from '../hasTools.ts';
 import { appRoles, appScores, nodeIds } from './appRoles.ts';
 import { followCourse } from './followCourse.ts';
@@ -48,6 +50,20 @@ test.skipIf(!hasTools('crm_simulate')).each(sample(cases, everyNth(17)))(
     expect(pacemaker).toEqual(app);
   },
 );
+
+const constrained = cases.filter(({ name }) => placementVariants.some(({ title }) => title === name));
+
+test.skipIf(!hasTools('crm_simulate')).each(constrained)('$name: $serverId fails', ({ design, serverId }) => {
+  const { app, pacemaker } = followCourse(design, [fail(serverId), recover(serverId)]);
+  expect(pacemaker).toEqual(app);
+});
+
+test.skipIf(!hasTools('crm_simulate')).each(linkVariants)('$title: links fail and recover', ({ design }) => {
+  const [alice, bob] = ['address-alice-client', 'address-bob-client'];
+  const { app, pacemaker } = followCourse(design(), [fail(alice), fail(bob), recover(alice), recover(bob)]);
+  expect(pacemaker).toEqual(app);
+  expect(app.map((roles) => roles['p_postgresql']?.started)).toEqual([['alice'], ['bob'], [], ['alice'], ['alice']]);
+});
 
 test.skipIf(!hasTools('crm_simulate'))('a primary that loses its disk gives way to the secondary', () => {
   const { app, pacemaker } = followCourse(templateDesign('drbd-single-primary'), [

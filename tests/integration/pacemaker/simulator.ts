@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ENVIRONMENT } from '../hasTools.ts';
 
-/** Promotion scores by DRBD primitive and host; null takes the score away. */
+/** Node attributes by name and host, such as promotion scores; null takes the score away. */
 export type Scores = Readonly<Record<string, Readonly<Record<string, number | null>>>>;
 
 /** Where each primitive runs, by id; hosts sorted. */
@@ -93,10 +93,7 @@ function scoresOn(host: string, scores: Scores): readonly (readonly [string, num
 
 /** Replaces the transient attributes of one node. */
 function withScores(cib: string, id: string, scores: readonly (readonly [string, number])[]): string {
-  const pairs = scores.map(
-    ([primitive, score]) =>
-      `<nvpair id="status-${id}-master-${primitive}" name="master-${primitive}" value="${score}"/>`,
-  );
+  const pairs = scores.map(([name, score]) => `<nvpair id="status-${id}-${name}" name="${name}" value="${score}"/>`);
   const set = `<instance_attributes id="status-${id}">${pairs.join('')}</instance_attributes>`;
   const attributes = `<transient_attributes id="${id}">${set}</transient_attributes>`;
   return cib.replace(new RegExp(`<node_state id="${id}"[^>]*?(/>|>[^]*?</node_state>)`), (state) => {

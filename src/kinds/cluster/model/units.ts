@@ -1,5 +1,5 @@
 import type { ElementId } from '../../../core/model/element.ts';
-import type { ManagedResource } from '../../../core/resources/managedResource.ts';
+import type { ManagedResource, Relation } from '../../../core/resources/managedResource.ts';
 import type { Need } from '../../../core/storage/offer.ts';
 
 /** What Pacemaker places as one: a clone, a promotable clone, a group, or a single resource. */
@@ -14,6 +14,13 @@ export interface Unit {
   readonly prefersFirst: boolean;
   /** Other units that must be active on the same server, without repeats. */
   readonly needs: readonly UnitNeed[];
+  /** The user's constraints toward other units, without those that would close a cycle. */
+  readonly relations: readonly UnitRelation[];
+}
+
+export interface UnitRelation {
+  readonly type: Relation['type'];
+  readonly unitId: string;
 }
 
 /** A need, with the unit that fulfils it. */
@@ -31,7 +38,7 @@ export function arrangeUnits(managed: readonly ManagedResource[], memberIds: rea
   const homes = new Map(here.map((resource) => [resource.id, preferredServerOf(resource, here)] as const));
   const unitIds = [...new Set(homes.values())];
   const units = unitIds.map((id) => makeUnit(id, here, homes, memberIds));
-  return sortByNeeds(units);
+  return sortByNeeds(withRelations(units, homes));
 }
 
 /** Positions of resources by server, made once for each list: a large design has many clusters and one list for all. */
@@ -87,6 +94,7 @@ function makeUnit(
     serverIds: allowed,
     prefersFirst: resources.some((resource) => resource.prefersFirst),
     needs: unitNeeds(id, resources, homes),
+    relations: [],
   };
 }
 
@@ -107,14 +115,54 @@ function unitNeeds(
   return [...needs.values()];
 }
 
-/** Keeps the given order but for units that come before something they need. */
+/**
+ * Pacemaker cannot resolve a cycle of colocations or of orderings, so the constraint that would close one is left out. A unit
+ * that needs a promoted resource passes its colocations on to that, because promotion does not take them into account.
+ */
+function withRelations(units: readonly Unit[], homes: ReadonlyMap<string, string>): readonly Unit[] {
+  if (!units.some(({ resources }) => resources.some(({ relations }) => relations))) return units;
+  const kept = new Map(units.map(({ id }) => [id, [] as UnitRelation[]]));
+  const needs = new Map(units.map((unit) => [unit.id, unit.needs]));
+  const leadsTo = (from: string, to: string, isOrder: boolean): boolean => {
+    const reached = new Set([from]);
+    for (const id of reached) {
+      const alike = (kept.get(id) ?? []).filter(({ type }) => (type === 'after') === isOrder);
+      for (const { unitId } of [...(needs.get(id) ?? []), ...alike]) reached.add(unitId);
+    }
+    return reached.has(to);
+  };
+  const add = (id: string, relation: UnitRelation): boolean => {
+    const isOrder = relation.type === 'after';
+    const own = kept.get(id) ?? [];
+    const isRepeated = own.some(({ type, unitId }) => unitId === relation.unitId && (type === 'after') === isOrder);
+    if (isRepeated || leadsTo(relation.unitId, id, isOrder)) return false;
+    own.push(relation);
+    return true;
+  };
+  for (const unit of units) {
+    for (const { type, managedId } of unit.resources.flatMap(({ relations = [] }) => relations)) {
+      const unitId = homes.get(managedId);
+      if (unitId === undefined || !add(unit.id, { type, unitId }) || type === 'after') continue;
+      for (const need of unit.needs)
+        if (need.action === 'promote' && isSinglePrimary(need.unitId, units)) add(need.unitId, { type, unitId });
+    }
+  }
+  return units.map((unit) => ({ ...unit, relations: kept.get(unit.id) ?? [] }));
+}
+
+function isSinglePrimary(unitId: string, units: readonly Unit[]): boolean {
+  const form = units.find(({ id }) => id === unitId)?.resources[0].form;
+  return form?.type === 'promotable' && form.promotedMax === 1;
+}
+
+/** Keeps the given order but for units that come before something they need or are placed relative to. */
 function sortByNeeds(units: readonly Unit[]): readonly Unit[] {
   const sorted: Unit[] = [];
   const visited = new Set<string>();
   const visit = (unit: Unit): void => {
     if (visited.has(unit.id)) return;
     visited.add(unit.id);
-    for (const need of unit.needs) {
+    for (const need of [...unit.needs, ...unit.relations.filter(({ type }) => type !== 'after')]) {
       const needed = units.find((candidate) => candidate.id === need.unitId);
       if (needed) visit(needed);
     }
@@ -128,9 +176,15 @@ function sortByNeeds(units: readonly Unit[]): readonly Unit[] {
  * Preference of a group for a server, as it is written into location constraints: 100 for the first, halves for the
  * next, none for the last. It goes on the group, because a preference for the promoted role would promote old data.
  */
-export function preferenceFor(unit: Unit, serverId: ElementId): number {
+export function preferenceFor(unit: Unit, serverId: ElementId, first = 100): number {
   if (!unit.prefersFirst || (unit.type !== 'group' && unit.type !== 'primitive')) return 0;
   const rank = unit.serverIds.indexOf(serverId);
   if (rank < 0 || rank === unit.serverIds.length - 1) return 0;
-  return Math.max(1, Math.floor(100 / 2 ** rank));
+  return Math.max(1, Math.floor(first / 2 ** rank));
+}
+
+/** Like `preferenceFor`, but with the highest score that the user has set for a member. */
+export function locationScore(unit: Unit, serverId: ElementId): number {
+  const scores = unit.resources.flatMap(({ preference }) => preference ?? []);
+  return preferenceFor(unit, serverId, scores.length > 0 ? Math.max(...scores) : undefined);
 }

@@ -161,7 +161,7 @@ function describeDown(
 
 function whyDown(
   unit: Unit,
-  { units, state }: PlacementChange,
+  { units, state, placements }: PlacementChange,
   { index, simulation }: Pick<SimulationContext, 'index' | 'simulation'>,
 ): string {
   const names = (ids: readonly ElementId[]): string => joinNames(ids.map((id) => index.get(id)?.name ?? id));
@@ -179,7 +179,15 @@ function whyDown(
       }),
     ),
   );
-  return [...new Set(reasons)].join(' ');
+  const blockers = unit.relations.flatMap(({ type, unitId }) => {
+    const last = units.find(({ id }) => id === unitId)?.resources.at(-1);
+    if (!last) return [];
+    const on = placements.get(last.id)?.startedOn ?? [];
+    if (on.length === 0) return type === 'apart' ? [] : [`It depends on ${last.title}, which is not running.`];
+    const verb = { with: 'must run together with', apart: 'must be kept apart from' };
+    return type === 'after' ? [] : [`It ${verb[type]} ${last.title}, which runs on ${names(on)}.`];
+  });
+  return [...new Set(reasons.length > 0 ? reasons : blockers)].join(' ');
 }
 
 /** Whether it is mounted, not started. */

@@ -3,12 +3,14 @@ import type { ManagedResource } from '../../../core/resources/managedResource.ts
 import type { PathContext } from '../../../core/storage/offer.ts';
 import {
   candidateServersOf,
+  clonedServiceNeeds,
   DLM_ID,
   dlmUsers,
   FloatingAddress,
   GROUP_RANK,
   groupOf,
   groupServices,
+  needLink,
   Network,
   uniqueNames,
 } from '../../common/index.ts';
@@ -65,7 +67,8 @@ function manageAddresses(index: DesignIndex): readonly ManagedResource[] {
         form: { type: 'member', group: group.id, rank: GROUP_RANK.address + count - 1 } as const,
         serverIds: group.serverIds,
         prefersFirst: true,
-        needs: [],
+        needs: clonedServiceNeeds(group, index),
+        ...needLink(address, index),
         elementIds: [address.id],
         ...(address.metaOptions && { metaOptions: address.metaOptions }),
         title: `Address ${address.ip}`,

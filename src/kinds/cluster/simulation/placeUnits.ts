@@ -2,7 +2,7 @@ import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import { placementOf, type Placement, type SimulationState } from '../../../core/model/simulationState.ts';
 import type { ManagedResource } from '../../../core/resources/managedResource.ts';
-import { preferenceFor, type Unit } from '../model/units.ts';
+import { locationScore, type Unit } from '../model/units.ts';
 
 /** One partition of a cluster, and what it has to place. */
 export interface PlacementTask {
@@ -27,7 +27,21 @@ export function placeUnits(task: PlacementTask): ReadonlyMap<string, Placement> 
     const placement = PLACERS[unit.type](unit, candidates, placed, task);
     for (const resource of unit.resources) placed.set(resource.id, placement);
   }
+  stopUnordered(placed, task);
   return placed;
+}
+
+/** Stops what starts after something that runs nowhere, and what is colocated with that. The other placements stay. */
+function stopUnordered(placed: Placements, { units }: PlacementTask): void {
+  if (!units.some(({ relations }) => relations.some(({ type }) => type === 'after'))) return;
+  const runs = (unitId: string): boolean => serversOf(unitId, 'start', { placed, units }).length > 0;
+  const isBlocked = ({ id, type, needs, relations }: Unit): boolean =>
+    type !== 'promotable' &&
+    runs(id) &&
+    [...needs, ...relations.filter((relation) => relation.type !== 'apart')].some(({ unitId }) => !runs(unitId));
+  for (let unit = units.find(isBlocked); unit; unit = units.find(isBlocked)) {
+    for (const { id } of unit.resources) placed.set(id, { startedOn: [], promotedOn: [] });
+  }
 }
 
 /** Why something that runs on a server cannot be stopped there; undefined if it can, or runs elsewhere. */
@@ -50,9 +64,10 @@ const placeOne: Placer = (unit, candidates, placed, task) => {
   if (stuckOn !== undefined) return { startedOn: [stuckOn], promotedOn: [] };
   const load = (serverId: ElementId): number =>
     [...placed.values()].filter((placement) => placement.startedOn.includes(serverId)).length;
+  const scores = scoresOf(unit, candidates, placed, task);
   const scored = candidates.map((serverId) => ({
     serverId,
-    score: preferenceFor(unit, serverId) + stickinessOf(unit, serverId, task),
+    score: scores.get(serverId) ?? 0,
     load: load(serverId),
   }));
   const [best] = scored.sort((a, b) => b.score - a.score || a.load - b.load);
@@ -61,13 +76,14 @@ const placeOne: Placer = (unit, candidates, placed, task) => {
 
 const placeClone: Placer = (_unit, candidates) => ({ startedOn: candidates, promotedOn: [] });
 
-const placePromotable: Placer = (unit, candidates, _placed, task) => {
+const placePromotable: Placer = (unit, candidates, placed, task) => {
   const { resources, id } = unit;
   const [resource] = resources;
   const most = resource.form.type === 'promotable' ? resource.form.promotedMax : 1;
   const dependents = task.units.filter((other) =>
     other.needs.some((need) => need.unitId === id && need.action === 'promote'),
   );
+  const movable = dependents.filter((other) => !candidates.every((id) => lacksAttribute(other, id, task)));
   const before = placementOf(task.simulation, resource.id).promotedOn;
   const scored = candidates.flatMap((serverId) => {
     // A node that cannot stop the resource cannot demote it either.
@@ -75,10 +91,13 @@ const placePromotable: Placer = (unit, candidates, _placed, task) => {
       return [{ serverId, score: Number.MAX_SAFE_INTEGER }];
     const score = resource.eligible?.(serverId, task.simulation, task.index).score ?? null;
     if (score === null || (task.frozen && !before.includes(serverId))) return [];
-    const wishes = dependents.map((unit2) => preferenceFor(unit2, serverId) + stickinessOf(unit2, serverId, task));
-    return [{ serverId, score: score + wishes.reduce((sum, wish) => sum + wish, 0) }];
+    if (!meetsRelations(unit.relations, serverId, { placed, units: task.units })) return [];
+    // A ban of a dependent resource leaves the lowest score that still allows promotion.
+    if (movable.some((other) => lacksAttribute(other, serverId, task))) return [{ serverId, score: 1 }];
+    return [{ serverId, score: movable.reduce((sum, other) => sum + ownScore(other, serverId, task), score) }];
   });
-  const best = scored.sort((a, b) => b.score - a.score).slice(0, most);
+  const wasPromoted = ({ serverId }: { readonly serverId: ElementId }): number => Number(before.includes(serverId));
+  const best = scored.sort((a, b) => b.score - a.score || wasPromoted(b) - wasPromoted(a)).slice(0, most);
   return { startedOn: candidates, promotedOn: best.map(({ serverId }) => serverId) };
 };
 
@@ -96,21 +115,76 @@ function candidatesFor(unit: Unit, placed: Placements, task: PlacementTask): rea
     (serverId) =>
       task.serverIds.includes(serverId) &&
       (!task.frozen || before.includes(serverId)) &&
-      unit.needs.every((need) => isMet(need.unitId, need.action, serverId, { placed, units: task.units })) &&
+      unit.needs.every((need) =>
+        serversOf(need.unitId, need.action, { placed, units: task.units }).includes(serverId),
+      ) &&
       (unit.type === 'promotable' ||
-        unit.resources.every((resource) => resource.eligible?.(serverId, task.simulation, task.index).score !== null)),
+        (meetsRelations(unit.relations, serverId, { placed, units: task.units }) && isEligible(unit, serverId, task))),
   );
 }
 
-function isMet(
-  unitId: string,
-  action: 'start' | 'promote',
-  serverId: ElementId,
-  { placed, units }: { readonly placed: Placements; readonly units: readonly Unit[] },
-): boolean {
-  const needed = units.find((unit) => unit.id === unitId);
-  const placement = needed && placed.get(needed.resources[0].id);
-  return (action === 'promote' ? placement?.promotedOn : placement?.startedOn)?.includes(serverId) ?? false;
+function isEligible({ resources }: Unit, serverId: ElementId, { simulation, index }: PlacementTask): boolean {
+  return resources.every((resource) => resource.eligible?.(serverId, simulation, index).score !== null);
+}
+
+function lacksAttribute({ resources }: Unit, serverId: ElementId, { simulation, index }: PlacementTask): boolean {
+  return resources.some(
+    (resource) =>
+      resource.requiredAttribute !== undefined && resource.eligible?.(serverId, simulation, index).score === null,
+  );
+}
+
+interface Progress {
+  readonly placed: Placements;
+  readonly units: readonly Unit[];
+}
+
+function serversOf(unitId: string, action: 'start' | 'promote', { placed, units }: Progress): readonly ElementId[] {
+  const unit = units.find(({ id }) => id === unitId);
+  const placement = unit && placed.get(unit.resources[0].id);
+  return (action === 'promote' ? placement?.promotedOn : placement?.startedOn) ?? [];
+}
+
+function meetsRelations(relations: Unit['relations'], serverId: ElementId, progress: Progress): boolean {
+  return relations.every(
+    ({ type, unitId }) =>
+      type === 'after' || serversOf(unitId, 'start', progress).includes(serverId) === (type === 'with'),
+  );
+}
+
+/**
+ * Location score and stickiness, with those of the units that are directly placed relative to this one. Pacemaker ignores a
+ * dependent unit whose scores would leave none of the `candidates` usable.
+ */
+function scoresOf(
+  unit: Unit,
+  candidates: readonly ElementId[],
+  placed: Placements,
+  task: PlacementTask,
+): ReadonlyMap<ElementId, number> {
+  let scores = new Map(candidates.map((id) => [id, ownScore(unit, id, task)]));
+  for (const other of task.units) {
+    const relation = other.relations.find(({ type, unitId }) => unitId === unit.id && type !== 'after');
+    if (!relation || other.type === 'promotable') continue;
+    const decided = other.relations.filter(
+      ({ unitId }) => serversOf(unitId, 'start', { placed, units: task.units }).length > 0,
+    );
+    const added = (id: ElementId): number => {
+      const mayRun =
+        other.serverIds.includes(id) &&
+        isEligible(other, id, task) &&
+        meetsRelations(decided, id, { placed, units: task.units });
+      if (relation.type === 'with') return mayRun ? ownScore(other, id, task) : -Infinity;
+      return mayRun ? -ownScore(other, id, task) : 0;
+    };
+    const merged = new Map([...scores].map(([id, score]) => [id, score + added(id)]));
+    if ([...merged.values()].some((score) => score >= 0)) scores = merged;
+  }
+  return scores;
+}
+
+function ownScore(unit: Unit, serverId: ElementId, task: PlacementTask): number {
+  return locationScore(unit, serverId) + stickinessOf(unit, serverId, task);
 }
 
 function stickinessOf(unit: Unit, serverId: ElementId, { simulation, stickiness }: PlacementTask): number {

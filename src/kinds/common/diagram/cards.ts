@@ -15,10 +15,12 @@ import {
   Site,
 } from '../model/elements/index.ts';
 import { dependentsOf } from '../model/failureDomains.ts';
+import { linkLabels } from '../model/links.ts';
 import { logicalVolumesOn } from '../model/logicalVolumes.ts';
 import { migratesLive, rawStorageOf } from '../model/rawVolumes.ts';
+import { placementLabels } from '../model/servicePlacement.ts';
 import { presetOf } from '../model/servicePresets.ts';
-import { currentHost } from '../simulation/currentHost.ts';
+import { activeHosts, currentHost } from '../simulation/currentHost.ts';
 import { DOMAIN_WORDS } from './drawFailureDomains.ts';
 
 /** Servers as cards with their addresses, services, mounts and disks; locations as frames; networks as buses. */
@@ -31,7 +33,12 @@ export function cards(context: DrawContext): readonly CardDiagramPart[] {
     ...index
       .all(Address)
       .toSorted((a, b) => colorOf(a.networkId) - colorOf(b.networkId))
-      .flatMap((address) => cardAddress({ ...address, elementId: address.id, cardId: address.serverId }, context)),
+      .flatMap((address) =>
+        cardAddress(
+          { ...address, elementId: address.id, cardId: address.serverId, details: linkLabels(address) },
+          context,
+        ),
+      ),
     ...index.all(FailureDomain).flatMap((domain) => domainRows(domain, context)),
     ...index.all(Service).flatMap((service) => serviceParts(service, context)),
     ...index.all(Mount).flatMap((mount) => mountParts(mount, context)),
@@ -62,16 +69,22 @@ export function floatingRows(
   ];
 }
 
+/** A clone, or anything in a split brain, is not a standby on the other servers that run it. */
+function activeOn(serverIds: readonly ElementId[]): (row: RowPart) => RowPart {
+  return (row) => (row.isStandby && serverIds.includes(row.cardId ?? '') ? { ...row, isStandby: false } : row);
+}
+
 interface CardAddress {
   readonly elementId: ElementId;
   readonly cardId: ElementId;
   readonly networkId?: ElementId | undefined;
   readonly ip: string;
+  readonly details?: readonly string[];
 }
 
 /** An address as a fact on its card, and the link from the card to the network. */
 export function cardAddress(
-  { elementId, cardId, networkId, ip }: CardAddress,
+  { elementId, cardId, networkId, ip, details = [] }: CardAddress,
   { index, colorOf }: DrawContext,
 ): CardDiagramPart[] {
   const network = index.find(Network, networkId);
@@ -84,7 +97,7 @@ export function cardAddress(
     section: 'fact',
     icon: 'network',
     label: ip,
-    details: network ? [network.name] : [],
+    details: [...(network ? [network.name] : []), ...details],
     color,
     layer: 'addresses',
   };
@@ -130,8 +143,10 @@ const DOMAIN_ICONS: Readonly<Record<FailureDomain['sort'], Icon>> = {
 
 /** A power feed, switch, hypervisor or enclosure is a fact on each card that depends on it. */
 function domainRows(domain: FailureDomain, { index }: DrawContext): RowPart[] {
-  const owners = dependentsOf(domain, index).map((element) => (isA(Disk, element) ? element.serverId : element.id));
-  return [undefined, ...owners].map((cardId) => ({
+  const owners = dependentsOf(domain, index).map((element) =>
+    isA(Disk, element) || isA(Address, element) ? element.serverId : element.id,
+  );
+  return [undefined, ...new Set(owners)].map((cardId) => ({
     part: 'row',
     elementId: domain.id,
     cardId,
@@ -151,12 +166,13 @@ function serviceParts(service: Service, context: DrawContext): CardDiagramPart[]
   const details = [
     ...rawStorageOf(service).flatMap((id) => volumeDetails(id, elementId, context)),
     ...(migratesLive(service) ? ['live migration'] : []),
+    ...placementLabels(service, context.index),
   ];
   const rows = floatingRows(
     { elementId, section: 'service', icon: 'service', label, details, layer },
     serverId,
     candidateServersOf(service),
-  );
+  ).map(activeOn(activeHosts(service, context)));
   const mount = dataMountOf(service, serverId, context.index);
   const raw = rawStorageOf(service).map((to): CardDiagramPart => ({
     part: 'link',
@@ -186,7 +202,9 @@ function mountParts(mount: Mount, context: DrawContext): CardDiagramPart[] {
       : []),
   ];
   const row = { elementId, section: 'mount', icon: 'mount', label: name, details, usedAs: path } as const;
-  const rows = floatingRows({ ...row, layer: 'mounts' }, serverId, candidateServersOf(mount));
+  const rows = floatingRows({ ...row, layer: 'mounts' }, serverId, candidateServersOf(mount)).map(
+    activeOn(activeHosts(mount, context)),
+  );
   if (sourceId === undefined) return rows;
   const ends = { from: elementId, to: sourceId, serverId };
   return [

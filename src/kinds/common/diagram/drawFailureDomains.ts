@@ -1,6 +1,7 @@
+import { isA } from '../../../core/model/element.ts';
 import type { DiagramBox, DiagramPart } from '../../../diagram/model/diagram.ts';
 import type { ViewContext } from '../../contract/kind.ts';
-import { FailureDomain } from '../model/elements/index.ts';
+import { Address, FailureDomain } from '../model/elements/index.ts';
 import { dependentsOf } from '../model/failureDomains.ts';
 
 const LAYER = 'failure-domains';
@@ -37,7 +38,7 @@ export function drawFailureDomains({ index }: ViewContext): DiagramPart[] {
       elementId: domain.id,
       key: element.id,
       from: domain.id,
-      to: element.id,
+      to: isA(Address, element) ? element.serverId : element.id,
       heads: 'none',
       meaning: 'path',
       layer: LAYER,

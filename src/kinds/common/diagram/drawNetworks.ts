@@ -2,6 +2,7 @@ import type { ElementId } from '../../../core/model/element.ts';
 import type { DiagramPart } from '../../../diagram/model/diagram.ts';
 import type { DrawContext } from '../../contract/kind.ts';
 import { Address, Network } from '../model/elements/index.ts';
+import { linkLabels } from '../model/links.ts';
 
 /** Networks beside the servers, and the addresses that servers have in them as lines. */
 export function drawNetworks(context: DrawContext): DiagramPart[] {
@@ -17,9 +18,17 @@ export function drawNetworks(context: DrawContext): DiagramPart[] {
       order: network.order,
       layer: 'networks',
     })),
-    ...index
-      .all(Address)
-      .flatMap((address) => drawAddress({ ...address, elementId: address.id, ownerId: address.serverId }, context)),
+    ...index.all(Address).flatMap((address) =>
+      drawAddress(
+        {
+          ...address,
+          ip: [address.ip, ...linkLabels(address)].join(', '),
+          elementId: address.id,
+          ownerId: address.serverId,
+        },
+        context,
+      ),
+    ),
   ];
 }
 

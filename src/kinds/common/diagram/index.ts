@@ -3,6 +3,7 @@ import type { DrawContext } from '../../contract/kind.ts';
 import { dataMountOf } from '../model/dataMount.ts';
 import { Service } from '../model/elements/index.ts';
 import { rawStorageOf } from '../model/rawVolumes.ts';
+import { isCloned, placementLabels } from '../model/servicePlacement.ts';
 import { presetOf } from '../model/servicePresets.ts';
 import { currentHost } from '../simulation/currentHost.ts';
 import { hasStorage } from '../simulation/standby.ts';
@@ -48,11 +49,14 @@ function drawService(service: Service, context: DrawContext): DiagramPart[] {
   const { serverId, runs } = currentHost(service, context);
   const layer = `service-${presetOf(service).layer}`;
   const mount = dataMountOf(service, serverId, context.index);
+  const cloned = isCloned(service, context.index) ? ['on all its servers'] : [];
+  const detail = [...cloned, ...placementLabels(service, context.index)].join(', ');
   return [
     {
       part: 'box',
       elementId: service.id,
       label: service.name,
+      ...(detail === '' ? {} : { detail }),
       shape: 'service',
       inside: [],
       home: serverId,

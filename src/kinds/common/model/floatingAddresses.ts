@@ -20,6 +20,19 @@ export const FloatingAddress = defineElement(
     networkId: field(ref('network', 'cascade'), { label: 'Network' }),
     ip: field(z.string().max(60), { label: 'IP address', format: addressFormat, own: 'design' }),
     followsId: field(ref(['mount', 'service'], 'clear').optional(), { label: 'Colocated with' }),
+    monitor: field(z.enum(['ethmonitor', 'ping']).optional(), {
+      label: 'Link monitor',
+      help: 'Moves the address and its services away from a node that loses this network. If all nodes lose it, they stop.',
+      options: { ethmonitor: 'Link status (ethmonitor)', ping: 'Reachable hosts (ping)' },
+      unset: 'None',
+    }),
+    pingHosts: field(z.array(z.string().max(60)).max(10).optional(), {
+      label: 'Ping targets',
+      format: addressFormat,
+      help: 'IP addresses in this network, such as its gateway. One reply is sufficient.',
+      source: 'ocf_pacemaker_ping(7)',
+      when: { field: 'monitor', is: ['ping'] },
+    }),
     metaOptions: metaOptionsField(),
   },
 );

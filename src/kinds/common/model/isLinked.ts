@@ -17,19 +17,17 @@ export function isLinked({ between, networkIds }: Link, index: DesignIndex, simu
   const [a, b] = between;
   if (simulation.failed.has(a) || simulation.failed.has(b)) return false;
   if (a === b || networkIds.length === 0) return true;
-  return networkIds.some(
-    (networkId) =>
-      !simulation.failed.has(networkId) &&
-      between.every((serverId) => hasAddress(serverId, networkId, index, simulation)),
-  );
+  return networkIds.some((networkId) => between.every((serverId) => hasLink(serverId, networkId, index, simulation)));
 }
 
-function hasAddress(
+/** True unless the network or the server's link to it has failed. */
+export function hasLink(
   serverId: ElementId,
   networkId: ElementId,
   index: DesignIndex,
   simulation: SimulationState,
 ): boolean {
+  if (simulation.failed.has(networkId)) return false;
   const addresses = index.by(Address, 'serverId', serverId).filter((address) => address.networkId === networkId);
   return addresses.length === 0 || addresses.some((address) => !simulation.failed.has(address.id));
 }

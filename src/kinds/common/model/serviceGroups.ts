@@ -5,10 +5,12 @@ import { groupBy } from '../../../core/model/groupBy.ts';
 import { slugOf } from '../../../core/model/slug.ts';
 import { elementsByKey } from '../../../core/rules/elementsByKey.ts';
 import { perIndex } from '../../../core/rules/perIndex.ts';
+import type { Need } from '../../../core/storage/offer.ts';
 import { candidateServersOf, dataMountOf, isBelow, isClusterMount, isFloating } from './dataMount.ts';
 import { Mount, Service } from './elements/index.ts';
 import { idEnd } from './managedIds.ts';
 import { rawStorageOf, rawUsersOf } from './rawVolumes.ts';
+import { inStartOrder, isCloned, isConstrained } from './servicePlacement.ts';
 import { presetOf } from './servicePresets.ts';
 import { uniqueNames } from './uniqueNames.ts';
 import { movingGroupUnder, volumeGroupUse } from './volumeGroups.ts';
@@ -23,6 +25,7 @@ export interface ServiceGroup {
   readonly serverIds: readonly ElementId[];
   /** Floating mounts, outer ones first. */
   readonly mounts: readonly Mount[];
+  /** In the order in which they start. A cloned service is alone in its group, which then holds only its addresses. */
   readonly services: readonly Service[];
 }
 
@@ -56,6 +59,25 @@ const groupsByMember = perIndex(
     ),
 );
 
+/** The Pacemaker id of a managed service. */
+export function serviceResourceId(service: Service, index: DesignIndex): string | undefined {
+  return serviceIds(index).get(service.id);
+}
+
+const serviceIds = perIndex((index): ReadonlyMap<ElementId, string> => {
+  const unique = uniqueNames();
+  const services = groupServices(index).groups.flatMap((group) => group.services);
+  return new Map(services.map((service) => [service.id, unique(`p_${serviceIdPart(service)}`)]));
+});
+
+/** What the addresses of a group need: its service, if that is a clone and therefore not a member. */
+export function clonedServiceNeeds({ services }: ServiceGroup, index: DesignIndex): readonly Need[] {
+  return services
+    .filter((service) => isCloned(service, index))
+    .flatMap((service) => serviceResourceId(service, index) ?? [])
+    .map((managedId) => ({ managedId, action: 'start' }));
+}
+
 /** A path or name as a part of a Pacemaker id: its last segment, with only letters, digits, `_`, `.` and `-`. */
 export function idPart(text: string): string {
   const last = text.split('/').filter(Boolean).at(-1) ?? '';
@@ -73,7 +95,13 @@ function makeGrouping(index: DesignIndex): Grouping {
   const shared = families.map(([first, ...rest]) => {
     const isAlone = onData.get(dataOf(first, index))?.length === 1;
     const name = unique(restingName(first, isAlone, index));
-    return { id: `g_${name}`, name, serverIds: candidateServersOf(first), mounts: [], services: [first, ...rest] };
+    return {
+      id: `g_${name}`,
+      name,
+      serverIds: candidateServersOf(first),
+      mounts: [],
+      services: inStartOrder([first, ...rest]),
+    };
   });
   return { groups: [...floating, ...shared], clones };
 }
@@ -87,7 +115,7 @@ function groupAround(mounts: readonly [Mount, ...Mount[]], name: string, index: 
       if (isAlike && movingGroupUnder(service, index) === storageId && !(data && isFloating(data))) placed.add(service);
     }
   }
-  const services = [...placed].sort(bySiblingOrder);
+  const services = inStartOrder([...placed].sort(bySiblingOrder));
   return { id: `g_${name}`, name, serverIds: candidateServersOf(mounts[0]), mounts, services };
 }
 
@@ -127,7 +155,7 @@ function outermost(mount: Mount, mounts: readonly Mount[]): Mount {
     .reduce((best, other) => (other.path.length < best.path.length ? other : best), mount);
 }
 
-/** Services over resting data are managed if they may move, have an OCF agent, or if the cluster manager mounts their data. */
+/** Services over resting data are managed if they may move, have an OCF agent or constraints, or if the cluster manager mounts their data. */
 function isManaged(service: Service, index: DesignIndex): boolean {
   const mount = dataMountOf(service, service.serverId, index);
   const { agent } = workloadOf(service, index.design.targetOs);
@@ -136,22 +164,29 @@ function isManaged(service: Service, index: DesignIndex): boolean {
     isFloating(service) ||
     agent !== undefined ||
     isOnManagedGroup ||
+    service.runsOn === 'all' ||
+    isConstrained(service, index) ||
     (mount !== undefined && isClusterMount(mount, index))
   );
 }
 
 function restingKey(service: Service, index: DesignIndex): string {
   const volumeGroup = movingGroupUnder(service, index);
-  if (volumeGroup === undefined && isPlacedAlone(service)) return service.id;
+  if (volumeGroup === undefined && isPlacedAlone(service, index)) return service.id;
   return [volumeGroup ?? dataOf(service, index), ...candidateServersOf(service)].join(' ');
 }
 
-function isPlacedAlone(service: Service): boolean {
-  return presetOf(service).isIndividual === true || isStateless(service);
+function isPlacedAlone(service: Service, index: DesignIndex): boolean {
+  return (
+    presetOf(service).isIndividual === true ||
+    isStateless(service) ||
+    service.runsOn === 'all' ||
+    isConstrained(service, index, ['apart'])
+  );
 }
 
 /** The service as a part of a Pacemaker id. */
-export function serviceIdPart(service: Service): string {
+function serviceIdPart(service: Service): string {
   return presetOf(service).isIndividual ? `${service.role}_${slugOf(service.name).replaceAll('-', '_')}` : service.role;
 }
 
@@ -162,5 +197,7 @@ function dataOf(service: Service, index: DesignIndex): ElementId {
 /** The name of the data, if all services on it move together; else of the first service. */
 function restingName(first: Service, isAlone: boolean, index: DesignIndex): string {
   const mount = dataMountOf(first, first.serverId, index);
-  return mount?.sourceId !== undefined && isAlone && !isPlacedAlone(first) ? idPart(mount.path) : serviceIdPart(first);
+  return mount?.sourceId !== undefined && isAlone && !isPlacedAlone(first, index)
+    ? idPart(mount.path)
+    : serviceIdPart(first);
 }

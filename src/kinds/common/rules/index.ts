@@ -6,6 +6,7 @@ import { rule as addressOutsideSubnet } from './address-outside-subnet/rule.ts';
 import { rule as agentWithoutCluster } from './agent-without-cluster/rule.ts';
 import { rule as backupNotTold } from './backup-not-told/rule.ts';
 import { rule as clockRunsFree } from './clock-runs-free/rule.ts';
+import { rule as cloneSharesData } from './clone-shares-data/rule.ts';
 import { rule as clusterFilesystemMoves } from './cluster-filesystem-moves/rule.ts';
 import { rule as clusterFilesystemNotOnTarget } from './cluster-filesystem-not-on-target/rule.ts';
 import { rule as clusterFilesystemOnOneServer } from './cluster-filesystem-on-one-server/rule.ts';
@@ -26,6 +27,9 @@ import { rule as gfs2WithoutVolumeGroup } from './gfs2-without-volume-group/rule
 import { rule as hostNameDuplicate } from './host-name-duplicate/rule.ts';
 import { rule as hostNameMalformed } from './host-name-malformed/rule.ts';
 import { rule as ldapInstanceNameMalformed } from './ldap-instance-name-malformed/rule.ts';
+import { rule as linkMonitorIncomplete } from './link-monitor-incomplete/rule.ts';
+import { rule as linkNotMonitored } from './link-not-monitored/rule.ts';
+import { rule as linkSettingInvalid } from './link-setting-invalid/rule.ts';
 import { rule as liveMigrationImpossible } from './live-migration-impossible/rule.ts';
 import { rule as logicalVolumeMalformed } from './logical-volume-malformed/rule.ts';
 import { rule as mountHiddenByAnother } from './mount-hidden-by-another/rule.ts';
@@ -40,6 +44,7 @@ import { rule as noBackup } from './no-backup/rule.ts';
 import { rule as oneServerOnRedundantStorage } from './one-server-on-redundant-storage/rule.ts';
 import { rule as placeInsideSmaller } from './place-inside-smaller/rule.ts';
 import { rule as placeNotTold } from './place-not-told/rule.ts';
+import { rule as placementNotMet } from './placement-not-met/rule.ts';
 import { rule as quotasExceedStorage } from './quotas-exceed-storage/rule.ts';
 import { rule as rawVolumeInaccessible } from './raw-volume-inaccessible/rule.ts';
 import { rule as resourceOptionMalformed } from './resource-option-malformed/rule.ts';
@@ -75,6 +80,7 @@ export const rules: readonly Rule[] = [
   agentWithoutCluster,
   backupNotTold,
   clockRunsFree,
+  cloneSharesData,
   clusterFilesystemMoves,
   clusterFilesystemNotOnTarget,
   clusterFilesystemOnOneServer,
@@ -95,6 +101,9 @@ export const rules: readonly Rule[] = [
   hostNameDuplicate,
   hostNameMalformed,
   ldapInstanceNameMalformed,
+  linkMonitorIncomplete,
+  linkNotMonitored,
+  linkSettingInvalid,
   liveMigrationImpossible,
   logicalVolumeMalformed,
   mountHiddenByAnother,
@@ -109,6 +118,7 @@ export const rules: readonly Rule[] = [
   oneServerOnRedundantStorage,
   placeInsideSmaller,
   placeNotTold,
+  placementNotMet,
   quotasExceedStorage,
   rawVolumeInaccessible,
   resourceOptionMalformed,

@@ -12,6 +12,7 @@ export function mayMoveWithoutData(service: Service, index: DesignIndex): boolea
   return (
     presetOf(service).data !== 'static' &&
     !isStateless(service) &&
+    service.runsOn !== 'all' &&
     candidateServersOf(service).length > 1 &&
     dataMountOf(service, service.serverId, index) === undefined
   );

@@ -1,6 +1,7 @@
 import type { ElementId } from '../../../core/model/element.ts';
 import { placementOf } from '../../../core/model/simulationState.ts';
 import type { ViewContext } from '../../contract/kind.ts';
+import { candidateServersOf } from '../model/dataMount.ts';
 import type { Mount, Service } from '../model/elements/index.ts';
 
 /** Who runs where. */
@@ -9,13 +10,23 @@ export type Running = Pick<ViewContext, 'managed' | 'simulation'>;
 /** Where a mount or service is now: where the cluster manager started it, else at home. */
 export function currentHost(
   element: Mount | Service,
-  { managed, simulation }: Running,
+  running: Running,
 ): { readonly serverId: ElementId; readonly runs: boolean } {
-  const resource = managerOf(element.id, managed);
-  if (!resource) return { serverId: element.serverId, runs: !simulation.failed.has(element.serverId) };
-  const { startedOn } = placementOf(simulation, resource.id);
-  const here = [element.serverId, ...element.standbyIds].find((id) => startedOn.includes(id));
+  const [here] = activeHosts(element, running);
   return { serverId: here ?? element.serverId, runs: here !== undefined };
+}
+
+/** All servers on which a mount or service is active: several for a clone, or in a split brain. */
+export function activeHosts(element: Mount | Service, running: Running): readonly ElementId[] {
+  const started = startedOn(element.id, running);
+  if (!started) return running.simulation.failed.has(element.serverId) ? [] : [element.serverId];
+  return candidateServersOf(element).filter((id) => started.includes(id));
+}
+
+/** Where the cluster manager runs an element; undefined if it does not manage it. */
+export function startedOn(elementId: ElementId, { managed, simulation }: Running): readonly ElementId[] | undefined {
+  const resource = managerOf(elementId, managed);
+  return resource && placementOf(simulation, resource.id).startedOn;
 }
 
 type Managed = Running['managed'];

@@ -2,8 +2,10 @@ import type { ElementId } from '../../../core/model/element.ts';
 import { groupBy } from '../../../core/model/groupBy.ts';
 import { formatEach, formatName, formatQualifiedName, joinNames } from '../../../core/rules/formatNames.ts';
 import type { ViewContext } from '../../contract/kind.ts';
+import { isClusterMount } from '../model/dataMount.ts';
 import { Mount, Server, Service } from '../model/elements/index.ts';
-import { currentHost } from './currentHost.ts';
+import { isCloned } from '../model/servicePlacement.ts';
+import { activeHosts, currentHost } from './currentHost.ts';
 import { describeUnreachable } from './describeReachability.ts';
 import { serviceEndpoints } from './serviceEndpoints.ts';
 import { hasStorage, standbyOf } from './standby.ts';
@@ -29,10 +31,13 @@ function describeMounts(context: ViewContext): readonly string[] {
     const what = source ? formatQualifiedName(source, index) : alike[0].name;
     const places = alike.map((mount) => ({ mount, ...currentHost(mount, context) })).filter(({ runs }) => runs);
     if (places.length === 0) return `${what} is not mounted.`;
-    const hosts = [...new Set(places.map(({ serverId }) => serverId))];
+    const hosts = [...new Set(alike.flatMap((mount) => activeHosts(mount, context)))];
     const cutOff = hosts.filter((id) => context.offerOf(alike[0].sourceId, id).access === 'none');
     const clauses = [
       `${what} is mounted at ${alike[0].path} on ${formatEach(index, hosts)}`,
+      ...(alike.some((mount) => isActiveTwice(mount, context))
+        ? ['these servers write independently (split brain)']
+        : []),
       ...(cutOff.length > 0 ? [`${formatEach(index, cutOff)} cannot access it`] : []),
       ...new Set(places.flatMap(({ mount }) => formatStandIn(mount, hosts, context))),
     ];
@@ -40,10 +45,21 @@ function describeMounts(context: ViewContext): readonly string[] {
   });
 }
 
+function isActiveTwice(mount: Mount, context: ViewContext): boolean {
+  return !isClusterMount(mount, context.index) && activeHosts(mount, context).length > 1;
+}
+
 function describeServices(context: ViewContext): readonly string[] {
   const placeOfService = (service: Service): string => {
     const { serverId, runs } = currentHost(service, context);
     if (!runs) return 'stopped';
+    const hosts = activeHosts(service, context);
+    if (hosts.length > 1 || isCloned(service, context.index)) {
+      const waiting = hosts.filter((id) => !hasStorage(service, id, context));
+      const twice = isCloned(service, context.index) ? '' : ' at the same time (split brain)';
+      const cutOff = waiting.length > 0 ? `; waiting for storage on ${formatEach(context.index, waiting)}` : '';
+      return `running on ${formatEach(context.index, hosts)}${twice}${cutOff}`;
+    }
     const does = hasStorage(service, serverId, context) ? 'running' : 'waiting for storage';
     const place = `${does} on ${formatName(context.index, serverId)}`;
     return [place, ...formatStandIn(service, [serverId], context)].join('; ');

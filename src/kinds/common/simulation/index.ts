@@ -8,7 +8,8 @@ import type {
   SimulationBehavior,
   SimulationContext,
 } from '../../../core/simulation/behavior.ts';
-import { FailureDomain, Service, Site } from '../model/elements/index.ts';
+import { Address, Disk, FailureDomain, Service, Site } from '../model/elements/index.ts';
+import { sharersOfLink } from '../model/links.ts';
 import { currentHost } from './currentHost.ts';
 import { describeReachability } from './describeReachability.ts';
 import { hasStorage } from './standby.ts';
@@ -20,6 +21,8 @@ import { hasStorage } from './standby.ts';
 export const simulation: SimulationBehavior = {
   spread: (element, index, failed) => {
     if (isA(Site, element)) return insideOf(element, index).map(({ id }) => id);
+    if (isA(Disk, element)) return isLastSystemDisk(element, index, failed) ? [element.serverId] : [];
+    if (isA(Address, element)) return sharersOfLink(element, index).map(({ id }) => id);
     return isA(FailureDomain, element) ? dependentsOf(element, index, failed) : [];
   },
   conclude: (before, context) => {
@@ -33,6 +36,14 @@ export const simulation: SimulationBehavior = {
 interface Known {
   readonly closed: readonly string[];
   readonly waiting: readonly ElementId[];
+}
+
+/** Several OS disks are taken to be mirrored. A server goes down with the last one. */
+function isLastSystemDisk({ purpose, serverId }: Disk, index: DesignIndex, failed: ReadonlySet<ElementId>): boolean {
+  return (
+    purpose === 'os' &&
+    index.by(Disk, 'serverId', serverId).every((disk) => disk.purpose !== 'os' || failed.has(disk.id))
+  );
 }
 
 /** Elements of any kind that stand in the place. */

@@ -2,12 +2,14 @@ import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../../core/model/element.ts';
 import { placementOf } from '../../../core/model/simulationState.ts';
 import type { ManagedOperation, ManagedResource } from '../../../core/resources/managedResource.ts';
+import { perIndex } from '../../../core/rules/perIndex.ts';
 import { noOffer, type Need, type Offer, type PathContext, type StorageContext } from '../../../core/storage/offer.ts';
 import { candidateServersOf, isFloating } from '../model/dataMount.ts';
 import { logicalVolumesOn } from '../model/logicalVolumes.ts';
 import { GROUP_RANK, idEnd } from '../model/managedIds.ts';
 import { storageUsersOf } from '../model/rawVolumes.ts';
 import { groupOf } from '../model/serviceGroups.ts';
+import { uniqueNames } from '../model/uniqueNames.ts';
 import { groupedStorage, volumeGroupOn, volumeGroupUse } from '../model/volumeGroups.ts';
 import { lossOf, needStorage, stuckOnLoss } from './lostStorage.ts';
 import { LVMLOCKD_ID } from './manageLvmLocks.ts';
@@ -17,11 +19,21 @@ export function activationId(volumeGroup: string): string {
   return `p_lvm_${idEnd(volumeGroup)}`;
 }
 
+/** Independent clusters can have volume groups of the same name. */
+function uniqueActivationId(storage: ElementBase, index: DesignIndex): string {
+  return activationIds(index).get(storage.id) ?? activationId(volumeGroupOn(storage));
+}
+
+const activationIds = perIndex((index): ReadonlyMap<ElementId, string> => {
+  const unique = uniqueNames();
+  return new Map(groupedStorage(index).map((storage) => [storage.id, unique(activationId(volumeGroupOn(storage)))]));
+});
+
 /** What has to be active on a server before the volume group on the storage can be used there, besides the storage. */
 export function activationNeeds(storage: ElementBase, index: DesignIndex): readonly Need[] {
   const name = volumeGroupOn(storage);
   if (name === '' || volumeGroupUse(storage.id, index) === 'fixed') return [];
-  return [{ managedId: activationId(name), action: 'start' }];
+  return [{ managedId: uniqueActivationId(storage, index), action: 'start' }];
 }
 
 /**
@@ -38,7 +50,7 @@ export function offerThroughGroup(
   if (name === '' || below.access === 'none') return below;
   const use = volumeGroupUse(storage.id, index);
   if (use === 'fixed') return { ...below, concurrent: false };
-  if (!placementOf(simulation, activationId(name)).startedOn.includes(serverId)) {
+  if (!placementOf(simulation, uniqueActivationId(storage, index)).startedOn.includes(serverId)) {
     return noOffer('block', `Volume group ${name} is not active on the server.`);
   }
   return { ...below, concurrent: below.concurrent && use === 'shared' };
@@ -58,11 +70,15 @@ export function manageVolumeGroup(
   const lossOn = lossOf(storage.id, paths);
   const name = volumeGroupOn(storage);
   const use = volumeGroupUse(storage.id, index);
-  // Groups of one name cannot be told apart by LVM: none of them is managed, and a rule refuses them.
-  const namesakes = groupedStorage(index).filter((other) => volumeGroupOn(other) === name);
+  const serversOf = ({ id }: ElementBase): ElementId[] => storageUsersOf(index, id).flatMap(candidateServersOf);
+  const own = new Set(serversOf(storage));
+  // LVM cannot distinguish groups of one name on a server: none of them is managed, and a rule refuses them.
+  const namesakes = groupedStorage(index).filter(
+    (other) => volumeGroupOn(other) === name && serversOf(other).some((id) => own.has(id)),
+  );
   if (name === '' || use === 'fixed' || namesakes.length > 1) return [];
   const common = {
-    id: activationId(name),
+    id: uniqueActivationId(storage, index),
     agent: { standard: 'ocf', provider: 'heartbeat', type: 'LVM-activate' } as const,
     elementIds: [storage.id],
     title: `Volume group ${name}`,

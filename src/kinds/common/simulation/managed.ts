@@ -5,11 +5,19 @@ import { dataBinds } from '../model/dataBinds.ts';
 import { dataMountOf, isClusterMount, isDlmMount, isFloating } from '../model/dataMount.ts';
 import type { Mount, Service } from '../model/elements/index.ts';
 import { DLM_ID, GROUP_RANK } from '../model/managedIds.ts';
-import { groupServices, idPart, serviceIdPart, type ClusterMounts, type ServiceGroup } from '../model/serviceGroups.ts';
+import {
+  groupServices,
+  idPart,
+  serviceResourceId,
+  type ClusterMounts,
+  type ServiceGroup,
+} from '../model/serviceGroups.ts';
+import { isCloned, relationsOf } from '../model/servicePlacement.ts';
 import { presetOf } from '../model/servicePresets.ts';
 import { uniqueNames } from '../model/uniqueNames.ts';
 import { resourceAgentOf, workloadOf } from '../model/workload.ts';
 import { lossOf, needStorage, resetOnLoss, stuckOnLoss } from './lostStorage.ts';
+import { manageLinkMonitors } from './manageLinkMonitors.ts';
 import { manageLvmLocks } from './manageLvmLocks.ts';
 import { withLiveMigration, withRawVolumes } from './withRawVolumes.ts';
 
@@ -20,25 +28,45 @@ export function managed(index: DesignIndex, paths: PathContext): readonly Manage
   const unique = uniqueNames(fixedIds);
   return [
     ...manageLvmLocks(index),
+    ...manageLinkMonitors(index),
     ...clones.map((clone) => manageClone(clone, index, paths)),
     ...groups.flatMap((group) => [
       ...group.mounts.map((mount, at) => ({
         ...manageMount(mount, at, group, { index, paths }),
         id: at === 0 ? `p_fs_${group.name}` : unique(`p_fs_${group.name}_${idPart(mount.path)}`),
       })),
-      ...group.services.map((service, at) => {
-        const resource = {
-          ...manageService(service, at, group, index),
-          id: unique(`p_${serviceIdPart(service)}`),
-          ...extraOptions(service),
-        };
-        return withLiveMigration(withRawVolumes(resource, service, paths), service);
-      }),
-      ...group.services.flatMap((service, at) =>
-        manageBinds(service, at, group, paths).map((bind) => ({ ...bind, id: unique(bind.id) })),
-      ),
+      ...manageServices(group, paths, unique),
     ]),
   ];
+}
+
+/** The services of a group, then the mounts of their directories. A clone has no order of members, so it needs its mounts. */
+function manageServices(
+  group: ServiceGroup,
+  paths: PathContext,
+  unique: (id: string) => string,
+): readonly ManagedResource[] {
+  const { index } = paths;
+  const parts = group.services.map((service, at) => {
+    const form = isCloned(service, index) ? ({ form: { type: 'clone', interleave: true } } as const) : undefined;
+    const binds = manageBinds(service, at, group, paths).map((bind) => ({ ...bind, ...form, id: unique(bind.id) }));
+    const base = manageService(service, at, group, index);
+    const relations = relationsOf(service, index).flatMap(({ type, other }) => {
+      const managedId = serviceResourceId(other, index);
+      return managedId === undefined ? [] : [{ type, managedId }];
+    });
+    const own: ManagedResource = {
+      ...base,
+      ...form,
+      id: serviceResourceId(service, index) ?? '',
+      needs: [...base.needs, ...(form ? binds : []).map(({ id }): Need => ({ managedId: id, action: 'start' }))],
+      ...(relations.length > 0 && { relations }),
+      ...(service.preference !== undefined && { preference: service.preference }),
+      ...extraOptions(service),
+    };
+    return { own: withLiveMigration(withRawVolumes(own, service, paths), service), binds };
+  });
+  return [...parts.map(({ own }) => own), ...parts.flatMap(({ binds }) => binds)];
 }
 
 function extraOptions(...elements: readonly (Mount | Service)[]): Pick<ManagedResource, 'metaOptions'> {

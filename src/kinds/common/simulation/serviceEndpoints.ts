@@ -4,7 +4,7 @@ import { formatName } from '../../../core/rules/formatNames.ts';
 import { Address, Network, Service } from '../model/elements/index.ts';
 import { floatingAddressesOf, type FloatingAddress } from '../model/floatingAddresses.ts';
 import { groupOf } from '../model/serviceGroups.ts';
-import { currentHost, type Running } from './currentHost.ts';
+import { currentHost, startedOn, type Running } from './currentHost.ts';
 
 /** An address by which people reach a service that runs. */
 export interface ServiceEndpoint {
@@ -29,9 +29,14 @@ export function serviceEndpoints(context: Running & { readonly index: DesignInde
       key: `${service.id} ${address.id}`,
       service,
       address,
-      closedWhile: whyClosed(address.networkId, serverId, { index, simulation }),
+      closedWhile: whyClosed(address.networkId, hostOfAddress(address, context) ?? serverId, { index, simulation }),
     }));
   });
+}
+
+/** The address of a cloned service is on only one of its servers. */
+function hostOfAddress(address: Address | FloatingAddress, running: Running): string | undefined {
+  return 'serverId' in address ? undefined : startedOn(address.id, running)?.[0];
 }
 
 /** Those in networks for clients. Where there is none, a single address is meant for everybody; of several nobody knows. */

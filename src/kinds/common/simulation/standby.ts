@@ -3,7 +3,7 @@ import type { ViewContext } from '../../contract/kind.ts';
 import { dataMountOf } from '../model/dataMount.ts';
 import { Service, type Mount } from '../model/elements/index.ts';
 import { rawStorageOf } from '../model/rawVolumes.ts';
-import { currentHost, type Running } from './currentHost.ts';
+import { activeHosts, currentHost, type Running } from './currentHost.ts';
 
 /** True if a mount or service that is on the server finds its data there: a service also needs the mount to be there. */
 export function hasStorage(
@@ -15,8 +15,7 @@ export function hasStorage(
   if (rawIds.some((id) => context.offerOf(id, serverId).access === 'none')) return false;
   const mount = isA(Service, element) ? dataMountOf(element, serverId, context.index) : element;
   if (!mount) return true;
-  const { serverId: mountedOn, runs } = currentHost(mount, context);
-  return runs && mountedOn === serverId && context.offerOf(mount.sourceId, serverId).access !== 'none';
+  return activeHosts(mount, context).includes(serverId) && context.offerOf(mount.sourceId, serverId).access !== 'none';
 }
 
 /**

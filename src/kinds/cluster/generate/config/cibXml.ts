@@ -137,10 +137,14 @@ function bareConstraint(constraint: OwnedConstraint): XmlNode {
     }
     case 'no-promotion':
       return banNode(constraint.id, constraint.host);
+    case 'attribute':
+      return attributeNode(constraint.id, constraint.attribute);
     case 'colocation': {
-      const { id, withId, promoted } = constraint;
-      const roles: Record<string, string> = promoted ? { 'rsc-role': 'Started', 'with-rsc-role': 'Promoted' } : {};
-      const own = { id: `colocation-${id}-${withId}-INFINITY`, rsc: id, 'with-rsc': withId, score: 'INFINITY' };
+      const { id, withId, score, promoted } = constraint;
+      const [role, withRole] =
+        promoted === 'primary' ? (['Started', 'Promoted'] as const) : (['Promoted', 'Started'] as const);
+      const roles: Record<string, string> = promoted ? { 'rsc-role': role, 'with-rsc-role': withRole } : {};
+      const own = { id: `colocation-${id}-${withId}-${score}`, rsc: id, 'with-rsc': withId, score };
       return node('rsc_colocation', { ...own, ...roles });
     }
     case 'order': {
@@ -154,6 +158,15 @@ function bareConstraint(constraint: OwnedConstraint): XmlNode {
       });
     }
   }
+}
+
+function attributeNode(id: string, attribute: string): XmlNode {
+  const base = `location-${id}-needs-${attribute}`;
+  const rule = node('rule', { id: `${base}-rule`, 'boolean-op': 'or', score: '-INFINITY' }, [
+    node('expression', { id: `${base}-missing`, attribute, operation: 'not_defined' }),
+    node('expression', { id: `${base}-down`, attribute, operation: 'lt', value: '1' }),
+  ]);
+  return node('rsc_location', { id: base, rsc: id }, [rule]);
 }
 
 function banNode(id: string, host: string): XmlNode {

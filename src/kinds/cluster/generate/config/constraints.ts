@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import type { SimulationState } from '../../../../core/model/simulationState.ts';
-import { preferenceFor, type Unit } from '../../model/units.ts';
+import { locationScore, type Unit } from '../../model/units.ts';
 import type { ClusterPlan } from './planCluster.ts';
 
 /** A Pacemaker placement or ordering constraint, printed as CIB XML and as commands. */
@@ -9,7 +9,16 @@ export type Constraint =
   /** A score of `-INFINITY` bans the server. */
   | { readonly type: 'location'; readonly id: string; readonly host: string; readonly score: string }
   | { readonly type: 'no-promotion'; readonly id: string; readonly host: string }
-  | { readonly type: 'colocation'; readonly id: string; readonly withId: string; readonly promoted: boolean }
+  /** Bans the servers on which a node attribute is missing or below 1. */
+  | { readonly type: 'attribute'; readonly id: string; readonly attribute: string }
+  | {
+      readonly type: 'colocation';
+      readonly id: string;
+      readonly withId: string;
+      readonly score: 'INFINITY' | '-INFINITY';
+      /** The side whose promoted role is meant. */
+      readonly promoted?: 'dependent' | 'primary' | undefined;
+    }
   | { readonly type: 'order'; readonly firstId: string; readonly thenId: string; readonly promoted: boolean };
 
 /** A constraint and the elements that it comes from. */
@@ -44,20 +53,44 @@ function unitConstraints(
     if (!needed) return [];
     const promoted = need.action === 'promote';
     return [
-      { type: 'colocation', id, withId: constrainedId(needed), promoted },
+      {
+        type: 'colocation',
+        id,
+        withId: constrainedId(needed),
+        score: 'INFINITY',
+        promoted: promoted ? 'primary' : undefined,
+      },
       { type: 'order', firstId: constrainedId(needed), thenId: id, promoted },
     ];
   });
   const places = plan.members.flatMap(({ member, host }): Constraint[] => {
     const allowed = unit.serverIds.includes(member.serverId);
     if (!allowed) return [{ type: 'location', id, host, score: '-INFINITY' }];
-    const score = preferenceFor(unit, member.serverId);
+    const score = locationScore(unit, member.serverId);
     return score > 0 ? [{ type: 'location', id, host, score: String(score) }] : [];
   });
-  return [...needs, ...places, ...bans(unit, plan, index, simulation)].map((constraint) => ({
-    ...constraint,
-    elementIds,
-  }));
+  const attributes = [...new Set(unit.resources.flatMap(({ requiredAttribute }) => requiredAttribute ?? []))].map(
+    (attribute): Constraint => ({ type: 'attribute', id, attribute }),
+  );
+  return [...needs, ...relations(unit, plan), ...attributes, ...places, ...bans(unit, plan, index, simulation)].map(
+    (constraint) => ({
+      ...constraint,
+      elementIds,
+    }),
+  );
+}
+
+/** The user's constraints, except those that a need already implies. */
+function relations(unit: Unit, plan: ClusterPlan): readonly Constraint[] {
+  const id = constrainedId(unit);
+  return unit.relations.flatMap(({ type, unitId }): Constraint[] => {
+    const other = plan.units.find((candidate) => candidate.id === unitId);
+    if (!other || (type !== 'apart' && unit.needs.some((need) => need.unitId === unitId))) return [];
+    if (type === 'after') return [{ type: 'order', firstId: constrainedId(other), thenId: id, promoted: false }];
+    const score = type === 'with' ? 'INFINITY' : '-INFINITY';
+    const promoted = unit.type === 'promotable' ? 'dependent' : undefined;
+    return [{ type: 'colocation', id, withId: constrainedId(other), score, promoted }];
+  });
 }
 
 function bans(unit: Unit, plan: ClusterPlan, index: DesignIndex, simulation: SimulationState): readonly Constraint[] {

@@ -89,10 +89,16 @@ function constraintWords(constraint: OwnedConstraint): readonly string[] {
       const rule = ['rule', '$role=Promoted', '-INFINITY:', '#uname', 'eq', host];
       return ['location', `location-${id}-not-promoted-on-${host}`, id, ...rule];
     }
+    case 'attribute': {
+      const { id, attribute } = constraint;
+      const rule = ['rule', '-INFINITY:', 'not_defined', attribute, 'or', attribute, 'lt', '1'];
+      return ['location', `location-${id}-needs-${attribute}`, id, ...rule];
+    }
     case 'colocation': {
-      const { id, withId, promoted } = constraint;
-      const roles = promoted ? [`${id}:Started`, `${withId}:Promoted`] : [id, withId];
-      return ['colocation', `colocation-${id}-${withId}-INFINITY`, 'INFINITY:', ...roles];
+      const { id, withId, score, promoted } = constraint;
+      const [role, withRole] = promoted === 'primary' ? ['Started', 'Promoted'] : ['Promoted', 'Started'];
+      const roles = promoted ? [`${id}:${role}`, `${withId}:${withRole}`] : [id, withId];
+      return ['colocation', `colocation-${id}-${withId}-${score}`, `${score}:`, ...roles];
     }
     case 'order': {
       const { firstId, thenId, promoted } = constraint;

@@ -134,10 +134,17 @@ function constraintWords(constraint: OwnedConstraint, syntax: PcsSyntax): readon
         ...(syntax === '0.12' ? [rule.join(' ')] : rule),
       ];
     }
+    case 'attribute': {
+      const { id, attribute } = constraint;
+      const rule = ['not_defined', attribute, 'or', attribute, 'lt', '1'];
+      return ['location', id, 'rule', 'score=-INFINITY', ...(syntax === '0.12' ? [rule.join(' ')] : rule)];
+    }
     case 'colocation': {
       const { id, withId, promoted } = constraint;
-      const score = syntax === '0.12' ? 'score=INFINITY' : 'INFINITY';
-      return ['colocation', 'add', id, 'with', ...(promoted ? ['Promoted'] : []), withId, score];
+      // A bare negative score would be read as an option.
+      const score = syntax === '0.12' || constraint.score !== 'INFINITY' ? `score=${constraint.score}` : 'INFINITY';
+      const role = (side: typeof promoted): readonly string[] => (promoted === side ? ['Promoted'] : []);
+      return ['colocation', 'add', ...role('dependent'), id, 'with', ...role('primary'), withId, score];
     }
     case 'order': {
       const { firstId, thenId, promoted } = constraint;

@@ -12,6 +12,7 @@ import { cyrusSteps } from './cyrusSteps.ts';
 import { dataSteps } from './dataSteps.ts';
 import { diskSteps } from './diskSteps.ts';
 import { ldapSecrets, ldapSteps } from './ldapSteps.ts';
+import { linkSteps, monitorPackages } from './linkSteps.ts';
 import { listenerSteps } from './listenerSteps.ts';
 import { mountSteps } from './mountSteps.ts';
 import { nameSteps } from './nameSteps.ts';
@@ -57,13 +58,14 @@ export function deploy(context: ViewContext): DeploymentPart {
   const { index } = context;
   return {
     hostIds: index.all(Server).map(({ id }) => id),
-    packages: [...packages(index), ...selinuxPackages(context)],
+    packages: [...packages(index), ...selinuxPackages(context), ...monitorPackages(index)],
     ports: [...ports(index), ...migrationPorts(index)],
     secrets: ldapSecrets(index),
     steps: [
       ...moduleSteps(index),
       ...systemSteps(index),
       ...nameSteps(index),
+      ...linkSteps(index),
       ...diskSteps(context),
       ...mountSteps(context),
       ...dataSteps(context),

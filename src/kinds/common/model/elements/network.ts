@@ -55,11 +55,37 @@ export type Network = ElementOf<typeof Network>;
 
 export const Address = defineElement(
   'address',
-  { label: 'Address', summary: 'The address of a server in a network.', parents: ['serverId'] },
+  {
+    label: 'Address',
+    summary: 'The link of a server to a network, and its address there.',
+    parents: ['serverId'],
+    canFail: true,
+  },
   {
     serverId: field(ref('server', 'cascade'), { label: 'Server' }),
     networkId: field(ref('network', 'cascade'), { label: 'Network' }),
     ip: field(z.string().max(60), { label: 'IP address', format: addressFormat, own: 'design' }),
+    interfaceName: field(z.string().max(60).optional(), {
+      label: 'Interface',
+      help: 'The interface that has the address, such as eno1, bond0 or bond0.20. The preflight checks it.',
+      source: 'ip-link(8)',
+    }),
+    linkType: field(z.enum(['single', 'bond']).optional(), {
+      label: 'Link type',
+      options: { single: 'Single port', bond: 'Bond' },
+      unset: 'Single port (default)',
+    }),
+    vlanId: field(z.int().min(1).max(4094).optional(), { label: 'VLAN ID' }),
+    sharesLinkWithId: field(ref('address', 'clear').optional(), {
+      label: 'Same physical link as',
+      help: 'Another address of this server on the same port or bond, as with VLANs. They fail together.',
+      advanced: true,
+    }),
+    domainIds: field(domainRefs(), {
+      label: 'Depends on',
+      help: 'The switches of this link. A bond works while one of them does.',
+      advanced: true,
+    }),
   },
 );
 export type Address = ElementOf<typeof Address>;

@@ -86,6 +86,35 @@ export const Service = defineElement(
       source: 'ocf_heartbeat_VirtualDomain(7)',
       when: { field: 'role', is: ['guest'] },
     }),
+    runsOn: field(z.enum(['one', 'all']).optional(), {
+      label: 'Runs on',
+      help: 'On all servers, it is a Pacemaker clone on its server and its standby servers.',
+      options: { one: 'One server at a time', all: 'All of its servers' },
+      unset: 'One server at a time (default)',
+      advanced: true,
+    }),
+    // A higher score would outweigh the promotion scores of DRBD.
+    preference: field(z.int().min(1).max(5000).optional(), {
+      label: 'Preference for its server',
+      help: 'The location score. If it exceeds the total stickiness of the group, the service fails back. Default: 100.',
+      when: { field: 'runsOn', isNot: ['all'] },
+      advanced: true,
+    }),
+    runsWithIds: field(serviceRefs(), {
+      label: 'Run together with',
+      help: 'It runs only on a server where these services run.',
+      advanced: true,
+    }),
+    apartFromIds: field(serviceRefs(), {
+      label: 'Keep apart from',
+      help: 'It never shares a server with these services, and stops if no other server is left.',
+      advanced: true,
+    }),
+    startAfterIds: field(serviceRefs(), {
+      label: 'Start after',
+      help: 'It runs only while these services run, on any server.',
+      advanced: true,
+    }),
     directories: field(z.array(hostPath()).max(20).optional(), {
       label: 'Directories to move',
       format: pathFormat,
@@ -153,6 +182,10 @@ export const Service = defineElement(
   },
 );
 export type Service = ElementOf<typeof Service>;
+
+function serviceRefs(): z.ZodOptional<z.ZodArray<z.ZodString>> {
+  return z.array(ref('service', 'drop')).optional();
+}
 
 function roleLabel(role: Role): string {
   const { name, software } = presetOf({ role });

@@ -1,0 +1,44 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import { Address } from './elements/index.ts';
+import type { FloatingAddress } from './floatingAddresses.ts';
+import { groupOf } from './serviceGroups.ts';
+
+/** A name that the kernel accepts (at most 15 characters) and that needs no quoting. */
+export function isInterfaceName(text: string): boolean {
+  return /^\w[\w.-]{0,14}$/.test(text);
+}
+
+/** The interface, bond and VLAN of a link, as short labels for a diagram. */
+export function linkLabels({ interfaceName, linkType, vlanId }: Address): readonly string[] {
+  return [
+    ...(interfaceName ? [interfaceName] : []),
+    ...(linkType === 'bond' && !interfaceName?.startsWith('bond') ? ['bond'] : []),
+    ...(vlanId === undefined ? [] : [`VLAN ${vlanId}`]),
+  ];
+}
+
+/** The other addresses of the server that are directly declared to use the same port or bond. */
+export function sharersOfLink(address: Address, index: DesignIndex): readonly Address[] {
+  return index
+    .by(Address, 'serverId', address.serverId)
+    .filter(({ id, sharesLinkWithId }) => id === address.sharesLinkWithId || sharesLinkWithId === address.id);
+}
+
+/** The servers that can have a virtual IP address. */
+export function serversOfAddress({ followsId }: FloatingAddress, index: DesignIndex): readonly ElementId[] {
+  return (followsId === undefined ? undefined : groupOf(followsId, index))?.serverIds ?? [];
+}
+
+/** For each server that can have a virtual IP address, its link to that network, if it has one. */
+export function linksUnder(address: FloatingAddress, index: DesignIndex): readonly (Address | undefined)[] {
+  return serversOfAddress(address, index).map((serverId) =>
+    index.by(Address, 'serverId', serverId).find(({ networkId }) => networkId === address.networkId),
+  );
+}
+
+/** The interface that ethmonitor can watch. It is one clone, so the name must be the same on all servers. */
+export function commonInterface(address: FloatingAddress, index: DesignIndex): string | undefined {
+  const [name, ...others] = new Set(linksUnder(address, index).map((link) => link?.interfaceName));
+  return others.length === 0 && name !== undefined && isInterfaceName(name) ? name : undefined;
+}

@@ -1,0 +1,31 @@
+import { patchElement } from '../../../../core/edits/edit.ts';
+import { defineRule } from '../../../../core/rules/rule.ts';
+import { dataMountOf, isFloating } from '../../model/dataMount.ts';
+import { Service } from '../../model/elements/index.ts';
+import { presetOf } from '../../model/servicePresets.ts';
+
+export const rule = defineRule({
+  id: 'common/clone-shares-data',
+  title: 'Several instances of a service write the same data',
+  severity: 'error',
+  remedy: 'Run the service on one server at a time.',
+  sources: [{ title: 'Pacemaker Explained, clones' }],
+  appliesTo: [Service],
+  check(service, { index }) {
+    if (service.runsOn !== 'all' || service.standbyIds.length === 0) return [];
+    const mount = dataMountOf(service, service.serverId, index);
+    const { data, software } = presetOf(service);
+    const isExclusive = mount !== undefined && !isFloating(mount) && data !== 'static' && data !== 'optional';
+    if (!isExclusive && service.role !== 'guest') return [];
+    return [
+      {
+        message: `${service.name} runs on all of its servers with the same data, but ${software} needs exclusive access to it.`,
+        related: mount ? [mount.id] : [],
+        fix: {
+          label: `Run ${service.name} on one server at a time`,
+          edit: (design) => patchElement(design, service.id, { runsOn: undefined }),
+        },
+      },
+    ];
+  },
+});

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import { change } from '../rules/designs.ts';
+import { startHand } from '../support/editor.ts';
 import { crosswiseNfs } from '../support/nfsDesigns.ts';
 import { blockingFindings, bundleText } from './inspect.ts';
 
@@ -41,4 +42,11 @@ test.each([
 test('an fsid must be unique across both servers', () => {
   const findings = blockingFindings(change(crosswiseNfs, { 'export-home': { fsid: 1 } })());
   expect(findings.map(({ ruleId }) => ruleId)).toEqual(['nas/fsid-duplicate', 'nas/fsid-duplicate']);
+});
+
+test('the second NFS server can be dropped onto its mount', () => {
+  const hand = startHand(change(crosswiseNfs, { 'nfs-server-2': null, 'mount-web1-srv-users': null })());
+  hand.drop('nfs-server', '/srv/home');
+  expect(hand.all('nfs-server')).toHaveLength(2);
+  expect(hand.errors().filter((error) => error.startsWith('nas/nfs-servers-together'))).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { buildEdit, type EditBuilder } from '../../../core/edits/editBuilder.ts'
 import { unusedName } from '../../../core/edits/unused.ts';
 import { allow, firstAllowed, refuse, type Verdict } from '../../../core/edits/verdict.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { isFloating, Mount, Server, spareHostName, groupOf } from '../../common/index.ts';
+import { isFloating, Mount, Server, spareHostName, groupOf, candidateServersOf } from '../../common/index.ts';
 import { NfsServer, type Export } from '../model/elements.ts';
 import { rootOf } from '../model/exportRoot.ts';
 import { ownServersOn } from '../model/ownServersOn.ts';
@@ -45,10 +45,16 @@ function whyNotServed(mount: Mount, index: DesignIndex): string | undefined {
 }
 
 function addNfsServer(sketch: EditBuilder, mount: Mount): NfsServer {
+  // A daemon that is shared has one set of settings.
+  const [{ leaseSeconds, graceSeconds, idDomain } = {}] = candidateServersOf(mount).flatMap((id) =>
+    ownServersOn(id, sketch.index),
+  );
+  const shared = Object.entries({ leaseSeconds, graceSeconds, idDomain }).filter(([, value]) => value !== undefined);
   return sketch.add(NfsServer, unusedName(sketch.index.all(NfsServer), 'NFS'), {
     mountId: mount.id,
     hostName: spareHostName(sketch.index, ['nfs1', 'nfs2', 'nfs3'], 'nfs'),
     implementation: 'kernel',
+    ...Object.fromEntries(shared),
   });
 }
 

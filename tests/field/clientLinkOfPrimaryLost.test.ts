@@ -21,3 +21,8 @@ test('with a monitor, the service moves without fencing', () => {
   expect(report).not.toContain('Clients cannot reach');
   expect(fenced).toEqual([]);
 });
+
+test('a failed start of a monitored address expires, so that the node can take it over again', () => {
+  const address = engine.analyze(pingDesign()).managed.find(({ agent }) => agent.type === 'IPaddr2');
+  expect(address).toMatchObject({ requiredAttribute: 'p_ping_client', failureTimeout: 300 });
+});

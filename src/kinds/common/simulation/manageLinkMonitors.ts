@@ -25,11 +25,13 @@ export function manageLinkMonitors(index: DesignIndex): readonly ManagedResource
 export function needLink(
   { id, networkId, monitor }: FloatingAddress,
   index: DesignIndex,
-): Pick<ManagedResource, 'requiredAttribute' | 'eligible'> {
+): Pick<ManagedResource, 'requiredAttribute' | 'eligible' | 'failureTimeout'> {
   const found = monitor && monitorsOf(index).find(({ addressIds }) => addressIds.includes(id));
   if (!found) return {};
   return {
     requiredAttribute: found.resource.id,
+    // IPaddr2 can fail to restart before the monitor reports the loss, which would ban the node until a manual cleanup.
+    failureTimeout: 300,
     eligible: (serverId, simulation) =>
       hasLink(serverId, networkId, index, simulation)
         ? { score: 0, why: '' }

@@ -76,6 +76,7 @@ import { rule as setOnOneServer } from './set-on-one-server/rule.ts';
 import { rule as setSharesAFailureDomain } from './set-shares-a-failure-domain/rule.ts';
 import { rule as shardingUnderMail } from './sharding-under-mail/rule.ts';
 import { rule as takenForGfs2 } from './taken-for-gfs2/rule.ts';
+import { rule as thinArbiterMarksBricks } from './thin-arbiter-marks-bricks/rule.ts';
 import { rule as thinArbiterUnusable } from './thin-arbiter-unusable/rule.ts';
 import { rule as thinPoolOvercommitted } from './thin-pool-overcommitted/rule.ts';
 import { rule as thinPoolUnwatched } from './thin-pool-unwatched/rule.ts';
@@ -168,6 +169,7 @@ export const rules: readonly Rule[] = [
   setSharesAFailureDomain,
   shardingUnderMail,
   takenForGfs2,
+  thinArbiterMarksBricks,
   thinArbiterUnusable,
   thinPoolOvercommitted,
   thinPoolUnwatched,

@@ -1,5 +1,5 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
-import { formatEach } from '../../../../core/rules/formatNames.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { FenceDevice } from '../../model/elements.ts';
 import { MAX_WATCHDOG_TIMEOUT } from '../../model/fenceDevice.ts';
 import { sbdTimings } from '../../model/sbdTimings.ts';
@@ -33,7 +33,7 @@ export const rule = definePacemakerRule({
     const wanted = stall + MARGIN;
     return [
       {
-        message: `The watchdog of ${device.name} expires after ${watchdog} seconds, but a path or controller failover can stall ${formatEach(index, slow)} for ${stall} seconds. Nodes can be reset during the failover.`,
+        message: `The watchdog of ${device.name} expires after ${watchdog} seconds, but a path or controller failover can stall ${formatNames(slow.map((id) => index.get(id)))} for ${stall} seconds. Nodes can be reset during the failover.`,
         related: slow,
         fix:
           wanted > MAX_WATCHDOG_TIMEOUT

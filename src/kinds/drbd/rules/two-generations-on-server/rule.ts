@@ -1,4 +1,4 @@
-import { formatName } from '../../../../core/rules/formatNames.ts';
+import { byName, formatNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Replica, Resource } from '../../model/elements.ts';
 import { switchToDrbd9 } from '../../model/switchToDrbd9.ts';
@@ -23,12 +23,15 @@ export const rule = defineRule({
         return newer?.generation === '9' ? [{ serverId, newer }] : [];
       }),
     );
-    const [clash] = clashes;
-    if (!clash) return [];
+    const [newer] = byName(clashes.map((clash) => clash.newer));
+    if (!newer) return [];
+    const [server] = byName(
+      clashes.flatMap((clash) => (clash.newer.name === newer.name && index.get(clash.serverId)) || []),
+    );
     return [
       {
-        message: `${resource.name} uses DRBD 8.4 and ${clash.newer.name} uses DRBD 9, but ${formatName(index, clash.serverId)} can load only one kernel module. The configuration for the other version is rejected.`,
-        related: [...new Set(clashes.flatMap(({ newer, serverId }) => [newer.id, serverId]))],
+        message: `${resource.name} uses DRBD 8.4 and ${newer.name} uses DRBD 9, but ${formatNames([server])} can load only one kernel module. The configuration for the other version is rejected.`,
+        related: [...new Set(clashes.flatMap((clash) => [clash.newer.id, clash.serverId]))],
         fix: switchToDrbd9(resource, index),
       },
     ];

@@ -33,7 +33,7 @@ export async function benchHeap(browser: Browser, url: string): Promise<Report> 
       targets: [{ what, value: many.withoutHistory / few.withoutHistory, bound: 'at most', limit: 1.2, unit: '×' }],
       blocks: [
         `The JavaScript heap of the page after garbage collection, at ${SERVERS} servers. The edits rename a server, add a disk ` +
-          'and delete it. To drop the undo history, all steps but the first are undone and one more edit is made.',
+          'and delete it. To drop the undo history, all steps but the first are undone and two more edits are made.',
         table([['edits', 'without undo history', 'with it'], row(FEW, few), row(MANY, many)]),
       ],
     };
@@ -52,6 +52,8 @@ async function heapAfter(page: Page, session: CDPSession, [from, to]: readonly [
   // One step further would close the design.
   while (/^Undo: (?!Open)/.test((await undo.getAttribute('aria-label')) ?? '')) await undo.dispatchEvent('click');
   await rename(page, 0, `after${to}`);
+  // That text box keeps the earlier history, so that Esc can restore it. Go on to another server.
+  await rename(page, 1, `last${to}`);
   return { withHistory, withoutHistory: await usedHeap(page, session) };
 }
 

@@ -9,8 +9,12 @@ export interface Evidence {
 /** Presses a key, and returns the milliseconds from the key event to the end of the frame that shows the evidence. */
 export async function timeKey(page: Page, key: string, evidence: Evidence): Promise<number> {
   await page.evaluate(watch, evidence);
-  await page.keyboard.press(key);
-  return page.evaluate(() => (globalThis as unknown as { shown: Promise<number> }).shown);
+  // The keys are released afterwards, because the browser handles input before the task that ends the measurement.
+  const keys = key.split('+');
+  for (const one of keys) await page.keyboard.down(one);
+  const time = await page.evaluate(() => (globalThis as unknown as { shown: Promise<number> }).shown);
+  for (const one of keys.reverse()) await page.keyboard.up(one);
+  return time;
 }
 
 /** Runs in the page. Waits until earlier work is done, and then observes. */
@@ -34,10 +38,8 @@ async function watch({ selector, change }: Evidence): Promise<void> {
       clearTimeout(timer);
       removeEventListener('keydown', onKey, { capture: true });
       requestAnimationFrame(() => {
-        // A message posted in an animation frame is handled after that frame's layout and paint.
-        const { port1, port2 } = new MessageChannel();
-        port1.onmessage = () => resolve(performance.now() - pressed);
-        port2.postMessage(undefined);
+        // This task runs after the frame's layout and paint, and before the work that the page has put off.
+        void scheduler.postTask(() => resolve(performance.now() - pressed), { priority: 'user-blocking' });
       });
     });
     observer.observe(document.body, { childList: true, subtree: true, attributes: true });

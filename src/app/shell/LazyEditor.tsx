@@ -1,6 +1,5 @@
 import { lazyWithPreload } from '../components/lazyWithPreload.tsx';
 import { Skeleton } from '../ui/Skeleton.tsx';
-import { preloadEditorParts } from './lazyEditorParts.tsx';
 
 /** Where a design is worked on: everything but the start page and the frame around it. */
 export const Editor = lazyWithPreload(
@@ -8,11 +7,9 @@ export const Editor = lazyWithPreload(
   <Skeleton label="Loading the editor" />,
 );
 
-/** Fetches what comes after the start page, so that it is there when it is wanted. */
+/** Fetches what the first diagram needs. The rest of the editor is loaded after that diagram. */
 export async function preloadEditor(): Promise<void> {
   await Promise.all([Editor.fetch(), prepareLayout()]);
-  // A part that cannot be fetched reports this in its own place.
-  preloadEditorParts().catch(() => undefined);
 }
 
 async function prepareLayout(): Promise<void> {

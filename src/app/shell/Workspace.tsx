@@ -90,7 +90,7 @@ export function OutlineArea({ className }: { readonly className: string }) {
 /** The canvas, which is loaded after the rest of the page. */
 export function CanvasArea() {
   return (
-    <section aria-label="Canvas" data-test={testIds.canvas} className="h-full">
+    <section aria-label="Canvas" data-test={testIds.canvas} className="h-full contain-strict">
       <Canvas />
     </section>
   );
@@ -100,7 +100,13 @@ export function CanvasArea() {
 export function DiagramArea() {
   const isHidden = useShell((state) => state.isDiagramHidden) && isWide();
   return (
-    <section aria-label="Diagram" hidden={isHidden} data-test={testIds.diagram} className="h-full bg-surface">
+    <section
+      aria-label="Diagram"
+      hidden={isHidden}
+      data-test={testIds.diagram}
+      data-pane="diagram"
+      className="h-full bg-surface"
+    >
       <DiagramPane theme={useTheme()} contrast={useContrast()} />
     </section>
   );

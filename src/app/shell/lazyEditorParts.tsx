@@ -21,8 +21,3 @@ export const Palette = lazyPart('Palette', <></>);
 export const Outline = lazyPart('Outline', <></>);
 export const DetailTabs = lazyPart('DetailTabs', <></>);
 export const EditorTools = lazyPart('EditorTools', null);
-
-/** Fetches all parts. If the user stays on the start page, the editor then appears complete. */
-export async function preloadEditorParts(): Promise<void> {
-  await Promise.all([Canvas, Palette, Outline, DetailTabs, EditorTools].map((part) => part.fetch()));
-}

@@ -1,4 +1,4 @@
-/** Long enough for the layout worker to answer, so that deferred work does not delay the diagram either. */
+/** Long enough for the panes that follow the diagram, so that deferred work does not delay them either. */
 const DELAY_MS = 50;
 
 /** Calls `run` shortly after the frame that shows the current state. Returns a function that cancels the call. */

@@ -1,4 +1,4 @@
-/** A layout may fail or take long, and the user may stay on the start page. */
+/** A layout may fail or take long. */
 const MAX_WAIT_MS = 1_500;
 
 let release = (): void => {};

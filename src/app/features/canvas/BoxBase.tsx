@@ -1,17 +1,14 @@
 import { Handle, Position, useStore } from '@xyflow/react';
 import type { ReactNode } from 'react';
 import type { ElementId } from '../../../core/model/element.ts';
-import { engine } from '../../../engine/editorEngine.ts';
 import { findingLabels } from '../../state/elementState.ts';
 import { useElementUi } from '../../state/elementUi.ts';
 import { findingsByBox, useFindingCount } from '../../state/findings/findingCounts.ts';
-import { useEditor } from '../../state/store.ts';
 import { canvasTestId } from '../../ui/testIds.ts';
 import type { BoxContent } from './canvasNodes.ts';
 import { armLink } from './gestures/linking.ts';
 import { useGestureStyle, type GestureStyle } from './gestures/useGestureStyle.ts';
 import { hasCoarsePointer } from './hasCoarsePointer.ts';
-import { tabStopOf } from './tabStopOf.ts';
 
 /** What a finger is to meet, in pixels of the screen. */
 const FINGER = 44;
@@ -81,7 +78,6 @@ export function BoxBase({
   const look = useGestureStyle(id);
   // A button may hold no text box.
   const isRenamed = useElementUi(({ renaming }) => renaming?.elementId === id && renaming.place === 'canvas');
-  const isStop = useEditor(({ selection, history }) => tabStopOf(engine.canvas(history.present), selection) === id);
   const findings = useFindingCount(findingsByBox, id);
   const label = [data.label, ...findingLabels(findings?.count), ...(data.note === undefined ? [] : ['has a note'])];
   return (
@@ -90,7 +86,7 @@ export function BoxBase({
         {...(isRenamed ? { role: 'group' } : { role: 'button', 'aria-pressed': selected })}
         aria-disabled={look === 'dim' || undefined}
         aria-label={label.join(', ')}
-        tabIndex={isStop ? 0 : -1}
+        tabIndex={data.isTabStop ? 0 : -1}
         data-test={canvasTestId(id)}
         data-element={id}
         className={`group/box size-full ${className} ${boxStyle({ look, selected, dragging })}`}

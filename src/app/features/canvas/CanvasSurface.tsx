@@ -11,11 +11,12 @@ import {
   type ReactFlowProps,
 } from '@xyflow/react';
 import { CircleCheck, CircleSlash, MousePointerClick } from 'lucide-react';
-import { useRef } from 'react';
+import { memo, useRef } from 'react';
 import { useFocusedBox } from '../../commands/focusBox.ts';
 import { closeMenu, openMenu, startRenaming } from '../../state/elementUi.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { activeTool, useTool } from '../../state/tool.ts';
+import type { ShownState } from '../../state/useShownState.ts';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
 import { testIds } from '../../ui/testIds.ts';
 import { useLongPress } from '../../ui/useLongPress.ts';
@@ -85,11 +86,11 @@ const HANDLERS: Partial<ReactFlowProps<BoxNode, LinkEdgeType>> = {
 };
 
 /** React Flow as the layer of gestures and viewport; what is shown, and where, follows from the design. */
-export function CanvasSurface() {
+export const CanvasSurface = memo(function CanvasSurface(shown: ShownState) {
   const pane = useRef<HTMLDivElement>(null);
-  const { layout, nodes, edges, onNodesChange, onEdgesChange, snapBack } = useCanvasItems();
+  const { layout, nodes, edges, onNodesChange, onEdgesChange, snapBack } = useCanvasItems(shown);
   const gestures = useCanvasGestures(snapBack, pane);
-  const onInit = useCanvasView(layout);
+  const onInit = useCanvasView(layout, shown.selection[0]);
   const onSelectionStart = useMarqueeStart(pane);
   useCanvasPinch(pane, snapBack);
   useLongPress(pane, openHeld, closeMenu);
@@ -179,7 +180,7 @@ export function CanvasSurface() {
       <GestureHint />
     </div>
   );
-}
+});
 
 /** Whether a click or a frame adds to what is selected. */
 function doesAdd({ shiftKey, ctrlKey, metaKey }: Pick<React.MouseEvent, 'shiftKey' | 'ctrlKey' | 'metaKey'>): boolean {

@@ -2,13 +2,12 @@ import { BaseEdge, EdgeLabelRenderer, useInternalNode, type EdgeProps, type Inte
 import { ArrowLeftRight } from 'lucide-react';
 import { memo } from 'react';
 import { CANVAS_SIZES } from '../../../diagram/canvas/canvasSizes.ts';
-import { proxiesFor } from '../../state/boxOf.ts';
 import { openMenu } from '../../state/elementUi.ts';
 import { findingsByBox, useFindingCount } from '../../state/findings/findingCounts.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { canvasTestId } from '../../ui/testIds.ts';
 import { FindingsBadge } from '../findings/FindingsBadge.tsx';
-import type { BoxNode, LinkEdgeType } from './canvasNodes.ts';
+import type { BoxNode, LinkEdgeType, PillState } from './canvasNodes.ts';
 import { NoteMarker } from './NoteMarker.tsx';
 import { arrowHead, routeLink, type Rectangle } from './routeLink.ts';
 
@@ -45,7 +44,13 @@ export const LinkEdge = memo(function LinkEdge({
       {hasHeadAt.end && <path d={arrowHead(route.end)} className={`link-head ${look}`} />}
       {hasHeadAt.start && <path d={arrowHead(route.start)} className={`link-head ${look}`} />}
       {link.whole?.pill !== undefined && (
-        <Pill elementId={link.whole.elementId} text={link.whole.pill} at={route.label} note={data.pillNote} />
+        <Pill
+          elementId={link.whole.elementId}
+          text={link.whole.pill}
+          at={route.label}
+          note={data.pillNote}
+          state={data.pillState}
+        />
       )}
     </g>
   );
@@ -57,15 +62,17 @@ function Pill({
   text,
   at: [x, y],
   note,
+  state,
 }: {
   readonly elementId: string;
   readonly text: string;
   readonly at: readonly [number, number];
   readonly note: string | undefined;
+  readonly state: PillState | undefined;
 }) {
   const findings = useFindingCount(findingsByBox, elementId);
-  const isSelected = useEditor((state) => state.selection.includes(elementId));
-  const standsIn = useEditor(({ history, selection }) => proxiesFor(history.present, selection).has(elementId));
+  const isSelected = state === 'selected';
+  const standsIn = state === 'stands in';
   return (
     <EdgeLabelRenderer>
       <button

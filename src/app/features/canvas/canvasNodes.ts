@@ -26,7 +26,11 @@ export interface BoxContent extends Record<string, unknown> {
   readonly isEmpty: boolean;
   /** Runs on another server than where it is drawn, to which it belongs. */
   readonly isAway: boolean;
+  readonly isTabStop?: true;
 }
+
+/** The element of a pill is selected, or it represents a selected element that has no box. */
+export type PillState = 'selected' | 'stands in';
 
 export type BoxNode = Node<BoxContent, 'container' | 'leaf' | 'chip'>;
 export type LinkEdgeType = Edge<
@@ -36,6 +40,7 @@ export type LinkEdgeType = Edge<
     /** After a failover data flow the other way. */
     readonly isTurned: boolean;
     readonly pillNote: string | undefined;
+    readonly pillState?: PillState;
   } & Record<string, unknown>,
   'link'
 >;

@@ -8,7 +8,7 @@ import { engine } from '../../../engine/editorEngine.ts';
 import { proxiesFor } from '../../state/boxOf.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { useTool } from '../../state/tool.ts';
-import { useAnalysis } from '../../state/useAnalysis.ts';
+import type { ShownState } from '../../state/useShownState.ts';
 import type { BoxNode, LinkEdgeType } from './canvasNodes.ts';
 import { currentBox } from './currentLayout.ts';
 import { useGesture } from './gestures/gesture.ts';
@@ -16,6 +16,7 @@ import type { Point } from './gestures/hitBoxes.ts';
 import { cover, selectedByMarquee, useMarquee } from './gestures/marquee.ts';
 import { dragDistance } from './gestures/usePointer.ts';
 import { hasCoarsePointer } from './hasCoarsePointer.ts';
+import { tabStopOf } from './tabStopOf.ts';
 import { useVisibleItems } from './useVisibleItems.ts';
 
 /** Nodes and edges as React Flow wants them, and what to do with its changes. */
@@ -33,14 +34,13 @@ type Places = ReadonlyMap<ElementId, { readonly x: number; readonly y: number }>
 const NOWHERE: Places = new Map();
 
 /** Positions follow from the design; only while something is dragged do boxes stand elsewhere. */
-export function useCanvasItems(): CanvasItems {
+export function useCanvasItems({ analysis, selection: chosen }: ShownState): CanvasItems {
   const { screenToFlowPosition, getEdge } = useReactFlow<BoxNode, LinkEdgeType>();
-  const analysis = useAnalysis();
-  const chosen = useEditor((state) => state.selection);
   const marquee = useMarquee();
   const selection = selectedByMarquee(marquee) ?? chosen;
   const [moving, setMoving] = useState<Places>(NOWHERE);
-  const layout = layoutBlocks(engine.canvas(analysis.design));
+  const tree = engine.canvas(analysis.design);
+  const layout = layoutBlocks(tree);
   const { boxes, lines } = useVisibleItems(analysis, selection);
   const selected = useMemo(() => new Set(selection), [selection]);
   const standIns = proxiesFor(analysis.design, selection);
@@ -48,23 +48,20 @@ export function useCanvasItems(): CanvasItems {
   // What is being dragged may leave the selection meanwhile.
   const isDragging = useGesture(({ gesture }) => gesture !== undefined);
   const movesView = useTool() === 'select' && hasCoarsePointer() && !isDragging;
+  const tabStopId = tabStopOf(tree, selection);
   const nodes = useMemo(
     () =>
-      boxes.map((node) => {
+      boxes.map((box) => {
+        const node = box.id === tabStopId ? asTabStop(box) : box;
         if (selected.has(node.id)) return asSelected(node);
         const other = movesView ? asFixed(node) : node;
         return standIns.has(node.id) ? { ...other, className: 'stands-for-selected' } : other;
       }),
-    [boxes, selected, standIns, movesView],
+    [boxes, selected, standIns, movesView, tabStopId],
   );
   const edges = useMemo(
-    () =>
-      lines.map((edge) => {
-        const { elementId, whole } = edge.data?.link ?? {};
-        const isSelected = [elementId, whole?.elementId].some((id) => id !== undefined && selected.has(id));
-        return isSelected ? { ...edge, selected: true } : edge;
-      }),
-    [lines, selected],
+    () => lines.map((edge) => withSelection(edge, selected, standIns)),
+    [lines, selected, standIns],
   );
   const isCopy = useGesture(({ gesture }) => gesture?.over?.isCopy === true);
   // The same functions while something is dragged: React Flow tells each box of a new one.
@@ -108,6 +105,21 @@ function selectionOfLines(
     return change.type === 'select' && id !== undefined ? [{ id, selected: change.selected }] : [];
   });
 }
+
+function withSelection(
+  edge: LinkEdgeType,
+  selected: ReadonlySet<ElementId>,
+  standIns: ReadonlySet<ElementId>,
+): LinkEdgeType {
+  const { data } = edge;
+  if (!data) return edge;
+  const pillId = data.link.whole?.elementId ?? '';
+  if (selected.has(pillId)) return { ...edge, selected: true, data: { ...data, pillState: 'selected' } };
+  const line = selected.has(data.link.elementId) ? { ...edge, selected: true } : edge;
+  return standIns.has(pillId) ? { ...line, data: { ...data, pillState: 'stands in' } } : line;
+}
+
+const asTabStop = memoize((node: BoxNode): BoxNode => ({ ...node, data: { ...node.data, isTabStop: true } }));
 
 const asFixed = memoize((node: BoxNode): BoxNode => ({ ...node, draggable: false }));
 

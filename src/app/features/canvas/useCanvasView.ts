@@ -26,12 +26,11 @@ interface Shown {
  * it; afterwards zoom and place stay, unless everything was in sight and has grown out of it. What is selected elsewhere
  * is brought into sight. Gives the function to call when React Flow is ready.
  */
-export function useCanvasView(layout: BlockLayout): () => void {
+export function useCanvasView(layout: BlockLayout, selectedId: ElementId | undefined): () => void {
   const { setViewport } = useReactFlow();
   const fit = useFit();
   const store = useStoreApi();
   const known = useRef<Shown>({ designId: undefined, bounds: undefined, positions: undefined });
-  const selectedId = useEditor((state) => state.selection[0]);
 
   useEffect(() => {
     const view = readView(store.getState());

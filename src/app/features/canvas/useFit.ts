@@ -4,7 +4,7 @@ import { textScale } from '../../ui/textScale.ts';
 import { currentBox, currentLayout } from './currentLayout.ts';
 import { hasCoarsePointer } from './hasCoarsePointer.ts';
 import type { Rectangle } from './routeLink.ts';
-import { boundsAround, boundsOf } from './viewBounds.ts';
+import { boundsAround, boundsOf, offsetToReveal } from './viewBounds.ts';
 import { MIN_ZOOM } from './zoomLimits.ts';
 
 /** What the tools at the foot of the canvas cover of it, in pixels; their buttons are larger for fingers. */
@@ -43,7 +43,13 @@ export function useFit(): (ids?: readonly string[]) => void {
       const chosen = boundsAround(ids.flatMap((id) => currentBox(id) ?? []));
       const bounds = chosen ?? boundsOf(currentLayout());
       if (!bounds) return;
-      void setViewport(viewportFor(bounds, store.getState())).then(() => {
+      const { width, height } = store.getState();
+      const centered = viewportFor(bounds, { width, height });
+      const first = chosen ? undefined : currentLayout().blocks[0]?.frame;
+      // The middle of a design that is too large for the lowest zoom may be empty, so show its beginning.
+      const offset =
+        first && centered.zoom === MIN_ZOOM ? offsetToReveal(first, { ...centered, width, height }) : { x: 0, y: 0 };
+      void setViewport({ ...centered, x: centered.x + offset.x, y: centered.y + offset.y }).then(() => {
         if (!chosen) fitted = store.getState().transform;
       });
     },

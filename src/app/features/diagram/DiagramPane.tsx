@@ -1,10 +1,20 @@
 import { ScrollText, Shapes as ShapesIcon } from 'lucide-react';
-import { useCallback, useEffect, useMemo, useRef, type MouseEvent, type RefObject } from 'react';
+import {
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type MouseEvent,
+  type RefObject,
+} from 'react';
 import type { ElementId } from '../../../core/model/element.ts';
 import { drawSample, SAMPLE } from '../../../diagram/legend/drawSample.ts';
 import { paletteOf, type DiagramAppearance, type DrawingTheme } from '../../../diagram/model/theme.ts';
 import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
 import { showFindingsOf } from '../../commands/showFindingsOf.ts';
+import { reportDiagramBusy } from '../../state/afterDiagram.ts';
 import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { openMenu, useElementUi } from '../../state/elementUi.ts';
 import { reportFirstDiagram } from '../../state/firstDiagram.ts';
@@ -31,6 +41,7 @@ import { useViewport, type ViewportControls } from './useViewport.ts';
 
 /** Room for the frame of a sample, which is drawn on its border. */
 const EDGE = 2;
+const DIM_AFTER_MS = 200;
 
 /** What the colours, lines and marks mean that are in the figure now, and the way to the figure in words. */
 function DiagramLegend({
@@ -83,6 +94,11 @@ export function DiagramPane({
   useFocusInDiagram(pane, drawing);
   const onSelect = useCallback((id: ElementId, isAdding: boolean) => select(nextSelection(id, isAdding)), []);
   useEffect(() => drawing && reportFirstDiagram(), [drawing]);
+  const isBusy = isStale && problem === undefined;
+  useLayoutEffect(() => {
+    reportDiagramBusy(isBusy);
+    return () => reportDiagramBusy(false);
+  }, [isBusy]);
   useLongPress(pane, isFixed ? ignore : openLongPressMenu);
   const onClick = ({ target, detail, shiftKey, ctrlKey, metaKey }: MouseEvent): void => {
     // Ignore buttons activated by keyboard, and the end of the long press that opened the menu.
@@ -96,7 +112,7 @@ export function DiagramPane({
   const isFull = useFullScreen();
   const isEmpty = drawing !== undefined && drawing.tiles.length === 0 && !isStale;
   return (
-    <div className="flex h-full min-h-0 flex-col" aria-busy={isStale && problem === undefined}>
+    <div className="flex h-full min-h-0 flex-col" aria-busy={isBusy}>
       <DiagramTools style={style} scale={controls.viewport.scale} zoomBy={controls.zoomBy} fit={controls.fit} />
       <div
         ref={pane}
@@ -106,16 +122,15 @@ export function DiagramPane({
         onContextMenu={isFixed ? undefined : openDiagramMenu}
       >
         {drawing && !isEmpty ? (
-          <div className={`h-full transition-opacity delay-150 ${isStale ? 'opacity-50' : ''}`}>
-            <DiagramView
-              drawing={drawing}
-              controls={controls}
-              selection={selection}
-              onSelect={onSelect}
-              hasBadges={style === 'workbench'}
-            />
-          </div>
+          <DiagramView
+            drawing={drawing}
+            controls={controls}
+            selection={selection}
+            onSelect={onSelect}
+            hasBadges={style === 'workbench'}
+          />
         ) : null}
+        {drawing && isStale && <StaleOverlay />}
         {!drawing && problem === undefined ? <Skeleton label="Laying out the diagram" /> : null}
         {isEmpty ? (
           <div className="grid h-full place-items-center">
@@ -135,6 +150,16 @@ export function DiagramPane({
       {hasLegend && !isEmpty && <DiagramLegend drawing={drawing} look={{ style, theme, contrast }} />}
     </div>
   );
+}
+
+/** Dims an outdated diagram after a delay. Changing the diagram's own opacity would lay out and paint all of it again. */
+function StaleOverlay() {
+  const [isShown, setShown] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setShown(true), DIM_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  return isShown ? <div className="pointer-events-none absolute inset-0 bg-surface/50" /> : null;
 }
 
 const ignore = (): void => {};

@@ -78,8 +78,10 @@ export function DiagramView({
     <svg
       role="group"
       aria-label={`Diagram of ${drawing.title}`}
-      className="block h-full w-full select-none"
+      // Out of the flow: each time a flex container measures an SVG element, the browser lays out all its text again.
+      className="absolute inset-0 size-full select-none contain-strict"
       fontFamily={FONT_FAMILY}
+      textRendering="geometricPrecision"
     >
       <g
         ref={parts}

@@ -1,6 +1,5 @@
-import { useLayoutEffect, useRef } from 'react';
-import { useEditor } from '../../state/store.ts';
-import { useAnalysis } from '../../state/useAnalysis.ts';
+import { memo, useLayoutEffect, useRef } from 'react';
+import { useShownState, type ShownState } from '../../state/useShownState.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { DesignSettings } from './DesignSettings.tsx';
 import { ElementPage } from './ElementPage.tsx';
@@ -8,8 +7,10 @@ import { MultiSelection } from './MultiSelection.tsx';
 
 /** Shows what is selected: the design itself, one element, or several. */
 export function Inspector() {
-  const analysis = useAnalysis();
-  const selection = useEditor((state) => state.selection);
+  return <InspectorPage {...useShownState('diagram')} />;
+}
+
+const InspectorPage = memo(function InspectorPage({ analysis, selection }: ShownState) {
   const elements = selection.flatMap((id) => analysis.index.get(id) ?? []);
   const [only] = elements;
   const page = useRef<HTMLDivElement>(null);
@@ -24,4 +25,4 @@ export function Inspector() {
       {elements.length > 1 && <MultiSelection elements={elements} index={analysis.index} />}
     </div>
   );
-}
+});

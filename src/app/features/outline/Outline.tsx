@@ -1,5 +1,5 @@
 import { ListTree } from 'lucide-react';
-import { useCallback, useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
+import { memo, useCallback, useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import type { ElementId } from '../../../core/model/element.ts';
 import { engine } from '../../../engine/editorEngine.ts';
 import { rowElement } from '../../commands/focusRow.ts';
@@ -8,7 +8,7 @@ import { stateOf } from '../../state/elementState.ts';
 import { openMenu } from '../../state/elementUi.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { activeTool } from '../../state/tool.ts';
-import { useAnalysis } from '../../state/useAnalysis.ts';
+import { useShownState, type ShownState } from '../../state/useShownState.ts';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
 import { outlineTestId } from '../../ui/testIds.ts';
 import { useLongPress } from '../../ui/useLongPress.ts';
@@ -40,8 +40,10 @@ const ROW_HEIGHT = 28;
 
 /** The design as a tree: a complete editor for the keyboard and for screen readers, and a table of contents for all. */
 export function Outline() {
-  const analysis = useAnalysis();
-  const selection = useEditor((state) => state.selection);
+  return <OutlineTree {...useShownState('diagram', 'details')} />;
+}
+
+const OutlineTree = memo(function OutlineTree({ analysis, selection }: ShownState) {
   const { isOpen, setOpen } = useOpenRows(analysis.index.elements.length);
   const [selectedId] = selection;
   const toReveal = selectedId === undefined ? [] : ancestorRowsOf(analysis.index, selectedId);
@@ -97,7 +99,7 @@ export function Outline() {
       )}
     </div>
   );
-}
+});
 
 function openMenuOf(event: MouseEvent, { element: { id } }: OutlineRow): void {
   event.preventDefault();

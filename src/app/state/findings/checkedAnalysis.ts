@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import type { Design } from '../../../core/model/design.ts';
 import type { Finding } from '../../../core/rules/rule.ts';
 import type { Analysis, Engine } from '../../../engine/createEngine.ts';
+import { afterDiagram } from '../afterDiagram.ts';
 import { afterEdit } from '../afterEdit.ts';
 import { afterFirstDiagram } from '../firstDiagram.ts';
 import { currentDesign, notify, useEditor } from '../store.ts';
@@ -63,7 +64,8 @@ function checkInBackground(): () => void {
     }
     check(engine);
   };
-  const cancelStart = afterEdit(() => void afterFirstDiagram().then(() => withRules(checkSlice)));
+  const start = (): void => void afterFirstDiagram().then(() => withRules(checkSlice));
+  let cancelStart = afterDiagram(() => (cancelStart = afterEdit(start)));
   return () => {
     isCanceled = true;
     cancelStart();

@@ -1,0 +1,38 @@
+import { create } from 'zustand';
+
+/** A layout may take long, and the rest of the page must not wait for all of it. */
+const MAX_WAIT_MS = 250;
+
+const useDiagramBusy = create<boolean>(() => false);
+
+/** Called by the diagram pane: it is busy while it shows an older state of the design. */
+export function reportDiagramBusy(isBusy: boolean): void {
+  useDiagramBusy.setState(isBusy, true);
+}
+
+/** Calls `run` after the frame in which the diagram shows the current state. Returns a function that cancels the call. */
+export function afterDiagram(run: () => void): () => void {
+  const runAfterPaint = (): void => {
+    const timer = setTimeout(run);
+    cancel = () => clearTimeout(timer);
+  };
+  const atNextFrame = (next: () => void): void => {
+    const frame = requestAnimationFrame(next);
+    cancel = () => cancelAnimationFrame(frame);
+  };
+  const waitWhileBusy = (): void => {
+    const proceed = (): void => {
+      cancel();
+      atNextFrame(runAfterPaint);
+    };
+    const timer = setTimeout(proceed, MAX_WAIT_MS);
+    const unsubscribe = useDiagramBusy.subscribe(proceed);
+    cancel = () => {
+      clearTimeout(timer);
+      unsubscribe();
+    };
+  };
+  let cancel: () => void;
+  atNextFrame(() => (useDiagramBusy.getState() ? waitWhileBusy() : runAfterPaint()));
+  return () => cancel();
+}

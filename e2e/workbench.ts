@@ -108,7 +108,7 @@ export class Workbench {
     return this.page.locator('body > [aria-hidden="true"][style*="translate"]');
   }
 
-  async openTab(name: 'Inspector' | 'Findings' | 'Simulation' | 'DOT' | 'Files'): Promise<void> {
+  async openTab(name: 'Inspector' | 'Findings' | 'Simulation' | 'Resilience' | 'DOT' | 'Files'): Promise<void> {
     await this.page.getByRole('tab', { name }).click();
   }
 

@@ -16,9 +16,9 @@ export const LAYERS = {
     ['api', 'app'],
     'cli',
   ],
-  'src/core': ['model', 'network', ['edits', 'storage'], 'resources', 'simulation', 'rules'],
+  'src/core': ['model', 'network', ['edits', 'storage'], 'resources', 'simulation', ['resilience', 'rules']],
   'src/kinds': ['contract', 'common', ['cluster', 'drbd', 'gluster', 'nas', 'san']],
-  'src/kinds/*': ['model', 'simulation', 'diagram', 'edits', 'generate', ['import', 'rules']],
+  'src/kinds/*': ['model', 'simulation', 'diagram', 'edits', 'generate', ['import', 'resilience', 'rules']],
   'src/app': ['ui', 'state', 'commands', 'components', 'features', 'shell', 'viewer'],
   lab: ['support', 'plan', 'hosts', 'devices', 'stages'],
 };
@@ -37,12 +37,14 @@ export const RESTRICTIONS = [
       (to === 'zod' && from === 'src/core/schema.ts'),
   },
   {
-    reason: 'a kind is imported through its index.ts, the index.ts of generate, import or rules, or model/version.ts',
+    reason:
+      'a kind is imported through its index.ts, the index.ts of generate, import, resilience or rules, or model/version.ts',
     from: /^src\//,
     to: /^src\/kinds\/(?!contract\/)\w+\/(?!index\.ts$)/,
     except: (from, to) =>
       from.split('/')[2] === to.split('/')[2] ||
-      (/^src\/kinds\/\w+\.ts$/.test(from) && /\/((generate|import|rules)\/index|model\/version)\.ts$/.test(to)),
+      (/^src\/kinds\/\w+\.ts$/.test(from) &&
+        /\/((generate|import|resilience|rules)\/index|model\/version)\.ts$/.test(to)),
   },
   {
     reason: 'the platform adapters do not depend on the UI',

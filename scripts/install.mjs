@@ -39,6 +39,7 @@ const JUDGES = {
   pgrep: 'procps',
   python3: 'python3',
   sbd: 'sbd',
+  scram: 'scram',
   shellcheck: 'shellcheck',
   'systemd-analyze': 'systemd',
   targetcli: 'targetcli-fb',

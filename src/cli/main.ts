@@ -2,6 +2,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { QuorateError } from '../api/errors.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT, Failure, printError, type Command } from './command.ts';
+import { analyze } from './commands/analyze.ts';
 import { bundle } from './commands/bundle.ts';
 import { check } from './commands/check.ts';
 import { simulate } from './commands/simulate.ts';
@@ -21,6 +22,7 @@ const commands: readonly Command[] = [
   newDesign,
   render,
   simulate,
+  analyze,
   check,
   rules,
   explain,

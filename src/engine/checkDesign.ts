@@ -1,7 +1,7 @@
 import { lazyObject } from '../core/lazy.ts';
 import type { ElementBase } from '../core/model/element.ts';
 import type { Finding, Rule, RuleContext } from '../core/rules/rule.ts';
-import { checkElement, completeFindings } from '../core/rules/runRules.ts';
+import { checkElement, completeFindings, withoutSuperseded } from '../core/rules/runRules.ts';
 import type { Analysis } from './analysis.ts';
 import type { GroupAnalysis } from './groupAnalysis.ts';
 
@@ -20,6 +20,7 @@ export function createChecker(rules: readonly Rule[]): Checker {
   const checkGroup = (group: GroupAnalysis): readonly Finding[] => {
     let findings = cache.get(group);
     if (!findings) {
+      for (const rule of rules) rule.prepare?.(group);
       const { elements, catalog } = group.index;
       const members = elements.filter(({ type }) => !catalog.get(type)?.isShared);
       cache.set(group, (findings = check(members, localRulesOf, contextOf(group))));
@@ -33,7 +34,7 @@ export function createChecker(rules: readonly Rule[]): Checker {
       ...check(healthy.groups[0].index.elements, localRulesOf, whole),
       ...check(healthy.index.elements, designRulesOf, whole),
     ];
-    return completeFindings(findings, healthy.index);
+    return completeFindings(withoutSuperseded(findings, rules), healthy.index);
   };
   return Object.assign(checkDesign, { checkGroup });
 }
@@ -47,6 +48,7 @@ export function contextOf(analysis: Analysis | GroupAnalysis): RuleContext {
     managed: () => analysis.managed,
     managers: () => analysis.managers,
     paths: () => analysis.paths,
+    groups: () => ('groups' in analysis ? analysis.groups : [analysis]),
     onCycle: () => analysis.offers.onCycle,
     offerOf: () => (elementId, serverId) => analysis.offers.offerOf(elementId, serverId),
   });

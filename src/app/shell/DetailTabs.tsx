@@ -5,12 +5,13 @@ import { IconButton } from '../ui/IconButton.tsx';
 import { useWide } from '../ui/useWide.ts';
 import { toggleDiagram } from './commands/diagramPanel.ts';
 import { Details, type DetailPanel } from './Details.tsx';
-import { DotPanel, FailurePanel, FilesPanel, FindingsPanel } from './lazyPanels.tsx';
+import { DotPanel, FailurePanel, FilesPanel, FindingsPanel, ResiliencePanel } from './lazyPanels.tsx';
 
 const PANELS: readonly DetailPanel[] = [
   { id: 'inspector', label: 'Inspector', panel: Inspector },
   { id: 'findings', label: 'Findings', panel: FindingsPanel },
   { id: 'failure', label: 'Simulation', panel: FailurePanel },
+  { id: 'resilience', label: 'Resilience', panel: ResiliencePanel },
   { id: 'dot', label: 'DOT', panel: DotPanel },
   { id: 'files', label: 'Files', panel: FilesPanel },
 ];

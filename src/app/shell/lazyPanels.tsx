@@ -11,6 +11,10 @@ export const FailurePanel = lazyWithPreload(
   () => import('../features/simulation/FailurePanel.tsx').then((module) => module.FailurePanel),
   WAITING,
 );
+export const ResiliencePanel = lazyWithPreload(
+  () => import('../features/resilience/ResiliencePanel.tsx').then((module) => module.ResiliencePanel),
+  WAITING,
+);
 export const DotPanel = lazyWithPreload(
   () => import('../features/export/DotPanel.tsx').then((module) => module.DotPanel),
   WAITING,

@@ -5,7 +5,7 @@ import type { Finding } from '../../core/rules/rule.ts';
 import type { ImportChoice } from '../../import/draft.ts';
 import type { FixPlan } from './findings/planFix.ts';
 
-export type DetailTab = 'inspector' | 'findings' | 'failure' | 'dot' | 'files';
+export type DetailTab = 'inspector' | 'findings' | 'failure' | 'resilience' | 'dot' | 'files';
 export type NarrowTab = 'build' | 'diagram' | 'details';
 
 /** The one dialog that may be open, with what it is about. */

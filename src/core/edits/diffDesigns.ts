@@ -1,3 +1,4 @@
+import { ASSUMPTION_KEYS } from '../model/assumptions.ts';
 import { memberLayoutOf, SEPARATION, TARGET_OS, type Design, type ViewSettings } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
@@ -173,6 +174,11 @@ function settingChanges(before: Design, after: Design): FieldChange[] {
     { label: 'Target OS', before: TARGET_OS[before.targetOs], after: TARGET_OS[after.targetOs] },
     { label: 'Profile', before: PROFILES[before.profile], after: PROFILES[after.profile] },
     { label: 'Failure domain level', before: SEPARATION[before.separation], after: SEPARATION[after.separation] },
+    ...ASSUMPTION_KEYS.map((key) => ({
+      label: `Assumption ${key}`,
+      before: before.assumptions?.[key]?.toString(),
+      after: after.assumptions?.[key]?.toString(),
+    })),
   ];
   return [...settings.filter((setting) => setting.before !== setting.after), ...viewChanges(before.view, after.view)];
 }

@@ -1,3 +1,4 @@
+import type { Assumptions } from './assumptions.ts';
 import type { ElementBase, ElementId } from './element.ts';
 import { MAX_NAME_LENGTH } from './nameLength.ts';
 
@@ -77,6 +78,8 @@ export interface Design {
   readonly profile: Profile;
   /** How far copies, votes and heads have to stand apart. */
   readonly separation: Separation;
+  /** The values that differ from the defaults of the resilience analysis. */
+  readonly assumptions?: Partial<Assumptions>;
   readonly view: ViewSettings;
   readonly elements: Readonly<Record<ElementId, ElementBase>>;
   /** By `<ruleId> <elementId>`. */

@@ -1,5 +1,6 @@
 import { fail, succeed, type Result } from '../result.ts';
 import { z } from '../schema.ts';
+import { ASSUMPTION_KEYS, maximumOf } from './assumptions.ts';
 import { MAX_COORDINATE, SEPARATION, TARGET_OS, type Design, type Separation, type TargetOs } from './design.ts';
 import { checkIntegrity, type LoadProblem } from './integrity.ts';
 import { findJsonError } from './jsonError.ts';
@@ -23,6 +24,11 @@ export const designEnvelope = z.strictObject({
   targetOs: z.enum(Object.keys(TARGET_OS) as [TargetOs, ...TargetOs[]]),
   profile: z.enum(['production', 'lab']),
   separation: z.enum(Object.keys(SEPARATION) as [Separation, ...Separation[]]).default('rack'),
+  assumptions: z
+    .strictObject(
+      Object.fromEntries(ASSUMPTION_KEYS.map((key) => [key, z.number().min(0).max(maximumOf(key)).exactOptional()])),
+    )
+    .exactOptional(),
   view: z.strictObject({
     hiddenLayers: z.array(z.string().max(80)).max(200),
     direction: z.enum(['LR', 'TB']),

@@ -16,6 +16,7 @@ export function printDesign(design: Design): string {
     targetOs,
     profile,
     separation,
+    ...(design.assumptions && { assumptions: sortKeys(design.assumptions) }),
     view: sortKeys(view),
     elements: {},
     waivers: sortKeys(waivers),

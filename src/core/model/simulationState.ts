@@ -47,6 +47,8 @@ export interface SimulationState {
   /** What each kind remembers, by kind id: replica states, blame of bricks, quorum. */
   readonly facts: Readonly<Record<string, unknown>>;
   readonly steps: readonly SimulationStep[];
+  /** Set if the cluster manager did not come to rest after an event. */
+  readonly isUnsettled?: true;
 }
 
 /** A world in which nothing has happened and nothing was started. */

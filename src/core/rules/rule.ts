@@ -2,7 +2,7 @@ import type { Edit } from '../edits/edit.ts';
 import type { Design } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../model/element.ts';
-import type { SimulationState } from '../model/simulationState.ts';
+import type { ScenarioEvent, SimulationState } from '../model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '../resources/managedResource.ts';
 import type { Cycles } from '../storage/findCycles.ts';
 import type { Offer, PathContext } from '../storage/offer.ts';
@@ -16,6 +16,11 @@ export interface Source {
   readonly url?: string;
 }
 
+/** One independent group, in which a rule can simulate failures. */
+export interface GroupState extends Pick<RuleContext, 'index' | 'simulation' | 'managed' | 'paths' | 'offerOf'> {
+  after(event: ScenarioEvent, at: number): GroupState;
+}
+
 /** What a rule may look at. Everything is the healthy world, unless it asks `simulation` for more. */
 export interface RuleContext {
   readonly design: Design;
@@ -26,6 +31,8 @@ export interface RuleContext {
   readonly paths: PathContext;
   /** Elements that stand on themselves. */
   readonly onCycle: Cycles;
+  /** The same array for the same design. Each group keeps its identity until an edit affects it. */
+  readonly groups: readonly GroupState[];
   offerOf(elementId: ElementId | undefined, serverId: ElementId): Offer;
 }
 
@@ -57,6 +64,10 @@ export interface Rule<T extends ElementBase = ElementBase> {
    * finding or its fix depends on unconnected elements, as a duplicate address does. Shared elements always get the whole design.
    */
   readonly scope?: 'design';
+  /** The rules that give a more specific cause. The finding is left out if one of them names its element. */
+  readonly yieldsTo?: readonly string[];
+  /** For a rule with `design` scope: caches its work on one group, so that the app can spread it over several tasks. */
+  prepare?(group: GroupState): void;
   check(element: T, context: RuleContext): readonly Violation[];
 }
 

@@ -28,12 +28,22 @@ export function completeFindings(findings: readonly Finding[], index: DesignInde
   return sortFindings([...applyWaivers(findings, index.design), ...unusedWaivers(findings, index)]);
 }
 
+/** Leaves out each finding whose element is named by a rule that its own rule yields to. */
+export function withoutSuperseded(findings: readonly Finding[], rules: readonly Rule[]): readonly Finding[] {
+  return rules.reduce((kept, { id, yieldsTo }) => {
+    if (!yieldsTo) return kept;
+    const specific = findings.filter(({ ruleId }) => yieldsTo.includes(ruleId));
+    const named = new Set(specific.flatMap(({ elementId, related }) => [elementId, ...related]));
+    return kept.filter(({ ruleId, elementId }) => ruleId !== id || !named.has(elementId));
+  }, findings);
+}
+
 /** Runs rules on all elements with one context, without caching. */
 export function runRules(rules: readonly Rule[], context: RuleContext): Finding[] {
   const findings = rules.flatMap((rule) =>
     elementsUnder(rule, context).flatMap((element) => checkElement(rule, element, context)),
   );
-  return completeFindings(findings, context.index);
+  return completeFindings(withoutSuperseded(findings, rules), context.index);
 }
 
 /** True if the finding stands: an error that nobody waived. Such findings block the bundle. */

@@ -70,12 +70,20 @@ function advance(
     // What the data layers found out while settling (an outdated rival) may change the manager's mind once more.
     const rests = round > 0 && samePlacements(simulation.placements, next.placements);
     simulation = ask(engine, 'settle', next, now);
-    if (rests) break;
+    if (rests) return ask(engine, 'conclude', simulation, now);
   }
-  return ask(engine, 'conclude', simulation, now);
+  const last = ask(engine, 'conclude', simulation, now);
+  return { ...last, isUnsettled: true, steps: [...last.steps, { ...UNSETTLED, event: at }] };
 }
 
 const MAX_MOVES = 8;
+
+const UNSETTLED: Omit<SimulationStep, 'event'> = {
+  elementIds: [],
+  text: 'The simulation did not converge.',
+  why: 'Resources kept moving, so the state shown is not final.',
+  mood: 'bad',
+};
 
 function samePlacements(a: SimulationState['placements'], b: SimulationState['placements']): boolean {
   if (a.size !== b.size) return false;

@@ -140,3 +140,4 @@ export { systemFamily, TARGET_SYSTEMS, type PcsSyntax, type SystemFamily } from 
 export { LVMLOCKD_ID } from './simulation/manageLvmLocks.ts';
 export { addressFormat, hostNameFormat, hostOrAddressFormat } from './model/addressFormats.ts';
 export { pathFormat } from './model/pathFormat.ts';
+export { isAvailable, runsInSeveralPartitions, subjectsOf, type ServiceSubject } from './simulation/availability.ts';

@@ -7,6 +7,7 @@ import { DiagramBadges } from './DiagramBadges.tsx';
 import { DrawnItem } from './DrawnItem.tsx';
 import { frameOf } from './frameOf.ts';
 import { isSmall, itemsInView, renderedArea } from './itemsInView.ts';
+import { SinglePointMarks } from './SinglePointMarks.tsx';
 import { stepThrough } from './stepThrough.ts';
 import { useLayoutTransition } from './useLayoutTransition.ts';
 import type { ViewportControls } from './useViewport.ts';
@@ -103,6 +104,7 @@ export function DiagramView({
             onSelect={onSelect}
           />
         ))}
+        <SinglePointMarks drawing={drawing} />
         {hasBadges && <DiagramBadges drawing={drawing} area={area} scale={viewport.scale} />}
       </g>
     </svg>

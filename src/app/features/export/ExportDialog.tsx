@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { ElementId } from '../../../core/model/element.ts';
 import { printAsciidoc, printMarkdownImage, printRest } from '../../../diagram/dot/printRest.ts';
 import type { DrawingStyle } from '../../../diagram/model/theme.ts';
@@ -11,6 +11,7 @@ import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx'
 import { notify } from '../../state/store.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
 import { svgOf } from '../diagram/svgOf.ts';
+import { knownReport, requestReport } from '../resilience/service/requestReport.ts';
 import { DesignRows } from './DesignRows.tsx';
 import { useDiagramOptions } from './diagramOptions.ts';
 import { ScopeChoice, useDiagramScope } from './diagramScope.tsx';
@@ -79,7 +80,7 @@ function Section({ title, children }: { readonly title: string; readonly childre
   );
 }
 
-/** The figure, what fails and all findings as one page for a browser without a network. */
+/** The design review as a standalone page. Closing the dialog cancels its analysis. */
 function PageRow({
   analysis,
   style,
@@ -89,6 +90,12 @@ function PageRow({
   readonly style: DrawingStyle;
   readonly only: readonly ElementId[] | undefined;
 }) {
+  const [progress, setProgress] = useState<number>();
+  const closing = useRef(new AbortController());
+  useEffect(() => {
+    const controller = (closing.current = new AbortController());
+    return () => controller.abort();
+  }, []);
   const save = async (): Promise<void> => {
     const diagram = only === undefined ? engine.draw(analysis) : engine.drawPart(analysis, only);
     // The page takes the layout that a picture has.
@@ -96,7 +103,16 @@ function PageRow({
     if (!diagram || !drawn.ok) return notify(drawn.ok ? 'There is no diagram.' : drawn.error, 'bad');
     const { pageOf } = await import('../print/pageOf.tsx');
     const shown = useImageContent.getState().hasBadges ? diagram : withoutFindings(diagram);
-    const page = pageOf({ analysis, diagram: shown, isPart: only !== undefined, style });
+    const { design } = analysis;
+    const order = knownReport(design)?.order === 3 ? 3 : 2;
+    const onProgress = (done: number): void => setProgress(done);
+    const analyzed =
+      only === undefined
+        ? await requestReport({ design, order }, { onProgress, signal: closing.current.signal })
+        : undefined;
+    setProgress(undefined);
+    if (analyzed?.ok === false) return notify(analyzed.error, 'bad');
+    const page = pageOf({ analysis, diagram: shown, isPart: only !== undefined, style, report: analyzed?.value });
     downloadFile(`${fileStem(analysis.design, only)}.html`, page, 'text/html');
   };
   return (
@@ -104,10 +120,11 @@ function PageRow({
       label="HTML page"
       hint={
         only === undefined
-          ? 'Diagram, scenario, and all findings and notes, including those of hidden layers, in a standalone page'
+          ? 'A design review: diagram, hosts, resilience, and all findings and notes, including those of hidden layers'
           : 'Diagram only'
       }
     >
+      {progress !== undefined && <progress aria-label="Analyzing" value={progress} className="w-20 accent-accent" />}
       <DownloadButton name="HTML page" onClick={() => void save()} />
     </Row>
   );

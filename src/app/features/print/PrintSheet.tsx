@@ -1,18 +1,28 @@
 import { createPortal } from 'react-dom';
 import { engine } from '../../../engine/engine.ts';
+import { analyzeResilience } from '../../../engine/resilience/analyzeResilience.ts';
 import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
+import { knownReport } from '../resilience/service/requestReport.ts';
 import { Sheet } from './Sheet.tsx';
 import './print.css';
+
+/** A design with more elements would block the page for several seconds. */
+const MAX_ANALYZED = 100;
 
 /** The design on paper, or as a PDF, with the figure in the hand in which it is drawn on the screen. */
 export function PrintSheet() {
   const analysis = useAnalysis();
   const { style } = useDiagramStyle();
+  const { design, index } = analysis;
+  // The browser does not wait for a worker before it prints.
+  const report =
+    knownReport(design) ??
+    (index.elements.length <= MAX_ANALYZED ? analyzeResilience(engine.analyze(design)) : undefined);
   return createPortal(
     <div data-test={testIds.printSheet} className="sheet print-sheet">
-      <Sheet analysis={analysis} diagram={engine.draw(analysis)} style={style} />
+      <Sheet analysis={analysis} diagram={engine.draw(analysis)} style={style} report={report} />
     </div>,
     document.body,
   );

@@ -1,5 +1,6 @@
 import { shownTitle, TARGET_OS } from '../../../core/model/design.ts';
 import { listNotes } from '../../../core/model/listNotes.ts';
+import type { ResilienceReport } from '../../../core/resilience/report.ts';
 import type { Finding } from '../../../core/rules/rule.ts';
 import { FONT_FAMILY } from '../../../diagram/drawing/drawing.ts';
 import { makeDrawing } from '../../../diagram/drawing/makeDrawing.ts';
@@ -9,10 +10,22 @@ import { legendOf } from '../../../diagram/legend/legendOf.ts';
 import type { Diagram } from '../../../diagram/model/diagram.ts';
 import type { DrawingStyle } from '../../../diagram/model/theme.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
+import { hostSections } from '../../../engine/hosts/hostSections.ts';
+import type { Section } from '../../../formats/document.ts';
+import { resilienceSections } from '../../../formats/resilience/reportSections.ts';
 import { layoutService } from '../../../platform/layout/layoutService.ts';
+import { DocumentSections } from '../../components/DocumentSections.tsx';
 import { SEVERITIES, SEVERITY } from '../../ui/severity.ts';
 import { Shapes } from '../diagram/Shapes.tsx';
 import { titleOfEvent } from '../simulation/titleOfEvent.ts';
+
+const NOT_ANALYZED: readonly Section[] = [
+  {
+    title: 'Resilience',
+    blocks: [{ type: 'paragraph', text: 'To include the analysis, open the Resilience tab and wait for its result.' }],
+  },
+];
 
 /** What a sheet is made of. It needs nothing else, so that it can also be drawn outside the page. */
 export interface SheetProps {
@@ -21,10 +34,11 @@ export interface SheetProps {
   readonly diagram: Diagram;
   readonly isPart?: boolean;
   readonly style: DrawingStyle;
+  readonly report: ResilienceReport | undefined;
 }
 
-/** A design to be read: its figure as vectors, what happens in the scenario being played, and all findings. */
-export function Sheet({ analysis, diagram, isPart = false, style }: SheetProps) {
+/** A design review: diagram, notes, the current scenario, hosts, findings, resilience and assumptions. */
+export function Sheet({ analysis, diagram, isPart = false, style, report }: SheetProps) {
   const { design, events, findings } = analysis;
   const size = Object.keys(design.elements).length;
   return (
@@ -38,7 +52,9 @@ export function Sheet({ analysis, diagram, isPart = false, style }: SheetProps) 
       <SheetDiagram diagram={diagram} style={style} />
       {!isPart && <SheetNotes analysis={analysis} />}
       {events.length > 0 && !isPart && <SheetScenario analysis={analysis} />}
+      {!isPart && <DocumentSections sections={hostSections(engine, design)} />}
       {!isPart && <SheetFindings findings={findings} />}
+      {!isPart && <DocumentSections sections={report ? resilienceSections(report) : NOT_ANALYZED} />}
     </>
   );
 }

@@ -16,6 +16,7 @@ const TABS: readonly (readonly [DetailTab, string])[] = [
   ['inspector', 'Inspector'],
   ['findings', 'Findings'],
   ['failure', 'Simulation'],
+  ['resilience', 'Resilience'],
   ['dot', 'DOT'],
   ['files', 'Files'],
 ];

@@ -3,7 +3,8 @@ import { allow, refuse, type Action, type Verdict } from '../../../core/edits/ve
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '../../../core/model/element.ts';
 import type { EditContext } from '../../contract/kind.ts';
-import { FailureDomain, Site } from '../model/elements/index.ts';
+import { FailureDomain, Network, Site } from '../model/elements/index.ts';
+import { switchesOf } from '../model/switchesOf.ts';
 
 type Sort = FailureDomain['sort'];
 
@@ -84,6 +85,7 @@ export function domainActions(element: ElementBase, context: EditContext, most: 
   const named = index.all(FailureDomain).filter(({ id }) => element.domainIds?.includes(id));
   const others = index.all(FailureDomain).filter((domain) => !named.includes(domain));
   return [
+    ...switchActions(element, index),
     ...others.slice(0, most).flatMap((domain): Action[] => {
       const verdict = addDomainDependency(element, domain, context);
       return verdict.ok ? [{ id: `hang-${domain.id}`, label: verdict.label, edit: verdict.edit }] : [];
@@ -97,6 +99,17 @@ export function domainActions(element: ElementBase, context: EditContext, most: 
       }),
     })),
   ];
+}
+
+/** Makes a network redundant. */
+function switchActions(network: ElementBase, index: DesignIndex): Action[] {
+  const missing = isA(Network, network) ? 2 - switchesOf(network, index).length : 0;
+  if (!isA(Network, network) || missing <= 0) return [];
+  const edit = buildEdit(index.catalog, (sketch) => {
+    const added = Array.from({ length: missing }, () => addDomain(sketch, 'switch').id);
+    sketch.patch(network, { domainIds: [...(network.domainIds ?? []), ...added] });
+  });
+  return [{ id: 'add-switches', label: missing === 1 ? 'Add a second switch' : 'Add two redundant switches', edit }];
 }
 
 function hang(sketch: EditBuilder, element: DomainDependent, domain: FailureDomain): void {

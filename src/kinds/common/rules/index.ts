@@ -47,6 +47,7 @@ import { rule as placeNotTold } from './place-not-told/rule.ts';
 import { rule as placementNotMet } from './placement-not-met/rule.ts';
 import { rule as quotasExceedStorage } from './quotas-exceed-storage/rule.ts';
 import { rule as rawVolumeInaccessible } from './raw-volume-inaccessible/rule.ts';
+import { rule as redundancyNotSpecified } from './redundancy-not-specified/rule.ts';
 import { rule as resourceOptionMalformed } from './resource-option-malformed/rule.ts';
 import { rule as serverInTwoEnclosures } from './server-in-two-enclosures/rule.ts';
 import { rule as serverOverloadedAfterFailover } from './server-overloaded-after-failover/rule.ts';
@@ -58,6 +59,7 @@ import { rule as serviceSoftwareMismatch } from './service-software-mismatch/rul
 import { rule as serviceStandbyWithoutData } from './service-standby-without-data/rule.ts';
 import { rule as serviceWithoutMount } from './service-without-mount/rule.ts';
 import { rule as servicesShareAUnit } from './services-share-a-unit/rule.ts';
+import { rule as singlePointOfFailure } from './single-point-of-failure/rule.ts';
 import { rule as siteInsideItself } from './site-inside-itself/rule.ts';
 import { rule as standbyAtHome } from './standby-at-home/rule.ts';
 import { rule as storageCycle } from './storage-cycle/rule.ts';
@@ -121,6 +123,7 @@ export const rules: readonly Rule[] = [
   placementNotMet,
   quotasExceedStorage,
   rawVolumeInaccessible,
+  redundancyNotSpecified,
   resourceOptionMalformed,
   serverInTwoEnclosures,
   serverOverloadedAfterFailover,
@@ -132,6 +135,7 @@ export const rules: readonly Rule[] = [
   serviceStandbyWithoutData,
   serviceWithoutMount,
   servicesShareAUnit,
+  singlePointOfFailure,
   siteInsideItself,
   standbyAtHome,
   storageCycle,

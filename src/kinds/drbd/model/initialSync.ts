@@ -21,7 +21,7 @@ export function initialSync(resource: Resource, index: DesignIndex): InitialSync
  * The maximum resync rate in KiB/s: the controller limit (0 means unlimited), or the fixed rate if the controller is
  * disabled. Unspecified values use the DRBD defaults (drbd.conf(5), c-plan-ahead, c-max-rate, resync-rate).
  */
-function resyncLimit({ cPlanAhead, cMaxRate = 102_400, resyncRate = 250 }: Resource): number {
+export function resyncLimit({ cPlanAhead, cMaxRate = 102_400, resyncRate = 250 }: Resource): number {
   if (cPlanAhead === 0) return resyncRate;
   return cMaxRate === 0 ? Infinity : cMaxRate;
 }

@@ -19,7 +19,7 @@ function holdsFor(array: SanArray, arrays: readonly SanArray[]): number {
 }
 
 /** The seconds until a lost path is detected and releases its I/O. */
-function pathStall(array: SanArray, arrays: readonly SanArray[]): number {
+export function pathStall(array: SanArray, arrays: readonly SanArray[]): number {
   const times = sessionTimes(array);
   const notices =
     array.transport === 'fc' ? 0 : asksPortal(times) ? times.noopInterval + times.noopTimeout : TCP_GIVES_UP;

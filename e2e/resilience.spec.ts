@@ -1,0 +1,104 @@
+import { testIds } from '../src/app/ui/testIds.ts';
+import { template, test as cliTest } from './cli.ts';
+import { expect, test, type Workbench } from './workbench.ts';
+
+async function downtimeOf(workbench: Workbench): Promise<number> {
+  await expect(workbench.part(testIds.resilience)).toHaveAttribute('aria-busy', 'false');
+  return parseFloat((await workbench.part(testIds.downtime).textContent()) ?? '');
+}
+
+test('an architect finds the single point of failure, fixes it, compares with GlusterFS and exports the review', async ({
+  workbench,
+  page,
+}) => {
+  test.slow();
+  await workbench.startFrom('DRBD, single-primary');
+  await workbench.openTab('Resilience');
+  const client = page
+    .getByRole('list', { name: 'Single points of failure' })
+    .getByRole('listitem')
+    .filter({ hasText: 'client network' });
+  await expect(client).toBeVisible();
+  const before = await downtimeOf(workbench);
+  await client.getByRole('button', { name: 'Show in diagram' }).click();
+  await expect(workbench.part(testIds.singlePointMark).first()).toBeVisible();
+  await workbench.expectAccessible(testIds.resilience);
+
+  await client.getByRole('button', { name: 'Add two redundant switches' }).click();
+  await expect.poll(() => downtimeOf(workbench)).toBeLessThan(before / 2);
+
+  await page.getByRole('button', { name: 'Compare…' }).click();
+  await page.getByLabel('Compare with', { exact: true }).selectOption('template glusterfs');
+  const row = page.getByRole('dialog').getByRole('row', { name: /^Single points of failure/ });
+  await expect(row.getByRole('cell').nth(2)).toContainText('storage network');
+  await expect(row.getByRole('cell').nth(1)).not.toContainText('storage network');
+  await page.keyboard.press('Escape');
+
+  const review = (await workbench.exportAs('HTML page')).bytes.toString();
+  const headings = [...review.matchAll(/<h2>([^<]+)/g)].map(([, text]) => text);
+  expect(headings).toEqual([
+    'Hosts',
+    'Findings',
+    'Resilience',
+    'Effect of each single failure',
+    'Capacity',
+    'Assumptions',
+  ]);
+  expect(review).toContain('<svg');
+  expect(review).toContain('Switch 1 + Switch 2');
+});
+
+test('a cell plays its scenario step by step, and an assumption changes the estimate', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await workbench.openTab('Resilience');
+  await page.getByRole('button', { name: /^IMAP if alice fails: degraded after/ }).click();
+  const player = page.getByRole('region', { name: 'Scenario' });
+  await expect(player.getByRole('status')).toHaveText('alice fails.');
+  await expect(workbench.drawn(/^Data Disk, 500 GiB, .*Primary, in bob/)).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(player).toContainText('Step 2 of');
+  await player.getByRole('button', { name: 'Outcome' }).click();
+  await expect(player.getByRole('status')).toHaveText('Status of IMAP: degraded.');
+  await player.getByRole('button', { name: 'End scenario' }).click();
+  await expect(workbench.drawn(/^Data Disk, 500 GiB, .*Primary, in alice/)).toBeVisible();
+
+  const before = await downtimeOf(workbench);
+  await page.getByLabel('Failovers that succeed').fill('50');
+  await expect.poll(() => downtimeOf(workbench)).toBeGreaterThan(before + 20);
+});
+
+test('a long analysis shows its progress and can be canceled', async ({ workbench, page }) => {
+  await workbench.startFrom('Kolab on all of them');
+  await workbench.openTab('Resilience');
+  await page.getByLabel('Failures at once').selectOption('3');
+  await expect.poll(() => page.getByRole('progressbar', { name: 'Analyzing' }).getAttribute('value')).not.toBe('0');
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await expect(page.getByText('The analysis was canceled.')).toBeVisible();
+  await expect.poll(() => page.workers().filter((worker) => /resilience/.test(worker.url())).length).toBe(0);
+});
+
+cliTest('quorate analyze prints one design in each format, and compares several', ({ folder }) => {
+  folder.write('a.json', template('drbd-single-primary'));
+  folder.write('b.json', template('nas'));
+  const { services, capacity } = JSON.parse(folder.sh('quorate analyze a.json --format json').out);
+  expect(services[0]).toMatchObject({
+    singlePointsOfFailure: expect.arrayContaining(['network-client']),
+    rpoSeconds: 0,
+  });
+  expect(services[0].cutSets).toContainEqual(['server-alice', 'server-bob']);
+  expect(capacity).toMatchObject([{ rawBytes: 1_000 * 1024 ** 3 }]);
+  expect(folder.sh('quorate analyze a.json --order 1')).toMatchObject({
+    status: 0,
+    err: '',
+    out: expect.stringContaining('Fix first'),
+  });
+  expect(folder.sh('quorate analyze a.json --order 1 --format html').out).toMatch(
+    /<svg[^]*<h2>Hosts[^]*<h2>Findings[^]*<h2>Assumptions/,
+  );
+  expect(folder.sh('quorate analyze a.json b.json --order 1').out).toMatch(
+    /^IMAP: downtime per year +[\d.]+ min +[\d.]+ min$/m,
+  );
+  for (const args of ['a.json --order 4', 'a.json b.json --format open-psa', 'missing.json', 'a.json -o a.json']) {
+    expect(folder.sh(`quorate analyze ${args}`)).toMatchObject({ status: 2, out: '' });
+  }
+});

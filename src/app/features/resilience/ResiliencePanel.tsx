@@ -1,0 +1,104 @@
+import { Columns2, ShieldCheck } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { ElementId } from '../../../core/model/element.ts';
+import type { ResilienceReport } from '../../../core/resilience/report.ts';
+import type { Order } from '../../../engine/resilience/analyzeResilience.ts';
+import { namesIn } from '../../../formats/resilience/figures.ts';
+import { capacitySections, ESTIMATE_NOTE } from '../../../formats/resilience/reportSections.ts';
+import { DocumentSections } from '../../components/DocumentSections.tsx';
+import { useSinglePoints } from '../../state/singlePoints.ts';
+import { useEditor } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
+import { testIds } from '../../ui/testIds.ts';
+import { BOX } from '../inspector/TextBox.tsx';
+import { AssumptionFields } from './AssumptionFields.tsx';
+import { CompareDialog } from './CompareDialog.tsx';
+import { CutSetList, FailureMatrix } from './FailureMatrix.tsx';
+import { ReportProgress } from './ReportProgress.tsx';
+import './resilience.css';
+import { ScenarioPlayer, type Scenario } from './ScenarioPlayer.tsx';
+import { ServiceSummary } from './ServiceSummary.tsx';
+import { useReport } from './useReport.ts';
+
+/** What can take each service down, and for how long. */
+export function ResiliencePanel() {
+  const designId = useEditor((state) => state.designId);
+  return <Analysis key={designId} />;
+}
+
+function Analysis() {
+  const design = useEditor((state) => state.history.present);
+  const [order, setOrder] = useState<Order>(2);
+  const [isComparing, setComparing] = useState(false);
+  const live = useReport(design, order);
+  const { report } = live;
+  const isCurrent = live.phase === 'ready';
+  useEffect(() => {
+    if (!isCurrent || !report) return undefined;
+    useSinglePoints.setState({
+      ids: [...new Set(report.services.flatMap((service) => service.singlePointsOfFailure))],
+    });
+    return () => useSinglePoints.setState({ ids: [] });
+  }, [report, isCurrent]);
+  return (
+    <div data-test={testIds.resilience} aria-busy={live.phase === 'running'} className="report p-3 text-sm">
+      <div className="flex flex-wrap items-center gap-2">
+        <select
+          aria-label="Failures at once"
+          className={`${BOX} w-auto!`}
+          value={order}
+          onChange={(event) => setOrder(event.target.value === '3' ? 3 : 2)}
+        >
+          <option value={2}>Up to 2 failures</option>
+          <option value={3}>Up to 3 failures</option>
+        </select>
+        <Button disabled={!isCurrent} onClick={() => setComparing(true)}>
+          <Columns2 aria-hidden="true" size={14} /> Compare…
+        </Button>
+        <ReportProgress live={live} />
+      </div>
+      {report && <Results report={report} isCurrent={isCurrent} />}
+      {isComparing && report && <CompareDialog report={report} order={order} onClose={() => setComparing(false)} />}
+    </div>
+  );
+}
+
+function Results({ report, isCurrent }: { readonly report: ResilienceReport; readonly isCurrent: boolean }) {
+  const [chosenId, setChosenId] = useState<ElementId>();
+  const [scenario, setScenario] = useState<Scenario>();
+  const worst = report.services.toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1))[0];
+  const service = report.services.find(({ id }) => id === chosenId) ?? worst;
+  if (!service)
+    return <EmptyPanel icon={ShieldCheck}>There is nothing to analyze yet. Add a mount or a service first.</EmptyPanel>;
+  const nameOf = namesIn(report);
+  return (
+    <>
+      {!isCurrent && <p className="text-xs text-muted">These results are from before the last change.</p>}
+      {report.warnings.map((warning) => (
+        <p key={warning} className="text-warn">
+          {warning}
+        </p>
+      ))}
+      {scenario && (
+        <ScenarioPlayer key={JSON.stringify(scenario)} scenario={scenario} onClose={() => setScenario(undefined)} />
+      )}
+      <ServiceSummary
+        services={report.services}
+        service={service}
+        nameOf={nameOf}
+        onChoose={setChosenId}
+        onPlay={setScenario}
+      />
+      <FailureMatrix services={report.services} service={service} nameOf={nameOf} onPlay={setScenario} />
+      <CutSetList service={service} nameOf={nameOf} onPlay={setScenario} />
+      <DocumentSections sections={capacitySections(report)} />
+      <h2>Assumptions</h2>
+      <p className="text-xs text-muted">
+        {ESTIMATE_NOTE} The defaults are planning values, not measurements. An MTBF of 0 means that the component never
+        fails.
+      </p>
+      <AssumptionFields report={report} />
+    </>
+  );
+}

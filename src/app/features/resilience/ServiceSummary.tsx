@@ -1,0 +1,123 @@
+import type { Design } from '../../../core/model/design.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import type { ServiceResilience } from '../../../core/resilience/report.ts';
+import { engine } from '../../../engine/editorEngine.ts';
+import { formatDowntime, formatNumber, rtoBar, type NameOf } from '../../../formats/resilience/figures.ts';
+import { explainDowntime, explainRecovery } from '../../../formats/resilience/reportSections.ts';
+import { DocumentBlock } from '../../components/DocumentSections.tsx';
+import { applyVerdict, commit, useEditor } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+import { testIds } from '../../ui/testIds.ts';
+import { BOX } from '../inspector/TextBox.tsx';
+import type { Scenario } from './ScenarioPlayer.tsx';
+
+const MAX_RANKED = 5;
+
+/** The diagram layer of the element types that are often hidden. */
+const LAYERS: Readonly<Record<string, string>> = {
+  network: 'networks',
+  address: 'addresses',
+  site: 'sites',
+  'failure-domain': 'failure-domains',
+};
+
+interface Props {
+  readonly services: readonly ServiceResilience[];
+  readonly service: ServiceResilience;
+  readonly nameOf: NameOf;
+  readonly onChoose: (id: ElementId) => void;
+  readonly onPlay: (scenario: Scenario) => void;
+}
+
+/** The downtime of one service, its single points of failure, what to fix first, and its recovery time. */
+export function ServiceSummary({ services, service, nameOf, onChoose, onPlay }: Props) {
+  const { singlePointsOfFailure, contributions, outagesPerYear, rtoPhases } = service;
+  const ranked = contributions
+    .slice(0, MAX_RANKED)
+    .map(({ elementId, unavailability }) => [nameOf(elementId), formatDowntime(unavailability)]);
+  return (
+    <>
+      <div className="mt-3 flex flex-wrap items-center gap-2">
+        <select
+          aria-label="Service"
+          className={`${BOX} w-auto! max-w-48`}
+          value={service.id}
+          onChange={(event) => onChoose(event.target.value)}
+        >
+          {services.map(({ id, name }) => (
+            <option key={id} value={id}>
+              {name}
+            </option>
+          ))}
+        </select>
+        <span>
+          Estimated downtime: <strong data-test={testIds.downtime}>{formatDowntime(service.unavailability)}</strong> per
+          year
+          {outagesPerYear !== null && `, ${formatNumber(outagesPerYear)} outages per year`}
+        </span>
+      </div>
+      <p className="text-xs text-muted">{explainDowntime(service)}</p>
+      <h2>Single points of failure</h2>
+      {singlePointsOfFailure.length === 0 && <p>None.</p>}
+      <ul aria-label="Single points of failure">
+        {singlePointsOfFailure.map((id) => (
+          <SinglePoint
+            key={id}
+            id={id}
+            name={nameOf(id)}
+            onPlay={() => onPlay({ serviceId: service.id, elementIds: [id] })}
+          />
+        ))}
+      </ul>
+      {ranked.length > 0 && (
+        <DocumentBlock
+          block={{ type: 'table', rows: [['Fix first', 'Downtime per year that it causes'], ...ranked] }}
+        />
+      )}
+      <h2>Recovery</h2>
+      <p>{explainRecovery(service, nameOf)}</p>
+      {rtoPhases.length > 0 && <DocumentBlock block={rtoBar(rtoPhases)} />}
+    </>
+  );
+}
+
+function SinglePoint({
+  id,
+  name,
+  onPlay,
+}: {
+  readonly id: ElementId;
+  readonly name: string;
+  readonly onPlay: () => void;
+}) {
+  const design = useEditor((state) => state.history.present);
+  const type = design.elements[id]?.type ?? '';
+  const fix =
+    type === 'network' ? engine.actions(design, id).find((action) => action.id === 'add-switches') : undefined;
+  const layer = LAYERS[type] ?? '';
+  const show = (before: Design): Design => ({
+    ...before,
+    view: { ...before.view, hiddenLayers: before.view.hiddenLayers.filter((one) => one !== layer) },
+  });
+  return (
+    <li className="flex flex-wrap items-center gap-x-1">
+      <span className="font-medium text-bad">{name}</span>
+      {type === 'network' && !fix && (
+        <span className="text-xs text-muted">(only a fault of the whole network; its switches are redundant)</span>
+      )}
+      <Button look="word" size="small" aria-label={`Play the failure of ${name}`} onClick={onPlay}>
+        Play
+      </Button>
+      {design.view.hiddenLayers.includes(layer) && (
+        <Button look="word" size="small" onClick={() => commit(`Show ${name} in the diagram`, show)}>
+          Show in diagram
+        </Button>
+      )}
+      {fix && (
+        <Button look="word" size="small" onClick={() => applyVerdict({ ok: true, label: fix.label, edit: fix.edit })}>
+          {fix.label}
+        </Button>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,48 @@
+import type { Design } from '../../../../core/model/design.ts';
+import type { ResilienceReport } from '../../../../core/resilience/report.ts';
+import { fail, succeed, type Result } from '../../../../core/result.ts';
+import type { ResilienceMessage, ResilienceRequest } from './resilienceMessages.ts';
+
+interface Options {
+  readonly onProgress?: (done: number) => void;
+  /** Stops the worker. The promise then never settles. */
+  readonly signal?: AbortSignal;
+}
+
+/** A worker that has finished keeps its caches for the next request. */
+let idle: Worker | undefined;
+let latest: { readonly design: Design; readonly report: ResilienceReport } | undefined;
+
+/** The last report, if it is of this design. */
+export function knownReport(design: Design): ResilienceReport | undefined {
+  return latest?.design === design ? latest.report : undefined;
+}
+
+/** Runs the resilience analysis in a worker. */
+export function requestReport(
+  request: ResilienceRequest,
+  { onProgress, signal }: Options = {},
+): Promise<Result<ResilienceReport, string>> {
+  const known = knownReport(request.design);
+  if (known?.order === request.order) return Promise.resolve(succeed(known));
+  // Vite finds the worker by exactly this expression.
+  const worker = idle ?? new Worker(new URL('./resilienceWorker.ts', import.meta.url), { type: 'module' });
+  idle = undefined;
+  const stop = (): void => worker.terminate();
+  signal?.addEventListener('abort', stop);
+  return new Promise((resolve) => {
+    worker.onerror = () => {
+      stop();
+      resolve(fail('The resilience analysis failed.'));
+    };
+    worker.onmessage = ({ data }: MessageEvent<ResilienceMessage>) => {
+      if ('done' in data) return onProgress?.(data.done);
+      signal?.removeEventListener('abort', stop);
+      idle?.terminate();
+      idle = worker;
+      latest = { design: request.design, report: data.report };
+      resolve(succeed(data.report));
+    };
+    worker.postMessage(request);
+  });
+}

@@ -1,0 +1,75 @@
+import { printReview } from '../../api/printReview.ts';
+import type { Design } from '../../core/model/design.ts';
+import { engine } from '../../engine/engine.ts';
+import { analyzeResilience, type Order } from '../../engine/resilience/analyzeResilience.ts';
+import { printDocumentHtml, printDocumentText } from '../../formats/document.ts';
+import { comparisonSections, type NamedReport } from '../../formats/resilience/comparisonSections.ts';
+import { printOpenPsa } from '../../formats/resilience/printOpenPsa.ts';
+import { resilienceSections } from '../../formats/resilience/reportSections.ts';
+import { choose, readArguments, textOption, UsageError } from '../arguments.ts';
+import { EXIT, printError, type Command } from '../command.ts';
+import { readDesignFile } from '../io/input.ts';
+import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
+import { progress } from '../progress.ts';
+
+const FORMATS = ['text', 'json', 'html', 'open-psa'] as const;
+type Format = (typeof FORMATS)[number];
+
+export const analyze: Command = {
+  name: 'analyze',
+  usage: 'analyze FILE… [--order 1|2|3] [--format text|json|html|open-psa] [-o FILE]',
+  summary:
+    'Find the single points of failure and the minimal cut sets of each service, up to --order failures (default: 2), and estimate downtime, RTO, RPO and capacity. Several files are compared.',
+  run: async (args) => {
+    const read = readArguments(args, {
+      order: { type: 'string' },
+      format: { type: 'string' },
+      output: { type: 'string', short: 'o' },
+    });
+    const order = Number(choose(read, 'order', ['2', '1', '3'])) as Order;
+    const format = choose(read, 'format', FORMATS);
+    const output = textOption(read, 'output');
+    if (read.words.length === 0) throw new UsageError('FILE is missing.');
+    if (format === 'open-psa' && read.words.length > 1) throw new UsageError('--format open-psa takes a single FILE.');
+    refuseToReplaceInput(read.words, output, 'the analysis');
+    // All files are read first, so that an unreadable one is reported before the long work.
+    const inputs: { readonly name: string; readonly design: Design }[] = [];
+    for (const name of read.words) inputs.push({ name, design: (await readDesignFile(name)).design });
+    const results = inputs.map(({ name, design }) => ({
+      name,
+      design,
+      report: analyzeResilience(engine.analyze(design), order, (done) => progress.show(`Analyzing ${name}`, done)),
+    }));
+    const [only] = results;
+    // A fault tree has no place for warnings.
+    if (format === 'open-psa') only?.report.warnings.forEach(printError);
+    await writeOutput(
+      output,
+      only && results.length === 1 ? await printOne(only, format) : printComparison(results, format),
+    );
+    return EXIT.fine;
+  },
+};
+
+async function printOne(
+  { design, report }: NamedReport & { readonly design: Design },
+  format: Format,
+): Promise<string> {
+  if (format === 'json') return `${JSON.stringify(report, null, 2)}\n`;
+  if (format === 'html') return printReview(design, report);
+  return format === 'open-psa' ? printOpenPsa(report) : printDocumentText(report.title, resilienceSections(report));
+}
+
+function printComparison(results: readonly NamedReport[], format: Format): string {
+  if (format === 'json')
+    return `${JSON.stringify(
+      results.map(({ name, report }) => ({ file: name, ...report })),
+      null,
+      2,
+    )}\n`;
+  const hasOwnTitles = new Set(results.map(({ report }) => report.title)).size === results.length;
+  const sections = comparisonSections(
+    results.map(({ name, report }) => ({ name: hasOwnTitles ? report.title : name, report })),
+  );
+  return (format === 'html' ? printDocumentHtml : printDocumentText)('Comparison of designs', sections);
+}

@@ -1,0 +1,49 @@
+/** The classes of hardware that have their own failure and repair times. */
+export const COMPONENT_CLASSES = [
+  'server',
+  'osDisk',
+  'disk',
+  'raid',
+  'link',
+  'network',
+  'switch',
+  'powerFeed',
+  'hypervisor',
+  'enclosure',
+  'rack',
+  'room',
+  'site',
+  'array',
+  'controller',
+  'path',
+  'fenceDevice',
+] as const;
+export type ComponentClass = (typeof COMPONENT_CLASSES)[number];
+
+export const RECOVERY_KEYS = [
+  'coveragePercent',
+  'manualRecoveryHours',
+  'fencingSeconds',
+  'stopSeconds',
+  'promoteSeconds',
+  'mountSeconds',
+  'startSeconds',
+  'clientSeconds',
+  'resyncPercent',
+] as const;
+export type RecoveryKey = (typeof RECOVERY_KEYS)[number];
+
+export type AssumptionKey = `${ComponentClass}${'Mtbf' | 'Mttr'}Hours` | RecoveryKey;
+
+export const ASSUMPTION_KEYS: readonly AssumptionKey[] = [
+  ...COMPONENT_CLASSES.flatMap((name) => [`${name}MtbfHours`, `${name}MttrHours`] as const),
+  ...RECOVERY_KEYS,
+];
+
+/** The inputs of the resilience estimates that the configuration does not determine. */
+export type Assumptions = Readonly<Record<AssumptionKey, number>>;
+
+/** The largest valid value. The smallest is 0. */
+export function maximumOf(key: AssumptionKey): number {
+  return key.endsWith('Percent') ? 100 : 1e9;
+}

@@ -1,0 +1,96 @@
+import { isOutage, worstOf, type ServiceStatus } from './serviceStatus.ts';
+
+/** A system whose components fail one after the other. */
+export interface FailureModel<State> {
+  readonly start: State;
+  readonly componentIds: readonly string[];
+  readonly serviceCount: number;
+  /** `position` counts the earlier failures. */
+  fail(state: State, componentId: string, position: number): State;
+  /** True if the component is already down, so that failing it changes nothing. */
+  isDown(state: State, componentId: string): boolean;
+  statusOf(state: State, service: number): ServiceStatus;
+}
+
+/** A minimal set of failures that takes a service down, in at least one order. */
+export interface CutSet {
+  /** The order of failures that gives `status`. */
+  readonly elementIds: readonly string[];
+  /** The worst outcome of all orders. */
+  readonly status: ServiceStatus;
+  /** True if another order has a better outcome. */
+  readonly dependsOnOrder: boolean;
+}
+
+/**
+ * The minimal cut sets of each service, up to a size, smallest first. A set is simulated in every order, unless each service
+ * has a smaller cut set within it. A service that is down at the start has none.
+ */
+export function findCutSets<State>(
+  model: FailureModel<State>,
+  maxOrder: number,
+  onProgress?: (done: number) => void,
+): CutSet[][] {
+  const { componentIds } = model;
+  const services = Array.from({ length: model.serviceCount }, (_, at) => ({
+    at,
+    keys: new Set<string>(),
+    cutSets: [] as CutSet[],
+  }));
+  const working = services.filter(({ at }) => !isOutage(model.statusOf(model.start, at)));
+  const stateAfter = sequenceCache(model);
+  const total = Array.from({ length: maxOrder }, (_, at) => componentIds.length ** (at + 1)).reduce((a, b) => a + b, 0);
+  let done = 0;
+  for (let order = 1; order <= maxOrder; order += 1) {
+    for (const ids of combinations(componentIds, order)) {
+      const subsets = properSubsets(ids).map(keyOf);
+      const open = working.filter(({ keys }) => !subsets.some((key) => keys.has(key)));
+      const sequences = permutations(ids);
+      done += sequences.length;
+      if (open.length === 0) continue;
+      const states = sequences.map(stateAfter);
+      for (const { at, keys, cutSets } of open) {
+        const statuses = states.map((state) => model.statusOf(state, at));
+        const status = worstOf(statuses);
+        if (!isOutage(status)) continue;
+        keys.add(keyOf(ids));
+        const elementIds = sequences[statuses.indexOf(status)] ?? ids;
+        cutSets.push({ elementIds, status, dependsOnOrder: statuses.some((other) => other !== status) });
+      }
+      onProgress?.(done / total);
+    }
+  }
+  return services.map(({ cutSets }) => cutSets);
+}
+
+/** Keeps the states that longer sequences start from. */
+function sequenceCache<State>(model: FailureModel<State>): (sequence: readonly string[]) => State {
+  const prefixes = new Map<string, State>([['', model.start]]);
+  const stateAfter = (sequence: readonly string[]): State => {
+    const [prefix, last = ''] = [sequence.slice(0, -1), sequence.at(-1)];
+    const before = prefixes.get(keyOf(prefix)) ?? stateAfter(prefix);
+    prefixes.set(keyOf(prefix), before);
+    return model.isDown(before, last) ? before : model.fail(before, last, prefix.length);
+  };
+  return stateAfter;
+}
+
+function keyOf(ids: readonly string[]): string {
+  return ids.join(' ');
+}
+
+function* combinations(ids: readonly string[], size: number): Generator<readonly string[]> {
+  if (size === 0) yield [];
+  else
+    for (const [at, id] of ids.entries())
+      for (const rest of combinations(ids.slice(at + 1), size - 1)) yield [id, ...rest];
+}
+
+function properSubsets(ids: readonly string[]): (readonly string[])[] {
+  return ids.slice(1).flatMap((_, at) => [...combinations(ids, at + 1)]);
+}
+
+function permutations(ids: readonly string[]): (readonly string[])[] {
+  if (ids.length < 2) return [ids];
+  return ids.flatMap((id, at) => permutations(ids.toSpliced(at, 1)).map((rest) => [id, ...rest]));
+}

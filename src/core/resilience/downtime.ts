@@ -1,0 +1,77 @@
+import type { Assumptions, ComponentClass } from '../model/assumptions.ts';
+import { solveFaultTree } from './faultTree.ts';
+
+export const HOURS_PER_YEAR = 8_760;
+
+export interface Reliability {
+  /** The share of time in which the component is down. */
+  readonly unavailability: number;
+  readonly failuresPerHour: number;
+}
+
+/** A component without a class, or with an MTBF of 0, never fails. */
+export function reliabilityOf(componentClass: ComponentClass | undefined, assumptions: Assumptions): Reliability {
+  const mtbf = componentClass ? assumptions[`${componentClass}MtbfHours`] : 0;
+  if (!componentClass || mtbf === 0) return { unavailability: 0, failuresPerHour: 0 };
+  const mttr = assumptions[`${componentClass}MttrHours`];
+  return { unavailability: mttr / (mtbf + mttr), failuresPerHour: 1 / (mtbf + mttr) };
+}
+
+/** A single failure that a service survives after a pause. */
+export interface Interruption {
+  readonly componentId: string;
+  readonly seconds: number;
+  /** A failover can fail. A stall always ends. */
+  readonly isFailover: boolean;
+}
+
+/** How much of the unavailability would go away if one component never failed. */
+export interface Contribution {
+  readonly elementId: string;
+  readonly unavailability: number;
+  readonly birnbaum: number;
+}
+
+export interface Downtime {
+  /** The probability of the cut sets. */
+  readonly staticUnavailability: number;
+  /** The time lost to failovers and stalls. */
+  readonly failoverUnavailability: number;
+  /** Those caused by cut sets or by a failover that fails. */
+  readonly outagesPerYear: number;
+  /** Largest first. */
+  readonly contributions: readonly Contribution[];
+}
+
+export function estimateDowntime(
+  cutSets: readonly (readonly string[])[],
+  interruptions: readonly Interruption[],
+  reliability: (componentId: string) => Reliability,
+  { coveragePercent, manualRecoveryHours }: Assumptions,
+): Downtime {
+  const tree = solveFaultTree(cutSets, (id) => reliability(id).unavailability);
+  const paused = new Map(interruptions.map((one) => [one.componentId, one]));
+  const rows = [...new Set([...cutSets.flat(), ...paused.keys()])].map((elementId) => {
+    const { unavailability, failuresPerHour } = reliability(elementId);
+    const { seconds = 0, isFailover = false } = paused.get(elementId) ?? {};
+    const failing = isFailover ? 1 - coveragePercent / 100 : 0;
+    const pauses = failuresPerHour * (((1 - failing) * seconds) / 3_600 + failing * manualRecoveryHours);
+    const birnbaum = tree.importanceOf(elementId);
+    return {
+      elementId,
+      birnbaum,
+      pauses,
+      unavailability: birnbaum * unavailability + pauses,
+      outages: failuresPerHour * (birnbaum + failing),
+    };
+  });
+  return {
+    staticUnavailability: tree.probability,
+    failoverUnavailability: rows.reduce((sum, { pauses }) => sum + pauses, 0),
+    outagesPerYear: rows.reduce((sum, { outages }) => sum + outages, 0) * HOURS_PER_YEAR,
+    contributions: rows
+      .filter(({ unavailability }) => unavailability > 0)
+      .map(({ elementId, unavailability, birnbaum }) => ({ elementId, unavailability, birnbaum }))
+      .sort((a, b) => b.unavailability - a.unavailability),
+  };
+}

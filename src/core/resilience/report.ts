@@ -1,0 +1,100 @@
+import type { Assumptions, ComponentClass } from '../model/assumptions.ts';
+import type { ElementId } from '../model/element.ts';
+import type { CutSet } from './cutSets.ts';
+import type { Contribution } from './downtime.ts';
+import type { ServiceStatus } from './serviceStatus.ts';
+
+/** The steps of a recovery, in order. A `stall` is a pause of I/O in which nothing moves. */
+export const PHASE_LABELS = {
+  detection: 'Detection',
+  membership: 'New membership',
+  fencing: 'Fencing',
+  stop: 'Stop',
+  promotion: 'Promotion',
+  mount: 'Mount',
+  start: 'Service start',
+  clients: 'Clients reconnect',
+  stall: 'I/O stall',
+} as const;
+
+export interface RecoveryPhase {
+  readonly phase: keyof typeof PHASE_LABELS;
+  readonly seconds: number;
+  /** The setting or assumption that gives the time. */
+  readonly basis: string;
+}
+
+/** The result of the resilience analysis. It is plain JSON, and the output of `quorate analyze --format json`. */
+export interface ResilienceReport {
+  readonly title: string;
+  /** The largest cut sets that were requested. */
+  readonly order: number;
+  readonly services: readonly ServiceResilience[];
+  readonly capacity: readonly Capacity[];
+  /** Everything that was failed. */
+  readonly components: readonly Component[];
+  readonly assumptions: Assumptions;
+  readonly warnings: readonly string[];
+}
+
+export interface Component {
+  readonly id: ElementId;
+  readonly name: string;
+  /** Null for a logical element, such as a LUN, whose failure is simulated but has no probability. */
+  readonly class: ComponentClass | null;
+  readonly unavailability: number;
+}
+
+/** The effect of one failure on a service. */
+export interface SingleFailure {
+  readonly elementId: ElementId;
+  readonly status: ServiceStatus;
+  /** Null if the service does not come back by itself. */
+  readonly interruptionSeconds: number | null;
+}
+
+/** A service, or a mount in a cluster without services. For each figure that is null, `reasons` says why. */
+export interface ServiceResilience {
+  readonly id: ElementId;
+  readonly name: string;
+  /** Services with the same number belong to one independent cluster, and have the same `failures`. */
+  readonly group: number;
+  /** Without any failure. */
+  readonly status: ServiceStatus;
+  /** The largest cut sets that were searched for. */
+  readonly order: number;
+  readonly singlePointsOfFailure: readonly ElementId[];
+  readonly cutSets: readonly (readonly ElementId[])[];
+  /** The same cut sets with their outcomes. */
+  readonly scenarios: readonly CutSet[];
+  readonly failures: readonly SingleFailure[];
+  /** The sum of the next two. */
+  readonly unavailability: number | null;
+  readonly staticUnavailability: number | null;
+  readonly failoverUnavailability: number | null;
+  /** The most that larger cut sets can add to `unavailability`. */
+  readonly truncationBound: number;
+  readonly outagesPerYear: number | null;
+  readonly contributions: readonly Contribution[];
+  /** The server whose loss RTO and RPO describe. */
+  readonly activeServerId: ElementId;
+  readonly rtoSeconds: number | null;
+  readonly rtoPhases: readonly RecoveryPhase[];
+  readonly rpoSeconds: number | null;
+  readonly reasons: Partial<Readonly<Record<'unavailability' | 'rtoSeconds' | 'rpoSeconds', string>>>;
+}
+
+export interface Capacity {
+  readonly id: ElementId;
+  readonly name: string;
+  readonly rawBytes: number | null;
+  readonly usableBytes: number | null;
+  /** The time to copy all data to a replaced disk. */
+  readonly resyncSeconds: number | null;
+  readonly reasons: Partial<Readonly<Record<'rawBytes' | 'usableBytes' | 'resyncSeconds', string>>>;
+}
+
+/** The cut sets of the fault tree. A split brain is left out, because a further failure can prevent it. */
+export function outageCutSets(scenarios: readonly CutSet[]): (readonly ElementId[])[] {
+  return scenarios.filter(({ status }) => status !== 'split-brain').map(({ elementIds }) => elementIds);
+}

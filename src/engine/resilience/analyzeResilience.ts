@@ -1,0 +1,79 @@
+import type { Assumptions } from '../../core/model/assumptions.ts';
+import { shownTitle } from '../../core/model/design.ts';
+import type { DesignIndex } from '../../core/model/designIndex.ts';
+import type { ElementBase } from '../../core/model/element.ts';
+import { assumptionsOf } from '../../core/resilience/assumptions.ts';
+import { reliabilityOf } from '../../core/resilience/downtime.ts';
+import type { Capacity, Component, ResilienceReport } from '../../core/resilience/report.ts';
+import { formatNames, formatQualifiedName } from '../../core/rules/formatNames.ts';
+import type { PathContext } from '../../core/storage/offer.ts';
+import { subjectsOf } from '../../kinds/common/index.ts';
+import type { Figure } from '../../kinds/contract/kindResilience.ts';
+import { resilienceOfKinds } from '../../kinds/resilience.ts';
+import type { Analysis } from '../analysis.ts';
+import { assessServices } from './assessServices.ts';
+import { componentsOf, searchGroup } from './searchGroup.ts';
+
+export type Order = 1 | 2 | 3;
+
+/** Finds the cut sets of every service up to an order, and estimates downtime, recovery and capacity. `healthy` has no events. */
+export function analyzeResilience(
+  healthy: Analysis,
+  order: Order = 2,
+  onProgress?: (done: number) => void,
+): ResilienceReport {
+  const assumptions = assumptionsOf(healthy.design);
+  const groups = healthy.groups.filter(({ paths }) => subjectsOf(paths).length > 0);
+  const components = new Map<string, Component>();
+  const warnings: string[] = [];
+  const services = groups.flatMap((group, at) => {
+    const own = componentsOf(group).map((element) => toComponent(element, group.index, assumptions));
+    for (const component of own) components.set(component.id, component);
+    const search = searchGroup(group, order, (done) => onProgress?.((at + done) / groups.length));
+    const names = formatNames(subjectsOf(group.paths).map(({ element }) => element));
+    if (search.order < order) {
+      warnings.push(
+        `The cluster of ${names} has ${own.length} components, so it was searched only to order ${search.order}.`,
+      );
+    }
+    if (search.isUnsettled) warnings.push(`A simulation did not converge. The results for ${names} may be wrong.`);
+    return assessServices(group, search, own, assumptions).map((service) => ({ ...service, group: at }));
+  });
+  return {
+    title: shownTitle(healthy.design),
+    order,
+    services,
+    capacity: healthy.groups.flatMap(({ index, paths }) =>
+      index.elements.flatMap((element) => capacityOf(element, paths, assumptions)),
+    ),
+    components: [...components.values()],
+    assumptions,
+    warnings,
+  };
+}
+
+function toComponent(element: ElementBase, index: DesignIndex, assumptions: Assumptions): Component {
+  const [componentClass] = resilienceOfKinds.flatMap((kind) => kind.componentClass(element, index) ?? []);
+  const { unavailability } = reliabilityOf(componentClass, assumptions);
+  const isNetwork = element.type === 'network' && !/net/i.test(element.name);
+  const name = isNetwork ? `${element.name} network` : formatQualifiedName(element, index);
+  return { id: element.id, name, class: componentClass ?? null, unavailability };
+}
+
+function capacityOf(element: ElementBase, paths: PathContext, assumptions: Assumptions): Capacity[] {
+  const valueOf = (figure: Figure): number | null => (figure.ok ? figure.value : null);
+  return resilienceOfKinds
+    .flatMap((kind) => kind.capacity?.(element, paths, assumptions) ?? [])
+    .map(({ rawBytes, usableBytes, resyncSeconds }) => ({
+      id: element.id,
+      name: element.name,
+      rawBytes: valueOf(rawBytes),
+      usableBytes: valueOf(usableBytes),
+      resyncSeconds: valueOf(resyncSeconds),
+      reasons: Object.fromEntries(
+        Object.entries({ rawBytes, usableBytes, resyncSeconds }).flatMap(([key, figure]) =>
+          figure.ok ? [] : [[key, figure.error]],
+        ),
+      ),
+    }));
+}

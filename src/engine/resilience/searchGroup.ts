@@ -1,0 +1,57 @@
+import type { ElementBase } from '../../core/model/element.ts';
+import { findCutSets, type CutSet, type FailureModel } from '../../core/resilience/cutSets.ts';
+import { subjectsOf } from '../../kinds/common/index.ts';
+import type { GroupAnalysis } from '../groupAnalysis.ts';
+import { statusOf } from './serviceStatus.ts';
+
+/** The most components that one group may have for each order. A larger group is searched to a lower order. */
+export const MAX_COMPONENTS = { 2: 150, 3: 80 } as const;
+
+export interface GroupSearch {
+  readonly order: number;
+  /** For each subject of the group. */
+  readonly cutSets: readonly (readonly CutSet[])[];
+  /** True if a simulation did not converge. */
+  readonly isUnsettled: boolean;
+}
+
+const searches = new WeakMap<GroupAnalysis, GroupSearch>();
+
+export function componentsOf({ index }: GroupAnalysis): readonly ElementBase[] {
+  return index.elements.filter(({ type }) => index.catalog.get(type)?.canFail);
+}
+
+/** The cut sets of a group without failures. The last result is kept until the group changes. */
+export function searchGroup(group: GroupAnalysis, wanted: 1 | 2 | 3, onProgress?: (done: number) => void): GroupSearch {
+  const count = componentsOf(group).length;
+  const order = Math.min(wanted, count <= MAX_COMPONENTS[3] ? 3 : count <= MAX_COMPONENTS[2] ? 2 : 1);
+  const known = searches.get(group);
+  if (known?.order === order) return known;
+  let isUnsettled = group.simulation.isUnsettled === true;
+  const model = failureModel(group);
+  const fail: typeof model.fail = (...args) => {
+    const next = model.fail(...args);
+    isUnsettled ||= next.simulation.isUnsettled === true;
+    return next;
+  };
+  const cutSets = findCutSets({ ...model, fail }, order, onProgress);
+  const search = { order, cutSets, isUnsettled };
+  searches.set(group, search);
+  return search;
+}
+
+function failureModel(group: GroupAnalysis): FailureModel<GroupAnalysis> {
+  const subjects = subjectsOf(group.paths);
+  return {
+    start: group,
+    componentIds: componentsOf(group).map(({ id }) => id),
+    serviceCount: subjects.length,
+    fail: (state, elementId, position) => state.after({ type: 'fail', elementId }, position),
+    // A disk that is down with its server or enclosure can still lose its data.
+    isDown: ({ simulation, index }, id) => simulation.failed.has(id) && index.get(id)?.type !== 'disk',
+    statusOf: (state, at) => {
+      const subject = subjects[at];
+      return subject ? statusOf(subject, state) : 'available';
+    },
+  };
+}

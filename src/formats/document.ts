@@ -1,0 +1,98 @@
+import { stripBidiControls } from '../core/model/stripBidiControls.ts';
+import { quoteXml } from './xml.ts';
+
+/** A part of a report, independent of the output format. All texts are plain text. */
+export interface Section {
+  readonly title: string;
+  readonly blocks: readonly Block[];
+}
+
+export type Block =
+  | { readonly type: 'heading' | 'paragraph'; readonly text: string }
+  /** The first row is the header. */
+  | { readonly type: 'table'; readonly rows: readonly (readonly string[])[] }
+  | StackedBar;
+
+export interface StackedBar {
+  readonly type: 'bar';
+  readonly parts: readonly { readonly label: string; readonly value: number; readonly color: string }[];
+}
+
+export function printDocumentText(title: string, sections: readonly Section[]): string {
+  const underlined = (text: string, mark: string): string => `${oneLine(text)}\n${mark.repeat(oneLine(text).length)}`;
+  const parts = sections.flatMap((section) => [underlined(section.title, '-'), ...section.blocks.map(blockAsText)]);
+  return `${[underlined(title, '='), ...parts].join('\n\n')}\n`;
+}
+
+function blockAsText(block: Block): string {
+  if (block.type === 'bar') return block.parts.map(({ label }) => `  ${oneLine(label)}`).join('\n');
+  if (block.type !== 'table') return block.type === 'heading' ? `${oneLine(block.text)}:` : oneLine(block.text);
+  const rows = block.rows.map((row) => row.map(oneLine));
+  const widths = (rows[0] ?? []).map((_, at) => rows.reduce((width, row) => Math.max(width, row[at]?.length ?? 0), 0));
+  return rows
+    .map((row) =>
+      row
+        .map((cell, at) => cell.padEnd(widths[at] ?? 0))
+        .join('  ')
+        .trimEnd(),
+    )
+    .join('\n');
+}
+
+/** Names come from a file, so they must not control the terminal. */
+function oneLine(text: string): string {
+  return stripBidiControls(text).replace(/\p{Cc}+/gu, ' ');
+}
+
+/** Nothing may run or be loaded, whatever a name in the design says. */
+const POLICY = "default-src 'none'; style-src 'unsafe-inline'";
+
+/** A standalone HTML page. `body` is markup, and is put in an element of the class `sheet`. */
+export function printPage(title: string, css: string, body: string): string {
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${POLICY}">
+<meta name="viewport" content="width=device-width">
+<title>${quoteXml(title)}</title>
+<style>${css}body{max-width:1100px;margin:2rem auto;padding:0 1rem}</style>
+</head>
+<body>
+<main class="sheet">${body}</main>
+</body>
+</html>
+`;
+}
+
+const CSS = `.sheet{font:13px/1.45 system-ui,sans-serif}.sheet>svg{max-width:100%;height:auto}
+table{border-collapse:collapse;margin:.5em 0}th,td{border:1px solid #bbb;padding:2px 8px;text-align:left;vertical-align:top}
+.bar{display:flex;gap:1px;height:14px;print-color-adjust:exact}.key{display:inline-block;width:.8em;height:.8em;margin-right:.4em;print-color-adjust:exact}
+`;
+
+/** `svg` is a diagram that Quorate has drawn. */
+export function printDocumentHtml(title: string, sections: readonly Section[], svg = ''): string {
+  const parts = sections.map(
+    (section) => `<section>\n${tag('h2', section.title)}\n${section.blocks.map(blockAsHtml).join('\n')}\n</section>`,
+  );
+  return printPage(title, CSS, [tag('h1', title), svg.replace(/^<\?xml[^>]*>/, ''), ...parts].join('\n'));
+}
+
+function blockAsHtml(block: Block): string {
+  if (block.type === 'table') {
+    const rows = block.rows.map(
+      (row, at) => `<tr>${row.map((cell) => tag(at === 0 ? 'th' : 'td', cell)).join('')}</tr>`,
+    );
+    return `<table>\n${rows.join('\n')}\n</table>`;
+  }
+  if (block.type !== 'bar') return tag(block.type === 'heading' ? 'h3' : 'p', block.text);
+  const segments = block.parts.map(({ value, color }) => `<span style="flex:${value};background:${color}"></span>`);
+  const keys = block.parts.map(
+    ({ label, color }) => `<li><span class="key" style="background:${color}"></span>${quoteXml(label)}</li>`,
+  );
+  return `<div class="bar">${segments.join('')}</div>\n<ol>${keys.join('')}</ol>`;
+}
+
+function tag(name: string, text: string): string {
+  return `<${name}>${quoteXml(stripBidiControls(text))}</${name}>`;
+}

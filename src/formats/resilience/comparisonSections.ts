@@ -1,0 +1,96 @@
+import type { Capacity, ResilienceReport, ServiceResilience } from '../../core/resilience/report.ts';
+import type { ServiceStatus } from '../../core/resilience/serviceStatus.ts';
+import type { Block, Section } from '../document.ts';
+import { formatCapacity, formatDowntime, formatDuration, namesIn } from './figures.ts';
+import { ESTIMATE_NOTE } from './reportSections.ts';
+
+/** A report with the name of its column. */
+export interface NamedReport {
+  readonly name: string;
+  readonly report: ResilienceReport;
+}
+
+type Row = readonly [label: string, valueOf: (report: ResilienceReport) => string];
+
+/** Several designs side by side: as a whole, and for each service name that more than one of them has. */
+export function comparisonSections(designs: readonly NamedReport[]): Section[] {
+  const table = (rows: readonly Row[]): Block => ({
+    type: 'table',
+    rows: [
+      ['Figure', ...designs.map(({ name }) => name)],
+      ...rows.map(([label, valueOf]) => [label, ...designs.map(({ report }) => valueOf(report))]),
+    ],
+  });
+  const names = designs.flatMap(({ report }) => [...new Set(report.services.map(({ name }) => name))]);
+  const common = [...new Set(names.filter((name, at) => names.indexOf(name) !== at))];
+  const isAlike = designs.every(
+    ({ report }) => JSON.stringify(report.assumptions) === JSON.stringify(designs[0]?.report.assumptions),
+  );
+  const notes = [
+    ESTIMATE_NOTE,
+    ...(isAlike ? [] : ['The designs have different assumptions.']),
+    ...designs.flatMap(({ name, report }) => report.warnings.map((warning) => `${name}: ${warning}`)),
+  ];
+  const byService = common.flatMap((name) =>
+    serviceRows(`${name}: `, ({ services }) => services.filter((service) => service.name === name)),
+  );
+  return [
+    { title: 'Designs', blocks: [...notes.map((text): Block => ({ type: 'paragraph', text })), table(DESIGN_ROWS)] },
+    ...(byService.length === 0 ? [] : [{ title: 'Services', blocks: [table(byService)] }]),
+  ];
+}
+
+const DESIGN_ROWS: readonly Row[] = [
+  ...serviceRows('Worst service: ', ({ services }) => services),
+  [
+    'Single points of failure',
+    (report) =>
+      [...new Set(report.services.flatMap((one) => one.singlePointsOfFailure))].map(namesIn(report)).join(', ') ||
+      'none',
+  ],
+  ['Cut sets that lose data', (report) => countCutSets(report, 'data-lost')],
+  ['Cut sets that cause a split brain', (report) => countCutSets(report, 'split-brain')],
+  ['Servers', ({ components }) => String(components.filter((one) => one.class === 'server').length)],
+  ['Raw capacity', ({ capacity }) => formatCapacity(sumOf(capacity, 'rawBytes'))],
+  ['Usable capacity', ({ capacity }) => formatCapacity(sumOf(capacity, 'usableBytes'))],
+  [
+    'Longest full resync',
+    ({ capacity }) => formatDuration(largest(capacity.map(({ resyncSeconds }) => resyncSeconds))),
+  ],
+];
+
+function serviceRows(prefix: string, pick: (report: ResilienceReport) => readonly ServiceResilience[]): Row[] {
+  const row = (
+    label: string,
+    key: 'unavailability' | 'rtoSeconds' | 'rpoSeconds',
+    format: (value: number | null) => string,
+  ): Row => [
+    `${prefix}${label}`,
+    (report) =>
+      pick(report).length === 0 ? 'not in the design' : format(largest(pick(report).map((service) => service[key]))),
+  ];
+  return [
+    row('downtime per year', 'unavailability', formatDowntime),
+    row('RTO', 'rtoSeconds', formatDuration),
+    row('RPO', 'rpoSeconds', formatDuration),
+  ];
+}
+
+function countCutSets({ services }: ResilienceReport, wanted: ServiceStatus): string {
+  const matching = services.flatMap(({ scenarios }) => scenarios.filter(({ status }) => status === wanted));
+  return String(new Set(matching.map(({ elementIds }) => elementIds.toSorted().join(' '))).size);
+}
+
+/** Unknown if one of the values is, or if there is none. */
+function largest(values: readonly (number | null)[]): number | null {
+  return values.length === 0 || values.includes(null)
+    ? null
+    : values.reduce((most: number, value) => Math.max(most, value ?? 0), 0);
+}
+
+function sumOf(capacity: readonly Capacity[], key: 'rawBytes' | 'usableBytes'): number | null {
+  const values = capacity.map((one) => one[key]);
+  return values.length === 0 || values.includes(null)
+    ? null
+    : values.reduce((sum: number, value) => sum + (value ?? 0), 0);
+}

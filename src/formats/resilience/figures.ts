@@ -1,0 +1,75 @@
+import type { ElementId } from '../../core/model/element.ts';
+import { printSize } from '../../core/model/size.ts';
+import type { CutSet } from '../../core/resilience/cutSets.ts';
+import { HOURS_PER_YEAR } from '../../core/resilience/downtime.ts';
+import {
+  PHASE_LABELS,
+  type RecoveryPhase,
+  type ResilienceReport,
+  type SingleFailure,
+} from '../../core/resilience/report.ts';
+import { STATUS_LABELS } from '../../core/resilience/serviceStatus.ts';
+import type { StackedBar } from '../document.ts';
+
+const UNKNOWN = 'unknown';
+
+const PHASE_COLORS: Readonly<Record<RecoveryPhase['phase'], string>> = {
+  detection: '#4477aa',
+  membership: '#66ccee',
+  fencing: '#ee6677',
+  stop: '#999933',
+  promotion: '#aa3377',
+  mount: '#ccbb44',
+  start: '#228833',
+  clients: '#888888',
+  stall: '#ee7733',
+};
+
+/** Three significant digits. */
+export function formatNumber(value: number): string {
+  return value !== 0 && value < 0.001 ? value.toExponential(2) : String(Number(value.toPrecision(3)));
+}
+
+export function formatDuration(seconds: number | null): string {
+  if (seconds === null) return UNKNOWN;
+  if (seconds < 180) return `${formatNumber(seconds)} s`;
+  return seconds < 36_000 ? `${formatNumber(seconds / 60)} min` : `${formatNumber(seconds / 3_600)} h`;
+}
+
+/** An unavailability as time per year. Always in minutes, so that figures can be compared. */
+export function formatDowntime(unavailability: number | null): string {
+  return unavailability === null ? UNKNOWN : `${formatNumber(unavailability * HOURS_PER_YEAR * 60)} min`;
+}
+
+export function formatCapacity(bytes: number | null): string {
+  return bytes === null ? UNKNOWN : printSize(bytes);
+}
+
+/** A cell of the failure matrix. */
+export function formatOutcome({ status, interruptionSeconds }: SingleFailure): string {
+  return interruptionSeconds
+    ? `${STATUS_LABELS[status]} after ${formatDuration(interruptionSeconds)}`
+    : STATUS_LABELS[status];
+}
+
+export type NameOf = (id: ElementId) => string;
+
+export function namesIn({ components }: ResilienceReport): NameOf {
+  const names = new Map(components.map(({ id, name }) => [id, name]));
+  return (id) => names.get(id) ?? id;
+}
+
+export function formatCutSet({ elementIds, dependsOnOrder }: CutSet, nameOf: NameOf): string {
+  return elementIds.map(nameOf).join(dependsOnOrder ? ', then ' : ' + ');
+}
+
+export function rtoBar(phases: readonly RecoveryPhase[]): StackedBar {
+  return {
+    type: 'bar',
+    parts: phases.map(({ phase, seconds, basis }) => ({
+      label: `${PHASE_LABELS[phase]}: ${formatDuration(seconds)} (${basis})`,
+      value: seconds,
+      color: PHASE_COLORS[phase],
+    })),
+  };
+}

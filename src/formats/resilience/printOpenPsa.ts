@@ -1,0 +1,50 @@
+import { outageCutSets, type ResilienceReport, type ServiceResilience } from '../../core/resilience/report.ts';
+import { quoteXml } from '../xml.ts';
+
+/**
+ * The fault tree of each service in the Open-PSA Model Exchange Format. The probability of its top gate is the service's
+ * `staticUnavailability`. Names are numbered, because the format allows few characters; the labels have those of the design.
+ */
+export function printOpenPsa({ title, services, components }: ResilienceReport): string {
+  const usedIds = new Set(services.flatMap(({ scenarios }) => outageCutSets(scenarios).flat()));
+  const used = components.filter(({ id }) => usedIds.has(id));
+  const names = new Map(used.map(({ id }, at) => [id, `component-${at + 1}`]));
+  const lines = [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    '<opsa-mef>',
+    `  ${label(title)}`,
+    ...services.flatMap((service, at) => faultTree(service, at + 1, (id) => `<basic-event name="${names.get(id)}"/>`)),
+    '  <model-data>',
+    ...used.map(
+      ({ id, name, unavailability }) =>
+        `    <define-basic-event name="${names.get(id)}">${label(name)}<float value="${unavailability}"/></define-basic-event>`,
+    ),
+    '  </model-data>',
+    '</opsa-mef>',
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
+function faultTree(
+  { name, scenarios, staticUnavailability }: ServiceResilience,
+  number: number,
+  eventOf: (id: string) => string,
+): string[] {
+  // An operator needs at least two arguments.
+  const formulas = outageCutSets(scenarios).map((ids) =>
+    ids.length === 1 ? ids.map(eventOf).join('') : `<and>${ids.map(eventOf).join('')}</and>`,
+  );
+  const [first = `<constant value="${staticUnavailability === null}"/>`] = formulas;
+  const top = formulas.length > 1 ? ['<or>', ...formulas.map((formula) => `  ${formula}`), '</or>'] : [first];
+  return [
+    `  <define-fault-tree name="service-${number}">`,
+    `    <define-gate name="service-${number}-down">`,
+    ...[label(`${name} is down`), ...top].map((line) => `      ${line}`),
+    '    </define-gate>',
+    '  </define-fault-tree>',
+  ];
+}
+
+function label(text: string): string {
+  return `<label>${quoteXml(text.replace(/\s+/g, ' ').trim() || 'unnamed')}</label>`;
+}

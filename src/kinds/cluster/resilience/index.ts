@@ -1,0 +1,46 @@
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import { isA, type ElementId } from '../../../core/model/element.ts';
+import { formatEach } from '../../../core/rules/formatNames.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import type { KindResilience } from '../../contract/kindResilience.ts';
+import { Address } from '../../common/index.ts';
+import { Cluster, FenceDevice, Member, QuorumDevice } from '../model/elements.ts';
+import { clusterState } from '../simulation/facts.ts';
+import { recoveryPhases } from './recoveryPhases.ts';
+
+export const resilience: KindResilience = {
+  // SBD and storage fencing have no hardware of their own.
+  componentClass: (element) => (isA(FenceDevice, element) && element.ip !== '' ? 'fenceDevice' : undefined),
+  isDegraded: ({ serverIds: [serverId = ''] }, { index, simulation }) =>
+    index
+      .by(Member, 'serverId', serverId)
+      .some(({ clusterId }) => partsOf(clusterId, index).some((id) => simulation.failed.has(id))),
+  recoveryPhases,
+  describeDivision: describePartitions,
+};
+
+/** What a failover relies on: the votes, the Corosync links and the fence devices. */
+function partsOf(clusterId: ElementId, index: DesignIndex): readonly ElementId[] {
+  const rings = index.find(Cluster, clusterId)?.ringNetworkIds ?? [];
+  const serverIds = index.by(Member, 'clusterId', clusterId).map(({ serverId }) => serverId);
+  const links = serverIds
+    .flatMap((id) => index.by(Address, 'serverId', id))
+    .filter(({ networkId }) => rings.includes(networkId));
+  return [
+    ...rings,
+    ...serverIds,
+    ...[...links, ...index.by(FenceDevice, 'clusterId', clusterId)].map(({ id }) => id),
+    ...index.by(QuorumDevice, 'clusterId', clusterId).flatMap(({ id, serverId }) => [id, serverId]),
+  ];
+}
+
+function describePartitions({ index, simulation }: ViewContext): readonly string[] {
+  return index.all(Cluster).flatMap(({ id, name }) => {
+    const { partitions = [], quorate = [] } = clusterState(simulation, id) ?? {};
+    if (partitions.length < 2) return [];
+    return partitions.map((serverIds, at) => {
+      const quorum = serverIds.some((serverId) => quorate.includes(serverId)) ? 'with' : 'without';
+      return `Partition ${at + 1} of ${name}: ${formatEach(index, serverIds)}, ${quorum} quorum.`;
+    });
+  });
+}

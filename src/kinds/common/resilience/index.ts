@@ -1,0 +1,48 @@
+import type { ComponentClass } from '../../../core/model/assumptions.ts';
+import { isA } from '../../../core/model/element.ts';
+import type { RecoveryPhase } from '../../../core/resilience/report.ts';
+import type { KindResilience, Recovery } from '../../contract/kindResilience.ts';
+import { Address, Disk, FailureDomain, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
+import { groupOf } from '../model/serviceGroups.ts';
+import { switchesOf } from '../model/switchesOf.ts';
+
+const DOMAIN_CLASSES: Readonly<Record<FailureDomain['sort'], ComponentClass>> = {
+  'power-feed': 'powerFeed',
+  switch: 'switch',
+  hypervisor: 'hypervisor',
+  enclosure: 'enclosure',
+};
+
+export const resilience: KindResilience = {
+  componentClass: (element, index) => {
+    if (isA(Server, element)) return 'server';
+    if (isA(Address, element)) return 'link';
+    if (isA(Site, element)) return element.scale;
+    if (isA(FailureDomain, element)) return DOMAIN_CLASSES[element.sort];
+    // Where the design has the switches of a network, they account for its hardware.
+    if (isA(Network, element)) return switchesOf(element, index).length === 0 ? 'network' : undefined;
+    if (!isA(Disk, element)) return undefined;
+    if (![undefined, 'none', 'raid-0'].includes(element.raid)) return 'raid';
+    return element.purpose === 'os' ? 'osDisk' : 'disk';
+  },
+  // A disk keeps its data when its server or enclosure fails.
+  dataStatus: (storage, { simulation }) =>
+    isA(Disk, storage) && simulation.broken.has(storage.id) ? 'data-lost' : undefined,
+  isDegraded: ({ serverIds }, { simulation }) => serverIds.some((id) => simulation.failed.has(id)),
+  recoveryPhases,
+};
+
+function recoveryPhases({ subject: { element }, moves, after, assumptions }: Recovery): readonly RecoveryPhase[] {
+  if (moves.length === 0) return [];
+  const phases: RecoveryPhase[] = [{ phase: 'clients', seconds: assumptions.clientSeconds, basis: 'assumed' }];
+  if (moves.some((move) => isA(Mount, move.element))) {
+    phases.push({ phase: 'mount', seconds: assumptions.mountSeconds, basis: 'assumed' });
+  }
+  if (isA(Service, element) && moves.some((move) => move.element === element)) {
+    // The members of a group start one after the other, and its virtual IP address starts last.
+    const count = groupOf(element.id, after.index)?.services.length ?? 1;
+    const basis = count === 1 ? 'assumed' : `assumed, for the ${count} services of the group`;
+    phases.push({ phase: 'start', seconds: count * assumptions.startSeconds, basis });
+  }
+  return phases;
+}

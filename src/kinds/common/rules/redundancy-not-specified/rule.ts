@@ -1,0 +1,16 @@
+import { defineRule } from '../../../../core/rules/rule.ts';
+import { isStatedDependency, outagesIn, reportSinglePoint, SPECIFIC_RULES } from '../singlePoints.ts';
+
+export const rule = defineRule({
+  id: 'common/redundancy-not-specified',
+  title: 'Single point of failure unless it is redundant internally',
+  severity: 'info',
+  remedy:
+    'Connect a network through two switches. For a storage system, replicate its data to a second one, or waive the finding if its internal redundancy is sufficient.',
+  sources: [{ title: 'Clusters from Scratch, introduction' }],
+  appliesTo: 'all',
+  scope: 'design',
+  yieldsTo: SPECIFIC_RULES,
+  prepare: outagesIn,
+  check: (element, context) => (isStatedDependency(element) ? [] : reportSinglePoint(element, context)),
+});

@@ -1,0 +1,92 @@
+import { memoize } from '../../../core/lazy.ts';
+import { SEPARATION } from '../../../core/model/design.ts';
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import { isA, type ElementBase, type ElementId } from '../../../core/model/element.ts';
+import { groupBy } from '../../../core/model/groupBy.ts';
+import { byName, formatNames } from '../../../core/rules/formatNames.ts';
+import type { GroupState, RuleContext, Violation } from '../../../core/rules/rule.ts';
+import { Disk, FailureDomain, Network, Server, Site } from '../model/elements/index.ts';
+import { switchesOf } from '../model/switchesOf.ts';
+import { isAvailable, runsInSeveralPartitions, subjectsOf, type ServiceSubject } from '../simulation/availability.ts';
+
+/** Simulating every failure of a larger group after each edit would delay the editor. */
+const MAX_ELEMENTS = 200;
+/** A message names this many services. */
+const MAX_NAMED = 8;
+
+/** The rules that explain why an element is a single point of failure. */
+export const SPECIFIC_RULES: readonly string[] = [
+  'cluster/fence-device-shares-power',
+  'cluster/members-share-fate',
+  'cluster/quorum-device-shares-fate',
+  'cluster/rings-share-fate',
+  'cluster/single-ring',
+  'drbd/paths-share-a-fate',
+  'drbd/replicas-on-one-server',
+  'drbd/replicas-share-a-failure-domain',
+  'gluster/set-on-one-server',
+  'gluster/set-shares-a-failure-domain',
+  'nas/single-head',
+  'san/paths-share-component',
+  'san/single-switch',
+];
+
+/** Whether the design states the dependency, as opposed to leaving the redundancy of the element open. */
+export function isStatedDependency(element: ElementBase): boolean {
+  return isA(Server, element) || isA(Site, element) || isA(FailureDomain, element);
+}
+
+/** The finding for an element whose failure takes redundant services down. */
+export function reportSinglePoint(element: ElementBase, { groups }: RuleContext): readonly Violation[] {
+  const outages = outagesByCause(groups).get(element.id);
+  if (!outages) return [];
+  const services = byName(outages.map(({ service }) => service));
+  const named = services.slice(0, MAX_NAMED);
+  const more = services.length > named.length ? `, and ${services.length - named.length} more` : '';
+  const cause = isA(Network, element) ? `the network ${element.name}` : element.name;
+  return [
+    { message: `A failure of ${cause} takes down ${formatNames(named)}${more}.`, related: named.map(({ id }) => id) },
+  ];
+}
+
+interface Outage {
+  readonly causeId: ElementId;
+  readonly service: ElementBase;
+}
+
+const outagesByCause = memoize((groups: readonly GroupState[]) =>
+  groupBy(groups.flatMap(outagesIn), ({ causeId }) => causeId),
+);
+
+/** Fails each server, network, location and device of a group. */
+export const outagesIn = memoize((group: GroupState): readonly Outage[] => {
+  const { index, paths } = group;
+  if (index.elements.length > MAX_ELEMENTS) return [];
+  const subjects = subjectsOf(paths).filter((subject) => isRedundant(subject) && isAvailable(subject.element, group));
+  if (subjects.length === 0) return [];
+  return index.elements
+    .filter((element) => isExamined(element, index))
+    .flatMap(({ id: causeId }) => {
+      const after = group.after({ type: 'fail', elementId: causeId }, 0);
+      return (
+        subjects
+          // A service without a standby server is not meant to survive its own server.
+          .filter(({ serverIds }) => serverIds.length > 1 || !serverIds.some((id) => after.simulation.failed.has(id)))
+          .filter(({ element }) => !isAvailable(element, after) || runsInSeveralPartitions(element, after))
+          .map(({ element }) => ({ causeId, service: element }))
+      );
+    });
+});
+
+function isRedundant({ serverIds, stack }: ServiceSubject): boolean {
+  return serverIds.length > 1 || stack.filter((storage) => isA(Disk, storage)).length > 1;
+}
+
+function isExamined(element: ElementBase, index: DesignIndex): boolean {
+  // The design does not ask to survive a location above its failure domain level.
+  const scales = Object.keys(SEPARATION);
+  if (isA(Site, element)) return scales.indexOf(element.scale) <= scales.indexOf(index.design.separation);
+  if (isA(Network, element)) return switchesOf(element, index).length === 0;
+  const type = index.catalog.get(element.type);
+  return type?.canFail === true && (isStatedDependency(element) || Object.hasOwn(type.fields, 'siteId'));
+}

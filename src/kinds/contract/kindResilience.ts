@@ -1,0 +1,59 @@
+import type { Assumptions, ComponentClass } from '../../core/model/assumptions.ts';
+import type { DesignIndex } from '../../core/model/designIndex.ts';
+import type { ElementBase, ElementId } from '../../core/model/element.ts';
+import type { RecoveryPhase } from '../../core/resilience/report.ts';
+import type { ServiceStatus } from '../../core/resilience/serviceStatus.ts';
+import type { Result } from '../../core/result.ts';
+import type { PathContext } from '../../core/storage/offer.ts';
+import type { ViewContext } from './kind.ts';
+
+/** A number, or the reason why the design does not determine it. */
+export type Figure = Result<number, string>;
+
+/** What is analyzed: a service, or a mount in a group without services. */
+export interface Subject {
+  readonly element: ElementBase;
+  /** The servers that can run it. */
+  readonly serverIds: readonly ElementId[];
+  /** The storage that it uses directly. */
+  readonly storageIds: readonly ElementId[];
+  /** That storage and everything below it. */
+  readonly stack: readonly ElementBase[];
+}
+
+/** One failure that a subject has survived. */
+export interface Recovery {
+  readonly subject: Subject;
+  readonly before: ViewContext;
+  readonly after: ViewContext;
+  /** The server that runs the subject afterward. */
+  readonly serverId: ElementId;
+  /** The mounts and services that failed over: the subject, and the mounts of its storage. */
+  readonly moves: readonly { readonly element: ElementBase; readonly fromId: ElementId }[];
+  readonly assumptions: Assumptions;
+}
+
+export interface CapacityFigures {
+  readonly rawBytes: Figure;
+  readonly usableBytes: Figure;
+  readonly resyncSeconds: Figure;
+}
+
+/** The state of stored data. `degraded` means that it has lost some redundancy. */
+export type DataStatus = Exclude<ServiceStatus, 'unavailable'>;
+
+/** What a kind adds to the resilience analysis. Each function returns nothing for the elements of other kinds. */
+export interface KindResilience {
+  componentClass(element: ElementBase, index: DesignIndex): ComponentClass | undefined;
+  /** By default, storage has the worst status of what it rests on. `statusOf` gives that of other storage. */
+  dataStatus?(storage: ElementBase, view: ViewContext, statusOf: (id: ElementId) => DataStatus): DataStatus | undefined;
+  /** True if the subject has lost redundancy outside its storage. */
+  isDegraded?(subject: Subject, view: ViewContext): boolean;
+  /** Phases that follow each other. A `stall` runs in parallel with the rest. */
+  recoveryPhases?(recovery: Recovery): readonly RecoveryPhase[];
+  /** Why acknowledged writes can be lost with a server, by an amount that the design does not determine. */
+  whyWritesAreLost?(storage: ElementBase, lostServerId: ElementId, view: ViewContext): string | undefined;
+  capacity?(element: ElementBase, paths: PathContext, assumptions: Assumptions): CapacityFigures | undefined;
+  /** The partitions, and what each side of a split brain loses if it is discarded. Empty while nothing is divided. */
+  describeDivision?(view: ViewContext): readonly string[];
+}

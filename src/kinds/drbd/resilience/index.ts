@@ -1,0 +1,115 @@
+import type { Assumptions } from '../../../core/model/assumptions.ts';
+import { isA, type ElementId } from '../../../core/model/element.ts';
+import type { RecoveryPhase } from '../../../core/resilience/report.ts';
+import { fail, succeed } from '../../../core/result.ts';
+import { formatName } from '../../../core/rules/formatNames.ts';
+import type { PathContext } from '../../../core/storage/offer.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import type { CapacityFigures, DataStatus, KindResilience, Recovery } from '../../contract/kindResilience.ts';
+import { deviceSize } from '../model/deviceSize.ts';
+import { diskfulReplicas } from '../model/diskfulReplicas.ts';
+import { Resource, Volume } from '../model/elements.ts';
+import { resyncLimit } from '../model/initialSync.ts';
+import { pairsOf } from '../model/pairs.ts';
+import { slowestLink } from '../model/slowestLink.ts';
+import { storageUnder } from '../model/storageUnder.ts';
+import { resourceFacts, type ResourceFacts } from '../simulation/facts.ts';
+import { primariesOf } from '../simulation/primaries.ts';
+
+export const resilience: KindResilience = {
+  componentClass: () => undefined,
+  dataStatus: (storage, view, statusOf) => (isA(Volume, storage) ? volumeStatus(storage, view, statusOf) : undefined),
+  recoveryPhases,
+  whyWritesAreLost: (storage, lostServerId, { index, simulation }) => {
+    const resource = isA(Volume, storage) ? index.find(Resource, storage.resourceId) : undefined;
+    if (!resource || !primariesOf(resource, simulation).includes(lostServerId)) return undefined;
+    if (resource.protocol === 'A')
+      return `${resource.name} uses protocol A, so the writes in the send buffer and in transit are lost.`;
+    const mayLag = resource.onCongestion !== undefined && resource.onCongestion !== 'block';
+    return mayLag ? `The secondary of ${resource.name} falls behind without limit during congestion.` : undefined;
+  },
+  capacity: (element, paths, assumptions) =>
+    isA(Volume, element) ? capacityOf(element, paths, assumptions) : undefined,
+  describeDivision,
+};
+
+function volumeStatus(
+  volume: Volume,
+  { index, simulation }: ViewContext,
+  statusOf: (id: ElementId) => DataStatus,
+): DataStatus {
+  const facts = resourceFacts(simulation, volume.resourceId);
+  if (!facts) return 'available';
+  if (divergedPairs(facts).length > 0) return 'split-brain';
+  const copies = diskfulReplicas(volume.resourceId, index).map(({ serverId, disks }) => ({
+    ...facts.replicas[serverId],
+    below: disks
+      .filter(({ volumeId }) => volumeId === volume.id)
+      .flatMap(storageUnder)
+      .map(statusOf),
+  }));
+  const lengthOf = ({ generations = [] }: { readonly generations?: readonly number[] }): number => generations.length;
+  const newest = Math.max(...copies.map(lengthOf));
+  if (!copies.some((copy) => lengthOf(copy) === newest && !copy.below.includes('data-lost'))) return 'data-lost';
+  const isComplete = facts.connected.length === pairsOf(Object.keys(facts.replicas)).length;
+  return isComplete && copies.every(({ disk, below }) => disk === 'UpToDate' && !below.includes('degraded'))
+    ? 'available'
+    : 'degraded';
+}
+
+/** The servers whose replicas each have writes that the other lacks. */
+function divergedPairs({ replicas }: ResourceFacts): readonly (readonly [ElementId, ElementId])[] {
+  const lacks = (a: ElementId, b: ElementId): boolean =>
+    replicas[b]?.generations.some((generation) => !replicas[a]?.generations.includes(generation)) === true;
+  return pairsOf(Object.keys(replicas)).filter(([a, b]) => lacks(a, b) && lacks(b, a));
+}
+
+function describeDivision({ index, simulation }: ViewContext): readonly string[] {
+  return index.all(Resource).flatMap(({ id, name }) => {
+    const facts = resourceFacts(simulation, id);
+    return (facts ? divergedPairs(facts) : []).flatMap((pair) =>
+      [pair, pair.toReversed()].map(
+        ([kept = '', lost = '']) =>
+          `If ${formatName(index, kept)} keeps ${name}, everything written on ${formatName(index, lost)} since the disconnection is lost.`,
+      ),
+    );
+  });
+}
+
+function recoveryPhases({ subject, before, after, assumptions }: Recovery): readonly RecoveryPhase[] {
+  const { index } = after;
+  const resources = subject.stack.flatMap((storage) =>
+    isA(Volume, storage) ? (index.find(Resource, storage.resourceId) ?? []) : [],
+  );
+  return resources.flatMap((resource): RecoveryPhase[] => {
+    const primaries = primariesOf(resource, before.simulation);
+    if (primariesOf(resource, after.simulation).some((id) => !primaries.includes(id))) {
+      return [{ phase: 'promotion', seconds: assumptions.promoteSeconds, basis: 'assumed' }];
+    }
+    const [was = 0, is = 0] = [before, after].map(
+      ({ simulation }) => resourceFacts(simulation, resource.id)?.connected.length,
+    );
+    // Protocol A does not wait for the peer.
+    if (is >= was || resource.protocol === 'A') return [];
+    return [{ phase: 'stall', seconds: (resource.timeout ?? 60) / 10, basis: 'DRBD timeout' }];
+  });
+}
+
+function capacityOf(volume: Volume, { index, sizeOf }: PathContext, { resyncPercent }: Assumptions): CapacityFigures {
+  const sizes = diskfulReplicas(volume.resourceId, index)
+    .flatMap(({ disks }) => disks.filter(({ volumeId }) => volumeId === volume.id))
+    .map(({ backingId }) => sizeOf(backingId));
+  const usable = deviceSize(volume.id, index);
+  const resource = index.find(Resource, volume.resourceId);
+  if (!resource || usable === undefined || sizes.includes(undefined)) {
+    const unknown = fail('The size of a backing disk is not known.');
+    return { rawBytes: unknown, usableBytes: unknown, resyncSeconds: unknown };
+  }
+  const link = slowestLink(resource, index);
+  const rate = link && Math.min((link.rate * resyncPercent) / 100, resyncLimit(resource)) * 1_024;
+  return {
+    rawBytes: succeed(sizes.reduce((sum: number, size = 0) => sum + size, 0)),
+    usableBytes: succeed(usable),
+    resyncSeconds: rate ? succeed(usable / rate) : fail('The speed of the replication network is not specified.'),
+  };
+}

@@ -1,0 +1,97 @@
+import type { Assumptions } from '../../../core/model/assumptions.ts';
+import { isA, type ElementId } from '../../../core/model/element.ts';
+import type { RecoveryPhase } from '../../../core/resilience/report.ts';
+import { worstOf } from '../../../core/resilience/serviceStatus.ts';
+import { fail, succeed } from '../../../core/result.ts';
+import { formatName } from '../../../core/rules/formatNames.ts';
+import type { PathContext } from '../../../core/storage/offer.ts';
+import { isConnected, Network } from '../../common/index.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import type { CapacityFigures, DataStatus, Figure, KindResilience, Recovery } from '../../contract/kindResilience.ts';
+import { brickSetsOf, bricksOf, type BrickSet } from '../model/brickSets.ts';
+import { GlusterVolume, Pool } from '../model/elements.ts';
+import { usableSize } from '../model/usableSize.ts';
+import { blameIn, isSplit, sourcesAmong } from '../simulation/blame.ts';
+
+/** Seconds until TCP gives up on a silent peer, at most (tcp(7), tcp_retries2). */
+const TCP_TIMEOUT = 1_800;
+
+export const resilience: KindResilience = {
+  componentClass: () => undefined,
+  dataStatus: (storage, view, statusOf) =>
+    isA(GlusterVolume, storage)
+      ? (worstOf(brickSetsOf(view.index, storage).map((set) => setStatus(storage, set, view, statusOf))) as DataStatus)
+      : undefined,
+  recoveryPhases,
+  capacity: (element, paths, assumptions) =>
+    isA(GlusterVolume, element) ? capacityOf(element, paths, assumptions) : undefined,
+  describeDivision,
+};
+
+function setStatus(
+  volume: GlusterVolume,
+  set: BrickSet,
+  view: ViewContext,
+  statusOf: (id: ElementId) => DataStatus,
+): DataStatus {
+  const blame = blameIn(view.simulation);
+  if (isSplit(volume, set, { up: set.bricks, blame })) return 'split-brain';
+  const current = sourcesAmong(set, set.bricks, blame).filter(({ id }) => statusOf(id) !== 'data-lost');
+  const needed = volume.form === 'disperse' ? Math.max(1, set.bricks.length - volume.redundancy) : 1;
+  if (current.length < needed) return 'data-lost';
+  const isComplete = set.bricks.every(({ id, serverId }) => view.offerOf(id, serverId).access === 'read-write');
+  return isComplete && set.bricks.every(({ id }) => (blame[id] ?? []).length === 0) ? 'available' : 'degraded';
+}
+
+function describeDivision({ index, simulation }: ViewContext): readonly string[] {
+  const blame = blameIn(simulation);
+  return index.all(GlusterVolume).flatMap((volume) =>
+    brickSetsOf(index, volume)
+      .filter((set) => isSplit(volume, set, { up: set.bricks, blame }))
+      .flatMap((set) => set.bricks.filter((brick) => brick !== set.arbiter))
+      .map(
+        ({ serverId }) =>
+          `If the copy of ${volume.name} on ${formatName(index, serverId)} is kept, changes that the other bricks made to the same files are lost.`,
+      ),
+  );
+}
+
+/** A client waits for a brick whose server has gone silent. A brick process that exits closes its connection at once. */
+function recoveryPhases({ subject, before, after, serverId }: Recovery): readonly RecoveryPhase[] {
+  const { index } = after;
+  return subject.stack.flatMap((volume): RecoveryPhase[] => {
+    if (!isA(GlusterVolume, volume)) return [];
+    const networkId = index.find(Pool, volume.poolId)?.networkId;
+    const reaches = ({ simulation: { failed } }: ViewContext, id: ElementId): boolean =>
+      isConnected({ index, failed }, serverId, id, networkId);
+    if (!bricksOf(index, volume).some((brick) => reaches(before, brick.serverId) && !reaches(after, brick.serverId)))
+      return [];
+    return volume.pingTimeout === 0
+      ? [{ phase: 'stall', seconds: TCP_TIMEOUT, basis: 'the TCP timeout, because network.ping-timeout is disabled' }]
+      : [{ phase: 'stall', seconds: volume.pingTimeout, basis: 'GlusterFS network.ping-timeout' }];
+  });
+}
+
+function capacityOf(volume: GlusterVolume, paths: PathContext, { resyncPercent }: Assumptions): CapacityFigures {
+  const { index, sizeOf } = paths;
+  const sizes = bricksOf(index, volume).map(({ backingId }) => sizeOf(backingId));
+  const known = sizes.filter((size) => size !== undefined);
+  const usable = usableSize(volume, paths);
+  const speed = index.find(Network, index.find(Pool, volume.poolId)?.networkId)?.speed;
+  const resync = (): Figure => {
+    if (volume.form === 'distribute') return fail('The volume has no redundancy.');
+    if (usable === undefined) return fail('The usable size is not known.');
+    if (!speed || resyncPercent === 0) return fail('The speed of the storage network is not specified.');
+    // A dispersed brick is rebuilt from all data fragments, so the whole set is read in either form.
+    return succeed(usable / brickSetsOf(index, volume).length / (((speed * 1e6) / 8) * (resyncPercent / 100)));
+  };
+  return {
+    rawBytes:
+      known.length === sizes.length
+        ? succeed(known.reduce((a, b) => a + b, 0))
+        : fail('The size of a brick is not known.'),
+    usableBytes:
+      usable === undefined ? fail('A set is incomplete, or the size of a brick is not known.') : succeed(usable),
+    resyncSeconds: resync(),
+  };
+}

@@ -1,0 +1,51 @@
+import type { ComponentClass } from '../../../core/model/assumptions.ts';
+import { isA } from '../../../core/model/element.ts';
+import type { RecoveryPhase } from '../../../core/resilience/report.ts';
+import { fail, succeed } from '../../../core/result.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import type { KindResilience, Recovery } from '../../contract/kindResilience.ts';
+import { Lun, SanArray, SanController, SanPath, SanSwitch } from '../model/elements.ts';
+import { takeoverSeconds } from '../model/pathSettings.ts';
+import { arraysUsedBy, isAlive, pathsTo } from '../model/sanPaths.ts';
+import { pathStall } from '../simulation/pathLoss.ts';
+
+const CLASSES: Readonly<Record<string, ComponentClass>> = {
+  [SanArray.type]: 'array',
+  [SanController.type]: 'controller',
+  [SanSwitch.type]: 'switch',
+  [SanPath.type]: 'path',
+};
+
+export const resilience: KindResilience = {
+  componentClass: ({ type }) => CLASSES[type],
+  isDegraded: ({ stack, serverIds }, view) =>
+    stack.some((lun) => isA(Lun, lun) && serverIds.some((serverId) => lostPaths(lun, serverId, view).length > 0)),
+  recoveryPhases,
+  capacity: (element) =>
+    isA(Lun, element)
+      ? {
+          rawBytes: fail('The disks of the array are not part of the design.'),
+          usableBytes: succeed(element.size),
+          resyncSeconds: fail('The array rebuilds its own disks.'),
+        }
+      : undefined,
+};
+
+function lostPaths(lun: Lun, serverId: string, { index, simulation: { failed } }: ViewContext): readonly SanPath[] {
+  return pathsTo(index, lun.arrayId, serverId).filter((path) => !isAlive(path, { index, failed }));
+}
+
+function recoveryPhases({ subject, before, after, serverId }: Recovery): readonly RecoveryPhase[] {
+  const { index, simulation } = after;
+  return subject.stack.flatMap((lun): RecoveryPhase[] => {
+    const array = isA(Lun, lun) ? index.find(SanArray, lun.arrayId) : undefined;
+    if (!array || !isA(Lun, lun)) return [];
+    const lost = lostPaths(lun, serverId, after);
+    if (lost.length <= lostPaths(lun, serverId, before).length) return [];
+    const stall = pathStall(array, arraysUsedBy(index, serverId));
+    const takeover = lost.some(({ controllerId }) => simulation.broken.has(controllerId)) ? takeoverSeconds(array) : 0;
+    return takeover > stall
+      ? [{ phase: 'stall', seconds: takeover, basis: 'controller takeover' }]
+      : [{ phase: 'stall', seconds: stall, basis: 'multipath failover' }];
+  });
+}

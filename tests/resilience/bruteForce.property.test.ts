@@ -1,0 +1,71 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { isOutage, worstOf } from '../../src/core/resilience/serviceStatus.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
+import { statusOf } from '../../src/engine/resilience/serviceStatus.ts';
+import { subjectsOf } from '../../src/kinds/common/index.ts';
+import { designNear } from '../arbitraries/nearDesign.ts';
+import { change } from '../rules/designs.ts';
+import { designOf } from '../support/designOf.ts';
+import { isFull, sampleRuns } from '../support/full.ts';
+
+const unfenced = change('drbd-single-primary', {
+  'cluster-kolab': { fencing: 'off' },
+  'drbd-kolab': { fencing: 'dont-care' },
+});
+
+/** Simulates every sequence of distinct failures as a scenario of the whole design, and keeps the minimal sets. */
+function bruteForce(design, order) {
+  const healthy = engine.analyze(design);
+  const ids = healthy.index.elements.filter(({ type }) => engine.catalog.get(type).canFail).map(({ id }) => id);
+  const subjects = healthy.groups.flatMap(({ paths }) => subjectsOf(paths));
+  const outcomes = new Map();
+  const visit = (sequence) => {
+    const analysis = engine.analyze(
+      design,
+      sequence.map((elementId) => ({ type: 'fail', elementId })),
+    );
+    const key = sequence.toSorted().join(' ');
+    outcomes.set(
+      key,
+      subjects.map((subject, at) =>
+        worstOf([statusOf(subject, analysis.groupOf(subject.element.id)), outcomes.get(key)?.[at]]),
+      ),
+    );
+    if (sequence.length < order) for (const id of ids) if (!sequence.includes(id)) visit([...sequence, id]);
+  };
+  visit([]);
+  return subjects.map((_, at) => {
+    if (isOutage(outcomes.get('')[at])) return [];
+    const cuts = [...outcomes].filter(([, statuses]) => isOutage(statuses[at])).map(([key]) => key.split(' '));
+    const minimal = cuts.filter(
+      (set) => !cuts.some((other) => other.length < set.length && other.every((id) => set.includes(id))),
+    );
+    return minimal.map((set) => `${set.join(' ')}: ${outcomes.get(set.join(' '))[at]}`).sort();
+  });
+}
+
+function search(design, order) {
+  return analyzeResilience(engine.analyze(design), order).services.map(({ scenarios }) =>
+    scenarios.map(({ elementIds, status }) => `${elementIds.toSorted().join(' ')}: ${status}`).sort(),
+  );
+}
+
+test('the pruned search finds the cut sets of brute force', { timeout: 1_200_000 }, () => {
+  const small = ['drbd-single-primary', 'drbd-dual-primary', 'drbd-tie-breaker', 'nas', 'san', 'glusterfs'].map(
+    (id) => () => designOf(id),
+  );
+  fc.assert(
+    fc.property(designNear([unfenced, ...small]), (design) => {
+      expect(search(design, 2)).toEqual(bruteForce(design, 2));
+    }),
+    { numRuns: sampleRuns(40) },
+  );
+});
+
+test('the same holds for three failures', { timeout: 1_200_000 }, () => {
+  for (const design of isFull ? [unfenced(), designOf('nas'), designOf('drbd-dual-primary')] : [unfenced()]) {
+    expect(search(design, 3)).toEqual(bruteForce(design, 3));
+  }
+});

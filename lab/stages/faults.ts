@@ -7,6 +7,7 @@ import { setNetwork } from '../hosts/network.ts';
 import type { WriterPlan } from '../plan/planLab.ts';
 import { progress, type RunResult } from '../support/system.ts';
 import { afterEvent, faultsOf, fencedIn, isWritable, outcomesOf } from '../plan/faultPlan.ts';
+import { measurePhases } from './failoverPhases.ts';
 import { sendMail } from './mail.ts';
 import { postgresWriters, RowWriter } from './postgres.ts';
 import { list, probesOf } from './probes.ts';
@@ -30,6 +31,8 @@ interface Event {
   /** Writes may stay stopped. The records are then counted after the recovery. */
   readonly isOutageAllowed?: true;
   cause(): Promise<unknown>;
+  /** Measurements to add once the hosts have settled. */
+  measure?(causedAt: number): Promise<readonly Check[]>;
 }
 
 /** Causes and ends each fault while clients write. Stops at the first event whose outcome is not the simulated one. */
@@ -60,12 +63,15 @@ export async function injectFaults(lab: Lab, report: Report): Promise<void> {
   }
 }
 
-function failure({ plan, guests }: Lab, element: ElementBase, before: Analysis): Event {
+function failure(lab: Lab, element: ElementBase, before: Analysis): Event {
+  const { plan, guests } = lab;
   const isNetwork = isA(Network, element);
   return {
     title: isNetwork ? `Cut the network ${element.name}` : `Kill ${element.name}`,
     outcomes: outcomesOf(before, element.id),
     isOutageAllowed: true,
+    // The estimate is for the first failure of the active server.
+    ...(before === plan.analysis && { measure: (causedAt: number) => measurePhases(lab, element.id, causedAt) }),
     cause: async () => {
       for (const guest of guests) guest.isHeld = true;
       if (isNetwork) await setNetwork(plan, element.id, false);
@@ -138,7 +144,7 @@ async function observe(
     const records = await Promise.all(
       clients.map(({ writer }) => recordChecks(writer, started, event.isOutageAllowed)),
     );
-    return { state, checks: [...checks, stable, ...records.flat()] };
+    return { state, checks: [...checks, stable, ...records.flat(), ...((await event.measure?.(started)) ?? [])] };
   }
 }
 

@@ -13,7 +13,7 @@ import { hasTools } from './hasTools.ts';
 
 const designs = [
   ...[...engine.templates, ...productionExamples].map(({ id }) => [id, () => designOf(id)]),
-  ['names with markup', change('nas', { 'server-alice': { name: '<a b="&">' }, 'service-imap': { name: ' ' } })],
+  ['names with markup', change('nas', { 'filer-nas1': { name: '<a b="&">' }, 'service-imap': { name: ' ' } })],
   ['a service that is down from the start', change('nas', { 'export-kolab': { clientIds: [] } })],
 ];
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { putElements } from '../../src/core/edits/edit.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { FailureDomain } from '../../src/kinds/common/index.ts';
@@ -53,8 +54,16 @@ test('a DRBD pair on one LAN and one PDU', () => {
 });
 
 test('a SAN with two paths', () => {
+  const { elements } = designOf('san');
+  // In the reference, each switch reaches both controllers.
+  const paths = Object.values(elements).filter(({ type }) => type === 'san-path');
+  const crossed = paths.map((path) => ({
+    ...path,
+    id: `${path.id}-x`,
+    controllerId: paths.find(({ controllerId }) => controllerId !== path.controllerId).controllerId,
+  }));
   const result = analyze(
-    designOf('san'),
+    putElements(designOf('san'), crossed),
     availabilities({ server: 0.999, switch: 0.9999, controller: 0.9999, array: 0.99995 }),
   );
   expect(result.cutSets.map((ids) => ids.split(' ').length).sort()).toEqual([1, 2, 2, 2]);

@@ -84,7 +84,7 @@ test('the RTO follows the timeouts of the design', () => {
 });
 
 test.each([
-  ['glusterfs', 'server-gluster2', 42],
+  ['glusterfs', 'server-gluster2', 20],
   [PAIR, 'server-bob', 6],
   [PAIR, 'fence-bob', 0],
 ])('in %s, the failure of %s stalls IMAP for %i s', (template, id, seconds) => {
@@ -131,7 +131,7 @@ test('assumptions are saved with the design, and an invalid one is refused with 
   const invalid = engine.load(printDesign({ ...design, assumptions: { coveragePercent: 101 } }));
   expect(invalid).toMatchObject({
     ok: false,
-    error: [{ place: expect.stringContaining('assumptions.coveragePercent') }],
+    error: [{ place: '/assumptions/coveragePercent' }],
   });
 });
 

@@ -53,7 +53,7 @@ export function benchCommands(program: string): readonly CommandResult[] {
   }
 }
 
-function measure(args: readonly string[], cwd: string): CommandCost {
+export function measure(args: readonly string[], cwd: string): CommandCost {
   rmSync(join(cwd, 'output'), { recursive: true, force: true });
   const started = performance.now();
   const { status, output } = spawnSync(process.execPath, ['--import', REPORT_MEMORY, ...args], {
@@ -65,7 +65,7 @@ function measure(args: readonly string[], cwd: string): CommandCost {
   return { milliseconds, bytes: Number(String(output[3])) * 1024 };
 }
 
-function summarize(costs: readonly CommandCost[]): CommandCost {
+export function summarize(costs: readonly CommandCost[]): CommandCost {
   return {
     milliseconds: percentile(
       costs.map(({ milliseconds }) => milliseconds),

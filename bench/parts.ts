@@ -5,6 +5,7 @@ import { benchCommands } from './commands.ts';
 import { benchConnected, benchEdits } from './edits.ts';
 import { benchHeap } from './heap.ts';
 import { table, type Report, type Target } from './report.ts';
+import { benchResilience } from './resilience.ts';
 import { benchStart, type Bytes } from './start.ts';
 import { round } from './statistics.ts';
 
@@ -19,6 +20,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
   canvas: reportCanvas,
   heap: benchHeap,
   commands: () => Promise.resolve(reportCommands()),
+  resilience: () => Promise.resolve(benchResilience(resolve('dist/cli/quorate.js'))),
 };
 
 async function reportStart(browser: Browser, url: string): Promise<Report> {

@@ -34,6 +34,8 @@ export interface GroupAnalysis extends Structure, ViewContext {
   readonly view: ViewContext;
   /** The group after one more event, at position `at` of the scenario. The result is not cached. */
   after(event: ScenarioEvent, at: number): GroupAnalysis;
+  /** Like `after` for a failure, but faster, because it produces no steps. Continue from the result only with `probe`. */
+  probe(elementId: ElementId, at: number): GroupAnalysis;
 }
 
 /** The arguments of `lazyObject` for a structure. Analyses of the same design share them. */
@@ -62,6 +64,7 @@ export function analyzeGroup(context: AnalysisContext, design: Design): GroupAna
     layers,
     behaviours,
   }));
+  const quietSimulator = once((): Simulator => ({ ...simulator(), isQuiet: true }));
   const inState = (simulation: () => SimulationState, nextPosition: number): GroupAnalysis => {
     const losses = new Map<ElementId, GroupAnalysis>();
     const group: GroupAnalysis = lazyObject<GroupAnalysis>({
@@ -73,6 +76,10 @@ export function analyzeGroup(context: AnalysisContext, design: Design): GroupAna
       after: () => (event, at) => {
         // Not deferred, so that the result does not keep a chain of earlier states in memory.
         const next = simulateNext(simulator(), group.simulation, event, at);
+        return inState(() => next, at + 1);
+      },
+      probe: () => (elementId, at) => {
+        const next = simulateNext(quietSimulator(), group.simulation, { type: 'fail', elementId }, at);
         return inState(() => next, at + 1);
       },
       afterLossOf: () => (elementId) => {

@@ -2,7 +2,7 @@ import type { Edit } from '../edits/edit.ts';
 import type { Design } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../model/element.ts';
-import type { ScenarioEvent, SimulationState } from '../model/simulationState.ts';
+import type { SimulationState } from '../model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '../resources/managedResource.ts';
 import type { Cycles } from '../storage/findCycles.ts';
 import type { Offer, PathContext } from '../storage/offer.ts';
@@ -18,7 +18,8 @@ export interface Source {
 
 /** One independent group, in which a rule can simulate failures. */
 export interface GroupState extends Pick<RuleContext, 'index' | 'simulation' | 'managed' | 'paths' | 'offerOf'> {
-  after(event: ScenarioEvent, at: number): GroupState;
+  /** The state after the failure of an element, at position `at` of a scenario. */
+  probe(elementId: ElementId, at: number): GroupState;
 }
 
 /** What a rule may look at. Everything is the healthy world, unless it asks `simulation` for more. */

@@ -13,6 +13,8 @@ export interface SimulationContext {
   readonly event: ScenarioEvent | undefined;
   /** Its position in the scenario, -1 at the start. Kinds may be asked several times for one event. */
   readonly at: number;
+  /** Nobody reads the steps, so a kind can skip the work that only produces them. */
+  readonly isQuiet?: boolean;
   /** Offers in `simulation`. */
   offerOf(elementId: ElementId | undefined, serverId: ElementId): Offer;
 }

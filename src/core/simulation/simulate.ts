@@ -19,6 +19,8 @@ export interface Simulator {
   readonly layers: StorageLayers;
   readonly managed: readonly ManagedResource[];
   readonly behaviours: readonly { readonly kindId: string; readonly simulation: SimulationBehavior }[];
+  /** Computes only the state. Its steps, and those of all later states, are incomplete. */
+  readonly isQuiet?: boolean;
 }
 
 /** The state of a deployment that has started without failures. */
@@ -70,7 +72,7 @@ function advance(
     // What the data layers found out while settling (an outdated rival) may change the manager's mind once more.
     const rests = round > 0 && samePlacements(simulation.placements, next.placements);
     simulation = ask(engine, 'settle', next, now);
-    if (rests) return ask(engine, 'conclude', simulation, now);
+    if (rests) return engine.isQuiet ? simulation : ask(engine, 'conclude', simulation, now);
   }
   const last = ask(engine, 'conclude', simulation, now);
   return { ...last, isUnsettled: true, steps: [...last.steps, { ...UNSETTLED, event: at }] };
@@ -107,7 +109,7 @@ function decide(
     if (!behaviour.decide) continue;
     const decision = behaviour.decide(next.facts[kindId], contextOf(engine, next, event, at));
     const { facts, steps, placements, revoked } = decision;
-    next = remember({ ...next, placements, revoked }, { kindId, facts, steps, at });
+    next = remember({ ...next, placements, revoked }, { kindId, facts, steps: engine.isQuiet ? [] : steps, at });
     fence.push(...decision.fence);
   }
   return { next, fence };
@@ -124,7 +126,7 @@ function ask(
     const answer = behaviour[sort];
     if (!answer) return current;
     const { facts, steps } = answer(current.facts[kindId], contextOf(engine, current, event, at));
-    return remember(current, { kindId, facts, steps, at });
+    return remember(current, { kindId, facts, steps: engine.isQuiet ? [] : steps, at });
   }, simulation);
 }
 
@@ -135,6 +137,7 @@ interface Memory extends Reaction {
 }
 
 function remember(simulation: SimulationState, { kindId, facts, steps: told, at }: Memory): SimulationState {
+  if (told.length === 0 && facts === simulation.facts[kindId]) return simulation;
   const steps: SimulationStep[] = told.map((step) => ({
     ...step,
     text: stripBidiControls(step.text),
@@ -145,7 +148,7 @@ function remember(simulation: SimulationState, { kindId, facts, steps: told, at 
 }
 
 function contextOf(
-  { index, layers, managed }: Simulator,
+  { index, layers, managed, isQuiet = false }: Simulator,
   simulation: SimulationState,
   event: ScenarioEvent | undefined,
   at: number,
@@ -157,6 +160,7 @@ function contextOf(
     managed,
     event,
     at,
+    isQuiet,
     offerOf: (elementId, serverId) =>
       (offers ??= resolveOffers(index, layers, simulation)).offerOf(elementId, serverId),
   };

@@ -30,7 +30,7 @@ export function assessServices(
   const subjects = subjectsOf(group.paths);
   // Component by component, so that only one simulated state is in memory.
   const outcomes = components.map(({ id: elementId }) => {
-    const after = group.after({ type: 'fail', elementId }, 0);
+    const after = group.probe(elementId, 0);
     return subjects.map((subject): Outcome => {
       const status = statusOf(subject, after);
       return {

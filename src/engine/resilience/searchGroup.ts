@@ -46,7 +46,7 @@ function failureModel(group: GroupAnalysis): FailureModel<GroupAnalysis> {
     start: group,
     componentIds: componentsOf(group).map(({ id }) => id),
     serviceCount: subjects.length,
-    fail: (state, elementId, position) => state.after({ type: 'fail', elementId }, position),
+    fail: (state, elementId, position) => state.probe(elementId, position),
     // A disk that is down with its server or enclosure can still lose its data.
     isDown: ({ simulation, index }, id) => simulation.failed.has(id) && index.get(id)?.type !== 'disk',
     statusOf: (state, at) => {

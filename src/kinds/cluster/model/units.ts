@@ -1,3 +1,4 @@
+import { memoize } from '../../../core/lazy.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import type { ManagedResource, Relation } from '../../../core/resources/managedResource.ts';
 import type { Need } from '../../../core/storage/offer.ts';
@@ -34,6 +35,17 @@ export interface UnitNeed {
  * the first member of that group. Units come after the units that they need; needs that nothing fulfils are left out.
  */
 export function arrangeUnits(managed: readonly ManagedResource[], memberIds: readonly ElementId[]): readonly Unit[] {
+  const known = unitsByMembers(managed);
+  const key = memberIds.join(' ');
+  const units = known.get(key) ?? buildUnits(managed, memberIds);
+  known.set(key, units);
+  return units;
+}
+
+/** Every round of a simulation asks for the same units. */
+const unitsByMembers = memoize((_managed: readonly ManagedResource[]) => new Map<string, readonly Unit[]>());
+
+function buildUnits(managed: readonly ManagedResource[], memberIds: readonly ElementId[]): readonly Unit[] {
   const here = managedOnAny(memberIds, managed);
   const homes = new Map(here.map((resource) => [resource.id, preferredServerOf(resource, here)] as const));
   const unitIds = [...new Set(homes.values())];

@@ -85,6 +85,7 @@ function decideRound(cluster: Cluster, context: SimulationContext): ClusterDecis
   const placements = isFencing
     ? keepPlacements(units, running, context)
     : placeAll({ cluster, units, partitions, quorate, frozen: unclean.length > 0, stalled }, context);
+  if (context.isQuiet) return { state, placements, fence, steps: [] };
   const membership = describeMembership({ cluster, before, state, counts, partitions }, context);
   const told = isFencing
     ? [...resets.map((one) => one.told), ...cutOff.map(([id]) => describeRevoked(id, index))]

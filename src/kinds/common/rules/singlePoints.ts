@@ -67,7 +67,7 @@ export const outagesIn = memoize((group: GroupState): readonly Outage[] => {
   return index.elements
     .filter((element) => isExamined(element, index))
     .flatMap(({ id: causeId }) => {
-      const after = group.after({ type: 'fail', elementId: causeId }, 0);
+      const after = group.probe(causeId, 0);
       return (
         subjects
           // A service without a standby server is not meant to survive its own server.

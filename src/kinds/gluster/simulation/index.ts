@@ -33,7 +33,7 @@ function spread(element: ElementBase, index: DesignIndex): readonly ElementId[] 
 /** Tells losses before the cluster manager acts on them. At the start nothing is placed yet, and nothing is lost. */
 function react(before: unknown, context: SimulationContext): Reaction {
   const known = readFacts(before);
-  if (context.event === undefined) return { facts: known, steps: [] };
+  if (context.event === undefined || context.isQuiet) return { facts: known, steps: [] };
   const { told, steps } = describeChanges(known.told, volumeStatuses(context));
   return { facts: { ...known, told }, steps };
 }
@@ -43,6 +43,7 @@ function settle(before: unknown, context: SimulationContext): Reaction {
   const stale = known.stale.event === context.at ? known.stale : { event: context.at, bricks: known.healing };
   const written = recordWrites(known.blame, context);
   const { blame, healing, steps: healed } = healBricks(written, { stale: stale.bricks, told: known.healing }, context);
+  if (context.isQuiet) return { facts: { ...known, blame, healing, stale }, steps: [] };
   const after = { ...context.simulation, facts: { ...context.simulation.facts, gluster: { ...known, blame } } };
   const { told, steps } = describeChanges(known.told, volumeStatuses({ ...context, simulation: after }));
   const facts: GlusterFacts = { blame, healing, stale, told };

@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '../../../core/model/element.ts';
 import type { Reaction, SimulationBehavior, SimulationContext } from '../../../core/simulation/behavior.ts';
-import { describeChanges, type ReportedStatuses, type Status } from '../../../core/simulation/describeChanges.ts';
+import { describeChanges, type ReportedStatuses } from '../../../core/simulation/describeChanges.ts';
 import { Export, Filer } from '../model/elements.ts';
 import { exportStatuses } from './exportStatuses.ts';
 
@@ -17,14 +17,18 @@ function spread(element: ElementBase, index: DesignIndex): readonly ElementId[] 
 
 function react(before: unknown, context: SimulationContext): Reaction {
   // At the start nothing of our own runs yet, which is no loss to tell of.
-  return tell(before, exportStatuses(context, context.event === undefined ? 'given' : 'all'));
+  return tell(before, context, context.event === undefined ? 'given' : 'all');
 }
 
 function settle(before: unknown, context: SimulationContext): Reaction {
-  return tell(before, exportStatuses(context, 'all'));
+  return tell(before, context, 'all');
 }
 
-function tell(before: unknown, standings: readonly Status[]): Reaction {
-  const { told, steps } = describeChanges((before as ReportedStatuses | undefined) ?? {}, standings);
+function tell(before: unknown, context: SimulationContext, servers: 'given' | 'all'): Reaction {
+  if (context.isQuiet) return { facts: before, steps: [] };
+  const { told, steps } = describeChanges(
+    (before as ReportedStatuses | undefined) ?? {},
+    exportStatuses(context, servers),
+  );
   return { facts: told, steps };
 }

@@ -1,0 +1,75 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { printDesign } from '../src/core/model/printDesign.ts';
+import { measure, summarize, type CommandCost } from './commands.ts';
+import { designOfPairs } from './designs.ts';
+import { table, type Report } from './report.ts';
+import { round } from './statistics.ts';
+
+const RUNS = 3;
+
+/** Times `quorate analyze` at order 2. The time of `simulate` on the same file stands for start-up and loading. */
+export function benchResilience(program: string): Report {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
+  try {
+    spawnSync(process.execPath, [program, 'new', 'groupware', '-o', 'groupware.json'], { cwd: folder });
+    for (const servers of [10, 100])
+      writeFileSync(join(folder, `${servers}.json`), printDesign(designOfPairs(servers)));
+    const cost = (name: string): CommandCost & { readonly own: number } => {
+      const runs = Array.from({ length: RUNS }, () => ({
+        whole: measure([program, 'analyze', `${name}.json`], folder),
+        start: measure([program, 'simulate', `${name}.json`], folder),
+      }));
+      const whole = summarize(runs.map((run) => run.whole));
+      return { ...whole, own: whole.milliseconds - summarize(runs.map((run) => run.start)).milliseconds };
+    };
+    const [groupware, small, large] = [cost('groupware'), cost('10'), cost('100')];
+    const rows = Object.entries({
+      '`groupware`': groupware,
+      '10 servers in pairs': small,
+      '100 servers in pairs': large,
+    });
+    return {
+      title: 'Resilience analysis',
+      targets: [
+        {
+          what: '`analyze` of `groupware` at order 2, without start-up',
+          value: groupware.own / 1_000,
+          bound: 'at most',
+          limit: 1,
+          unit: 's',
+        },
+        {
+          what: '`analyze` at 100 servers, time relative to 10 servers',
+          value: large.own / small.own,
+          bound: 'at most',
+          limit: 10,
+          unit: '×',
+        },
+        {
+          what: '`analyze` at 100 servers, peak memory',
+          value: large.bytes / 1e6,
+          bound: 'at most',
+          limit: 500,
+          unit: 'MB',
+        },
+      ],
+      blocks: [
+        'The built CLI at order 2; medians. The start-up is taken to be the time of `simulate` on the same file.',
+        table([
+          ['design', 'whole command', 'without start-up', 'peak memory'],
+          ...rows.map(([name, { milliseconds, own, bytes }]) => [
+            name,
+            round(milliseconds),
+            round(own),
+            `${round(bytes / 1e6)} MB`,
+          ]),
+        ]),
+      ],
+    };
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}

@@ -10,7 +10,7 @@ test.each([
   // The notes of the resource stand at its line.
   ['drbd-single-primary', ['caption server-alice', 'arrow drbd-kolab~']],
   // The initiator of the server and the filesystem on the LUN are not drawn.
-  ['san', ['caption cluster-kolab', 'caption server-kolab1', 'box lun-0']],
+  ['san', ['caption cluster-kolab', 'caption server-kolab1', 'caption san-array', 'box lun-0']],
 ])('%s shows where findings are; on the page, which has badges, nothing is shown twice', async (id, places) => {
   const design = templateDesign(id);
   const diagram = engine.draw(engine.analyze(design));

@@ -3,7 +3,7 @@ import { SEPARATION } from '../../../core/model/design.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '../../../core/model/element.ts';
 import { groupBy } from '../../../core/model/groupBy.ts';
-import { byName, formatNames } from '../../../core/rules/formatNames.ts';
+import { formatNames } from '../../../core/rules/formatNames.ts';
 import type { GroupState, RuleContext, Violation } from '../../../core/rules/rule.ts';
 import { Disk, FailureDomain, Network, Server, Site } from '../model/elements/index.ts';
 import { switchesOf } from '../model/switchesOf.ts';
@@ -11,8 +11,6 @@ import { isAvailable, runsInSeveralPartitions, subjectsOf, type ServiceSubject }
 
 /** Simulating every failure of a larger group after each edit would delay the editor. */
 const MAX_ELEMENTS = 200;
-/** A message names this many services. */
-const MAX_NAMED = 8;
 
 /** The rules that explain why an element is a single point of failure. */
 export const SPECIFIC_RULES: readonly string[] = [
@@ -40,12 +38,13 @@ export function isStatedDependency(element: ElementBase): boolean {
 export function reportSinglePoint(element: ElementBase, { groups }: RuleContext): readonly Violation[] {
   const outages = outagesByCause(groups).get(element.id);
   if (!outages) return [];
-  const services = byName(outages.map(({ service }) => service));
-  const named = services.slice(0, MAX_NAMED);
-  const more = services.length > named.length ? `, and ${services.length - named.length} more` : '';
+  const services = outages.map(({ service }) => service);
   const cause = isA(Network, element) ? `the network ${element.name}` : element.name;
   return [
-    { message: `A failure of ${cause} takes down ${formatNames(named)}${more}.`, related: named.map(({ id }) => id) },
+    {
+      message: `A failure of ${cause} takes down ${formatNames(services)}.`,
+      related: services.map(({ id }) => id).sort(),
+    },
   ];
 }
 

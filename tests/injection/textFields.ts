@@ -51,7 +51,9 @@ function fieldsOf(design: Design, element: ElementBase): readonly TextField[] {
       return [{ ...field, text, write: (other) => patchElement(design, element.id, { [name]: [other, ...others] }) }];
     }
     if (inner instanceof z.ZodArray && inner.def.element instanceof z.ZodObject) {
-      const texts = Object.entries(inner.def.element.def.shape).filter(([, part]) => isText(part));
+      const texts = Object.entries(inner.def.element.def.shape).filter(([, part]) =>
+        isText(part instanceof z.ZodOptional ? part.def.innerType : part),
+      );
       const [first, ...others]: readonly unknown[] = Array.isArray(value) ? value : [];
       if (typeof first !== 'object') return [];
       return texts.map(([part]) => ({

@@ -40,14 +40,14 @@ export const ties: readonly Tie[] = [
     found: (files) =>
       primitivesIn(files).flatMap((valueOf) => {
         const device = valueOf('device') ?? '';
-        return /^\/dev\/(drbd\d|vg_\w+\/data)/.test(device) ? [`${valueOf('directory')} ${device}`] : [];
+        return /^\/dev\/(drbd\d|vg_\w+\/)/.test(device) ? [`${valueOf('directory')} ${device}`] : [];
       }),
     meant: (index, files) =>
       (hasCib(files) ? index.all(Mount) : []).flatMap((mount) => {
-        const backingId = index.find(Filesystem, mount.sourceId)?.backingId;
+        const { backingId, logicalVolume = 'data' } = index.find(Filesystem, mount.sourceId) ?? {};
         const [volume, lun] = [index.find(Volume, backingId), index.find(Lun, backingId)];
         const group = volume?.volumeGroup ?? lun?.volumeGroup;
-        if (group) return [`${mount.path} /dev/${group}/data`];
+        if (group) return [`${mount.path} /dev/${group}/${logicalVolume}`];
         return volume ? [`${mount.path} /dev/drbd${volume.minor}`] : [];
       }),
   },

@@ -1,13 +1,13 @@
 import type { Assumptions } from '../../core/model/assumptions.ts';
 import { shownTitle } from '../../core/model/design.ts';
 import type { DesignIndex } from '../../core/model/designIndex.ts';
-import type { ElementBase } from '../../core/model/element.ts';
+import { isA, type ElementBase } from '../../core/model/element.ts';
 import { assumptionsOf } from '../../core/resilience/assumptions.ts';
 import { reliabilityOf } from '../../core/resilience/downtime.ts';
 import type { Capacity, Component, ResilienceReport } from '../../core/resilience/report.ts';
-import { formatNames, formatQualifiedName } from '../../core/rules/formatNames.ts';
+import { formatName, formatNames, formatQualifiedName } from '../../core/rules/formatNames.ts';
 import type { PathContext } from '../../core/storage/offer.ts';
-import { subjectsOf } from '../../kinds/common/index.ts';
+import { Address, Network, subjectsOf } from '../../kinds/common/index.ts';
 import type { Figure } from '../../kinds/contract/kindResilience.ts';
 import { resilienceOfKinds } from '../../kinds/resilience.ts';
 import type { Analysis } from '../analysis.ts';
@@ -55,9 +55,15 @@ export function analyzeResilience(
 function toComponent(element: ElementBase, index: DesignIndex, assumptions: Assumptions): Component {
   const [componentClass] = resilienceOfKinds.flatMap((kind) => kind.componentClass(element, index) ?? []);
   const { unavailability } = reliabilityOf(componentClass, assumptions);
-  const isNetwork = element.type === 'network' && !/net/i.test(element.name);
-  const name = isNetwork ? `${element.name} network` : formatQualifiedName(element, index);
-  return { id: element.id, name, class: componentClass ?? null, unavailability };
+  return { id: element.id, name: componentName(element, index), class: componentClass ?? null, unavailability };
+}
+
+function componentName(element: ElementBase, index: DesignIndex): string {
+  if (isA(Address, element))
+    return `${formatName(index, element.networkId)} link of ${formatName(index, element.serverId)}`;
+  return isA(Network, element) && !/net/i.test(element.name)
+    ? `${element.name} network`
+    : formatQualifiedName(element, index);
 }
 
 function capacityOf(element: ElementBase, paths: PathContext, assumptions: Assumptions): Capacity[] {

@@ -52,7 +52,7 @@ export {
 export { STACK_NAMES, supportStatusOf } from './model/lifeCycle.ts';
 export { isKernelName } from './model/isKernelName.ts';
 export { isConnected, isOnNetwork, type Wiring } from './model/isConnected.ts';
-export { isLinked } from './model/isLinked.ts';
+export { hasLink, isLinked } from './model/isLinked.ts';
 export { formatBytes } from './model/formatBytes.ts';
 export { pathInside } from './model/pathInside.ts';
 export { movedPath } from './model/movedPath.ts';

@@ -6,7 +6,7 @@ import { subnetLookup } from '../../../core/network/subnet.ts';
 import { perIndex } from '../../../core/rules/perIndex.ts';
 import { formatEach } from '../../../core/rules/formatNames.ts';
 import type { SimulationContext } from '../../../core/simulation/behavior.ts';
-import { FailureDomain, Network, placesAround, Server } from '../../common/index.ts';
+import { FailureDomain, Network, placesAround, Server, hasLink } from '../../common/index.ts';
 import type { Cluster, FenceDevice } from '../model/elements.ts';
 import { fenceAddress } from '../model/fenceAddress.ts';
 import { fenceAlternatives } from '../model/fenceAlternatives.ts';
@@ -68,7 +68,7 @@ function troubleOf(device: FenceDevice, target: ElementId, runner: ElementId, st
   const { index, simulation } = state;
   if (simulation.failed.has(device.id)) return `${device.name} has failed.`;
   const networks = networksTo(device, index);
-  if (networks.length > 0 && networks.every(({ id }) => simulation.failed.has(id))) {
+  if (networks.length > 0 && networks.every(({ id }) => !hasLink(runner, id, index, simulation))) {
     return `${device.name} is unreachable.`;
   }
   const { disks, lost } = sbdDisks(device, runner, state);

@@ -16,7 +16,8 @@ const DOMAIN_CLASSES: Readonly<Record<FailureDomain['sort'], ComponentClass>> = 
 export const resilience: KindResilience = {
   componentClass: (element, index) => {
     if (isA(Server, element)) return 'server';
-    if (isA(Address, element)) return 'link';
+    // Both ports of a bond are down at once so rarely that it does not count.
+    if (isA(Address, element)) return element.linkType === 'bond' ? undefined : 'link';
     if (isA(Site, element)) return element.scale;
     if (isA(FailureDomain, element)) return DOMAIN_CLASSES[element.sort];
     // Where the design has the switches of a network, they account for its hardware.

@@ -3,9 +3,9 @@ import { SEPARATION } from '../../../core/model/design.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '../../../core/model/element.ts';
 import { groupBy } from '../../../core/model/groupBy.ts';
-import { formatNames } from '../../../core/rules/formatNames.ts';
+import { formatName, formatNames } from '../../../core/rules/formatNames.ts';
 import type { GroupState, RuleContext, Violation } from '../../../core/rules/rule.ts';
-import { Disk, FailureDomain, Network, Server, Site } from '../model/elements/index.ts';
+import { Address, Disk, FailureDomain, Network, Server, Site } from '../model/elements/index.ts';
 import { switchesOf } from '../model/switchesOf.ts';
 import { isAvailable, runsInSeveralPartitions, subjectsOf, type ServiceSubject } from '../simulation/availability.ts';
 
@@ -35,17 +35,24 @@ export function isStatedDependency(element: ElementBase): boolean {
 }
 
 /** The finding for an element whose failure takes redundant services down. */
-export function reportSinglePoint(element: ElementBase, { groups }: RuleContext): readonly Violation[] {
+export function reportSinglePoint(element: ElementBase, { groups, index }: RuleContext): readonly Violation[] {
   const outages = outagesByCause(groups).get(element.id);
   if (!outages) return [];
   const services = outages.map(({ service }) => service);
-  const cause = isA(Network, element) ? `the network ${element.name}` : element.name;
+  const cause = describeCause(element, index);
   return [
     {
       message: `A failure of ${cause} takes down ${formatNames(services)}.`,
       related: services.map(({ id }) => id).sort(),
     },
   ];
+}
+
+function describeCause(element: ElementBase, index: DesignIndex): string {
+  if (isA(Network, element)) return `the network ${element.name}`;
+  return isA(Address, element)
+    ? `the link of ${formatName(index, element.serverId)} to ${formatName(index, element.networkId)}`
+    : element.name;
 }
 
 interface Outage {
@@ -86,6 +93,9 @@ function isExamined(element: ElementBase, index: DesignIndex): boolean {
   const scales = Object.keys(SEPARATION);
   if (isA(Site, element)) return scales.indexOf(element.scale) <= scales.indexOf(index.design.separation);
   if (isA(Network, element)) return switchesOf(element, index).length === 0;
+  // common/link-not-monitored covers the links to clients.
+  if (isA(Address, element))
+    return element.linkType !== 'bond' && index.find(Network, element.networkId)?.purpose === 'storage';
   const type = index.catalog.get(element.type);
   return type?.canFail === true && (isStatedDependency(element) || Object.hasOwn(type.fields, 'siteId'));
 }

@@ -37,6 +37,7 @@ test.each([
   ['degraded', PAIR, ['server-alice']],
   ['degraded', PAIR, ['disk-bob-kolab']],
   ['degraded', PAIR, ['fence-bob']],
+  ['degraded', PAIR, ['address-bob-client']],
   ['degraded', 'san', ['san-switch-a']],
   ['degraded', 'glusterfs', ['brick-1']],
   ['unavailable', PAIR, ['network-client']],

@@ -1,5 +1,4 @@
 import type { ElementId } from '../../core/model/element.ts';
-import { printSize } from '../../core/model/size.ts';
 import type { CutSet } from '../../core/resilience/cutSets.ts';
 import { HOURS_PER_YEAR } from '../../core/resilience/downtime.ts';
 import {
@@ -12,6 +11,7 @@ import { STATUS_LABELS } from '../../core/resilience/serviceStatus.ts';
 import type { StackedBar } from '../document.ts';
 
 const UNKNOWN = 'unknown';
+const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
 
 const PHASE_COLORS: Readonly<Record<RecoveryPhase['phase'], string>> = {
   detection: '#4477aa',
@@ -42,7 +42,12 @@ export function formatDowntime(unavailability: number | null): string {
 }
 
 export function formatCapacity(bytes: number | null): string {
-  return bytes === null ? UNKNOWN : printSize(bytes);
+  if (bytes === null) return UNKNOWN;
+  const power = Math.max(
+    0,
+    SIZE_UNITS.findLastIndex((_, at) => bytes >= 1_024 ** at),
+  );
+  return `${Number((bytes / 1_024 ** power).toPrecision(5))} ${SIZE_UNITS[power]}`;
 }
 
 /** A cell of the failure matrix. */

@@ -1,6 +1,7 @@
 import { COMPONENT_CLASSES, RECOVERY_KEYS, type ComponentClass } from '../../core/model/assumptions.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
 import { COMPONENTS, RECOVERY } from '../../core/resilience/assumptions.ts';
+import { HOURS_PER_YEAR } from '../../core/resilience/downtime.ts';
 import type { ResilienceReport, ServiceResilience } from '../../core/resilience/report.ts';
 import { STATUS_LABELS } from '../../core/resilience/serviceStatus.ts';
 import type { Block, Section } from '../document.ts';
@@ -77,7 +78,7 @@ export function explainDowntime(service: ServiceResilience): string {
   const splits = scenarios.filter(({ status }) => status === 'split-brain').length;
   return (
     `Per year: ${formatDowntime(staticUnavailability)} waiting for repairs, and ${formatDowntime(failoverUnavailability)} in failovers and stalls. ` +
-    `More than ${order === 1 ? 'one failure' : `${order} failures`} at once can add at most ${formatDowntime(truncationBound)}.` +
+    `More than ${order === 1 ? 'one failure' : `${order} failures`} at once can add at most ${formatDuration(truncationBound * HOURS_PER_YEAR * 3_600)}.` +
     (splits === 0
       ? ''
       : ` Not counted: ${splits === 1 ? '1 cut set that causes' : `${splits} cut sets that cause`} a split brain.`)

@@ -29,7 +29,8 @@ export const resilience: KindResilience = {
   // A disk keeps its data when its server or enclosure fails.
   dataStatus: (storage, { simulation }) =>
     isA(Disk, storage) && simulation.broken.has(storage.id) ? 'data-lost' : undefined,
-  isDegraded: ({ serverIds }, { simulation }) => serverIds.some((id) => simulation.failed.has(id)),
+  isDegraded: ({ serverIds }, { index, simulation: { failed } }) =>
+    serverIds.some((id) => failed.has(id) || index.by(Address, 'serverId', id).some((link) => failed.has(link.id))),
   recoveryPhases,
 };
 

@@ -24,15 +24,18 @@ export function SinglePointMarks({ drawing }: { readonly drawing: TiledDrawing }
             strokeDasharray="6 3"
             className="fill-none stroke-bad"
           />
-          <text
-            x={frame.x + frame.width + 2 * GAP}
-            y={frame.y + 10}
-            fontSize={11}
-            fontWeight="bold"
-            className="fill-bad"
-          >
-            SPOF
-          </text>
+          {/* The marks of links are too close together for a label each. */}
+          {frame.width > 0 && (
+            <text
+              x={frame.x + frame.width + 2 * GAP}
+              y={frame.y + 10}
+              fontSize={11}
+              fontWeight="bold"
+              className="fill-bad"
+            >
+              SPOF
+            </text>
+          )}
         </g>
       )
     );

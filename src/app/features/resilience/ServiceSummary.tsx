@@ -16,7 +16,7 @@ const MAX_RANKED = 5;
 /** The diagram layer of the element types that are often hidden. */
 const LAYERS: Readonly<Record<string, string>> = {
   network: 'networks',
-  address: 'addresses',
+  address: 'networks',
   site: 'sites',
   'failure-domain': 'failure-domains',
 };

@@ -77,7 +77,7 @@ end_phase() {
   [ "$PROBLEMS" -eq 0 ] || fail "$PROBLEMS of the checks failed. Fix the problems reported above, then run this script again"
   mkdir -p "$STATE/$DESIGN"
   (cd "$BUNDLE" && sha256sum MANIFEST.sha256) >"$STATE/$DESIGN/$PHASE"
-  # Flush now, because the fencing test powers this host off. Syncing all filesystems could hang on a network mount.
+  # Write the files to disk before a STONITH test cuts the power. A global sync could hang on a network mount.
   sync --file-system /etc "$STATE"
   say "$PHASE: done on $HOST."
 }

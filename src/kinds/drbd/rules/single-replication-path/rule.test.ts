@@ -21,6 +21,10 @@ ruleCases(rule, {
       fixable: false,
     },
     'one network on one switch': { design: withSwitches('switch-1', 'feed'), reports: ['drbd-kolab'] },
+    'a bond on one server only': {
+      design: change('drbd-single-primary', { 'address-alice-replication': { linkType: 'bond' } }),
+      reports: ['drbd-kolab'],
+    },
     'DRBD 8.4 uses the first of two': {
       design: change('drbd-single-primary', {
         'drbd-kolab': { networkIds: ['network-replication', 'network-ring'], generation: '8.4' },
@@ -30,6 +34,10 @@ ruleCases(rule, {
   },
   good: {
     'one network over two switches': withSwitches('switch-1', 'switch-2'),
+    'a bond on both servers': change('drbd-single-primary', {
+      'address-alice-replication': { linkType: 'bond' },
+      'address-bob-replication': { linkType: 'bond' },
+    }),
     'dual-primary has a rule of its own': change('drbd-dual-primary', {
       'drbd-data': { networkIds: ['network-ring'] },
     }),

@@ -1,5 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
+import { engine } from '../../src/engine/engine.ts';
+import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { change } from '../rules/designs.ts';
 import { manualSwitchoverDesign } from '../variants/drbdVariants.ts';
 import { blockingFindings, bundleText } from './inspect.ts';
@@ -21,6 +23,30 @@ describe.each(['dont-care', 'resource-and-stonith'])('without a cluster, with th
     expect(bundleText(design, /runbook\/.*\.sh$/)).toContain('/etc/drbd.d/switchover-kolab.sh start');
     expect(bundleText(design, /92-manual-switchover\.md$/)).toContain('switchover-kolab.sh start --peer-is-down');
   });
+});
+
+test('the services run on the primary, and move only when an administrator promotes the other host', () => {
+  const hostsAfter = (...events) =>
+    engine.analyze(manualSwitchoverDesign(), events).simulation.placements.get('p_imap').startedOn;
+  const failure = { type: 'fail', elementId: 'server-alice' };
+  expect(hostsAfter()).toEqual(['server-alice']);
+  expect(hostsAfter(failure)).toEqual([]);
+  expect(hostsAfter(failure, { type: 'promote', elementId: 'drbd-kolab', serverId: 'server-bob' })).toEqual([
+    'server-bob',
+  ]);
+  expect(analyzeResilience(engine.analyze(manualSwitchoverDesign()), 1).services[0]).toMatchObject({
+    status: 'available',
+    singlePointsOfFailure: expect.arrayContaining(['server-alice']),
+    rtoSeconds: null,
+  });
+});
+
+test('the script also starts and stops services that have no standby server', () => {
+  const design = manualSwitchoverDesign();
+  const ids = Object.keys(design.elements).filter((id) => design.elements[id].standbyIds);
+  const fixed = change(() => design, Object.fromEntries(ids.map((id) => [id, { standbyIds: [] }])))();
+  const script = bundleText(fixed, /alice\/etc\/drbd\.d\/switchover-kolab\.sh$/);
+  expect(script).toMatch(/mount \/srv\/kolab[^]*systemctl start mariadb[^]*systemctl stop mariadb[^]*umount/);
 });
 
 describe('the switchover script', () => {

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
+import { logicalVolumesOn } from '../../src/kinds/common/model/logicalVolumes.ts';
 import { createBuilder } from '../../src/templates/builder.ts';
 import { change, template } from '../rules/designs.ts';
-import { twoVolumesOnDrbd } from '../variants/volumeVariants.ts';
+import { guestsOnSan, twoVolumesOnDrbd } from '../variants/volumeVariants.ts';
 
 const errorsOf = (design) =>
   engine
@@ -40,4 +41,21 @@ test('the editor adds the volume group, the logical volume and its mount in one 
   );
   const groups = engine.analyze(build.design).managed.flatMap(({ form }) => form.group ?? []);
   expect(new Set(groups).size).toBe(1);
+});
+
+test.each([
+  ['one unnamed filesystem', {}],
+  ['two unnamed filesystems', { logicalVolume: undefined }],
+])('with %s, the order of the filesystems does not change their devices', (_, fields) => {
+  const withOrder = (order) => change(twoVolumesOnDrbd, { 'filesystem-projects': { ...fields, order } })();
+  expect(devicesOf(withOrder(-1)).toSorted()).toEqual(devicesOf(withOrder(99)).toSorted());
+});
+
+test('deleting a guest does not give its unnamed volume to another', () => {
+  const rawVolumes = [{ storageId: 'lun-guests' }];
+  const namesOf = (web) => {
+    const { index } = engine.analyze(change(guestsOnSan, { 'guest-web': web, 'guest-mail': { rawVolumes } })());
+    return logicalVolumesOn('lun-guests', index).find(({ ownerId }) => ownerId === 'guest-mail').name;
+  };
+  expect(namesOf(null)).toBe(namesOf({ rawVolumes }));
 });

@@ -66,7 +66,7 @@ test('a SAN with two paths', () => {
     putElements(designOf('san'), crossed),
     availabilities({ server: 0.999, switch: 0.9999, controller: 0.9999, array: 0.99995 }),
   );
-  expect(result.cutSets.map((ids) => ids.split(' ').length).sort()).toEqual([1, 2, 2, 2]);
+  expect(result.cutSets.map((ids) => ids.split(' ').length).sort((a, b) => a - b)).toEqual([1, 2, 2, 2]);
   expect(result.availability).toBeCloseTo(0.99994898, 9);
 });
 

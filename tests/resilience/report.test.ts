@@ -7,6 +7,7 @@ import { describeDivision, statusOf } from '../../src/engine/resilience/serviceS
 import { printDocumentHtml, printDocumentText } from '../../src/formats/document.ts';
 import { resilienceSections } from '../../src/formats/resilience/reportSections.ts';
 import { subjectsOf } from '../../src/kinds/common/index.ts';
+import { resilience as glusterResilience } from '../../src/kinds/gluster/resilience/index.ts';
 import { change } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
 
@@ -49,7 +50,7 @@ test.each([
   expect(after(designOf(template), ids).status).toBe(status);
 });
 
-test('a split brain names the partitions and what each side would lose, and is not in the probability', () => {
+test('a split brain names the partitions and what each side would lose, and counts as an outage', () => {
   const { group, status } = after(unfenced, ['network-ring', 'network-replication']);
   expect(status).toBe('split-brain');
   expect(describeDivision(group)).toEqual([
@@ -58,7 +59,9 @@ test('a split brain names the partitions and what each side would lose, and is n
     expect.stringMatching(/^If alice keeps kolab, everything written on bob/),
     expect.stringMatching(/^If bob keeps kolab, everything written on alice/),
   ]);
-  expect(imapOf(unfenced, 2).contributions.map(({ elementId }) => elementId)).not.toContain('network-ring');
+  expect(imapOf(unfenced, 2).contributions.map(({ elementId }) => elementId)).toContain('network-ring');
+  const oneRing = change(() => unfenced, { 'cluster-kolab': { ringNetworkIds: ['network-ring'] } })();
+  expect(imapOf(oneRing, 2).unavailability).toBeGreaterThan(imapOf(designOf(PAIR), 2).unavailability);
 });
 
 test('a cut set records the order that causes the outage', () => {
@@ -100,6 +103,41 @@ test('NFS clients wait for the failover of the server and for its grace period',
   expect(failures.find(({ elementId }) => elementId === 'server-alice').interruptionSeconds).toBeCloseTo(
     3 + 3.6 + 15 + 3 + 5 + 100,
   );
+});
+
+test('a service is interrupted as long as a service that it requires', () => {
+  const design = change(PAIR, {
+    'service-web': {
+      role: 'haproxy',
+      dataPath: '',
+      serverId: 'server-bob',
+      standbyIds: [],
+      callsIds: ['service-imap'],
+    },
+  })();
+  const interruptionOf = (id) =>
+    reportOf(design)
+      .services.find((service) => service.id === id)
+      .failures.find(({ elementId }) => elementId === 'server-alice').interruptionSeconds;
+  expect(interruptionOf('service-web')).toBe(interruptionOf('service-imap'));
+  expect(interruptionOf('service-web')).toBeGreaterThan(0);
+});
+
+test('a cloned service needs no start, and is reachable through any instance', () => {
+  const design = change(PAIR, { 'service-web': { role: 'haproxy', dataPath: '', runsOn: 'all', callsIds: [] } })();
+  const { rtoPhases, singlePointsOfFailure } = reportOf(design).services.find(({ id }) => id === 'service-web');
+  expect(rtoPhases.map(({ phase }) => phase)).not.toContain('start');
+  expect(singlePointsOfFailure).toEqual(['network-client']);
+});
+
+test('the RPO is unknown if the lost server has the only copy of a GlusterFS brick', () => {
+  const design = designOf('glusterfs');
+  const volume = Object.values(design.elements).find(({ form }) => form);
+  const { whyWritesAreLost } = glusterResilience;
+  const view = (fields) => engine.analyze(change(() => design, { [volume.id]: fields })());
+  const why = (fields) => whyWritesAreLost({ ...volume, ...fields }, 'server-gluster1', view(fields));
+  expect(why({})).toBeUndefined();
+  expect(why({ form: 'distribute' })).toContain('cannot be read without GlusterFS Node 1');
 });
 
 test('a figure without an input is null, with the reason', () => {

@@ -53,7 +53,7 @@ export interface SingleFailure {
   readonly interruptionSeconds: number | null;
 }
 
-/** A service, or a mount in a cluster without services. For each figure that is null, `reasons` says why. */
+/** A service, or a mount whose storage no service uses. For each figure that is null, `reasons` says why. */
 export interface ServiceResilience {
   readonly id: ElementId;
   readonly name: string;
@@ -92,9 +92,4 @@ export interface Capacity {
   /** The time to copy all data to a replaced disk. */
   readonly resyncSeconds: number | null;
   readonly reasons: Partial<Readonly<Record<'rawBytes' | 'usableBytes' | 'resyncSeconds', string>>>;
-}
-
-/** The cut sets of the fault tree. A split brain is left out, because a further failure can prevent it. */
-export function outageCutSets(scenarios: readonly CutSet[]): (readonly ElementId[])[] {
-  return scenarios.filter(({ status }) => status !== 'split-brain').map(({ elementIds }) => elementIds);
 }

@@ -3,7 +3,7 @@ import type { ElementId } from '../../core/model/element.ts';
 import type { CutSet } from '../../core/resilience/cutSets.ts';
 import { estimateDowntime, reliabilityOf } from '../../core/resilience/downtime.ts';
 import { truncationBound } from '../../core/resilience/faultTree.ts';
-import { outageCutSets, type Component, type ServiceResilience } from '../../core/resilience/report.ts';
+import type { Component, ServiceResilience } from '../../core/resilience/report.ts';
 import { isOutage, type ServiceStatus } from '../../core/resilience/serviceStatus.ts';
 import { formatName, formatQualifiedName } from '../../core/rules/formatNames.ts';
 import { currentHost, Mount, subjectsOf, type ServiceSubject } from '../../kinds/common/index.ts';
@@ -53,7 +53,7 @@ export function assessServices(
     const downtime = isOutage(status)
       ? undefined
       : estimateDowntime(
-          outageCutSets(scenarios),
+          scenarios.map(({ elementIds }) => elementIds),
           own.flatMap(({ elementId, recovery }) => (recovery ? [{ componentId: elementId, ...recovery }] : [])),
           (id) => reliabilities.get(id) ?? reliabilityOf(undefined, assumptions),
           assumptions,

@@ -1,7 +1,7 @@
 import type { Assumptions } from '../../core/model/assumptions.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
 import { PHASE_LABELS, type RecoveryPhase } from '../../core/resilience/report.ts';
-import { currentHost, Mount, type ServiceSubject } from '../../kinds/common/index.ts';
+import { currentHost, Mount, subjectsOf, withRequired, type ServiceSubject } from '../../kinds/common/index.ts';
 import type { ViewContext } from '../../kinds/contract/kind.ts';
 import type { Recovery } from '../../kinds/contract/kindResilience.ts';
 import { resilienceOfKinds } from '../../kinds/resilience.ts';
@@ -12,8 +12,22 @@ export interface RecoveryTime {
   readonly isFailover: boolean;
 }
 
-/** How long clients wait for a service that survives a failure. A stall overlaps with a failover, so only the longer one counts. */
+/** How long clients wait for a service that survives a failure: until it and all services that it requires are back. */
 export function recoveryTime(
+  subject: ServiceSubject,
+  before: ViewContext,
+  after: ViewContext,
+  assumptions: Assumptions,
+): RecoveryTime {
+  const needed = withRequired(subject.element, before.index);
+  const required = needed.size === 1 ? [] : subjectsOf(before.paths).filter(({ element }) => needed.has(element));
+  return [...new Set([subject, ...required])]
+    .map((one) => ownRecoveryTime(one, before, after, assumptions))
+    .reduce((a, b) => (b.seconds > a.seconds ? b : a));
+}
+
+/** A stall overlaps with a failover, so only the longer one counts. */
+function ownRecoveryTime(
   subject: ServiceSubject,
   before: ViewContext,
   after: ViewContext,

@@ -1,4 +1,4 @@
-import { outageCutSets, type ResilienceReport, type ServiceResilience } from '../../core/resilience/report.ts';
+import type { ResilienceReport, ServiceResilience } from '../../core/resilience/report.ts';
 import { quoteXml } from '../xml.ts';
 
 /**
@@ -6,7 +6,7 @@ import { quoteXml } from '../xml.ts';
  * `staticUnavailability`. Names are numbered, because the format allows few characters; the labels have those of the design.
  */
 export function printOpenPsa({ title, services, components }: ResilienceReport): string {
-  const usedIds = new Set(services.flatMap(({ scenarios }) => outageCutSets(scenarios).flat()));
+  const usedIds = new Set(services.flatMap(({ cutSets }) => cutSets.flat()));
   const used = components.filter(({ id }) => usedIds.has(id));
   const names = new Map(used.map(({ id }, at) => [id, `component-${at + 1}`]));
   const lines = [
@@ -26,12 +26,12 @@ export function printOpenPsa({ title, services, components }: ResilienceReport):
 }
 
 function faultTree(
-  { name, scenarios, staticUnavailability }: ServiceResilience,
+  { name, cutSets, staticUnavailability }: ServiceResilience,
   number: number,
   eventOf: (id: string) => string,
 ): string[] {
   // An operator needs at least two arguments.
-  const formulas = outageCutSets(scenarios).map((ids) =>
+  const formulas = cutSets.map((ids) =>
     ids.length === 1 ? ids.map(eventOf).join('') : `<and>${ids.map(eventOf).join('')}</and>`,
   );
   const [first = `<constant value="${staticUnavailability === null}"/>`] = formulas;

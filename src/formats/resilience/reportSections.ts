@@ -81,7 +81,7 @@ export function explainDowntime(service: ServiceResilience): string {
     `More than ${order === 1 ? 'one failure' : `${order} failures`} at once can add at most ${formatDuration(truncationBound * HOURS_PER_YEAR * 3_600)}.` +
     (splits === 0
       ? ''
-      : ` Not counted: ${splits === 1 ? '1 cut set that causes' : `${splits} cut sets that cause`} a split brain.`)
+      : ` ${splits === 1 ? '1 cut set causes' : `${splits} cut sets cause`} a split brain, whose manual recovery is not included.`)
   );
 }
 

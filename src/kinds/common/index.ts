@@ -140,4 +140,11 @@ export { systemFamily, TARGET_SYSTEMS, type PcsSyntax, type SystemFamily } from 
 export { LVMLOCKD_ID } from './simulation/manageLvmLocks.ts';
 export { addressFormat, hostNameFormat, hostOrAddressFormat } from './model/addressFormats.ts';
 export { pathFormat } from './model/pathFormat.ts';
-export { isAvailable, runsInSeveralPartitions, subjectsOf, type ServiceSubject } from './simulation/availability.ts';
+export {
+  isAvailable,
+  runsInSeveralPartitions,
+  subjectsOf,
+  withRequired,
+  type ServiceSubject,
+} from './simulation/availability.ts';
+export { resourceAgentOf, workloadOf } from './model/workload.ts';

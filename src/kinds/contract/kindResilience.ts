@@ -10,7 +10,7 @@ import type { ViewContext } from './kind.ts';
 /** A number, or the reason why the design does not determine it. */
 export type Figure = Result<number, string>;
 
-/** What is analyzed: a service, or a mount in a group without services. */
+/** What is analyzed: a service, or a mount whose storage no service uses. */
 export interface Subject {
   readonly element: ElementBase;
   /** The servers that can run it. */

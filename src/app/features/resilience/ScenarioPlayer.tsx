@@ -39,11 +39,18 @@ export function ScenarioPlayer({ scenario, onClose }: { readonly scenario: Scena
     const before = focusLocation();
     next.current?.focus({ preventScroll: true });
     return () => {
-      setScenario([]);
       if (document.activeElement === document.body) returnFocus(before);
     };
   }, []);
-  useEffect(() => setScenario(frame?.events ?? []), [frame]);
+  useEffect(() => {
+    if (!frame) return undefined;
+    const own = useEditor.getState().events;
+    setScenario(frame.events);
+    // The user's own scenario comes back, unless they have continued this one.
+    return () => {
+      if (useEditor.getState().events === frame.events) setScenario(own);
+    };
+  }, [frame]);
   if (!frame) return null;
   const go = (to: number): void => {
     if (!frames[to]) return;

@@ -105,9 +105,13 @@ function prepareVolume(sketch: EditBuilder, storage: ElementBase, stem: string):
   );
 }
 
-/** The default name of a raw volume depends on what comes before it in the group. */
+/** Stores the default names, so that they outlast later edits of the group. */
 function pinNames(sketch: EditBuilder, storageId: ElementId): void {
   const volumes = logicalVolumesOn(storageId, sketch.index);
+  for (const filesystem of sketch.index.by(Filesystem, 'backingId', storageId)) {
+    const volume = volumes.find(({ ownerId }) => ownerId === filesystem.id);
+    if (volume) sketch.patch(filesystem, { logicalVolume: volume.name });
+  }
   for (const service of rawUsersOf(sketch.index, storageId)) {
     const rawVolumes = (service.rawVolumes ?? []).map((raw, row) => {
       const volume = volumes.find((one) => one.ownerId === service.id && one.row === row);

@@ -15,8 +15,8 @@ export interface LogicalVolume {
   readonly row?: number;
 }
 
-/** The default name of the first volume in a group. */
-const FIRST_VOLUME = 'data';
+/** The default name of the only unnamed filesystem in a group. */
+const DEFAULT_VOLUME = 'data';
 
 /** The logical volumes in the volume group on a block device; none if it has no group. */
 export function logicalVolumesOn(storageId: ElementId, index: DesignIndex): readonly LogicalVolume[] {
@@ -34,11 +34,13 @@ export function logicalVolumesOn(storageId: ElementId, index: DesignIndex): read
   const [only] = uses;
   // A sole filesystem without a volume name fills the group, whatever size it states.
   if (!only || (uses.length === 1 && !('row' in only) && only.logicalVolume === undefined)) {
-    return [{ name: FIRST_VOLUME, size: undefined, ownerId: only?.ownerId ?? storageId }];
+    return [{ name: DEFAULT_VOLUME, size: undefined, ownerId: only?.ownerId ?? storageId }];
   }
-  return uses.map(({ logicalVolume, ...use }, at) => ({
+  // A default name must not depend on the order, or an edit would give one user the volume of another.
+  const unnamed = uses.filter((use) => use.logicalVolume === undefined && !('row' in use));
+  return uses.map(({ logicalVolume, ...use }) => ({
     ...use,
-    name: logicalVolume ?? (at === 0 ? FIRST_VOLUME : nameFromId(use)),
+    name: logicalVolume ?? (unnamed.length === 1 && !('row' in use) ? DEFAULT_VOLUME : nameFromId(use)),
   }));
 }
 
@@ -47,7 +49,7 @@ function nameFromId({ ownerId, row = 0 }: Pick<LogicalVolume, 'ownerId' | 'row'>
   return `${ownerId.replaceAll(/[^A-Za-z0-9]/g, '-')}${row === 0 ? '' : `-${row}`}`;
 }
 
-export function logicalVolumePath(volumeGroup: string, name = FIRST_VOLUME): string {
+export function logicalVolumePath(volumeGroup: string, name = DEFAULT_VOLUME): string {
   return `/dev/${volumeGroup}/${name}`;
 }
 

@@ -5,6 +5,7 @@ import type { KindResilience, Recovery } from '../../contract/kindResilience.ts'
 import { Address, Disk, FailureDomain, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
 import { groupOf } from '../model/serviceGroups.ts';
 import { switchesOf } from '../model/switchesOf.ts';
+import { activeHosts } from '../simulation/currentHost.ts';
 
 const DOMAIN_CLASSES: Readonly<Record<FailureDomain['sort'], ComponentClass>> = {
   'power-feed': 'powerFeed',
@@ -34,13 +35,21 @@ export const resilience: KindResilience = {
   recoveryPhases,
 };
 
-function recoveryPhases({ subject: { element }, moves, after, assumptions }: Recovery): readonly RecoveryPhase[] {
+function recoveryPhases({
+  subject: { element },
+  moves,
+  before,
+  after,
+  serverId,
+  assumptions,
+}: Recovery): readonly RecoveryPhase[] {
   if (moves.length === 0) return [];
   const phases: RecoveryPhase[] = [{ phase: 'clients', seconds: assumptions.clientSeconds, basis: 'assumed' }];
   if (moves.some((move) => isA(Mount, move.element))) {
     phases.push({ phase: 'mount', seconds: assumptions.mountSeconds, basis: 'assumed' });
   }
-  if (isA(Service, element) && moves.some((move) => move.element === element)) {
+  // An instance of a clone is already running.
+  if (isA(Service, element) && !activeHosts(element, before).includes(serverId)) {
     // The members of a group start one after the other, and its virtual IP address starts last.
     const count = groupOf(element.id, after.index)?.services.length ?? 1;
     const basis = count === 1 ? 'assumed' : `assumed, for the ${count} services of the group`;

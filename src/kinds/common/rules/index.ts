@@ -57,6 +57,7 @@ import { rule as serviceParametersUnused } from './service-parameters-unused/rul
 import { rule as serviceSettingMalformed } from './service-setting-malformed/rule.ts';
 import { rule as serviceSoftwareMismatch } from './service-software-mismatch/rule.ts';
 import { rule as serviceStandbyWithoutData } from './service-standby-without-data/rule.ts';
+import { rule as serviceUnitWithoutDirectories } from './service-unit-without-directories/rule.ts';
 import { rule as serviceWithoutMount } from './service-without-mount/rule.ts';
 import { rule as servicesShareAUnit } from './services-share-a-unit/rule.ts';
 import { rule as singlePointOfFailure } from './single-point-of-failure/rule.ts';
@@ -133,6 +134,7 @@ export const rules: readonly Rule[] = [
   serviceSettingMalformed,
   serviceSoftwareMismatch,
   serviceStandbyWithoutData,
+  serviceUnitWithoutDirectories,
   serviceWithoutMount,
   servicesShareAUnit,
   singlePointOfFailure,

@@ -1,4 +1,5 @@
 import { memoize } from '../../../core/lazy.ts';
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementId } from '../../../core/model/element.ts';
 import { placementOf } from '../../../core/model/simulationState.ts';
 import type { PathContext } from '../../../core/storage/offer.ts';
@@ -7,7 +8,7 @@ import type { Subject } from '../../contract/kindResilience.ts';
 import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
 import { Mount, Service } from '../model/elements/index.ts';
 import { rawStorageOf } from '../model/rawVolumes.ts';
-import { currentHost } from './currentHost.ts';
+import { activeHosts } from './currentHost.ts';
 import { serviceEndpoints } from './serviceEndpoints.ts';
 import { hasStorage } from './standby.ts';
 
@@ -17,34 +18,50 @@ export interface ServiceSubject extends Subject {
   readonly element: Service | Mount;
 }
 
-/** The services of a group, or its mounts if it has no service. */
+/** The services of a group, and the mounts whose storage no service uses. */
 export const subjectsOf = memoize((paths: PathContext): readonly ServiceSubject[] => {
   const { index } = paths;
-  const services = index.all(Service);
-  return (services.length > 0 ? services : index.all(Mount)).map((element) => {
-    const mount = isA(Service, element) ? dataMountOf(element, element.serverId, index) : element;
-    const storageIds = [mount?.sourceId ?? [], isA(Service, element) ? rawStorageOf(element) : []].flat();
-    const ids = new Set<ElementId>(storageIds);
-    // The loop also visits the ids that it adds.
-    for (const id of ids) for (const below of paths.restsOn(id)) ids.add(below);
-    return {
-      element,
-      serverIds: candidateServersOf(element),
-      storageIds,
-      stack: [...ids].flatMap((id) => index.get(id) ?? []),
-    };
-  });
+  const services = index.all(Service).map((service) => subjectOf(service, paths));
+  const used = new Set([
+    ...services.flatMap(({ stack }) => stack.map(({ id }) => id)),
+    ...index
+      .all(Service)
+      .flatMap((service) => service.standbyIds.map((id) => dataMountOf(service, id, index)?.sourceId)),
+  ]);
+  const mounts = index.all(Mount).filter(({ sourceId }) => sourceId === undefined || !used.has(sourceId));
+  return [...services, ...mounts.map((mount) => subjectOf(mount, paths))];
 });
+
+function subjectOf(element: Service | Mount, paths: PathContext): ServiceSubject {
+  const { index } = paths;
+  const mount = isA(Service, element) ? dataMountOf(element, element.serverId, index) : element;
+  const storageIds = [mount?.sourceId ?? [], isA(Service, element) ? rawStorageOf(element) : []].flat();
+  const ids = new Set<ElementId>(storageIds);
+  // The loop also visits the ids that it adds.
+  for (const id of ids) for (const below of paths.restsOn(id)) ids.add(below);
+  return {
+    element,
+    serverIds: candidateServersOf(element),
+    storageIds,
+    stack: [...ids].flatMap((id) => index.get(id) ?? []),
+  };
+}
 
 /** True if it runs, has its storage, can be reached by clients, and the same holds for the services that it requires. */
 export function isAvailable(element: Service | Mount, state: State): boolean {
+  return [...withRequired(element, state.index)].every(
+    (one) =>
+      activeHosts(one, state).some((serverId) => hasStorage(one, serverId, state)) && !unreachableIn(state).has(one.id),
+  );
+}
+
+/** The element and the services that it requires, directly or through others. */
+export function withRequired(element: Service | Mount, index: DesignIndex): ReadonlySet<Service | Mount> {
   const needed = new Set([element]);
   for (const one of needed) {
-    const { serverId, runs } = currentHost(one, state);
-    if (!runs || !hasStorage(one, serverId, state) || unreachableIn(state).has(one.id)) return false;
-    for (const id of isA(Service, one) ? (one.callsIds ?? []) : []) needed.add(state.index.find(Service, id) ?? one);
+    for (const id of isA(Service, one) ? (one.callsIds ?? []) : []) needed.add(index.find(Service, id) ?? one);
   }
-  return true;
+  return needed;
 }
 
 /** True if partitions that cannot see each other have each started it. */

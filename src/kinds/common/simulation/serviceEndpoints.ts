@@ -4,7 +4,7 @@ import { formatName } from '../../../core/rules/formatNames.ts';
 import { Address, Network, Service } from '../model/elements/index.ts';
 import { floatingAddressesOf, type FloatingAddress } from '../model/floatingAddresses.ts';
 import { groupOf } from '../model/serviceGroups.ts';
-import { currentHost, startedOn, type Running } from './currentHost.ts';
+import { activeHosts, currentHost, startedOn, type Running } from './currentHost.ts';
 
 /** An address by which people reach a service that runs. */
 export interface ServiceEndpoint {
@@ -24,8 +24,11 @@ export function serviceEndpoints(context: Running & { readonly index: DesignInde
     if (!runs) return [];
     const group = groupOf(service.id, index);
     const floating = group ? floatingAddressesOf(group, index) : [];
-    const addresses = floating.length > 0 ? floating : index.by(Address, 'serverId', serverId);
-    return forPeople(addresses, index).map((address): ServiceEndpoint => ({
+    const addresses =
+      floating.length > 0
+        ? forPeople(floating, index)
+        : activeHosts(service, context).flatMap((id) => forPeople(index.by(Address, 'serverId', id), index));
+    return addresses.map((address): ServiceEndpoint => ({
       key: `${service.id} ${address.id}`,
       service,
       address,
@@ -36,7 +39,7 @@ export function serviceEndpoints(context: Running & { readonly index: DesignInde
 
 /** The address of a cloned service is on only one of its servers. */
 function hostOfAddress(address: Address | FloatingAddress, running: Running): string | undefined {
-  return 'serverId' in address ? undefined : startedOn(address.id, running)?.[0];
+  return 'serverId' in address ? address.serverId : startedOn(address.id, running)?.[0];
 }
 
 /** Those in networks for clients. Where there is none, a single address is meant for everybody; of several nobody knows. */

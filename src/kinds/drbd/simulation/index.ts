@@ -3,6 +3,7 @@ import type { Reaction, SimulationBehavior, SimulationContext } from '../../../c
 import { Replica, Resource } from '../model/elements.ts';
 import { connectReplicas } from './connect.ts';
 import { drbdFacts, pairOf, type DrbdFacts, type ReplicaFacts, type ResourceFacts } from './facts.ts';
+import { placeManually } from './placeManually.ts';
 import { promoteManually } from './promoteManually.ts';
 import { countQuorum } from './quorum.ts';
 import { recordWrites } from './recordWrites.ts';
@@ -12,6 +13,13 @@ import { discardVictims, resyncReplicas } from './resync.ts';
 /** How this kind behaves when things fail: replicas notice losses and returns, then the primaries write on. */
 export const simulation: SimulationBehavior = {
   react: (_facts, context) => play(context, react, false),
+  decide: (facts, context) => ({
+    facts,
+    steps: [],
+    fence: [],
+    revoked: context.simulation.revoked,
+    placements: placeManually(context),
+  }),
   settle: (_facts, context) => play(context, settle, true),
   joinFacts: (facts) => joinFacts(facts as readonly DrbdFacts[]),
 };

@@ -25,6 +25,10 @@ export const resilience: KindResilience = {
   recoveryPhases,
   capacity: (element, paths, assumptions) =>
     isA(GlusterVolume, element) ? capacityOf(element, paths, assumptions) : undefined,
+  whyWritesAreLost: (storage, lostId, { index }) =>
+    isA(GlusterVolume, storage) && brickSetsOf(index, storage).some((set) => isLostWith(storage, set, lostId))
+      ? `Some files of ${storage.name} cannot be read without ${formatName(index, lostId)}, so the loss depends on the last backup.`
+      : undefined,
   describeDivision,
 };
 
@@ -37,10 +41,18 @@ function setStatus(
   const blame = blameIn(view.simulation);
   if (isSplit(volume, set, { up: set.bricks, blame })) return 'split-brain';
   const current = sourcesAmong(set, set.bricks, blame).filter(({ id }) => statusOf(id) !== 'data-lost');
-  const needed = volume.form === 'disperse' ? Math.max(1, set.bricks.length - volume.redundancy) : 1;
-  if (current.length < needed) return 'data-lost';
+  if (current.length < neededBricks(volume, set)) return 'data-lost';
   const isComplete = set.bricks.every(({ id, serverId }) => view.offerOf(id, serverId).access === 'read-write');
   return isComplete && set.bricks.every(({ id }) => (blame[id] ?? []).length === 0) ? 'available' : 'degraded';
+}
+
+function neededBricks({ form, redundancy }: GlusterVolume, { bricks }: BrickSet): number {
+  return form === 'disperse' ? Math.max(1, bricks.length - redundancy) : 1;
+}
+
+function isLostWith(volume: GlusterVolume, set: BrickSet, lostId: ElementId): boolean {
+  const others = set.bricks.filter((brick) => brick.serverId !== lostId && brick !== set.arbiter);
+  return others.length < neededBricks(volume, set);
 }
 
 function describeDivision({ index, simulation }: ViewContext): readonly string[] {

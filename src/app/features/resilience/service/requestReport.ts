@@ -11,11 +11,11 @@ interface Options {
 
 /** A worker that has finished keeps its caches for the next request. */
 let idle: Worker | undefined;
-let latest: { readonly design: Design; readonly report: ResilienceReport } | undefined;
+const reports = new WeakMap<Design, ResilienceReport>();
 
-/** The last report, if it is of this design. */
+/** The last report of this design. */
 export function knownReport(design: Design): ResilienceReport | undefined {
-  return latest?.design === design ? latest.report : undefined;
+  return reports.get(design);
 }
 
 /** Runs the resilience analysis in a worker. */
@@ -40,7 +40,7 @@ export function requestReport(
       signal?.removeEventListener('abort', stop);
       idle?.terminate();
       idle = worker;
-      latest = { design: request.design, report: data.report };
+      reports.set(request.design, data.report);
       resolve(succeed(data.report));
     };
     worker.postMessage(request);

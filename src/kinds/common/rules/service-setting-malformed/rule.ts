@@ -1,6 +1,9 @@
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
 import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
-import { Service } from '../../model/elements/index.ts';
+import { candidateServersOf, isBelow } from '../../model/dataMount.ts';
+import { Mount, Service } from '../../model/elements/index.ts';
 import { serviceTexts } from '../../model/serviceTexts.ts';
 
 export const rule = defineRule({
@@ -12,8 +15,30 @@ export const rule = defineRule({
   appliesTo: [Service],
   check(service, { index }) {
     // The LDAP instance name has its own rule.
-    return serviceTexts(service, index.design.targetOs)
+    const malformed = serviceTexts(service, index.design.targetOs)
       .filter(({ field }) => field !== 'instanceName' || service.role !== 'ldap')
       .flatMap((text) => reportMalformed({ ...text, owner: service, index }));
+    const immovable = (service.directories ?? []).filter(isPlainPath).flatMap((directory) => {
+      const why = whyImmovable(directory, service, index);
+      return why === undefined ? [] : [{ message: `${service.name} cannot move ${directory}, because it ${why}.` }];
+    });
+    return [...malformed, ...immovable];
   },
 });
+
+/** Directories that the host needs while the storage is mounted elsewhere (file-hierarchy(7)). */
+const SYSTEM =
+  /^\/((bin|boot|dev|lib|lib64|proc|run|sbin|sys)(\/.*)?|etc|root|tmp|usr(\/(s?bin|lib(64)?|share))?|var(\/(lib|log|run|tmp))?)$/;
+
+function whyImmovable(directory: string, service: Service, index: DesignIndex): string | undefined {
+  const path = directory.replace(/\/+$/, '');
+  if (path === '') return undefined;
+  if (SYSTEM.test(path)) return 'is a system directory';
+  const isInside = (other: string): boolean => isBelow(other, path) && !isBelow(path, other);
+  if (isInside(service.dataPath)) return `contains the data directory ${service.dataPath}`;
+  const serverIds = candidateServersOf(service);
+  const mount = index
+    .all(Mount)
+    .find((one) => isInside(one.path) && candidateServersOf(one).some((id) => serverIds.includes(id)));
+  return mount && `contains the mount ${mount.path}`;
+}

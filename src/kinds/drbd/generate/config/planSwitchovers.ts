@@ -1,9 +1,21 @@
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
-import { isFixed, mountsOf, type Mount } from '../../../common/index.ts';
+import {
+  dataMountOf,
+  isFixed,
+  mountsOf,
+  resourceAgentOf,
+  Service,
+  workloadOf,
+  type Mount,
+} from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { managedIdOf } from '../../model/drbdDevice.ts';
 import type { ResourcePlan } from './planResource.ts';
+
+/** What the script needs to start and stop a resource. */
+export type Program = Pick<ManagedResource, 'id' | 'agent' | 'parameters' | 'serverIds' | 'elementIds'>;
 
 /** DRBD resources without a cluster manager that an administrator switches over together, and what runs on them. */
 export interface Switchover {
@@ -17,6 +29,8 @@ export interface Switchover {
   readonly resources: readonly ManagedResource[];
   /** The mounts that are in the fstab of one host. */
   readonly fixedMounts: readonly Mount[];
+  /** The services with data on those mounts. */
+  readonly fixedServices: readonly Program[];
 }
 
 /** Plans the manual switchovers. Resources that one service group uses are switched together. */
@@ -47,6 +61,10 @@ function planSwitchover(
   const rankOf = ({ form }: ManagedResource): number => (form.type === 'member' ? form.rank : 0);
   const members = managed.filter(({ form }) => form.type === 'member' && groups.includes(form.group));
   const needed = new Set(members.flatMap(({ needs }) => needs.map(({ managedId }) => managedId)));
+  const fixedMounts = plans
+    .flatMap(({ volumes }) => volumes.flatMap(({ id }) => mountsOf(index, id)))
+    .filter((mount) => isFixed(mount, index))
+    .toSorted((a, b) => a.path.length - b.path.length);
   return {
     plans,
     path: `etc/drbd.d/switchover-${plans[0].name}.sh`,
@@ -57,14 +75,29 @@ function planSwitchover(
       ...managed.filter(({ id, form }) => form.type === 'clone' && needed.has(id)),
       ...members.toSorted((a, b) => rankOf(a) - rankOf(b)),
     ],
-    fixedMounts: plans
-      .flatMap(({ volumes }) => volumes.flatMap(({ id }) => mountsOf(index, id)))
-      .filter((mount) => isFixed(mount, index))
-      .toSorted((a, b) => a.path.length - b.path.length),
+    fixedMounts,
+    fixedServices: fixedMounts.flatMap((mount) => servicesOn(mount, index)),
   };
 }
 
+function servicesOn(mount: Mount, index: DesignIndex): readonly Program[] {
+  return index
+    .by(Service, 'serverId', mount.serverId)
+    .filter((service) => dataMountOf(service, mount.serverId, index) === mount)
+    .map((service) => {
+      const workload = workloadOf(service, index.design.targetOs);
+      const { label: id, parameters } = workload;
+      return {
+        id,
+        agent: resourceAgentOf(workload),
+        parameters,
+        serverIds: [mount.serverId],
+        elementIds: [service.id],
+      };
+    });
+}
+
 /** True if the script calls an OCF agent for the resource. It mounts filesystems and starts units itself. */
-export function needsAgent({ agent }: ManagedResource): boolean {
+export function needsAgent({ agent }: Program): boolean {
   return agent.standard === 'ocf' && agent.type !== 'Filesystem';
 }

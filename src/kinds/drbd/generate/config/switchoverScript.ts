@@ -1,8 +1,7 @@
 import { linesOf, type ConfigLine } from '../../../../bundle/files/configFragment.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
-import { needsAgent, type Switchover } from './planSwitchovers.ts';
+import { needsAgent, type Program, type Switchover } from './planSwitchovers.ts';
 
 /** All connected states. DRBD 8.4 also reports resynchronization here (drbdadm(8), cstate). */
 export const CONNECTED = '^(Connected|(WFBitMap|Sync|PausedSync|Verify).*)$';
@@ -20,7 +19,7 @@ interface Action {
  * basic manual failover). DRBD refuses a second primary only while it is connected, so the script checks that first.
  */
 export function switchoverScript(
-  { plans, resources, fixedMounts }: Switchover,
+  { plans, resources, fixedMounts, fixedServices }: Switchover,
   hostId: ElementId,
 ): readonly ConfigLine[] {
   const ids = plans.map(({ resource }) => resource.id);
@@ -35,6 +34,7 @@ export function switchoverScript(
     ...resources
       .filter(({ serverIds }) => serverIds.includes(hostId))
       .map((resource) => ({ ...actionOf(resource), ...(resource.form.type === 'clone' ? { stop: undefined } : {}) })),
+    ...fixedServices.filter(({ serverIds }) => serverIds.includes(hostId)).map(actionOf),
   ];
   const body = (list: readonly Action[], verb: 'start' | 'stop'): readonly ConfigLine[] =>
     list.flatMap((action) => (action[verb] === undefined ? [] : linesOf(`    ${action[verb]}`, ...action.elementIds)));
@@ -67,7 +67,7 @@ ${names.map((name) => `    [ "\${2:-}" = --peer-is-down ] || require_peers ${nam
   ];
 }
 
-function actionOf(resource: ManagedResource): Action {
+function actionOf(resource: Program): Action {
   const { id, agent, parameters, elementIds } = resource;
   if (agent.standard === 'systemd') {
     const unit = quoteShell(agent.type);

@@ -8,8 +8,11 @@ import { needsAgent, type Switchover } from '../config/planSwitchovers.ts';
 import { preferredServerOf, withDisk } from './resourceHosts.ts';
 
 /** The resource agents, if the switchover script calls one. */
-export function switchoverPackages({ hostIds, resources }: Switchover, { index }: ViewContext): readonly PackageNeed[] {
-  const elementIds = resources.filter(needsAgent).flatMap((resource) => resource.elementIds);
+export function switchoverPackages(
+  { hostIds, resources, fixedServices }: Switchover,
+  { index }: ViewContext,
+): readonly PackageNeed[] {
+  const elementIds = [...resources, ...fixedServices].filter(needsAgent).flatMap((resource) => resource.elementIds);
   if (elementIds.length === 0) return [];
   const { family, resourceAgents } = TARGET_SYSTEMS[index.design.targetOs];
   if (family === 'debian') return [{ hostIds, packages: resourceAgents, elementIds }];
@@ -19,9 +22,9 @@ export function switchoverPackages({ hostIds, resources }: Switchover, { index }
 
 /** Starts the mounts and services once. After that, the administrator decides where they run. */
 export function firstStartSteps(switchover: Switchover, context: ViewContext): readonly RunbookStep[] {
-  const { plans, path, hostIds, resources } = switchover;
+  const { plans, path, hostIds, resources, fixedServices } = switchover;
   const home = preferredServerOf(plans[0], context);
-  if (!home || !hostIds.includes(home.replica.serverId) || resources.length === 0) return [];
+  if (!home || !hostIds.includes(home.replica.serverId) || resources.length + fixedServices.length === 0) return [];
   const key = `first start of ${plans[0].name}`;
   return [
     {

@@ -44,15 +44,19 @@ test('a template and the last open design are drawn without Graphviz', async ({ 
   await tab.open();
   await tab.startFrom('SAN');
   await expect(tab.drawn(/^LUN 0/).first()).toBeVisible();
+  await tab.waitUntilSaved();
 
   await page.unroute(/layoutWorker/);
   await page.reload();
+  const saved = () => page.evaluate(() => localStorage.getItem('quorate-layouts'));
+  await expect.poll(saved).toContain('digraph');
+  const ofTemplate = await saved();
   await tab.openDesign({ ...example('nas'), view: { hiddenLayers: [], direction: 'LR', titles: 'names' } });
   const mount = tab.drawn(/^NFS Mount,/).first();
   await expect(mount).toBeVisible();
   const frame = await mount.locator('rect').first().getAttribute('x');
   await tab.waitUntilSaved();
-  await expect.poll(() => page.evaluate(() => localStorage.getItem('quorate-layouts'))).toContain('digraph');
+  await expect.poll(saved).not.toBe(ofTemplate);
 
   await page.route(/layoutWorker/, (route) => route.abort());
   await page.reload();

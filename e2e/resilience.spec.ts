@@ -67,6 +67,20 @@ test('a cell plays its scenario step by step, and an assumption changes the esti
   await expect.poll(() => downtimeOf(workbench)).toBeGreaterThan(before + 20);
 });
 
+test('ending a scenario brings back the failures that the user had simulated', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await workbench.openTab('Simulation');
+  await page.getByLabel('Element to fail').selectOption({ label: 'alice' });
+  await page.getByRole('button', { name: 'Simulate failure', exact: true }).click();
+  const failedOver = workbench.drawn(/^Data Disk, 500 GiB, .*Primary, in bob/);
+  await expect(failedOver).toBeVisible();
+  await workbench.openTab('Resilience');
+  await page.getByRole('button', { name: /^IMAP if bob fails/ }).click();
+  await expect(workbench.drawn(/^Data Disk, 500 GiB, .*Primary, in alice/)).toBeVisible();
+  await page.getByRole('button', { name: 'End scenario' }).click();
+  await expect(failedOver).toBeVisible();
+});
+
 test('a long analysis shows its progress and can be canceled', async ({ workbench, page }) => {
   await workbench.startFrom('Kolab on all of them');
   await workbench.openTab('Resilience');

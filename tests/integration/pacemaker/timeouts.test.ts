@@ -13,6 +13,9 @@ import { withOnlineNodes } from '../offline/withOnlineNodes.ts';
 /** The actions that Pacemaker runs with a timeout, if the agent has them. */
 const ACTIONS = new Set(['start', 'stop', 'monitor', 'promote', 'demote', 'notify', 'reload']);
 
+/** Pacemaker runs these only for a promotable clone, whatever the agent offers. */
+const PROMOTION = new Set(['promote', 'demote', 'notify']);
+
 /** Pacemaker's metadata for systemd units, which it prints only while systemd is running. */
 const SYSTEMD = ['start', 'stop', 'monitor'].map((name) => `<action name="${name}" timeout="100"/>`).join('');
 
@@ -40,8 +43,8 @@ function advisedTimeouts({
 describe.skipIf(!hasTools('crm_resource', SCHEDULER))('operation timeouts', () => {
   test('every operation of every variant has at least the timeout that its agent advises', () => {
     const resources = variants.flatMap((variant) => engine.analyze(variant.design()).view.managed);
-    const tooShort = resources.flatMap(({ agent, operations }) => {
-      const advice = advisedTimeouts(agent);
+    const tooShort = resources.flatMap(({ agent, operations, form }) => {
+      const advice = advisedTimeouts(agent).filter(([action]) => form.type === 'promotable' || !PROMOTION.has(action));
       expect(advice.map(([action]) => action)).toContain('monitor');
       return advice.flatMap(([action, advised]) => {
         const own = operations.filter(({ name }) => name === action).map(({ timeout }) => parseInt(timeout, 10));

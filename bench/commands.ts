@@ -30,8 +30,12 @@ const COMMANDS: Readonly<Record<string, readonly string[]>> = {
   bundle: ['-o', 'output'],
 };
 
-const REPORT_MEMORY =
-  'data:text/javascript,import { writeSync } from "node:fs"; process.on("exit", () => writeSync(3, String(process.resourceUsage().maxRSS)));';
+/** Writes the peak memory in kB. On Linux, `maxRSS` is at least that of the parent process, and VmHWM is not. */
+const REPORT_MEMORY = `data:text/javascript,${encodeURIComponent(`
+import { readFileSync, writeSync } from 'node:fs';
+const onLinux = () => readFileSync('/proc/self/status', 'utf8').match(/VmHWM:\\s*(\\d+)/)[1];
+process.on('exit', () => writeSync(3, process.platform === 'linux' ? onLinux() : String(process.resourceUsage().maxRSS)));
+`)}`;
 
 /** Runs the built command on both sizes in turn. Returns the median time and the highest memory use. */
 export function benchCommands(program: string): readonly CommandResult[] {

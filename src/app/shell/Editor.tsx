@@ -6,7 +6,7 @@ import { currentDesign } from '../state/store.ts';
 import { testIds } from '../ui/testIds.ts';
 import { isWide, useWide } from '../ui/useWide.ts';
 import { EditorTools } from './lazyEditorParts.tsx';
-import { NarrowWorkspace } from './NarrowWorkspace.tsx';
+import { NarrowWorkspace } from './LazyNarrowWorkspace.tsx';
 import { Workspace } from './Workspace.tsx';
 
 /** Where a design is worked on. It shows the diagram first and loads the rest afterwards. `afterStart`: it replaces the start page. */

@@ -1,9 +1,11 @@
 import { lazyWithPreload } from '../components/lazyWithPreload.tsx';
 import { Skeleton } from '../ui/Skeleton.tsx';
+import { isWide } from '../ui/useWide.ts';
+import { NarrowWorkspace } from './LazyNarrowWorkspace.tsx';
 
 /** Where a design is worked on: everything but the start page and the frame around it. */
 export const Editor = lazyWithPreload(
-  () => import('./Editor.tsx').then((module) => module.Editor),
+  () => Promise.all([import('./Editor.tsx'), isWide() || NarrowWorkspace.fetch()]).then(([module]) => module.Editor),
   <Skeleton label="Loading the editor" />,
 );
 

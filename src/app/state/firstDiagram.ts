@@ -12,5 +12,6 @@ export function afterFirstDiagram(): Promise<void> {
 
 /** Called when a diagram has been rendered, or when none is coming. */
 export function reportFirstDiagram(): void {
-  requestAnimationFrame(() => setTimeout(release));
+  // The first render measures the pane. The tiles in view follow in the next frame.
+  requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(release)));
 }

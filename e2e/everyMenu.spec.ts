@@ -73,12 +73,12 @@ const OPENINGS: Readonly<Record<string, readonly Opening[]>> = {
     ['dialog', 'Download bundle', button('Download bundle…')],
     ['dialog', 'Create a design', command('Create a design with the wizard')],
     ['dialog', 'Insert into this design', command('Insert a deployment')],
-    ['dialog', 'Paste DOT or a design', command('Paste DOT or a design')],
+    ['dialog', 'Paste text', command('Paste text')],
     [
       'dialog',
       /^Import /,
       async (workbench) => {
-        const before = await command('Paste DOT or a design')(workbench);
+        const before = await command('Paste text')(workbench);
         const paste = workbench.page.getByRole('dialog');
         await paste.getByRole('textbox').fill(PAIR);
         await paste.getByRole('button', { name: 'Open' }).click();

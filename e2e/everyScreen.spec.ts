@@ -85,6 +85,6 @@ test('a file that is held over the page is invited, and lines are spoken by thei
     dataTransfer.items.add(new File([''], 'x.json'));
     canvas.dispatchEvent(new DragEvent('dragover', { dataTransfer, bubbles: true, cancelable: true }));
   });
-  await expect(page.getByText('Drop a design or a DOT graph')).toBeVisible();
+  await expect(page.getByText('Drop a design, configuration files or a DOT graph')).toBeVisible();
   await workbench.expectAccessibleInAllLooks();
 });

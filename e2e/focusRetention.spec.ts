@@ -66,7 +66,7 @@ test('a dialog that a menu has opened gives the focus back to the button of the 
 }) => {
   await workbench.startFrom('NAS');
   const file = page.getByRole('button', { name: 'File', exact: true });
-  for (const entry of ['Paste DOT or a design…', 'Version history…', 'Paste DOT or a design…']) {
+  for (const entry of ['Paste text…', 'Version history…', 'Paste text…']) {
     await file.focus();
     await page.keyboard.press('Enter');
     await page.getByRole('menuitem', { name: entry }).focus();

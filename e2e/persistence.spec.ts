@@ -25,7 +25,7 @@ test('undo goes all the way back to the empty page @full', async ({ workbench, p
 });
 
 test('pasted text that cannot be opened is there again, to be corrected @full', async ({ workbench, page }) => {
-  const paste = page.getByRole('button', { name: /^Paste DOT/ });
+  const paste = page.getByRole('button', { name: /^Paste text/ });
   const text = page.getByRole('dialog').getByRole('textbox');
   await paste.click();
   await text.fill('digraph { a -> b; half written');

@@ -185,7 +185,7 @@ test('a larger deployment is printed and given away as a page by taps @full', as
 test('DOT is pasted, looked at and taken over by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'NAS');
   await page.getByRole('button', { name: 'File', exact: true }).tap();
-  await page.getByRole('menuitem', { name: /^Paste DOT/ }).tap();
+  await page.getByRole('menuitem', { name: /^Paste text/ }).tap();
   const paste = page.getByRole('dialog');
   await paste
     .getByRole('textbox')

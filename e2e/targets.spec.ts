@@ -36,7 +36,7 @@ test('a finger meets 44 pixels on the start page, in each menu of the bar and in
   await workbench.waitUntilSaved();
   for (const name of ['File', 'Preferences']) await menu(name);
   await dialog(
-    () => menu('File', /^Paste DOT/),
+    () => menu('File', /^Paste text/),
     (shown) => shown.getByRole('textbox'),
   );
   await dialog(

@@ -11,7 +11,7 @@ export const LAYERS = {
     'diagram',
     ['bundle', 'import'],
     ['kinds', 'platform'],
-    'templates',
+    ['compare', 'configImport', 'templates'],
     'engine',
     ['api', 'app'],
     'cli',
@@ -23,7 +23,7 @@ export const LAYERS = {
   lab: ['support', 'plan', 'hosts', 'devices', 'stages'],
 };
 
-const PURE = /^src\/(core|formats|diagram|bundle|import|kinds|templates|engine)\//;
+const PURE = /^src\/(core|formats|diagram|bundle|import|kinds|compare|configImport|templates|engine)\//;
 const TEST = /\.test\.tsx?$/;
 
 /** Imports from a file matching `from` to one matching `to` are forbidden, unless `except` allows them. */
@@ -33,7 +33,7 @@ export const RESTRICTIONS = [
     from: PURE,
     to: /^(?!src\/)|^src\/platform\//,
     except: (from, to) =>
-      /^(fflate|jsonc-parser|ipaddr\.js|marked|@noble\/hashes\/.+)$/.test(to) ||
+      /^(fflate|jsonc-parser|ipaddr\.js|marked|smol-toml|@rgrove\/parse-xml|@noble\/hashes\/.+)$/.test(to) ||
       (to === 'zod' && from === 'src/core/schema.ts'),
   },
   {
@@ -56,7 +56,7 @@ export const RESTRICTIONS = [
     from: /^src\/(api|cli)\//,
     to: /^(?!src\/|node:)|^src\/(app|platform)\//,
     except: (_, to) =>
-      /^(package\.json|fflate|sirv|@resvg\/resvg-wasm)$|\/(decodeFile|hostHeaders|graphviz|layoutDiagram|readDot)\.ts$/.test(
+      /^(package\.json|fflate|sirv|@resvg\/resvg-wasm)$|\/(decodeFile|decodeConfigFiles|hostHeaders|graphviz|layoutDiagram|readDot)\.ts$/.test(
         to,
       ),
   },

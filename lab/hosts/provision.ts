@@ -39,7 +39,7 @@ ControlPersist yes
 export async function createDisks({ plan, image, folder }: Guest): Promise<void> {
   await run(['qemu-img', 'create', '-f', 'qcow2', '-F', 'raw', '-b', image.disk, diskFile(folder, 0)]);
   for (const [at, disk] of plan.disks.entries()) {
-    const bytes = disk ? disk.size + (logicalVolumeAt(disk.device) ? LVM_BYTES : 0) : 512;
+    const bytes = disk?.size ? disk.size + (logicalVolumeAt(disk.device) ? LVM_BYTES : 0) : 512;
     await run(['qemu-img', 'create', '-f', 'qcow2', diskFile(folder, at + 1), String(bytes)]);
   }
 }

@@ -43,7 +43,7 @@ function openDesign(source: string): Design {
 function withSmallDisks(design: Design): Design {
   const { index } = engine.analyze(design);
   return [...index.all(Disk).filter(({ purpose }) => purpose === 'data'), ...index.all(Lun)].reduce(
-    (shrunk, { id, size }) => patchElement(shrunk, id, { size: Math.min(size, DISK_BYTES) }),
+    (shrunk, { id, size = DISK_BYTES }) => patchElement(shrunk, id, { size: Math.min(size, DISK_BYTES) }),
     design,
   );
 }

@@ -35,6 +35,8 @@ export interface Finding {
   readonly remedy: string;
   /** The documents that the rule is based on. */
   readonly source: string;
+  /** The line of an imported configuration file that the finding is about. */
+  readonly origin?: { readonly file: string; readonly line: number; readonly text: string };
   /** The reason given in the waiver, if the finding is waived. */
   readonly waived?: string;
 }

@@ -6,6 +6,7 @@ import { analyze } from './commands/analyze.ts';
 import { bundle } from './commands/bundle.ts';
 import { check } from './commands/check.ts';
 import { simulate } from './commands/simulate.ts';
+import { diff } from './commands/diff.ts';
 import { explain } from './commands/explain.ts';
 import { importFiles } from './commands/import.ts';
 import { newDesign } from './commands/new.ts';
@@ -28,6 +29,7 @@ const commands: readonly Command[] = [
   explain,
   bundle,
   importFiles,
+  diff,
   serve,
 ];
 
@@ -45,7 +47,7 @@ function help(): string {
     '',
     ...lines,
     'Use "-" as FILE to read standard input. Without -o, output goes to standard output.',
-    'Exit codes: 0 success, 1 the design has errors, 2 invalid usage or unreadable input.',
+    'Exit codes: 0 success, 1 the design has errors or differences, 2 invalid usage or unreadable input.',
     '',
   ].join('\n');
 }

@@ -1,5 +1,6 @@
 import { lazyObject } from '../core/lazy.ts';
 import type { ElementBase } from '../core/model/element.ts';
+import { applyOrigins } from '../core/rules/applyOrigins.ts';
 import type { Finding, Rule, RuleContext } from '../core/rules/rule.ts';
 import { checkElement, completeFindings, withoutSuperseded } from '../core/rules/runRules.ts';
 import type { Analysis } from './analysis.ts';
@@ -34,7 +35,7 @@ export function createChecker(rules: readonly Rule[]): Checker {
       ...check(healthy.groups[0].index.elements, localRulesOf, whole),
       ...check(healthy.index.elements, designRulesOf, whole),
     ];
-    return completeFindings(withoutSuperseded(findings, rules), healthy.index);
+    return completeFindings(applyOrigins(withoutSuperseded(findings, rules), rules, whole), healthy.index);
   };
   return Object.assign(checkDesign, { checkGroup });
 }

@@ -167,7 +167,12 @@ export function createEngine(
       return putElements({ ...empty, view: { ...empty.view, ...draft.view } }, draft.elements);
     },
     remove: (design, ids) => removeElements(catalog, design, ids),
-    setTargetOs: (targetOs) => settling.edit((design) => ({ ...design, targetOs })),
+    setTargetOs: (targetOs) =>
+      settling.edit((design) => ({
+        ...design,
+        targetOs,
+        ...(design.imported && { imported: { sources: design.imported.sources } }),
+      })),
     dropVerdict,
     connectVerdict,
     rename: (elementId, name) => settling.edit(renameElement(catalog, elementId, name)),

@@ -2,12 +2,13 @@ import type { ConfigFile } from '../bundle/files/configFragment.ts';
 import { printBundle, type Bundle, type BundleOptions, type BundleRefusal } from '../bundle/printBundle.ts';
 import type { OnDrill } from '../bundle/runbook/runbookContext.ts';
 import { listNotes } from '../core/model/listNotes.ts';
-import type { Result } from '../core/result.ts';
+import { fail, type Result } from '../core/result.ts';
 import type { KindGenerator } from '../kinds/contract/kindGenerator.ts';
 import { generators } from '../kinds/generators.ts';
 import type { Analysis, Engine } from './createEngine.ts';
 import { designFiles } from './designFiles.ts';
 import { engine } from './engine.ts';
+import { missingValues } from './missingValues.ts';
 
 /** Prints the files of all kinds. Command, tests and a worker of the page use it; the page itself never loads it. */
 export const generator = createGenerator(engine, generators);
@@ -31,6 +32,8 @@ function createGenerator(engine: Engine, printing: readonly KindGenerator[]): Ge
     configs,
     bundle: ({ design }, options) => {
       const healthy = engine.analyze(design);
+      const missing = missingValues(healthy.index);
+      if (missing) return fail(missing);
       const source = {
         design,
         rules: engine.rules.length,

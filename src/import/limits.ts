@@ -11,6 +11,14 @@ export const MAX_DOT_EDGES = 20_000;
 export const MAX_DOT_SUBGRAPHS = 10_000;
 /** Different attribute names in a graph. Graphviz reserves memory for each of them in every node and edge. */
 export const MAX_DOT_ATTRIBUTES = 300;
+/** The most files in a folder or a ZIP archive. */
+export const MAX_CONFIG_FILES = 10_000;
+/** The most characters in the configuration files of one import. */
+export const MAX_CONFIG_LENGTH = 16_000_000;
+/** The deepest nesting of sections, XML elements or devices in a configuration file. */
+export const MAX_CONFIG_DEPTH = 64;
+/** The most elements that an import of configuration files creates. */
+export const MAX_IMPORTED_ELEMENTS = 20_000;
 
 /** The error for a file past the size limit. */
 export const FILE_TOO_LARGE = `The file is too large. The limit is ${MAX_FILE_BYTES / 1_000_000} MB.`;

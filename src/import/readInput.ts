@@ -5,25 +5,27 @@ import { MAX_DESIGN_LENGTH } from '../core/model/loadDesign.ts';
 import { failAt } from '../core/model/readElements.ts';
 import { succeed, type Result } from '../core/result.ts';
 import { designInSvg, isSvg } from '../diagram/image/designInSvg.ts';
+import { holdsConfig } from './config/holdsConfig.ts';
 import { findGraphs, type GraphSource } from './findGraphs.ts';
 import { formatCount } from './limits.ts';
 
-/** What a text contains: a design, on its own or inside an SVG image, or DOT graphs that are still to be imported. */
+/** What a text contains: a design, on its own or inside an SVG image, or DOT graphs or configuration that are still to be imported. */
 export type Input =
   | { readonly format: 'json' | 'svg'; readonly design: Design }
-  | { readonly format: 'dot'; readonly graphs: readonly GraphSource[] };
+  | { readonly format: 'dot'; readonly graphs: readonly GraphSource[] }
+  | { readonly format: 'config' };
 
 /** Loads design JSON: `Workbench.load`. */
 export type DesignLoader = (json: string) => Result<Design, readonly LoadProblem[]>;
 
 const FORMATS =
-  'Quorate reads design files, its own SVG and PNG exports, and DOT graphs, including graphs embedded in a document.';
+  'Quorate reads design files, its own SVG and PNG exports, DOT graphs, including graphs embedded in a document, and the configuration of DRBD, Pacemaker, Corosync, GlusterFS, NFS and multipath.';
 
 /**
  * Detects the format of a text by its content and reads it. Every file, paste and link goes through here, in the web
- * app, the CLI and the API; `decodeFile` turns the bytes of a file into this text.
+ * app, the CLI and the API; `decodeFile` turns the bytes of a file into this text. `name` is used only if the content suggests no format.
  */
-export function readInput(text: string, load: DesignLoader): Result<Input, readonly LoadProblem[]> {
+export function readInput(text: string, load: DesignLoader, name = ''): Result<Input, readonly LoadProblem[]> {
   const readDesign = (format: 'json' | 'svg', json: string): Result<Input, readonly LoadProblem[]> => {
     const design = load(json);
     return design.ok ? succeed({ format, design: design.value }) : design;
@@ -46,6 +48,7 @@ export function readInput(text: string, load: DesignLoader): Result<Input, reado
     const [length, limit] = [formatCount(text.length), formatCount(MAX_DESIGN_LENGTH)];
     return failAt('', `The text has ${length} characters. The limit is ${limit}.`);
   }
+  if (/^\s*\{\s*"blockdevices"/.test(text)) return succeed({ format: 'config' });
   if (/^\s*\{\s*(?:["}]|$)/.test(text)) return readDesign('json', text);
   const graphs = findGraphs(text);
   if (!graphs.ok) return failAt('', graphs.error);
@@ -56,6 +59,7 @@ export function readInput(text: string, load: DesignLoader): Result<Input, reado
     const { line } = positionOf(text, embedded.index);
     return failAt(`line ${line}`, 'The file contains a design, but other text comes first. Remove the text around it.');
   }
+  if (holdsConfig({ name, text })) return succeed({ format: 'config' });
   const what = /^\s*<[?!a-z]/i.test(text) ? 'The file is HTML or XML without a DOT graph.' : 'Unknown file format.';
   return failAt('', `${what} ${FORMATS}`);
 }
@@ -68,6 +72,8 @@ export function readDesignInput(
 ): Result<Extract<Input, { readonly design: Design }>, readonly LoadProblem[]> {
   const input = readInput(text, load);
   if (!input.ok) return input;
+  if (input.value.format === 'config')
+    return failAt('', 'This is a configuration file, not a design. Import it first.');
   return input.value.format === 'dot' ? failAt('', `This is a DOT graph, not a design. ${hint}`) : succeed(input.value);
 }
 

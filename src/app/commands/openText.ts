@@ -15,7 +15,7 @@ import { pasteElements } from './copyElements.ts';
 import { withoutSchemaLink } from './schemaLink.ts';
 
 /**
- * Opens text as a design, or as a DOT graph to be reviewed first; copied elements are added to the open design. `source` is
+ * Opens text as a design, or as a DOT graph or configuration to be reviewed first; copied elements are added to the open design. `source` is
  * what the user calls it. Tells what it was; undefined after the user was told why it cannot be opened.
  */
 export async function openText(text: string, source: string): Promise<Input['format'] | 'part' | undefined> {
@@ -24,7 +24,7 @@ export async function openText(text: string, source: string): Promise<Input['for
     openDialog({ name: 'problems', title: `Cannot open ${source}`, problems });
     return undefined;
   };
-  const input = readInput(text, engine.load);
+  const input = readInput(text, engine.load, source);
   if (!input.ok) return refuse(input.error);
   const { value } = input;
   if (value.format === 'dot') {
@@ -32,6 +32,10 @@ export async function openText(text: string, source: string): Promise<Input['for
     if (!choices.ok) return refuse(choices.error);
     openDialog({ name: 'import', source, choices: choices.value });
     return 'dot';
+  }
+  if (value.format === 'config') {
+    const { previewConfigText } = await import('./previewConfig.ts');
+    return previewConfigText({ name: source, text }) ? 'config' : undefined;
   }
   const design = withoutSchemaLink(value.design);
   if (await openDuplicate(design)) {

@@ -10,6 +10,15 @@ const CorruptDesignDialog = lazyWithPreload(() =>
 const PasteDialog = lazyWithPreload(() =>
   import('../features/import/PasteDialog.tsx').then((module) => module.PasteDialog),
 );
+const ImportConfigDialog = lazyWithPreload(() =>
+  import('../features/import/ImportConfigDialog.tsx').then((module) => module.ImportConfigDialog),
+);
+const ConfigPreviewDialog = lazyWithPreload(() =>
+  import('../features/import/ConfigPreviewDialog.tsx').then((module) => module.ConfigPreviewDialog),
+);
+const DiffDialog = lazyWithPreload(() =>
+  import('../features/import/DiffDialog.tsx').then((module) => module.DiffDialog),
+);
 const WizardDialog = lazyWithPreload(() =>
   import('../features/wizards/WizardDialog.tsx').then((module) => module.WizardDialog),
 );
@@ -61,6 +70,12 @@ export function Dialogs() {
       return <ExportDialog at={dialog.at} onClose={closeDialog} />;
     case 'paste':
       return <PasteDialog onClose={closeDialog} />;
+    case 'import-config':
+      return <ImportConfigDialog onClose={closeDialog} />;
+    case 'config-preview':
+      return <ConfigPreviewDialog source={dialog.source} result={dialog.result} onClose={closeDialog} />;
+    case 'diff':
+      return <DiffDialog onClose={closeDialog} />;
     case 'wizard':
       return <WizardDialog target={dialog.target} onClose={closeDialog} />;
     case 'hosts':

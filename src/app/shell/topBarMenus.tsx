@@ -1,4 +1,4 @@
-import { FilePlus2, FolderOpen, History, Printer, Save, SaveAll, SquarePen, Stamp } from 'lucide-react';
+import { Diff, FilePlus2, FolderOpen, History, Import, Printer, Save, SaveAll, SquarePen, Stamp } from 'lucide-react';
 import { templateList } from '../../templates/basic/info.ts';
 import { startFromTemplate } from '../commands/startFrom.ts';
 import { openFilePicker } from '../features/import/filePicker.ts';
@@ -93,16 +93,19 @@ export function FileMenu(menu: MenuOpener) {
       <MenuItem
         icon={<FolderOpen size={15} />}
         label="Open a file…"
-        hint="A design or a DOT graph"
+        hint="A design, configuration or a DOT graph"
         keys="Ctrl+O"
         onSelect={openFilePicker}
       />
       <MenuItem icon={<Save size={15} />} label="Save" keys="Ctrl+S" onSelect={() => run('save')} />
       <MenuItem icon={<SaveAll size={15} />} label="Save as…" keys="Ctrl+Shift+S" onSelect={() => run('save-as')} />
+      <MenuItem icon={<SquarePen size={15} />} label="Paste text…" onSelect={() => openDialog({ name: 'paste' })} />
+      <MenuItem icon={<Import size={15} />} label="Import a running cluster…" onSelect={() => run('import-config')} />
       <MenuItem
-        icon={<SquarePen size={15} />}
-        label="Paste DOT or a design…"
-        onSelect={() => openDialog({ name: 'paste' })}
+        icon={<Diff size={15} />}
+        label="Find differences…"
+        hint="From a design or configuration"
+        onSelect={() => run('diff')}
       />
       <MenuItem icon={<Printer size={15} />} label="Print…" hint="Diagram and findings" onSelect={() => run('print')} />
       <MenuItem

@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import type { Design } from '../../core/model/design.ts';
 import type { LoadProblem } from '../../core/model/integrity.ts';
 import type { Finding } from '../../core/rules/rule.ts';
+import type { ConfigImport } from '../../engine/importConfig.ts';
 import type { ImportChoice } from '../../import/draft.ts';
 import type { FixPlan } from './findings/planFix.ts';
 
@@ -16,6 +17,9 @@ export type OpenDialog =
   | { readonly name: 'commands'; readonly typed?: string; readonly isEntered?: boolean }
   | { readonly name: 'export'; readonly at?: 'link' }
   | { readonly name: 'paste' }
+  | { readonly name: 'import-config' }
+  | { readonly name: 'diff' }
+  | { readonly name: 'config-preview'; readonly source: string; readonly result: ConfigImport }
   | { readonly name: 'wizard'; readonly target: 'new design' | 'open design' }
   /** `cellKey`: the cell of the host table that gets the focus. */
   | { readonly name: 'hosts'; readonly cellKey?: string }

@@ -1,53 +1,85 @@
-import type { Design } from '../../core/model/design.ts';
+import { TARGET_OS, type Design, type TargetOs } from '../../core/model/design.ts';
 import { printDesign } from '../../core/model/printDesign.ts';
 import { engine } from '../../engine/engine.ts';
+import { mistakesIn } from '../../engine/importConfig.ts';
 import { importDot } from '../../engine/importDot.ts';
+import collectScript from '../../import/config/collect.sh?raw';
 import type { Draft } from '../../import/draft.ts';
 import type { GraphSource } from '../../import/findGraphs.ts';
 import { importGraphs, parseGraphs } from '../../import/importGraphs.ts';
 import { readInput } from '../../import/readInput.ts';
+import { areConfigFiles, type GivenFile } from '../../platform/decodeConfigFiles.ts';
 import { readDot } from '../../platform/layout/readDot.ts';
-import { integerOption, readArguments, textOption, UsageError } from '../arguments.ts';
+import { choose, integerOption, readArguments, textOption, UsageError } from '../arguments.ts';
 import { EXIT, printError, type Command } from '../command.ts';
-import { formatProblem, readFileText, unreadable } from '../io/input.ts';
+import { importGivenFiles, readGivenFiles } from '../io/givenFiles.ts';
+import { decodeText, formatProblem, unreadable } from '../io/input.ts';
 import { refuseToReplaceInput, requireDesignFileName, writeOutput } from '../io/output.ts';
 import { sequentialIds } from '../sequentialIds.ts';
 
 export const importFiles: Command = {
   name: 'import',
-  usage: 'import FILE… [--graph N] [-o FILE]',
+  usage: 'import PATH… [--target-os OS] [--graph N] [-o FILE] | --collect-script',
   summary:
-    'Convert DOT graphs, including graphs embedded in reST, Markdown or plain text, into one design, and list what was assumed or skipped. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design.',
+    'Convert configuration files, folders or ZIP archives into one design: DRBD, drbd-reactor, Pacemaker, Corosync, GlusterFS, fstab, exports, multipath and lsblk. Or convert DOT graphs, including graphs embedded in reST, Markdown or plain text. Lists what was assumed or skipped. --target-os sets the OS, if the files do not specify it. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design. --collect-script prints a read-only script that collects the configuration on a host.',
   run: async (args) => {
-    const read = readArguments(args, { graph: { type: 'string' }, output: { type: 'string', short: 'o' } });
-    if (read.words.length === 0) throw new UsageError('FILE is missing.');
+    const read = readArguments(args, {
+      graph: { type: 'string' },
+      'target-os': { type: 'string' },
+      'collect-script': { type: 'boolean' },
+      output: { type: 'string', short: 'o' },
+    });
+    const output = textOption(read, 'output');
+    if (read.options['collect-script'] === true) {
+      if (read.words.length > 0) throw new UsageError('--collect-script takes no PATH.');
+      await writeOutput(output, collectScript);
+      return EXIT.fine;
+    }
+    if (read.words.length === 0) throw new UsageError('PATH is missing.');
     const number = integerOption(read, 'graph');
     if (number !== undefined && read.words.length > 1) throw new UsageError('--graph takes a single FILE.');
-    const output = textOption(read, 'output');
+    const targetOs =
+      read.options['target-os'] === undefined
+        ? undefined
+        : choose(read, 'target-os', Object.keys(TARGET_OS) as [TargetOs, ...TargetOs[]]);
     refuseToReplaceInput(read.words, output, 'the imported design');
     requireDesignFileName(output);
-    const design = await importDesign(read.words, number);
-    await writeOutput(output, printDesign(design));
+    const files = await readGivenFiles(read.words);
+    const isConfig = areConfigFiles(files, engine.load);
+    if (isConfig && number !== undefined) throw new UsageError('--graph applies only to DOT graphs.');
+    if (!isConfig && targetOs !== undefined) throw new UsageError('--target-os applies only to configuration files.');
+    await writeOutput(
+      output,
+      printDesign(isConfig ? importConfiguration(files, targetOs) : await importDesign(files, number)),
+    );
     return EXIT.fine;
   },
 };
 
-async function importDesign(paths: readonly string[], number: number | undefined): Promise<Design> {
+function importConfiguration(files: readonly GivenFile[], targetOs: TargetOs | undefined): Design {
+  const { design, secrets, remarks, skipped } = importGivenFiles(files, targetOs);
+  for (const name of skipped) printError(`${name}: skipped, because it is not configuration in a known format.`);
+  for (const problem of [...secrets, ...remarks, ...mistakesIn(design)]) printError(formatProblem('', problem));
+  printError('Run "quorate check" on the design for all findings and for the values that are still unknown.');
+  return design;
+}
+
+async function importDesign(files: readonly GivenFile[], number: number | undefined): Promise<Design> {
   const importer = { importDot, newId: sequentialIds() };
   let draft: Draft | undefined;
-  for (const path of paths) {
-    const file = await readFileText(path);
+  for (const { name: path, bytes } of files) {
+    const file = decodeText(path, bytes);
     const input = readInput(file.text, engine.load);
     if (!input.ok) throw unreadable(path, input.error);
-    if (input.value.format !== 'dot') {
+    if (input.value.format === 'json' || input.value.format === 'svg') {
       const isImage = input.value.format === 'svg' || file.encoding === 'png';
-      if (isImage && paths.length === 1 && number === undefined) return input.value.design;
+      if (isImage && files.length === 1 && number === undefined) return input.value.design;
       const message = isImage
         ? 'this image contains a complete design. Import it on its own, without --graph.'
         : 'this file is already a Quorate design and does not need to be imported.';
       throw unreadable(path, [{ place: '', message }]);
     }
-    const graphs = await parseGraphs(select(input.value.graphs, number), readDot);
+    const graphs = await parseGraphs(select(input.value.format === 'dot' ? input.value.graphs : [], number), readDot);
     const imported = importGraphs(graphs, importer, draft);
     if (!imported.ok) throw unreadable(path, imported.error);
     draft = imported.value;

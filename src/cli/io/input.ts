@@ -17,14 +17,22 @@ export interface DesignFile {
 }
 
 /**
- * Reads a file, or standard input for `-`, as text.
+ * Reads a file, or standard input for `-`.
  *
  * @throws Failure that names the file and the cause.
  */
-export async function readFileText(path: string): Promise<DecodedFile> {
-  const bytes = await readBytes(path).catch((error: unknown) => {
+export function readFileBytes(path: string): Promise<Uint8Array> {
+  return readBytes(path).catch((error: unknown) => {
     throw unreadable(path, [{ place: '', message: reasonOf(error) }]);
   });
+}
+
+/**
+ * The text of a file that was read.
+ *
+ * @throws Failure that names the file and the cause.
+ */
+export function decodeText(path: string, bytes: Uint8Array): DecodedFile {
   const decoded = decodeFile(bytes);
   if (!decoded.ok) throw unreadable(path, [{ place: '', message: decoded.error }]);
   return decoded.value;
@@ -36,7 +44,16 @@ export async function readFileText(path: string): Promise<DecodedFile> {
  * @throws Failure that names the file, and the place and cause of each problem.
  */
 export async function readDesignFile(path: string): Promise<DesignFile> {
-  const file = await readFileText(path);
+  return designIn(path, await readFileBytes(path));
+}
+
+/**
+ * The same for a file that was read.
+ *
+ * @throws Failure
+ */
+export function designIn(path: string, bytes: Uint8Array): DesignFile {
+  const file = decodeText(path, bytes);
   const input = readDesignInput(file.text, engine.load, 'Convert it with "quorate import".');
   if (!input.ok) throw unreadable(path, input.error);
   return { design: input.value.design, format: file.encoding === 'png' ? 'png' : input.value.format, file };

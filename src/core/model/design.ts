@@ -1,5 +1,6 @@
 import type { Assumptions } from './assumptions.ts';
 import type { ElementBase, ElementId } from './element.ts';
+import type { DesignOrigin } from './imported.ts';
 import { MAX_NAME_LENGTH } from './nameLength.ts';
 
 /** Operating systems that the configuration can be made for. It decides packages, paths and service names. */
@@ -80,6 +81,8 @@ export interface Design {
   readonly separation: Separation;
   /** The values that differ from the defaults of the resilience analysis. */
   readonly assumptions?: Partial<Assumptions>;
+  /** Present if the design was imported from configuration files. */
+  readonly imported?: DesignOrigin;
   readonly view: ViewSettings;
   readonly elements: Readonly<Record<ElementId, ElementBase>>;
   /** By `<ruleId> <elementId>`. */

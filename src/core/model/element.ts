@@ -1,4 +1,5 @@
 import { z } from '../schema.ts';
+import { elementOriginSchema, type ElementOrigin } from './imported.ts';
 import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from './nameLength.ts';
 import { ELEMENT_ID, referencePaths, type ReferencePath } from './reference.ts';
 
@@ -14,6 +15,8 @@ export interface ElementBase {
   readonly order: number;
   /** The author's annotation. It appears in diagrams and reports, and has no effect on the configuration. */
   readonly note?: string;
+  /** Present if the element was imported from configuration files. */
+  readonly imported?: ElementOrigin;
 }
 
 /** A type of element: its schema and the words for it. */
@@ -53,6 +56,7 @@ const baseShape = {
   name: z.string().max(MAX_NAME_LENGTH),
   order: z.int().min(-1_000_000).max(1_000_000),
   note: z.string().max(MAX_NOTE_LENGTH).exactOptional(),
+  imported: elementOriginSchema.exactOptional(),
 };
 
 /** Declares a type of element. Unknown fields are refused, so that a misspelt one is never lost silently. */

@@ -17,6 +17,7 @@ export function printDesign(design: Design): string {
     profile,
     separation,
     ...(design.assumptions && { assumptions: sortKeys(design.assumptions) }),
+    ...(design.imported && { imported: sortKeys(design.imported) }),
     view: sortKeys(view),
     elements: {},
     waivers: sortKeys(waivers),

@@ -72,3 +72,11 @@ export function printIp({ bits, value }: IpNumber): string {
   const bytes = Array.from({ length: bits / 8 }, (_, at) => Number((value >> BigInt(bits - 8 - 8 * at)) & 255n));
   return ipaddr.fromByteArray(bytes).toString();
 }
+
+/** The subnet with this prefix length that contains the address. */
+export function subnetAround(address: string, prefix: number): string | undefined {
+  const ip = parseIp(address);
+  if (!ip || prefix > ip.bits) return undefined;
+  const hostBits = BigInt(ip.bits - prefix);
+  return `${printIp({ bits: ip.bits, value: (ip.value >> hostBits) << hostBits })}/${prefix}`;
+}

@@ -2,6 +2,7 @@ import type { Edit } from '../edits/edit.ts';
 import type { Design } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../model/element.ts';
+import type { SourceLine } from '../model/imported.ts';
 import type { SimulationState } from '../model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '../resources/managedResource.ts';
 import type { Cycles } from '../storage/findCycles.ts';
@@ -43,6 +44,8 @@ export interface Violation {
   readonly message: string;
   /** Other elements that take part. */
   readonly related?: readonly ElementId[];
+  /** The line of an imported file that it is about. Default: the line of the element. */
+  readonly origin?: SourceLine;
   /** A safe edit that removes this complaint. */
   readonly fix?: { readonly label: string; readonly edit: Edit } | undefined;
 }
@@ -67,6 +70,11 @@ export interface Rule<T extends ElementBase = ElementBase> {
   readonly scope?: 'design';
   /** The rules that give a more specific cause. The finding is left out if one of them names its element. */
   readonly yieldsTo?: readonly string[];
+  /**
+   * The fields that the finding depends on and that imported files may not specify, as `type.field` or `targetOs`. The finding is
+   * withheld while one of them is unknown. The first one that a file sets gives the finding its source line.
+   */
+  readonly reads?: readonly string[];
   /** For a rule with `design` scope: caches its work on one group, so that the app can spread it over several tasks. */
   prepare?(group: GroupState): void;
   check(element: T, context: RuleContext): readonly Violation[];
@@ -89,6 +97,8 @@ export interface Finding {
   readonly sources: readonly Source[];
   readonly related: readonly ElementId[];
   readonly fix?: { readonly label: string; readonly edit: Edit };
+  /** The line of an imported configuration file that the finding is about. */
+  readonly origin?: SourceLine;
   /** The author's reason, if the finding is waived. Waived findings block nothing. */
   readonly waived?: string;
 }

@@ -2,6 +2,7 @@ import { waiverKey, type Design, type Waiver } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase } from '../model/element.ts';
 import { stripBidiControls } from '../model/stripBidiControls.ts';
+import { applyOrigins } from './applyOrigins.ts';
 import type { Finding, Rule, RuleContext, Severity } from './rule.ts';
 import { waiverUnused } from './waiverUnused.ts';
 
@@ -19,6 +20,7 @@ export function checkElement(rule: Rule, element: ElementBase, context: RuleCont
     remedy: rule.remedy,
     sources: rule.sources,
     related: violation.related ?? [],
+    ...(violation.origin && { origin: violation.origin }),
     ...(violation.fix ? { fix: violation.fix } : {}),
   }));
 }
@@ -43,7 +45,7 @@ export function runRules(rules: readonly Rule[], context: RuleContext): Finding[
   const findings = rules.flatMap((rule) =>
     elementsUnder(rule, context).flatMap((element) => checkElement(rule, element, context)),
   );
-  return completeFindings(withoutSuperseded(findings, rules), context.index);
+  return completeFindings(applyOrigins(withoutSuperseded(findings, rules), rules, context), context.index);
 }
 
 /** True if the finding stands: an error that nobody waived. Such findings block the bundle. */

@@ -58,11 +58,17 @@ export function pastePart(
     const type = catalog.get(element.type);
     const isHome = ({ path }: ReferenceUse): boolean =>
       part.roots.includes(element.id) && path.length === 1 && type?.parents[0] === path[0];
-    const copy = withReferences(element, referencesIn(element, type?.references ?? []), (use) => {
-      const home = isHome(use) ? chain.find((id) => fits(id, use.spec)) : undefined;
-      const target = ids.get(use.targetId) ?? home ?? targetIn(use.targetId, use.spec);
-      return isHome(use) && use.spec.to === 'storage' && isCovered(target, element.type) ? NOWHERE : target;
-    });
+    // The source lines and their mistakes belong to the original.
+    const { imported: _imported, ...plain } = element;
+    const copy = withReferences(
+      ids.get(element.id) === element.id ? element : plain,
+      referencesIn(element, type?.references ?? []),
+      (use) => {
+        const home = isHome(use) ? chain.find((id) => fits(id, use.spec)) : undefined;
+        const target = ids.get(use.targetId) ?? home ?? targetIn(use.targetId, use.spec);
+        return isHome(use) && use.spec.to === 'storage' && isCovered(target, element.type) ? NOWHERE : target;
+      },
+    );
     return {
       ...withHomesSwapped(catalog, copy, element, design),
       id: ids.get(element.id) ?? NOWHERE,

@@ -1,6 +1,6 @@
 import { groupBy } from '../../core/model/groupBy.ts';
 import { intendedSubnet } from '../../core/network/addressAllocation.ts';
-import { isInSubnet, parseIp, parseSubnet, printIp } from '../../core/network/subnet.ts';
+import { isInSubnet, parseIp, parseSubnet, subnetAround } from '../../core/network/subnet.ts';
 import type { CellChanges, HostTable, TableCell } from './hostTable.ts';
 
 /** A new subnet that makes room for the addresses entered in a network. */
@@ -66,11 +66,4 @@ function coveringSubnet(
     if (fits) return { cidr, isWidened: prefix < start };
   }
   return undefined;
-}
-
-function subnetAround(address: string, prefix: number): string | undefined {
-  const ip = parseIp(address);
-  if (!ip || prefix > ip.bits) return undefined;
-  const hostBits = BigInt(ip.bits - prefix);
-  return `${printIp({ bits: ip.bits, value: (ip.value >> hostBits) << hostBits })}/${prefix}`;
 }

@@ -1,3 +1,4 @@
+import type { SourceLine } from '../../core/model/imported.ts';
 import type { FindingsReport } from '../../core/rules/findingsReport.ts';
 import type { Finding, Severity } from '../../core/rules/rule.ts';
 import { printSarif } from '../sarif/printSarif.ts';
@@ -12,6 +13,8 @@ export interface PlainFinding {
   readonly remedy: string;
   /** Titles of the sources, joined by "; ". */
   readonly source: string;
+  /** The line of an imported configuration file that the finding is about. */
+  readonly origin?: SourceLine;
   /** The author's reason; only if waived findings were asked for. */
   readonly waived?: string;
 }
@@ -24,7 +27,7 @@ const WORDS: Readonly<Record<Severity, readonly [one: string, many: string]>> = 
 
 /** Findings as plain data in their order, waived ones with the reason. */
 export function plainFindings(findings: readonly Finding[]): PlainFinding[] {
-  return findings.map(({ ruleId, severity, elementId, elementName, message, remedy, sources, waived }) => ({
+  return findings.map(({ ruleId, severity, elementId, elementName, message, remedy, sources, origin, waived }) => ({
     ruleId,
     severity,
     elementId,
@@ -32,6 +35,7 @@ export function plainFindings(findings: readonly Finding[]): PlainFinding[] {
     message,
     remedy,
     source: sources.map(({ title }) => title).join('; '),
+    ...(origin && { origin }),
     ...(waived === undefined ? {} : { waived }),
   }));
 }
@@ -66,8 +70,9 @@ export function findingsAsSarif(reports: readonly FindingsReport[], failures: re
   return `${JSON.stringify(printSarif(reports, failures), null, 2)}\n`;
 }
 
-function printOpen({ severity, ruleId, message, remedy }: Finding): string {
-  return `${WORDS[severity][0].padEnd(8)} ${ruleId}\n  ${oneLine(message)}\n  ${remedy}\n`;
+function printOpen({ severity, ruleId, message, remedy, origin }: Finding): string {
+  const place = origin ? `  ${oneLine(`${origin.file}:${origin.line}: ${origin.text}`)}\n` : '';
+  return `${WORDS[severity][0].padEnd(8)} ${ruleId}\n  ${oneLine(message)}\n${place}  ${remedy}\n`;
 }
 
 function summarise(open: readonly Finding[], waived: number): string {

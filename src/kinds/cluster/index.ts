@@ -29,3 +29,5 @@ export const cluster = defineKind({
 });
 
 export * from './model/elements.ts';
+export { fenceAgentName } from './model/fenceMethod.ts';
+export { quorumOptions } from './model/quorumOptions.ts';

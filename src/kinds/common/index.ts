@@ -79,7 +79,7 @@ export { clonedServiceNeeds, groupOf, groupServices, idPart, type ServiceGroup }
 export { DLM_ID, GROUP_RANK, idEnd } from './model/managedIds.ts';
 export { dataOwner, dataUser } from './model/serviceData.ts';
 export { servicePorts } from './generate/runbook/ports.ts';
-export { presetOf } from './model/servicePresets.ts';
+export { presetOf, SERVICE_ROLES } from './model/servicePresets.ts';
 export { isMapName } from './model/isMapName.ts';
 export { uniqueNames } from './model/uniqueNames.ts';
 export { activationNeeds, manageVolumeGroup, offerThroughGroup } from './simulation/manageVolumeGroup.ts';

@@ -29,3 +29,4 @@ export const drbd = defineKind({
 
 export * from './model/elements.ts';
 export { primariesOf } from './simulation/primaries.ts';
+export { splitBrainPolicies } from './model/splitBrainPolicies.ts';

@@ -29,3 +29,5 @@ export const san = defineKind({
 });
 
 export * from './model/elements.ts';
+export { noPathRetry, serverSettings } from './model/pathSettings.ts';
+export { wwidOf } from './model/wwidOf.ts';

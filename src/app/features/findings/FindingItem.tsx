@@ -1,4 +1,5 @@
 import { memo, useId } from 'react';
+import { SourceLineText } from '../../components/SourceLineText.tsx';
 import { jumpToElement } from '../../commands/jumpToElement.ts';
 import { selectFinding } from '../../commands/stepFinding.ts';
 import type { FindingEntry } from '../../state/findings/arrangeFindings.ts';
@@ -74,6 +75,7 @@ export const FindingItem = memo(function FindingItem({
             <span className="text-muted">{waived ? `Waived: ${finding.waived}` : finding.remedy}</span>
           </span>{' '}
           <FixButton entry={entry} isTabStop={isTabStop} />
+          {finding.origin && (isCurrent || isExplained) && <SourceLineText origin={finding.origin} />}
         </div>
         <div className="relative flex flex-wrap items-start pl-[calc(1rem+var(--spacing)*0.5)] @lg:col-start-2 @lg:row-start-1 @lg:-my-0.5">
           <FindingActions entry={entry} isTabStop={isTabStop} isExplained={isExplained} explanationId={explanationId} />

@@ -1,6 +1,7 @@
 import { FileDown } from 'lucide-react';
 import { useState, type DragEvent, type ReactNode } from 'react';
 import { handleOfDrop } from '../../../platform/fileHandles.ts';
+import { openConfigFiles } from './openConfigFiles.ts';
 import { openFileLazily } from './openFileLazily.ts';
 
 /** Takes files that are dropped anywhere on the page; other drags pass. */
@@ -23,14 +24,20 @@ export function DropZone({ children }: { readonly children: ReactNode }) {
         const file = event.dataTransfer.files[0];
         if (!file) return;
         event.preventDefault();
-        void handleOfDrop(event.dataTransfer.items[0]).then((handle) => openFileLazily(file, handle));
+        const { files, items } = event.dataTransfer;
+        // Entries are available only while the drop is handled.
+        const entries = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);
+        if (entries.some(({ isDirectory }) => isDirectory)) void openConfigFiles(entries);
+        else if (files.length > 1) void openConfigFiles([...files]);
+        else void handleOfDrop(items[0]).then((handle) => openFileLazily(file, handle));
       }}
     >
       {children}
       {over && (
         <div role="status" className="pointer-events-none fixed inset-0 z-50 grid place-items-center bg-sunken/85">
           <p className="flex items-center gap-3 rounded-xl border-2 border-dashed border-accent bg-surface px-8 py-6 text-base font-semibold">
-            <FileDown aria-hidden="true" size={22} className="text-accent" /> Drop a design or a DOT graph
+            <FileDown aria-hidden="true" size={22} className="text-accent" /> Drop a design, configuration files or a
+            DOT graph
           </p>
         </div>
       )}

@@ -14,12 +14,12 @@ async function openPasted(text: string): Promise<void> {
   if ((await openText(text, 'the pasted text')) !== undefined) useRefused.setState({ text: '' });
 }
 
-/** Takes a DOT graph or a design as text. */
+/** Takes a design, a DOT graph or configuration as text. */
 export function PasteDialog({ onClose }: { readonly onClose: () => void }) {
   const id = useId();
   const [text, setText] = useState(() => useRefused.getState().text);
   return (
-    <Dialog title="Paste DOT or a design" wide onClose={onClose}>
+    <Dialog title="Paste text" wide onClose={onClose}>
       <form
         className="flex flex-col gap-3"
         onSubmit={(event) => {
@@ -29,15 +29,15 @@ export function PasteDialog({ onClose }: { readonly onClose: () => void }) {
         }}
       >
         <label htmlFor={id} className="text-sm text-muted">
-          Recognized parts of a DOT graph are converted to servers, disks and replication links. Anything unrecognized
-          is listed before your design is replaced.
+          Paste a design, a DOT graph, or configuration and command output with their shell prompts. Anything
+          unrecognized is listed before your design is replaced.
         </label>
         <textarea
           id={id}
           data-autofocus
           spellCheck={false}
           className={`${BOX} min-h-72 font-mono text-xs`}
-          placeholder="digraph { … }"
+          placeholder="resource r0 { … }"
           value={text}
           onChange={(event) => setText(event.target.value)}
         />

@@ -4,14 +4,16 @@ import { CircleAlert, TriangleAlert } from 'lucide-react';
 export function ProblemList({
   problems,
   mild = false,
+  label = 'Problem list',
 }: {
+  readonly label?: string;
   readonly mild?: boolean;
   readonly problems: readonly { readonly place: string; readonly message: string }[];
 }) {
   const Icon = mild ? TriangleAlert : CircleAlert;
   return (
     // The list may be higher than its window, and the keyboard has to scroll it.
-    <div role="region" aria-label="Problem list" tabIndex={0} className="max-h-72 overflow-y-auto">
+    <div role="region" aria-label={label} tabIndex={0} className="max-h-72 overflow-y-auto">
       <ul aria-label="Problems" className="flex flex-col gap-1.5">
         {problems.map((problem, at) => (
           <li key={at} className="flex items-start gap-2 rounded-md bg-sunken px-2.5 py-1.5 text-sm">

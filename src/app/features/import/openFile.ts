@@ -1,9 +1,13 @@
+import { engine } from '../../../engine/editorEngine.ts';
+import { areConfigFiles } from '../../../platform/decodeConfigFiles.ts';
 import { decodeBlob } from '../../../platform/decodeFile.ts';
 import { saveRecent } from '../../../platform/persistence/recentFiles.ts';
 import { openText } from '../../commands/openText.ts';
+import { readGivenFiles } from '../../commands/readGivenFiles.ts';
 import { rememberFile } from '../../state/fileOnDisk.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
+import { openConfigFiles } from './openConfigFiles.ts';
 
 /**
  * Opens a file that the user chose or dropped; whatever is wrong with it is told, and the open design stays. A design
@@ -12,6 +16,9 @@ import { currentDesign, useEditor } from '../../state/store.ts';
 export async function openFile(file: File, handle?: FileSystemFileHandle): Promise<void> {
   const decoded = await decodeBlob(file);
   if (!decoded.ok) {
+    // An archive, or configuration with comments in another encoding.
+    const files = await readGivenFiles([file]);
+    if (files.ok && areConfigFiles(files.value, engine.load)) return openConfigFiles([file]);
     openDialog({
       name: 'problems',
       title: `Cannot open ${file.name}`,

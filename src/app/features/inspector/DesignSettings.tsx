@@ -51,11 +51,16 @@ export function DesignSettings({ design }: { readonly design: Design }) {
         <LabeledSelect
           label="Target OS"
           help="Determines the packages, paths and service names in the bundle. Only Debian 12 and 13 were tried on booted hosts; the others, including SELinux on RHEL and SLES 16, are checked offline only."
-          value={design.targetOs}
-          options={TARGET_OS}
-          onChoose={(targetOs: TargetOs) =>
-            commit(`Set target OS to ${TARGET_OS[targetOs]}`, engine.setTargetOs(targetOs))
+          value={design.imported?.targetOsUnknown ? 'unknown' : design.targetOs}
+          options={
+            { ...(design.imported?.targetOsUnknown && { unknown: 'Unknown' }), ...TARGET_OS } as Record<
+              TargetOs | 'unknown',
+              string
+            >
           }
+          onChoose={(targetOs) => {
+            if (targetOs !== 'unknown') commit(`Set target OS to ${TARGET_OS[targetOs]}`, engine.setTargetOs(targetOs));
+          }}
         />
         <LabeledSelect
           label="Profile"

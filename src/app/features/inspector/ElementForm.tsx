@@ -1,4 +1,6 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
+import { unknownFields } from '../../../core/model/unknownFields.ts';
+import { SourceLineText } from '../../components/SourceLineText.tsx';
 import type { ElementBase, ElementType } from '../../../core/model/element.ts';
 import { metadataOf, type FieldMetadata } from '../../../core/model/field.ts';
 import { fieldValue } from '../../../core/model/fieldValue.ts';
@@ -41,6 +43,11 @@ export function ElementForm({
       <NameField element={element} />
       {shown.filter((field) => !isRare(field)).map(row)}
       {rare.length > 0 && <AdvancedFields>{rare.map(row)}</AdvancedFields>}
+      {element.imported && (
+        <p className="text-xs text-muted">
+          Imported from <SourceLineText origin={element.imported} />
+        </p>
+      )}
     </div>
   );
 }
@@ -57,7 +64,7 @@ function SchemaField({
   const id = `${element.id}-${name}`;
   const fallback = fixed?.defaultOf?.({ element, index }) || undefined;
   const note = fixed && fallback ? { ...fixed, help: `${fixed.help ?? ''} Default: ${fallback}.`.trim() } : fixed;
-  const label = note?.label ?? name;
+  const label = `${note?.label ?? name}${unknownFields(element, index.design).includes(name) ? ' (unknown)' : ''}`;
   const hasNote = note?.help !== undefined || note?.source !== undefined;
   return (
     <FieldRow id={id} label={label} note={note}>

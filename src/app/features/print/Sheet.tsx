@@ -45,7 +45,9 @@ export function Sheet({ analysis, diagram, isPart = false, style, report }: Shee
     <>
       <h1>{shownTitle(design)}</h1>
       <p>
-        {isPart ? 'Partial design' : `${TARGET_OS[design.targetOs]}, ${size === 1 ? '1 element' : `${size} elements`}`}
+        {isPart
+          ? 'Partial design'
+          : `${design.imported?.targetOsUnknown ? 'Unknown OS' : TARGET_OS[design.targetOs]}, ${size === 1 ? '1 element' : `${size} elements`}`}
         {events.length > 0 &&
           (isPart ? ', during a failure scenario' : '; the diagram shows the failures listed below')}
       </p>

@@ -67,7 +67,15 @@ const FILE: readonly Command[] = [
     keys: [],
     run: () => openDialog({ name: 'hosts' }),
   },
-  { id: 'paste', group: 'File', label: 'Paste DOT or a design…', keys: [], run: () => openDialog({ name: 'paste' }) },
+  {
+    id: 'import-config',
+    group: 'File',
+    label: 'Import a running cluster…',
+    keys: [],
+    run: () => openDialog({ name: 'import-config' }),
+  },
+  { id: 'diff', group: 'File', label: 'Find differences…', keys: [], run: () => openDialog({ name: 'diff' }) },
+  { id: 'paste', group: 'File', label: 'Paste text…', keys: [], run: () => openDialog({ name: 'paste' }) },
   {
     id: 'export',
     group: 'File',

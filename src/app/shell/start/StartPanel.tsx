@@ -1,4 +1,12 @@
-import { ArrowLeft, ClipboardPaste, FolderOpen, Server as ServerIcon, SquareDashed, WandSparkles } from 'lucide-react';
+import {
+  ArrowLeft,
+  ClipboardPaste,
+  FolderOpen,
+  Import,
+  Server as ServerIcon,
+  SquareDashed,
+  WandSparkles,
+} from 'lucide-react';
 import { useEffect } from 'react';
 import { shownTitle } from '../../../core/model/design.ts';
 import { onFirstInteraction } from '../../../platform/onFirstInteraction.ts';
@@ -82,16 +90,20 @@ function OtherWays() {
         <Button onClick={startOver}>
           <SquareDashed aria-hidden="true" size={15} /> Start with an empty design
         </Button>
+        <Button onClick={() => openDialog({ name: 'import-config' })}>
+          <Import aria-hidden="true" size={15} /> Import a running cluster
+        </Button>
         <Button onClick={openFilePicker}>
           <FolderOpen aria-hidden="true" size={15} /> Open a file
         </Button>
         <Button onClick={() => openDialog({ name: 'paste' })}>
-          <ClipboardPaste aria-hidden="true" size={15} /> Paste DOT
+          <ClipboardPaste aria-hidden="true" size={15} /> Paste text
         </Button>
         <RestoreButton />
       </div>
       <p className="text-center text-xs text-faint">
-        You can also drop a design or a DOT graph anywhere on this page. No data leaves your browser.
+        You can also drop a design, configuration files or a DOT graph anywhere on this page. No data leaves your
+        browser.
       </p>
     </div>
   );

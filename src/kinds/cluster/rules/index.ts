@@ -1,10 +1,17 @@
 import type { Rule } from '../../../core/rules/rule.ts';
+import { rule as agentParameterMissing } from './agent-parameter-missing/rule.ts';
+import { rule as cloneNotInterleaved } from './clone-not-interleaved/rule.ts';
 import { rule as clusterFilesystemNeedsFreeze } from './cluster-filesystem-needs-freeze/rule.ts';
 import { rule as clusterNameDuplicate } from './cluster-name-duplicate/rule.ts';
 import { rule as clusterNameMalformed } from './cluster-name-malformed/rule.ts';
 import { rule as clusterNameTooLongForOcfs2 } from './cluster-name-too-long-for-ocfs2/rule.ts';
+import { rule as colocationMissing } from './colocation-missing/rule.ts';
+import { rule as configurationInvalid } from './configuration-invalid/rule.ts';
 import { rule as consensusBelowToken } from './consensus-below-token/rule.ts';
+import { rule as drbdCloneMisconfigured } from './drbd-clone-misconfigured/rule.ts';
+import { rule as drbdMonitorMissing } from './drbd-monitor-missing/rule.ts';
 import { rule as evenVotes } from './even-votes/rule.ts';
+import { rule as expectedVotesWrong } from './expected-votes-wrong/rule.ts';
 import { rule as extraOptionInvalid } from './extra-option-invalid/rule.ts';
 import { rule as extraPropertyUnknown } from './extra-property-unknown/rule.ts';
 import { rule as fenceAgentMismatch } from './fence-agent-mismatch/rule.ts';
@@ -18,6 +25,7 @@ import { rule as fenceRace } from './fence-race/rule.ts';
 import { rule as fencingNeedsTargetSystem } from './fencing-needs-target-system/rule.ts';
 import { rule as fencingOff } from './fencing-off/rule.ts';
 import { rule as ffsplitWithOddMembers } from './ffsplit-with-odd-members/rule.ts';
+import { rule as filesystemDeviceWrong } from './filesystem-device-wrong/rule.ts';
 import { rule as floatingAddressCollision } from './floating-address-collision/rule.ts';
 import { rule as floatingAddressFollowsNothing } from './floating-address-follows-nothing/rule.ts';
 import { rule as floatingAddressForeignServer } from './floating-address-foreign-server/rule.ts';
@@ -25,22 +33,27 @@ import { rule as floatingAddressMalformed } from './floating-address-malformed/r
 import { rule as floatingAddressOutsideSubnet } from './floating-address-outside-subnet/rule.ts';
 import { rule as gfs2OnTooManyServers } from './gfs2-on-too-many-servers/rule.ts';
 import { rule as gfs2WithoutLocks } from './gfs2-without-locks/rule.ts';
+import { rule as groupOrderWrong } from './group-order-wrong/rule.ts';
 import { rule as journalSizeOutOfRange } from './journal-size-out-of-range/rule.ts';
 import { rule as journalsDoNotFit } from './journals-do-not-fit/rule.ts';
 import { rule as journalsFewerThanServers } from './journals-fewer-than-servers/rule.ts';
 import { rule as lastManStandingWithoutWaitForAll } from './last-man-standing-without-wait-for-all/rule.ts';
+import { rule as lockManagerMissing } from './lock-manager-missing/rule.ts';
 import { rule as managedServerOutsideCluster } from './managed-server-outside-cluster/rule.ts';
 import { rule as memberWithoutFenceDevice } from './member-without-fence-device/rule.ts';
 import { rule as memberWithoutRingAddress } from './member-without-ring-address/rule.ts';
 import { rule as membersShareFate } from './members-share-fate/rule.ts';
 import { rule as messagesInTheClear } from './messages-in-the-clear/rule.ts';
+import { rule as mountAlsoInFstab } from './mount-also-in-fstab/rule.ts';
 import { rule as noRing } from './no-ring/rule.ts';
 import { rule as nodeIdDuplicate } from './node-id-duplicate/rule.ts';
 import { rule as o2cbBesidePacemaker } from './o2cb-beside-pacemaker/rule.ts';
 import { rule as o2cbCannotHoldCluster } from './o2cb-cannot-hold-cluster/rule.ts';
+import { rule as orderMissing } from './order-missing/rule.ts';
 import { rule as plugNotTold } from './plug-not-told/rule.ts';
 import { rule as plugUsedTwice } from './plug-used-twice/rule.ts';
 import { rule as priorityDelayTooShort } from './priority-delay-too-short/rule.ts';
+import { rule as promotedRolePreferred } from './promoted-role-preferred/rule.ts';
 import { rule as quorumDeviceBesideTieBreaker } from './quorum-device-beside-tie-breaker/rule.ts';
 import { rule as quorumDeviceOnMember } from './quorum-device-on-member/rule.ts';
 import { rule as quorumDeviceOutOfReach } from './quorum-device-out-of-reach/rule.ts';
@@ -66,6 +79,7 @@ import { rule as tooManyRings } from './too-many-rings/rule.ts';
 import { rule as twoMembersWithTieBreaker } from './two-members-with-tie-breaker/rule.ts';
 import { rule as twoMembersWithoutQuorumDevice } from './two-members-without-quorum-device/rule.ts';
 import { rule as twoMembersWithoutWaitForAll } from './two-members-without-wait-for-all/rule.ts';
+import { rule as twoNodeSettingWrong } from './two-node-setting-wrong/rule.ts';
 import { rule as twoQuorumDevices } from './two-quorum-devices/rule.ts';
 import { rule as unequalVotes } from './unequal-votes/rule.ts';
 import { rule as unusedBesideReactor } from './unused-beside-reactor/rule.ts';
@@ -74,12 +88,19 @@ import { rule as watchdogShorterThanQuorumDevice } from './watchdog-shorter-than
 
 /** The rules of this kind, by id. */
 export const rules: readonly Rule[] = [
+  agentParameterMissing,
+  cloneNotInterleaved,
   clusterFilesystemNeedsFreeze,
   clusterNameDuplicate,
   clusterNameMalformed,
   clusterNameTooLongForOcfs2,
+  colocationMissing,
+  configurationInvalid,
   consensusBelowToken,
+  drbdCloneMisconfigured,
+  drbdMonitorMissing,
   evenVotes,
+  expectedVotesWrong,
   extraOptionInvalid,
   extraPropertyUnknown,
   fenceAgentMismatch,
@@ -93,6 +114,7 @@ export const rules: readonly Rule[] = [
   fencingNeedsTargetSystem,
   fencingOff,
   ffsplitWithOddMembers,
+  filesystemDeviceWrong,
   floatingAddressCollision,
   floatingAddressFollowsNothing,
   floatingAddressForeignServer,
@@ -100,22 +122,27 @@ export const rules: readonly Rule[] = [
   floatingAddressOutsideSubnet,
   gfs2OnTooManyServers,
   gfs2WithoutLocks,
+  groupOrderWrong,
   journalSizeOutOfRange,
   journalsDoNotFit,
   journalsFewerThanServers,
   lastManStandingWithoutWaitForAll,
+  lockManagerMissing,
   managedServerOutsideCluster,
   memberWithoutFenceDevice,
   memberWithoutRingAddress,
   membersShareFate,
   messagesInTheClear,
+  mountAlsoInFstab,
   noRing,
   nodeIdDuplicate,
   o2cbBesidePacemaker,
   o2cbCannotHoldCluster,
+  orderMissing,
   plugNotTold,
   plugUsedTwice,
   priorityDelayTooShort,
+  promotedRolePreferred,
   quorumDeviceBesideTieBreaker,
   quorumDeviceOnMember,
   quorumDeviceOutOfReach,
@@ -141,6 +168,7 @@ export const rules: readonly Rule[] = [
   twoMembersWithTieBreaker,
   twoMembersWithoutQuorumDevice,
   twoMembersWithoutWaitForAll,
+  twoNodeSettingWrong,
   twoQuorumDevices,
   unequalVotes,
   unusedBesideReactor,

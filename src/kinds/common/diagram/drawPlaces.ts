@@ -1,4 +1,4 @@
-import { printSize } from '../../../core/model/size.ts';
+import { sizeLabel } from '../../../core/model/size.ts';
 import type { DiagramPart } from '../../../diagram/model/diagram.ts';
 import type { ViewContext } from '../../contract/kind.ts';
 import { Disk, Filesystem, Server, Site, type Site as Place } from '../model/elements/index.ts';
@@ -43,7 +43,7 @@ function drawDisk(disk: Disk, access: 'read-write' | 'read-only' | 'none'): Diag
       part: 'box',
       elementId: disk.id,
       label: disk.name,
-      detail: printSize(disk.size),
+      detail: sizeLabel(disk.size),
       detailLayer: 'sizes',
       shape: 'disk',
       inside: [disk.serverId],

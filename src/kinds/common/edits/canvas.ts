@@ -1,6 +1,6 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { printSize } from '../../../core/model/size.ts';
+import { sizeLabel } from '../../../core/model/size.ts';
 import type { CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
 import { Disk, FailureDomain, Filesystem, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
 import { dependentsOf } from '../model/failureDomains.ts';
@@ -54,7 +54,7 @@ export function canvas(index: DesignIndex): readonly CanvasPart[] {
     ...index
       .all(Disk)
       .map((disk) =>
-        leaf(disk, disk.purpose === 'os' ? 'disk-os' : 'disk', `${printSize(disk.size)} · ${disk.device}`),
+        leaf(disk, disk.purpose === 'os' ? 'disk-os' : 'disk', `${sizeLabel(disk.size)} · ${disk.device}`),
       ),
     ...index
       .all(Filesystem)

@@ -52,7 +52,7 @@ export function freeDataDisks(index: DesignIndex, serverId: ElementId): readonly
 
 /** A free data disk of a server that holds all that is on `model`: the smallest copy decides how much there is room for. */
 export function fittingDisk(index: DesignIndex, model: Disk | undefined, serverId: ElementId): Disk | undefined {
-  return freeDataDisks(index, serverId).find(({ size }) => size >= (model?.size ?? 0));
+  return freeDataDisks(index, serverId).find(({ size = Infinity }) => size >= (model?.size ?? 0));
 }
 
 /** A disk of a server for a copy of what is on `model`: a free one that is large enough, else a new one. */

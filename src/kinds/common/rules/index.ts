@@ -11,6 +11,7 @@ import { rule as clusterFilesystemMoves } from './cluster-filesystem-moves/rule.
 import { rule as clusterFilesystemNotOnTarget } from './cluster-filesystem-not-on-target/rule.ts';
 import { rule as clusterFilesystemOnOneServer } from './cluster-filesystem-on-one-server/rule.ts';
 import { rule as clusterFilesystemUnderMail } from './cluster-filesystem-under-mail/rule.ts';
+import { rule as copiesDiffer } from './copies-differ/rule.ts';
 import { rule as dataDiskUnused } from './data-disk-unused/rule.ts';
 import { rule as dataPathMalformed } from './data-path-malformed/rule.ts';
 import { rule as deletedMailNotCounted } from './deleted-mail-not-counted/rule.ts';
@@ -24,6 +25,7 @@ import { rule as filesystemOnFiles } from './filesystem-on-files/rule.ts';
 import { rule as filesystemTooLarge } from './filesystem-too-large/rule.ts';
 import { rule as gfs2ReadOnlyOnTarget } from './gfs2-read-only-on-target/rule.ts';
 import { rule as gfs2WithoutVolumeGroup } from './gfs2-without-volume-group/rule.ts';
+import { rule as hostNameDiffers } from './host-name-differs/rule.ts';
 import { rule as hostNameDuplicate } from './host-name-duplicate/rule.ts';
 import { rule as hostNameMalformed } from './host-name-malformed/rule.ts';
 import { rule as ldapInstanceNameMalformed } from './ldap-instance-name-malformed/rule.ts';
@@ -70,6 +72,7 @@ import { rule as subnetDuplicate } from './subnet-duplicate/rule.ts';
 import { rule as subnetMalformed } from './subnet-malformed/rule.ts';
 import { rule as tooFewInodes } from './too-few-inodes/rule.ts';
 import { rule as twoOwnersOfOneDataSet } from './two-owners-of-one-data-set/rule.ts';
+import { rule as valueNotImported } from './value-not-imported/rule.ts';
 import { rule as volumeGroupTooSmall } from './volume-group-too-small/rule.ts';
 import { rule as volumeGroupUsersApart } from './volume-group-users-apart/rule.ts';
 import { rule as waiverUnused } from './waiver-unused/rule.ts';
@@ -88,6 +91,7 @@ export const rules: readonly Rule[] = [
   clusterFilesystemNotOnTarget,
   clusterFilesystemOnOneServer,
   clusterFilesystemUnderMail,
+  copiesDiffer,
   dataDiskUnused,
   dataPathMalformed,
   deletedMailNotCounted,
@@ -101,6 +105,7 @@ export const rules: readonly Rule[] = [
   filesystemTooLarge,
   gfs2ReadOnlyOnTarget,
   gfs2WithoutVolumeGroup,
+  hostNameDiffers,
   hostNameDuplicate,
   hostNameMalformed,
   ldapInstanceNameMalformed,
@@ -147,6 +152,7 @@ export const rules: readonly Rule[] = [
   subnetMalformed,
   tooFewInodes,
   twoOwnersOfOneDataSet,
+  valueNotImported,
   volumeGroupTooSmall,
   volumeGroupUsersApart,
   waiverUnused,

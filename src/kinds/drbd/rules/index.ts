@@ -1,4 +1,5 @@
 import type { Rule } from '../../../core/rules/rule.ts';
+import { rule as addressNotOnHost } from './address-not-on-host/rule.ts';
 import { rule as afterSb2priNotDisconnect } from './after-sb-2pri-not-disconnect/rule.ts';
 import { rule as afterSbViolent } from './after-sb-violent/rule.ts';
 import { rule as autoPromoteBesideManager } from './auto-promote-beside-manager/rule.ts';
@@ -9,6 +10,7 @@ import { rule as backingIsFiles } from './backing-is-files/rule.ts';
 import { rule as backingOutOfReach } from './backing-out-of-reach/rule.ts';
 import { rule as bitmapExceedsMemory } from './bitmap-exceeds-memory/rule.ts';
 import { rule as congestionNeedsProtocolA } from './congestion-needs-protocol-a/rule.ts';
+import { rule as connectionsIncomplete } from './connections-incomplete/rule.ts';
 import { rule as dataSetAcrossResources } from './data-set-across-resources/rule.ts';
 import { rule as deviceTooLarge } from './device-too-large/rule.ts';
 import { rule as diskTimeoutSet } from './disk-timeout-set/rule.ts';
@@ -25,6 +27,7 @@ import { rule as dualPrimaryWithOnePrimary } from './dual-primary-with-one-prima
 import { rule as dualPrimaryWithoutClusterFilesystem } from './dual-primary-without-cluster-filesystem/rule.ts';
 import { rule as extraOptionInvalid } from './extra-option-invalid/rule.ts';
 import { rule as extraOptionUnknown } from './extra-option-unknown/rule.ts';
+import { rule as fenceHandlerMissing } from './fence-handler-missing/rule.ts';
 import { rule as fencingResourceOnly } from './fencing-resource-only/rule.ts';
 import { rule as filesystemLargerThanDevice } from './filesystem-larger-than-device/rule.ts';
 import { rule as firstSyncTakesDays } from './first-sync-takes-days/rule.ts';
@@ -85,11 +88,13 @@ import { rule as resourceNameMalformed } from './resource-name-malformed/rule.ts
 import { rule as resourceWithoutVolume } from './resource-without-volume/rule.ts';
 import { rule as resyncRateIgnored } from './resync-rate-ignored/rule.ts';
 import { rule as resyncRateTooHigh } from './resync-rate-too-high/rule.ts';
+import { rule as secretWithoutAlgorithm } from './secret-without-algorithm/rule.ts';
 import { rule as serverWithoutReplicationAddress } from './server-without-replication-address/rule.ts';
 import { rule as serviceOnSecondary } from './service-on-secondary/rule.ts';
 import { rule as settingNeedsDrbd9 } from './setting-needs-drbd-9/rule.ts';
 import { rule as singleReplica } from './single-replica/rule.ts';
 import { rule as singleReplicationPath } from './single-replication-path/rule.ts';
+import { rule as syntaxOfTwoVersions } from './syntax-of-two-versions/rule.ts';
 import { rule as tieBreakerCannotRestore } from './tie-breaker-cannot-restore/rule.ts';
 import { rule as tieBreakerWithDisk } from './tie-breaker-with-disk/rule.ts';
 import { rule as tieBreakerWithoutQuorum } from './tie-breaker-without-quorum/rule.ts';
@@ -98,13 +103,16 @@ import { rule as tooManyReplicasFor84 } from './too-many-replicas-for-8-4/rule.t
 import { rule as tooManyReplicas } from './too-many-replicas/rule.ts';
 import { rule as twoGenerationsOnServer } from './two-generations-on-server/rule.ts';
 import { rule as twoPrimariesInSinglePrimaryMode } from './two-primaries-in-single-primary-mode/rule.ts';
+import { rule as unfenceHandlerMissing } from './unfence-handler-missing/rule.ts';
 import { rule as volumeBackedTwice } from './volume-backed-twice/rule.ts';
+import { rule as volumeDefinitionInvalid } from './volume-definition-invalid/rule.ts';
 import { rule as volumeGroupDuplicate } from './volume-group-duplicate/rule.ts';
 import { rule as volumeGroupMalformed } from './volume-group-malformed/rule.ts';
 import { rule as volumeNumberDuplicate } from './volume-number-duplicate/rule.ts';
 
 /** The rules of this kind, by id. */
 export const rules: readonly Rule[] = [
+  addressNotOnHost,
   afterSb2priNotDisconnect,
   afterSbViolent,
   autoPromoteBesideManager,
@@ -115,6 +123,7 @@ export const rules: readonly Rule[] = [
   backingOutOfReach,
   bitmapExceedsMemory,
   congestionNeedsProtocolA,
+  connectionsIncomplete,
   dataSetAcrossResources,
   deviceTooLarge,
   diskTimeoutSet,
@@ -131,6 +140,7 @@ export const rules: readonly Rule[] = [
   dualPrimaryWithoutClusterFilesystem,
   extraOptionInvalid,
   extraOptionUnknown,
+  fenceHandlerMissing,
   fencingResourceOnly,
   filesystemLargerThanDevice,
   firstSyncTakesDays,
@@ -191,11 +201,13 @@ export const rules: readonly Rule[] = [
   resourceWithoutVolume,
   resyncRateIgnored,
   resyncRateTooHigh,
+  secretWithoutAlgorithm,
   serverWithoutReplicationAddress,
   serviceOnSecondary,
   settingNeedsDrbd9,
   singleReplica,
   singleReplicationPath,
+  syntaxOfTwoVersions,
   tieBreakerCannotRestore,
   tieBreakerWithDisk,
   tieBreakerWithoutQuorum,
@@ -204,7 +216,9 @@ export const rules: readonly Rule[] = [
   tooManyReplicasFor84,
   twoGenerationsOnServer,
   twoPrimariesInSinglePrimaryMode,
+  unfenceHandlerMissing,
   volumeBackedTwice,
+  volumeDefinitionInvalid,
   volumeGroupDuplicate,
   volumeGroupMalformed,
   volumeNumberDuplicate,

@@ -45,6 +45,7 @@ import { rule as mountBackupNotPeer } from './mount-backup-not-peer/rule.ts';
 import { rule as mountOfBrick } from './mount-of-brick/rule.ts';
 import { rule as mountOptionUnknown } from './mount-option-unknown/rule.ts';
 import { rule as mountWithoutBackupServer } from './mount-without-backup-server/rule.ts';
+import { rule as mountedVolumeNotListed } from './mounted-volume-not-listed/rule.ts';
 import { rule as noCopies } from './no-copies/rule.ts';
 import { rule as notOnTarget } from './not-on-target/rule.ts';
 import { rule as openToAll } from './open-to-all/rule.ts';
@@ -138,6 +139,7 @@ export const rules: readonly Rule[] = [
   mountOfBrick,
   mountOptionUnknown,
   mountWithoutBackupServer,
+  mountedVolumeNotListed,
   noCopies,
   notOnTarget,
   openToAll,

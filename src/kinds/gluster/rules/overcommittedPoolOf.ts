@@ -16,7 +16,7 @@ const thinPools = perIndex((index): ReadonlyMap<string, ThinPool> => {
     if (!disk.thinPool) continue;
     const before = pools.get(keyOf(disk)) ?? { promised: 0, size: Number.POSITIVE_INFINITY };
     const size = Math.min(before.size, disk.thinPoolSize ?? Number.POSITIVE_INFINITY);
-    pools.set(keyOf(disk), { promised: before.promised + disk.size, size });
+    pools.set(keyOf(disk), { promised: before.promised + (disk.size ?? 0), size });
   }
   return pools;
 });

@@ -1,5 +1,5 @@
 import { isA } from '../../../core/model/element.ts';
-import { printSize } from '../../../core/model/size.ts';
+import { sizeLabel } from '../../../core/model/size.ts';
 import type { DiagramLayer, DiagramPart } from '../../../diagram/model/diagram.ts';
 import { currentHost, drawAddress, Mount } from '../../common/index.ts';
 import type { DrawContext } from '../../contract/kind.ts';
@@ -49,7 +49,7 @@ function drawExport(item: Export, context: DrawContext): DiagramPart[] {
     part: 'box',
     elementId: item.id,
     label: item.name,
-    detail: `NFS ${item.version}, ${printSize(item.size)}`,
+    detail: `NFS ${item.version}, ${sizeLabel(item.size)}`,
     detailLayer: 'sizes',
     shape: 'export',
     inside: [item.filerId],

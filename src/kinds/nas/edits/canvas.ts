@@ -1,5 +1,5 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { printSize } from '../../../core/model/size.ts';
+import { sizeLabel } from '../../../core/model/size.ts';
 import type { CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
 import { Mount } from '../../common/index.ts';
 import { Export, Filer, NfsServer } from '../model/elements.ts';
@@ -24,7 +24,7 @@ export function canvas(index: DesignIndex): readonly CanvasPart[] {
       form: 'leaf',
       insideIds: [share.filerId],
       icon: 'export',
-      detail: `NFS ${share.version} · ${printSize(share.size)}`,
+      detail: `NFS ${share.version} · ${sizeLabel(share.size)}`,
     })),
   ];
 }

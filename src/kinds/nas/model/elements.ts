@@ -144,7 +144,7 @@ export const Export = defineElement(
       own: 'parent',
       source: 'exports(5)',
     }),
-    size: field(z.int().min(1), { label: 'Size', unit: 'bytes' }),
+    size: field(z.int().min(1).optional(), { label: 'Size', unit: 'bytes' }),
     clientIds: field(z.array(ref('server', 'drop')), {
       label: 'Clients',
       help: 'The servers that are allowed to mount the export.',

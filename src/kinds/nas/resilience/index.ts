@@ -32,7 +32,7 @@ export const resilience: KindResilience = {
     isA(Export, element) && isA(Filer, nfsHostOf(element, index))
       ? {
           rawBytes: fail('The disks of the filer are not part of the design.'),
-          usableBytes: succeed(element.size),
+          usableBytes: element.size === undefined ? fail('The export has no size.') : succeed(element.size),
           resyncSeconds: fail('The filer rebuilds its own disks.'),
         }
       : undefined,

@@ -6,6 +6,7 @@ import { rule as asyncExport } from './async-export/rule.ts';
 import { rule as clientWithoutAddress } from './client-without-address/rule.ts';
 import { rule as exportClientMissing } from './export-client-missing/rule.ts';
 import { rule as exportOfPart } from './export-of-part/rule.ts';
+import { rule as exportOpenToAll } from './export-open-to-all/rule.ts';
 import { rule as exportOutsideMount } from './export-outside-mount/rule.ts';
 import { rule as exportPathDuplicate } from './export-path-duplicate/rule.ts';
 import { rule as exportPathMalformed } from './export-path-malformed/rule.ts';
@@ -64,6 +65,7 @@ export const rules: readonly Rule[] = [
   clientWithoutAddress,
   exportClientMissing,
   exportOfPart,
+  exportOpenToAll,
   exportOutsideMount,
   exportPathDuplicate,
   exportPathMalformed,

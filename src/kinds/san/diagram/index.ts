@@ -1,5 +1,5 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { printSize } from '../../../core/model/size.ts';
+import { sizeLabel } from '../../../core/model/size.ts';
 import type { DiagramLayer, DiagramPart } from '../../../diagram/model/diagram.ts';
 import type { ViewContext } from '../../contract/kind.ts';
 import { Lun, SanArray, SanController, SanPath, SanSwitch } from '../model/elements.ts';
@@ -52,7 +52,7 @@ function drawBoxes(index: DesignIndex): DiagramPart[] {
       part: 'box',
       elementId: item.id,
       label: item.name,
-      detail: printSize(item.size),
+      detail: sizeLabel(item.size),
       detailLayer: 'sizes',
       shape: 'lun',
       inside: [item.arrayId],

@@ -1,5 +1,5 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { printSize } from '../../../core/model/size.ts';
+import { sizeLabel } from '../../../core/model/size.ts';
 import type { CanvasBox, CanvasPart } from '../../../diagram/canvas/canvasPart.ts';
 import { Network } from '../../common/index.ts';
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../model/elements.ts';
@@ -24,7 +24,7 @@ export function canvas(index: DesignIndex): readonly CanvasPart[] {
       .map((controller): CanvasPart => box(controller.id, 'san-controller', controller.arrayId, controller.port)),
     ...index
       .all(Lun)
-      .map((lun): CanvasPart => box(lun.id, 'lun', lun.arrayId, `${lun.alias} · ${printSize(lun.size)}`)),
+      .map((lun): CanvasPart => box(lun.id, 'lun', lun.arrayId, `${lun.alias} · ${sizeLabel(lun.size)}`)),
     ...index
       .all(Initiator)
       .map((initiator): CanvasPart => ({ part: 'stand-in', elementId: initiator.id, byIds: [initiator.serverId] })),

@@ -139,7 +139,7 @@ export const Lun = defineElement(
   {
     arrayId: field(ref('san-array', 'cascade'), { label: 'Array' }),
     number: field(z.int().min(0).max(16_383), { label: 'LUN number', own: 'parent' }),
-    size: field(z.int().min(1), { label: 'Size', unit: 'bytes' }),
+    size: field(z.int().min(1).optional(), { label: 'Size', unit: 'bytes' }),
     wwid: field(z.string().max(100), {
       label: 'WWID',
       format: wwidFormat,

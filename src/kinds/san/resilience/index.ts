@@ -25,7 +25,7 @@ export const resilience: KindResilience = {
     isA(Lun, element)
       ? {
           rawBytes: fail('The disks of the array are not part of the design.'),
-          usableBytes: succeed(element.size),
+          usableBytes: element.size === undefined ? fail('The LUN has no size.') : succeed(element.size),
           resyncSeconds: fail('The array rebuilds its own disks.'),
         }
       : undefined,

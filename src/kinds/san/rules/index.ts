@@ -22,7 +22,9 @@ import { rule as lunNotMasked } from './lun-not-masked/rule.ts';
 import { rule as lunNumberDiffers } from './lun-number-differs/rule.ts';
 import { rule as lunNumberDuplicate } from './lun-number-duplicate/rule.ts';
 import { rule as lunsLargerThanArray } from './luns-larger-than-array/rule.ts';
+import { rule as mountWithoutNetdev } from './mount-without-netdev/rule.ts';
 import { rule as mtuDiffers } from './mtu-differs/rule.ts';
+import { rule as multipathPluginUnknown } from './multipath-plugin-unknown/rule.ts';
 import { rule as noMultipath } from './no-multipath/rule.ts';
 import { rule as noPathFailsAtOnce } from './no-path-fails-at-once/rule.ts';
 import { rule as noPathQueuesForever } from './no-path-queues-forever/rule.ts';
@@ -83,7 +85,9 @@ export const rules: readonly Rule[] = [
   lunNumberDiffers,
   lunNumberDuplicate,
   lunsLargerThanArray,
+  mountWithoutNetdev,
   mtuDiffers,
+  multipathPluginUnknown,
   noMultipath,
   noPathFailsAtOnce,
   noPathQueuesForever,

@@ -10,6 +10,7 @@ export const rule = defineRule({
   remedy: 'Assign a unique name to each cluster.',
   sources: [{ title: 'corosync.conf(5), cluster_name' }, { title: 'gfs2(5)' }],
   appliesTo: [Cluster],
+  reads: ['cluster.clusterName'],
   scope: 'design',
   check(cluster, { index }) {
     const others = findSharers(cluster, index);

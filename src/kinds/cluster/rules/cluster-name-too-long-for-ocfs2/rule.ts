@@ -17,6 +17,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Cluster],
+  reads: ['cluster.clusterName'],
   check(cluster, { index }) {
     if (!isClusterName(cluster.clusterName) || cluster.clusterName.length <= 16) return [];
     const mounts = membersByName(cluster.id, index).flatMap(({ serverId }) => index.by(Mount, 'serverId', serverId));

@@ -19,6 +19,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [Member],
+  reads: ['cluster.ringNetworkIds'],
   check(member, { index }) {
     const cluster = index.find(Cluster, member.clusterId);
     if (cluster?.fencing !== 'on') return [];

@@ -15,6 +15,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [Cluster],
+  reads: ['cluster.encryption'],
   check(cluster) {
     if (cluster.encryption !== 'off') return [];
     return [

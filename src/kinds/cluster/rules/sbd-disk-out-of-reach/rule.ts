@@ -17,6 +17,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [FenceDevice],
+  reads: ['fence-device.diskIds'],
   check(device, { index, paths }) {
     if (device.agent !== 'fence_sbd') return [];
     const members = membersByName(device.clusterId, index);

@@ -16,6 +16,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [FenceDevice],
+  reads: ['fence-device.diskIds', 'member.votes'],
   check(device, { index }) {
     const cluster = index.find(Cluster, device.clusterId);
     if (!isDiskless(device) || cluster?.fencing !== 'on') return [];

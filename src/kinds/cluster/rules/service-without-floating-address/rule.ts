@@ -22,6 +22,7 @@ export const rule = defineRule({
   remedy: 'Add a virtual IP address that is colocated with the service.',
   sources: [{ title: 'Clusters from Scratch, active/passive' }, { title: 'ocf_heartbeat_IPaddr2(7)' }],
   appliesTo: [Service],
+  reads: ['service.ports'],
   scope: 'design',
   check(service, { index }) {
     // A guest takes its own addresses along.

@@ -11,6 +11,7 @@ export const rule = defineRule({
   remedy: 'Add all servers that write to the device to the same cluster.',
   sources: [{ title: 'gfs2(5)' }, { title: 'dlm_controld(8)' }, { title: "DRBD user's guide, using GFS with DRBD" }],
   appliesTo: [Server],
+  reads: ['drbd-replica.role', 'filesystem.journals'],
   check(server, { index, managed }) {
     if (index.by(Member, 'serverId', server.id).length > 0) return [];
     const shared = managedOn(server.id, managed).filter(isSharedWriter);

@@ -11,6 +11,7 @@ export const rule = definePacemakerRule({
     { title: 'corosync.conf(5), link' },
   ],
   appliesTo: [Cluster],
+  reads: ['cluster.ringNetworkIds'],
   check(cluster) {
     if (new Set(cluster.ringNetworkIds).size !== 1) return [];
     return [

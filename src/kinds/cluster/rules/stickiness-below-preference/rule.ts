@@ -22,6 +22,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [Cluster],
+  reads: ['cluster.stickiness', 'service.serverId', 'mount.serverId'],
   check(cluster, { index, managed }) {
     // No location score exceeds 100, so higher stickiness values need no further check.
     if (cluster.stickiness >= 100) return [];

@@ -10,6 +10,7 @@ export const rule = definePacemakerRule({
   remedy: 'Use at most eight Corosync links, or two with Corosync 2.',
   sources: [{ title: 'corosync.conf(5), linknumber' }],
   appliesTo: [Cluster],
+  reads: ['targetOs'],
   check(cluster, { design }) {
     const count = cluster.ringNetworkIds.length;
     const isOld = TARGET_SYSTEMS[design.targetOs].corosync === 2;

@@ -22,6 +22,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [FenceDevice],
+  reads: ['fence-device.watchdogTimeout'],
   check(device, { index, paths }) {
     if (device.agent !== 'fence_sbd') return [];
     const { watchdog } = sbdTimings(device, index);

@@ -20,6 +20,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [FenceDevice],
+  reads: ['fence-device.watchdogTimeout'],
   check(device, { index }) {
     const { watchdogTimeout } = device;
     const quorumDevices = index.by(QuorumDevice, 'clusterId', device.clusterId);

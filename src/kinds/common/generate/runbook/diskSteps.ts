@@ -30,16 +30,21 @@ function lookStep(disk: Disk): RunbookStep {
   const word = quoteShell(device);
   const volume = /^\/dev\/([^/]+)\/([^/]+)$/.exec(device);
   const isVolume = volume !== null && !['disk', 'mapper', 'md'].includes(volume[1] ?? '');
+  const least = size === undefined ? '' : ` with at least ${size} bytes (${formatBytes(size)})`;
   const hint = isVolume ? `. Create it first: lvcreate -n ${volume[2]} -L <size> ${volume[1]}` : '';
   return {
     phase: 'preflight',
     stage: 'disks',
     title: `Check that ${device} exists${isToBeEmpty(disk) ? ' and is empty' : ''}`,
-    requires: `Provide the ${isToBeEmpty(disk) ? 'empty ' : ''}${isVolume ? 'logical volume' : 'block device'} ${device} with at least ${size} bytes (${formatBytes(size)}).`,
+    requires: `Provide the ${isToBeEmpty(disk) ? 'empty ' : ''}${isVolume ? 'logical volume' : 'block device'} ${device}${least}.`,
     hostIds: [serverId],
     run: [
       `[ -b ${word} ] || fail ${quoteShell(`${device} is not a block device${hint}`)}`,
-      `[ "$(blockdev --getsize64 ${word})" -ge ${size} ] || fail ${quoteShell(`${device} is smaller than the ${size} bytes specified in the design`)}`,
+      ...(size === undefined
+        ? []
+        : [
+            `[ "$(blockdev --getsize64 ${word})" -ge ${size} ] || fail ${quoteShell(`${device} is smaller than the ${size} bytes specified in the design`)}`,
+          ]),
       ...(isToBeEmpty(disk) ? [emptyTest(device)] : []),
     ].join('\n'),
     elementIds: [id],

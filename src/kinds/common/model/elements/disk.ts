@@ -12,7 +12,7 @@ export const Disk = defineElement(
   {
     serverId: field(ref('server', 'cascade'), { label: 'Server' }),
     purpose: field(z.enum(['os', 'data']), { label: 'Purpose', options: { os: 'Operating system', data: 'Data' } }),
-    size: field(z.int().min(1), { label: 'Size', unit: 'bytes' }),
+    size: field(z.int().min(1).optional(), { label: 'Size', unit: 'bytes' }),
     device: field(hostPath(), {
       label: 'Device',
       format: pathFormat,

@@ -11,6 +11,7 @@ export const rule = defineRule({
   remedy: 'Assign a unique IP address to each interface.',
   sources: [{ title: 'ip-address(8)' }, { title: 'pcs cluster setup: duplicate addresses' }],
   appliesTo: [Address],
+  reads: ['address.ip'],
   scope: 'design',
   check(address, { index }) {
     const others = findSharers(address, index);

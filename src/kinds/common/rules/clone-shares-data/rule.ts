@@ -11,6 +11,7 @@ export const rule = defineRule({
   remedy: 'Run the service on one server at a time.',
   sources: [{ title: 'Pacemaker Explained, clones' }],
   appliesTo: [Service],
+  reads: ['service.dataPath'],
   check(service, { index }) {
     if (service.runsOn !== 'all' || service.standbyIds.length === 0) return [];
     const mount = dataMountOf(service, service.serverId, index);

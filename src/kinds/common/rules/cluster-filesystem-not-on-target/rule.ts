@@ -24,6 +24,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Filesystem],
+  reads: ['targetOs'],
   check(filesystem, { design }) {
     const { fsType } = filesystem;
     if (fsType !== 'gfs2' && fsType !== 'ocfs2') return [];

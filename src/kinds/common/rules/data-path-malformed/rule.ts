@@ -11,6 +11,7 @@ export const rule = defineRule({
   remedy: 'Enter the absolute path of the directory in which the service stores its data.',
   sources: [{ title: 'systemd.unit(5), RequiresMountsFor=' }],
   appliesTo: [Service],
+  reads: ['service.dataPath'],
   check(service, { index }) {
     if (isStateless(service)) return [];
     return reportMalformed({

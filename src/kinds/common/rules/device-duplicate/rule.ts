@@ -10,6 +10,7 @@ export const rule = defineRule({
   remedy: 'Assign a unique device path to each disk.',
   sources: [{ title: 'drbd.conf(5), disk' }],
   appliesTo: [Disk],
+  reads: ['disk.device'],
   check(disk, { index }) {
     const others = findSharers(disk, index);
     if (others.length === 0) return [];

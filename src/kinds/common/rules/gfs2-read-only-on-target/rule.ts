@@ -13,6 +13,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Filesystem],
+  reads: ['targetOs'],
   check(filesystem, { design }) {
     if (filesystem.fsType !== 'gfs2' || design.targetOs !== 'sles-15') return [];
     return [{ message: `${filesystem.name} uses GFS2, which SUSE supports only for reading on SLES 15 SP5 and SP6.` }];

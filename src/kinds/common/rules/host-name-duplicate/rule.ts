@@ -12,6 +12,7 @@ export const rule = defineRule({
   remedy: 'Assign a unique hostname to each server.',
   sources: [{ title: 'hostname(7)' }, { title: 'drbd.conf(5), on' }, { title: 'corosync.conf(5), nodelist' }],
   appliesTo: [Server],
+  reads: ['server.hostName'],
   scope: 'design',
   check(server, { index }) {
     const same = findSharers(server, index);

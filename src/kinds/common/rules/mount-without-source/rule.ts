@@ -9,6 +9,7 @@ export const rule = defineRule({
   remedy: 'Connect the mount to a filesystem, an export or a volume.',
   sources: [{ title: 'fstab(5), the first field' }],
   appliesTo: [Mount],
+  reads: ['mount.sourceId'],
   check(mount, { index }) {
     if (index.get(mount.sourceId)) return [];
     return [{ message: `${formatQualifiedName(mount, index)} has no source, so nothing is mounted.` }];

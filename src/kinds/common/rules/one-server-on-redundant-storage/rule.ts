@@ -21,6 +21,7 @@ export const rule = defineRule({
     { title: 'Kolab documentation, deployment on redundant servers' },
   ],
   appliesTo: [Server],
+  reads: ['service.dataPath'],
   scope: 'design',
   check(server, { index }) {
     const bound = index

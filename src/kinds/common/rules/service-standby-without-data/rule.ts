@@ -20,6 +20,7 @@ export const rule = defineRule({
     { title: 'Kolab documentation, deployment on redundant servers' },
   ],
   appliesTo: [Service],
+  reads: ['service.dataPath'],
   check(service, context) {
     const { index } = context;
     const home = dataMountOf(service, service.serverId, index);

@@ -16,6 +16,7 @@ export const rule = defineRule({
     { title: 'Kolab documentation, deployment on redundant servers' },
   ],
   appliesTo: [Service],
+  reads: ['service.dataPath'],
   check(service, context) {
     const { index } = context;
     if (isStateless(service)) return [];

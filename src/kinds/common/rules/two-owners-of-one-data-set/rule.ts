@@ -21,6 +21,7 @@ export const rule = defineRule({
     { title: 'postconf(5), queue_directory', url: 'https://www.postfix.org/postconf.5.html#queue_directory' },
   ],
   appliesTo: [Service],
+  reads: ['service.dataPath'],
   check(service, { index }) {
     const owners = ownersOf(index).get(service.id);
     const mount = dataMountOf(service, service.serverId, index);

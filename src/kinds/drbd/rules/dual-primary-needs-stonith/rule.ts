@@ -15,6 +15,7 @@ export const rule = defineRule({
     { title: 'drbd.conf(5), fencing' },
   ],
   appliesTo: [Resource],
+  reads: ['drbd-resource.fencing'],
   check(resource) {
     if (resource.mode !== 'dual-primary' || resource.fencing === 'resource-and-stonith') return [];
     return [

@@ -20,6 +20,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
+  reads: ['drbd-resource.networkIds'],
   check(resource, { index }) {
     const [network, ...others] = replicationNetworks(resource, index);
     if (resource.mode !== 'dual-primary' || !network || others.length > 0 || isBonded(network, index)) return [];

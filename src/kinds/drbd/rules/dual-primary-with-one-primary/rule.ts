@@ -16,6 +16,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
+  reads: ['drbd-replica.role'],
   check(resource, { index }) {
     const replicas = diskfulReplicas(resource.id, index);
     const secondaries = replicas.filter((replica) => replica.role !== 'primary');

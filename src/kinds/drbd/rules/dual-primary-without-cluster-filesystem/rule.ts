@@ -20,6 +20,7 @@ export const rule = defineRule({
     { title: 'drbd.conf(5), allow-two-primaries' },
   ],
   appliesTo: [Volume],
+  reads: ['drbd-volume.volumeGroup'],
   check(volume, { index }) {
     const resource = index.find(Resource, volume.resourceId);
     if (resource?.mode !== 'dual-primary' || index.by(Filesystem, 'backingId', volume.id).length > 0) return [];

@@ -14,6 +14,7 @@ export const rule = defineRule({
   remedy: 'If the cluster has node fencing, set the fencing policy to resource-and-stonith.',
   sources: [{ title: 'ocf_linbit_drbd(7), fencing' }, { title: 'drbd.conf(5), fencing' }],
   appliesTo: [Resource],
+  reads: ['drbd-resource.fencing'],
   check(resource, { index, managers }) {
     if (isSwitchedManually(resource, { index, managers })) return [];
     // Dual-primary is covered by a separate rule, and protocol A does not support the stronger policy.

@@ -20,6 +20,7 @@ export const rule = defineRule({
     { title: 'Kolab documentation, deployment on redundant servers' },
   ],
   appliesTo: [Mount],
+  reads: ['drbd-replica.role'],
   check(mount, { index }) {
     const resource = resourceUnder(mount.sourceId, index);
     const replica = resource && replicaOn(mount.serverId, resource.id, index);

@@ -21,6 +21,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
+  reads: ['drbd-resource.fencing'],
   check(resource, { index, managers }) {
     const hasQuorum = resource.generation === '9' && resource.quorum !== 'off';
     if (resource.mode === 'dual-primary' || resource.fencing !== 'dont-care' || hasQuorum) return [];

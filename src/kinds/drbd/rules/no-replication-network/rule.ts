@@ -8,6 +8,7 @@ export const rule = defineRule({
   remedy: 'Select a replication network for the resource.',
   sources: [{ title: 'drbd.conf(5), address' }],
   appliesTo: [Resource],
+  reads: ['drbd-resource.networkIds'],
   check(resource) {
     if (resource.networkIds.length > 0) return [];
     return [{ message: `${resource.name} has no replication network.` }];

@@ -19,6 +19,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Server],
+  reads: ['drbd-replica.role'],
   check(server, { index }) {
     const resources = index
       .by(Replica, 'serverId', server.id)

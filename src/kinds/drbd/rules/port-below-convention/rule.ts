@@ -17,6 +17,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
+  reads: ['drbd-resource.port'],
   check(resource) {
     if (resource.port >= FIRST_PORT) return [];
     return [

@@ -14,6 +14,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
+  reads: ['drbd-resource.generation'],
   check(resource, context) {
     if (resource.generation === '9' || !usesDrbdQuorumManager(resource, context)) return [];
     return [

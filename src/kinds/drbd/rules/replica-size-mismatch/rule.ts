@@ -23,7 +23,7 @@ export const rule = defineRule({
       .by(Replica, 'resourceId', volume.resourceId)
       .flatMap((replica) => replica.disks.filter(({ volumeId }) => volumeId === volume.id))
       .flatMap(({ backingId }) => index.find(Disk, backingId) ?? []);
-    const sizes = disks.map(({ size }) => size);
+    const sizes = disks.flatMap(({ size }) => size ?? []);
     if (new Set(sizes).size < 2) return [];
     const lost = Math.max(...sizes) - Math.min(...sizes);
     return [

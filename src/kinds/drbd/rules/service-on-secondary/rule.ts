@@ -20,6 +20,7 @@ export const rule = defineRule({
     { title: 'Kolab documentation, deployment on redundant servers' },
   ],
   appliesTo: [Service],
+  reads: ['drbd-replica.role'],
   check(service, { index }) {
     const mount = dataMountOf(service, service.serverId, index);
     const resource = resourceUnder(mount?.sourceId, index);

@@ -21,7 +21,7 @@ export const rule = defineRule({
   check(brick, { index }) {
     const disk = index.find(Disk, brick.backingId);
     const volume = index.find(GlusterVolume, brick.volumeId);
-    if (!disk || !volume || !isArbiter(brick, index)) return [];
+    if (disk?.size === undefined || !volume || !isArbiter(brick, index)) return [];
     const files = filesPerSet(volume, index) ?? 0;
     const needed = files * ARBITER_BYTES_PER_FILE;
     if (needed <= disk.size) return [];

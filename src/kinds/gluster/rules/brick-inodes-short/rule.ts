@@ -25,7 +25,7 @@ export const rule = defineRule({
   check(brick, { index }) {
     const disk = index.find(Disk, brick.backingId);
     const volume = index.find(GlusterVolume, brick.volumeId);
-    if (!disk || !volume || (brick.format ?? 'xfs') !== 'xfs') return [];
+    if (disk?.size === undefined || !volume || (brick.format ?? 'xfs') !== 'xfs') return [];
     const files = filesPerSet(volume, index) ?? 0;
     // An arbiter that is too small overall is a separate problem, which a higher inode percentage does not fix.
     if (isArbiter(brick, index) && files * ARBITER_BYTES_PER_FILE > disk.size) return [];

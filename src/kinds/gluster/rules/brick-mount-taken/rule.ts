@@ -20,6 +20,7 @@ export const rule = defineRule({
     { title: 'fstab(5), the second field' },
   ],
   appliesTo: [Brick],
+  reads: ['disk.device'],
   check(brick, { index }) {
     const mountPoint = pathsAbove(brick.path).at(-1);
     if (mountPoint === undefined) return [];

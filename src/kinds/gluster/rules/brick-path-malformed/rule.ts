@@ -16,6 +16,7 @@ export const rule = defineRule({
     { title: 'gluster(8), volume create' },
   ],
   appliesTo: [Brick],
+  reads: ['disk.device'],
   check(brick, { index }) {
     return reportMalformed({
       owner: brick,

@@ -14,6 +14,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [GlusterVolume],
+  reads: ['gluster-volume.quorumType'],
   check(volume) {
     if (volume.form !== 'replicate' || volume.setSize < 3 || !isQuorumTooLow(volume)) return [];
     return [

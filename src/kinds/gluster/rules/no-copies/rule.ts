@@ -14,6 +14,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [GlusterVolume],
+  reads: ['gluster-volume.form'],
   check(volume) {
     const isSingle = volume.form === 'distribute' || (volume.form === 'replicate' && volume.setSize === 1);
     return isSingle ? [{ message: `${volume.name} stores each file on only one brick.` }] : [];

@@ -12,6 +12,7 @@ export const rule = defineRule({
     { title: 'Gluster, packages for RHEL and derivatives', url: 'https://github.com/gluster/glusterfs/issues/4646' },
   ],
   appliesTo: [Pool],
+  reads: ['targetOs'],
   check(pool, { design }) {
     const standing = supportStatusOf('glusterfs', design.targetOs);
     if (standing?.have !== 'absent') return [];

@@ -14,6 +14,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [GlusterVolume],
+  reads: ['gluster-volume.pingTimeout'],
   check(volume) {
     if (volume.pingTimeout >= 10) return [];
     return [

@@ -14,6 +14,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [GlusterVolume],
+  reads: ['gluster-volume.form'],
   check(volume, { index }) {
     const peers = index.by(Peer, 'poolId', volume.poolId).length;
     if (volume.serverQuorum === 'on' || peers < 3) return [];

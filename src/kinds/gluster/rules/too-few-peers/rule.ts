@@ -15,6 +15,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Pool],
+  reads: ['gluster-volume.form'],
   check(pool, { index }) {
     const peers = index.by(Peer, 'poolId', pool.id);
     if (peers.length >= 2) return [];

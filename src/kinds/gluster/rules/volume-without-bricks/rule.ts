@@ -14,6 +14,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [GlusterVolume],
+  reads: ['gluster-volume.form'],
   check(volume, { index }) {
     return bricksOf(index, volume).length > 0
       ? []

@@ -13,6 +13,7 @@ export const rule = defineRule<NfsHost>({
   remedy: 'Assign a unique hostname to the NFS server.',
   sources: [{ title: 'hostname(7)' }],
   appliesTo: [Filer, NfsServer],
+  reads: ['filer.hostName', 'nfs-server.hostName'],
   scope: 'design',
   check(host, { index }) {
     const key = host.hostName.toLowerCase();

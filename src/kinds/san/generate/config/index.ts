@@ -80,7 +80,7 @@ function mappingSheet(index: DesignIndex): readonly ConfigLine[] {
 
 function mappingRows(lun: Lun, array: SanArray, index: DesignIndex): readonly ConfigLine[] {
   const row = (number: number, initiator: string): string =>
-    sheetRow(array.name, number, wwidOf(lun), lun.size, initiator);
+    sheetRow(array.name, number, wwidOf(lun), lun.size ?? '', initiator);
   if (array.masking === 'open') return [{ text: row(lun.number, '*'), elementIds: [lun.id, array.id] }];
   return initiatorsOf(index, lun).map((initiator) => ({
     text: row(numberFor(lun, initiator.id), initiator.wwn),

@@ -64,7 +64,7 @@ function arrayLines(array: SanArray, index: DesignIndex): readonly ConfigLine[] 
   return [
     ...linesOf(`## ${escapeMarkdown(array.name)}\n`, array.id),
     ...index.by(Lun, 'arrayId', array.id).map((lun) => ({
-      text: `- [ ] Map LUN ${lun.number} (${lun.size} bytes, WWID ${escapeMarkdown(wwidOf(lun))}) as listed in \`san/mapping.tsv\``,
+      text: `- [ ] Map LUN ${lun.number} (${lun.size === undefined ? '' : `${lun.size} bytes, `}WWID ${escapeMarkdown(wwidOf(lun))}) as listed in \`san/mapping.tsv\``,
       elementIds: [lun.id],
     })),
     ...chapLines(array),

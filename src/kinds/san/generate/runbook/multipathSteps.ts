@@ -54,6 +54,12 @@ multipath -ll ${alias} | grep -cF ' active ready ' | grep -qx ${count}`
     : `[ -b ${quoteShell(device)} ]`;
   const paths = `${count} ${count === 1 ? 'path' : 'paths'}`;
   const common = { hostIds: [server.id], elementIds: [lun.id, array.id], check: test };
+  const sizeCheck =
+    lun.size === undefined
+      ? ''
+      : `
+[ "$(blockdev --getsize64 ${quoteShell(device)})" -ge ${lun.size} ] ||
+  fail ${quoteShell(`${device} is smaller than the ${lun.size} bytes specified in the design`)}`;
   const see = `Check that ${lun.alias} has ${hasMultipath(array) ? paths : 'a block device'}`;
   return [
     {
@@ -62,9 +68,7 @@ multipath -ll ${alias} | grep -cF ' active ready ' | grep -qx ${count}`
       stage: 'luns',
       title: see,
       run: `wait_for 60 ${quoteShell(test)} ${quoteShell(`${device} with ${paths}`)} ||
-  fail ${quoteShell(`${device} (LUN ${lun.number} of ${singleLine(array.name)}) is not available with ${paths}. Check multipath -ll and see runbook/01-outside-the-hosts.md`)}
-[ "$(blockdev --getsize64 ${quoteShell(device)})" -ge ${lun.size} ] ||
-  fail ${quoteShell(`${device} is smaller than the ${lun.size} bytes specified in the design`)}`,
+  fail ${quoteShell(`${device} (LUN ${lun.number} of ${singleLine(array.name)}) is not available with ${paths}. Check multipath -ll and see runbook/01-outside-the-hosts.md`)}${sizeCheck}`,
     },
     {
       ...common,

@@ -10,6 +10,7 @@ export const rule = defineRule({
   remedy: 'Assign a unique initiator name to each server, including cloned machines.',
   sources: [{ title: '/etc/iscsi/initiatorname.iscsi, header' }],
   appliesTo: [Initiator],
+  reads: ['san-initiator.wwn', 'san-array.transport'],
   scope: 'design',
   check(initiator, { index }) {
     const others = findSharers(initiator, index);

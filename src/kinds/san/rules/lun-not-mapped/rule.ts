@@ -13,6 +13,7 @@ export const rule = defineRule({
   remedy: 'Map the LUN to the initiator of the server.',
   sources: [{ title: 'Kolab documentation, deployment on redundant servers' }, { title: 'targetcli(8), ACLs' }],
   appliesTo: [Lun],
+  reads: ['lun.initiatorIds'],
   check(lun, { index }) {
     const mapped = new Set(lun.initiatorIds.map((id) => index.find(Initiator, id)?.serverId));
     const servers = new Set(storageUsersOf(index, lun.id).flatMap(candidateServersOf));

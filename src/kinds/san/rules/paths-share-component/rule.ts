@@ -15,6 +15,7 @@ export const rule = defineRule({
     { title: 'NetApp ONTAP SAN configuration: two fabrics' },
   ],
   appliesTo: [Server],
+  reads: ['san-path.switchId'],
   check(server, { index }) {
     return arraysUsedBy(index, server.id).flatMap((array) => {
       const paths = pathsTo(index, array.id, server.id);

@@ -17,6 +17,7 @@ export const rule = defineRule({
     { title: 'RFC 5227, address conflicts', url: 'https://www.rfc-editor.org/rfc/rfc5227' },
   ],
   appliesTo: [SanController],
+  reads: ['san-controller.port'],
   scope: 'design',
   check(controller, { index }) {
     const rivals = [

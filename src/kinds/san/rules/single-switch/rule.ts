@@ -10,6 +10,7 @@ export const rule = defineRule({
   remedy: 'Add a second switch, and route the second path of each server through it.',
   sources: [{ title: 'NetApp ONTAP SAN configuration: two fabrics' }, { title: 'Cyrus IMAP, storage considerations' }],
   appliesTo: [SanArray],
+  reads: ['san-path.switchId'],
   check(array, { index }) {
     const paths = index
       .by(SanController, 'arrayId', array.id)

@@ -1,0 +1,93 @@
+import { useState } from 'react';
+import { mistakesIn, type ConfigImport } from '../../../engine/importConfig.ts';
+import type { ImportProblem } from '../../../import/draft.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { currentDesign, notify, replaceDesign } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+import { DialogActions } from '../../ui/DialogActions.tsx';
+import { formatTypes } from '../../ui/formatTypes.ts';
+import { DifferenceList } from './DifferenceList.tsx';
+import { ProblemList } from './ProblemList.tsx';
+
+const MAX_SHOWN = 500;
+
+/** Shows what configuration files describe and what was left out, before the import replaces the design. */
+export function ConfigPreviewDialog({
+  source,
+  result,
+  onClose,
+}: {
+  readonly source: string;
+  readonly result: ConfigImport;
+  readonly onClose: () => void;
+}) {
+  const { design, files, secrets, remarks, skipped } = result;
+  const [isComparing, setComparing] = useState(false);
+  return (
+    <Dialog title={`Import ${source}`} wide onClose={onClose}>
+      <div className="flex flex-col gap-3 text-sm">
+        <p>
+          Recognized as “{design.title}”: {formatTypes(Object.values(design.elements))}.
+        </p>
+        <ReportPart title="Mistakes in the files" problems={mistakesIn(design)} isOpen isError />
+        <ReportPart title="Left out or assumed" problems={remarks} isOpen />
+        <ReportPart title="Secrets removed" problems={secrets} />
+        <ReportPart
+          title="Files skipped"
+          problems={skipped.map((place) => ({ place, message: 'Not configuration in a known format.' }))}
+        />
+        <details>
+          <summary className="cursor-pointer py-1 font-semibold">Files read ({files.length})</summary>
+          <ul>
+            {files.slice(0, MAX_SHOWN).map(({ name, formats }) => (
+              <li key={name} className="break-words">
+                <span className="font-mono text-xs">{name}</span>: {formats.join(', ')}
+              </li>
+            ))}
+          </ul>
+        </details>
+        {isComparing && <DifferenceList other={{ design, isConfig: true }} name="the files" />}
+        <p className="text-muted">Importing replaces the open design. Use Undo to restore it.</p>
+        <DialogActions>
+          <Button onClick={onClose}>Cancel</Button>
+          {Object.keys(currentDesign().elements).length > 0 && (
+            <Button onClick={() => setComparing(true)}>Compare with open design</Button>
+          )}
+          <Button
+            look="accent"
+            onClick={() => {
+              onClose();
+              replaceDesign(`Import ${source}`, design);
+              notify(`Imported ${source}.`);
+            }}
+          >
+            Replace design
+          </Button>
+        </DialogActions>
+      </div>
+    </Dialog>
+  );
+}
+
+function ReportPart({
+  title,
+  problems,
+  isOpen = false,
+  isError = false,
+}: {
+  readonly title: string;
+  readonly problems: readonly ImportProblem[];
+  readonly isOpen?: boolean;
+  readonly isError?: boolean;
+}) {
+  if (problems.length === 0) return null;
+  return (
+    <details open={isOpen}>
+      <summary className="cursor-pointer py-1 font-semibold">
+        {title} ({problems.length > MAX_SHOWN ? `first ${MAX_SHOWN} of ` : ''}
+        {problems.length})
+      </summary>
+      <ProblemList label={title} problems={problems.slice(0, MAX_SHOWN)} mild={!isError} />
+    </details>
+  );
+}

@@ -1,0 +1,41 @@
+import { useMemo } from 'react';
+import { describeDifference, findDifferences, type DiffInput } from '../../../engine/findDifferences.ts';
+import { SourceLineText } from '../../components/SourceLineText.tsx';
+import { currentDesign } from '../../state/store.ts';
+
+const MAX_SHOWN = 500;
+
+/** How another design, or configuration, differs from the open design. It is the list of `quorate diff`. */
+export function DifferenceList({
+  other: { design, isConfig },
+  name,
+}: {
+  readonly other: DiffInput;
+  readonly name: string;
+}) {
+  const differences = useMemo(
+    () => findDifferences({ design: currentDesign(), isConfig: false }, { design, isConfig }),
+    [design, isConfig],
+  );
+  const { length } = differences;
+  return (
+    <>
+      <p role="status" className="text-sm font-semibold">
+        {length === 1 ? '1 difference' : `${length || 'No'} differences`} from the open design
+        {length > MAX_SHOWN ? `, of which the first ${MAX_SHOWN} are listed` : ''}.
+      </p>
+      {length > 0 && (
+        <div role="region" aria-label="Difference list" tabIndex={0} className="max-h-72 overflow-y-auto">
+          <ul aria-label="Differences" className="flex flex-col gap-1.5">
+            {differences.slice(0, MAX_SHOWN).map((difference, at) => (
+              <li key={at} className="rounded-md border border-line px-2.5 py-1.5 text-sm break-words">
+                {describeDifference(difference, ['the open design', name])}
+                {difference.origin && <SourceLineText origin={difference.origin} />}
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,26 @@
+import { FileUp, FolderOpen } from 'lucide-react';
+import { useRef, type ChangeEvent } from 'react';
+import { Button } from '../../ui/Button.tsx';
+
+/** Buttons that let the user choose several files, or a folder. */
+export function FileChoosers({ onChoose }: { readonly onChoose: (files: readonly File[]) => void }) {
+  const [files, folder] = [useRef<HTMLInputElement>(null), useRef<HTMLInputElement>(null)];
+  const onChange = ({ target }: ChangeEvent<HTMLInputElement>): void => {
+    const chosen = [...(target.files ?? [])];
+    // The same files may be chosen again after a change on disk.
+    target.value = '';
+    if (chosen.length > 0) onChoose(chosen);
+  };
+  return (
+    <div className="flex flex-wrap gap-2">
+      <Button look="accent" data-autofocus onClick={() => files.current?.click()}>
+        <FileUp aria-hidden="true" size={15} /> Choose files
+      </Button>
+      <Button onClick={() => folder.current?.click()}>
+        <FolderOpen aria-hidden="true" size={15} /> Choose a folder
+      </Button>
+      <input ref={files} type="file" hidden multiple aria-label="Files" onChange={onChange} />
+      <input ref={folder} type="file" hidden aria-label="Folder" {...{ webkitdirectory: '' }} onChange={onChange} />
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+import { engine } from '../../engine/engine.ts';
+import { describeDifference, findDifferences, type DiffInput } from '../../engine/findDifferences.ts';
+import { areConfigFiles } from '../../platform/decodeConfigFiles.ts';
+import { choose, readArguments, UsageError } from '../arguments.ts';
+import { EXIT, type Command } from '../command.ts';
+import { importGivenFiles, readGivenFiles } from '../io/givenFiles.ts';
+import { designIn } from '../io/input.ts';
+import { writeOutput } from '../io/output.ts';
+
+export const diff: Command = {
+  name: 'diff',
+  usage: 'diff A B [--format text|json]',
+  summary:
+    'List the differences between two designs, or between a design and a configuration file, folder or ZIP archive. Elements are matched by name. Of configuration, only the facts that it holds are compared. Exits with 0 if there is no difference, and with 1 if there is one.',
+  run: async (args) => {
+    const read = readArguments(args, { format: { type: 'string' } });
+    const format = choose(read, 'format', ['text', 'json']);
+    const [a, b] = read.words;
+    if (a === undefined || b === undefined || read.words.length > 2)
+      throw new UsageError(`Expected A and B, got ${read.words.length} paths.`);
+    const differences = findDifferences(await readSide(a), await readSide(b));
+    const lines = differences.flatMap((difference) => {
+      const { origin } = difference;
+      return [
+        describeDifference(difference, [a, b]),
+        ...(origin ? [`  ${origin.file}:${origin.line}: ${origin.text}`] : []),
+      ];
+    });
+    const count = differences.length === 1 ? '1 difference.' : `${differences.length || 'No'} differences.`;
+    const text = [...lines, count].map((line) => `${line.replace(/\p{Cc}+/gu, ' ')}\n`).join('');
+    await writeOutput(undefined, format === 'json' ? `${JSON.stringify(differences, null, 2)}\n` : text);
+    return differences.length === 0 ? EXIT.fine : EXIT.errors;
+  },
+};
+
+async function readSide(path: string): Promise<DiffInput> {
+  const files = await readGivenFiles([path]);
+  const [file] = files;
+  if (file && !areConfigFiles(files, engine.load))
+    return { design: designIn(path, file.bytes).design, isConfig: false };
+  return { design: importGivenFiles(files).design, isConfig: true };
+}

@@ -1,0 +1,64 @@
+import { opendir, readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { TargetOs } from '../../core/model/design.ts';
+import { importConfig, type ConfigImport } from '../../engine/importConfig.ts';
+import { FILES_TOO_LARGE, TOO_MANY_FILES } from '../../import/config/readZip.ts';
+import { MAX_CONFIG_FILES, MAX_FILE_BYTES } from '../../import/limits.ts';
+import { decodeConfigFiles, type GivenFile } from '../../platform/decodeConfigFiles.ts';
+import { Failure } from '../command.ts';
+import { sequentialIds } from '../sequentialIds.ts';
+import { formatProblem, readFileBytes, unreadable } from './input.ts';
+import { reasonOf } from './systemError.ts';
+
+/**
+ * Reads files, and all files in folders. Links inside a folder are not followed.
+ *
+ * @throws Failure
+ */
+export async function readGivenFiles(paths: readonly string[]): Promise<readonly GivenFile[]> {
+  const files: GivenFile[] = [];
+  for (const path of paths) {
+    const isFolder = path !== '-' && (await stat(path).catch(() => undefined))?.isDirectory() === true;
+    if (isFolder) files.push(...(await readFolder(path)));
+    else files.push({ name: path === '-' ? 'standard input' : path, bytes: await readFileBytes(path), isFound: false });
+  }
+  return files;
+}
+
+async function readFolder(root: string): Promise<readonly GivenFile[]> {
+  const refuse = (path: string, message: string): Failure => unreadable(path, [{ place: '', message }]);
+  const found: { readonly name: string; readonly isFile: boolean }[] = [];
+  const folders = [root];
+  let [count, size] = [0, 0];
+  try {
+    for (const folder of folders) {
+      for await (const entry of await opendir(folder)) {
+        const name = join(folder, entry.name);
+        if ((count += 1) > MAX_CONFIG_FILES) throw refuse(root, TOO_MANY_FILES);
+        if (!entry.isDirectory()) found.push({ name, isFile: entry.isFile() });
+        else if (entry.name !== '.git') folders.push(name);
+        if (entry.isFile() && (size += (await stat(name)).size) > MAX_FILE_BYTES) throw refuse(root, FILES_TOO_LARGE);
+      }
+    }
+    if (found.length === 0) throw refuse(root, 'the folder is empty.');
+    const files: GivenFile[] = [];
+    for (const { name, isFile } of found)
+      files.push({ name, bytes: isFile ? await readFile(name) : new Uint8Array(), isFound: true });
+    return files;
+  } catch (error) {
+    if (error instanceof Failure) throw error;
+    throw refuse((error as NodeJS.ErrnoException).path ?? root, reasonOf(error));
+  }
+}
+
+/**
+ * Imports configuration files.
+ *
+ * @throws Failure that names the file, the line and the cause of each error.
+ */
+export function importGivenFiles(files: readonly GivenFile[], targetOs?: TargetOs): ConfigImport {
+  const texts = decodeConfigFiles(files);
+  const result = texts.ok ? importConfig(texts.value, { newId: sequentialIds(), targetOs }) : texts;
+  if (!result.ok) throw new Failure(...result.error.map((problem) => formatProblem('', problem)));
+  return result.value;
+}

@@ -1,0 +1,57 @@
+import type { Design } from '../core/model/design.ts';
+import type { DesignIndex } from '../core/model/designIndex.ts';
+import type { ElementId } from '../core/model/element.ts';
+import { fieldValue } from '../core/model/fieldValue.ts';
+import { groupBy } from '../core/model/groupBy.ts';
+import { unknownFields } from '../core/model/unknownFields.ts';
+import type { ManagedResource } from '../core/resources/managedResource.ts';
+import type { PathContext } from '../core/storage/offer.ts';
+import { Server } from '../kinds/common/index.ts';
+import { UNKNOWN, type Coverage, type Side } from './comparison.ts';
+
+/** What the comparison needs of a design: `engine.analyze` provides it. */
+export interface Analyzed {
+  readonly design: Design;
+  readonly index: DesignIndex;
+  readonly paths: PathContext;
+  readonly managed: readonly ManagedResource[];
+}
+
+/** A side while its elements are matched. */
+export interface MatchedSide extends Side {
+  readonly names: Map<ElementId, string>;
+  /** The counterparts on the other side. */
+  readonly partners: Map<ElementId, ElementId>;
+}
+
+export function createSide({ design, index, paths, managed }: Analyzed): MatchedSide {
+  const names = new Map<ElementId, string>();
+  const byElement = groupBy(
+    managed.flatMap((resource) => resource.elementIds.map((id) => ({ id, resource }))),
+    ({ id }) => id,
+  );
+  return {
+    design,
+    index,
+    paths,
+    names,
+    partners: new Map(),
+    managedFor: (id) => (byElement.get(id) ?? []).map(({ resource }) => resource),
+    nameOf: (id) => (id === undefined ? 'none' : (names.get(id) ?? UNKNOWN)),
+    known: (element, field) =>
+      unknownFields(element, design).includes(field) ? UNKNOWN : String(fieldValue(element, field)),
+  };
+}
+
+/** What the files that `files` was imported from cover of `side`. */
+export function coverageOf(files: MatchedSide, side: MatchedSide): Coverage {
+  const sources = new Set(files.design.imported?.sources);
+  return {
+    includes: (id) => id !== undefined && side.partners.has(id),
+    describes: (formats, serverIds) =>
+      formats.some((format) => sources.has(format)) &&
+      (serverIds.length === 0 || serverIds.some((id) => side.partners.has(id))),
+    hasFileOf: (format, serverId) =>
+      sources.has(`${format}@${files.index.find(Server, side.partners.get(serverId))?.hostName}`),
+  };
+}

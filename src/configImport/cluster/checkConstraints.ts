@@ -1,0 +1,154 @@
+import type { ElementBase } from '../../core/model/element.ts';
+import { isTrue, type Primitive } from '../../import/config/pacemaker/pacemakerConfig.ts';
+import { placeOf, quoted, settingOf, type Located } from '../../import/config/source.ts';
+import { presetOf } from '../../kinds/common/index.ts';
+import { kindOf, parameterOf } from '../agents.ts';
+import type { ClusterScope } from './clusterScope.ts';
+import { drbdResourceIdOf, type ImportedFilesystem } from './importFilesystem.ts';
+import { softwareOf } from './importServices.ts';
+import { linksFrom, type Family } from './resourceGraph.ts';
+
+const QUALIFIER = {
+  order: /^(?:start|stop|promote|demote)$/,
+  colocation: /^(?:started|stopped|master|slave|promoted|unpromoted)$/i,
+};
+
+/** Records the ids and constraints for which Pacemaker refuses the configuration. */
+export function checkReferences({ draft, cluster, config, graph }: ClusterScope): void {
+  const invalid = ({ at }: Located, message: string): void =>
+    draft.mistake(cluster, 'cluster/configuration-invalid', at, message);
+  const requireResource = (id: string, owner: Located): void => {
+    if (!graph.resource(id))
+      invalid(owner, `The configuration refers to the resource ${quoted(id)}, which is not defined.`);
+  };
+  for (const resource of config.resources) {
+    const last = graph.resource(resource.id);
+    if (last && last !== resource)
+      invalid(resource, `The id ${quoted(resource.id)} is used again in ${placeOf(last.at)}.`);
+    if (resource.form !== 'primitive') for (const id of resource.memberIds) requireResource(id, resource);
+  }
+  for (const location of config.locations) requireResource(location.resourceId, location);
+  for (const constraint of config.constraints) {
+    for (const { id, qualifier } of constraint.sets.flatMap(({ members }) => members)) {
+      requireResource(id, constraint);
+      if (qualifier !== undefined && !QUALIFIER[constraint.type].test(qualifier)) {
+        invalid(
+          constraint,
+          `${quoted(qualifier)} is not a valid ${constraint.type === 'order' ? 'action' : 'role'} in a constraint.`,
+        );
+      }
+    }
+  }
+}
+
+/** Records the missing constraints between filesystems and what they depend on. */
+export function checkFilesystems(scope: ClusterScope, filesystems: readonly ImportedFilesystem[]): void {
+  const { graph, drbd } = scope;
+  const families = new Map(
+    [...drbd].flatMap(([family, list]) => list.map(({ resource }) => [resource.id, { family, resource }] as const)),
+  );
+  const dlm = graph.families.filter(({ primitives }) => primitives.some((one) => kindOf(one) === 'dlm'));
+  for (const filesystem of filesystems) {
+    const {
+      primitive,
+      mounts: [mount],
+    } = filesystem;
+    if (!mount) continue;
+    const data = families.get(drbdResourceIdOf(filesystem) ?? '');
+    if (data?.family.clone)
+      requireDependency(scope, filesystem, mount, {
+        families: [data.family],
+        action: 'promote',
+        what: `the promotion of ${data.resource.name}`,
+      });
+    const fsType = parameterOf(primitive, 'fstype');
+    if (fsType === 'gfs2' && dlm.length === 0 && !parameterOf(primitive, 'options')?.includes('lock_nolock')) {
+      scope.draft.mistake(
+        mount,
+        'cluster/lock-manager-missing',
+        primitive.at,
+        `${primitive.id} mounts GFS2, but the cluster does not run the lock manager (ocf:pacemaker:controld).`,
+      );
+    } else if ((fsType === 'gfs2' || fsType === 'ocfs2') && dlm.length > 0) {
+      requireDependency(scope, filesystem, mount, { families: dlm, action: 'start', what: 'the lock manager' });
+      const { clone } = filesystem.family;
+      if (clone && !dlm.includes(filesystem.family) && !isTrue(settingOf(clone.meta, 'interleave'))) {
+        scope.draft.mistake(
+          mount,
+          'cluster/clone-not-interleaved',
+          clone.at,
+          `${clone.id} lacks interleave=true, so a restart of the lock manager on one node unmounts it on all.`,
+        );
+      }
+    }
+  }
+  checkGroupOrder(scope, filesystems);
+}
+
+function requireDependency(
+  { draft, graph }: ClusterScope,
+  { primitive, family }: ImportedFilesystem,
+  mount: ElementBase,
+  {
+    families,
+    action,
+    what,
+  }: { readonly families: readonly Family[]; readonly action: 'start' | 'promote'; readonly what: string },
+): void {
+  const isColocated =
+    families.includes(family) ||
+    linksFrom(family).some(
+      ({ clone, isPromoted, isMandatory }) =>
+        isMandatory && families.includes(clone) && (isPromoted || action === 'start'),
+    );
+  // The lock manager runs on every node, so the order is enough.
+  if (!isColocated && action === 'promote') {
+    draft.mistake(
+      mount,
+      'cluster/colocation-missing',
+      primitive.at,
+      `No mandatory colocation ties ${primitive.id} to ${what}, so Pacemaker may start it on a secondary.`,
+    );
+  }
+  const isWanted = (earlier: Primitive, done: string): boolean =>
+    (done === action || action === 'start') &&
+    families.some((one) => one === graph.familyOf(earlier.id)) &&
+    kindOf(earlier) === (action === 'start' ? 'dlm' : 'drbd');
+  if (!graph.startsAfter(primitive, isWanted)) {
+    draft.mistake(
+      mount,
+      'cluster/order-missing',
+      primitive.at,
+      `No mandatory order starts ${primitive.id} after ${what}, so the mount can fail.`,
+    );
+  }
+}
+
+/** A service that stores data starts too early if it precedes all filesystems of its group. */
+function checkGroupOrder({ draft, graph }: ClusterScope, filesystems: readonly ImportedFilesystem[]): void {
+  const seen = new Set<string>();
+  for (const {
+    primitive,
+    mounts: [mount],
+  } of filesystems) {
+    const group = graph.parentOf(primitive.id);
+    if (!mount || group?.form !== 'group' || seen.has(group.id)) continue;
+    seen.add(group.id);
+    const members = graph.primitivesOf(group.id);
+    const early = members
+      .slice(0, members.indexOf(primitive))
+      .find((one) => /^(?:export|nfs-server)$/.test(kindOf(one)) || storesData(one));
+    if (early)
+      draft.mistake(
+        mount,
+        'cluster/group-order-wrong',
+        early.at,
+        `In the group ${group.id}, ${early.id} starts before the filesystem ${primitive.id}.`,
+      );
+  }
+}
+
+function storesData(primitive: Primitive): boolean {
+  const role = kindOf(primitive) === 'service' ? softwareOf(primitive) : undefined;
+  return role !== undefined && presetOf({ role }).data !== 'optional';
+}

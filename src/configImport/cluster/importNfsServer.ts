@@ -1,0 +1,43 @@
+import type { Primitive } from '../../import/config/pacemaker/pacemakerConfig.ts';
+import { settingOf } from '../../import/config/source.ts';
+import { isBelow, type FloatingAddress, type Mount } from '../../kinds/common/index.ts';
+import { NfsServer } from '../../kinds/nas/index.ts';
+import { kindOf, parameterOf } from '../agents.ts';
+import type { ClusterScope } from './clusterScope.ts';
+
+/** Imports the NFS server and the exportfs resources that fail over with some mounts. */
+export function importNfsServer(
+  { draft, hosts, remote }: ClusterScope,
+  primitives: readonly Primitive[],
+  mounts: readonly Mount[],
+  address: FloatingAddress | undefined,
+): void {
+  const daemon = primitives.find((one) => kindOf(one) === 'nfs-server');
+  const exports = primitives.filter((one) => kindOf(one) === 'export');
+  const directories = exports.flatMap((one) => parameterOf(one, 'directory') ?? []);
+  const mount = mounts.find(({ path }) => directories.some((directory) => isBelow(directory, path))) ?? mounts[0];
+  const at = (daemon ?? exports[0])?.at;
+  if (!mount || !at) return;
+  const hostName = (address && hosts.nameOf(address.ip)) ?? (daemon && parameterOf(daemon, 'nfs_server_scope'));
+  const implementation = daemon?.agent.type.includes('ganesha') ? 'ganesha' : 'kernel';
+  const fields = { mountId: mount.id, hostName: hostName ?? '', implementation, addressId: address?.id } as const;
+  const server = draft.add(NfsServer, { name: 'NFS', at }, fields, hostName === undefined ? ['hostName'] : []);
+  draft.take(server, 'stateDir', daemon && settingOf(daemon.parameters, 'nfs_shared_infodir'));
+  remote.nas.addServer(server, { mount, address, at });
+  for (const primitive of exports) {
+    const [path, name, fsid] = ['directory', 'clientspec', 'fsid'].map((one) => parameterOf(primitive, one));
+    if (path === undefined || !isBelow(path, mount.path)) {
+      draft.report(primitive.at, `${primitive.id} exports no directory of ${mount.path} and was not imported.`);
+      continue;
+    }
+    const options = [
+      ...(parameterOf(primitive, 'options') ?? '').split(','),
+      ...(fsid === undefined ? [] : [`fsid=${fsid}`]),
+    ].filter(Boolean);
+    remote.nas.addExport(server, {
+      path,
+      at: primitive.at,
+      clients: (name ?? '*').split(/\s+/).map((one) => ({ name: one, options })),
+    });
+  }
+}

@@ -1,0 +1,57 @@
+import { z } from '../schema.ts';
+
+/** A line of an imported configuration file. Its text has no secrets. */
+export interface SourceLine {
+  readonly file: string;
+  readonly line: number;
+  readonly text: string;
+}
+
+/** A mistake in an imported file that the design cannot express, such as a missing constraint. */
+export interface FileMistake extends SourceLine {
+  readonly ruleId: string;
+  readonly message: string;
+}
+
+/** The line that an element was imported from, and what else the import recorded about it. */
+export interface ElementOrigin extends SourceLine {
+  /** The lines that set single fields. */
+  readonly fields?: Readonly<Record<string, SourceLine>>;
+  /** The fields that the files do not specify, each with the JSON text of its placeholder. */
+  readonly unknown?: Readonly<Record<string, string>>;
+  readonly mistakes?: readonly FileMistake[];
+}
+
+/** What a design was imported from. */
+export interface DesignOrigin {
+  /** Each format that was read, also as `format@host` where the host is known. */
+  readonly sources: readonly string[];
+  /** Present until the target OS is chosen. */
+  readonly targetOsUnknown?: true;
+}
+
+export const MAX_SOURCE_TEXT = 300;
+export const MAX_MISTAKES = 100;
+export const MAX_MISTAKE_MESSAGE = 1_000;
+
+const sourceLine = {
+  file: z.string().max(MAX_SOURCE_TEXT),
+  line: z.int().min(1),
+  text: z.string().max(MAX_SOURCE_TEXT),
+};
+const fieldName = z.string().regex(/^[a-z]\w{0,40}$/);
+
+export const elementOriginSchema = z.strictObject({
+  ...sourceLine,
+  fields: z.record(fieldName, z.strictObject(sourceLine)).exactOptional(),
+  unknown: z.record(fieldName, z.string()).exactOptional(),
+  mistakes: z
+    .array(z.strictObject({ ...sourceLine, ruleId: z.string().max(120), message: z.string().max(MAX_MISTAKE_MESSAGE) }))
+    .max(MAX_MISTAKES)
+    .exactOptional(),
+});
+
+export const designOriginSchema = z.strictObject({
+  sources: z.array(z.string().max(400)),
+  targetOsUnknown: z.literal(true).exactOptional(),
+});

@@ -1,0 +1,24 @@
+import { waiverKey, type Design } from './design.ts';
+import type { ElementBase } from './element.ts';
+import { fieldValue } from './fieldValue.ts';
+
+/** The rule that lists the unknown fields of an element. Waiving it accepts their placeholders. */
+export const UNKNOWN_VALUE_RULE = 'common/value-not-imported';
+
+/** The form in which a placeholder is recorded. */
+export function placeholderText(value: unknown): string {
+  return JSON.stringify(value ?? null);
+}
+
+/** The fields that the imported files do not specify and that still have their placeholder. */
+export function placeholderFields(element: ElementBase): readonly string[] {
+  return Object.entries(element.imported?.unknown ?? {}).flatMap(([name, text]) =>
+    placeholderText(fieldValue(element, name)) === text ? [name] : [],
+  );
+}
+
+/** The same, unless the author has accepted the placeholders. */
+export function unknownFields(element: ElementBase, { waivers }: Design): readonly string[] {
+  const fields = placeholderFields(element);
+  return fields.length > 0 && Object.hasOwn(waivers, waiverKey(UNKNOWN_VALUE_RULE, element.id)) ? [] : fields;
+}

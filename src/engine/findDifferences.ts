@@ -1,0 +1,27 @@
+import { compareDesigns, type Difference } from '../compare/compareDesigns.ts';
+import type { Design } from '../core/model/design.ts';
+import { engine } from './editorEngine.ts';
+
+export type { Difference };
+
+/** A design, or the import of configuration files that were just read. */
+export interface DiffInput {
+  readonly design: Design;
+  readonly isConfig: boolean;
+}
+
+/** The differences from the first to the second. An imported design also stands for its files if the other one was drawn. */
+export function findDifferences(first: DiffInput, second: DiffInput): readonly Difference[] {
+  const side = ({ design, isConfig }: DiffInput, other: DiffInput): Parameters<typeof compareDesigns>[0] => ({
+    analysis: engine.analyze(design),
+    isConfig: isConfig || (design.imported !== undefined && other.design.imported === undefined),
+  });
+  return compareDesigns(side(first, second), side(second, first));
+}
+
+/** A difference as a sentence. `names` are those of the two inputs. */
+export function describeDifference(difference: Difference, [a, b]: readonly [string, string]): string {
+  const { change, typeLabel, name, fieldLabel, first, second } = difference;
+  if (change === 'changed') return `${typeLabel} ${name}: ${fieldLabel} is "${first}" in ${a} and "${second}" in ${b}.`;
+  return `${typeLabel} ${name} is only in ${change === 'added' ? b : a}.`;
+}

@@ -1,0 +1,80 @@
+import { mergeConfig } from '../configImport/mergeConfig.ts';
+import { putElements, type NewId } from '../core/edits/edit.ts';
+import type { Design, TargetOs } from '../core/model/design.ts';
+import { fail, succeed, type Result } from '../core/result.ts';
+import { FORMAT_NAMES } from '../import/config/formats.ts';
+import type { ConfigText } from '../import/config/holdsConfig.ts';
+import { readConfig } from '../import/config/readConfig.ts';
+import { ConfigError, placeOf, type Remark } from '../import/config/source.ts';
+import type { ImportProblem } from '../import/draft.ts';
+import { blankDesign } from './blankDesign.ts';
+
+/** A design from configuration files, and the report on it. */
+export interface ConfigImport {
+  readonly design: Design;
+  /** Each file that was read, with the names of its formats. */
+  readonly files: readonly { readonly name: string; readonly formats: readonly string[] }[];
+  readonly secrets: readonly ImportProblem[];
+  /** What was left out, simplified or assumed. */
+  readonly remarks: readonly ImportProblem[];
+  /** The files in no known format. */
+  readonly skipped: readonly string[];
+}
+
+export interface ConfigImportOptions {
+  readonly newId: NewId;
+  /** Overrides what the files specify. */
+  readonly targetOs?: TargetOs | undefined;
+}
+
+/** Builds one design from the configuration files of a running system. It fails if one of them is malformed. */
+export function importConfig(
+  files: readonly ConfigText[],
+  { newId, targetOs }: ConfigImportOptions,
+): Result<ConfigImport, readonly ImportProblem[]> {
+  const parsed = readConfig(files);
+  if (!parsed.ok) return fail(problemsOf(parsed.error));
+  const { documents, secrets, skipped } = parsed.value;
+  if (documents.length === 0)
+    return fail([{ place: '', message: 'No file contains configuration in a format that Quorate reads.' }]);
+  try {
+    const { title, elements, remarks: own, ...settings } = mergeConfig(documents, newId, targetOs);
+    const remarks = problemsOf([...parsed.value.remarks, ...own]);
+    if (elements.length === 0)
+      return fail([{ place: '', message: 'The files describe no host or volume.' }, ...remarks]);
+    const formats = new Map<string, Set<string>>();
+    for (const { at, format } of documents)
+      formats.set(at.file, (formats.get(at.file) ?? new Set<string>()).add(FORMAT_NAMES[format]));
+    return succeed({
+      design: putElements({ ...blankDesign(title), ...settings }, elements),
+      files: [...formats].map(([name, names]) => ({ name, formats: [...names] })),
+      secrets: problemsOf(secrets),
+      remarks,
+      skipped,
+    });
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    return fail(problemsOf([error]));
+  }
+}
+
+/** The mistakes that an import found in the files themselves. They are also findings of the design. */
+export function mistakesIn({ elements }: Design): readonly ImportProblem[] {
+  return problemsOf(
+    Object.values(elements)
+      .flatMap(({ imported }) => imported?.mistakes ?? [])
+      .map((at) => ({ at, message: at.message })),
+  );
+}
+
+/** Sorted by file and line, without repeats. */
+function problemsOf(remarks: readonly Remark[]): readonly ImportProblem[] {
+  const sorted = remarks.toSorted((a, b) =>
+    a.at.file === b.at.file ? a.at.line - b.at.line : a.at.file < b.at.file ? -1 : 1,
+  );
+  return [
+    ...new Map(
+      sorted.map(({ at, message }) => [`${placeOf(at)} ${message}`, { place: placeOf(at), message }]),
+    ).values(),
+  ];
+}

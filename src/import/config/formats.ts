@@ -1,0 +1,86 @@
+/** The name of each format, as messages and the manual give it. */
+export const FORMAT_NAMES = {
+  drbd: 'DRBD configuration',
+  cib: 'Pacemaker CIB',
+  crmsh: 'crm configure show',
+  pcs: 'pcs config',
+  corosync: 'corosync.conf',
+  reactor: 'drbd-reactor configuration',
+  'gluster-text': 'gluster volume info',
+  'gluster-xml': 'gluster volume info --xml',
+  'gluster-commands': 'gluster commands',
+  fstab: 'fstab',
+  exports: 'exports',
+  'multipath-conf': 'multipath.conf',
+  'multipath-list': 'multipath -ll',
+  lsblk: 'lsblk -J',
+  hosts: 'hosts file',
+  addresses: 'ip address',
+  'os-release': 'os-release',
+  initiator: 'initiatorname.iscsi',
+} as const;
+export type Format = keyof typeof FORMAT_NAMES;
+
+/** A line that only one format has outside of any braces. The first match wins. */
+const SIGNATURES: readonly (readonly [Format, RegExp])[] = [
+  ['cib', /^<(?:cib|configuration|resources|constraints)(?:[\s>]|$)/],
+  ['gluster-xml', /^<cliOutput[\s>]/],
+  ['lsblk', /^\{?\s*"blockdevices"\s*:/],
+  ['corosync', /^(?:totem|nodelist|quorum|logging|system|resources|qb|amf|service|aisexec|uidgid|nozzle|event)\s*\{/],
+  ['multipath-conf', /^(?:defaults|blacklist|blacklist_exceptions|devices|multipaths|overrides)\s*\{/],
+  ['drbd', /^(?:resource\s+(?:"[^"]*"|[^\s{']+)\s*(?:\{|#|$)|(?:global|common|skip)\s*(?:\{|$)|include\s+\S+\s*;)/],
+  ['reactor', /^\[\[?(?:promoter|prometheus|umh|debugger|agentx|log)[.\]]|^snippets\s*=/],
+  [
+    'pcs',
+    /^(?:Cluster Name:|(?:Corosync|Pacemaker) Nodes:|Resources:$|Stonith Devices:$|(?:Resource|Group|Clone|Master): \S+(?: \(class=|$)|\w+ Constraints:$|Cluster Properties:)/,
+  ],
+  [
+    'crmsh',
+    /^(?:primitive\s+\S+\s+[\w@]|node\s+(?:\$id=\S+\s|\w+:\s)?\s*[\w."-]+(?::\w+)?\s*(?:\\|$|attributes|utilization)|(?:property|rsc_defaults|op_defaults)\s.*[=\\]|(?:col+ocation|order|location)\s+\S+\s.*[:\\]|fencing_topology\s|rsc_template\s)/,
+  ],
+  ['gluster-text', /^Volume Name\s*:/],
+  ['gluster-commands', /^(?:sudo\s+)?(?:gluster|g)\s+(?:--\S+\s+)*vol(?:ume)?\s+create\s/],
+  ['multipath-list', /^(?:\w+: )?\S+\s+(?:\(\S+\)\s+)?dm-\d+\s+[^,]*,/],
+  ['initiator', /^InitiatorName=/],
+  ['os-release', /^(?:PRETTY_NAME|VERSION_ID|NAME="[^"]*"$)/],
+  ['addresses', /^\d+:\s+\S+\s+(?:inet6?\s|<[A-Z])/],
+  [
+    'fstab',
+    /^(?:\S*[/=]\S*|\S+:\S+|tmpfs|proc|sysfs|devpts|none)\s+(?:\/\S*|none|swap)\s+[a-z][\w.,-]*(?:\s+\S+(?:\s+\d+){0,2})?\s*(?:#.*)?$/,
+  ],
+  ['exports', /^(?:\/\S*|"\/[^"]*")\s+(?:-\S+\s+)?(?:[^\s(]+\s+)?[^\s(]*\([\w,=:/@. -]*\)/],
+  ['hosts', /^(?:\d{1,3}(?:\.\d{1,3}){3}|[\da-f]*:[\da-f]*:[\da-f:]*)\s+[a-z\d][\w.-]*(?:\s+[\w.-]+)*\s*(?:#.*)?$/i],
+];
+
+/** The format that a line belongs to, if only one can have it. */
+export function formatOfLine(line: string): Format | undefined {
+  const start = line.slice(0, 400).trim();
+  return SIGNATURES.find(([, signature]) => signature.test(start))?.[0];
+}
+
+const FILE_NAMES: readonly (readonly [Format, RegExp])[] = [
+  ['drbd', /(?:\.res|\/drbd\.conf|\/global_common\.conf)$/],
+  ['corosync', /\/corosync\.conf$/],
+  ['multipath-conf', /\/multipath\.conf$/],
+  ['fstab', /[/.]fstab$/],
+  ['exports', /[/.]exports$/],
+  ['crmsh', /\.crm$/],
+  ['addresses', /\/addresses$/],
+];
+
+/** The format that a path suggests. It applies only if the first statement of the file suggests none. */
+export function formatOfPath(path: string): Format | undefined {
+  return FILE_NAMES.find(([, name]) => name.test(`/${path}`))?.[0];
+}
+
+/** Many programs have sections named `global`, `devices` or `logging`. A file is in one of these formats only if it has more. */
+const EVIDENCE: Partial<Record<Format, RegExp>> = {
+  drbd: /^[ \t]{0,80}(?:resource\s|common\s{0,80}\{|include\s.{0,200}(?:drbd|\.res))|usage-count/m,
+  corosync: /^[ \t]{0,80}(?:totem|nodelist|quorum)[ \t]{0,80}\{/m,
+  'multipath-conf': /^[ \t]{0,80}(?:(?:defaults|blacklist|multipaths|overrides|device)[ \t]{0,80}\{)/m,
+};
+
+/** Whether the lines that start like a format are in that format. */
+export function isConfirmed(format: Format, path: string, lines: readonly string[]): boolean {
+  return formatOfPath(path) === format || (EVIDENCE[format]?.test(lines.join('\n')) ?? true);
+}

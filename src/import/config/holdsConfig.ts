@@ -1,0 +1,29 @@
+import { splitSections, type DetectedSection } from './splitSections.ts';
+
+/** A file or a paste. */
+export interface ConfigText {
+  readonly name: string;
+  readonly text: string;
+  /** True if it was found in a folder or an archive, which also hold scripts and notes that only quote configuration. */
+  readonly isFound?: boolean;
+}
+
+/** Backups that editors and package managers leave beside a file, and documents. */
+const NOT_IN_USE =
+  /(?:~|\.(?:bak|old|orig|save|swp|disabled|example|rpm(?:new|save|orig)|dpkg-\w+|ucf-\w+|md|rst|ya?ml|html))$/;
+/** Enough for the comments before the first statement, and for the log that multipath prints before its maps. */
+const DETECTED_LENGTH = 200_000;
+
+/** Whether a file contains configuration in a known format. */
+export function holdsConfig({ name, text, isFound }: ConfigText): boolean {
+  if (isFound && NOT_IN_USE.test(name)) return false;
+  const sections = splitSections(name, text.slice(0, DETECTED_LENGTH).replace(/\r\n?/g, '\n'));
+  const isKnown = ({ format }: DetectedSection): boolean => format !== undefined;
+  const isScript = text.startsWith('#!');
+  if (isScript)
+    return sections.every(({ format }) => !format || format === 'gluster-commands') && sections.some(isKnown);
+  return sections.some(
+    (section, at) =>
+      isKnown(section) && (!isFound || at === 0 || section.host !== undefined || section.format === 'multipath-list'),
+  );
+}

@@ -1,0 +1,100 @@
+import { fail, succeed, type Result } from '../../core/result.ts';
+import { formatCount, MAX_CONFIG_LENGTH } from '../limits.ts';
+import { parseDrbd } from './drbd/parseDrbd.ts';
+import type { Format } from './formats.ts';
+import { holdsConfig, type ConfigText } from './holdsConfig.ts';
+import { parseCib } from './pacemaker/parseCib.ts';
+import { parseCrmsh } from './pacemaker/parseCrmsh.ts';
+import { parsePcs } from './pacemaker/parsePcs.ts';
+import { parseCorosync } from './parseCorosync.ts';
+import { parseExports } from './parseExports.ts';
+import { parseFstab } from './parseFstab.ts';
+import { parseGlusterCommands, parseGlusterText, parseGlusterXml } from './parseGluster.ts';
+import { parseAddresses, parseAssignments, parseHosts } from './parseHostFiles.ts';
+import { parseLsblk } from './parseLsblk.ts';
+import { parseMultipathConf, parseMultipathList } from './parseMultipath.ts';
+import { parseReactor } from './parseReactor.ts';
+import { removeSecrets } from './removeSecrets.ts';
+import { ConfigError, lineAt, quoted, type Located, type Remark, type Report, type Section } from './source.ts';
+import { splitSections } from './splitSections.ts';
+
+const PARSERS = {
+  drbd: parseDrbd,
+  cib: parseCib,
+  crmsh: parseCrmsh,
+  pcs: parsePcs,
+  corosync: parseCorosync,
+  reactor: parseReactor,
+  'gluster-text': parseGlusterText,
+  'gluster-xml': parseGlusterXml,
+  'gluster-commands': parseGlusterCommands,
+  fstab: parseFstab,
+  exports: parseExports,
+  'multipath-conf': parseMultipathConf,
+  'multipath-list': parseMultipathList,
+  lsblk: parseLsblk,
+  hosts: parseHosts,
+  addresses: parseAddresses,
+  'os-release': parseAssignments,
+  initiator: parseAssignments,
+} satisfies Record<Format, (section: Section, report: Report) => unknown>;
+
+/** What one section of a file contains. */
+export type ConfigDocument<F extends Format = Format> = F extends Format
+  ? Located & Pick<Section, 'path' | 'host'> & { readonly format: F; readonly content: ReturnType<(typeof PARSERS)[F]> }
+  : never;
+
+export interface ParsedConfig {
+  readonly documents: readonly ConfigDocument[];
+  /** The secrets that were removed. */
+  readonly secrets: readonly Remark[];
+  /** What was not read. */
+  readonly remarks: readonly Remark[];
+  /** The files that contain no configuration in a known format. */
+  readonly skipped: readonly string[];
+}
+
+/** Detects and parses the configuration in the files. It fails with the first error of each malformed section. */
+export function readConfig(files: readonly ConfigText[]): Result<ParsedConfig, readonly Remark[]> {
+  const [documents, skipped]: [ConfigDocument[], string[]] = [[], []];
+  const [secrets, remarks, errors]: [Remark[], Remark[], Remark[]] = [[], [], []];
+  const report: Report = (at, message) => void remarks.push({ at, message });
+  let length = 0;
+  for (const file of files) {
+    const whole = file.text
+      .replace(/^\ufeff/, '')
+      .replace(/\r\n?/g, '\n')
+      .replaceAll('\u00a0', ' ');
+    if (!holdsConfig({ ...file, text: whole })) {
+      skipped.push(file.name);
+      continue;
+    }
+    length += whole.length;
+    const at = { file: file.name, line: 1, text: '' };
+    if (length > MAX_CONFIG_LENGTH) {
+      return fail([{ at, message: `The files exceed the limit of ${formatCount(MAX_CONFIG_LENGTH)} characters.` }]);
+    }
+    const { text, secrets: removed } = removeSecrets(whole);
+    for (const { name, line } of removed)
+      secrets.push({ at: { ...at, line }, message: `The secret ${quoted(name)} was removed.` });
+    for (const section of splitSections(file.name, text)) {
+      const { format, path, host } = section;
+      const start = lineAt(section, 0);
+      try {
+        if (format)
+          documents.push({
+            format,
+            path,
+            host,
+            at: start,
+            content: PARSERS[format](section, report),
+          } as ConfigDocument);
+        else report(start, 'The text that starts here is in no known format and was not imported.');
+      } catch (error) {
+        if (!(error instanceof ConfigError)) throw error;
+        errors.push({ at: error.at, message: error.message });
+      }
+    }
+  }
+  return errors.length > 0 ? fail(errors) : succeed({ documents, secrets, remarks, skipped });
+}

@@ -1,0 +1,11 @@
+import { fileRuleCases } from '../../../../../tests/rules/fileRuleCases.ts';
+import { rule } from './rule.ts';
+
+fileRuleCases(rule, {
+  bad: {
+    'no colocation': [{ 'crm.txt': [['colocation on_primary inf: g_db ms_data:Master\n', '']] }, 'primitive fs'],
+    'no role': [{ 'crm.txt': [['g_db ms_data:Master', 'g_db ms_data']] }, 'primitive fs'],
+    'a finite score': [{ 'crm.txt': [['on_primary inf:', 'on_primary 100:']] }, 'primitive fs'],
+  },
+  good: { 'a colocation of another group member': { 'crm.txt': [['inf: g_db', 'inf: vip']] } },
+});

@@ -1,0 +1,10 @@
+import { defineFileRule } from '../../../../core/rules/defineFileRule.ts';
+
+export const rule = defineFileRule({
+  id: 'cluster/lock-manager-missing',
+  title: 'GFS2 without the lock manager',
+  severity: 'error',
+  remedy:
+    'Add a clone of ocf:pacemaker:controld, and order the filesystem after it. Then import the files again, or waive this finding.',
+  sources: [{ title: 'dlm_controld(8)' }, { title: 'Clusters from Scratch, Convert Storage to Active/Active' }],
+});

@@ -1,0 +1,53 @@
+import { fail, succeed, type Result } from '../core/result.ts';
+import type { ConfigText } from '../import/config/holdsConfig.ts';
+import { FILES_TOO_LARGE, isZip, readZip, TOO_MANY_FILES, type RawFile } from '../import/config/readZip.ts';
+import type { ImportProblem } from '../import/draft.ts';
+import { MAX_CONFIG_FILES, MAX_FILE_BYTES } from '../import/limits.ts';
+import { readInput, type DesignLoader } from '../import/readInput.ts';
+import { decodeFile } from './decodeFile.ts';
+
+/** A file that the user named, or one that was found in a folder. */
+export interface GivenFile extends RawFile {
+  readonly isFound: boolean;
+}
+
+/** Whether the files are to be imported as configuration: they come from a folder or an archive, or one of them is. */
+export function areConfigFiles(files: readonly GivenFile[], load: DesignLoader): boolean {
+  return files.some(({ name, bytes, isFound }) => {
+    if (isFound || isZip(bytes)) return true;
+    const input = readInput(textOf(bytes), load, name);
+    return input.ok && input.value.format === 'config';
+  });
+}
+
+/** The text of the files, with that of the files in each ZIP archive that the user named. A binary file has none. */
+export function decodeConfigFiles(
+  files: readonly GivenFile[],
+): Result<readonly ConfigText[], readonly ImportProblem[]> {
+  const texts: ConfigText[] = [];
+  let size = 0;
+  for (const file of files) {
+    const isArchive = !file.isFound && isZip(file.bytes);
+    const entries = isArchive ? readZip(file.bytes) : succeed([file]);
+    if (!entries.ok) return fail([{ place: file.name, message: entries.error }]);
+    for (const { name, bytes } of entries.value) {
+      size += bytes.length;
+      if (size > MAX_FILE_BYTES) return fail([{ place: '', message: FILES_TOO_LARGE }]);
+      if (texts.length >= MAX_CONFIG_FILES) return fail([{ place: '', message: TOO_MANY_FILES }]);
+      texts.push({
+        name: isArchive ? `${file.name}/${name}` : name,
+        text: textOf(bytes),
+        isFound: isArchive || file.isFound,
+      });
+    }
+  }
+  // The result must not depend on the order in which a system lists a folder.
+  return succeed(texts.sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name))));
+}
+
+/** The tools read bytes, so their files may have comments in any encoding. */
+function textOf(bytes: Uint8Array): string {
+  const decoded = decodeFile(bytes);
+  if (decoded.ok) return decoded.value.text;
+  return bytes.length > MAX_FILE_BYTES || bytes.subarray(0, 8_000).includes(0) ? '' : new TextDecoder().decode(bytes);
+}

@@ -1,0 +1,27 @@
+import { describe, expect, test } from 'vitest';
+import type { Rule } from '../../src/core/rules/rule.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { editedFiles, importedCluster, type FileEdits } from '../import/runningCluster.ts';
+
+interface FileRuleTable {
+  /** The edits that make the mistake, and text that the line of the finding contains. */
+  readonly bad: Readonly<Record<string, readonly [FileEdits, string]>>;
+  readonly good: Readonly<Record<string, FileEdits>>;
+}
+
+/** Tests a rule for imported files on edits of a correct cluster. */
+export function fileRuleCases(rule: Rule, { bad, good }: FileRuleTable): void {
+  const findingsOf = (edits: FileEdits) =>
+    engine.analyze(importedCluster(edits)).findings.filter(({ ruleId }) => ruleId === rule.id);
+  describe(rule.id, () => {
+    test.each(Object.entries(bad))('reports %s', (_, [edits, text]) => {
+      const lines = findingsOf(edits).map(
+        ({ origin }) => editedFiles(edits)[origin!.file]!.split('\n')[origin!.line - 1],
+      );
+      expect(lines).toEqual([expect.stringContaining(text)]);
+    });
+    test.each(Object.entries({ 'the correct cluster': {}, ...good }))('accepts %s', (_, edits) => {
+      expect(findingsOf(edits)).toEqual([]);
+    });
+  });
+}

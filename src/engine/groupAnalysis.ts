@@ -4,6 +4,7 @@ import { indexDesign, type DesignIndex } from '../core/model/designIndex.ts';
 import type { ElementCatalog, ElementId } from '../core/model/element.ts';
 import type { ScenarioEvent, SimulationState } from '../core/model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '../core/resources/managedResource.ts';
+import { cacheReactions } from '../core/simulation/cacheReactions.ts';
 import { simulateNext, simulateStart, type Simulator } from '../core/simulation/simulate.ts';
 import type { PathContext, StorageLayers } from '../core/storage/offer.ts';
 import { resolveOffers, resolvePaths, type Offers } from '../core/storage/resolveOffers.ts';
@@ -36,6 +37,8 @@ export interface GroupAnalysis extends Structure, ViewContext {
   after(event: ScenarioEvent, at: number): GroupAnalysis;
   /** Like `after` for a failure, but faster, because it produces no steps. Continue from the result only with `probe`. */
   probe(elementId: ElementId, at: number): GroupAnalysis;
+  /** The same state, for hundreds of calls of `probe`. It and the states probed from it share a cache while they are in use. */
+  withProbeCache(): GroupAnalysis;
 }
 
 /** The arguments of `lazyObject` for a structure. Analyses of the same design share them. */
@@ -65,7 +68,7 @@ export function analyzeGroup(context: AnalysisContext, design: Design): GroupAna
     behaviours,
   }));
   const quietSimulator = once((): Simulator => ({ ...simulator(), isQuiet: true }));
-  const inState = (simulation: () => SimulationState, nextPosition: number): GroupAnalysis => {
+  const inState = (simulation: () => SimulationState, nextPosition: number, prober = quietSimulator): GroupAnalysis => {
     const losses = new Map<ElementId, GroupAnalysis>();
     const group: GroupAnalysis = lazyObject<GroupAnalysis>({
       ...structure,
@@ -79,8 +82,16 @@ export function analyzeGroup(context: AnalysisContext, design: Design): GroupAna
         return inState(() => next, at + 1);
       },
       probe: () => (elementId, at) => {
-        const next = simulateNext(quietSimulator(), group.simulation, { type: 'fail', elementId }, at);
-        return inState(() => next, at + 1);
+        const next = simulateNext(prober(), group.simulation, { type: 'fail', elementId }, at);
+        return inState(() => next, at + 1, prober);
+      },
+      withProbeCache: () => () => {
+        const cached = cacheReactions(simulator());
+        return inState(
+          () => group.simulation,
+          nextPosition,
+          () => cached,
+        );
       },
       afterLossOf: () => (elementId) => {
         const later = losses.get(elementId) ?? group.after({ type: 'fail', elementId }, nextPosition);

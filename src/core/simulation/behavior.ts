@@ -44,6 +44,9 @@ export interface Decision extends Reaction {
  * `settle` the managers decide again until they leave everything where it is. So these functions may be called several
  * times for one event, and tell nothing new where nothing changed. `conclude` comes once, when all has come to rest: what
  * passes on the way there is not worth telling. Facts are undefined at the first call.
+ *
+ * `cacheReactions` reuses results, so these functions must depend only on their arguments, and facts must consist of JSON
+ * values, maps and sets.
  */
 export interface SimulationBehavior {
   /** Elements that stop working together with this one, given all that has failed so far (itself among them). */

@@ -88,6 +88,7 @@ const UNSETTLED: Omit<SimulationStep, 'event'> = {
 };
 
 function samePlacements(a: SimulationState['placements'], b: SimulationState['placements']): boolean {
+  if (a === b) return true;
   if (a.size !== b.size) return false;
   return [...a].every(([id, placement]) => JSON.stringify(placement) === JSON.stringify(b.get(id)));
 }

@@ -43,7 +43,7 @@ export function searchGroup(group: GroupAnalysis, wanted: 1 | 2 | 3, onProgress?
 function failureModel(group: GroupAnalysis): FailureModel<GroupAnalysis> {
   const subjects = subjectsOf(group.paths);
   return {
-    start: group,
+    start: group.withProbeCache(),
     componentIds: componentsOf(group).map(({ id }) => id),
     serviceCount: subjects.length,
     fail: (state, elementId, position) => state.probe(elementId, position),

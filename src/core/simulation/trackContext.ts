@@ -1,0 +1,82 @@
+import { lazyObject, once } from '../lazy.ts';
+import type { ElementId } from '../model/element.ts';
+import type { ScenarioEvent, SimulationState } from '../model/simulationState.ts';
+import { resolveOffers } from '../storage/resolveOffers.ts';
+import type { SimulationContext } from './behavior.ts';
+import type { Read } from './memoizeByReads.ts';
+import type { Simulator } from './simulate.ts';
+
+type ReadContext = Read<SimulationContext>;
+
+/** A quiet context that gets every value that can differ between scenarios through `read`, on first use. */
+export function trackContext({ index, layers, managed, behaviours }: Simulator, read: ReadContext): SimulationContext {
+  const kindIds = behaviours.map(({ kindId }) => kindId);
+  const simulation = trackState(kindIds, read);
+  const offers = once(() => resolveOffers(index, layers, simulation));
+  const event = once(() => trackEvent(read));
+  return {
+    index,
+    managed,
+    simulation,
+    isQuiet: true,
+    offerOf: (elementId, serverId) => offers().offerOf(elementId, serverId),
+    get event() {
+      return event();
+    },
+    get at() {
+      return read(readAt);
+    },
+  };
+}
+
+const readAt = ({ at }: SimulationContext): number => at;
+
+/** Kinds usually look only at the type of a failure event, so its element is a separate read. */
+function trackEvent(read: ReadContext): ScenarioEvent | undefined {
+  if (!read(({ event }) => event?.type === 'fail')) return read(({ event }) => event);
+  return {
+    type: 'fail',
+    get elementId() {
+      return read(({ event }) => event?.elementId ?? '');
+    },
+  };
+}
+
+function trackState(kindIds: readonly string[], read: ReadContext): SimulationState {
+  const field =
+    <K extends keyof SimulationState>(key: K) =>
+    () =>
+      read(({ simulation }) => simulation[key]);
+  const factsOf = (kindId: string) => () => read(({ simulation }) => simulation.facts[kindId]);
+  return lazyObject<SimulationState>({
+    broken: field('broken'),
+    failed: () => trackFailed(read),
+    fenced: field('fenced'),
+    revoked: field('revoked'),
+    placements: field('placements'),
+    facts: () => lazyObject(Object.fromEntries(kindIds.map((kindId) => [kindId, factsOf(kindId)]))),
+    steps: field('steps'),
+    isUnsettled: field('isUnsettled'),
+  });
+}
+
+/** `has` depends on one element. Any other use depends on the whole set. */
+function trackFailed(read: ReadContext): ReadonlySet<ElementId> {
+  const answers = new Map<ElementId, boolean>();
+  const whole = once(() => read(({ simulation }) => simulation.failed));
+  return {
+    has: (id) => {
+      let answer = answers.get(id);
+      if (answer === undefined) answers.set(id, (answer = read(({ simulation }) => simulation.failed.has(id))));
+      return answer;
+    },
+    get size() {
+      return whole().size;
+    },
+    forEach: (visit, self) => whole().forEach(visit, self),
+    entries: () => whole().entries(),
+    keys: () => whole().keys(),
+    values: () => whole().values(),
+    [Symbol.iterator]: () => whole().values(),
+  };
+}

@@ -7,7 +7,7 @@ import { spanTitle } from '../cards/frameSpans.ts';
 import type { Card, Link, Row } from '../model/cardDiagram.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { linkColor, paletteOf, rowTone, seriesColor, type DrawingTheme, type Palette } from '../model/theme.ts';
-import { SPLINES } from './docsDot.ts';
+import { SPLINES } from './writeDot.ts';
 
 /** Graphviz 2.43 ignores `dir` on an edge between ports of one rank, unless these are the first attributes of edges. */
 const FIRST_EDGE_DEFAULTS = { arrowsize: '0.8', color: 'black', dir: 'forward' } as const;

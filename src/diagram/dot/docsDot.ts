@@ -1,13 +1,9 @@
-import type { ElementId } from '../../core/model/element.ts';
-import type { DotAst, DotAttributes, DotStatement } from '../../formats/dot/dotAst.ts';
+import type { DotAst, DotAttributes } from '../../formats/dot/dotAst.ts';
 import { dotText } from '../../formats/dot/dotText.ts';
-import type { Diagram, DiagramStatus, DrawnArrow, DrawnGroup } from '../model/diagram.ts';
-import { isReversedInLayout } from '../model/isReversedInLayout.ts';
+import type { Diagram, DiagramStatus, DrawnBox, DrawnGroup } from '../model/diagram.ts';
 import { titleOf } from '../model/titleOf.ts';
-import { diagramTree, type DiagramTree } from './diagramTree.ts';
-import { namesById, readableNames, type DotNames } from './dotNames.ts';
 import type { DotStyle } from './dotStyle.ts';
-import { writeColumns, writeFiller, writeRankSets } from './writeColumns.ts';
+import { writeDot } from './writeDot.ts';
 
 /** The color names of the Kolab diagrams: green can be read and written, red cannot be reached. */
 const ACCESS_COLORS = { 'read-write': 'green', 'read-only': 'gold', none: 'red' } as const;
@@ -17,17 +13,27 @@ const docsDotStyle: DotStyle = {
   graph: () => [],
   nodes: [],
   edges: [],
-  group: (group, diagram) => [...docsFrame(group, diagram), ['label', dotText(titleOf(group, diagram))]],
+  group: (group, diagram) => [
+    ['class', group.shape],
+    ...docsFrame(group, diagram),
+    ['label', dotText(titleOf(group, diagram))],
+  ],
   boxesOf: (boxes, { status }) =>
     boxes.length > 0 && boxes.every((box) => status.get(box.elementId)?.fillInDocs) ? [['style', 'filled']] : [],
   box: (box, { status, name, common }) => [
     ...(box.label === name ? [] : ([['label', dotText(box.label)]] as const)),
     ...docsFill(status, common.length > 0),
+    ['class', classOf(box)],
   ],
   arrow: (arrow) => (arrow.label === undefined ? [] : [['label', dotText(arrow.label)]]),
   steady: false,
   columns: false,
 };
+
+/** The import reads the type of a node from its class. A failure domain borrows the shape of another type. */
+function classOf({ shape, layer }: DrawnBox): string {
+  return layer === 'failure-domains' ? 'failure-domain' : shape;
+}
 
 function docsFrame(group: DrawnGroup, { direction, status, groups, frames }: Diagram): DotAttributes {
   const holdsGroups = groups.some((inner) => inner.parentId === group.elementId);
@@ -44,148 +50,7 @@ function docsFill({ fillInDocs, access }: DiagramStatus, isFilled: boolean): Dot
   return isFilled ? [colour] : [['style', 'filled'], colour];
 }
 
-/** Graphviz's words (attribute `splines`). `ortho` would put labels anywhere. */
-export const SPLINES = { curved: undefined, straight: 'line', angular: 'polyline' } as const;
-
 /** The docs style in the DOT language. All edges are at the top level, which every Graphviz since 2.42 draws correctly. */
 export function docsDot(diagram: Diagram): DotAst {
   return writeDot(diagram, docsDotStyle, false);
-}
-
-/** With `ids`, everything is named by element id and has an `id` attribute, so that a layout leads back to the design. */
-export function writeDot(diagram: Diagram, pen: DotStyle, ids: boolean): DotAst {
-  const names = ids ? namesById : readableNames(diagram);
-  const writer: Writer = { diagram, pen, ids, names, tree: diagramTree(diagram) };
-  const edges = [
-    ...writeColumns(diagram, names, pen.columns),
-    ...diagram.arrows.map((arrow) => writeArrow(arrow, writer)),
-  ];
-  const isCompound = diagram.arrows.some(
-    ({ from, to, toBorderOf }) => toBorderOf !== undefined || writer.tree.isGroup(from) || writer.tree.isGroup(to),
-  );
-  const splines = SPLINES[diagram.lines ?? 'curved'];
-  return {
-    name: diagram.name,
-    statements: [
-      ...(isCompound ? [assignment('compound', 'true')] : []),
-      assignment('rankdir', diagram.direction),
-      ...(splines === undefined ? [] : [assignment('splines', splines)]),
-      ...assignments(pen.graph(diagram)),
-      ...defaults('node', pen.nodes),
-      ...defaults('edge', pen.edges),
-      ...writeInside(undefined, writer),
-      ...edges,
-    ],
-  };
-}
-
-interface Writer {
-  readonly diagram: Diagram;
-  readonly pen: DotStyle;
-  readonly ids: boolean;
-  readonly names: DotNames;
-  readonly tree: DiagramTree;
-}
-
-function writeInside(parentId: ElementId | undefined, writer: Writer): DotStatement[] {
-  const { diagram, pen, ids, names, tree } = writer;
-  const boxes = tree.boxesIn(parentId);
-  const common = parentId === undefined ? [] : pen.boxesOf(boxes, diagram);
-  const nodes = boxes.map((box): DotStatement => {
-    const name = names.nodeOf(box.elementId);
-    const status = diagram.status.get(box.elementId) ?? {};
-    const attributes = [...idAttribute(box.elementId, ids), ...pen.box(box, { status, name, common })];
-    return { statement: 'node', name, attributes };
-  });
-  const groups = tree.groupsIn(parentId).map((group) => writeGroup(group, writer));
-  if (parentId === undefined) return [...groups, ...nodes];
-  // From left to right, Graphviz stacks what stands in a group from the foot up, but the whole figure from the top down.
-  const isUpsideDown = pen.columns && diagram.direction === 'LR';
-  return [
-    ...defaults('node', common),
-    ...(isUpsideDown ? [...nodes.toReversed(), ...groups.toReversed()] : [...nodes, ...groups]),
-  ];
-}
-
-function writeGroup(group: DrawnGroup, writer: Writer): DotStatement {
-  const { diagram, pen, ids, names, tree } = writer;
-  const isEmpty = tree.anchorOf(group.elementId, 'first') === group.elementId;
-  const filler: DotStatement = {
-    statement: 'node',
-    name: names.nodeOf(group.elementId),
-    attributes: [
-      ['label', ''],
-      ['style', 'invis'],
-      ['shape', 'point'],
-    ],
-  };
-  return {
-    statement: 'subgraph',
-    name: names.clusterOf(group.elementId),
-    statements: [
-      ...assignments([...idAttribute(group.elementId, ids), ...pen.group(group, diagram)]),
-      ...(isEmpty ? [filler] : writeInside(group.elementId, writer)),
-      ...writeFiller(group.elementId, diagram),
-      ...(pen.columns ? writeRankSets(group.elementId, diagram, names) : []),
-    ],
-  };
-}
-
-function writeArrow(arrow: DrawnArrow, { diagram, pen, ids, names, tree }: Writer): DotStatement {
-  const turned = pen.steady ? isReversedInLayout(arrow) : arrow.turned === true;
-  const [tail, head] = turned ? [arrow.to, arrow.from] : [arrow.from, arrow.to];
-  const border = (end: ElementId): ElementId | undefined => {
-    if (tree.isGroup(end)) return end;
-    return end === arrow.to ? arrow.toBorderOf : undefined;
-  };
-  const heads = { forward: turned ? 'back' : 'forward', both: 'both', none: 'none' }[arrow.heads];
-  const attributes: DotAttributes = [
-    ...idAttribute(arrow.id, ids),
-    ...pen.arrow(arrow),
-    ...optional('dir', heads === 'forward' ? undefined : heads),
-    ...optional('ltail', cluster(border(tail), names)),
-    ...optional('lhead', cluster(border(head), names)),
-    ...pull(arrow, diagram),
-  ];
-  return {
-    statement: 'edge',
-    tail: names.nodeOf(tree.anchorOf(tail, 'last')),
-    head: names.nodeOf(tree.anchorOf(head, 'first')),
-    attributes,
-  };
-}
-
-/**
- * How an arrow moves its ends. Peers stand side by side; so do, from top to bottom, groups of which one uses the other as
- * a whole: the rows of both then stand level, as the Kolab documentation's rank sets want it. A use whose way is drawn pulls at nothing.
- */
-function pull(arrow: DrawnArrow, { direction, arrows }: Diagram): DotAttributes {
-  const isLevel = arrow.toBorderOf !== undefined && direction === 'TB';
-  if (arrow.sideBySide || isLevel) return [['constraint', 'false']];
-  const hasWay = arrow.meaning === 'use' && arrows.some((other) => other.meaning === 'path' && other.to === arrow.to);
-  return hasWay ? [['weight', '0']] : [];
-}
-
-function cluster(id: ElementId | undefined, names: DotNames): string | undefined {
-  return id === undefined ? undefined : names.clusterOf(id);
-}
-
-function idAttribute(id: string, ids: boolean): DotAttributes {
-  return ids ? [['id', id]] : [];
-}
-
-function optional(name: string, value: string | undefined): DotAttributes {
-  return value === undefined ? [] : [[name, value]];
-}
-
-function assignment(name: string, value: string): DotStatement {
-  return { statement: 'assignment', name, value };
-}
-
-function assignments(attributes: DotAttributes): DotStatement[] {
-  return attributes.map(([name, value]) => assignment(name, value));
-}
-
-function defaults(of: 'node' | 'edge', attributes: DotAttributes): DotStatement[] {
-  return attributes.length === 0 ? [] : [{ statement: 'defaults', of, attributes }];
 }

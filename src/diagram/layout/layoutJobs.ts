@@ -1,6 +1,6 @@
 import { printDot } from '../../formats/dot/printDot.ts';
 import { arrangeCards } from '../cards/arrangeCards.ts';
-import { writeDot } from '../dot/docsDot.ts';
+import { writeDot } from '../dot/writeDot.ts';
 import type { Diagram } from '../model/diagram.ts';
 import type { DrawingStyle } from '../model/theme.ts';
 import type { Layout, LayoutNeeds } from './layout.ts';

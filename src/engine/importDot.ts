@@ -3,18 +3,22 @@ import type { ElementBase } from '../core/model/element.ts';
 import { fail, succeed, type Result } from '../core/result.ts';
 import type { DotGraph } from '../formats/dot/dotGraph.ts';
 import type { Draft } from '../import/draft.ts';
-import { createDraftBuilder } from '../import/draftBuilder.ts';
-import { expandCards } from '../import/expandCards.ts';
+import { createDraftBuilder, type DraftBuilder } from '../import/draftBuilder.ts';
+import type { DrawnTopology } from '../import/exported/drawnTopology.ts';
+import { readExport } from '../import/exported/readExport.ts';
+import { createTopologyImport, finishImport } from '../import/exported/topologyImport.ts';
 import type { KindImporter } from '../kinds/contract/kindImporter.ts';
 import { importers } from '../kinds/importers.ts';
 
 /**
- * Asks the kinds, the most specific one first, whether the graph is one of theirs; the others may add to what is found.
+ * Imports one of Quorate's own exports with all kinds together. For any other graph, asks the kinds, the most specific
+ * one first, whether it is one of theirs; the others may add to what is found.
  * Attributes of the graph are evidence, and none is taken over. The error is a sentence. `earlier` are the elements of
  * other graphs in the same design: the draft joins their networks and avoids their names and addresses.
  */
-export function importDot(source: DotGraph, newId: NewId, earlier: readonly ElementBase[] = []): Result<Draft, string> {
-  const graph = expandCards(source);
+export function importDot(graph: DotGraph, newId: NewId, earlier: readonly ElementBase[] = []): Result<Draft, string> {
+  const topology = readExport(graph);
+  if (topology) return succeed(importTopology(topology, createDraftBuilder(newId, earlier)));
   const complete = (draft: Draft, kind: KindImporter): Draft =>
     kind.completeDraft?.(draft, createDraftBuilder(newId, [...earlier, ...draft.elements])) ?? draft;
   for (const kind of importers.toReversed()) {
@@ -24,7 +28,14 @@ export function importDot(source: DotGraph, newId: NewId, earlier: readonly Elem
   const readers = importers.filter((kind) => kind.importDot).map((kind) => kind.title);
   const size = `${graph.nodes.length} nodes, ${graph.edges.length} edges`;
   return fail(
-    `The graph (${size}) is not recognized as a storage deployment. Quorate imports diagrams of ${readers.join(' and ')}: ` +
+    `The graph (${size}) is not recognized as a storage deployment. Quorate imports its own DOT exports, and diagrams of ${readers.join(' and ')}: ` +
       'one cluster subgraph per server, with disks as nodes and replication as edges between disks on different servers.',
   );
+}
+
+function importTopology(topology: DrawnTopology, builder: DraftBuilder): Draft {
+  const context = createTopologyImport(topology, builder);
+  for (const kind of importers) kind.importProviders?.(context);
+  for (const kind of importers) kind.importUsers?.(context);
+  return finishImport(context);
 }

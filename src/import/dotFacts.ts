@@ -97,12 +97,18 @@ function readFrames(subgraph: DotSubgraph, reading: Reading): DotFrame[] {
   return [{ name: subgraph.name, label, frames, boxes }];
 }
 
-function textOf(label: string, name: string, graph: string): string {
+/** The text that a label shows, on one line. */
+export function textOf(label: string, name: string, graph: string): string {
   return readDotText(label, { name, graph }).replace(/\s+/g, ' ').trim().slice(0, MAX_NAME_LENGTH);
 }
 
-function isInvisible(attributes: Readonly<Record<string, string>>): boolean {
+export function isInvisible(attributes: Readonly<Record<string, string>>): boolean {
   return /\binvis/.test(attributes['style'] ?? '');
+}
+
+/** True for the label of an edge that represents replication. */
+export function namesReplication(label: string): boolean {
+  return /replic|drbd|sync|mirror/i.test(label);
 }
 
 /** What a colour says about a disk, by the Kolab documentation's legend. */

@@ -12,34 +12,62 @@ export interface DraftBuilder {
     name: string,
     fields: Omit<T, keyof ElementBase | 'type'>,
   ): ElementId;
+  /** Changes an element that this builder has added. */
+  update<T extends ElementBase>(type: ElementType<T>, id: ElementId, fields: Partial<Omit<T, 'id' | 'type'>>): void;
   /** The elements of a type so far, including those of earlier graphs in the same import. */
   all<T extends ElementBase>(type: ElementType<T>): readonly T[];
+  /** The same for all types. */
+  everything(): readonly ElementBase[];
   report(place: string, message: string): void;
   /** A host name made from a label, different from all that it gave before: letters, digits and hyphens (RFC 1123). */
   hostName(label: string): string;
+  /** The host name itself, with a number if it is already in use. */
+  freeHostName(wanted: string): string;
 }
 
 /** Starts an empty draft whose elements follow the `earlier` ones and repeat none of their host names. */
 export function createDraftBuilder(newId: NewId, earlier: readonly ElementBase[] = []): DraftBuilder {
   const elements: ElementBase[] = [];
   const problems: ImportProblem[] = [];
+  const suffixes = new Map<string, number>();
   const hosts = new Set(earlier.flatMap((element) => ('hostName' in element ? [element.hostName] : [])));
+  const byType = new Map<string, Map<ElementId, ElementBase>>();
+  const file = (element: ElementBase): void => {
+    byType.set(element.type, (byType.get(element.type) ?? new Map<ElementId, ElementBase>()).set(element.id, element));
+  };
+  earlier.forEach(file);
+  const positions = new Map<ElementId, number>();
+  const freeHostName = (wanted: string): string => {
+    let name = wanted;
+    for (let count = suffixes.get(wanted) ?? 2; hosts.has(name); count += 1) {
+      name = wanted.replace(/\.|$/, `-${count}$&`);
+      suffixes.set(wanted, count);
+    }
+    hosts.add(name);
+    return name;
+  };
   return {
     elements,
     problems,
     add: (type, name, fields) => {
       const id = newId(type.type);
-      elements.push({ id, type: type.type, name, order: earlier.length + elements.length, ...fields } as ElementBase);
+      positions.set(id, elements.length);
+      const element = { id, type: type.type, name, order: earlier.length + elements.length, ...fields } as ElementBase;
+      elements.push(element);
+      file(element);
       return id;
     },
-    all: (type) => [...earlier, ...elements].filter((element) => isA(type, element)),
-    report: (place, message) => problems.push({ place, message }),
-    hostName: (label) => {
-      const stem = slugOf(label);
-      let name = stem;
-      for (let count = 2; hosts.has(name); count += 1) name = `${stem}-${count}`;
-      hosts.add(name);
-      return name;
+    update: (type, id, fields) => {
+      const at = positions.get(id) ?? -1;
+      const element = elements[at];
+      if (!isA(type, element)) return;
+      elements[at] = { ...element, ...fields };
+      file(elements[at]);
     },
+    all: (type) => [...(byType.get(type.type)?.values() ?? [])].filter((element) => isA(type, element)),
+    everything: () => [...earlier, ...elements],
+    report: (place, message) => problems.push({ place, message }),
+    hostName: (label) => freeHostName(slugOf(label)),
+    freeHostName,
   };
 }

@@ -26,7 +26,7 @@ export interface ImportedServer {
 }
 
 /** True for what is called an operating system's disk. */
-export function isOsDisk(box: DotBox): boolean {
+export function isOsDisk(box: Pick<DotBox, 'label'>): boolean {
   return /\b(os|system|root|boot)\b/i.test(box.label);
 }
 
@@ -41,15 +41,24 @@ export function importServer(
   let count = 0;
   const disks = boxes.map((box): [string, ElementId] => {
     const purpose = isOsDisk(box) ? 'os' : 'data';
-    const device = purpose === 'os' ? '/dev/sda' : `/dev/vg0/data${count++}`;
-    const { name: label, size = (purpose === 'os' ? 20 : 500) * GIB } = readSized(box.label);
+    const device = defaultDevice(purpose, purpose === 'os' ? 0 : count++);
+    const { name: label, size = defaultSize(purpose) } = readSized(box.label);
     return [box.name, draft.add(Disk, label, { serverId, purpose, size, device })];
   });
   return { serverId, frame, disks: new Map(disks) };
 }
 
+/** The device of a server's nth disk with this purpose. */
+export function defaultDevice(purpose: Disk['purpose'], number: number): string {
+  return purpose === 'os' ? `/dev/sd${String.fromCharCode(97 + (number % 26))}` : `/dev/vg0/data${number}`;
+}
+
+export function defaultSize(purpose: Disk['purpose']): number {
+  return (purpose === 'os' ? 20 : 500) * GIB;
+}
+
 /** A label with a size at its end, in two: "Data, 400 GB". */
-function readSized(label: string): { readonly name: string; readonly size?: number } {
+export function readSized(label: string): { readonly name: string; readonly size?: number } {
   const [, name = '', text = ''] = /^(.*?)[\s,;:(]+([\d.]+ ?[KMGTP]i?B)\)?$/i.exec(label) ?? [];
   const size = parseSize(text);
   return size.ok && name !== '' ? { name, size: size.value } : { name: label };
@@ -72,14 +81,13 @@ export function importNetwork(
   return networkId;
 }
 
+export const ASSUMED_DISKS =
+  'Unspecified disk sizes default to 20 GiB and 500 GiB. Devices default to /dev/sda and /dev/vg0/….';
+export const ASSUMED_NETWORKS =
+  'The graph specifies no networks or addresses. Private and documentation address ranges were assigned.';
+
 /** Tells what was put in because figures do not say it. */
 export function reportAssumptions(draft: DraftBuilder): void {
-  draft.report(
-    'the whole graph',
-    'Unspecified disk sizes default to 20 GiB and 500 GiB. Devices default to /dev/sda and /dev/vg0/….',
-  );
-  draft.report(
-    'the whole graph',
-    'The graph specifies no networks or addresses. Private and documentation address ranges were assigned.',
-  );
+  draft.report('the whole graph', ASSUMED_DISKS);
+  draft.report('the whole graph', ASSUMED_NETWORKS);
 }

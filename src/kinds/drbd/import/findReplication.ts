@@ -1,4 +1,4 @@
-import type { DotFacts, DotLine } from '../../../import/dotFacts.ts';
+import { namesReplication, type DotFacts, type DotLine } from '../../../import/dotFacts.ts';
 
 /** Disks of one resource in a figure, by node name, the first primary first. */
 export interface ReplicationSet {
@@ -25,8 +25,7 @@ export function findReplication({ frames, lines }: DotFacts): ReplicationSet[] {
   for (const line of lines) {
     const [from, to] = [frameOf.get(line.from), frameOf.get(line.to)];
     if (from === undefined || to === undefined || from === to || line.heads === 'none') continue;
-    const isReplication =
-      line.label === '' ? isDisk(line.from) && isDisk(line.to) : /replic|drbd|sync|mirror/i.test(line.label);
+    const isReplication = line.label === '' ? isDisk(line.from) && isDisk(line.to) : namesReplication(line.label);
     if (!isReplication) continue;
     const known = sets.find(
       (set) => set.disks[0] === line.from && line.heads === 'forward' && set.primaries.length === 1,

@@ -1,15 +1,7 @@
 import type { DotFacts } from '../../../import/dotFacts.ts';
 import type { DraftBuilder } from '../../../import/draftBuilder.ts';
-import { Service, type ImportedServer, type Service as ServiceElement } from '../../common/index.ts';
+import { roleNamed, Service, type ImportedServer } from '../../common/index.ts';
 import type { ImportedResource } from './importResource.ts';
-
-const ROLES: readonly (readonly [RegExp, ServiceElement['role']])[] = [
-  [/ldap|directory|389/i, 'ldap'],
-  [/imap|cyrus|mailbox/i, 'imap'],
-  [/smtp|postfix|mail|lmtp/i, 'smtp'],
-  [/web|http|apache|nginx|roundcube/i, 'web'],
-  [/sql|maria|database|\bdb\b/i, 'database'],
-];
 
 /** Makes services of boxes outside the frames that have a line to a replicated disk. Gives the names of their nodes. */
 export function importServices(
@@ -23,7 +15,7 @@ export function importServices(
   const { facts, servers, resources } = figure;
   const taken = new Set<string>();
   for (const box of facts.loose) {
-    const role = ROLES.find(([pattern]) => pattern.test(box.label))?.[1];
+    const role = roleNamed(box.label);
     const disks = facts.lines.flatMap((line) =>
       line.from === box.name ? [line.to] : line.to === box.name ? [line.from] : [],
     );

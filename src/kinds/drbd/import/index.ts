@@ -17,6 +17,8 @@ import { findReplication, type ReplicationSet } from './findReplication.ts';
 import { importResource, type ImportedResource } from './importResource.ts';
 import { importServices } from './importServices.ts';
 
+export { importReplication } from './importReplication.ts';
+
 /**
  * Recognises figures of DRBD: frames with disks, and replication between disks of different frames. The tail of an arrow
  * is the primary, two heads mean two primaries. Undefined for other graphs.

@@ -14,6 +14,8 @@ import {
 } from '../../common/index.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 
+export { importPools } from './importPools.ts';
+
 /**
  * Recognises figures of GlusterFS: a frame of frames whose disks replicate both ways, and outside it servers with a line
  * to one of them. Undefined for other graphs.

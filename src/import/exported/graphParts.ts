@@ -1,0 +1,61 @@
+import type { DotEdge, DotGraph, DotSubgraph } from '../../formats/dot/dotGraph.ts';
+import { isInvisible } from '../dotFacts.ts';
+
+/** The `cluster` subgraphs of a graph, and the ones around each subgraph and node, innermost first. */
+export interface Nesting {
+  readonly clusters: ReadonlyMap<DotSubgraph, readonly DotSubgraph[]>;
+  readonly nodes: ReadonlyMap<string, readonly DotSubgraph[]>;
+}
+
+export function nestingOf(graph: DotGraph): Nesting {
+  const clusters = new Map<DotSubgraph, readonly DotSubgraph[]>();
+  const nodes = new Map<string, readonly DotSubgraph[]>();
+  const visit = (subgraph: DotSubgraph, outer: readonly DotSubgraph[]): void => {
+    const isCluster = subgraph.name.startsWith('cluster');
+    if (isCluster) clusters.set(subgraph, outer);
+    const around = isCluster ? [subgraph, ...outer] : outer;
+    for (const name of subgraph.nodes) nodes.set(name, around);
+    for (const inner of subgraph.subgraphs) visit(inner, around);
+  };
+  for (const subgraph of graph.subgraphs) visit(subgraph, []);
+  return { clusters, nodes };
+}
+
+export interface EdgeEnd {
+  readonly node: string;
+  /** Without the compass point. */
+  readonly port: string;
+  /** The subgraph at whose border the edge ends; empty if there is none. */
+  readonly border: string;
+}
+
+/** An edge in the direction of its arrowhead. */
+export interface VisibleEdge {
+  readonly from: EdgeEnd;
+  readonly to: EdgeEnd;
+  readonly heads: 'forward' | 'both' | 'none';
+  /** As written in DOT. */
+  readonly label: string;
+  readonly place: string;
+}
+
+export function visibleEdges(graph: DotGraph): VisibleEdge[] {
+  return graph.edges.filter((edge) => !isInvisible(edge.attributes)).map(readEdge);
+}
+
+function readEdge({ tail, head, attributes }: DotEdge): VisibleEdge {
+  const endOf = (node: string, side: 'tail' | 'head'): EdgeEnd => ({
+    node,
+    port: attributes[`${side}port`]?.split(':')[0] ?? '',
+    border: attributes[`l${side}`] ?? '',
+  });
+  const [start, end] = [endOf(tail, 'tail'), endOf(head, 'head')];
+  const dir = attributes['dir'];
+  return {
+    from: dir === 'back' ? end : start,
+    to: dir === 'back' ? start : end,
+    heads: dir === 'both' || dir === 'none' ? dir : 'forward',
+    label: attributes['label'] || (attributes['xlabel'] ?? ''),
+    place: `edge "${tail}" -> "${head}"`,
+  };
+}

@@ -1,0 +1,124 @@
+import type { ElementBase, ElementId, ElementType } from '../../core/model/element.ts';
+import { groupBy } from '../../core/model/groupBy.ts';
+import type { Draft } from '../draft.ts';
+import type { DraftBuilder } from '../draftBuilder.ts';
+import { enclosing, type DrawnLink, type DrawnPart, type DrawnTopology, type PartRole } from './drawnTopology.ts';
+
+/** What a mount, a replica or a brick gets if it uses a part: a replicated disk provides its DRBD volume, for example. */
+export interface Storage {
+  readonly id: ElementId;
+  readonly name: string;
+  readonly form: 'block' | 'files';
+  /** The servers that can open a block device, if it is not local. */
+  readonly serverIds?: readonly ElementId[];
+  /** Those that can write to it now, if it is replicated. */
+  readonly primaryIds?: readonly ElementId[];
+  /** Is called for each server that turns out to use it. */
+  addClient?(serverId: ElementId): void;
+  /** Is called if it turns out to hold logical volumes. */
+  addVolumeGroup?(): void;
+}
+
+/** The state that the kinds share while they import an export. Every part and link that none of them takes is reported. */
+export interface TopologyImport {
+  readonly topology: DrawnTopology;
+  readonly builder: DraftBuilder;
+  readonly storage: Map<DrawnPart, Storage>;
+  /** Groups of servers that need a common cluster manager. */
+  readonly failoverGroups: (readonly ElementId[])[];
+  /** The cluster of each member, once the clusters are imported. */
+  readonly clusterIds: Map<ElementId, ElementId>;
+  /** The diagram layers that the export does not show. */
+  readonly hiddenLayers: Set<string>;
+  parts(role: PartRole): readonly DrawnPart[];
+  /** The links at a part, each turned so that it starts there if it is a line. */
+  linksFrom(
+    part: DrawnPart,
+    meaning: DrawnLink['meaning'],
+  ): readonly { readonly link: DrawnLink; readonly to: DrawnPart }[];
+  /** Adds the element that a part represents, under the name of the part. */
+  add<T extends ElementBase>(
+    type: ElementType<T>,
+    part: DrawnPart,
+    fields: Omit<T, keyof ElementBase | 'type'>,
+  ): ElementId;
+  idOf(part: DrawnPart | undefined): ElementId | undefined;
+  /** The server that a part is, or is drawn in. */
+  serverIdOf(part: DrawnPart): ElementId | undefined;
+  /** Marks parts and links as imported. */
+  take(...items: readonly (DrawnPart | DrawnLink)[]): void;
+  isTaken(item: DrawnPart | DrawnLink): boolean;
+  /** Reports, once, a value that the graph does not specify. */
+  assume(message: string): void;
+}
+
+export function createTopologyImport(topology: DrawnTopology, builder: DraftBuilder): TopologyImport {
+  const byRole = groupBy(topology.parts, ({ role }) => role);
+  const ends = groupBy(
+    topology.links.flatMap((link) => [
+      { link, from: link.from, to: link.to },
+      ...(link.meaning === 'line' || link.meaning === 'mirror' ? [{ link, from: link.to, to: link.from }] : []),
+    ]),
+    ({ from }) => from,
+  );
+  const ids = new Map<DrawnPart | undefined, ElementId>();
+  const taken = new Set<DrawnPart | DrawnLink>();
+  const assumed = new Set<string>();
+  return {
+    topology,
+    builder,
+    storage: new Map(),
+    failoverGroups: [],
+    clusterIds: new Map(),
+    hiddenLayers: new Set(),
+    parts: (role) => byRole.get(role) ?? [],
+    linksFrom: (part, meaning) => ends.get(part)?.filter(({ link }) => link.meaning === meaning) ?? [],
+    add: (type, part, fields) => {
+      const id = builder.add(type, part.name, fields);
+      ids.set(part, id);
+      taken.add(part);
+      return id;
+    },
+    idOf: (part) => ids.get(part),
+    serverIdOf: (part) => ids.get(part.role === 'server' ? part : enclosing(part, 'server')),
+    take: (...items) => {
+      for (const item of items) taken.add(item);
+    },
+    isTaken: (item) => taken.has(item),
+    assume: (message) => {
+      if (!assumed.has(message)) builder.report('the whole graph', message);
+      assumed.add(message);
+    },
+  };
+}
+
+const NOT_IMPORTED: Partial<Record<PartRole, string>> = {
+  fence: 'Fence devices are not imported.',
+  'failure-domain': 'Power feeds, network switches, hypervisors and enclosures are not imported.',
+  service: 'Not imported: the graph does not show which server runs this service.',
+  unknown: 'Not recognized, and not imported. Its edges were ignored.',
+};
+
+/** The draft, with a problem for everything that is drawn but was not imported. */
+export function finishImport({ topology, builder, isTaken, hiddenLayers }: TopologyImport): Draft {
+  const parts = topology.parts.filter((part) => !isTaken(part));
+  const links = topology.links.filter((link) => !isTaken(link) && isTaken(link.from) && isTaken(link.to));
+  const problems = [
+    ...topology.problems,
+    ...builder.problems,
+    ...parts.map(({ place, role }) => ({
+      place,
+      message: NOT_IMPORTED[role] ?? `Not imported: the graph does not show what this ${role} belongs to.`,
+    })),
+    ...links.map(({ place, from, to }) => ({
+      place,
+      message: `Not imported: the connection from "${from.name}" to "${to.name}" does not match the rest of the graph.`,
+    })),
+  ];
+  return {
+    title: topology.name === '' ? 'Imported design' : `${topology.name.slice(0, 100)} (imported)`,
+    elements: builder.elements,
+    problems: [...groupBy(problems, ({ place, message }) => `${place}\n${message}`).values()].map(([first]) => first),
+    view: { direction: topology.direction, titles: topology.titles, hiddenLayers: [...hiddenLayers] },
+  };
+}

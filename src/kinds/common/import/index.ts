@@ -1,0 +1,2 @@
+export { importMachines } from './importMachines.ts';
+export { importMountsAndServices } from './importUsers.ts';

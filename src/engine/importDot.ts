@@ -6,9 +6,9 @@ import type { Draft } from '../import/draft.ts';
 import { createDraftBuilder, type DraftBuilder } from '../import/draftBuilder.ts';
 import type { DrawnTopology } from '../import/exported/drawnTopology.ts';
 import { readExport } from '../import/exported/readExport.ts';
-import { createTopologyImport, finishImport } from '../import/exported/topologyImport.ts';
+import { createImportState, finishImport } from '../import/exported/topologyImport.ts';
 import type { KindImporter } from '../kinds/contract/kindImporter.ts';
-import { importers } from '../kinds/importers.ts';
+import { createNetworkPlanner, importers } from '../kinds/importers.ts';
 
 /**
  * Imports one of Quorate's own exports with all kinds together. For any other graph, asks the kinds, the most specific
@@ -34,7 +34,8 @@ export function importDot(graph: DotGraph, newId: NewId, earlier: readonly Eleme
 }
 
 function importTopology(topology: DrawnTopology, builder: DraftBuilder): Draft {
-  const context = createTopologyImport(topology, builder);
+  const state = createImportState(topology, builder);
+  const context = { ...state, networks: createNetworkPlanner(state) };
   for (const kind of importers) kind.importProviders?.(context);
   for (const kind of importers) kind.importUsers?.(context);
   return finishImport(context);

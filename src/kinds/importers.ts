@@ -12,6 +12,8 @@ import { nas } from './nas/index.ts';
 import { importArrays } from './san/import/index.ts';
 import { san } from './san/index.ts';
 
+export { createNetworkPlanner } from './common/import/index.ts';
+
 /** The kinds that take part in the DOT import. Each can build on the storage of those before it. */
 export const importers: readonly KindImporter[] = [
   { title: common.title, importProviders: importMachines, importUsers: importMountsAndServices },

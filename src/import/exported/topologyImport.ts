@@ -3,6 +3,7 @@ import { groupBy } from '../../core/model/groupBy.ts';
 import type { Draft } from '../draft.ts';
 import type { DraftBuilder } from '../draftBuilder.ts';
 import { enclosing, type DrawnLink, type DrawnPart, type DrawnTopology, type PartRole } from './drawnTopology.ts';
+import type { NetworkPlanner } from './networkPlanner.ts';
 
 /** What a mount, a replica or a brick gets if it uses a part: a replicated disk provides its DRBD volume, for example. */
 export interface Storage {
@@ -20,7 +21,7 @@ export interface Storage {
 }
 
 /** The state that the kinds share while they import an export. Every part and link that none of them takes is reported. */
-export interface TopologyImport {
+export interface ImportState {
   readonly topology: DrawnTopology;
   readonly builder: DraftBuilder;
   readonly storage: Map<DrawnPart, Storage>;
@@ -52,7 +53,11 @@ export interface TopologyImport {
   assume(message: string): void;
 }
 
-export function createTopologyImport(topology: DrawnTopology, builder: DraftBuilder): TopologyImport {
+export interface TopologyImport extends ImportState {
+  readonly networks: NetworkPlanner;
+}
+
+export function createImportState(topology: DrawnTopology, builder: DraftBuilder): ImportState {
   const byRole = groupBy(topology.parts, ({ role }) => role);
   const ends = groupBy(
     topology.links.flatMap((link) => [

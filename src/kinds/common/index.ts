@@ -130,15 +130,6 @@ export {
   type ImportedServer,
 } from './import/importServers.ts';
 export { roleNamed } from './import/roleNamed.ts';
-export { checkStandbys, drawnHostName, drawnSize, siteOf } from './import/drawnValues.ts';
-export {
-  assumeNetwork,
-  attachServers,
-  drawnAddresses,
-  freeAddress,
-  networkAround,
-  sharedNetwork,
-} from './import/drawnNetworks.ts';
 export { dataPlaces } from './generate/runbook/dataPlaces.ts';
 export { filesystemStateKey, formatStep, mkfsLine } from './generate/runbook/formatStep.ts';
 export { isEnabledCheck } from './generate/runbook/isEnabledCheck.ts';

@@ -3,18 +3,9 @@ import type { ElementId } from '../../../core/model/element.ts';
 import { groupBy } from '../../../core/model/groupBy.ts';
 import { isIpAddress } from '../../../core/network/isIpAddress.ts';
 import { enclosing, type DrawnPart } from '../../../import/exported/drawnTopology.ts';
+import { checkStandbys, drawnAddresses } from '../../../import/exported/drawnValues.ts';
 import type { TopologyImport } from '../../../import/exported/topologyImport.ts';
-import {
-  checkStandbys,
-  drawnAddresses,
-  Filesystem,
-  isClusterFilesystem,
-  FloatingAddress,
-  Mount,
-  networkAround,
-  Service,
-  sharedNetwork,
-} from '../../common/index.ts';
+import { Filesystem, isClusterFilesystem, FloatingAddress, Mount, Service } from '../../common/index.ts';
 import { Cluster, QuorumDevice } from '../model/elements.ts';
 import { addCluster } from './addCluster.ts';
 
@@ -30,8 +21,8 @@ export function importClusters(context: TopologyImport): void {
       : frame?.details.includes('Pacemaker')
         ? 'pacemaker'
         : undefined;
-    sharedNetwork(context, 'client', serverIds);
-    if (manager !== 'drbd-reactor') sharedNetwork(context, 'cluster', serverIds);
+    context.networks.shared('client', serverIds);
+    if (manager !== 'drbd-reactor') context.networks.shared('cluster', serverIds);
     const clusterId = addCluster(builder, { name: frame?.name ?? 'cluster', serverIds, manager });
     if (frame) {
       context.take(frame);
@@ -113,7 +104,7 @@ function importAddress(part: DrawnPart, { clusterOf, members, onlyId }: Clusters
   if (follows) checkStandbys(part, follows, context);
   const ip = isIpAddress(part.name) ? part.name : '';
   const networkId =
-    drawnAddresses(part, context)[0]?.networkId ?? networkAround(context, { ip, purpose: 'client' }, serverIds);
+    drawnAddresses(part, context)[0]?.networkId ?? context.networks.around({ ip, purpose: 'client' }, serverIds);
   context.add(FloatingAddress, part, { clusterId, networkId, ip, ...(follows && { followsId: follows.id }) });
 }
 
@@ -125,6 +116,6 @@ function importQuorumDevice(part: DrawnPart, { clusterOf, members, onlyId }: Clu
   if (drawnId === undefined)
     context.builder.report(part.place, 'No edge shows which cluster it votes in. The only cluster was assumed.');
   context.take(...votes.filter(({ to }) => clusterOf(to) === clusterId).map(({ link }) => link));
-  sharedNetwork(context, 'client', [serverId, ...(members.get(clusterId) ?? [])]);
+  context.networks.shared('client', [serverId, ...(members.get(clusterId) ?? [])]);
   context.add(QuorumDevice, part, { clusterId, serverId, algorithm: part.details.includes('lms') ? 'lms' : 'ffsplit' });
 }

@@ -1,25 +1,23 @@
 import type { ElementId } from '../../../core/model/element.ts';
 import { defaultSubnet, nextAddress } from '../../../core/network/addressAllocation.ts';
-import { isIpAddress } from '../../../core/network/isIpAddress.ts';
 import { isInSubnet, parseSubnet } from '../../../core/network/subnet.ts';
 import type { DraftBuilder } from '../../../import/draftBuilder.ts';
-import type { DrawnLink, DrawnPart } from '../../../import/exported/drawnTopology.ts';
-import type { TopologyImport } from '../../../import/exported/topologyImport.ts';
+import type { DrawnLink } from '../../../import/exported/drawnTopology.ts';
+import { drawnIp } from '../../../import/exported/drawnValues.ts';
+import type { NetworkPlan, NetworkPlanner, Purpose } from '../../../import/exported/networkPlanner.ts';
+import type { ImportState } from '../../../import/exported/topologyImport.ts';
 import { Address, Network } from '../model/elements/index.ts';
 import { isInterfaceName } from '../model/links.ts';
 import { ASSUMED_NETWORKS } from './importServers.ts';
 
-type Purpose = Network['purpose'];
-type NetworkPlan = Pick<Network, 'name' | 'cidr' | 'purpose'>;
-
-const ASSUMED: Readonly<Record<Exclude<Purpose, 'management'>, NetworkPlan>> = {
+const ASSUMED: Readonly<Record<Purpose, NetworkPlan>> = {
   client: { name: 'client', cidr: '192.0.2.0/24', purpose: 'client' },
   replication: { name: 'replication', cidr: '10.1.1.0/24', purpose: 'replication' },
   cluster: { name: 'ring', cidr: '10.2.1.0/24', purpose: 'cluster' },
   storage: { name: 'storage', cidr: '10.10.1.0/24', purpose: 'storage' },
 };
 
-const PURPOSES: readonly (readonly [RegExp, Purpose])[] = [
+const PURPOSES: readonly (readonly [RegExp, Network['purpose']])[] = [
   [/repl|drbd/i, 'replication'],
   [/ring|cluster|corosync|heartbeat/i, 'cluster'],
   [/storage|\bsan|iscsi|nfs|gluster/i, 'storage'],
@@ -27,12 +25,12 @@ const PURPOSES: readonly (readonly [RegExp, Purpose])[] = [
 ];
 
 /** Imports the networks that are drawn, with the addresses of the servers in them. */
-export function importDrawnNetworks(context: TopologyImport): void {
+export function importDrawnNetworks(context: ImportState): void {
   const { builder } = context;
   for (const part of context.parts('network')) {
     const lines = context.linksFrom(part, 'line');
     const shown = part.details.find((text) => text.length <= 60 && parseSubnet(text));
-    const [ip] = lines.flatMap(({ link }) => ipOf(link) ?? []);
+    const [ip] = lines.flatMap(({ link }) => drawnIp(link) ?? []);
     const cidr = shown ?? defaultSubnet(ip ?? '') ?? `10.20.${(builder.all(Network).length % 255) + 1}.0/24`;
     const purpose = PURPOSES.find(([pattern]) => pattern.test(part.name))?.[1] ?? 'client';
     const networkId = context.add(Network, part, { cidr, purpose });
@@ -41,7 +39,7 @@ export function importDrawnNetworks(context: TopologyImport): void {
       context.assume('The graph specifies no subnets. They were derived from the addresses, or assigned.');
     const unnumbered: ElementId[] = [];
     for (const { link, to } of lines) {
-      const [serverId, address] = [to.role === 'server' ? context.idOf(to) : undefined, ipOf(link)];
+      const [serverId, address] = [to.role === 'server' ? context.idOf(to) : undefined, drawnIp(link)];
       if (serverId === undefined) continue;
       context.take(link);
       if (address === undefined) unnumbered.push(serverId);
@@ -49,11 +47,6 @@ export function importDrawnNetworks(context: TopologyImport): void {
     }
     attachServers(context, networkId, unnumbered);
   }
-}
-
-function ipOf({ label }: DrawnLink): string | undefined {
-  const [ip = ''] = label.split(', ');
-  return isIpAddress(ip) ? ip : undefined;
 }
 
 function linkFields({ label }: DrawnLink): Pick<Address, 'interfaceName' | 'linkType' | 'vlanId'> {
@@ -67,25 +60,17 @@ function linkFields({ label }: DrawnLink): Pick<Address, 'interfaceName' | 'link
   };
 }
 
-/** Takes the lines from a part that is not a server to networks. */
-export function drawnAddresses(
-  part: DrawnPart,
-  context: TopologyImport,
-): { readonly networkId: ElementId; readonly ip: string | undefined }[] {
-  return context.linksFrom(part, 'line').flatMap(({ link, to }) => {
-    const networkId = to.role === 'network' ? context.idOf(to) : undefined;
-    if (networkId === undefined) return [];
-    context.take(link);
-    return [{ networkId, ip: ipOf(link) }];
-  });
+export function createNetworkPlanner(state: ImportState): NetworkPlanner {
+  return {
+    shared: (purpose, serverIds) => sharedNetwork(state, purpose, serverIds),
+    around: (address, serverIds) => networkAround(state, address, serverIds),
+    assume: (plan, serverIds) => assumeNetwork(state, plan, serverIds),
+    attach: (networkId, serverIds) => attachServers(state, networkId, serverIds),
+    freeAddress: (networkId, from) => createAllocator(state.builder, networkId)(from),
+  };
 }
 
-/** A drawn network that connects all the servers, preferably one with this purpose; otherwise an assumed one. */
-export function sharedNetwork(
-  context: TopologyImport,
-  purpose: keyof typeof ASSUMED,
-  serverIds: readonly ElementId[],
-): ElementId {
+function sharedNetwork(context: ImportState, purpose: Purpose, serverIds: readonly ElementId[]): ElementId {
   const drawn = context.parts('network').filter((part) => {
     const attached = new Set(context.linksFrom(part, 'line').map(({ to }) => context.idOf(to)));
     return serverIds.every((id) => attached.has(id));
@@ -98,10 +83,9 @@ export function sharedNetwork(
   return network.id;
 }
 
-/** The network that contains an address, or a new one around it. The servers are attached to it. */
-export function networkAround(
-  context: TopologyImport,
-  { ip, purpose }: { readonly ip: string; readonly purpose: keyof typeof ASSUMED },
+function networkAround(
+  context: ImportState,
+  { ip, purpose }: { readonly ip: string; readonly purpose: Purpose },
   serverIds: readonly ElementId[],
 ): ElementId {
   const networks = context.builder.all(Network);
@@ -114,9 +98,8 @@ export function networkAround(
   );
 }
 
-/** The network with this subnet, which is added if necessary. The servers are attached to it. */
-export function assumeNetwork(
-  context: TopologyImport,
+function assumeNetwork(
+  context: ImportState,
   { name, ...fields }: NetworkPlan,
   serverIds: readonly ElementId[],
 ): ElementId {
@@ -128,8 +111,7 @@ export function assumeNetwork(
   return networkId;
 }
 
-/** Gives an address to those of the servers that have none in the network. */
-export function attachServers(context: TopologyImport, networkId: ElementId, serverIds: readonly ElementId[]): void {
+function attachServers(context: ImportState, networkId: ElementId, serverIds: readonly ElementId[]): void {
   const { builder } = context;
   const addresses = builder.all(Address).filter((one) => one.networkId === networkId);
   const attached = new Set(addresses.map(({ serverId }) => serverId));
@@ -144,15 +126,10 @@ export function attachServers(context: TopologyImport, networkId: ElementId, ser
   }
 }
 
-function reportAssumed({ parts, assume }: TopologyImport): void {
+function reportAssumed({ parts, assume }: ImportState): void {
   assume(
     parts('network').length > 0 ? 'Networks and addresses that are needed but not shown were added.' : ASSUMED_NETWORKS,
   );
-}
-
-/** An unused address in a network, from a host number on; empty if the network is full. */
-export function freeAddress(builder: DraftBuilder, networkId: ElementId, from: number): string {
-  return createAllocator(builder, networkId)(from);
 }
 
 function createAllocator(builder: DraftBuilder, networkId: ElementId): (from?: number) => string {

@@ -1,2 +1,3 @@
+export { createNetworkPlanner } from './drawnNetworks.ts';
 export { importMachines } from './importMachines.ts';
 export { importMountsAndServices } from './importUsers.ts';

@@ -4,7 +4,6 @@ import type { ElementId } from '../../../core/model/element.ts';
 import { groupBy } from '../../../core/model/groupBy.ts';
 import { detailOf, enclosing, type DrawnLink, type DrawnPart } from '../../../import/exported/drawnTopology.ts';
 import type { Storage, TopologyImport } from '../../../import/exported/topologyImport.ts';
-import { sharedNetwork } from '../../common/index.ts';
 import { defaultGeneration } from '../model/defaultGeneration.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
 
@@ -180,7 +179,7 @@ function addResource(
     quorum: replicas.length > 2 || usesReactor ? 'majority' : 'off',
     onNoQuorum: 'io-error',
     port: 7788 + count,
-    networkIds: [sharedNetwork(context, 'replication', nodeIds)],
+    networkIds: [context.networks.shared('replication', nodeIds)],
   });
   const firstMinor = builder.all(Volume).length;
   const backings = volumes.flatMap(({ number = 0, replicas: own }, at) => {

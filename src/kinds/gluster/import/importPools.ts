@@ -3,7 +3,6 @@ import { groupBy } from '../../../core/model/groupBy.ts';
 import { slugOf } from '../../../core/model/slug.ts';
 import { enclosing, type DrawnPart } from '../../../import/exported/drawnTopology.ts';
 import type { Storage, TopologyImport } from '../../../import/exported/topologyImport.ts';
-import { attachServers, sharedNetwork } from '../../common/index.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 import { findVolumes, type DrawnVolume } from './findVolumes.ts';
 
@@ -22,7 +21,7 @@ export function importPools(context: TopologyImport): void {
     const holders = own.flatMap(({ bricks }) => bricks.flatMap((brick) => enclosing(brick, 'server') ?? []));
     const peers = [...new Set([...((frame && serversIn.get(frame)) ?? []), ...holders])];
     const peerIds = peers.flatMap((peer) => context.idOf(peer) ?? []);
-    const networkId = sharedNetwork(context, 'storage', peerIds);
+    const networkId = context.networks.shared('storage', peerIds);
     const poolId = frame ? context.add(Pool, frame, { networkId }) : builder.add(Pool, 'GlusterFS', { networkId });
     if (!frame) {
       context.assume('The graph shows no GlusterFS pool. One was added for all servers with bricks.');
@@ -66,7 +65,7 @@ function addVolume(
     ...(thinArbiterId !== undefined && { thinArbiterId }),
   });
   context.assume('Brick directories and GlusterFS options have their defaults.');
-  const addClient = (serverId: ElementId): void => attachServers(context, networkId, [serverId]);
+  const addClient = (serverId: ElementId): void => context.networks.attach(networkId, [serverId]);
   if (thinArbiterId !== undefined) addClient(thinArbiterId);
   const storage: Storage = { id, name, form: 'files', addClient };
   for (const part of card ? [card] : bricks) context.storage.set(part, storage);

@@ -2,19 +2,15 @@ import type { ElementId } from '../../../core/model/element.ts';
 import { groupBy } from '../../../core/model/groupBy.ts';
 import { slugOf } from '../../../core/model/slug.ts';
 import { detailOf, enclosing, type DrawnPart } from '../../../import/exported/drawnTopology.ts';
-import type { TopologyImport } from '../../../import/exported/topologyImport.ts';
 import {
   checkStandbys,
   drawnAddresses,
   drawnHostName,
   drawnSize,
-  FloatingAddress,
-  freeAddress,
-  isBelow,
-  Mount,
-  sharedNetwork,
   siteOf,
-} from '../../common/index.ts';
+} from '../../../import/exported/drawnValues.ts';
+import type { TopologyImport } from '../../../import/exported/topologyImport.ts';
+import { FloatingAddress, isBelow, Mount } from '../../common/index.ts';
 import { FIRST_DEVICE } from '../edits/exports.ts';
 import { Export, Filer, NfsServer } from '../model/elements.ts';
 
@@ -94,8 +90,8 @@ export function connectNfsHosts(context: TopologyImport): void {
   for (const part of context.parts('filer')) {
     const id = context.idOf(part) ?? '';
     const [drawn] = drawnAddresses(part, context);
-    const networkId = drawn?.networkId ?? sharedNetwork(context, 'storage', clientsOf(id));
-    builder.update(Filer, id, { networkId, ip: drawn?.ip ?? freeAddress(builder, networkId, FIRST_DEVICE) });
+    const networkId = drawn?.networkId ?? context.networks.shared('storage', clientsOf(id));
+    builder.update(Filer, id, { networkId, ip: drawn?.ip ?? context.networks.freeAddress(networkId, FIRST_DEVICE) });
   }
   for (const part of context.parts('nfs-server')) {
     const id = context.idOf(part);
@@ -107,8 +103,8 @@ export function connectNfsHosts(context: TopologyImport): void {
     const clusterId = context.clusterIds.get(mount.serverId);
     if (clusterId === undefined || builder.all(FloatingAddress).some(({ followsId }) => followsId === mount.id))
       continue;
-    const networkId = sharedNetwork(context, 'storage', [mount.serverId, ...mount.standbyIds, ...clientsOf(id)]);
-    const ip = freeAddress(builder, networkId, FIRST_VIRTUAL);
+    const networkId = context.networks.shared('storage', [mount.serverId, ...mount.standbyIds, ...clientsOf(id)]);
+    const ip = context.networks.freeAddress(networkId, FIRST_VIRTUAL);
     builder.add(FloatingAddress, ip, { clusterId, networkId, ip, followsId: mount.id });
     builder.report(part.place, `The graph shows no virtual IP address for the NFS server. ${ip} was assigned.`);
   }

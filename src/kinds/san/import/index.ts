@@ -3,8 +3,8 @@ import { groupBy } from '../../../core/model/groupBy.ts';
 import { slugOf } from '../../../core/model/slug.ts';
 import { isIpAddress } from '../../../core/network/isIpAddress.ts';
 import { enclosing, type DrawnPart } from '../../../import/exported/drawnTopology.ts';
+import { drawnSize, siteOf } from '../../../import/exported/drawnValues.ts';
 import type { TopologyImport } from '../../../import/exported/topologyImport.ts';
-import { assumeNetwork, drawnSize, freeAddress, networkAround, siteOf } from '../../common/index.ts';
 import { FIRST_DEVICE } from '../edits/arrays.ts';
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../model/elements.ts';
 import { isWwpn } from '../model/isWwpn.ts';
@@ -88,11 +88,11 @@ function addFabric(
     const plan = { name: `san-${number}`, cidr: `10.11.${number % 256}.0/24`, purpose: 'storage' } as const;
     const networkId =
       ip === undefined
-        ? assumeNetwork(context, plan, serverIds)
-        : networkAround(context, { ip, purpose: 'storage' }, serverIds);
+        ? context.networks.assume(plan, serverIds)
+        : context.networks.around({ ip, purpose: 'storage' }, serverIds);
     builder.update(SanSwitch, switchId, { networkId });
     for (const { id } of own.filter(({ port }) => port === '')) {
-      builder.update(SanController, id, { port: freeAddress(builder, networkId, FIRST_DEVICE) });
+      builder.update(SanController, id, { port: context.networks.freeAddress(networkId, FIRST_DEVICE) });
     }
   }
   for (const serverId of serverIds) {

@@ -1,10 +1,10 @@
-import type { ElementId } from '../../../core/model/element.ts';
-import { parseSize } from '../../../core/model/size.ts';
-import { slugOf } from '../../../core/model/slug.ts';
-import { isHostName } from '../../../core/network/isHostName.ts';
-import { detailOf, enclosing, type DrawnPart } from '../../../import/exported/drawnTopology.ts';
-import type { TopologyImport } from '../../../import/exported/topologyImport.ts';
-import type { Mount } from '../model/elements/index.ts';
+import type { ElementId } from '../../core/model/element.ts';
+import { parseSize } from '../../core/model/size.ts';
+import { slugOf } from '../../core/model/slug.ts';
+import { isHostName } from '../../core/network/isHostName.ts';
+import { isIpAddress } from '../../core/network/isIpAddress.ts';
+import { detailOf, enclosing, type DrawnLink, type DrawnPart } from './drawnTopology.ts';
+import type { TopologyImport } from './topologyImport.ts';
 
 /** The size among the details of a part. */
 export function drawnSize(part: DrawnPart): number | undefined {
@@ -31,7 +31,7 @@ export function siteOf(part: DrawnPart, { idOf }: TopologyImport): { readonly si
 /** Reports a part whose standby rows differ from those of the mount or service that it moves with. */
 export function checkStandbys(
   { standbys, place }: DrawnPart,
-  { name, standbyIds }: Pick<Mount, 'name' | 'standbyIds'>,
+  { name, standbyIds }: { readonly name: string; readonly standbyIds: readonly ElementId[] },
   { idOf, builder }: TopologyImport,
 ): void {
   const shown = new Set(standbys?.map(idOf));
@@ -41,4 +41,23 @@ export function checkStandbys(
       `Its standby rows differ from those of ${name}, which it moves with. Those of ${name} were used.`,
     );
   }
+}
+
+/** The address in the label of a line to a network. */
+export function drawnIp({ label }: DrawnLink): string | undefined {
+  const [ip = ''] = label.split(', ');
+  return isIpAddress(ip) ? ip : undefined;
+}
+
+/** Takes the lines from a part that is not a server to networks. */
+export function drawnAddresses(
+  part: DrawnPart,
+  context: TopologyImport,
+): { readonly networkId: ElementId; readonly ip: string | undefined }[] {
+  return context.linksFrom(part, 'line').flatMap(({ link, to }) => {
+    const networkId = to.role === 'network' ? context.idOf(to) : undefined;
+    if (networkId === undefined) return [];
+    context.take(link);
+    return [{ networkId, ip: drawnIp(link) }];
+  });
 }

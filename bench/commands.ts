@@ -57,12 +57,12 @@ export function benchCommands(program: string): readonly CommandResult[] {
   }
 }
 
-export function measure(args: readonly string[], cwd: string): CommandCost {
+export function measure(args: readonly string[], cwd: string, messages: 'inherit' | 'ignore' = 'inherit'): CommandCost {
   rmSync(join(cwd, 'output'), { recursive: true, force: true });
   const started = performance.now();
   const { status, output } = spawnSync(process.execPath, ['--import', REPORT_MEMORY, ...args], {
     cwd,
-    stdio: ['ignore', 'ignore', 'inherit', 'pipe'],
+    stdio: ['ignore', 'ignore', messages, 'pipe'],
   });
   const milliseconds = performance.now() - started;
   if (status !== 0) throw new Error(`${args.join(' ')} exited with code ${status}.`);

@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { benchCanvas } from './canvas.ts';
 import { benchCommands } from './commands.ts';
+import { benchConfigImport } from './configImport.ts';
 import { benchConnected, benchEdits } from './edits.ts';
 import { benchHeap } from './heap.ts';
 import { table, type Report, type Target } from './report.ts';
@@ -21,6 +22,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
   heap: benchHeap,
   commands: () => Promise.resolve(reportCommands()),
   resilience: () => Promise.resolve(benchResilience(resolve('dist/cli/quorate.js'))),
+  import: () => Promise.resolve(benchConfigImport(resolve('dist/cli/quorate.js'))),
 };
 
 async function reportStart(browser: Browser, url: string): Promise<Report> {

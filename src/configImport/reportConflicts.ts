@@ -1,4 +1,5 @@
 import type { ElementBase } from '../core/model/element.ts';
+import { groupBy } from '../core/model/groupBy.ts';
 import { placeOf, quoted, type Located, type Setting } from '../import/config/source.ts';
 import type { ConfigDraft } from './configDraft.ts';
 
@@ -19,7 +20,10 @@ export function reportConflicts(draft: ConfigDraft, element: ElementBase, [first
   for (const other of others) {
     const theirs = factsOf(other);
     const names = [...new Set([...ours.keys(), ...theirs.keys()])];
-    for (const name of names.filter((one) => ours.get(one)?.value !== theirs.get(one)?.value).slice(0, MAX_CONFLICTS)) {
+    const different = names.filter((one) => ours.get(one)?.value !== theirs.get(one)?.value);
+    // One line may hold several facts, such as a disk that all hosts inherit.
+    const byLine = groupBy(different, (name) => [ours, theirs].map((facts) => facts.get(name)?.at.line).join(' '));
+    for (const [name] of [...byLine.values()].slice(0, MAX_CONFLICTS)) {
       const message = `In ${element.name}, ${name} is ${describe(ours.get(name), first)}, but ${describe(theirs.get(name), other)}. The first was imported.`;
       draft.mistake(element, 'common/copies-differ', theirs.get(name)?.at ?? other.at, message);
     }

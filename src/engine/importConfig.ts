@@ -1,12 +1,15 @@
 import { mergeConfig } from '../configImport/mergeConfig.ts';
 import { putElements, type NewId } from '../core/edits/edit.ts';
 import type { Design, TargetOs } from '../core/model/design.ts';
+import { MAX_DESIGN_LENGTH } from '../core/model/loadDesign.ts';
+import { printDesign } from '../core/model/printDesign.ts';
 import { fail, succeed, type Result } from '../core/result.ts';
 import { FORMAT_NAMES } from '../import/config/formats.ts';
 import type { ConfigText } from '../import/config/holdsConfig.ts';
 import { readConfig } from '../import/config/readConfig.ts';
 import { ConfigError, placeOf, type Remark } from '../import/config/source.ts';
 import type { ImportProblem } from '../import/draft.ts';
+import { formatCount } from '../import/limits.ts';
 import { blankDesign } from './blankDesign.ts';
 
 /** A design from configuration files, and the report on it. */
@@ -42,11 +45,17 @@ export function importConfig(
     const remarks = problemsOf([...parsed.value.remarks, ...own]);
     if (elements.length === 0)
       return fail([{ place: '', message: 'The files describe no host or volume.' }, ...remarks]);
+    const design = putElements({ ...blankDesign(title), ...settings }, elements);
+    if (printDesign(design).length > MAX_DESIGN_LENGTH) {
+      return fail([
+        { place: '', message: `The design would exceed the limit of ${formatCount(MAX_DESIGN_LENGTH)} characters.` },
+      ]);
+    }
     const formats = new Map<string, Set<string>>();
     for (const { at, format } of documents)
       formats.set(at.file, (formats.get(at.file) ?? new Set<string>()).add(FORMAT_NAMES[format]));
     return succeed({
-      design: putElements({ ...blankDesign(title), ...settings }, elements),
+      design,
       files: [...formats].map(([name, names]) => ({ name, formats: [...names] })),
       secrets: problemsOf(secrets),
       remarks,

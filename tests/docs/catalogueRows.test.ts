@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import { hasShared, sharedPath } from '../support/shared.ts';
-import { readRows, rulesOf } from './catalogueRows.ts';
+import { fileRuleOf, readRows, rulesOf } from './catalogueRows.ts';
 import { printCatalogue, printManualChecks } from './printRows.ts';
 
 const project = join(import.meta.dirname, '../..');
@@ -27,7 +27,7 @@ test.skipIf(!STUDIES.every((file) => hasShared(file)))('every studied mistake ha
 test('answers name rules that there are', () => {
   const known = new Set(engine.rules.map(({ id }) => id));
   const unknown = rows.flatMap(({ id, answer }) =>
-    rulesOf(answer).flatMap((rule) => (known.has(rule) ? [] : [`${id}: ${rule}`])),
+    [rulesOf(answer), fileRuleOf(answer) ?? []].flat().flatMap((rule) => (known.has(rule) ? [] : [`${id}: ${rule}`])),
   );
   expect(unknown).toEqual([]);
 });

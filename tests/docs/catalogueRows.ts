@@ -9,7 +9,7 @@ const sentence = z.string().regex(/\S.*\.$/s, 'a sentence that ends with a full 
 const answer = z.union([
   z.strictObject({ rule: z.union([z.string(), z.array(z.string()).min(1)]) }),
   z.strictObject({ merged: z.union([z.string(), z.array(z.string()).min(1)]), because: sentence }),
-  z.strictObject({ written: sentence, test: z.string() }),
+  z.strictObject({ written: sentence, test: z.string(), imported: z.string().optional() }),
   z.strictObject({ preflight: sentence, because: sentence }),
 ]);
 
@@ -37,6 +37,11 @@ export function readRows(): Row[] {
       answer: found,
     }));
   });
+}
+
+/** The rule that detects the mistake in imported files, if a design cannot contain it. */
+export function fileRuleOf(found: Answer): string | undefined {
+  return 'written' in found ? found.imported : undefined;
 }
 
 /** The rules that an answer names. */

@@ -1,4 +1,4 @@
-import { rulesOf, type Row } from './catalogueRows.ts';
+import { fileRuleOf, rulesOf, type Row } from './catalogueRows.ts';
 
 const TITLES: Readonly<Record<string, string>> = {
   cluster: 'Corosync, Pacemaker, cluster filesystems',
@@ -19,8 +19,8 @@ export function printCatalogue(rows: readonly Row[]): string {
   const head = [
     '# Known mistakes',
     '',
-    `This page lists ${rows.length} known mistakes in redundant storage. Rules detect ${answered} of them. The others cannot be expressed in a design;`,
-    'see [Manual checks](manual-checks.md).',
+    `This page lists ${rows.length} known mistakes in redundant storage. Rules detect ${answered} of them in a design, and ${rows.filter(({ answer }) => fileRuleOf(answer)).length} more in`,
+    '[imported files](../import.md). For the others, see [Manual checks](manual-checks.md).',
     '',
     WRITTEN,
     '',
@@ -32,6 +32,8 @@ function tableOf(chapter: string, rows: readonly Row[]): string[] {
   const lines = rows.map(({ id, answer }) => {
     const rules = rulesOf(answer).map(linkOf).join(', ');
     if ('rule' in answer) return `| ${id} | ${rules} |`;
+    const fileRule = fileRuleOf(answer);
+    if (fileRule) return `| ${id} | in imported files: ${linkOf(fileRule)} |`;
     if ('merged' in answer) return `| ${id} | part of ${rules}: ${answer.because} |`;
     return `| ${id} | [${'written' in answer ? 'prevented by the generated files' : 'manual check'}](manual-checks.md) |`;
   });

@@ -3,6 +3,7 @@ import { isTrue, type Primitive } from '../../import/config/pacemaker/pacemakerC
 import { placeOf, quoted, settingOf, type Located } from '../../import/config/source.ts';
 import { presetOf } from '../../kinds/common/index.ts';
 import { kindOf, parameterOf } from '../agents.ts';
+import { logicalVolumeAt } from '../devices.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { drbdResourceIdOf, type ImportedFilesystem } from './importFilesystem.ts';
 import { softwareOf } from './importServices.ts';
@@ -48,6 +49,9 @@ export function checkFilesystems(scope: ClusterScope, filesystems: readonly Impo
     [...drbd].flatMap(([family, list]) => list.map(({ resource }) => [resource.id, { family, resource }] as const)),
   );
   const dlm = graph.families.filter(({ primitives }) => primitives.some((one) => kindOf(one) === 'dlm'));
+  const hasLockDaemon = graph.families.some(({ primitives }) =>
+    primitives.some((one) => kindOf(one) === 'lock-daemon'),
+  );
   for (const filesystem of filesystems) {
     const {
       primitive,
@@ -62,6 +66,17 @@ export function checkFilesystems(scope: ClusterScope, filesystems: readonly Impo
         what: `the promotion of ${data.resource.name}`,
       });
     const fsType = parameterOf(primitive, 'fstype');
+    const logical = /^(?:gfs2|ocfs2)$/.test(fsType ?? '')
+      ? logicalVolumeAt(parameterOf(primitive, 'device') ?? '')
+      : undefined;
+    if (logical && filesystem.device?.logicalVolume !== undefined && filesystem.family.clone && !hasLockDaemon) {
+      scope.draft.mistake(
+        mount,
+        'cluster/lock-manager-missing',
+        primitive.at,
+        `Several nodes use the volume group ${logical.group}, but the cluster runs neither lvmlockd nor clvmd.`,
+      );
+    }
     if (fsType === 'gfs2' && dlm.length === 0 && !parameterOf(primitive, 'options')?.includes('lock_nolock')) {
       scope.draft.mistake(
         mount,

@@ -115,7 +115,7 @@ export function addMember(
   );
 }
 
-/** The nodes that the files list, or else the hosts of the DRBD resources that the cluster runs. */
+/** The nodes that the files list, or else those that the fence devices, the DRBD resources and the constraints name. */
 function nodesOf(
   { hosts }: ImportContext,
   { corosync }: ClusterFiles,
@@ -129,7 +129,15 @@ function nodesOf(
   if (listed.length > 0 || !config) return new Map(listed.map((node) => [hosts.named(node.value, node.at), node]));
   const primitives = config.resources.filter((resource) => resource.form === 'primitive');
   const names = new Set(primitives.map((one) => kindOf(one) === 'drbd' && parameterOf(one, 'drbd_resource')));
+  const fenced = primitives.flatMap((one) =>
+    kindOf(one) === 'fence'
+      ? (settingOf(one.parameters, 'pcmk_host_list') ?? settingOf(one.parameters, 'pcmk_host_map') ?? [])
+      : [],
+  );
   const servers = [
+    ...fenced.flatMap(({ value, at }) =>
+      (value.replace(/[:=][^;\s]*/g, '').match(/[^\s,;]+/g) ?? []).map((node) => hosts.named(node, at)),
+    ),
     ...drbd.flatMap(({ resource, replicas }) =>
       names.has(resource.resourceName) ? replicas.map(({ server }) => server) : [],
     ),

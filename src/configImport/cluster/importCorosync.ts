@@ -90,6 +90,16 @@ function importRings(
     rings.push(
       networks.link({ name: name.replace('_addr', ''), purpose: 'cluster', at: ends[0].at, apartFrom: rings }, ends),
     );
+    const linked = new Set(ends.map(({ server }) => server));
+    for (const { node, server, member } of nodes) {
+      if (!linked.has(server))
+        draft.mistake(
+          member,
+          'cluster/corosync-node-incomplete',
+          node.at,
+          `${server.name} has no ${name}, but other nodes have one.`,
+        );
+    }
   }
   if (addresses[0])
     draft.set(
@@ -170,8 +180,9 @@ function checkVotes(
 
 /** What must be the same in every host's copy. */
 export function corosyncCopy({ at, settings, nodes }: CorosyncConfig): Copy {
-  const ofNodes = nodes.flatMap((node) =>
-    node.settings.map((one) => ({ ...one, name: `${one.name} of ${nodeNameOf(node)?.value}` })),
-  );
+  const ofNodes = nodes.flatMap((node) => {
+    const name = nodeNameOf(node)?.value;
+    return node.settings.map((one) => ({ ...one, name: `${one.name} of ${name}` }));
+  });
   return { at, facts: [...settings.filter(({ name }) => !/^logging\.|bindnetaddr$/.test(name)), ...ofNodes] };
 }

@@ -76,7 +76,7 @@ function importDevice(scope: ClusterScope, primitive: Primitive, levelTargets: r
   const { type } = primitive.agent;
   const agent = AGENTS.get(type) ?? 'other';
   const used = new Set<string>();
-  const use = (...names: readonly string[]): Setting | undefined => {
+  const consume = (...names: readonly string[]): Setting | undefined => {
     for (const name of names) used.add(name);
     return settingOf(parameters, ...names);
   };
@@ -90,23 +90,25 @@ function importDevice(scope: ClusterScope, primitive: Primitive, levelTargets: r
     if (settingOf(primitive.meta, 'provides')?.value === 'unfencing') draft.set(device, 'method', 'storage', at);
     else if (IN_SERVER.test(type)) draft.set(device, 'method', 'bmc', at);
   } else if (type.includes('/')) draft.report(at, `The agent ${quoted(type)} was imported as ${agent}.`);
-  importTargets(scope, device, use, levelTargets);
+  importTargets(scope, device, consume, levelTargets);
   if (/^fence_(?:sbd|scsi|mpath)$/.test(agent)) {
-    importDisks(scope, device, use('devices', 'sbd_device'), type !== 'fence_watchdog');
+    importDisks(scope, device, consume('devices', 'sbd_device'), type !== 'fence_watchdog');
     if (agent === 'fence_sbd') {
-      use('power_timeout');
+      consume('power_timeout');
       draft.markUnknown(device, 'watchdogTimeout');
     }
   } else if (agent !== 'fence_kdump') {
-    draft.take(device, 'ip', use('ip', 'ipaddr'));
-    draft.take(device, 'userName', use('username', 'login', 'userid'));
+    draft.take(device, 'ip', consume('ip', 'ipaddr'));
+    draft.take(device, 'userName', consume('username', 'login', 'userid'));
   }
   if (agent === 'fence_apc_snmp') {
-    const version = use('snmp_version');
+    const version = consume('snmp_version');
     draft.set(device, 'snmpVersion', version?.value ?? '1', version?.at ?? at);
   }
-  draft.take(device, 'delay', use('pcmk_delay_base', 'delay'), readSeconds);
-  draft.take(device, 'randomDelay', use('pcmk_delay_max'), (value) => Math.max(0, readSeconds(value) - device.delay));
+  draft.take(device, 'delay', consume('pcmk_delay_base', 'delay'), readSeconds);
+  draft.take(device, 'randomDelay', consume('pcmk_delay_max'), (value) =>
+    Math.max(0, readSeconds(value) - device.delay),
+  );
   const isGenerated = ({ name, value }: Setting): boolean =>
     ['', `${agent} `, `${device.method} `].some((prefix) => GENERATED.has(`${prefix}${name}=${value}`));
   draft.setOptions(
@@ -120,10 +122,10 @@ function importDevice(scope: ClusterScope, primitive: Primitive, levelTargets: r
 function importTargets(
   { draft, hosts, servers }: ClusterScope,
   device: FenceDevice,
-  use: (...names: string[]) => Setting | undefined,
+  consume: (...names: string[]) => Setting | undefined,
   levelTargets: readonly string[],
 ): void {
-  const [map, list] = [use('pcmk_host_map'), use('pcmk_host_list', 'hostlist', 'hostname')];
+  const [map, list] = [consume('pcmk_host_map'), consume('pcmk_host_list', 'hostlist', 'hostname')];
   const entries = (map?.value.split(/[;\s]+|,(?=[^,:;]+:)/) ?? []).filter(Boolean).map((entry) => entry.split(/[:=]/));
   const listed = list?.value
     .split(/[\s,;]+/)
@@ -142,7 +144,7 @@ function importTargets(
   // Without a list, Pacemaker asks the device which nodes it can fence.
   else draft.assume(device, 'targetIds', targetIds.length > 0 ? targetIds : servers.map(({ id }) => id));
   if (!/^(?:fence_apc_snmp|fence_virsh|other)$/.test(device.agent)) return;
-  const port = map || targetIds.length !== 1 ? undefined : use('plug', 'port');
+  const port = map || targetIds.length !== 1 ? undefined : consume('plug', 'port');
   const plugs = port
     ? targetIds.map((targetId) => ({ targetId, plug: port.value }))
     : entries.flatMap(([name = '', plug]) => {

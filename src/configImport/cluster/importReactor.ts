@@ -72,8 +72,9 @@ export function importReactor(context: ImportContext, drbd: readonly ImportedRes
     const servers = [...new Set(group.flatMap(({ nodes }) => nodes))];
     for (const [index, server] of servers.entries()) addMember(draft, cluster, server, { at, nodeId: index + 1 });
     const config = emptyConfig(at);
+    const used = new Set<string>();
     for (const one of group) {
-      addPromoter(config, one, servers);
+      addPromoter(config, one, servers, used);
       reportConflicts(draft, cluster, one.copies.map(copyOf));
       for (const setting of one.copies[0].settings) {
         if (!/^(?:on-drbd-demote-failure|preferred-nodes-policy|stop-services-on-exit)$/.test(setting.name))
@@ -89,10 +90,11 @@ function addPromoter(
   config: PacemakerConfig,
   { copies: [promoter], servers }: Promoted,
   members: readonly Server[],
+  used: Set<string>,
 ): void {
   const { resourceName: name, at, preferredNodes } = promoter;
   const [data, clone, group] = [`${name} data`, `${name} clone`, `${name} group`];
-  const used = new Set(config.resources.map(({ id }) => id));
+
   const start = promoter.start.map((item) => (used.has(item.id) ? { ...item, id: `${item.id} (${name})` } : item));
   const parameters = [{ name: 'drbd_resource', value: name, at }];
   config.resources.push(
@@ -100,7 +102,10 @@ function addPromoter(
     { form: 'clone', id: clone, memberIds: [data], meta: [{ name: 'promotable', value: 'true', at }], at },
     { form: 'group', id: group, memberIds: start.map(({ id }) => id), meta: [], at },
   );
-  for (const item of start) config.resources.push(item);
+  for (const item of start) {
+    config.resources.push(item);
+    used.add(item.id);
+  }
   config.constraints.push({
     type: 'colocation',
     score: INFINITY,

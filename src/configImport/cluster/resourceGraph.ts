@@ -137,10 +137,10 @@ export function buildGraph({ resources, constraints }: PacemakerConfig): Resourc
     // A clone that follows a single resource does not become a dependency of it, except through its promoted instance.
     if (isPromotedRole(first.qualifier) || !cloneOf(second.id)) link(second, first);
   }
-  const before = groupBy(
-    known.filter(({ type, score }) => type === 'order' && score > 0),
-    ({ second }) => second.id,
-  );
+  // Without its own action, the second resource takes that of the first, and only a clone can be promoted.
+  const isEffective = ({ type, score, second }: Pair): boolean =>
+    type === 'order' && score > 0 && (second.qualifier !== 'promote' || isPromotable(cloneOf(second.id)));
+  const before = groupBy(known.filter(isEffective), ({ second }) => second.id);
   return {
     families: [...families.values()],
     pairs,

@@ -169,6 +169,13 @@ function importEntry(scope: Scope, owner: Owner, { path, clients, at }: ExportEn
   if (options.includes('subtree_check')) draft.set(share, 'subtreeCheck', 'subtree_check', at);
   const [fsid, security] = [optionValue(options, 'fsid'), optionValue(options, 'sec')?.split(':', 1)[0]];
   if (fsid !== undefined) draft.set(share, 'fsid', fsid === 'root' ? 0 : Number(fsid), at);
+  else if (!isA(Filer, owner.element))
+    draft.mistake(
+      share,
+      'nas/failover-export-without-fsid',
+      at,
+      `${share.path} fails over between nodes, but has no fsid.`,
+    );
   if (security !== undefined && security !== 'sys') draft.set(share, 'security', security, at);
   const others = options.filter((option) => !MODELED.test(option));
   if (others.length > 0) draft.report(at, `The export options ${quoted(others.join(','))} were not imported.`);

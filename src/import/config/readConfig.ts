@@ -54,6 +54,8 @@ export interface ParsedConfig {
   readonly skipped: readonly string[];
 }
 
+const MAX_ERRORS = 100;
+
 /** Detects and parses the configuration in the files. It fails with the first error of each malformed section. */
 export function readConfig(files: readonly ConfigText[]): Result<ParsedConfig, readonly Remark[]> {
   const [documents, skipped]: [ConfigDocument[], string[]] = [[], []];
@@ -92,7 +94,7 @@ export function readConfig(files: readonly ConfigText[]): Result<ParsedConfig, r
         else report(start, 'The text that starts here is in no known format and was not imported.');
       } catch (error) {
         if (!(error instanceof ConfigError)) throw error;
-        errors.push({ at: error.at, message: error.message });
+        if (errors.push({ at: error.at, message: error.message }) >= MAX_ERRORS) return fail(errors);
       }
     }
   }

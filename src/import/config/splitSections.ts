@@ -42,10 +42,13 @@ export function splitSections(file: string, text: string): readonly DetectedSect
     block = { file, path, host: host || block.host, firstLine: index + (isContent ? 1 : 2), lines };
     blocks.push(block);
   }
-  return blocks.flatMap(splitByFormat);
+  // The name of a file says nothing about the text around its code blocks.
+  return blocks.flatMap((one) =>
+    splitByFormat(one, blocks.length === 1 || one.path !== file ? formatOfPath(one.path) : undefined),
+  );
 }
 
-function splitByFormat(block: Block): DetectedSection[] {
+function splitByFormat(block: Block, expected: Format | undefined): DetectedSection[] {
   const starts: { index: number; format: Format | undefined }[] = [];
   let depth = 0;
   let closingTag: string | undefined;
@@ -59,8 +62,8 @@ function splitByFormat(block: Block): DetectedSection[] {
       const opening = openingOf(block.lines, index, body);
       if (opening === 'prologue') prologue ??= index;
       if (opening === 'prologue' || (prologue !== undefined && !opening)) continue;
-      const format = opening ?? (current ? undefined : formatOfPath(block.path));
-      if (!current || (format && startsSection(format, current.format, text))) {
+      const format = opening ?? (current ? undefined : expected);
+      if (!current || (format && startsSection(format, current.format))) {
         starts.push({ index: prologue ?? index, format });
       }
       prologue = undefined;
@@ -87,10 +90,9 @@ function openingOf(lines: readonly string[], index: number, text: string): Forma
   return formatOfLine(text === '{' ? (lines[index + 1] ?? '') : text);
 }
 
-function startsSection(format: Format, current: Format | undefined, text: string): boolean {
+function startsSection(format: Format, current: Format | undefined): boolean {
   if (format === 'cib' || format === 'gluster-xml' || format === 'lsblk') return true;
-  // pcs prints the constraints of a resource below "resource 'name'", and its own headings are never indented commands.
-  if (current === 'pcs' && (format === 'drbd' ? !text.includes('{') : format === 'hosts')) return false;
+
   return format !== current;
 }
 

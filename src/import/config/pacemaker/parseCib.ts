@@ -91,8 +91,13 @@ function pairsOf(reference: XmlNode, reader: Reader): Setting[] {
     reader.report(set.at, 'Settings that depend on a rule were not imported.');
     return [];
   }
-  return [...childrenOf(set, 'nvpair'), ...childrenOf(set, 'attributes', 'nvpair')].map((pair) => {
-    const target = resolve(pair, reader);
+  return [...childrenOf(set, 'nvpair'), ...childrenOf(set, 'attributes', 'nvpair')].flatMap((pair) => {
+    const id = pair.attribute('id-ref');
+    const target = id === undefined ? pair : reader.byId.get(id);
+    if (!target) {
+      reader.report(pair.at, `Nothing has the id ${quoted(id ?? '')}, so this setting was not imported.`);
+      return [];
+    }
     return {
       name: pair.attribute('name') ?? required(target, 'name'),
       value: target.attribute('value') ?? '',

@@ -33,6 +33,11 @@ const NOT_IMPORTED = /^(?:bundle|tag|role|acl_target|acl_group|user|alert|rsc_ti
 export function parseCrmsh(section: Section, report: Report): PacemakerConfig {
   const config = emptyConfig(lineAt(section, 0));
   const statements = statementsOf(section);
+  const bundled = new Set(
+    statements.flatMap(({ keyword, words }) =>
+      keyword === 'bundle' && words.includes('primitive') ? [words[words.indexOf('primitive') + 1]] : [],
+    ),
+  );
   const templates = new Map<string, Primitive>();
   for (const statement of statements.filter(({ keyword }) => keyword === 'rsc_template')) {
     const template = readPrimitive(statement, new Map(), report);
@@ -40,6 +45,7 @@ export function parseCrmsh(section: Section, report: Report): PacemakerConfig {
   }
   for (const statement of statements) {
     const { keyword, words, at } = statement;
+    if (keyword === 'primitive' && bundled.has(words[0])) continue;
     if (keyword === 'primitive') config.resources.push(readPrimitive(statement, templates, report));
     else if (keyword === 'node') readNode(statement, config, report);
     else if (/^(?:group|clone|ms|master)$/.test(keyword)) readCollection(statement, config);

@@ -69,10 +69,13 @@ function readPair(type: Constraint['type'], { text }: Outline, all: string): Res
   const words = wordsOf(text);
   const middle = words.indexOf(type === 'order' ? 'then' : 'with', 1);
   if (middle < 0) return [];
-  return [words.slice(0, middle), words.slice(middle + 1)].map((side, index) => {
-    const qualifier = side.slice(0, -1).find((word) => word !== 'resource');
-    return singleSet(side.at(-1) ?? '', qualifier ?? optionIn(all, index === 0 ? 'rsc-role' : 'with-rsc-role'));
-  });
+  const sides = [words.slice(0, middle), words.slice(middle + 1)];
+  const [first, second] = sides.map((side) => side.slice(0, -1).find((word) => word !== 'resource'));
+  const qualifiers =
+    type === 'order'
+      ? [first, second ?? first]
+      : [first ?? optionIn(all, 'rsc-role'), second ?? optionIn(all, 'with-rsc-role')];
+  return sides.map((side, index) => singleSet(side.at(-1) ?? '', qualifiers[index]));
 }
 
 function readSets(all: string, qualifier: string): ResourceSet[] {

@@ -8,6 +8,7 @@ import { rule as clusterNameTooLongForOcfs2 } from './cluster-name-too-long-for-
 import { rule as colocationMissing } from './colocation-missing/rule.ts';
 import { rule as configurationInvalid } from './configuration-invalid/rule.ts';
 import { rule as consensusBelowToken } from './consensus-below-token/rule.ts';
+import { rule as corosyncNodeIncomplete } from './corosync-node-incomplete/rule.ts';
 import { rule as drbdCloneMisconfigured } from './drbd-clone-misconfigured/rule.ts';
 import { rule as drbdMonitorMissing } from './drbd-monitor-missing/rule.ts';
 import { rule as evenVotes } from './even-votes/rule.ts';
@@ -97,6 +98,7 @@ export const rules: readonly Rule[] = [
   colocationMissing,
   configurationInvalid,
   consensusBelowToken,
+  corosyncNodeIncomplete,
   drbdCloneMisconfigured,
   drbdMonitorMissing,
   evenVotes,

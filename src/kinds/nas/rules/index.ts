@@ -13,6 +13,7 @@ import { rule as exportPathMalformed } from './export-path-malformed/rule.ts';
 import { rule as exportUnderDatabase } from './export-under-database/rule.ts';
 import { rule as exportUnderMail } from './export-under-mail/rule.ts';
 import { rule as exportWithoutClient } from './export-without-client/rule.ts';
+import { rule as failoverExportWithoutFsid } from './failover-export-without-fsid/rule.ts';
 import { rule as filerOnClientNetwork } from './filer-on-client-network/rule.ts';
 import { rule as fsidDuplicate } from './fsid-duplicate/rule.ts';
 import { rule as fsidZero } from './fsid-zero/rule.ts';
@@ -72,6 +73,7 @@ export const rules: readonly Rule[] = [
   exportUnderDatabase,
   exportUnderMail,
   exportWithoutClient,
+  failoverExportWithoutFsid,
   filerOnClientNetwork,
   fsidDuplicate,
   fsidZero,

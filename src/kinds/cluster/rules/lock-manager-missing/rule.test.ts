@@ -3,6 +3,15 @@ import { rule } from './rule.ts';
 
 fileRuleCases(rule, {
   bad: {
+    'a shared volume group without lvmlockd': [
+      {
+        'crm.txt': [
+          ['"/dev/drbd0" directory="/srv/db" fstype=xfs', '/dev/shared/db directory=/srv/db fstype=ocfs2'],
+          ['group g_db fs vip db', 'primitive vg LVM-activate params vgname=shared\ngroup g_fs vg fs\nclone g_db g_fs'],
+        ],
+      },
+      'primitive fs',
+    ],
     'no controld': [
       {
         'crm.txt': [

@@ -8,6 +8,7 @@ fileRuleCases(rule, {
       'primitive fs',
     ],
     'an order after the start': [{ 'crm.txt': [['ms_data:promote', 'ms_data:start']] }, 'primitive fs'],
+    'an order whose second action is also the promotion': [{ 'crm.txt': [['g_db:start', 'g_db']] }, 'primitive fs'],
     'an optional order': [{ 'crm.txt': [['Mandatory:', 'Optional:']] }, 'primitive fs'],
     'no order after the lock manager': [
       {

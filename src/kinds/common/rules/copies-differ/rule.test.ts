@@ -1,4 +1,4 @@
-import { RUNNING_CLUSTER } from '../../../../../tests/import/runningCluster.ts';
+import { RUNNING_CLUSTER } from '../../../../../tests/import/formatSamples.ts';
 import { fileRuleCases } from '../../../../../tests/rules/fileRuleCases.ts';
 import { rule } from './rule.ts';
 

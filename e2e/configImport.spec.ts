@@ -1,0 +1,127 @@
+import { mkdirSync, symlinkSync } from 'node:fs';
+import AxeBuilder from '@axe-core/playwright';
+import { strToU8, zipSync } from 'fflate';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { FORMAT_SAMPLES } from '../tests/import/formatSamples.ts';
+import { withFolder, type Folder } from './cli.ts';
+import { dropFile, dropFiles } from './dropFile.ts';
+import { expect, test as base } from './workbench.ts';
+
+const test = base.extend<{ folder: Folder }>(withFolder);
+
+const FILES = {
+  'r0.res': FORMAT_SAMPLES.drbd,
+  'cib.xml': FORMAT_SAMPLES.cib,
+  'corosync.conf': FORMAT_SAMPLES.corosync.replace('two_node: 1', 'two_node: 1\n  expected_votes: 3'),
+};
+
+function writeFiles(folder: Folder, name: string, files: Record<string, string>): string {
+  mkdirSync(folder.path(name));
+  for (const [file, text] of Object.entries(files)) folder.write(`${name}/${file}`, text);
+  return folder.path(name);
+}
+
+test('dropped files become one cluster, and a finding shows its source line', async ({ workbench, page }) => {
+  await dropFiles(workbench.part(testIds.start), FILES);
+  const preview = page.getByRole('dialog', { name: 'Import 3 files' });
+  await expect(preview).toContainText('Recognized as “forest”');
+  await expect(preview).toContainText('2 × Server');
+  await expect(preview).toContainText('1 × Cluster,');
+  await expect(preview.getByRole('region', { name: 'Mistakes in the files' })).toContainText('corosync.conf:24');
+  await expect(preview).toContainText('Secrets removed (2)');
+  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
+  await preview.getByRole('button', { name: 'Replace design' }).click();
+
+  for (const text of ['forest', 'oak', 'elm', '/srv/db'])
+    await expect(workbench.part(testIds.diagram)).toContainText(text);
+  await workbench.openTab('Findings');
+  const finding = page.locator('[data-rule="cluster/expected-votes-wrong"]');
+  await expect(finding).not.toContainText('corosync.conf');
+  await finding
+    .getByRole('button', { name: /expected_votes differs/ })
+    .first()
+    .click();
+  await expect(finding).toContainText('corosync.conf:24 expected_votes: 3');
+});
+
+test('a malformed file gives its line and leaves the design as it is', async ({ workbench, page }) => {
+  await workbench.startFrom('GlusterFS');
+  await dropFiles(workbench.part(testIds.diagram), {
+    ...FILES,
+    'r0.res': FILES['r0.res'].replace('internal;', 'internal'),
+  });
+  const dialog = page.getByRole('dialog', { name: 'Cannot open 3 files' });
+  await expect(dialog).toContainText('r0.res:13');
+  await dialog.getByRole('button', { name: 'Close' }).last().click();
+  await expect(workbench.part(testIds.diagram)).toContainText('gv0');
+});
+
+test('an archive, a paste and a folder give a preview', async ({ workbench, page, folder }) => {
+  const expectPreview = async (name: string): Promise<void> => {
+    await expect(page.getByRole('dialog', { name })).toContainText('Recognized as “forest”');
+    await page.getByRole('button', { name: 'Cancel' }).click();
+  };
+  const archive = zipSync(Object.fromEntries(Object.entries(FILES).map(([name, text]) => [name, strToU8(text)])));
+  await dropFile(workbench.part(testIds.start), 'files.zip', Buffer.from(archive));
+  await expectPreview('Import files.zip');
+
+  await page.getByRole('button', { name: /^Paste text/ }).click();
+  await page.getByRole('dialog').getByRole('textbox').fill(Object.values(FILES).join('[root@oak ~]# cat next\n'));
+  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  await expectPreview('Import the pasted text');
+
+  await page.getByRole('button', { name: 'Import a running cluster' }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download the script' }).click();
+  expect((await download).suggestedFilename()).toBe('quorate-collect.sh');
+  await page.getByLabel('Folder', { exact: true }).setInputFiles(writeFiles(folder, 'forest', FILES));
+  await expectPreview('Import forest');
+});
+
+test('the page and the command list the same drift', async ({ workbench, page, folder }) => {
+  writeFiles(folder, 'before', FILES);
+  const after = writeFiles(folder, 'after', { ...FILES, 'r0.res': FILES['r0.res'].replaceAll('7789', '7790') });
+  const imported = folder.sh('quorate import before -o design.json');
+  expect([imported.status, imported.err]).toEqual([
+    0,
+    expect.stringContaining('before/r0.res:5: The secret "shared-secret" was removed.'),
+  ]);
+  expect(folder.sh('quorate diff design.json before')).toMatchObject({ status: 0, out: 'No differences.\n' });
+  expect(folder.sh('quorate diff design.json missing')).toMatchObject({ status: 2, out: '' });
+  const changed = folder.sh('quorate diff design.json after --format json');
+  expect([changed.status, JSON.parse(changed.out)]).toMatchObject([
+    1,
+    [
+      {
+        change: 'changed',
+        name: 'r0',
+        field: 'port',
+        first: '7789',
+        second: '7790',
+        origin: { file: 'after/r0.res', line: 14 },
+      },
+    ],
+  ]);
+  expect(folder.sh('quorate check design.json').out).toContain('before/corosync.conf:24: expected_votes: 3');
+
+  await workbench.part(testIds.fileInput).setInputFiles(folder.path('design.json'));
+  await page.getByRole('button', { name: 'File', exact: true }).click();
+  await page.getByRole('menuitem', { name: /^Find differences/ }).click();
+  await page.getByLabel('Folder', { exact: true }).setInputFiles(after);
+  await expect(page.getByRole('list', { name: 'Differences' }).getByRole('listitem')).toHaveText([
+    /^DRBD resource r0: TCP port is "7789" in the open design and "7790" in after\.after\/r0\.res:14/,
+  ]);
+});
+
+test('the command follows no link out of a folder, and asks for unknown values before a bundle', ({ folder }) => {
+  writeFiles(folder, 'files', { 'r0.res': FORMAT_SAMPLES.drbd });
+  folder.write('outside.conf', FORMAT_SAMPLES.corosync);
+  symlinkSync('../outside.conf', folder.path('files/corosync.conf'));
+  expect(folder.sh('quorate import files -o design.json').err).toContain('files/corosync.conf: skipped');
+  expect(folder.read('design.json')).not.toContain('forest');
+  expect(folder.sh('quorate bundle design.json -o bundle')).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('“Subnet” of replication'),
+  });
+  expect(folder.sh('quorate import --collect-script').out).toMatch(/^#!\/bin\/sh\n/);
+});

@@ -1,0 +1,90 @@
+import { expect, test } from 'vitest';
+import { printDesign } from '../../src/core/model/printDesign.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { findDifferences } from '../../src/engine/findDifferences.ts';
+import type { Format } from '../../src/import/config/formats.ts';
+import { isFull } from '../support/full.ts';
+import { FORMAT_SAMPLES, RUNNING_CLUSTER } from './formatSamples.ts';
+import { tryImport } from './runningCluster.ts';
+
+/** For each format. `QUORATE_FUZZ_RUNS` overrides it. */
+const RUNS = Number(process.env['QUORATE_FUZZ_RUNS'] ?? (isFull ? 5_000 : 200));
+const SYNTAX = [
+  '{',
+  '}',
+  ';',
+  '"',
+  "'",
+  '\\',
+  '\n',
+  '#',
+  ':',
+  '=',
+  '(',
+  ')',
+  '[',
+  ']',
+  '<',
+  '>',
+  '/',
+  ',',
+  ' ',
+  '-1',
+  '0',
+  '9'.repeat(30),
+  '__proto__',
+  'constructor',
+  '\0',
+  'x'.repeat(400),
+];
+const WORDS = [...new Set(Object.values(FORMAT_SAMPLES).join(' ').split(/\s+/))];
+
+/** A linear congruential generator, so that every run has the same inputs. */
+function createRandom(seed: number): (below: number) => number {
+  let state = seed;
+  return (below) => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return Math.floor((state / 2 ** 32) * below);
+  };
+}
+
+/** Deletes, repeats, inserts or replaces characters, words or lines. */
+function mutate(text: string, random: (below: number) => number): string {
+  const parts = text.split([/(?:)/, /(?<=\W)|(?=\W)/, /(?<=\s)/, /(?<=\n)/][random(4)]!);
+  const pool = [SYNTAX, WORDS, parts][random(3)]!;
+  parts.splice(random(parts.length), random(3), ...Array.from({ length: random(3) }, () => pool[random(pool.length)]!));
+  return parts.join('');
+}
+
+test.each(Object.keys(FORMAT_SAMPLES) as Format[])(
+  'mutations of %s give a valid design or an error with a cause',
+  (format) => {
+    const random = createRandom(20_261_226);
+    let imported = 0;
+    for (let run = 0; run < RUNS; run += 1) {
+      let input = FORMAT_SAMPLES[format];
+      for (let count = 1 + random(4); count > 0; count -= 1) input = mutate(input, random);
+      // Every tenth input is merged with other files, and its design is checked and compared.
+      const isDeep = run % 10 === 0;
+      try {
+        const result = tryImport(isDeep ? { 'oak/input': input, ...RUNNING_CLUSTER } : { input });
+        if (!result.ok) {
+          if (!result.error[0]?.message.endsWith('.')) throw new Error(JSON.stringify(result.error));
+          continue;
+        }
+        imported += 1;
+        const { design } = result.value;
+        const loaded = engine.load(printDesign(design));
+        if (!loaded.ok) throw new Error(JSON.stringify(loaded.error));
+        if (isDeep) {
+          expect(engine.analyze(design).findings.length).toBeGreaterThan(0);
+          findDifferences({ design, isConfig: false }, { design: loaded.value, isConfig: true });
+        }
+      } catch (error) {
+        throw new Error(`Run ${run} failed on ${JSON.stringify(input)}`, { cause: error });
+      }
+    }
+    expect(imported).toBeGreaterThan(0);
+  },
+  30_000 + RUNS * 20,
+);

@@ -70,7 +70,7 @@ test('an archive, a paste and a folder give a preview', async ({ workbench, page
   await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
   await expectPreview('Import the pasted text');
 
-  await page.getByRole('button', { name: 'Import a running cluster' }).click();
+  await page.getByRole('button', { name: 'Import a cluster' }).click();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download the script' }).click();
   expect((await download).suggestedFilename()).toBe('quorate-collect.sh');

@@ -31,7 +31,13 @@ export const clusterComparisons: readonly Comparison[] = [
     ],
     isExpected: () => false,
     facts: [
-      { in: ['corosync', ...MANAGERS], fields: { manager: ({ manager = 'pacemaker' }) => manager, clusterName: true } },
+      {
+        in: ['corosync', ...MANAGERS],
+        fields: {
+          manager: ({ manager = 'pacemaker' }) => manager,
+          clusterName: ({ manager, clusterName }) => (manager === 'drbd-reactor' ? UNKNOWN : clusterName),
+        },
+      },
       {
         in: ['corosync'],
         fields: {

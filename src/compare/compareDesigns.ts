@@ -6,6 +6,7 @@ import type { SourceLine } from '../core/model/imported.ts';
 import { printSize } from '../core/model/size.ts';
 import { unknownFields } from '../core/model/unknownFields.ts';
 import { clusterComparisons } from './clusterComparisons.ts';
+import { compareMistakes } from './compareMistakes.ts';
 import { UNKNOWN, type Comparison, type Reader, type Side } from './comparison.ts';
 import { coverageOf, createSide, type Analyzed, type MatchedSide } from './createSide.ts';
 import { drbdComparisons } from './drbdComparisons.ts';
@@ -18,7 +19,7 @@ import { filesystemComparison, workloadComparisons } from './workloadComparisons
 export interface Difference {
   /** `added` is only in the second design, and `removed` only in the first. */
   readonly change: 'added' | 'removed' | 'changed';
-  /** The element type, or `design`. */
+  /** The element type, `design`, or `mistake` with a rule id as its label and a message as its name. */
   readonly type: string;
   readonly typeLabel: string;
   readonly name: string;
@@ -36,6 +37,8 @@ export interface Compared {
   readonly analysis: Analyzed;
   readonly isConfig: boolean;
 }
+
+export const MISTAKE = 'mistake';
 
 const COMPARISONS = [
   ...hostComparisons,
@@ -76,6 +79,13 @@ export function compareDesigns(first: Compared, second: Compared): readonly Diff
   };
   return [
     ...compareSettings(sides, isPartial),
+    ...compareMistakes(first.analysis.design, second.analysis.design).map(({ change, ruleId, message, ...origin }) => ({
+      change,
+      type: MISTAKE,
+      typeLabel: ruleId,
+      name: message,
+      origin,
+    })),
     ...matched.flatMap(({ comparison, pairs, unmatched }) => [
       ...unmatched.flatMap((list, at) =>
         list

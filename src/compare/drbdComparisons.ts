@@ -24,7 +24,7 @@ const hasQuorum = ({ generation, quorum }: Resource): boolean => generation === 
 export const drbdComparisons: readonly Comparison[] = [
   defineComparison({
     type: Resource,
-    keys: ({ resourceName }) => [resourceName],
+    keys: ({ resourceName, name, imported }) => [resourceName, ...(imported ? [name] : [])],
     isExpected: ({ id }, side, files) => files.describes(['drbd'], serversOf(id, side)),
     facts: [
       {

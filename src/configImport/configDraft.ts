@@ -46,6 +46,7 @@ export interface ConfigDraft {
   /** Records a mistake for a rule made by `defineFileRule`. */
   mistake(element: ElementBase, ruleId: string, at: SourceLine, message: string): void;
   readonly report: Report;
+  lineOf(element: ElementBase): SourceLine;
   all<T extends ElementBase>(type: ElementType<T>): readonly T[];
   get(id: ElementId | undefined): ElementBase | undefined;
   finish(): { readonly elements: readonly ElementBase[]; readonly remarks: readonly Remark[] };
@@ -142,6 +143,7 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
     },
     report,
     all: <T extends ElementBase>({ type }: ElementType<T>) => (byType.get(type) ?? []) as T[],
+    lineOf: (element) => entryOf(element).at,
     get: (id) => (id === undefined ? undefined : entries.get(id)?.element),
     finish: () => ({ elements: [...entries.values()].map(withOrigin), remarks }),
   };

@@ -98,7 +98,11 @@ export function createHosts(draft: ConfigDraft, documents: Documents): Hosts {
     of: (document) => {
       const { host, machine, at } = document;
       const found = host === undefined ? findOf(document) : named(host, at);
-      if (!found) draft.report(at, 'The host of this file is unknown. Put the file in a folder named after the host.');
+      if (!found)
+        draft.report(
+          at,
+          'The host of this file is unknown. Put the file below hosts/NAME/, where NAME is the host name.',
+        );
       return found ?? addUnnamed(machine, 'Unknown host', at);
     },
     claim: (text, server) => void servers.set(keyOf(text), servers.get(keyOf(text)) ?? server),

@@ -14,6 +14,7 @@ import { importClusters } from './cluster/importClusters.ts';
 import { importReactor } from './cluster/importReactor.ts';
 import { createContext } from './context.ts';
 import { importDrbd } from './drbd/importDrbd.ts';
+import { makeNamesUnique } from './makeNamesUnique.ts';
 import { importDisks } from './mounts/importDisks.ts';
 import { importFstab } from './mounts/importFstab.ts';
 import { createRemoteStorage } from './mounts/remoteStorage.ts';
@@ -62,6 +63,14 @@ export function mergeConfig(
   const used = new Set(draft.all(Filesystem).map(({ backingId }) => backingId));
   for (const volume of draft.all(Volume))
     if (!used.has(volume.id) && volume.volumeGroup === undefined) draft.markUnknown(volume, 'volumeGroup');
+  const [undecided] =
+    draft.all(Cluster).length === 0 ? documents('drbd').flatMap(({ content }) => content.resources) : [];
+  if (undecided)
+    draft.report(
+      undecided.at,
+      'No cluster configuration was given, so DRBD was imported as switched manually. If a cluster runs it, add its files.',
+    );
+  makeNamesUnique(draft);
   for (const document of documents('fstab', 'lsblk')) {
     if (nas.isFiler(document))
       draft.report(document.at, 'This host was imported as a filer, which has no disks or mounts in a design.');

@@ -1,4 +1,4 @@
-import { compareDesigns, type Difference } from '../compare/compareDesigns.ts';
+import { compareDesigns, MISTAKE, type Difference } from '../compare/compareDesigns.ts';
 import type { Design } from '../core/model/design.ts';
 import { engine } from './editorEngine.ts';
 
@@ -23,5 +23,8 @@ export function findDifferences(first: DiffInput, second: DiffInput): readonly D
 export function describeDifference(difference: Difference, [a, b]: readonly [string, string]): string {
   const { change, typeLabel, name, fieldLabel, first, second } = difference;
   if (change === 'changed') return `${typeLabel} ${name}: ${fieldLabel} is "${first}" in ${a} and "${second}" in ${b}.`;
-  return `${typeLabel} ${name} is only in ${change === 'added' ? b : a}.`;
+  const side = change === 'added' ? b : a;
+  return difference.type === MISTAKE
+    ? `Only in ${side}: ${name} (${typeLabel})`
+    : `${typeLabel} ${name} is only in ${side}.`;
 }

@@ -114,7 +114,7 @@ describe('an error names its cause and its line', () => {
     ['prose', 'Graph theory is useful.\nA digraph has directed edges.', /Unknown file format/],
     ['YAML', 'title: x\nelements: {}', /Unknown file format/],
     ['an INI file', '[global]\nusage-count = no', /Unknown file format/],
-    ['a DRBD resource', 'resource r0 {\n}', /Unknown file format/],
+    ['an nginx block', 'server {\n}', /Unknown file format/],
     ['a Mermaid graph', 'graph TD\n A --> B', /Unknown file format/],
     ['HTML', '<!doctype html><p>x', /HTML or XML/],
     ['a foreign SVG', '<svg><metadata><rdf:RDF/></metadata></svg>', /has no embedded design/],

@@ -238,6 +238,9 @@ size=100G features='0' hwhandler='1 alua' wp=rw
 ID="rocky"
 VERSION_ID="9.4"
 `,
+  sbd: `SBD_DEVICE="/dev/mapper/logs"
+SBD_WATCHDOG_TIMEOUT=20
+`,
   initiator: `InitiatorName=iqn.2024-05.org.example:oak
 `,
 };

@@ -64,8 +64,8 @@ test.each(Object.keys(FORMAT_SAMPLES) as Format[])(
     for (let run = 0; run < RUNS; run += 1) {
       let input = FORMAT_SAMPLES[format];
       for (let count = 1 + random(4); count > 0; count -= 1) input = mutate(input, random);
-      // Every tenth input is merged with other files, and its design is checked and compared.
-      const isDeep = run % 10 === 0;
+      // Some inputs are merged with other files, and their design is checked and compared. That takes far longer.
+      const isDeep = run % (run < 5_000 ? 10 : 200) === 0;
       try {
         const result = tryImport(isDeep ? { 'oak/input': input, ...RUNNING_CLUSTER } : { input });
         if (!result.ok) {

@@ -7,13 +7,15 @@ import { engine } from '../../src/engine/engine.ts';
 import { findDifferences } from '../../src/engine/findDifferences.ts';
 import { generator } from '../../src/engine/generator.ts';
 import { mistakesIn } from '../../src/engine/importConfig.ts';
+import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { FORMAT_NAMES, type Format } from '../../src/import/config/formats.ts';
 import { readConfig } from '../../src/import/config/readConfig.ts';
 import { MAX_CONFIG_FILES, MAX_CONFIG_LENGTH, MAX_FILE_BYTES, MAX_IMPORTED_ELEMENTS } from '../../src/import/limits.ts';
 import { decodeConfigFiles } from '../../src/platform/decodeConfigFiles.ts';
+import { bundleText } from '../field/inspect.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
 import { FORMAT_SAMPLES, RUNNING_CLUSTER } from './formatSamples.ts';
-import { editedFiles, importedCluster, importFiles, tryImport } from './runningCluster.ts';
+import { editedFiles, importedCluster, importFiles, tryImport, type FileEdits } from './runningCluster.ts';
 
 const differences = (a: Design, b: Design) =>
   findDifferences({ design: a, isConfig: false }, { design: b, isConfig: false });
@@ -88,11 +90,10 @@ describe('merging', () => {
   });
 
   test('one paste gives the same as separate files, with its own line numbers', () => {
-    const paste = Object.values(
-      editedFiles({ 'corosync.conf': [['two_node: 1', 'two_node: 1\n  expected_votes: 5']] }),
-    ).join('');
+    const files = editedFiles({ 'corosync.conf': [['two_node: 1', 'two_node: 1\n  expected_votes: 5']] });
+    const paste = Object.values(files).join('');
     const { design } = importFiles({ paste });
-    expect(differences(importedCluster(), design)).toEqual([]);
+    expect(differences(importFiles(files).design, design)).toEqual([]);
     expect(mistakesIn(design).map(({ place }) => place)).toEqual([
       `paste:${paste.split('\n').indexOf('  expected_votes: 5') + 1}`,
     ]);
@@ -156,12 +157,63 @@ describe('merging', () => {
   test('two clusters stay apart, although their resources have the same names', () => {
     const other = Object.entries(RUNNING_CLUSTER).map(([name, text]) => [
       `b/${name}`,
-      text.replaceAll('oak', 'ash').replaceAll('elm', 'fir').replaceAll('10.', '11.'),
+      text
+        .replaceAll('oak', 'ash')
+        .replaceAll('elm', 'fir')
+        .replaceAll('10.', '11.')
+        .replaceAll('192.0.2', '198.51.100'),
     ]);
     const design = importedCluster(Object.fromEntries(other));
-    expect([names(design, 'cluster').length, names(design, 'drbd-resource').length, mistakesIn(design).length]).toEqual(
-      [2, 2, 0],
+    expect(elementsOf(design, 'drbd-resource').map(({ resourceName }) => resourceName)).toEqual(['r0', 'r0-2']);
+    expect(elementsOf(design, 'cluster').map(({ clusterName }) => clusterName)).toEqual(['forest', 'forest-2']);
+    expect(findingsOf(design).filter(({ severity }) => severity === 'error')).toEqual([]);
+  });
+
+  test.each([
+    ['is disabled', ['pcmk_host_list=elm', 'pcmk_host_list=elm meta target-role=Stopped']],
+    ['may run only on its target', ['property ', 'location away fence_elm -inf: oak\nproperty ']],
+  ] as const)('a fence device that %s fences nothing', (_, edit) => {
+    const findings = findingsOf(importedCluster({ 'crm.txt': [edit] }));
+    expect(findings).toContainEqual(
+      expect.objectContaining({
+        ruleId: 'cluster/member-without-fence-device',
+        message: expect.stringContaining('elm'),
+      }),
     );
+  });
+
+  test('the settings of SBD give its disks and its timeout', () => {
+    const design = importedCluster({
+      'crm.txt': [['property ', 'primitive sbd stonith:external/sbd\nproperty ']],
+      'oak/etc/sysconfig/sbd': FORMAT_SAMPLES.sbd,
+      'oak/paths': FORMAT_SAMPLES['multipath-list'],
+    });
+    expect(elementsOf(design, 'fence-device')[2]).toMatchObject({
+      diskIds: [elementsOf(design, 'lun')[0].id],
+      watchdogTimeout: 20,
+    });
+  });
+
+  test('an NFS server without known clients depends on the network of its address', () => {
+    const design = importedCluster({ 'crm.txt': [['systemd:mariadb', 'nfsserver']] });
+    const { services, warnings } = analyzeResilience(engine.analyze(design), 1);
+    expect(services).toMatchObject([
+      { singlePointsOfFailure: expect.arrayContaining([elementsOf(design, 'floating-address')[0].networkId]) },
+    ]);
+    expect(warnings).toEqual([expect.stringContaining('placeholders')]);
+  });
+
+  test.each<[string, FileEdits]>([
+    ['another protocol on one host', { 'z/r0.res': RUNNING_CLUSTER['r0.res']!.replace('net {', 'net { protocol A;') }],
+    ['no two_node', { 'corosync.conf': [['two_node: 1', '']] }],
+    ['no order', { 'crm.txt': [['order after_promotion', '# ']] }],
+    ['maintenance mode', { 'crm.txt': [['property ', 'property maintenance-mode=true ']] }],
+  ])('%s is drift, and so is its correction', (_, edits) => {
+    const drift = (design: Design, files: Design) =>
+      findDifferences({ design, isConfig: false }, { design: files, isConfig: true });
+    expect(drift(importedCluster(), importedCluster(edits))).toMatchObject([{ change: 'added', type: 'mistake' }]);
+    expect(drift(importedCluster(edits), importedCluster())).toMatchObject([{ change: 'removed', type: 'mistake' }]);
+    expect(drift(importedCluster(edits), importedCluster(edits))).toEqual([]);
   });
 
   test('unknown agents and options are kept', () => {
@@ -212,6 +264,13 @@ describe('unknown values', () => {
     expect(ruleIds(design)).not.toContain('common/subnet-malformed');
   });
 
+  test('an unknown address takes the name of the address that is entered', () => {
+    const design = importedCluster();
+    const { id } = elementsOf(design, 'address').at(-1);
+    const verdict = engine.fieldVerdict(design, id, 'ip', '192.0.2.2');
+    expect(verdict.ok && verdict.edit(design, () => 'unused').elements[id]?.name).toBe('192.0.2.2');
+  });
+
   test('a withheld finding returns when the value is entered or accepted', () => {
     const design = importedCluster();
     const [{ id }] = elementsOf(design, 'network');
@@ -234,6 +293,9 @@ describe('unknown values', () => {
       [elementsOf(design, 'service')[0].id],
     );
     expect(findingsOf(design).filter(({ severity }) => severity === 'error')).toEqual([]);
+    const preflight = bundleText(design, /00-preflight/);
+    expect(preflight).toContain('the key of the running cluster would be replaced');
+    expect(preflight).toContain('the shared secret of the running resources would be replaced');
     expect(bundleOf(design)).toMatchObject({ ok: true });
   });
 });
@@ -259,6 +321,10 @@ describe('secrets', () => {
       'a service',
       'node a\nprimitive db mysql params replication_passwd=hunter2 url="mysql://me:hunter2@db" extra="--password=hunter2 -v"',
     ],
+    [
+      'names without the word password',
+      'node a\nprimitive f stonith:fence_ipmilan params hexadecimal_kg=hunter2 password=a<hunter2\nprimitive q rabbitmq params erlang_cookie=hunter2',
+    ],
     ['fstab', '/dev/sdb /srv xfs defaults 0 0\n//files/share /mnt cifs username=me,password=hunter2 0 0'],
     ['GlusterFS', `${FORMAT_SAMPLES['gluster-text']}auth.password: hunter2`],
     [
@@ -272,6 +338,16 @@ describe('secrets', () => {
       place: expect.stringMatching(/^input:\d+$/),
       message: expect.stringMatching(/was removed\.$/),
     });
+  });
+
+  test('leave the settings beside them, and a placeholder', () => {
+    const { design } = importFiles({
+      input: 'node a\nprimitive p app params list="user=me,password=x,vers=3" words="password=x keepalives=1"',
+    });
+    expect(elementsOf(design, 'service')[0].parameters).toEqual([
+      { name: 'list', value: 'user=me,password=CHANGE_ME,vers=3' },
+      { name: 'words', value: 'password=CHANGE_ME keepalives=1' },
+    ]);
   });
 
   test('are not quoted in an error', () => {

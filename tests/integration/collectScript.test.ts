@@ -19,6 +19,11 @@ test('the output of the collection script imports, and has no secrets', () => {
   // The script sees only these files and commands. Those that a host lacks are skipped.
   write('etc/drbd.d/r0.res', FORMAT_SAMPLES.drbd);
   write('etc/corosync/corosync.conf', FORMAT_SAMPLES.corosync.trimEnd());
+  write('etc/fstab', '//files/a /mnt/a cifs user=me,pass=hunter2 0 0\n//files/b /mnt/b cifs password="hunter2" 0 0\n');
+  write(
+    'etc/drbd-reactor.d/other.toml',
+    '[[promoter]]\n[promoter.resources.other]\nstart = ["ocf:heartbeat:mysql db test_passwd=\\"x hunter2\\" user=me"]\n',
+  );
   write('etc/os-release', FORMAT_SAMPLES['os-release']);
   const cib = FORMAT_SAMPLES.cib.replace(/\n +name=/, ' name=');
   const outputs = { uname: 'oak', cibadmin: cib, lsblk: FORMAT_SAMPLES.lsblk, ip: FORMAT_SAMPLES.addresses };
@@ -28,7 +33,7 @@ test('the output of the collection script imports, and has no secrets', () => {
   const output = execFileSync('/bin/sh', ['-c', script], { env: { PATH: join(root, 'bin') }, encoding: 'utf8' });
   expect(output).not.toMatch(/tiger lily|hunter2/);
   const { design, files } = importFiles({ 'oak.txt': output });
-  expect(files[0]?.formats).toHaveLength(6);
+  expect(files[0]?.formats).toHaveLength(8);
   expect(design.targetOs).toBe('el-9');
   expect(elementsOf(design, 'server').map(({ hostName }) => hostName)).toEqual(['oak', 'elm']);
   expect(elementsOf(design, 'disk')[0]).toMatchObject({ device: '/dev/vg0/r0', size: 536_870_912_000 });

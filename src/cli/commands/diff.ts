@@ -2,7 +2,7 @@ import { engine } from '../../engine/engine.ts';
 import { describeDifference, findDifferences, type DiffInput } from '../../engine/findDifferences.ts';
 import { areConfigFiles } from '../../platform/decodeConfigFiles.ts';
 import { choose, readArguments, UsageError } from '../arguments.ts';
-import { EXIT, type Command } from '../command.ts';
+import { EXIT, printError, type Command } from '../command.ts';
 import { importGivenFiles, readGivenFiles } from '../io/givenFiles.ts';
 import { designIn } from '../io/input.ts';
 import { writeOutput } from '../io/output.ts';
@@ -38,5 +38,7 @@ async function readSide(path: string): Promise<DiffInput> {
   const [file] = files;
   if (file && !areConfigFiles(files, engine.load))
     return { design: designIn(path, file.bytes).design, isConfig: false };
-  return { design: importGivenFiles(files).design, isConfig: true };
+  const { design, remarks } = importGivenFiles(files);
+  if (remarks.length > 0) printError(`${path}: what the import leaves out is not compared. "quorate import" lists it.`);
+  return { design, isConfig: true };
 }

@@ -1,6 +1,7 @@
 import { simulateDesign } from '../../api/simulateDesign.ts';
+import { importCaveat } from '../../engine/importCaveat.ts';
 import { listOption, readArguments, singleArgument } from '../arguments.ts';
-import { EXIT, type Command } from '../command.ts';
+import { EXIT, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { writeOutput } from '../io/output.ts';
 import { progress } from '../progress.ts';
@@ -14,6 +15,8 @@ export const simulate: Command = {
   run: async (args) => {
     const read = readArguments(args, { fail: { type: 'string' } });
     const { design } = await readDesignFile(singleArgument(read, 'FILE'));
+    const caveat = importCaveat(design);
+    if (caveat !== undefined) printError(caveat);
     progress.show('Simulating');
     await writeOutput(undefined, simulateDesign(design, { fail: listOption(read, 'fail') }).report);
     return EXIT.fine;

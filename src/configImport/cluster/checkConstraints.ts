@@ -1,46 +1,14 @@
 import type { ElementBase } from '../../core/model/element.ts';
+import { groupBy } from '../../core/model/groupBy.ts';
 import { isTrue, type Primitive } from '../../import/config/pacemaker/pacemakerConfig.ts';
-import { placeOf, quoted, settingOf, type Located } from '../../import/config/source.ts';
-import { presetOf } from '../../kinds/common/index.ts';
+import { settingOf } from '../../import/config/source.ts';
+import { isBelow, presetOf, workloadOf } from '../../kinds/common/index.ts';
 import { kindOf, parameterOf } from '../agents.ts';
 import { logicalVolumeAt } from '../devices.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { drbdResourceIdOf, type ImportedFilesystem } from './importFilesystem.ts';
 import { softwareOf } from './importServices.ts';
 import { linksFrom, type Family } from './resourceGraph.ts';
-
-const QUALIFIER = {
-  order: /^(?:start|stop|promote|demote)$/,
-  colocation: /^(?:started|stopped|master|slave|promoted|unpromoted)$/i,
-};
-
-/** Records the ids and constraints for which Pacemaker refuses the configuration. */
-export function checkReferences({ draft, cluster, config, graph }: ClusterScope): void {
-  const invalid = ({ at }: Located, message: string): void =>
-    draft.mistake(cluster, 'cluster/configuration-invalid', at, message);
-  const requireResource = (id: string, owner: Located): void => {
-    if (!graph.resource(id))
-      invalid(owner, `The configuration refers to the resource ${quoted(id)}, which is not defined.`);
-  };
-  for (const resource of config.resources) {
-    const last = graph.resource(resource.id);
-    if (last && last !== resource)
-      invalid(resource, `The id ${quoted(resource.id)} is used again in ${placeOf(last.at)}.`);
-    if (resource.form !== 'primitive') for (const id of resource.memberIds) requireResource(id, resource);
-  }
-  for (const location of config.locations) requireResource(location.resourceId, location);
-  for (const constraint of config.constraints) {
-    for (const { id, qualifier } of constraint.sets.flatMap(({ members }) => members)) {
-      requireResource(id, constraint);
-      if (qualifier !== undefined && !QUALIFIER[constraint.type].test(qualifier)) {
-        invalid(
-          constraint,
-          `${quoted(qualifier)} is not a valid ${constraint.type === 'order' ? 'action' : 'role'} in a constraint.`,
-        );
-      }
-    }
-  }
-}
 
 /** Records the missing constraints between filesystems and what they depend on. */
 export function checkFilesystems(scope: ClusterScope, filesystems: readonly ImportedFilesystem[]): void {
@@ -160,6 +128,57 @@ function checkGroupOrder({ draft, graph }: ClusterScope, filesystems: readonly I
         early.at,
         `In the group ${group.id}, ${early.id} starts before the filesystem ${primitive.id}.`,
       );
+  }
+}
+
+/** Records the missing constraints between services and the filesystems that hold their data. */
+export function checkServices(scope: ClusterScope, filesystems: readonly ImportedFilesystem[]): void {
+  const { draft, graph, config } = scope;
+  const byPath = groupBy(filesystems, ({ mounts }) => mounts[0]?.path);
+  const byFamily = groupBy(filesystems, ({ family }) => family);
+  const around = (path: string): readonly ImportedFilesystem[] => {
+    const folders = path.slice(0, 300).split('/');
+    return folders.flatMap((_, at) =>
+      at > 0 ? (byPath.get(folders.slice(0, at + 1).join('/'))?.slice(0, 10) ?? []) : [],
+    );
+  };
+  for (const service of config.resources) {
+    const family = graph.familyOf(service.id);
+    if (service.form !== 'primitive' || kindOf(service) !== 'service' || !family) continue;
+    const role = storesData(service) ? softwareOf(service) : undefined;
+    const directories = role ? workloadOf({ role }, scope.targetOs).directories : [];
+    const named = [...service.parameters.map(({ value }) => value), ...directories].flatMap(around);
+    const own = role ? (byFamily.get(family) ?? []) : [];
+    // Software also uses a filesystem that is mounted inside one of its directories.
+    const inside =
+      own.length > 0
+        ? []
+        : filesystems.filter(({ mounts: [mount] }) => mount && directories.some((path) => isBelow(mount.path, path)));
+    const needed = [...named, ...own, ...inside];
+    const [first] = needed;
+    const mount = first?.mounts[0];
+    if (!first || !mount) continue;
+    const near = new Set([family, ...linksFrom(family).map(({ clone }) => clone)]);
+    if (!needed.some((one) => near.has(one.family) || one.family.clone)) {
+      draft.mistake(
+        mount,
+        'cluster/colocation-missing',
+        service.at,
+        `No colocation ties ${service.id} to ${first.primitive.id}, so it can run on a node without ${mount.path}.`,
+      );
+    }
+    // The order within a group has its own rule.
+    const group = graph.parentOf(service.id);
+    const primitives = new Set(needed.map(({ primitive }) => primitive));
+    if ([...primitives].some(({ id }) => group?.form === 'group' && graph.parentOf(id) === group)) continue;
+    if (!graph.startsAfter(service, (earlier) => primitives.has(earlier))) {
+      draft.mistake(
+        mount,
+        'cluster/order-missing',
+        service.at,
+        `No mandatory order starts ${service.id} after ${first.primitive.id}, so it can start without ${mount.path}.`,
+      );
+    }
   }
 }
 

@@ -6,6 +6,8 @@ import { FenceDevice } from '../../kinds/cluster/index.ts';
 import type { Server } from '../../kinds/common/index.ts';
 import { kindOf, readSeconds } from '../agents.ts';
 import type { ClusterScope } from './clusterScope.ts';
+import { metaOf } from './importServices.ts';
+import { createPlacer, type Placement } from './placeFamily.ts';
 
 const AGENTS: ReadonlyMap<string, FenceDevice['agent']> = new Map([
   ...(
@@ -29,7 +31,8 @@ const GENERATED = new Set([
 
 /** Imports the fence devices and their levels. */
 export function importFencing(scope: ClusterScope): void {
-  const { draft, config, cluster, servers } = scope;
+  const { draft, config, cluster, servers, graph } = scope;
+  const place = createPlacer(scope);
   const levels = groupBy(
     config.levels.flatMap((level) => level.deviceIds.map((id) => ({ ...level, id }))),
     ({ id }) => id,
@@ -42,6 +45,8 @@ export function importFencing(scope: ClusterScope): void {
       primitive,
       own.map(({ target }) => target),
     );
+    const family = graph.familyOf(primitive.id);
+    if (family) dropUnusableTargets(scope, device, primitive, place(family));
     const [level] = own;
     if (level) draft.set(device, 'level', level.index, level.at);
     const other = own.find(({ index }) => index !== level?.index);
@@ -63,10 +68,55 @@ export function importFencing(scope: ClusterScope): void {
   };
   const watchdog =
     devices.find(({ agent }) => agent === 'fence_sbd') ??
-    draft.add(FenceDevice, { name: 'watchdog', at: timeout.at }, fields, ['watchdogTimeout']);
+    draft.add(FenceDevice, { name: 'watchdog', at: timeout.at }, fields);
+  if (!devices.includes(watchdog)) applySbdSettings(scope, watchdog);
   draft.report(
     timeout.at,
     `${timeout.name} was not imported. A bundle derives it from the watchdog timeout of ${watchdog.name}.`,
+  );
+}
+
+function sbdSetting({ documents, hosts, servers }: ClusterScope, name: string): Setting | undefined {
+  const own = documents('sbd').find(
+    (document) => document.host === undefined || servers.some((server) => hosts.findOf(document) === server),
+  );
+  const setting = own && settingOf(own.content, name);
+  return setting?.value === '' ? undefined : setting;
+}
+
+/** With disks, the timeout in their header applies. The setting usually repeats it. */
+function applySbdSettings(scope: ClusterScope, device: FenceDevice): void {
+  const { draft } = scope;
+  const path = sbdSetting(scope, 'SBD_WATCHDOG_DEV');
+  draft.markUnknown(device, 'watchdogTimeout');
+  draft.take(device, 'watchdogTimeout', sbdSetting(scope, 'SBD_WATCHDOG_TIMEOUT'), Number);
+  if (path?.value !== '/dev/watchdog') draft.take(device, 'watchdogDevice', path);
+}
+
+/** Leaves out the targets that no other node can fence with the device, so that findings and simulation show it. */
+function dropUnusableTargets(
+  scope: ClusterScope,
+  device: FenceDevice,
+  primitive: Primitive,
+  { servers, isNowhere }: Placement,
+): void {
+  const stopped = metaOf(scope, primitive).find(({ name, value }) =>
+    /^target[-_]role stopped$/i.test(`${name} ${value}`),
+  );
+  const isOnTarget =
+    /^fence_(?:sbd|scsi|mpath)$/.test(device.agent) || device.method === 'storage' || scope.servers.length === 1;
+  const usable =
+    stopped || isNowhere
+      ? []
+      : device.targetIds.filter((id) => isOnTarget || servers.some((server) => server.id !== id));
+  if (usable.length === device.targetIds.length) return;
+  const at = stopped?.at ?? primitive.at;
+  scope.draft.set(device, 'targetIds', usable, at);
+  scope.draft.report(
+    at,
+    stopped
+      ? `${device.name} is disabled, so it was imported without targets.`
+      : `The constraints keep ${device.name} from the nodes that would have to use it, so it was imported without that target.`,
   );
 }
 
@@ -92,10 +142,13 @@ function importDevice(scope: ClusterScope, primitive: Primitive, levelTargets: r
   } else if (type.includes('/')) draft.report(at, `The agent ${quoted(type)} was imported as ${agent}.`);
   importTargets(scope, device, consume, levelTargets);
   if (/^fence_(?:sbd|scsi|mpath)$/.test(agent)) {
-    importDisks(scope, device, consume('devices', 'sbd_device'), type !== 'fence_watchdog');
+    const listed =
+      consume('devices', 'sbd_device') ??
+      (agent === 'fence_sbd' && type !== 'fence_watchdog' ? sbdSetting(scope, 'SBD_DEVICE') : undefined);
+    importDisks(scope, device, listed, type !== 'fence_watchdog');
     if (agent === 'fence_sbd') {
       consume('power_timeout');
-      draft.markUnknown(device, 'watchdogTimeout');
+      applySbdSettings(scope, device);
     }
   } else if (agent !== 'fence_kdump') {
     draft.take(device, 'ip', consume('ip', 'ipaddr'));

@@ -22,7 +22,14 @@ export function importNfsServer(
   const implementation = daemon?.agent.type.includes('ganesha') ? 'ganesha' : 'kernel';
   const fields = { mountId: mount.id, hostName: hostName ?? '', implementation, addressId: address?.id } as const;
   const server = draft.add(NfsServer, { name: 'NFS', at }, fields, hostName === undefined ? ['hostName'] : []);
-  draft.take(server, 'stateDir', daemon && settingOf(daemon.parameters, 'nfs_shared_infodir'));
+  const state = daemon && settingOf(daemon.parameters, 'nfs_shared_infodir');
+  const stateMount = state && mounts.findLast(({ path }) => isBelow(state.value, path));
+  if (state && stateMount && !isBelow(state.value, mount.path)) {
+    draft.report(
+      state.at,
+      `In a design, the state directory is on the exported mount. That on ${stateMount.path} was not imported.`,
+    );
+  } else draft.take(server, 'stateDir', state);
   remote.nas.addServer(server, { mount, address, at });
   for (const primitive of exports) {
     const [path, name, fsid] = ['directory', 'clientspec', 'fsid'].map((one) => parameterOf(primitive, one));

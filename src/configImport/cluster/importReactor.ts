@@ -63,10 +63,11 @@ export function importReactor(context: ImportContext, drbd: readonly ImportedRes
     const fields = {
       ...BLANK_CLUSTER,
       ringNetworkIds: [],
+      clusterName: 'reactor',
       manager: 'drbd-reactor' as const,
       demoteFailure: 'none' as const,
     };
-    const cluster = draft.add(Cluster, { name: 'drbd-reactor', at }, fields, ['clusterName']);
+    const cluster = draft.add(Cluster, { name: 'drbd-reactor', at }, fields);
     draft.take(cluster, 'demoteFailure', settingOf(settings, 'on-drbd-demote-failure'));
     draft.take(cluster, 'preferredNodesPolicy', settingOf(settings, 'preferred-nodes-policy'));
     const servers = [...new Set(group.flatMap(({ nodes }) => nodes))];

@@ -4,7 +4,8 @@ import { quoted, settingOf } from '../../import/config/source.ts';
 import { Address, FloatingAddress, type Mount, type Service } from '../../kinds/common/index.ts';
 import { kindOf, parameterOf, virtualAddressOf, type AgentKind } from '../agents.ts';
 import { addUndefinedVolume, setPrimaries, type ImportedResource } from '../drbd/importedResource.ts';
-import { checkFilesystems, checkReferences } from './checkConstraints.ts';
+import { checkFilesystems, checkServices } from './checkConstraints.ts';
+import { checkManaged, checkReferences } from './checkResources.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { importDrbdAgents } from './importDrbdAgents.ts';
 import { drbdUnder, importFilesystem, type ImportedFilesystem } from './importFilesystem.ts';
@@ -30,15 +31,19 @@ export function importResources(scope: ClusterScope, defined: readonly ImportedR
   const { graph, cluster } = scope;
   const place = createPlacer(scope);
   checkReferences(scope);
+  checkManaged(scope);
   importDrbdAgents(scope, defined, place);
   const families = graph.families.filter(({ primitives }) =>
     primitives.some((one) => !/^(?:fence|drbd)$/.test(kindOf(one))),
   );
-  const placements = new Map(families.map((family) => [family, place(family)]));
+  const placements = new Map(families.map((family) => [family, onDisks(scope, family, place(family))]));
   const filesystems = [...placements].flatMap(([family, placement]) =>
     ofKind(family, 'filesystem').flatMap((primitive) => importFilesystem(scope, primitive, family, placement) ?? []),
   );
-  if (cluster.manager !== 'drbd-reactor') checkFilesystems(scope, filesystems);
+  if (cluster.manager !== 'drbd-reactor') {
+    checkFilesystems(scope, filesystems);
+    checkServices(scope, filesystems);
+  }
   const byFamily = groupBy(filesystems, ({ family }) => family);
   const firstMounts = (list: readonly ImportedFilesystem[]): readonly Mount[] =>
     list.flatMap(({ mounts }) => mounts.slice(0, 1));
@@ -75,6 +80,28 @@ export function importResources(scope: ClusterScope, defined: readonly ImportedR
     for (const imported of list)
       finishDrbd(scope, imported, family, users.get(imported)?.[0].placement ?? place(family, true));
   }
+}
+
+/** In a design, nothing runs on a node that has no disk for its DRBD resource. */
+function onDisks(scope: ClusterScope, family: Family, placement: Placement): Placement {
+  const [primitive] = [...ofKind(family, 'filesystem'), ...family.primitives];
+  if (!primitive) return placement;
+  if (placement.isNowhere)
+    scope.draft.report(primitive.at, `The constraints allow ${primitive.id} on no node. It was imported without them.`);
+  const diskless = drbdUnder(scope, family).flatMap(({ replicas }) =>
+    replicas.filter(({ replica, server }) => replica.role === 'tie-breaker' && placement.servers.includes(server)),
+  );
+  const servers = placement.servers.filter((server) => !diskless.some((one) => one.server === server));
+  if (servers.length === 0) return placement;
+  for (const { replica, server } of diskless) {
+    scope.draft.mistake(
+      replica,
+      'cluster/tiebreaker-may-be-promoted',
+      primitive.at,
+      `No constraint keeps ${primitive.id} away from ${server.name}, which has no disk for it.`,
+    );
+  }
+  return { ...placement, servers };
 }
 
 function ofKind({ primitives }: Family, ...kinds: readonly AgentKind[]): readonly Primitive[] {

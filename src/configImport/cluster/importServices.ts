@@ -61,7 +61,9 @@ export function importService(
   draft.setOptions(
     service,
     'parameters',
-    parameters.filter(({ name, value }) => service.agent !== undefined || defaults.parameters[name] !== value),
+    parameters
+      .filter(({ name, value }) => service.agent !== undefined || defaults.parameters[name] !== value)
+      .map((one) => ({ ...one, value: one.value.replaceAll(REMOVED, 'CHANGE_ME') })),
   );
   if (parameters.some(({ value }) => value.includes(REMOVED))) draft.markUnknown(service, 'parameters');
   const meta = metaOf(scope, primitive);

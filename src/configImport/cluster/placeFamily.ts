@@ -10,6 +10,8 @@ import { linksFrom, type Family } from './resourceGraph.ts';
 export interface Placement {
   /** The preferred server comes first. */
   readonly servers: readonly Server[];
+  /** True if the constraints allow no server. `servers` then has all of them. */
+  readonly isNowhere: boolean;
   /** The constraint that prefers the first server, if there is one. */
   readonly preference: { readonly score: number; readonly at: SourceLine } | undefined;
   /** Its location rules on node attributes. */
@@ -66,11 +68,10 @@ export function createPlacer({
       )
       .sort((a, b) => scoreOf(b) - scoreOf(a));
     const [first, second] = allowed;
-    const [primitive] = family.primitives;
-    if (!first && primitive)
-      draft.report(primitive.at, `The constraints allow ${primitive.id} on no node. It was imported without them.`);
+
     return {
       servers: first ? allowed : servers,
+      isNowhere: !first,
       preference:
         first && second && scoreOf(first) > scoreOf(second) ? (scores.get(first) ?? scores.get(second)) : undefined,
       rules: [...own, ...inherited].filter(({ match }) => match === 'attributes'),

@@ -90,6 +90,14 @@ export function importSan(context: ImportContext): SanImport {
       );
       // The paths that a host reports come before those that would be assumed for it.
       for (const one of sightings.toSorted((a, b) => Number(!a.map) - Number(!b.map))) {
+        for (const path of one.map?.paths.filter(({ isFailed }) => isFailed) ?? []) {
+          draft.mistake(
+            lun,
+            'san/path-failed',
+            path.at,
+            `The path ${path.at.text.replace(/^\D*(\S+ \S+).*$/, '$1')} from ${hosts.of(one.document).name} to ${alias} has failed.`,
+          );
+        }
         if (one.map || one.document.host !== undefined) connect(scope, lun, hosts.of(one.document), one);
       }
     }

@@ -118,7 +118,11 @@ export function followName(
 ): { readonly name?: string } {
   const old: unknown = Object.entries(element).find(([name]) => name === field)?.[1];
   if (typeof old !== 'string' || typeof value !== 'string') return {};
-  if (old === element.name) return { name: value };
+  if (
+    old === element.name ||
+    (old === '' && element.imported && element.name.startsWith('Unknown ') && /^(?:ip|hostName)$/.test(field))
+  )
+    return { name: value };
   const isCalledSo = [old.toUpperCase(), options[old], shortLabel(options[old])].includes(element.name);
   return isCalledSo ? { name: shortLabel(options[value]) ?? asName(value, options[value]) } : {};
 }

@@ -10,5 +10,6 @@ export function describeUnknown(element: ElementBase, fields: readonly string[],
     const schema = schemas.get(field);
     return `“${(schema && metadataOf(schema)?.label) ?? field}”`;
   });
-  return `${labels.join(', ')} of ${formatQualifiedName(element, index)}`;
+  // The names of replicas, bricks and paths already include their place.
+  return `${labels.join(', ')} of ${/ (?:on|to) /.test(element.name) ? element.name : formatQualifiedName(element, index)}`;
 }

@@ -11,6 +11,7 @@ import { Address, Network, subjectsOf } from '../../kinds/common/index.ts';
 import type { Figure } from '../../kinds/contract/kindResilience.ts';
 import { resilienceOfKinds } from '../../kinds/resilience.ts';
 import type { Analysis } from '../analysis.ts';
+import { importCaveat } from '../importCaveat.ts';
 import { assessServices } from './assessServices.ts';
 import { componentsOf, searchGroup } from './searchGroup.ts';
 
@@ -25,7 +26,7 @@ export function analyzeResilience(
   const assumptions = assumptionsOf(healthy.design);
   const groups = healthy.groups.filter(({ paths }) => subjectsOf(paths).length > 0);
   const components = new Map<string, Component>();
-  const warnings: string[] = [];
+  const warnings = [importCaveat(healthy.design) ?? []].flat();
   const services = groups.flatMap((group, at) => {
     const own = componentsOf(group).map((element) => toComponent(element, group.index, assumptions));
     for (const component of own) components.set(component.id, component);

@@ -38,7 +38,7 @@ export function resilienceSections(report: ResilienceReport): Section[] {
     service.outagesPerYear === null ? 'unknown' : formatNumber(service.outagesPerYear),
     formatDuration(service.rtoSeconds),
     formatDuration(service.rpoSeconds),
-    service.singlePointsOfFailure.map(nameOf).join(', ') || 'none',
+    service.singlePointsOfFailure.map(nameOf).join(', ') || (service.status === 'unavailable' ? 'unknown' : 'none'),
   ]);
   // Services of one resource group have the same results.
   const alike = groupBy(report.services, (service) => JSON.stringify(serviceBlocks(service, nameOf)));

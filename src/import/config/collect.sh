@@ -18,11 +18,12 @@ run() {
     printf '==> %s:%s <==\n%s\n' "$host" "$*" "$output"
 }
 
-secret='[A-Za-z0-9_.-]*(passw|passphrase|secret|community|token|key)[A-Za-z0-9_.-]*'
+secret='[A-Za-z0-9_.-]*(pass|pwd|secret|community|token|cookie|(api|access|auth)_?key|hexadecimal_kg)[A-Za-z0-9_.-]*'
 {
   show /etc/os-release /etc/hosts /etc/fstab /etc/exports /etc/exports.d/*.exports
   show /etc/drbd.conf /etc/drbd.d/global_common.conf /etc/drbd.d/*.res /var/lib/linstor.d/*.res
   show /etc/drbd-reactor.toml /etc/drbd-reactor.d/*.toml /etc/corosync/corosync.conf
+  show /etc/sysconfig/sbd /etc/default/sbd
   show /etc/multipath.conf /etc/multipath/conf.d/*.conf /etc/iscsi/initiatorname.iscsi
   run cibadmin --query --scope configuration
   run gluster --mode=script volume info
@@ -32,5 +33,5 @@ secret='[A-Za-z0-9_.-]*(passw|passphrase|secret|community|token|key)[A-Za-z0-9_.
 } | sed -E \
   -e 's/(shared-secret[[:space:]]+)("([^"\\]|\\.)*"|[^;[:space:]]+)/\1"REMOVED"/g' \
   -e "/<nvpair.* name=\"$secret\"/Is/ value=\"[^\"]*\"/ value=\"REMOVED\"/" \
-  -e 's/((passw[a-z]*|secret)=)[^"[:space:]]+/\1REMOVED/Ig' \
+  -e "s/($secret=)(\\\\\"[^\"]*\"|\"[^\"]*\"|'[^']*'|[^\"[:space:]]+)/\\1REMOVED/Ig" \
   -e 's/^([a-z.-]*password: ).*/\1REMOVED/'

@@ -17,6 +17,7 @@ export const FORMAT_NAMES = {
   hosts: 'hosts file',
   addresses: 'ip address',
   'os-release': 'os-release',
+  sbd: 'SBD settings',
   initiator: 'initiatorname.iscsi',
 } as const;
 export type Format = keyof typeof FORMAT_NAMES;
@@ -41,6 +42,7 @@ const SIGNATURES: readonly (readonly [Format, RegExp])[] = [
   ['gluster-text', /^Volume Name\s*:/],
   ['gluster-commands', /^(?:sudo\s+)?(?:gluster|g)\s+(?:--\S+\s+)*vol(?:ume)?\s+create\s/],
   ['multipath-list', /^(?:\w+: )?\S+\s+(?:\(\S+\)\s+)?dm-\d+\s+[^,]*,/],
+  ['sbd', /^SBD_[A-Z_]+=/],
   ['initiator', /^InitiatorName=/],
   ['os-release', /^(?:PRETTY_NAME|VERSION_ID|NAME="[^"]*"$)/],
   ['addresses', /^\d+:\s+\S+\s+(?:inet6?\s|<[A-Z])/],

@@ -29,7 +29,7 @@ export function parseAddresses(section: Section): readonly InterfaceAddress[] {
   });
 }
 
-/** Reads the `NAME=value` lines of os-release(5) and initiatorname.iscsi. */
+/** Reads the `NAME=value` lines of os-release(5), the settings of SBD and initiatorname.iscsi. */
 export function parseAssignments(section: Section): readonly Setting[] {
   return contentLines(section).flatMap(({ text, at }) => {
     const [, name, value = ''] = /^(\w+)=["']?([^"']*)/.exec(text) ?? [];

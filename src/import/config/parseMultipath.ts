@@ -48,7 +48,7 @@ export interface MultipathMap extends Located {
   readonly model: string;
   size: number | undefined;
   /** The SCSI address of each path. */
-  readonly paths: (Located & { readonly adapter: number; readonly target: number; readonly lun: number })[];
+  readonly paths: (Located & { readonly adapter: number; readonly lun: number; readonly isFailed: boolean })[];
 }
 
 /** Reads the output of `multipath -ll`, and skips the log lines of higher verbosity levels. */
@@ -58,12 +58,17 @@ export function parseMultipathList(section: Section): readonly MultipathMap[] {
     const text = line.slice(0, 400);
     const [, alias, wwid, model = ''] = /^(?:\w+: )?(\S+)\s+(?:\((\S+)\)\s+)?dm-\d+\s+([^,]*,.*)$/.exec(text) ?? [];
     const [, size] = /^\[?size=([\d.]+ ?\w)/.exec(text) ?? [];
-    const [, adapter, target, lun] = /^[|`\\_ -]+(\d+):\d+:(\d+):(\d+)\s/.exec(text) ?? [];
+    const [, adapter, lun] = /^[|`\\_ -]+(\d+):\d+:\d+:(\d+)\s/.exec(text) ?? [];
     const map = maps.at(-1);
     if (alias !== undefined) maps.push({ alias, wwid: wwid ?? alias, model, size: undefined, paths: [], at });
     else if (map && size !== undefined) map.size = readBinarySize(size);
     else if (map && lun !== undefined)
-      map.paths.push({ adapter: Number(adapter), target: Number(target), lun: Number(lun), at });
+      map.paths.push({
+        adapter: Number(adapter),
+        lun: Number(lun),
+        isFailed: /\b(?:failed|faulty|offline)\b/.test(text),
+        at,
+      });
   }
   return maps;
 }

@@ -36,6 +36,7 @@ const PARSERS = {
   hosts: parseHosts,
   addresses: parseAddresses,
   'os-release': parseAssignments,
+  sbd: parseAssignments,
   initiator: parseAssignments,
 } satisfies Record<Format, (section: Section, report: Report) => unknown>;
 

@@ -1,16 +1,16 @@
 /** What replaces a secret. */
 export const REMOVED = 'REMOVED';
 
-const NAME = String.raw`[\w.-]{0,40}(?:passw(?:or)?d|passphrase|secret|community|api_?key|access_?key|auth_?key|token|pwd|(?<![a-z])pass(?![a-z]))[\w.-]{0,40}`;
+const NAME = String.raw`[\w.-]{0,40}(?:passw(?:or)?d|passphrase|secret|community|api_?key|access_?key|auth_?key|token|pwd|cookie|hexadecimal_kg|(?<![a-z])pass(?![a-z]))[\w.-]{0,40}`;
 const SECRET_NAME = new RegExp(`^${NAME}$`, 'i');
 const QUOTED = String.raw`\\"[^"\n]*"|"(?:[^"\\\n]|\\.){0,2000}"|'[^'\n]*'|&quot;[^"\n]{0,2000}?&quot;`;
-/** Ends at white space, or at the quote that closes the text around it. */
-const BARE = String.raw`(?:[^\s"'<]|["'](?![\s/>,;\]]|$)){1,2000}`;
+/** Ends at white space, at the next option of a list, or at the quote that closes the text around it. */
+const BARE = String.raw`(?:[^\s"'<,]|<(?!/)|,(?![\w-]{1,40}=)|["'](?![\s/>,;\]]|$)){1,2000}`;
 
 /** Each pattern captures the text before the secret and the name of the setting. The rest of the match is the secret. */
 const PATTERNS: readonly RegExp[] = [
-  String.raw`("(${NAME})=)[^"\n]*(?=")`,
-  String.raw`('(${NAME})=)[^'\n]*(?=')`,
+  String.raw`((?<!=)"(${NAME})=)[^"\n]*(?=")`,
+  String.raw`((?<!=)'(${NAME})=)[^'\n]*(?=')`,
   String.raw`((?<![\w.-])(${NAME})[ \t]{0,20}=[ \t]?)(?![ \t][\w-]+=)(?:${QUOTED}|${BARE})`,
   String.raw`((shared-secret)[ \t]{1,200})(?:"(?:[^"\\\n]|\\.){0,2000}"|[^\s;]+)`,
   String.raw`((shared-secret)[ \t]{0,200}\n\s{0,200})(?:"[^"\n]*"|[^\s;#]+)(?=[ \t]{0,200};)`,

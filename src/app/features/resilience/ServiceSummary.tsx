@@ -58,7 +58,7 @@ export function ServiceSummary({ services, service, nameOf, onChoose, onPlay }: 
       </div>
       <p className="text-xs text-muted">{explainDowntime(service)}</p>
       <h2>Single points of failure</h2>
-      {singlePointsOfFailure.length === 0 && <p>None.</p>}
+      {singlePointsOfFailure.length === 0 && <p>{service.status === 'unavailable' ? 'Unknown.' : 'None.'}</p>}
       <ul aria-label="Single points of failure">
         {singlePointsOfFailure.map((id) => (
           <SinglePoint

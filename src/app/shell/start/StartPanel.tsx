@@ -91,7 +91,7 @@ function OtherWays() {
           <SquareDashed aria-hidden="true" size={15} /> Start with an empty design
         </Button>
         <Button onClick={() => openDialog({ name: 'import-config' })}>
-          <Import aria-hidden="true" size={15} /> Import a running cluster
+          <Import aria-hidden="true" size={15} /> Import a cluster
         </Button>
         <Button onClick={openFilePicker}>
           <FolderOpen aria-hidden="true" size={15} /> Open a file

@@ -63,6 +63,7 @@ import { rule as quorumIgnored } from './quorum-ignored/rule.ts';
 import { rule as quorumIgnoredWithFencing } from './quorum-ignored-with-fencing/rule.ts';
 import { rule as reactorCannotStart } from './reactor-cannot-start/rule.ts';
 import { rule as reservationUnusable } from './reservation-unusable/rule.ts';
+import { rule as resourceNotManaged } from './resource-not-managed/rule.ts';
 import { rule as ringNamedTwice } from './ring-named-twice/rule.ts';
 import { rule as ringsShareFate } from './rings-share-fate/rule.ts';
 import { rule as sbdDiskOutOfReach } from './sbd-disk-out-of-reach/rule.ts';
@@ -74,6 +75,7 @@ import { rule as sharedWriterOutsideCluster } from './shared-writer-outside-clus
 import { rule as singleRing } from './single-ring/rule.ts';
 import { rule as stickinessBelowPreference } from './stickiness-below-preference/rule.ts';
 import { rule as storageNotFenced } from './storage-not-fenced/rule.ts';
+import { rule as tiebreakerMayBePromoted } from './tiebreaker-may-be-promoted/rule.ts';
 import { rule as tokenTooShort } from './token-too-short/rule.ts';
 import { rule as tooFewMembers } from './too-few-members/rule.ts';
 import { rule as tooManyRings } from './too-many-rings/rule.ts';
@@ -153,6 +155,7 @@ export const rules: readonly Rule[] = [
   quorumIgnoredWithFencing,
   reactorCannotStart,
   reservationUnusable,
+  resourceNotManaged,
   ringNamedTwice,
   ringsShareFate,
   sbdDiskOutOfReach,
@@ -164,6 +167,7 @@ export const rules: readonly Rule[] = [
   singleRing,
   stickinessBelowPreference,
   storageNotFenced,
+  tiebreakerMayBePromoted,
   tokenTooShort,
   tooFewMembers,
   tooManyRings,

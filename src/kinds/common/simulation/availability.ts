@@ -9,7 +9,7 @@ import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
 import { Mount, Service } from '../model/elements/index.ts';
 import { rawStorageOf } from '../model/rawVolumes.ts';
 import { activeHosts } from './currentHost.ts';
-import { serviceEndpoints } from './serviceEndpoints.ts';
+import { isMountCutOff, serviceEndpoints } from './serviceEndpoints.ts';
 import { hasStorage } from './standby.ts';
 
 type State = Pick<ViewContext, 'index' | 'managed' | 'simulation' | 'offerOf'>;
@@ -51,7 +51,8 @@ function subjectOf(element: Service | Mount, paths: PathContext): ServiceSubject
 export function isAvailable(element: Service | Mount, state: State): boolean {
   return [...withRequired(element, state.index)].every(
     (one) =>
-      activeHosts(one, state).some((serverId) => hasStorage(one, serverId, state)) && !unreachableIn(state).has(one.id),
+      activeHosts(one, state).some((serverId) => hasStorage(one, serverId, state)) &&
+      !(isA(Service, one) ? unreachableIn(state).has(one.id) : isMountCutOff(one, state)),
   );
 }
 

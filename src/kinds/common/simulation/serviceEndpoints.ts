@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { SimulationState } from '../../../core/model/simulationState.ts';
 import { formatName } from '../../../core/rules/formatNames.ts';
-import { Address, Network, Service } from '../model/elements/index.ts';
+import { Address, Network, Service, type Mount } from '../model/elements/index.ts';
 import { floatingAddressesOf, type FloatingAddress } from '../model/floatingAddresses.ts';
 import { groupOf } from '../model/serviceGroups.ts';
 import { activeHosts, currentHost, startedOn, type Running } from './currentHost.ts';
@@ -35,6 +35,16 @@ export function serviceEndpoints(context: Running & { readonly index: DesignInde
       closedWhile: whyClosed(address.networkId, hostOfAddress(address, context) ?? serverId, { index, simulation }),
     }));
   });
+}
+
+/** Whether a mount has virtual IP addresses, as that of an NFS server does, and all of them are cut off. */
+export function isMountCutOff(mount: Mount, context: Running & { readonly index: DesignIndex }): boolean {
+  const group = groupOf(mount.id, context.index);
+  const addresses = group ? floatingAddressesOf(group, context.index) : [];
+  const { serverId } = currentHost(mount, context);
+  return (
+    addresses.length > 0 && addresses.every(({ networkId }) => whyClosed(networkId, serverId, context) !== undefined)
+  );
 }
 
 /** The address of a cloned service is on only one of its servers. */

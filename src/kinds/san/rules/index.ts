@@ -31,6 +31,7 @@ import { rule as noPathQueuesForever } from './no-path-queues-forever/rule.ts';
 import { rule as noSpare } from './no-spare/rule.ts';
 import { rule as notZoned } from './not-zoned/rule.ts';
 import { rule as otherNumberTaken } from './other-number-taken/rule.ts';
+import { rule as pathFailed } from './path-failed/rule.ts';
 import { rule as pathWithoutAddress } from './path-without-address/rule.ts';
 import { rule as pathsShareComponent } from './paths-share-component/rule.ts';
 import { rule as portDuplicate } from './port-duplicate/rule.ts';
@@ -94,6 +95,7 @@ export const rules: readonly Rule[] = [
   noSpare,
   notZoned,
   otherNumberTaken,
+  pathFailed,
   pathWithoutAddress,
   pathsShareComponent,
   portDuplicate,

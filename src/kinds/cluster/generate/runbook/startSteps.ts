@@ -12,11 +12,15 @@ export function startSteps({ plan, folder }: PlacedPlan, index: DesignIndex): re
   const { cluster, name } = plan;
   const hostIds = clusterHosts(plan, index).map(({ id }) => id);
   const common = { hostIds, elementIds: [cluster.id] };
-  return [
+  const keys = [
     ...(cluster.encryption === 'off'
       ? []
-      : [keyStep(ownName('corosync_authkey', plan, folder), '/etc/corosync/authkey', 'root', common)]),
-    keyStep(ownName('pacemaker_authkey', plan, folder), '/etc/pacemaker/authkey', 'haclient', common),
+      : [[ownName('corosync_authkey', plan, folder), '/etc/corosync/authkey', 'root'] as const]),
+    [ownName('pacemaker_authkey', plan, folder), '/etc/pacemaker/authkey', 'haclient'] as const,
+  ];
+  return [
+    ...(cluster.imported ? keys.map(([secret, file]) => keepKeyStep(secret, file, common)) : []),
+    ...keys.map(([secret, file, group]) => keyStep(secret, file, group, common)),
     {
       ...common,
       phase: 'cluster',
@@ -42,6 +46,19 @@ systemctl enable --now pacemaker`,
       check: `wait_for 60 'crm_node --name' 'Pacemaker to start'`,
     },
   ];
+}
+
+/** The nodes of an imported cluster already share a key. A new one would keep a restarted node from rejoining. */
+function keepKeyStep(secret: string, file: string, common: Pick<RunbookStep, 'hostIds' | 'elementIds'>): RunbookStep {
+  return {
+    ...common,
+    phase: 'preflight',
+    stage: 'other-cluster',
+    title: `Check that an existing ${file} is kept`,
+    requires: `The cluster was imported. Copy its key ${file}, if there is one, to /etc/quorate/secrets/${secret}.`,
+    run: `[ ! -s ${file} ] || cmp -s "$SECRETS/${secret}" ${file} ||
+  fail "the key of the running cluster would be replaced. To keep it, run: install -D -m 600 ${file} $SECRETS/${secret}"`,
+  };
 }
 
 function keyStep(

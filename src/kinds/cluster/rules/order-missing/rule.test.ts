@@ -3,6 +3,10 @@ import { rule } from './rule.ts';
 
 fileRuleCases(rule, {
   bad: {
+    'a database that starts before its filesystem': [
+      { 'crm.txt': [['fs vip db', 'fs vip\ncolocation c inf: db g_db\norder o Mandatory: db g_db']] },
+      'primitive db',
+    ],
     'no order': [
       { 'crm.txt': [['order after_promotion Mandatory: ms_data:promote g_db:start\n', '']] },
       'primitive fs',
@@ -29,6 +33,9 @@ fileRuleCases(rule, {
     ],
   },
   good: {
+    'a database that starts after the group': {
+      'crm.txt': [['fs vip db', 'fs vip\ncolocation c inf: db g_db\norder o Mandatory: g_db db']],
+    },
     'the order of the stops': { 'crm.txt': [['ms_data:promote g_db:start', 'g_db:stop ms_data:demote']] },
     'a cluster filesystem': {
       'crm.txt': [

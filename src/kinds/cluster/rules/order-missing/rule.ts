@@ -2,10 +2,10 @@ import { defineFileRule } from '../../../../core/rules/defineFileRule.ts';
 
 export const rule = defineFileRule({
   id: 'cluster/order-missing',
-  title: 'Filesystem is not ordered after its dependency',
+  title: 'Resource is not ordered after its storage',
   severity: 'error',
   remedy:
-    'Add a mandatory order that starts the filesystem after the promotion of DRBD, and after the lock manager if it uses one. Then import the files again, or waive this finding.',
+    'Add a mandatory order that starts a filesystem after the promotion of DRBD and after its lock manager, and a service after its filesystem. Then import the files again, or waive this finding.',
   sources: [
     { title: "DRBD user's guide, Integrating DRBD with Pacemaker clusters" },
     { title: 'Pacemaker Explained, Resource Constraints' },

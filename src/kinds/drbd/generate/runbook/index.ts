@@ -39,6 +39,7 @@ export function deploy(context: ViewContext): DeploymentPart {
     secrets: sharedSecret(plans),
     steps: [
       ...moduleSteps(plans, context).map((step) => withModuleSource(step, context.index)),
+      ...keepSecretSteps(plans),
       ...storageSteps(plans, context),
       ...plans.flatMap(conflictSteps),
       ...plans.flatMap((plan) => [
@@ -59,6 +60,20 @@ export function deploy(context: ViewContext): DeploymentPart {
 
 /** Half of DRBD's maximum of 63 characters (drbd.conf(5), shared-secret). */
 const SECRET_LETTERS = 32;
+
+/** The peers of an imported resource already share a secret, which the import has removed. A new one would disconnect them. */
+function keepSecretSteps(plans: readonly ResourcePlan[]): readonly RunbookStep[] {
+  return sharedSecret(plans.filter(({ resource }) => resource.imported)).map(({ name, hostIds, elementIds }) => ({
+    phase: 'preflight',
+    stage: 'other-drbd',
+    title: 'Check that an existing shared secret of DRBD is kept',
+    requires: `The DRBD resources were imported. Write their shared secret to /etc/quorate/secrets/${name}.`,
+    hostIds,
+    elementIds,
+    run: `[ -s "$SECRETS/${name}" ] || ! grep -rqs '^[^#]*shared-secret' /etc/drbd.conf /etc/drbd.d ||
+  fail "the shared secret of the running resources would be replaced. To keep it, write it to $SECRETS/${name}"`,
+  }));
+}
 
 function sharedSecret(plans: readonly ResourcePlan[]): readonly Secret[] {
   const proven = plans.filter(({ resource }) => resource.cramHmacAlg !== 'none');

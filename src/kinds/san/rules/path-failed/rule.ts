@@ -1,0 +1,9 @@
+import { defineFileRule } from '../../../../core/rules/defineFileRule.ts';
+
+export const rule = defineFileRule({
+  id: 'san/path-failed',
+  title: 'Multipath reports a failed path',
+  severity: 'warning',
+  remedy: 'Repair the path, and check it with multipath -ll. Then import the files again, or waive this finding.',
+  sources: [{ title: 'multipath(8)' }],
+});

@@ -194,6 +194,24 @@ describe('merging', () => {
     });
   });
 
+  test('an NFS state directory on a filesystem of its own is listed, and raises no finding', () => {
+    const resources = `nfsserver params nfs_shared_infodir=/var/lib/nfs
+primitive state Filesystem params device=/dev/vg1/state directory=/var/lib/nfs fstype=ext4
+primitive share exportfs params directory=/srv/db clientspec=web1 fsid=1`;
+    const { design, remarks } = importFiles(
+      editedFiles({
+        'crm.txt': [
+          ['systemd:mariadb', resources],
+          ['fs vip db', 'fs state db share vip'],
+        ],
+      }),
+    );
+    expect(remarks).toContainEqual(
+      expect.objectContaining({ message: expect.stringContaining('That on /var/lib/nfs was not imported') }),
+    );
+    expect(findingsOf(design).filter(({ ruleId }) => ruleId.startsWith('nas/nfs-state'))).toEqual([]);
+  });
+
   test('an NFS server without known clients depends on the network of its address', () => {
     const design = importedCluster({ 'crm.txt': [['systemd:mariadb', 'nfsserver']] });
     const { services, warnings } = analyzeResilience(engine.analyze(design), 1);

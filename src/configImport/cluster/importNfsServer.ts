@@ -18,13 +18,16 @@ export function importNfsServer(
   const mount = mounts.find(({ path }) => directories.some((directory) => isBelow(directory, path))) ?? mounts[0];
   const at = (daemon ?? exports[0])?.at;
   if (!mount || !at) return;
-  const hostName = (address && hosts.nameOf(address.ip)) ?? (daemon && parameterOf(daemon, 'nfs_server_scope'));
+  const known = address && hosts.nameOf(address.ip);
+  // The scope is often the host name, but may be any text.
+  const hostName = known ?? (daemon && parameterOf(daemon, 'nfs_server_scope'));
   const implementation = daemon?.agent.type.includes('ganesha') ? 'ganesha' : 'kernel';
   const fields = { mountId: mount.id, hostName: hostName ?? '', implementation, addressId: address?.id } as const;
-  const server = draft.add(NfsServer, { name: 'NFS', at }, fields, hostName === undefined ? ['hostName'] : []);
+  const server = draft.add(NfsServer, { name: 'NFS', at }, fields, known === undefined ? ['hostName'] : []);
   const state = daemon && settingOf(daemon.parameters, 'nfs_shared_infodir');
   const stateMount = state && mounts.findLast(({ path }) => isBelow(state.value, path));
   if (state && stateMount && !isBelow(state.value, mount.path)) {
+    draft.markUnknown(server, 'stateDir');
     draft.report(
       state.at,
       `In a design, the state directory is on the exported mount. That on ${stateMount.path} was not imported.`,

@@ -46,7 +46,7 @@ export const drbdComparisons: readonly Comparison[] = [
           onNoQuorum: (resource) => (hasQuorum(resource) ? resource.onNoQuorum : undefined),
           onNoData: (resource) => resource.onNoData ?? (hasQuorum(resource) ? resource.onNoQuorum : 'io-error'),
           minimumRedundancy: (resource) => (hasQuorum(resource) ? resource.minimumRedundancy : undefined),
-          autoPromote: ({ generation, autoPromote = 'no' }) => (generation === '9' ? autoPromote : undefined),
+          autoPromote: ({ generation, autoPromote = 'no' }) => (generation === '9' ? autoPromote : UNKNOWN),
           port: true,
           networkIds: ({ id, networkIds, generation }, side) =>
             networkIds

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
 import { describe, expect, test } from 'vitest';
 import { pacemakerCopy } from '../../src/configImport/cluster/mergePacemaker.ts';
+import { describeDifference, findDifferences } from '../../src/engine/findDifferences.ts';
 import type { PacemakerConfig } from '../../src/import/config/pacemaker/pacemakerConfig.ts';
 import { readConfig, type ConfigDocument } from '../../src/import/config/readConfig.ts';
 import { hasShared } from '../support/shared.ts';
@@ -119,6 +120,25 @@ describe.skipIf(corpus.length === 0)('the corpus', () => {
         disks,
         addresses: matches(dump, /(?:address|floating)\s+(?:ipv[46]\s+)?\[?([\da-f.:]+?)\]?:\d+/g),
       });
+    }
+  });
+
+  test('the output of drbdadm dump gives the same resources as the file', () => {
+    const files = ofKind('drbd').filter(
+      (file) => imports(file) && dumpOf(file) !== undefined && !file.text.includes('_this_host'),
+    );
+    expect(files.length).toBeGreaterThan(35);
+    for (const file of files) {
+      const [own, dumped] = [file.text, dumpOf(file)!].map((input) => ({
+        design: importFiles({ input }).design,
+        isConfig: true,
+      }));
+      expect
+        .soft(
+          findDifferences(own!, dumped!).map((one) => describeDifference(one, ['the file', 'the dump'])),
+          file.file,
+        )
+        .toEqual([]);
     }
   });
 

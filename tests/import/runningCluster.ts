@@ -37,3 +37,18 @@ export function importFiles(files: Readonly<Record<string, string>>): ConfigImpo
 export function importedCluster(edits: FileEdits = {}): Design {
   return importFiles(editedFiles(edits)).design;
 }
+
+/** Edits of crm.txt that make the filesystem a clone with GFS2. */
+export const AS_GFS2 = [
+  ['fstype=xfs', 'fstype=gfs2'],
+  [
+    'group g_db fs vip db',
+    'group g_db vip db\nclone c_fs fs meta interleave=true\norder fs_after_data Mandatory: ms_data:promote c_fs:start\ncolocation fs_on_data inf: c_fs ms_data:Master',
+  ],
+] as const;
+
+/** The edit that adds the lock manager for it. */
+export const WITH_DLM = [
+  'property ',
+  'primitive dlm ocf:pacemaker:controld\nclone c_dlm dlm meta interleave=true\norder locks Mandatory: c_dlm c_fs\nproperty ',
+] as const;

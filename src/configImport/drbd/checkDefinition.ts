@@ -105,7 +105,8 @@ function checkVolumes({ name, hosts }: Definition, record: Recorder): void {
   for (const host of hosts) {
     const own = new Set(host.volumes.map(({ number }) => number));
     const missing = [...numbers].find((number) => !own.has(number));
-    if (missing !== undefined)
+    // A stacked section takes its volumes from the lower resource.
+    if (missing !== undefined && host.lowerResource === undefined)
       invalid(host.at, `Volume ${missing} of ${name} is not defined for ${host.name ?? 'this host'}.`);
     for (const { device, number, at } of host.volumes) {
       const [, inPath] = /^\/dev\/drbd(\d+)$/.exec(device?.path ?? '') ?? [];

@@ -54,11 +54,12 @@ function importResource(
   importPaths(context, resource, definition, nodes);
   const volumes = importVolumes(context, resource, nodes);
   const replicas = nodes.map(({ host, server }, index) => {
-    const lower = earlier.get(host.lowerResource ?? '')?.volumes[0];
-    const disks = host.volumes.flatMap((one) => {
-      const volumeId = volumes.get(one.number)?.id ?? '';
-      return lower ? [{ volumeId, backingId: lower.id }] : diskEntry(context, server, one, volumeId);
-    });
+    const lower = earlier.get(host.lowerResource ?? '');
+    const disks = lower
+      ? lower.volumes.flatMap(({ id, number }) =>
+          [volumes.get(number) ?? []].flat().map((volume) => ({ volumeId: volume.id, backingId: id })),
+        )
+      : host.volumes.flatMap((one) => diskEntry(context, server, one, volumes.get(one.number)?.id ?? ''));
     const isDiskless = host.volumes.length > 0 && host.volumes.every(({ disk }) => disk?.value === 'none');
     const role = isDiskless ? ('tie-breaker' as const) : ('secondary' as const);
     const replica = draft.add(

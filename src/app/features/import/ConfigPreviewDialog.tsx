@@ -2,12 +2,13 @@ import { useState } from 'react';
 import { mistakesIn, type ConfigImport } from '../../../engine/importConfig.ts';
 import type { ImportProblem } from '../../../import/draft.ts';
 import { Dialog } from '../../components/Dialog.tsx';
-import { currentDesign, notify, replaceDesign } from '../../state/store.ts';
+import { currentDesign } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { formatTypes } from '../../ui/formatTypes.ts';
 import { DifferenceList } from './DifferenceList.tsx';
 import { ProblemList } from './ProblemList.tsx';
+import { ReplaceButton } from './ReplaceButton.tsx';
 
 const MAX_SHOWN = 500;
 
@@ -53,16 +54,7 @@ export function ConfigPreviewDialog({
           {Object.keys(currentDesign().elements).length > 0 && (
             <Button onClick={() => setComparing(true)}>Compare with open design</Button>
           )}
-          <Button
-            look="accent"
-            onClick={() => {
-              onClose();
-              replaceDesign(`Import ${source}`, design);
-              notify(`Imported ${source}.`);
-            }}
-          >
-            Replace design
-          </Button>
+          <ReplaceButton source={source} design={() => design} onClose={onClose} />
         </DialogActions>
       </div>
     </Dialog>

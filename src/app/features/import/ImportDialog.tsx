@@ -2,11 +2,11 @@ import { useState } from 'react';
 import { engine } from '../../../engine/editorEngine.ts';
 import type { ImportChoice } from '../../../import/draft.ts';
 import { Dialog } from '../../components/Dialog.tsx';
-import { notify, replaceDesign } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { formatTypes } from '../../ui/formatTypes.ts';
 import { ProblemList } from './ProblemList.tsx';
+import { ReplaceButton } from './ReplaceButton.tsx';
 
 /** Shows what an import understood and what it did not, before it replaces the design. */
 export function ImportDialog({
@@ -52,16 +52,7 @@ export function ImportDialog({
         <p className="text-sm text-muted">Importing replaces the open design. Use Undo to restore it.</p>
         <DialogActions>
           <Button onClick={onClose}>Cancel</Button>
-          <Button
-            look="accent"
-            onClick={() => {
-              onClose();
-              replaceDesign(`Import ${source}`, engine.openDraft(draft));
-              notify(`Imported ${source}.`);
-            }}
-          >
-            Replace design
-          </Button>
+          <ReplaceButton source={source} design={() => engine.openDraft(draft)} onClose={onClose} />
         </DialogActions>
       </div>
     </Dialog>

@@ -1,3 +1,4 @@
+import { AS_GFS2, WITH_DLM } from '../../../../../tests/import/runningCluster.ts';
 import { fileRuleCases } from '../../../../../tests/rules/fileRuleCases.ts';
 import { rule } from './rule.ts';
 
@@ -14,30 +15,14 @@ fileRuleCases(rule, {
     ],
     'no controld': [
       {
-        'crm.txt': [
-          ['fstype=xfs', 'fstype=gfs2'],
-          [
-            'group g_db fs vip db',
-            'group g_db vip db\nclone c_fs fs meta interleave=true\norder fs_after_data Mandatory: ms_data:promote c_fs:start\ncolocation fs_on_data inf: c_fs ms_data:Master',
-          ],
-        ],
+        'crm.txt': [...AS_GFS2],
       },
       'primitive fs',
     ],
   },
   good: {
     'a controld clone': {
-      'crm.txt': [
-        ['fstype=xfs', 'fstype=gfs2'],
-        [
-          'group g_db fs vip db',
-          'group g_db vip db\nclone c_fs fs meta interleave=true\norder fs_after_data Mandatory: ms_data:promote c_fs:start\ncolocation fs_on_data inf: c_fs ms_data:Master',
-        ],
-        [
-          'property ',
-          'primitive dlm ocf:pacemaker:controld\nclone c_dlm dlm meta interleave=true\norder locks Mandatory: c_dlm c_fs\nproperty ',
-        ],
-      ],
+      'crm.txt': [...AS_GFS2, WITH_DLM],
     },
   },
 });

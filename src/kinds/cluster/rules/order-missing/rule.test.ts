@@ -1,3 +1,4 @@
+import { AS_GFS2, WITH_DLM } from '../../../../../tests/import/runningCluster.ts';
 import { fileRuleCases } from '../../../../../tests/rules/fileRuleCases.ts';
 import { rule } from './rule.ts';
 
@@ -16,18 +17,7 @@ fileRuleCases(rule, {
     'an optional order': [{ 'crm.txt': [['Mandatory:', 'Optional:']] }, 'primitive fs'],
     'no order after the lock manager': [
       {
-        'crm.txt': [
-          ['fstype=xfs', 'fstype=gfs2'],
-          [
-            'group g_db fs vip db',
-            'group g_db vip db\nclone c_fs fs meta interleave=true\norder fs_after_data Mandatory: ms_data:promote c_fs:start\ncolocation fs_on_data inf: c_fs ms_data:Master',
-          ],
-          [
-            'property ',
-            'primitive dlm ocf:pacemaker:controld\nclone c_dlm dlm meta interleave=true\norder locks Mandatory: c_dlm c_fs\nproperty ',
-          ],
-          ['order locks Mandatory: c_dlm c_fs\n', ''],
-        ],
+        'crm.txt': [...AS_GFS2, WITH_DLM, ['order locks Mandatory: c_dlm c_fs\n', '']],
       },
       'primitive fs',
     ],
@@ -38,17 +28,7 @@ fileRuleCases(rule, {
     },
     'the order of the stops': { 'crm.txt': [['ms_data:promote g_db:start', 'g_db:stop ms_data:demote']] },
     'a cluster filesystem': {
-      'crm.txt': [
-        ['fstype=xfs', 'fstype=gfs2'],
-        [
-          'group g_db fs vip db',
-          'group g_db vip db\nclone c_fs fs meta interleave=true\norder fs_after_data Mandatory: ms_data:promote c_fs:start\ncolocation fs_on_data inf: c_fs ms_data:Master',
-        ],
-        [
-          'property ',
-          'primitive dlm ocf:pacemaker:controld\nclone c_dlm dlm meta interleave=true\norder locks Mandatory: c_dlm c_fs\nproperty ',
-        ],
-      ],
+      'crm.txt': [...AS_GFS2, WITH_DLM],
     },
   },
 });

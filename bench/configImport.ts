@@ -8,7 +8,7 @@ import { CONFIG_TEXTS } from './configTexts.ts';
 import { table, type Report } from './report.ts';
 import { percentile, round } from './statistics.ts';
 
-const [SMALL, LARGE] = [100, 1_000];
+const [SMALL, LARGE] = [120, 1_200];
 const RUNS = 7;
 
 /** Measures the import of each format at two sizes. */
@@ -56,9 +56,9 @@ export function benchConfigImport(program: string): Report {
         },
       ],
       blocks: [
-        'Generated files with 100 and 1,000 resources, volumes or entries. The times are medians in one process; the memory is that of the built CLI.',
+        'Generated files with 120 and 1,200 resources, volumes or entries. The times are medians in one process; the memory is that of the built CLI.',
         table([
-          ['format', 'larger file', '100', '1,000', 'peak memory, 1,000 relative to 100'],
+          ['format', 'larger file', '120', '1,200', 'peak memory, 1,200 relative to 120'],
           ...rows.map(({ format, kilobytes, small, large, memory }) => [
             format,
             `${round(kilobytes)} kB`,

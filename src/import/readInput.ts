@@ -53,13 +53,13 @@ export function readInput(text: string, load: DesignLoader, name = ''): Result<I
   const graphs = findGraphs(text);
   if (!graphs.ok) return failAt('', graphs.error);
   if (graphs.value.length > 0) return succeed({ format: 'dot', graphs: graphs.value });
+  if (holdsConfig({ name, text })) return succeed({ format: 'config' });
   if (isDamagedJson(text)) return readDesign('json', text);
   const embedded = /"format"\s*:\s*"cluster-design"/.exec(text);
   if (embedded) {
     const { line } = positionOf(text, embedded.index);
     return failAt(`line ${line}`, 'The file contains a design, but other text comes first. Remove the text around it.');
   }
-  if (holdsConfig({ name, text })) return succeed({ format: 'config' });
   const what = /^\s*<[?!a-z]/i.test(text) ? 'The file is HTML or XML without a DOT graph.' : 'Unknown file format.';
   return failAt('', `${what} ${FORMATS}`);
 }

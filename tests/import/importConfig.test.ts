@@ -11,6 +11,7 @@ import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience
 import { FORMAT_NAMES, type Format } from '../../src/import/config/formats.ts';
 import { readConfig } from '../../src/import/config/readConfig.ts';
 import { MAX_CONFIG_FILES, MAX_CONFIG_LENGTH, MAX_FILE_BYTES, MAX_IMPORTED_ELEMENTS } from '../../src/import/limits.ts';
+import { readInput } from '../../src/import/readInput.ts';
 import { decodeConfigFiles } from '../../src/platform/decodeConfigFiles.ts';
 import { bundleText } from '../field/inspect.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
@@ -35,6 +36,7 @@ function errorsOf(files: Record<string, string>): string[] {
 describe('detection', () => {
   const formats = Object.keys(FORMAT_NAMES) as Format[];
   test.each(formats)('%s is detected by its content, before and after any other format', (format) => {
+    expect(readInput(FORMAT_SAMPLES[format], engine.load)).toEqual({ ok: true, value: { format: 'config' } });
     expect(formatsIn(FORMAT_SAMPLES[format])).toEqual([format]);
     for (const other of formats.filter((one) => one !== format)) {
       expect(formatsIn(FORMAT_SAMPLES[format] + FORMAT_SAMPLES[other])).toEqual([format, other]);

@@ -4,6 +4,8 @@ import { isFull } from './tests/support/full.ts';
 
 const INTEGRATION = 'tests/integration/**/*.test.ts';
 const RULES = 'src/kinds/*/rules/**/*.test.ts';
+/** Tests that mock or reload modules. Each file gets its own worker, so that no other file sees its mocks. */
+const ISOLATED = 'src/**/*.isolated.test.ts';
 
 /** Integration tests that start daemons on several hosts and mostly wait for them. They run in the background. */
 const DAEMONS = [
@@ -39,11 +41,12 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['src/**/*.test.ts', 'lab/**/*.test.ts', 'tests/**/*.test.ts'],
-          exclude: [RULES, INTEGRATION, '**/node_modules/**'],
+          exclude: [RULES, ISOLATED, INTEGRATION, '**/node_modules/**'],
           ...pure,
         },
       },
       { test: { name: 'unit-rules', include: [RULES], ...pure } },
+      { test: { name: 'unit-isolated', include: [ISOLATED], ...pure, isolate: true } },
       {
         test: {
           name: 'integration',

@@ -102,7 +102,7 @@ const browsersStage = () =>
     return { problems };
   });
 
-const unitStage = () => stage('unit', () => vitest(['unit', 'unit-rules']));
+const unitStage = () => stage('unit', () => vitest(['unit', 'unit-rules', 'unit-isolated']));
 const integrationStage = () => stage('integration', () => vitest(['integration']));
 const daemonStage = () => stage('integration with daemons', () => vitest(['daemons'], { quiet: true }));
 

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
-import type * as Resvg from '@resvg/resvg-wasm';
 import { checkPngSize } from '../diagram/image/pngSize.ts';
 import type { SvgImage } from '../diagram/image/printImage.ts';
 import { QuorateError } from './errors.ts';
+import { loadResvg } from './loadResvg.ts';
 import { invalidOption } from './options.ts';
 import type { RenderOptions } from './types.ts';
 
@@ -17,8 +17,6 @@ interface Subset {
   readonly name: string;
   readonly covers: RegExp;
 }
-
-let loading: Promise<typeof Resvg> | undefined;
 
 /** Paints an SVG as a PNG. It uses no system font, so a design gives the same image on every machine. */
 export async function rasterize(
@@ -38,7 +36,7 @@ export async function rasterize(
   }
   const files = subsets.flatMap(({ name }) => [400, 700].map((weight) => `arimo-${name}-${weight}-normal.woff2`));
   const builtIn = await Promise.all(files.map((file) => readFile(require.resolve(`@fontsource/arimo/files/${file}`))));
-  const resvg = await (loading ??= loadResvg());
+  const resvg = await loadResvg();
   const renderer = new resvg.Resvg(picture.text, {
     fitTo: { mode: 'zoom', value: scale },
     font: { fontBuffers: [...builtIn, ...fonts], defaultFontFamily: FONT, sansSerifFamily: FONT },
@@ -59,15 +57,4 @@ function fontSubsets(): Subset[] {
   return Object.entries(ranges)
     .map(([name, list]) => ({ name, covers: new RegExp(`[${classOf(list)}]`, 'u') }))
     .toSorted((a, b) => Number(b.name === 'latin') - Number(a.name === 'latin'));
-}
-
-async function loadResvg(): Promise<typeof Resvg> {
-  const resvg = await import('@resvg/resvg-wasm');
-  try {
-    await resvg.initWasm(await readFile(require.resolve('@resvg/resvg-wasm/index_bg.wasm')));
-  } catch (error) {
-    // The program that calls the API may use the same module, which can be initialized only once.
-    if (!String(error).includes('Already initialized')) throw error;
-  }
-  return resvg;
 }

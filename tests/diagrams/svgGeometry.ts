@@ -1,7 +1,7 @@
 // Measures an exported SVG. It reads only the file, and takes text widths from the font itself, not from the layout code.
-import { initWasm, Resvg } from '@resvg/resvg-wasm';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { loadResvg } from '../../src/api/loadResvg.ts';
 
 type Point = readonly [number, number];
 export interface Rect {
@@ -30,7 +30,7 @@ const require = createRequire(import.meta.url);
 const fontBuffers = [400, 700].map((weight) =>
   readFileSync(require.resolve(`@fontsource/arimo/files/arimo-latin-${weight}-normal.woff2`)),
 );
-await initWasm(readFileSync(require.resolve('@resvg/resvg-wasm/index_bg.wasm')));
+const { Resvg } = await loadResvg();
 const inks = new Map<string, Rect>();
 
 /** The box around the glyphs of a text element that is placed at the origin. Arimo has the metrics of Helvetica. */

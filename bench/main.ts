@@ -1,46 +1,75 @@
+import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
+import { join, resolve } from 'node:path';
 import { chromium } from '@playwright/test';
 import { preview } from 'vite';
 import { findBrowser } from '../scripts/findBrowser.mjs';
-import { PARTS } from './parts.ts';
+import { compareBuilds } from './compareBuilds.ts';
+import { PARTS, type Part } from './parts.ts';
 import { printReports, type Report } from './report.ts';
 import { round } from './statistics.ts';
 
-/** Runs the named parts and prints their results. Without names, runs all parts and also writes the results to the file. */
-export async function main(names: readonly string[], file: string): Promise<void> {
-  const unknown = names.filter((name) => !Object.hasOwn(PARTS, name));
+/**
+ * Runs the named parts and prints their results. Without names, runs all parts and also writes the results to the file.
+ * `--against FOLDER` compares the edits with those of the build in that folder instead.
+ */
+export async function main(args: readonly string[], file: string): Promise<void> {
+  if (args[0] === '--against') return runComparison(args.slice(1));
+  const unknown = args.filter((name) => !Object.hasOwn(PARTS, name));
   if (unknown.length > 0) {
-    console.error(`Unknown part: ${unknown.join(', ')}. The parts are ${Object.keys(PARTS).join(', ')}.`);
-    process.exitCode = 2;
-    return;
+    return refuse(`Unknown part: ${unknown.join(', ')}. The parts are ${Object.keys(PARTS).join(', ')}.`);
   }
-  const server = await preview({ logLevel: 'warn', preview: { host: '127.0.0.1', port: 4199 } });
+  const text = await runParts(Object.entries(PARTS).filter(([name]) => args.length === 0 || args.includes(name)));
+  if (args.length > 0) return;
+  await writeFile(file, text);
+  console.log(`Written to ${file}.`);
+}
+
+async function runComparison([folder, ...rest]: readonly string[]): Promise<void> {
+  if (folder === undefined || rest.length > 0 || !existsSync(join(folder, 'index.html'))) {
+    return refuse('--against takes one argument: the dist folder of another build.');
+  }
+  await withServer(folder, (other) =>
+    runParts([['both builds', (browser, own) => compareBuilds(browser, { own, other })]]),
+  );
+}
+
+function refuse(message: string): void {
+  console.error(message);
+  process.exitCode = 2;
+}
+
+/** Serves a build on a free port while `use` runs. */
+async function withServer<T>(folder: string, use: (url: string) => Promise<T>): Promise<T> {
+  const server = await preview({
+    logLevel: 'warn',
+    build: { outDir: resolve(folder) },
+    preview: { host: '127.0.0.1', port: 4199 },
+  });
   try {
-    const text = await runParts(names, server.resolvedUrls?.local[0] ?? '');
-    console.log(`\n${text}`);
-    if (names.length > 0) return;
-    await writeFile(file, text);
-    console.log(`Written to ${file}.`);
+    return await use(server.resolvedUrls?.local[0] ?? '');
   } finally {
     await server.close();
   }
 }
 
-async function runParts(names: readonly string[], url: string): Promise<string> {
+/** Prints the results, and returns them as Markdown. */
+async function runParts(parts: readonly (readonly [name: string, run: Part])[]): Promise<string> {
   const browser = await chromium.launch({ executablePath: findBrowser() ?? '' });
   try {
     const reports: Report[] = [];
-    for (const [name, run] of Object.entries(PARTS)) {
-      if (names.length > 0 && !names.includes(name)) continue;
+    for (const [name, run] of parts) {
       console.log(`Measuring ${name} ...`);
       const started = performance.now();
-      const report = await run(browser, url);
+      const report = await withServer('dist', (url) => run(browser, url));
       reports.push(report);
       for (const { what, value, unit } of report.targets) console.log(`  ${what}: ${round(value)} ${unit}`);
       console.log(`  ${Math.round((performance.now() - started) / 1000)} s`);
     }
-    return printReports(machine(browser.version()), reports);
+    const text = printReports(machine(browser.version()), reports);
+    console.log(`\n${text}`);
+    return text;
   } finally {
     await browser.close();
   }

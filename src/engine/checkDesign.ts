@@ -3,41 +3,31 @@ import type { ElementBase } from '../core/model/element.ts';
 import { applyOrigins } from '../core/rules/applyOrigins.ts';
 import type { Finding, Rule, RuleContext } from '../core/rules/rule.ts';
 import { checkElement, completeFindings, withoutSuperseded } from '../core/rules/runRules.ts';
+import { memoizeSteps, type Steps } from '../core/steps.ts';
 import type { Analysis } from './analysis.ts';
 import type { GroupAnalysis } from './groupAnalysis.ts';
 
-/** Returns the findings of a design, given its analysis without events. */
-export interface Checker {
-  (healthy: Analysis): readonly Finding[];
-  /** Runs the rules of one group and caches the result, before waivers. */
-  checkGroup(group: GroupAnalysis): readonly Finding[];
-}
+/** Computes the findings of a design, given its analysis without events. It pauses after each element. */
+export type Checker = (healthy: Analysis) => Steps<readonly Finding[]>;
 
-/** Creates a checker that caches the findings of each group. */
+/** Creates a checker that caches the findings of each group and of each design. */
 export function createChecker(rules: readonly Rule[]): Checker {
   const localRulesOf = rulesByType(rules.filter(({ scope }) => scope !== 'design'));
   const designRulesOf = rulesByType(rules.filter(({ scope }) => scope === 'design'));
-  const cache = new WeakMap<GroupAnalysis, readonly Finding[]>();
-  const checkGroup = (group: GroupAnalysis): readonly Finding[] => {
-    let findings = cache.get(group);
-    if (!findings) {
-      for (const rule of rules) rule.prepare?.(group);
-      const { elements, catalog } = group.index;
-      const members = elements.filter(({ type }) => !catalog.get(type)?.isShared);
-      cache.set(group, (findings = check(members, localRulesOf, contextOf(group))));
-    }
-    return findings;
-  };
-  const checkDesign = (healthy: Analysis): readonly Finding[] => {
+  const checkGroup = memoizeSteps(function* (group: GroupAnalysis): Steps<readonly Finding[]> {
+    for (const rule of rules) if (rule.prepare) yield* rule.prepare(group);
+    const { elements, catalog } = group.index;
+    const members = elements.filter(({ type }) => !catalog.get(type)?.isShared);
+    return yield* check(members, localRulesOf, contextOf(group));
+  });
+  return memoizeSteps(function* (healthy: Analysis): Steps<readonly Finding[]> {
     const whole = contextOf(healthy);
-    const findings = [
-      ...healthy.groups.flatMap(checkGroup),
-      ...check(healthy.groups[0].index.elements, localRulesOf, whole),
-      ...check(healthy.index.elements, designRulesOf, whole),
-    ];
-    return completeFindings(applyOrigins(withoutSuperseded(findings, rules), rules, whole), healthy.index);
-  };
-  return Object.assign(checkDesign, { checkGroup });
+    const parts: (readonly Finding[])[] = [];
+    for (const group of healthy.groups) parts.push(yield* checkGroup(group));
+    parts.push(yield* check(healthy.groups[0].index.elements, localRulesOf, whole));
+    parts.push(yield* check(healthy.index.elements, designRulesOf, whole));
+    return completeFindings(applyOrigins(withoutSuperseded(parts.flat(), rules), rules, whole), healthy.index);
+  });
 }
 
 /** What rules see of a design or a group. */
@@ -55,14 +45,15 @@ export function contextOf(analysis: Analysis | GroupAnalysis): RuleContext {
   });
 }
 
-function check(
+function* check(
   elements: readonly ElementBase[],
   rulesOf: (type: string) => readonly Rule[],
   context: RuleContext,
-): readonly Finding[] {
+): Steps<readonly Finding[]> {
   const findings: Finding[] = [];
   for (const element of elements) {
     for (const rule of rulesOf(element.type)) findings.push(...checkElement(rule, element, context));
+    yield;
   }
   return findings;
 }

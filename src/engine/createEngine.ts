@@ -10,6 +10,7 @@ import { loadDesign } from '../core/model/loadDesign.ts';
 import type { ScenarioEvent } from '../core/model/simulationState.ts';
 import type { Result } from '../core/result.ts';
 import type { Finding, Rule } from '../core/rules/rule.ts';
+import { runSteps, type Steps } from '../core/steps.ts';
 import type { StorageLayers } from '../core/storage/offer.ts';
 import type { CanvasTree } from '../diagram/canvas/canvasTree.ts';
 import type { Diagram } from '../diagram/model/diagram.ts';
@@ -18,7 +19,7 @@ import type { Draft } from '../import/draft.ts';
 import type { EditContext, Kind } from '../kinds/contract/kind.ts';
 import { createBuilder, type DesignEditor } from '../templates/builder.ts';
 import type { Template } from '../templates/template.ts';
-import { createAnalyzer, type Analysis, type GroupAnalysis } from './analysis.ts';
+import { createAnalyzer, type Analysis } from './analysis.ts';
 import { createChecker } from './checkDesign.ts';
 import { createClipboard, type Clipboard } from './clipboard/clipboard.ts';
 import type { Part } from './clipboard/part.ts';
@@ -50,8 +51,8 @@ export interface Engine extends Clipboard, DesignEditor {
   readPart(text: string): Result<Part, readonly LoadProblem[]>;
   /** The same design and events give the same analysis object. */
   analyze(design: Design, events?: readonly ScenarioEvent[]): Analysis;
-  /** Runs the rules of one group ahead of `findings`, so that a caller can divide a long check into steps. */
-  checkGroup(group: GroupAnalysis): void;
+  /** Computes the `findings` of the design's analysis in small steps, so that a caller can handle input in between. */
+  checkInSteps(design: Design): Steps<readonly Finding[]>;
   /** The diagram of an analysis; the same arguments give the same object. If `findings` are passed, no rule runs. */
   draw(analysis: Analysis, findings?: readonly Finding[]): Diagram;
   /** The same without findings, in sections that are reused across edits. */
@@ -89,7 +90,7 @@ export function createEngine(
   const versions = Object.fromEntries(kinds.map((kind) => [kind.id, kind.version]));
   const behaviours = kinds.flatMap(({ id, simulation }) => (simulation ? [{ kindId: id, simulation }] : []));
   const checker = once(() => createChecker(rules()));
-  const analyze = createAnalyzer({ kinds, catalog, layers, behaviours }, (healthy) => checker()(healthy));
+  const analyze = createAnalyzer({ kinds, catalog, layers, behaviours }, (healthy) => runSteps(checker()(healthy)));
   const canvas = createCanvas(kinds, analyze);
   const diagrams = new WeakMap<Analysis, WeakMap<readonly Finding[], Diagram>>();
   const draw = (analysis: Analysis, findings = analysis.findings): Diagram => {
@@ -156,7 +157,7 @@ export function createEngine(
       dropVerdict,
     }),
     analyze,
-    checkGroup: (group) => void checker().checkGroup(group),
+    checkInSteps: (design) => checker()(analyze(design)),
     draw,
     drawSections: createSectionDrawer(kinds),
     drawSmall: (design) => drawDiagram(kinds, analyze(design).view, design, []),

@@ -5,6 +5,7 @@ import type { ElementId } from '../../src/core/model/element.ts';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import type { Finding, Rule } from '../../src/core/rules/rule.ts';
 import { runRules } from '../../src/core/rules/runRules.ts';
+import { runSteps } from '../../src/core/steps.ts';
 import { contextOf, createChecker } from '../../src/engine/checkDesign.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { deepFreeze } from '../support/deepFreeze.ts';
@@ -85,7 +86,7 @@ function expectSafeFixes(rule: Rule, design: Design): void {
 
 /** Findings of this rule alone, so that a bug in another rule does not fail its tests. */
 function findingsOf(rule: Rule, design: Design): Finding[] {
-  return createChecker([rule])(engine.analyze(design)).filter(({ ruleId }) => ruleId === rule.id);
+  return runSteps(createChecker([rule])(engine.analyze(design))).filter(({ ruleId }) => ruleId === rule.id);
 }
 
 /** Fails if a rule without `scope: 'design'` looks beyond the group of its element. */
@@ -97,7 +98,7 @@ function expectSameAsUngrouped(rule: Rule, design: Design): void {
       changes: fix && changedElements(design.elements, fix.edit(design, sequentialIds(design)).elements),
     }));
   const analysis = engine.analyze(design);
-  expect(outcome(createChecker([rule])(analysis))).toEqual(outcome(runRules([rule], contextOf(analysis))));
+  expect(outcome(runSteps(createChecker([rule])(analysis)))).toEqual(outcome(runRules([rule], contextOf(analysis))));
 }
 
 function errorsIn(design: Design): ReadonlySet<string> {

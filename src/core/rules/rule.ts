@@ -5,6 +5,7 @@ import type { ElementBase, ElementId, ElementType } from '../model/element.ts';
 import type { SourceLine } from '../model/imported.ts';
 import type { SimulationState } from '../model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '../resources/managedResource.ts';
+import type { Steps } from '../steps.ts';
 import type { Cycles } from '../storage/findCycles.ts';
 import type { Offer, PathContext } from '../storage/offer.ts';
 
@@ -75,8 +76,8 @@ export interface Rule<T extends ElementBase = ElementBase> {
    * withheld while one of them is unknown. The first one that a file sets gives the finding its source line.
    */
   readonly reads?: readonly string[];
-  /** For a rule with `design` scope: caches its work on one group, so that the app can spread it over several tasks. */
-  prepare?(group: GroupState): void;
+  /** For a rule with `design` scope: does slow work on one group in steps and caches it, so that `check` is quick. */
+  prepare?(group: GroupState): Steps<unknown>;
   check(element: T, context: RuleContext): readonly Violation[];
 }
 

@@ -56,6 +56,24 @@ test('edits run no rule, and only the last of several is checked afterwards', as
   expect(published).toHaveBeenCalledTimes(1);
 });
 
+test('a slow check yields between its steps, and an edit abandons it', async () => {
+  await vi.runAllTimersAsync();
+  const before = checkedDesign();
+  let now = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => (now += 100));
+  const checks = engine.rules.map((rule) => vi.spyOn(rule, 'check'));
+  const published = vi.fn();
+  const unsubscribe = useChecked.subscribe(published);
+  rename('carol');
+  while (checks.every((check) => check.mock.calls.length === 0)) await vi.advanceTimersToNextTimerAsync();
+  expect(checkedDesign()).toBe(before);
+  rename('dave');
+  await vi.runAllTimersAsync();
+  unsubscribe();
+  expect(checkedDesign()).toBe(currentDesign());
+  expect(published).toHaveBeenCalledTimes(1);
+});
+
 test('the findings of one design are not displayed for another', async () => {
   openDesign(engine.fromTemplate('nas')!, 'other');
   expect(checkedDesign()).toBeUndefined();

@@ -8,8 +8,8 @@ import { afterFirstDiagram } from '../firstDiagram.ts';
 import { currentDesign, notify, useEditor } from '../store.ts';
 
 const NO_FINDINGS: readonly Finding[] = [];
-/** The first check of a large design yields to input after this many milliseconds. */
-const SLICE_MS = 8;
+/** A check yields to input after this many milliseconds. */
+const SLICE_MS = 2;
 
 /** The newest analysis on which the rules have run. It lags behind the design after an edit, and is undefined at first. */
 export const useChecked = create<{ readonly analysis: Analysis | undefined }>(() => ({ analysis: undefined }));
@@ -53,14 +53,11 @@ export function startChecking(): () => void {
 
 function checkInBackground(): () => void {
   let isCanceled = false;
-  let next = 0;
-  const checkSlice = (engine: Engine): void => {
+  const checkSlice = (engine: Engine, steps = engine.checkInSteps(currentDesign())): void => {
     if (isCanceled) return;
     const end = performance.now() + SLICE_MS;
-    for (const group of engine.analyze(currentDesign()).groups.slice(next)) {
-      engine.checkGroup(group);
-      next += 1;
-      if (performance.now() > end) return void setTimeout(() => checkSlice(engine));
+    while (!steps.next().done) {
+      if (performance.now() > end) return inNextTask(() => checkSlice(engine, steps));
     }
     check(engine);
   };
@@ -70,6 +67,12 @@ function checkInBackground(): () => void {
     isCanceled = true;
     cancelStart();
   };
+}
+
+/** A chain of timers waits 4 ms between its tasks, and a second in a hidden tab, so timers are only the fallback. */
+function inNextTask(run: () => void): void {
+  if ('scheduler' in globalThis) void scheduler.postTask(run);
+  else setTimeout(run);
 }
 
 function withRules(run: (engine: Engine) => void, onLoadError?: () => void): void {

@@ -5,11 +5,12 @@ import { isA, type ElementBase, type ElementId } from '../../../core/model/eleme
 import { groupBy } from '../../../core/model/groupBy.ts';
 import { formatName, formatNames } from '../../../core/rules/formatNames.ts';
 import type { GroupState, RuleContext, Violation } from '../../../core/rules/rule.ts';
+import { memoizeSteps, runSteps, type Steps } from '../../../core/steps.ts';
 import { Address, Disk, FailureDomain, Network, Server, Site } from '../model/elements/index.ts';
 import { switchesOf } from '../model/switchesOf.ts';
 import { isAvailable, runsInSeveralPartitions, subjectsOf, type ServiceSubject } from '../simulation/availability.ts';
 
-/** Simulating every failure of a larger group after each edit would delay the editor. */
+/** Simulating every failure of a larger group after each edit would delay the findings. */
 const MAX_ELEMENTS = 200;
 
 /** The rules that explain why an element is a single point of failure. */
@@ -61,27 +62,29 @@ interface Outage {
 }
 
 const outagesByCause = memoize((groups: readonly GroupState[]) =>
-  groupBy(groups.flatMap(outagesIn), ({ causeId }) => causeId),
+  groupBy(
+    groups.flatMap((group) => runSteps(outagesIn(group))),
+    ({ causeId }) => causeId,
+  ),
 );
 
-/** Fails each server, network, location and device of a group. */
-export const outagesIn = memoize((group: GroupState): readonly Outage[] => {
+/** Fails each server, network, location and device of a group, one in each step. */
+export const outagesIn = memoizeSteps(function* (group: GroupState): Steps<readonly Outage[]> {
   const { index, paths } = group;
   if (index.elements.length > MAX_ELEMENTS) return [];
   const subjects = subjectsOf(paths).filter((subject) => isRedundant(subject) && isAvailable(subject.element, group));
   if (subjects.length === 0) return [];
-  return index.elements
-    .filter((element) => isExamined(element, index))
-    .flatMap(({ id: causeId }) => {
-      const after = group.probe(causeId, 0);
-      return (
-        subjects
-          // A service without a standby server is not meant to survive its own server.
-          .filter(({ serverIds }) => serverIds.length > 1 || !serverIds.some((id) => after.simulation.failed.has(id)))
-          .filter(({ element }) => !isAvailable(element, after) || runsInSeveralPartitions(element, after))
-          .map(({ element }) => ({ causeId, service: element }))
-      );
-    });
+  const outages: Outage[] = [];
+  for (const { id: causeId } of index.elements.filter((element) => isExamined(element, index))) {
+    yield;
+    const after = group.probe(causeId, 0);
+    const lost = subjects
+      // A service without a standby server is not meant to survive its own server.
+      .filter(({ serverIds }) => serverIds.length > 1 || !serverIds.some((id) => after.simulation.failed.has(id)))
+      .filter(({ element }) => !isAvailable(element, after) || runsInSeveralPartitions(element, after));
+    outages.push(...lost.map(({ element }) => ({ causeId, service: element })));
+  }
+  return outages;
 });
 
 function isRedundant({ serverIds, stack }: ServiceSubject): boolean {

@@ -1,0 +1,22 @@
+/** A computation that pauses between small steps, so that its caller can handle input in between. */
+export type Steps<T> = Generator<void, T, void>;
+
+/** Runs all remaining steps and returns the result. */
+export function runSteps<T>(steps: Steps<T>): T {
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}
+
+/** Caches the result for as long as the argument is in use. A computation that is abandoned leaves nothing in the cache. */
+export function memoizeSteps<K extends object, V extends object>(compute: (key: K) => Steps<V>): (key: K) => Steps<V> {
+  const cache = new WeakMap<K, V>();
+  return function* (key) {
+    const computed = cache.get(key) ?? (yield* compute(key));
+    // Another caller may have finished while this one was paused.
+    const value = cache.get(key) ?? computed;
+    cache.set(key, value);
+    return value;
+  };
+}

@@ -1,7 +1,10 @@
-import type { Browser } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import type { Design } from '../src/core/model/design.ts';
+import { engine } from '../src/engine/engine.ts';
+import { productionExamples } from '../src/templates/production/index.ts';
 import { designOfPairs } from './designs.ts';
-import { editRound, EDITS, openDesign, type TimedEdit } from './editRound.ts';
+import { editRound, EDITS, openDesign } from './editRound.ts';
+import { nextKeyWait, TYPING_WINDOW } from './nextKeyWait.ts';
 import { table, type Report } from './report.ts';
 import { percentile, round } from './statistics.ts';
 
@@ -18,55 +21,78 @@ interface Builds {
   readonly other: string;
 }
 
-type Timing = Pick<TimedEdit, 'name' | 'time'>;
+interface Timing {
+  readonly name: string;
+  readonly time: number;
+}
 type PagePair = Record<keyof Builds, Timing[]>;
+
+/** Returns a function that runs one round of measurements on a page with the design. */
+type Workload = (page: Page, design: Design) => (count: number) => Promise<readonly Timing[]>;
+
+const NEXT_KEY = 'wait of the next key';
+
+const editing: Workload = (page, start) => {
+  let design = start;
+  const addedIds: string[] = [];
+  return async (count) => {
+    const edits = await editRound(page, design, count, addedIds);
+    design = edits.at(-1)?.design ?? design;
+    return edits.map(({ name, time }) => ({ name, time }));
+  };
+};
+
+const typing: Workload = (page) => async () => [{ name: NEXT_KEY, time: await nextKeyWait(page) }];
 
 /** The edit latency of this build relative to another one, from one run in one browser. */
 export async function compareBuilds(browser: Browser, builds: Builds): Promise<Report> {
+  const separate = [10, 100, 1_000].map((servers) => designOfPairs(servers));
+  const groupware = productionExamples.filter(({ id }) => id === 'groupware').map(engine.startFrom);
   const rows: string[][] = [];
-  for (const design of [10, 100, 1_000].map((servers) => designOfPairs(servers))) {
-    const pairs: PagePair[] = [];
-    for (let count = 0; count < PAGE_PAIRS; count += 1) {
-      pairs.push(await measure(browser, builds, design, count % 2 === 0 ? ['own', 'other'] : ['other', 'own']));
-    }
+  for (const design of separate) {
+    const pairs = await measure(browser, builds, design, editing);
     for (const name of EDITS) rows.push([design.title, name, ...summarize(pairs, [name])]);
     rows.push([design.title, 'all four', ...summarize(pairs, EDITS)]);
+  }
+  for (const design of [...groupware, ...separate]) {
+    rows.push([design.title, NEXT_KEY, ...summarize(await measure(browser, builds, design, typing), [NEXT_KEY])]);
   }
   return {
     title: 'Edits relative to another build',
     targets: [],
     blocks: [
       `Both builds make the same edits in turn, on ${PAGE_PAIRS} pairs of pages with ${ROUNDS} rounds each. Times are medians. The ratio is a geometric mean; below 1, this build is faster.`,
-      table([['design', 'edit', 'other build', 'this build', 'ratio', '95 % interval'], ...rows]),
+      `The ${NEXT_KEY} is the mean time until the main thread is free, over the ${TYPING_WINDOW} ms after a letter is typed into a name.`,
+      table([['design', 'measured', 'other build', 'this build', 'ratio', '95 % interval'], ...rows]),
     ],
   };
 }
 
-/** Opens the design in both builds, in the given order, and lets them take turns. */
-async function measure(
-  browser: Browser,
-  builds: Builds,
-  design: Design,
-  order: readonly (keyof Builds)[],
-): Promise<PagePair> {
-  const sessions = [];
-  for (const build of order) {
-    sessions.push({ build, design, addedIds: [] as string[], page: await openDesign(browser, builds[build], design) });
-  }
-  const timings: PagePair = { own: [], other: [] };
-  for (let count = 0; count < WARM_UP + ROUNDS; count += 1) {
-    for (const session of sessions) {
-      const edits = await editRound(session.page, session.design, count, session.addedIds);
-      session.design = edits.at(-1)?.design ?? session.design;
-      if (count >= WARM_UP) timings[session.build].push(...edits.map(({ name, time }) => ({ name, time })));
+/** Opens the design in both builds and lets them take turns. Each build goes first on half of the pairs of pages. */
+async function measure(browser: Browser, builds: Builds, design: Design, workload: Workload): Promise<PagePair[]> {
+  const pairs: PagePair[] = [];
+  while (pairs.length < PAGE_PAIRS) {
+    const order: (keyof Builds)[] = pairs.length % 2 === 0 ? ['own', 'other'] : ['other', 'own'];
+    const sessions = [];
+    for (const build of order) {
+      const page = await openDesign(browser, builds[build], design);
+      sessions.push({ build, page, runRound: workload(page, design) });
     }
+    const pair: PagePair = { own: [], other: [] };
+    for (let count = 0; count < WARM_UP + ROUNDS; count += 1) {
+      for (const { build, runRound } of sessions) {
+        const timings = await runRound(count);
+        if (count >= WARM_UP) pair[build].push(...timings);
+      }
+    }
+    for (const { page } of sessions) await page.context().close();
+    pairs.push(pair);
   }
-  for (const { page } of sessions) await page.context().close();
-  return timings;
+  return pairs;
 }
 
 /** The median of each build, their ratio and its interval. */
-function summarize(pairs: readonly PagePair[], names: readonly Timing['name'][]): string[] {
+function summarize(pairs: readonly PagePair[], names: readonly string[]): string[] {
   const times = (timings: readonly Timing[]): number[] =>
     timings.flatMap(({ name, time }) => (names.includes(name) ? [time] : []));
   const median = (build: keyof Builds): string => round(percentile(times(pairs.flatMap((pair) => pair[build])), 0.5));

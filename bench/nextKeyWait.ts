@@ -1,0 +1,45 @@
+import type { Page } from '@playwright/test';
+import { testIds } from '../src/app/ui/testIds.ts';
+
+/** The time after a key in which a typist presses the next one, in milliseconds. */
+export const TYPING_WINDOW = 300;
+/** Long enough for the check and the save that follow an edit, in milliseconds. */
+const SETTLE_TIME = 500;
+
+/**
+ * Types a letter into a server's name, and returns how long a second key would wait for the main thread: the mean over all
+ * moments in the typing window, in milliseconds. This shows the work that follows the frame of an edit.
+ */
+export async function nextKeyWait(page: Page): Promise<number> {
+  const server = page.locator(`[data-test="${testIds.diagram}"] svg[role="group"] [data-element^="server-"]`).first();
+  await server.dispatchEvent('click', { detail: 1 });
+  await page.locator(`[id="${await server.getAttribute('data-element')}-name"]`).focus();
+  await page.keyboard.press('End');
+  await page.waitForTimeout(SETTLE_TIME);
+  await page.evaluate(watch, TYPING_WINDOW);
+  await page.keyboard.press('x');
+  const wait = await page.evaluate(() => (globalThis as unknown as { wait: Promise<number> }).wait);
+  await page.waitForTimeout(SETTLE_TIME);
+  return wait;
+}
+
+/** Runs in the page. A key that arrives during a task waits for the rest of it, which is half of the task on average. */
+function watch(duration: number): void {
+  (globalThis as unknown as { wait: Promise<number> }).wait = new Promise((resolve) => {
+    const onKey = (): void => {
+      const start = performance.now();
+      let last = start;
+      let total = 0;
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = () => {
+        const now = performance.now();
+        total += (now - last) ** 2 / 2;
+        last = now;
+        if (now - start < duration) port2.postMessage(null);
+        else resolve(total / (now - start));
+      };
+      port2.postMessage(null);
+    };
+    addEventListener('keydown', onKey, { capture: true, once: true });
+  });
+}

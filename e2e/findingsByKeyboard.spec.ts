@@ -144,8 +144,11 @@ test('after Start empty the focus is where one goes on @full', async ({ workbenc
   await tabTo(workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }));
   await page.keyboard.press('Enter');
   await expect(workbench.part(testIds.palette)).toBeFocused();
+  // The palette's items are loaded on demand.
+  const first = workbench.part(testIds.palette).getByRole('button').first();
+  await expect(first).toBeVisible();
   await page.keyboard.press('Tab');
-  await expect(workbench.part(testIds.palette).getByRole('button').first()).toBeFocused();
+  await expect(first).toBeFocused();
 });
 
 test('hundreds of findings: only what is near the view is on the page, the keys reach all @full', async ({

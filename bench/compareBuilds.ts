@@ -2,9 +2,9 @@ import type { Browser, Page } from '@playwright/test';
 import type { Design } from '../src/core/model/design.ts';
 import { engine } from '../src/engine/engine.ts';
 import { productionExamples } from '../src/templates/production/index.ts';
-import { designOfPairs } from './designs.ts';
+import { designOfGlusterPool, designOfPairs, designOfSanCluster } from './designs.ts';
 import { editRound, EDITS, openDesign } from './editRound.ts';
-import { nextKeyWait, TYPING_WINDOW } from './nextKeyWait.ts';
+import { nextKeyWait } from './nextKeyWait.ts';
 import { table, type Report } from './report.ts';
 import { percentile, round } from './statistics.ts';
 
@@ -46,15 +46,15 @@ const typing: Workload = (page) => async () => [{ name: NEXT_KEY, time: await ne
 
 /** The edit latency of this build relative to another one, from one run in one browser. */
 export async function compareBuilds(browser: Browser, builds: Builds): Promise<Report> {
-  const separate = [10, 100, 1_000].map((servers) => designOfPairs(servers));
+  const [small, large] = [designOfPairs(10), designOfPairs(1_000)];
   const groupware = productionExamples.filter(({ id }) => id === 'groupware').map(engine.startFrom);
   const rows: string[][] = [];
-  for (const design of separate) {
+  for (const design of [small, designOfPairs(100), large, designOfGlusterPool(), designOfSanCluster()]) {
     const pairs = await measure(browser, builds, design, editing);
     for (const name of EDITS) rows.push([design.title, name, ...summarize(pairs, [name])]);
     rows.push([design.title, 'all four', ...summarize(pairs, EDITS)]);
   }
-  for (const design of [...groupware, ...separate]) {
+  for (const design of [...groupware, small, large]) {
     rows.push([design.title, NEXT_KEY, ...summarize(await measure(browser, builds, design, typing), [NEXT_KEY])]);
   }
   return {
@@ -62,7 +62,7 @@ export async function compareBuilds(browser: Browser, builds: Builds): Promise<R
     targets: [],
     blocks: [
       `Both builds make the same edits in turn, on ${PAGE_PAIRS} pairs of pages with ${ROUNDS} rounds each. Times are medians. The ratio is a geometric mean; below 1, this build is faster.`,
-      `The ${NEXT_KEY} is the mean time until the main thread is free, over the ${TYPING_WINDOW} ms after a letter is typed into a name.`,
+      `The ${NEXT_KEY} is the mean time until the main thread is free, over the second after a letter is typed into a name.`,
       table([['design', 'measured', 'other build', 'this build', 'ratio', '95 % interval'], ...rows]),
     ],
   };

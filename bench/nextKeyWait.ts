@@ -1,26 +1,24 @@
 import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 
-/** The time after a key in which a typist presses the next one, in milliseconds. */
-export const TYPING_WINDOW = 300;
-/** Long enough for the check and the save that follow an edit, in milliseconds. */
-const SETTLE_TIME = 500;
+/** Long enough for all the work that follows an edit, including the check and the save, in milliseconds. */
+const DURATION = 1_000;
+/** The same for a selection. */
+const SELECTION_TIME = 300;
 
 /**
  * Types a letter into a server's name, and returns how long a second key would wait for the main thread: the mean over all
- * moments in the typing window, in milliseconds. This shows the work that follows the frame of an edit.
+ * moments in the next second, in milliseconds. This shows the work that follows the frame of an edit.
  */
 export async function nextKeyWait(page: Page): Promise<number> {
   const server = page.locator(`[data-test="${testIds.diagram}"] svg[role="group"] [data-element^="server-"]`).first();
   await server.dispatchEvent('click', { detail: 1 });
   await page.locator(`[id="${await server.getAttribute('data-element')}-name"]`).focus();
   await page.keyboard.press('End');
-  await page.waitForTimeout(SETTLE_TIME);
-  await page.evaluate(watch, TYPING_WINDOW);
+  await page.waitForTimeout(SELECTION_TIME);
+  await page.evaluate(watch, DURATION);
   await page.keyboard.press('x');
-  const wait = await page.evaluate(() => (globalThis as unknown as { wait: Promise<number> }).wait);
-  await page.waitForTimeout(SETTLE_TIME);
-  return wait;
+  return page.evaluate(() => (globalThis as unknown as { wait: Promise<number> }).wait);
 }
 
 /** Runs in the page. A key that arrives during a task waits for the rest of it, which is half of the task on average. */
@@ -36,7 +34,7 @@ function watch(duration: number): void {
         total += (now - last) ** 2 / 2;
         last = now;
         if (now - start < duration) port2.postMessage(null);
-        else resolve(total / (now - start));
+        else resolve(total / duration);
       };
       port2.postMessage(null);
     };

@@ -5,7 +5,7 @@ import { isFull } from './tests/support/full.ts';
 const INTEGRATION = 'tests/integration/**/*.test.ts';
 const RULES = 'src/kinds/*/rules/**/*.test.ts';
 /** Tests that mock or reload modules. Each file gets its own worker, so that no other file sees its mocks. */
-const ISOLATED = 'src/**/*.isolated.test.ts';
+const ISOLATED = '{src,lab,tests}/**/*.isolated.test.ts';
 
 /** Integration tests that start daemons on several hosts and mostly wait for them. They run in the background. */
 const DAEMONS = [
@@ -45,13 +45,13 @@ export default defineConfig({
           ...pure,
         },
       },
-      { test: { name: 'unit-rules', include: [RULES], ...pure } },
+      { test: { name: 'unit-rules', include: [RULES], exclude: [ISOLATED], ...pure } },
       { test: { name: 'unit-isolated', include: [ISOLATED], ...pure, isolate: true } },
       {
         test: {
           name: 'integration',
           include: [INTEGRATION],
-          exclude: [...DAEMONS, '**/node_modules/**'],
+          exclude: [...DAEMONS, ISOLATED, '**/node_modules/**'],
           ...slow,
         },
       },

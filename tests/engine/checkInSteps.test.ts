@@ -1,9 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
+import type { Finding } from '../../src/core/rules/rule.ts';
 import { runRules } from '../../src/core/rules/runRules.ts';
 import { runSteps } from '../../src/core/steps.ts';
 import { contextOf } from '../../src/engine/checkDesign.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { Server } from '../../src/kinds/common/index.ts';
 import { outagesIn } from '../../src/kinds/common/rules/singlePoints.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
 
@@ -35,13 +37,24 @@ test('each step of the search for single points of failure simulates one failure
   expect(count).toBeGreaterThan(5);
 });
 
-test.each([1, 5, 40])('a check that pauses after %i steps gives the findings of an uninterrupted one', (count) => {
+test.each([1, 5, 40, 120])('a check that pauses after %i steps gives the findings of an uninterrupted one', (count) => {
+  const messages = (findings: readonly Finding[]) => findings.map(({ message }) => message);
+  const expected = messages(runRules(engine.rules, contextOf(engine.analyze(groupware()))));
+  expect(expected).not.toEqual([]);
+  const pause = (design: Design) => {
+    const steps = engine.checkInSteps(design);
+    for (let step = 0; step < count; step += 1) expect(steps.next().done).toBe(false);
+    return steps;
+  };
+
   const design = groupware();
-  const steps = engine.checkInSteps(design);
-  for (let step = 0; step < count; step += 1) expect(steps.next().done).toBe(false);
-  const { findings } = engine.analyze(design);
-  expect(runSteps(steps)).toBe(findings);
-  const expected = runRules(engine.rules, contextOf(engine.analyze(groupware())));
-  expect(findings.map(({ message }) => message)).toEqual(expected.map(({ message }) => message));
-  expect(findings).not.toEqual([]);
+  const resumed = pause(design);
+  void engine.analyze(engine.remove(design, [engine.analyze(design).index.all(Server)[0]!.id])).findings;
+  expect(messages(runSteps(resumed))).toEqual(expected);
+
+  const other = groupware();
+  const overtaken = pause(other);
+  const { findings } = engine.analyze(other);
+  expect(messages(findings)).toEqual(expected);
+  expect(runSteps(overtaken)).toBe(findings);
 });

@@ -59,19 +59,30 @@ test('edits run no rule, and only the last of several is checked afterwards', as
 test('a slow check yields between its steps, and an edit abandons it', async () => {
   await vi.runAllTimersAsync();
   const before = checkedDesign();
+  // Every step now seems slow, and the test decides when the message for the next one arrives.
   let now = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (now += 100));
-  const checks = engine.rules.map((rule) => vi.spyOn(rule, 'check'));
-  const published = vi.fn();
-  const unsubscribe = useChecked.subscribe(published);
+  const messages: (() => void)[] = [];
+  vi.stubGlobal(
+    'MessageChannel',
+    class {
+      port1 = { onmessage: () => {}, close: () => {} };
+      port2 = { postMessage: () => messages.push(this.port1.onmessage) };
+    },
+  );
   rename('carol');
-  while (checks.every((check) => check.mock.calls.length === 0)) await vi.advanceTimersToNextTimerAsync();
-  expect(checkedDesign()).toBe(before);
-  rename('dave');
   await vi.runAllTimersAsync();
-  unsubscribe();
+  messages.pop()!();
+  expect(messages).toHaveLength(1);
+
+  rename('dave');
+  messages.pop()!();
+  expect(messages).toEqual([]);
+  expect(checkedDesign()).toBe(before);
+
+  await vi.runAllTimersAsync();
+  while (messages.length > 0) messages.pop()!();
   expect(checkedDesign()).toBe(currentDesign());
-  expect(published).toHaveBeenCalledTimes(1);
 });
 
 test('the findings of one design are not displayed for another', async () => {

@@ -69,10 +69,14 @@ function checkInBackground(): () => void {
   };
 }
 
-/** A chain of timers waits 4 ms between its tasks, and a second in a hidden tab, so timers are only the fallback. */
+/** Uses a message, because a chain of timers waits 4 ms between its tasks, and a second in a hidden tab. */
 function inNextTask(run: () => void): void {
-  if ('scheduler' in globalThis) void scheduler.postTask(run);
-  else setTimeout(run);
+  const { port1, port2 } = new MessageChannel();
+  port1.onmessage = () => {
+    port1.close();
+    run();
+  };
+  port2.postMessage(null);
 }
 
 function withRules(run: (engine: Engine) => void, onLoadError?: () => void): void {

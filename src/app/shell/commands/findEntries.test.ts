@@ -59,8 +59,18 @@ test('of very many entries the first are shown, and the others are counted', () 
 test('an element that is named with its type goes before what can be done with it', () => {
   const entries = [
     entry('Cluster Cluster 1', 'Add a quorum device and its server for Cluster 1'),
-    { ...entry('Elements', 'Cluster 1'), detail: 'Cluster' },
+    { ...entry('Elements', 'Cluster 1'), name: 'Cluster 1', detail: 'Cluster' },
   ];
   for (const search of ['cluster 1', 'Cluster 1 cluster'])
     expect(findEntries(entries, search)[0]?.entries).toMatchObject([{ label: 'Cluster 1' }]);
+});
+
+test('the beginning of the type is enough, also where the label says more than the name', () => {
+  const entries = [
+    entry('DRBD resource kolab', 'Add a tiebreaker to kolab and switch to DRBD 9'),
+    { ...entry('Elements', 'kolab (alice)'), name: 'kolab', detail: 'DRBD resource' },
+  ];
+  const first = (search: string) => findEntries(entries, search)[0]?.heading;
+  expect(['kolab d', 'kolab drbd', 'Kolab DRBD resource'].map(first)).toEqual(['Elements', 'Elements', 'Elements']);
+  expect(first('kolab tie')).toBe('DRBD resource kolab');
 });

@@ -49,7 +49,14 @@ export function findEntries(entries: readonly ListEntry[], search: string): read
 }
 
 function rankOf(entry: ListEntry, search: string): number {
+  if (isNameAndType(entry, search)) return 1;
   return rankEntry(wordsOf(entry), search, entry.takesAway) * (entry.isReplacing === true ? REPLACING : 1);
+}
+
+/** "Cluster 1 cluster" and "kolab drbd" mean the element with that name and type, not an action that mentions both. */
+function isNameAndType({ name, detail }: ListEntry, search: string): boolean {
+  const needle = search.trim().toLowerCase();
+  return name !== undefined && needle.length > name.length && `${name} ${detail}`.toLowerCase().startsWith(needle);
 }
 
 function wordsOf({ label, detail, name, words }: ListEntry): string[] {
@@ -75,9 +82,7 @@ export function matchWords(text: string, search: string, fromBeginnings = false)
  */
 export function rankEntry(words: readonly string[], search: string, fromBeginnings = false): number {
   const needle = search.trim().toLowerCase();
-  const [name = '', ...others] = words.map((word) => word.toLowerCase());
-  // "Cluster 1 cluster" means the cluster of that name, not what can be done with it.
-  if ([name, ...others, `${name} ${others[0]}`].includes(needle)) return 1;
+  if (words.some((word) => word.toLowerCase() === needle)) return 1;
   return Math.max(
     0.9 * matchWords(words[0] ?? '', search, fromBeginnings),
     0.4 * matchWords(words.join(' '), search, fromBeginnings),

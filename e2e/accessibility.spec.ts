@@ -57,6 +57,7 @@ test('the narrow page is worked by keys alone, as one enlarged four times @full'
   const tabs = page.getByRole('tablist', { name: 'Panels' });
   await tabs.getByRole('tab', { name: 'Build' }).press('ArrowRight');
   const disk = workbench.drawn(/^Data Disk, 50 GiB, .*Primary/);
+  await workbench.editorLoaded();
   await disk.focus();
   await page.keyboard.press('m');
   await expect(workbench.part(testIds.menu)).toBeFocused();

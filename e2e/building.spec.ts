@@ -222,7 +222,9 @@ test('a rack names the servers that the canvas shows in their cluster @full', as
   await workbench.part(testIds.outline).getByRole('treeitem').first().focus();
   await page.keyboard.press('Escape');
   await workbench.palette('rack').click();
-  await workbench.box(/^alice, Server in Cluster 1/).click({ position: { x: 60, y: 14 } });
+  // The canvas has moved to the new rack, so alice is selected in the diagram.
+  await expect(workbench.drawn(/^rack-1/)).toBeVisible();
+  await workbench.clickCard(/^alice, in Cluster 1/);
   await workbench.openTab('Inspector');
   await workbench
     .part(testIds.inspector)

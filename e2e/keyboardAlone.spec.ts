@@ -10,6 +10,7 @@ async function start(workbench: Workbench, title: string): Promise<void> {
   await tabTo(workbench.part(testIds.start).getByRole('button', { name: new RegExp(`^${title}`) }));
   await workbench.page.keyboard.press('Enter');
   await expect(workbench.figure()).toBeVisible();
+  await workbench.editorLoaded();
 }
 
 /** Walks on with a key until it is there. */
@@ -206,7 +207,7 @@ test('what is put around an element is asked for, even where there is only one t
   await page.keyboard.press('Control+g');
   await expect(page.getByRole('dialog', { name: 'Group LUN 0 into a new' })).toContainText('SAN array');
   await page.keyboard.press('Escape');
-  await expect(workbench.box(/^LUN 0, /)).toHaveAccessibleName(/ in SAN Array$/);
+  await expect(workbench.box(/^LUN 0, /)).toHaveAccessibleName('LUN 0, LUN in SAN Array, 1 finding');
 });
 
 test('a name that cannot be is refused in its box, with the reason @full', async ({ workbench, page }) => {

@@ -49,13 +49,17 @@ export async function compareBuilds(browser: Browser, builds: Builds): Promise<R
   const [small, large] = [designOfPairs(10), designOfPairs(1_000)];
   const groupware = productionExamples.filter(({ id }) => id === 'groupware').map(engine.startFrom);
   const rows: string[][] = [];
+  const addRow = (...cells: string[]): void => {
+    rows.push(cells);
+    console.log(`  ${cells.join(' | ')}`);
+  };
+  for (const design of [large, small, ...groupware]) {
+    addRow(design.title, NEXT_KEY, ...summarize(await measure(browser, builds, design, typing), [NEXT_KEY]));
+  }
   for (const design of [small, designOfPairs(100), large, designOfGlusterPool(), designOfSanCluster()]) {
     const pairs = await measure(browser, builds, design, editing);
-    for (const name of EDITS) rows.push([design.title, name, ...summarize(pairs, [name])]);
-    rows.push([design.title, 'all four', ...summarize(pairs, EDITS)]);
-  }
-  for (const design of [...groupware, small, large]) {
-    rows.push([design.title, NEXT_KEY, ...summarize(await measure(browser, builds, design, typing), [NEXT_KEY])]);
+    for (const name of EDITS) addRow(design.title, name, ...summarize(pairs, [name]));
+    addRow(design.title, 'all four', ...summarize(pairs, EDITS));
   }
   return {
     title: 'Edits relative to another build',

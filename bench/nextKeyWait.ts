@@ -12,8 +12,12 @@ const SELECTION_TIME = 300;
  */
 export async function nextKeyWait(page: Page): Promise<number> {
   const server = page.locator(`[data-test="${testIds.diagram}"] svg[role="group"] [data-element^="server-"]`).first();
-  await server.dispatchEvent('click', { detail: 1 });
-  await page.locator(`[id="${await server.getAttribute('data-element')}-name"]`).focus();
+  // In one step, because a selection may move the view and change which server is the first.
+  const id = await server.evaluate((card) => {
+    card.dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 1 }));
+    return card.getAttribute('data-element');
+  });
+  await page.locator(`[id="${id}-name"]`).focus();
   await page.keyboard.press('End');
   await page.waitForTimeout(SELECTION_TIME);
   await page.evaluate(watch, DURATION);

@@ -1,4 +1,4 @@
-import { byTopicOrder } from './runbook/order.ts';
+import { byTopicOrder, type Page } from './runbook/order.ts';
 import { printAnsible } from './ansible/printAnsible.ts';
 import { linesOf, type ConfigFragment } from './files/configFragment.ts';
 import { firewallTeardown } from './runbook/firewallTeardown.ts';
@@ -9,11 +9,13 @@ import { printPhase } from './runbook/printPhase.ts';
 import { printRunbookReadme } from './runbook/printRunbookReadme.ts';
 import { printSecretsReadme } from './runbook/printSecretsReadme.ts';
 import type { RunbookContext } from './runbook/runbookContext.ts';
-import { wholeTeardown } from './runbook/stateTeardown.ts';
+import { stateTeardown } from './runbook/stateTeardown.ts';
+import { updateProcedure } from './runbook/updateProcedure.ts';
 
 /** The manual procedures of the runbook. */
 const PAGES = {
   outside: { file: '01-outside-the-hosts.md', title: 'External prerequisites' },
+  update: { file: '91-rolling-update.md', title: 'Rolling update' },
   switchover: { file: '92-manual-switchover.md', title: 'Manual switchover' },
   'split-brain': { file: '95-split-brain-recovery.md', title: 'Split-brain recovery' },
   teardown: { file: '99-teardown.md', title: 'Teardown' },
@@ -40,11 +42,9 @@ function page(path: string, lines: ConfigFragment['lines']): ConfigFragment {
 
 function sectionPages(context: RunbookContext): readonly ConfigFragment[] {
   const { deployment } = context;
-  return (['outside', 'switchover', 'split-brain', 'teardown'] as const).flatMap((name) => {
-    const told = [...deployment.sections, ...firewallTeardown(context)]
-      .filter((section) => section.page === name)
-      .toSorted(byTopicOrder);
-    const sections = name === 'teardown' ? wholeTeardown(told, context) : told;
+  const all = [...deployment.sections, updateProcedure(context), ...firewallTeardown(context), stateTeardown(context)];
+  return (Object.keys(PAGES) as Page[]).flatMap((name) => {
+    const sections = all.filter((section) => section.page === name).toSorted(byTopicOrder);
     if (sections.length === 0) return [];
     const { file, title } = PAGES[name];
     return [

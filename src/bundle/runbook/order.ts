@@ -50,7 +50,7 @@ const STAGES = {
     'stop-sockets',
     'disable-services',
     'stop-services',
-    'link-data',
+    'data-mount-points',
     'require-data',
     'selinux',
     'record',
@@ -88,6 +88,7 @@ const STAGES = {
     'sbd-disks',
     'filesystem',
     'nfs-directories',
+    'create-data',
     'copy-data',
     'deactivate-volume-group',
     'drbd-demote',
@@ -171,6 +172,7 @@ const STAGES = {
 /** The order of the sections on each page of the runbook. */
 const PAGE_TOPICS = {
   outside: ['san-arrays', 'nas-filers', 'nfs-servers', 'san-zones', 'power-loss'],
+  update: ['procedure', 'gluster', 'cluster', 'drbd'],
   switchover: ['drbd'],
   'split-brain': ['gluster', 'drbd'],
   teardown: [

@@ -96,7 +96,8 @@ function formatStep({ text, why, mood }: SimulationStep): string {
 /** The running cluster resources, one host per line. */
 function runningLines(groups: readonly SimulatedGroup[], { deployment, index }: RunbookContext): readonly ConfigLine[] {
   const running = groups.flatMap(({ managed, simulation }) =>
-    managed.flatMap(({ id, title }) => {
+    managed.flatMap(({ id, title, isAuxiliary }) => {
+      if (isAuxiliary) return [];
       const { startedOn, promotedOn } = placementOf(simulation, id);
       return startedOn.map((hostId) => ({
         hostId,

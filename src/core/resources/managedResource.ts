@@ -83,6 +83,8 @@ export interface ManagedResource {
   readonly elementIds: readonly ElementId[];
   /** What a person calls it in the failure list: "LDAP on ldap.example.org". */
   readonly title: string;
+  /** True if it always starts and stops with another resource of its element. Descriptions name only that one. */
+  readonly isAuxiliary?: true;
   /** Only of what replicates data: what managers go by that leave the decision to the data. */
   readonly ownQuorum?: OwnQuorum;
   /** Whether a planned move is a live migration instead of a stop and a start. */

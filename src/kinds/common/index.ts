@@ -77,6 +77,7 @@ export { FloatingAddress, floatingAddressesOf } from './model/floatingAddresses.
 export { needLink } from './simulation/manageLinkMonitors.ts';
 export { clonedServiceNeeds, groupOf, groupServices, idPart, type ServiceGroup } from './model/serviceGroups.ts';
 export { DLM_ID, GROUP_RANK, idEnd } from './model/managedIds.ts';
+export { bindResource, dataBinds } from './model/dataBinds.ts';
 export { dataOwner, dataUser } from './model/serviceData.ts';
 export { servicePorts } from './generate/runbook/ports.ts';
 export { presetOf, SERVICE_ROLES } from './model/servicePresets.ts';

@@ -7,17 +7,29 @@ need_bindable() {
       fail "the data of $bound is in $(data_path_of "$bound"), but the design expects it in $2$bound. Correct the data directory of the service in the design"
     fi
     if [ -L "$bound" ] && leads_below "$bound" "$1" && systemctl is-active --quiet "$3"; then
-      fail "$bound is a symbolic link, which this bundle replaces with a mount. Stop $3 first, so that it stays stopped on all hosts. With Pacemaker, set target-role=Stopped. With drbd-reactor, stop drbd-reactor on all hosts and then the drbd-services@ target. The runbook starts the service again"
+      fail "$bound is a symbolic link, which this bundle replaces with a mount. Stop $3 first, so that it stays stopped on all hosts. With Pacemaker, set target-role=Stopped. With drbd-reactor, stop drbd-reactor on all hosts and then the drbd-services@ target. Without a cluster manager, use the switchover script or systemctl stop"
+    fi
+    if has_lost_link "$bound"; then
+      caution "a package update has replaced the symbolic link $bound with a local directory. If $3 has run on this host since then, the data that it wrote is not on $1. 15-files.sh keeps it in $bound.local.before-quorate"
     fi
   done
   while read -r directory; do
+    if is_hidden "$directory" "$1"; then
+      fail "$directory contains data that the mount at $1 would hide. Move the data elsewhere, and copy it to the mounted filesystem before the service starts"
+    fi
     for bound in "${@:4}"; do
       case $directory in "$bound" | "$bound"/*) continue 2 ;; esac
     done
     if [ -L "$directory" ] || ! leads_below "$directory" "$1"; then
-      fail "$3 is configured to use $directory, but this bundle mounts only the default directories of the service. Configure a default directory, or a directory under $1 with a suitable SELinux label"
+      fail "$3 is configured to use $directory, which this bundle does not mount. List all directories of the service under Directories to move in the design, or configure a directory under $1"
     fi
   done
+}
+
+# has_lost_link DIRECTORY: succeeds if an earlier bundle turned the directory into a symbolic link, and it is a local directory again.
+# dpkg does that to a link whose target is not mounted.
+has_lost_link() {
+  [ -e "$STATE/$DESIGN/15-files.sh" ] && [ -e "$1.before-quorate" ] && [ -d "$1" ] && [ ! -L "$1" ] && ! bound_to "$1" >/dev/null
 }
 
 # are_bound DIRECTORY...: succeeds if bind_data has turned all of the directories into mount points.
@@ -37,13 +49,15 @@ bind_data() {
     if [ -L "$directory" ] && [ "$(realpath -m "$directory")" = "$(realpath -m "$1$directory")" ]; then
       rm "$directory"
       say "  removed the symbolic link $directory"
+    elif has_lost_link "$directory"; then
+      set_aside "$directory" "$directory.local.before-quorate"
     else
-      set_aside "$directory"
+      set_aside "$directory" "$directory.before-quorate"
     fi
     mkdir -p "$STATE/$DESIGN"
     bound_to "$directory" >/dev/null || printf '%s %s\n' "$directory" "$1$directory" >>"$STATE/$DESIGN/binds"
     (umask 022 && mkdir -p "$directory") || fail "cannot create the mount point $directory"
-    if selinuxenabled; then restorecon "$directory"; fi
+    if selinuxenabled 2>/dev/null; then restorecon "$directory"; fi
   done
 }
 

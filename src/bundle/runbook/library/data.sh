@@ -24,7 +24,7 @@ bound_to() {
   return 1
 }
 
-# data_path_of DIRECTORY: prints the path that holds the data of the directory, whether it is reached by a link or by a mount.
+# data_path_of DIRECTORY: prints the path that holds the data of the directory, through a mount or a symbolic link.
 data_path_of() {
   if bound_to "$1" >/dev/null; then realpath -m "$(bound_to "$1")"; else realpath -m "$1"; fi
 }
@@ -47,8 +47,11 @@ holds_data() {
   grep -vxE '(lost[+]found)?' <<<"$held" >/dev/null
 }
 
-# is_hidden DIRECTORY MOUNT: succeeds if the directory contains local data that the mount would hide.
-is_hidden() { leads_below "$1" "$2" && ! mountpoint -q "$2" && holds_data "$(data_path_of "$1")"; }
+# is_hidden DIRECTORY MOUNT: succeeds if the directory contains local data that the mount would hide. Files that appear
+# after the deployment are from package updates, and do not count.
+is_hidden() {
+  ! was_deployed "directory $1" && leads_below "$1" "$2" && ! mountpoint -q "$2" && holds_data "$(data_path_of "$1")"
+}
 
 # lead_to MOUNT: reads directories from standard input, one per line. Succeeds if all of them resolve to paths under the mount
 # point, mounted or not, and none contains data that the mount would hide.
@@ -84,51 +87,29 @@ lie_on() {
   return "$rc"
 }
 
-# set_aside DIRECTORY: renames the directory, if it exists.
+# set_aside DIRECTORY NAME: renames the directory, if it exists.
 set_aside() {
   if [ ! -e "$1" ] && [ ! -L "$1" ]; then return 0; fi
-  if [ -e "$1.before-quorate" ] || [ -L "$1.before-quorate" ]; then
-    fail "$1.before-quorate already exists from a previous run. Check its contents and move it elsewhere"
-  fi
-  mv -T "$1" "$1.before-quorate" || fail "cannot rename $1"
-  say "  renamed $1 to $1.before-quorate"
+  if [ -e "$2" ] || [ -L "$2" ]; then fail "$2 already exists from a previous run. Check its contents and move it elsewhere"; fi
+  mv -T "$1" "$2" || fail "cannot rename $1"
+  say "  renamed $1 to $2"
 }
 
-# link_data MOUNT TARGET: replaces each directory from standard input with a symbolic link to the same path under TARGET, and
-# keeps the original. Writes through the link fail while the filesystem is not mounted.
-link_data() {
-  local directory
-  while read -r directory; do
-    if is_hidden "$directory" "$1"; then
-      fail "$directory contains data that the mount at $1 would hide. Move the data elsewhere, and copy it to the mounted filesystem before the service starts"
-    fi
-    if leads_below "$directory" "$1"; then continue; fi
-    set_aside "$directory"
-    { mkdir -p "$(dirname "$directory")" && ln -s "$2$directory" "$directory"; } || fail "cannot create the symbolic link $directory"
-    if command -v selinuxenabled >/dev/null && selinuxenabled; then
-      semanage fcontext -a -e "$directory" "$2$directory" ||
-        say "  set the SELinux context manually: semanage fcontext -a -e $directory $2$directory"
-    fi
-  done
-}
-
-# copy_data MOUNT ROOT: copies the saved original of each directory from standard input to its link target, in the filesystem
-# that is mounted at ROOT now and at MOUNT later. Existing data at the target is kept, but using it requires confirmation.
-# An interrupted copy starts over.
+# copy_data MOUNT: copies the saved original of each directory from standard input to its source on the mount. Existing data
+# there is kept, but using it requires confirmation. An interrupted copy starts over.
 copy_data() {
-  local directory old owner copy part up mount at copied=$STATE/$DESIGN/copied
+  local directory old owner copy part up mount copied=$STATE/$DESIGN/copied
   mount=$(realpath -m "$1")
   while read -r directory; do
     if ! leads_below "$directory" "$1"; then continue; fi
-    at=$(data_path_of "$directory")
-    copy=$2${at#"$mount"}
+    copy=$(data_path_of "$directory")
     if holds_data "$copy"; then
-      [ ! -d "$directory.before-quorate" ] || grep -qxsF -- "$at" "$copied" ||
+      [ ! -d "$directory.before-quorate" ] || grep -qxsF -- "$copy" "$copied" ||
         confirm "$directory" "The service uses the existing data in $copy. The data in $directory.before-quorate is not used"
       continue
     fi
-    if [ ! -d "$directory.before-quorate" ] && [ -d "$copy" ] && [ "$at" != "$mount" ]; then continue; fi
-    { [ -d "$directory.before-quorate" ] && [ "$at" != "$mount" ]; } ||
+    if [ ! -d "$directory.before-quorate" ] && [ -d "$copy" ] && [ "$copy" != "$mount" ]; then continue; fi
+    { [ -d "$directory.before-quorate" ] && [ "$copy" != "$mount" ]; } ||
       fail "$directory resolves to $copy, which contains no data yet. Set up the service, or copy its data there"
     say "  copying $directory.before-quorate to $copy"
     # Another host might be copying to the same target. The first to finish succeeds, and the other fails.
@@ -147,11 +128,11 @@ copy_data() {
         runuser -u "$owner" -- mv -T "$part" "$copy"
     } || fail "$owner could not copy $directory.before-quorate. Copy it to $copy on the storage system itself, then run this script again"
     mkdir -p "$STATE/$DESIGN"
-    printf '%s\n' "$at" >>"$copied"
+    printf '%s\n' "$copy" >>"$copied"
     # A new filesystem has no SELinux labels that let services traverse it. Network storage does not store labels.
     if command -v selinuxenabled >/dev/null && selinuxenabled; then
       up=$copy
-      until [ "$up" = "$2" ] || [ "$up" = / ]; do
+      until [ "$up" = "$mount" ] || [ "$up" = / ]; do
         up=$(dirname "$up")
         chcon --reference=/var/lib "$up" 2>/dev/null || true
       done

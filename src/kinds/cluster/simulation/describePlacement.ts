@@ -1,6 +1,7 @@
 import type { ElementId } from '../../../core/model/element.ts';
 import { placementOf, type Placement, type SimulationState } from '../../../core/model/simulationState.ts';
 import type { ManagedResource } from '../../../core/resources/managedResource.ts';
+import { titlesOf } from '../../../core/resources/titlesOf.ts';
 import { joinNames } from '../../../core/rules/formatNames.ts';
 import type { EventDescription, SimulationContext } from '../../../core/simulation/behavior.ts';
 import type { Cluster } from '../model/elements.ts';
@@ -26,7 +27,7 @@ export interface PlacementReasons {
 /** Tells what stops, is demoted, promoted, mounted and started, in the order in which it happens, and what stays down. */
 export function describePlacement(change: PlacementChange, context: SimulationContext): readonly EventDescription[] {
   const atStart = context.event === undefined;
-  const up = change.units.flatMap((unit) => unit.resources);
+  const up = change.units.flatMap((unit) => unit.resources).filter(({ isAuxiliary }) => !isAuxiliary);
   const down = [...up].reverse();
   return [
     ...(atStart ? [] : down.flatMap((resource) => describeStops(resource, change, context))),
@@ -122,7 +123,7 @@ function describeStaying(
   });
   return staying.map((unit) => {
     const on = placements.get(unit.resources[0].id)?.startedOn[0] ?? '';
-    const titles = joinNames(unit.resources.map((resource) => resource.title));
+    const titles = joinNames(titlesOf(unit.resources));
     return {
       elementIds: unit.resources.flatMap((resource) => resource.elementIds),
       text: `${titles} remain on ${index.get(on)?.name ?? on}.`,
@@ -148,7 +149,7 @@ function describeDown(
   const [first] = unit.resources;
   const isUp = (change.placements.get(first.id)?.startedOn.length ?? 0) > 0;
   if (isUp || (event !== undefined && !wasUp(unit, change.cluster, simulation))) return [];
-  const titles = unit.resources.map((resource) => resource.title);
+  const titles = titlesOf(unit.resources);
   return [
     {
       elementIds: unit.resources.flatMap((resource) => resource.elementIds),

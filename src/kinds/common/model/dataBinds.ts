@@ -1,5 +1,5 @@
-import type { TargetOs } from '../../../core/model/design.ts';
 import { isPlainPath } from '../../../core/model/isPlainPath.ts';
+import type { ManagedResource } from '../../../core/resources/managedResource.ts';
 import type { PathContext, SystemPath } from '../../../core/storage/offer.ts';
 import { isBelow } from './dataMount.ts';
 import { dataLabels, labelContext } from './dataLabels.ts';
@@ -16,26 +16,21 @@ export interface DataBind extends Required<Pick<SystemPath, 'device' | 'fstype' 
   readonly source: string;
 }
 
-/** True if services reach their data through mounts, because SELinux does not let them follow symbolic links to it. */
-export function usesBinds(targetOs: TargetOs): boolean {
-  return TARGET_SYSTEMS[targetOs].hasSelinux;
-}
-
 /** True if the runbook moves the data of the service to this mount. */
 export function isDataMoved(service: Service, mount: Mount): boolean {
   return mount.path !== '/' && isPlainPath(mount.path) && isPlainPath(service.dataPath);
 }
 
 /**
- * The mounts that a service needs on top of its data mount. A directory that overlaps with that mount gets none. Storage
- * without labels is mounted once more for each directory, because a bind mount cannot have a context of its own.
+ * The mounts that a service needs on top of its data mount. A directory that overlaps with that mount gets none. With
+ * SELinux, storage without labels is mounted once more for each directory, because a bind mount cannot have a context of its own.
  */
 export function dataBinds(service: Service, mount: Mount, paths: PathContext): readonly DataBind[] {
   const { targetOs } = paths.index.design;
-  if (!usesBinds(targetOs) || !isDataMoved(service, mount)) return [];
+  if (!isDataMoved(service, mount)) return [];
   const storage = paths.systemPath(mount.sourceId, mount.serverId);
   const options = [...new Set([...(storage?.options ?? []), ...mount.options])].filter(Boolean);
-  const hasContexts = dataLabels(service, mount, paths).by === 'context';
+  const hasContexts = TARGET_SYSTEMS[targetOs].hasSelinux && dataLabels(service, mount, paths).by === 'context';
   return packagedDirectories(service, targetOs)
     .filter((directory) => !isBelow(directory, mount.path) && !isBelow(mount.path, directory))
     .map((directory): DataBind => {
@@ -54,4 +49,19 @@ export function dataBinds(service: Service, mount: Mount, paths: PathContext): r
         options: [...new Set([...options, ...separate, labelContext(directory)])],
       };
     });
+}
+
+/** The mount as a resource of the Filesystem agent. */
+export function bindResource({
+  device,
+  directory,
+  fstype,
+  options,
+}: DataBind): Pick<ManagedResource, 'id' | 'agent' | 'parameters'> {
+  return {
+    id: `p_dir${directory.replaceAll(/\W/g, '_')}`,
+    agent: { standard: 'ocf', provider: 'heartbeat', type: 'Filesystem' },
+    // With `true`, the agent could kill the users of the whole filesystem (ocf_heartbeat_Filesystem(7)).
+    parameters: { device, directory, force_unmount: 'safe', fstype, options: options.join(',') },
+  };
 }

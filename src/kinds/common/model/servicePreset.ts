@@ -72,6 +72,8 @@ export interface ServicePreset {
   /** Below the first directory: what was accepted and is not delivered yet. */
   readonly unsent?: readonly string[];
   readonly user: Varying<string>;
+  /** It creates the files of each account as that account's user, and never as root. */
+  readonly writesAsLoginUser?: true;
   /** A further group that some of the data belongs to. */
   readonly group?: string;
   /**

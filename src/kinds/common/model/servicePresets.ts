@@ -47,7 +47,7 @@ const PRESETS = {
     packages: ['cyrus-imapd'],
     unit: 'cyrus-imapd',
     directories: byFamily(
-      ['/var/lib/cyrus', '/var/spool/cyrus/mail', '/var/spool/sieve'],
+      ['/var/lib/cyrus', '/var/spool/cyrus/mail', '/var/spool/cyrus/news', '/var/spool/sieve'],
       ['/var/lib/imap', '/var/spool/imap'],
     ),
     configuredDirectories: String.raw`sed -nE 's/^(configdirectory|sievedir|[a-z0-9]*partition-[A-Za-z0-9]+):[[:space:]]*([^[:space:]]+).*$/\2/p' /etc/imapd.conf`,
@@ -186,10 +186,11 @@ ${LISTEN_EVERYWHERE} >>${PGDATA}/postgresql.conf`,
     unit: 'dovecot',
     companions: ['dovecot.socket'],
     user: 'root',
+    writesAsLoginUser: true,
     ports: ['143', '993'],
     listenSetting: 'the listen setting',
     manualSetup:
-      'Set the mail location of Dovecot to a path in its data directory. Mail in other places does not fail over.',
+      'Set the mail location of Dovecot to a path in its data directory. Mail in other places does not fail over. For virtual users, enter their mail user as the data owner in the design.',
   },
   samba: {
     name: 'Samba',

@@ -35,7 +35,7 @@ export interface TargetSystem {
   readonly hasPostfixInstances: boolean;
   /** The default major version of PostgreSQL, where it is part of the unit and the paths. */
   readonly postgresqlVersion: number | undefined;
-  /** SELinux is enforcing by default. Service directories are then mounts instead of symbolic links. */
+  /** SELinux is enforcing by default. */
   readonly hasSelinux: boolean;
   /** The folder with the environment files of services. */
   readonly defaultsFolder: 'etc/default' | 'etc/sysconfig';

@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ManagedOperation, ManagedResource } from '../../../core/resources/managedResource.ts';
 import type { Need, PathContext } from '../../../core/storage/offer.ts';
-import { dataBinds } from '../model/dataBinds.ts';
+import { bindResource, dataBinds } from '../model/dataBinds.ts';
 import { dataMountOf, isClusterMount, isDlmMount, isFloating } from '../model/dataMount.ts';
 import type { Mount, Service } from '../model/elements/index.ts';
 import { DLM_ID, GROUP_RANK } from '../model/managedIds.ts';
@@ -167,15 +167,13 @@ function manageBinds(
   const { index } = paths;
   const mount = dataMountOf(service, service.serverId, index);
   if (!mount || !(isFloating(mount) || isClusterMount(mount, index))) return [];
-  return dataBinds(service, mount, paths).map(({ device, directory, fstype, options }) => ({
+  return dataBinds(service, mount, paths).map((bind) => ({
     ...manageService(service, at, group, index),
-    id: `p_dir${directory.replaceAll(/\W/g, '_')}`,
-    agent: { standard: 'ocf', provider: 'heartbeat', type: 'Filesystem' },
-    // With `true`, the agent could kill the users of the whole filesystem (ocf_heartbeat_Filesystem(7)).
-    parameters: { device, directory, force_unmount: 'safe', fstype, options: options.join(',') },
+    ...bindResource(bind),
     operations: [...START_STOP, watchMount([])],
     form: { type: 'member', group: group.id, rank: GROUP_RANK.service + at - 0.5 },
-    title: directory,
+    title: bind.directory,
+    isAuxiliary: true,
   }));
 }
 

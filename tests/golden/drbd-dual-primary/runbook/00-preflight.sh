@@ -154,7 +154,7 @@ if on alice bob; then
         debian) [ -z "$(resources_in)" ] || fail 'the cluster debian is running on this host. Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)' ;;
         *) fail "the cluster $running is running on this host. Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)" ;;
       esac
-      others=$(resources_in | grep -vxF -e p_drbd_data -e p_dlm -e p_fs_data -e p_ip_ldap -e p_ldap -e p_database -e p_ip_imap -e p_imap -e p_smtp -e p_web -e fence_alice -e fence_bob || true)
+      others=$(resources_in | grep -vxF -e p_drbd_data -e p_dlm -e p_fs_data -e p_ip_ldap -e p_dir_etc_dirsrv_slapd_kolab -e p_dir_var_lib_dirsrv_slapd_kolab -e p_ldap -e p_dir_var_lib_mysql -e p_database -e p_ip_imap -e p_dir_var_lib_cyrus -e p_dir_var_spool_cyrus_mail -e p_dir_var_spool_cyrus_news -e p_dir_var_spool_sieve -e p_imap -e p_dir_var_spool_postfix -e p_dir_var_lib_postfix -e p_smtp -e p_dir_var_www -e p_web -e fence_alice -e fence_bob || true)
       [ -z "$others" ] ||
         fail "the existing cluster has resources that are not in this design (/var/lib/pacemaker/cib/cib.xml): ${others//$'\n'/, }. Check crm_mon -1 --inactive"
     fi
@@ -243,6 +243,66 @@ if on alice bob; then
         fail "this host has the LDAP instance $other, but the design uses dirsrv@kolab. To use the existing instance, enter ${other#slapd-} as the instance name of the LDAP service and generate the bundle again. Otherwise, remove the instance"
       done
     fi
+  )
+  noted $?
+  set -e
+fi
+
+if on alice bob; then
+  begin 'Check that the data directories of apache2 can be mounted'
+  set +e
+  (
+    set -e
+    directories_of false /var/www |
+      need_bindable /srv/data /srv/data/www apache2 /var/www
+  )
+  noted $?
+  set -e
+fi
+
+if on alice bob; then
+  begin 'Check that the data directories of cyrus-imapd can be mounted'
+  set +e
+  (
+    set -e
+    directories_of 'sed -nE '\''s/^(configdirectory|sievedir|[a-z0-9]*partition-[A-Za-z0-9]+):[[:space:]]*([^[:space:]]+).*$/\2/p'\'' /etc/imapd.conf' /var/lib/cyrus /var/spool/cyrus/mail /var/spool/cyrus/news /var/spool/sieve |
+      need_bindable /srv/data /srv/data/imap cyrus-imapd /var/lib/cyrus /var/spool/cyrus/mail /var/spool/cyrus/news /var/spool/sieve
+  )
+  noted $?
+  set -e
+fi
+
+if on alice bob; then
+  begin 'Check that the data directories of dirsrv@kolab can be mounted'
+  set +e
+  (
+    set -e
+    directories_of false /etc/dirsrv/slapd-kolab /var/lib/dirsrv/slapd-kolab |
+      need_bindable /srv/data /srv/data/ldap dirsrv@kolab /etc/dirsrv/slapd-kolab /var/lib/dirsrv/slapd-kolab
+  )
+  noted $?
+  set -e
+fi
+
+if on alice bob; then
+  begin 'Check that the data directories of mariadb can be mounted'
+  set +e
+  (
+    set -e
+    directories_of 'my_print_defaults --mysqld | sed -nE '\''s/^--datadir=//p'\'' | tail -n 1' /var/lib/mysql |
+      need_bindable /srv/data /srv/data/mysql mariadb /var/lib/mysql
+  )
+  noted $?
+  set -e
+fi
+
+if on alice bob; then
+  begin 'Check that the data directories of postfix@- can be mounted'
+  set +e
+  (
+    set -e
+    directories_of 'postconf -h queue_directory data_directory' /var/spool/postfix /var/lib/postfix |
+      need_bindable /srv/data /srv/data/postfix postfix@- /var/spool/postfix /var/lib/postfix
   )
   noted $?
   set -e

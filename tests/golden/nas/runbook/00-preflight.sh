@@ -207,4 +207,64 @@ if on kolab1 kolab2; then
   set -e
 fi
 
+if on kolab1 kolab2; then
+  begin 'Check that the data directories of apache2 can be mounted'
+  set +e
+  (
+    set -e
+    directories_of false /var/www |
+      need_bindable /srv/kolab /srv/kolab/www apache2 /var/www
+  )
+  noted $?
+  set -e
+fi
+
+if on kolab1 kolab2; then
+  begin 'Check that the data directories of cyrus-imapd can be mounted'
+  set +e
+  (
+    set -e
+    directories_of 'sed -nE '\''s/^(configdirectory|sievedir|[a-z0-9]*partition-[A-Za-z0-9]+):[[:space:]]*([^[:space:]]+).*$/\2/p'\'' /etc/imapd.conf' /var/lib/cyrus /var/spool/cyrus/mail /var/spool/cyrus/news /var/spool/sieve |
+      need_bindable /srv/kolab /srv/kolab/imap cyrus-imapd /var/lib/cyrus /var/spool/cyrus/mail /var/spool/cyrus/news /var/spool/sieve
+  )
+  noted $?
+  set -e
+fi
+
+if on kolab1 kolab2; then
+  begin 'Check that the data directories of dirsrv@kolab can be mounted'
+  set +e
+  (
+    set -e
+    directories_of false /etc/dirsrv/slapd-kolab /var/lib/dirsrv/slapd-kolab |
+      need_bindable /srv/kolab /srv/kolab/ldap dirsrv@kolab /etc/dirsrv/slapd-kolab /var/lib/dirsrv/slapd-kolab
+  )
+  noted $?
+  set -e
+fi
+
+if on kolab1 kolab2; then
+  begin 'Check that the data directories of mariadb can be mounted'
+  set +e
+  (
+    set -e
+    directories_of 'my_print_defaults --mysqld | sed -nE '\''s/^--datadir=//p'\'' | tail -n 1' /var/lib/mysql |
+      need_bindable /srv/kolab /srv/kolab/mysql mariadb /var/lib/mysql
+  )
+  noted $?
+  set -e
+fi
+
+if on kolab1 kolab2; then
+  begin 'Check that the data directories of postfix@- can be mounted'
+  set +e
+  (
+    set -e
+    directories_of 'postconf -h queue_directory data_directory' /var/spool/postfix /var/lib/postfix |
+      need_bindable /srv/kolab /srv/kolab/postfix postfix@- /var/spool/postfix /var/lib/postfix
+  )
+  noted $?
+  set -e
+fi
+
 end_phase

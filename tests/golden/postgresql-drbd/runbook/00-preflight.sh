@@ -154,7 +154,7 @@ if on alice bob; then
         debian) [ -z "$(resources_in)" ] || fail 'the cluster debian is running on this host. Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)' ;;
         *) fail "the cluster $running is running on this host. Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)" ;;
       esac
-      others=$(resources_in | grep -vxF -e p_drbd_pgdata -e p_fs_pgdata -e p_ip_pgdata -e p_postgresql -e fence_alice -e fence_bob || true)
+      others=$(resources_in | grep -vxF -e p_drbd_pgdata -e p_fs_pgdata -e p_ip_pgdata -e p_dir_var_lib_postgresql_15_main -e p_postgresql -e fence_alice -e fence_bob || true)
       [ -z "$others" ] ||
         fail "the existing cluster has resources that are not in this design (/var/lib/pacemaker/cib/cib.xml): ${others//$'\n'/, }. Check crm_mon -1 --inactive"
     fi
@@ -219,6 +219,18 @@ if on alice bob; then
       [ ! -e /sys/block/drbd0 ] || [ "$(cat /sys/block/drbd0/size)" -eq 0 ] ||
         fail '/dev/drbd0 is in use. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file'
     fi
+  )
+  noted $?
+  set -e
+fi
+
+if on alice bob; then
+  begin 'Check that the data directories of postgresql@15-main can be mounted'
+  set +e
+  (
+    set -e
+    directories_of 'pg_conftool -s 15 main show data_directory' /var/lib/postgresql/15/main |
+      need_bindable /srv/pgdata /srv/pgdata/postgresql postgresql@15-main /var/lib/postgresql/15/main
   )
   noted $?
   set -e

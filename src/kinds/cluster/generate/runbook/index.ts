@@ -31,6 +31,7 @@ import { ports } from './ports.ts';
 import { qdeviceSecrets, qdeviceSteps } from './quorumDevice.ts';
 import { reactorSteps } from './reactorSteps.ts';
 import { resourceSteps } from './resourceSteps.ts';
+import { updateSection } from './rollingUpdate.ts';
 import { sbdSteps } from './sbdSteps.ts';
 import { serviceSteps } from './serviceSteps.ts';
 import { startSteps } from './startSteps.ts';
@@ -51,7 +52,7 @@ export function deploy(context: ViewContext): DeploymentPart {
         isReactor(placed.plan.cluster) ? reactorSteps(placed.plan, index) : pacemakerSteps(placed, context),
       ),
     ],
-    sections: plans.map(({ plan }) => teardown(plan, index)),
+    sections: plans.flatMap(({ plan }) => [updateSection(plan, index), teardown(plan, index)]),
     drills: drills(index),
     watches: plans.flatMap(({ plan }) => watches(plan, index)),
   };

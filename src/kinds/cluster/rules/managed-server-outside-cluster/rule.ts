@@ -1,4 +1,5 @@
 import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
+import { titlesOf } from '../../../../core/resources/titlesOf.ts';
 import { defineRule, type RuleContext } from '../../../../core/rules/rule.ts';
 import { Server } from '../../../common/index.ts';
 import { Member } from '../../model/elements.ts';
@@ -22,7 +23,7 @@ export const rule = defineRule({
       (resource) => !isSharedWriter(resource) && !isOnlyWitness(resource, server.id, { index, simulation }),
     );
     if (waiting.length === 0) return [];
-    const titles = [...new Set(waiting.map(({ title }) => title))].sort();
+    const titles = [...new Set(titlesOf(waiting))].sort();
     return [
       {
         message: `${server.name} is configured to run ${titles.slice(0, 3).join(', ')}${titles.length > 3 ? ' and more' : ''} but is not in a cluster, so there is no automatic startup or failover.`,

@@ -1,3 +1,4 @@
+import { titlesOf } from '../../../../core/resources/titlesOf.ts';
 import { joinNames } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Cluster } from '../../model/elements.ts';
@@ -35,7 +36,7 @@ export const rule = defineRule({
 });
 
 function messageFor(unit: Unit, units: readonly Unit[]): string {
-  const titles = joinNames(unit.resources.map(({ title }) => title).sort());
+  const titles = joinNames(titlesOf(unit.resources).toSorted());
   const isOne = unit.resources.length === 1;
   const data = units.filter(({ id, type }) => type === 'promotable' && unit.needs.some(({ unitId }) => unitId === id));
   const names = joinNames(data.map(({ resources: [{ title }] }) => title).sort());

@@ -1,3 +1,4 @@
+import { titlesOf } from '../../../../core/resources/titlesOf.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { Server } from '../../../common/index.ts';
 import { Member } from '../../model/elements.ts';
@@ -16,7 +17,7 @@ export const rule = defineRule({
     if (index.by(Member, 'serverId', server.id).length > 0) return [];
     const shared = managedOn(server.id, managed).filter(isSharedWriter);
     if (shared.length === 0) return [];
-    const titles = [...new Set(shared.map(({ title }) => title))].sort();
+    const titles = [...new Set(titlesOf(shared))].sort();
     return [
       {
         message: `${server.name} writes to shared storage (${titles.slice(0, 3).join(', ')}) but is not in a cluster that can fence it.`,

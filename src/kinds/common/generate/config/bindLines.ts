@@ -2,18 +2,17 @@ import type { ConfigLine } from '../../../../bundle/files/configFragment.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import type { PathContext } from '../../../../core/storage/offer.ts';
 import { quoteFstab } from '../../../../formats/fstab.ts';
-import { dataBinds, usesBinds } from '../../model/dataBinds.ts';
+import { dataBinds } from '../../model/dataBinds.ts';
 import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
 import { isFixed } from './fstabLines.ts';
 
 /**
  * The fstab(5) lines of the service directories whose data is on a fixed mount. They are `noauto`, because their source does
- * not exist until the data is copied. The unit of the service requires them.
+ * not exist until the data is copied. The unit of the service requires them, or the switchover script mounts them.
  */
 export function bindLines(serverId: ElementId, paths: PathContext): readonly ConfigLine[] {
   const { index } = paths;
-  if (!usesBinds(index.design.targetOs)) return [];
   return index.all(Service).flatMap((service) => {
     const mount = candidateServersOf(service).includes(serverId) ? dataMountOf(service, serverId, index) : undefined;
     if (!mount || !isFixed(mount, index)) return [];

@@ -4,29 +4,30 @@ import { singleLine } from '../../../../bundle/runbook/singleLine.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
 import { quoteSystemd } from '../../../../formats/systemd.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
-import { dataBinds, usesBinds } from '../../model/dataBinds.ts';
+import { dataBinds } from '../../model/dataBinds.ts';
 import { isBelow } from '../../model/dataMount.ts';
 import { mountsOn } from '../../model/mountsOf.ts';
 import { listData, packagedDirectories } from '../../model/serviceData.ts';
 import { daemonUnit } from '../../model/serviceUnits.ts';
 import { workloadOf } from '../../model/workload.ts';
 import { isFixed } from '../config/fstabLines.ts';
-import { movedPlaces, type DataPlace } from './dataPlaces.ts';
+import { dataPlaces, type DataPlace } from './dataPlaces.ts';
 
 type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
 
-/** The steps around the mounts of service directories: whether they are possible, required by the unit, and in use. */
+/** The steps around the mounts that a service uses: whether they are possible, required by its units, and in use. */
 export function bindSteps(context: ViewContext): readonly RunbookStep[] {
   const { targetOs } = context.index.design;
-  if (!usesBinds(targetOs)) return [];
-  return movedPlaces(context).flatMap((at) => {
-    const unit = daemonUnit(at.service, targetOs);
+  return dataPlaces(context).flatMap((at) => {
+    const { label, daemon, companions, directories } = workloadOf(at.service, targetOs);
     const bound = boundDirectories(at, context);
+    const units = daemon === undefined ? [] : [daemon, ...companions.filter((name) => !name.endsWith('.socket'))];
+    // Otherwise, starting a unit could mount a DRBD device and thereby promote it.
+    const mayMount = isFixed(at.mount, context.index) && at.mountedBy !== 'hand';
     const parts = [
-      preflightPart(at, unit, context),
-      ...(bound.length === 0 || workloadOf(at.service, targetOs).daemon === undefined
-        ? []
-        : [dropInPart(unit, bound, isFixed(at.mount, context.index)), verifyPart(unit, bound)]),
+      ...(directories.length === 0 ? [] : [preflightPart(at, daemon ?? label, context)]),
+      ...units.map((unit) => dropInPart(unit, [at.mount.path, ...bound], mayMount)),
+      ...(daemon === undefined || bound.length === 0 ? [] : [verifyPart(daemon, bound)]),
     ];
     return parts.map((part) => ({ ...part, hostIds: [at.hostId], elementIds: [at.service.id, at.mount.id] }));
   });
@@ -62,20 +63,20 @@ function preflightPart(at: DataPlace, unit: string, context: ViewContext): Part 
   return {
     ...common,
     requires:
-      'Keep the default data directories of the services. If an earlier bundle replaced them with symbolic links, stop the services.',
+      'If a service does not use its default data directories, list them under Directories to move in the design. If an earlier bundle replaced them with symbolic links, stop the services.',
     run: needBindable(at, context),
   };
 }
 
 /**
- * Keeps the service from starting on an empty mount point (systemd.unit(5)). The drop-in is not among the files of the host,
- * which are installed earlier: dscreate starts a new instance through its unit while the data is still local.
+ * Keeps a unit from starting without its data, whoever starts it (systemd.unit(5)). The drop-in is not among the files of the
+ * host, which are installed earlier: dscreate starts a new instance through its unit while the data is still local.
  */
-function dropInPart(unit: string, bound: readonly string[], isInFstab: boolean): Part {
+function dropInPart(unit: string, mountPoints: readonly string[], mayMount: boolean): Part {
   const folder = `/etc/systemd/system/${unit}.service.d`;
   const file = quoteShell(`${folder}/quorate-mounts.conf`);
-  const settings = [...(isInFstab ? ['RequiresMountsFor'] : []), 'AssertPathIsMountPoint'];
-  const lines = ['[Unit]', ...settings.flatMap((name) => bound.map((path) => `${name}=${quoteSystemd(path)}`))];
+  const settings = [...(mayMount ? ['RequiresMountsFor'] : []), 'AssertPathIsMountPoint'];
+  const lines = ['[Unit]', ...settings.flatMap((name) => mountPoints.map((path) => `${name}=${quoteSystemd(path)}`))];
   const print = `printf '%s\\n' ${lines.map(quoteShell).join(' ')}`;
   return {
     phase: 'files',

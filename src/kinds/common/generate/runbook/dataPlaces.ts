@@ -33,8 +33,8 @@ export function dataPlaces({ index, managed, managers, paths }: ViewContext): re
       const isHome = hostId === (isFloating(mount) ? mount.serverId : service.serverId);
       const place = { service, hostId, mount, isHome };
       if (manager?.decidesBy === 'votes') return [{ ...place, mountedBy: 'cluster' }];
-      if (isFixed(mount, index)) return [{ ...place, mountedBy: 'host' }];
       const isPromoted = paths.needs(mount.sourceId).some(({ action }) => action === 'promote');
+      if (isFixed(mount, index)) return [{ ...place, mountedBy: isPromoted ? 'hand' : 'host' }];
       return manager || (isFloating(mount) && isPromoted) ? [{ ...place, mountedBy: 'hand' }] : [];
     }),
   );

@@ -1,21 +1,23 @@
 import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+import { recordSteps } from '../../../../bundle/runbook/deployedState.ts';
 import { PHASES } from '../../../../bundle/runbook/phases.ts';
 import { singleLine } from '../../../../bundle/runbook/singleLine.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
-import { usesBinds } from '../../model/dataBinds.ts';
 import { dataLabels } from '../../model/dataLabels.ts';
+import { isBelow } from '../../model/dataMount.ts';
 import { Server } from '../../model/elements/index.ts';
-import { findUnsent, listAllData, listData } from '../../model/serviceData.ts';
+import { findUnsent, listAllData, packagedDirectories } from '../../model/serviceData.ts';
 import { presetOf } from '../../model/servicePresets.ts';
 import { daemonUnit, serviceUnit } from '../../model/serviceUnits.ts';
+import { TARGET_SYSTEMS } from '../../model/targetSystems.ts';
 import { boundDirectories, needBindable } from './bindSteps.ts';
 import { movedPlaces, type DataPlace } from './dataPlaces.ts';
+import { writeOnce } from './writeOnce.ts';
 
 /**
- * Packages put service data on local storage. Before a host goes into service, those directories are replaced with
- * links to the design's storage, so the service either finds its data there or fails to start. The original data is
- * copied once, on the preferred server, when the storage is available. With SELinux, mounts take the place of the links.
+ * Packages put service data on local storage. Before a host goes into service, those directories become mount points for the
+ * design's storage. The original data is copied once, on the preferred server, when the storage is available.
  */
 export function dataSteps(context: ViewContext): readonly RunbookStep[] {
   const places = movedPlaces(context);
@@ -23,24 +25,11 @@ export function dataSteps(context: ViewContext): readonly RunbookStep[] {
     const home = places.find(({ service, isHome }) => isHome && service.id === at.service.id) ?? at;
     const words = wordsOf(at, home, context);
     const common = { hostIds: [at.hostId], elementIds: [at.service.id, at.mount.id] };
-    const switchPart = usesBinds(context.index.design.targetOs)
-      ? bindPart(at, words, context)
-      : linkPart(words, at.isHome);
     const byHand = at.mountedBy === 'hand';
     return [
-      { ...common, phase: 'files', stage: 'link-data', ...switchPart },
-      ...(at.isHome
-        ? [
-            byHand
-              ? {
-                  ...common,
-                  phase: 'shared-storage' as const,
-                  stage: 'copy-data' as const,
-                  ...copyByHand(at, words, context),
-                }
-              : { ...common, phase: 'clients' as const, stage: 'copy-data' as const, ...copyMounted(words) },
-          ]
-        : []),
+      { ...common, phase: 'files', stage: 'data-mount-points', ...bindPart(at, words, context) },
+      ...directSteps(at, words, context),
+      ...(at.isHome ? [{ ...common, ...copyStep(at, words, context) }] : []),
       ...(at.mountedBy === 'host'
         ? []
         : [{ ...common, phase: 'cluster' as const, stage: 'data-check' as const, ...lookPart(words, 'lead_to') }]),
@@ -91,9 +80,9 @@ function wordsOf({ service, mount }: DataPlace, home: DataPlace, { index, paths 
     mount: mount.path,
     target: service.dataPath,
     home: singleLine(index.find(Server, home.hostId)?.hostName ?? ''),
-    list: usesBinds(targetOs) ? listAllData(service, targetOs) : listData(service, targetOs),
+    list: listAllData(service, targetOs),
     unsent: findUnsent(service.role, targetOs),
-    isLabeled: usesBinds(targetOs) && dataLabels(service, mount, paths).by === 'files',
+    isLabeled: TARGET_SYSTEMS[targetOs].hasSelinux && dataLabels(service, mount, paths).by === 'files',
   };
 }
 
@@ -104,28 +93,18 @@ function testOf({ list, mount }: Words, look: 'lead_to' | 'lie_on'): string {
   return `${list} |\n  ${look} ${quoteShell(mount)}`;
 }
 
-function linkPart(words: Words, isHome: boolean): Part {
-  const { unit, mount, target, list } = words;
-  return {
-    title: `Link the data directories of ${unit} to ${target}`,
-    done: testOf(words, 'lead_to'),
-    destroys: switchEffect(words, isHome),
-    run: `${needIdle(words, isHome)}${list} |\n  link_data ${quoteShell(mount)} ${quoteShell(target)}`,
-  };
-}
-
 function bindPart(at: DataPlace, words: Words, context: ViewContext): Part {
   const { unit, target, unsent } = words;
-  const bound = boundDirectories(at, context).map(quoteShell);
+  const bound = boundDirectories(at, context);
   const isMoved = testOf(words, 'lead_to');
-  // Behind the links of an earlier bundle, the queue is already on the storage.
+  // On a host that is already in service, the queue is on the storage.
   const local = unsent && `${isMoved} >/dev/null ||\n${unsent}`;
+  const bind = ['bind_data', ...[target, ...bound].map(quoteShell)].join(' ');
   return {
     title: `Prepare the data directories of ${unit} as mount points for ${target}`,
-    done: `${['are_bound', ...bound].join(' ')} &&\n${isMoved}`,
+    done: `${['are_bound', ...bound.map(quoteShell)].join(' ')} &&\n${isMoved}`,
     destroys: switchEffect(words, at.isHome),
-    run: `${needBindable(at, context)}
-${needIdle({ ...words, unsent: local }, at.isHome)}${['bind_data', quoteShell(target), ...bound].join(' ')}`,
+    run: `${needBindable(at, context)}\n${needIdle({ ...words, unsent: local }, at.isHome)}${bind}`,
     check: isMoved,
   };
 }
@@ -147,71 +126,29 @@ function needIdle({ unit, daemon, unsent }: Words, isHome: boolean): string {
 ${isHome || unsent === undefined ? '' : `[ -z "$(${unsent})" ] ||\n  fail ${quoteShell(waiting)}\n`}`;
 }
 
-function copyMounted(words: Words): Part {
-  const { name, mount } = words;
-  const mark = copyMark(words);
-  const why = `nothing is mounted at ${mount} on this host, which provides the initial data of ${name}. Check findmnt and crm_mon -1`;
-  return {
-    title: copyTitle(words),
-    done: `[ -e ${mark} ]`,
-    run: `mountpoint -q ${quoteShell(mount)} || fail ${quoteShell(why)}
-${copyCall(words, quoteShell(mount))}
-: >${mark}`,
-  };
+/**
+ * Records the packaged directories that are directly on the mount, once they are known to hide no data. A package update on a
+ * standby host fills them again, and `is_hidden` ignores those files.
+ */
+function directSteps(at: DataPlace, { unit }: Words, { index }: ViewContext): readonly RunbookStep[] {
+  const things = packagedDirectories(at.service, index.design.targetOs)
+    .filter((directory) => isBelow(directory, at.mount.path))
+    .map((directory) => `directory ${directory}`);
+  if (things.length === 0) return [];
+  const title = `Record that the directories of ${unit} contain no local data`;
+  return recordSteps({ phase: 'files', title, hostIds: [at.hostId], things, elementIds: [at.service.id] });
 }
 
-/** Copies the data before drbd-reactor mounts the device, because it starts the services along with the mount. */
-function copyByHand(at: DataPlace, words: Words, { paths }: ViewContext): Part {
-  const device = paths.systemPath(at.mount.sourceId, at.hostId)?.device ?? '';
-  const mount = quoteShell(words.mount);
-  const mark = copyMark(words);
-  const elsewhere = `cannot mount ${device} on this host. If it is in use on another host, move ${words.mount} to this host (with drbd-reactor, run drbd-reactorctl evict there), then run this script again`;
-  if (words.isLabeled) {
-    return {
-      title: copyTitle(words),
-      done: `[ -e ${mark} ]`,
-      run: `(
-  if ! mountpoint -q ${mount}; then
-    mkdir -p ${mount}
-    mount ${quoteShell(device)} ${mount} || fail ${quoteShell(elsewhere)}
-    trap ${quoteShell(`umount ${mount}`)} EXIT
-  fi
-  ${copyCall(words, mount).replaceAll('\n', '\n  ')}
-)
-: >${mark}`,
-    };
-  }
-  return {
-    title: copyTitle(words),
-    done: `[ -e ${mark} ]`,
-    // For a service that is added later, drbd-reactor has already mounted the device.
-    run: `if mountpoint -q ${mount}; then
-  ${copyCall(words, mount).replace('\n', '\n  ')}
-else
-  point=$(mktemp -d)
-  mount ${quoteShell(device)} "$point" || { rmdir "$point" && fail ${quoteShell(elsewhere)}; }
-  ${copyCall(words, '"$point"').replace('\n', '\n  ')} ||
-    { umount "$point" && rmdir "$point" && exit 1; }
-  umount "$point"
-  rmdir "$point"
-fi
-: >${mark}`,
-  };
-}
-
-/** A marker is needed because the data might later be mounted on another server. */
-function copyMark({ unit, daemon, hasInstances }: Words): string {
-  return `"$STATE/$DESIGN/copied-${hasInstances ? daemon : unit}"`;
-}
-
-/** Uses the unit, because steps are sorted by title and service names are arbitrary. */
-function copyTitle({ unit, target }: Words): string {
-  return `Copy the data of ${unit} to ${target}`;
-}
-
-function copyCall({ list, mount, isLabeled }: Words, root: string): string {
-  const copy = `${list} |\n  copy_data ${quoteShell(mount)} ${root}`;
-  return isLabeled ? `${copy}\n${list} |\n  label_data ${root}` : copy;
+function copyStep(at: DataPlace, words: Words, context: ViewContext): Omit<RunbookStep, 'hostIds' | 'elementIds'> {
+  const { unit, daemon, hasInstances, target, list, isLabeled } = words;
+  const calls = isLabeled ? ['copy_data', 'label_data'] : ['copy_data'];
+  return writeOnce(at, context, {
+    stage: 'copy-data',
+    // Steps are sorted by title, and the names of services are arbitrary.
+    title: `Copy the data of ${unit} to ${target}`,
+    marker: `copied-${hasInstances ? daemon : unit}`,
+    run: calls.map((call) => `${list} |\n  ${call} ${quoteShell(words.mount)}`).join('\n'),
+  });
 }
 
 /** Fails with instructions if a service would write outside its storage. */

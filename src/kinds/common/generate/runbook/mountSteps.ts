@@ -6,6 +6,8 @@ import type { ViewContext } from '../../../contract/kind.ts';
 import { candidateServersOf, isBelow } from '../../model/dataMount.ts';
 import { Mount } from '../../model/elements/index.ts';
 import { mountsOn } from '../../model/mountsOf.ts';
+import { packagedDirectories } from '../../model/serviceData.ts';
+import { servicesIn } from '../../model/servicesOn.ts';
 import { isFixed } from '../config/fstabLines.ts';
 
 /**
@@ -48,19 +50,30 @@ function pointStep(mounts: readonly [Mount, ...Mount[]], index: ViewContext['ind
   const hostIds = [...new Set(mounts.flatMap(candidateServersOf))].filter((hostId) => !isInside(hostId));
   if (hostIds.length === 0) return [];
   const word = quoteShell(path);
+  const common = { phase: 'storage', stage: 'mount-points', hostIds, elementIds: mounts.map(({ id }) => id) } as const;
+  const isImmutable = `lsattr -d ${word} | grep '^[^ ]*i' >/dev/null`;
+  if (mounts.some((mount) => containsPackagedData(mount, index))) {
+    const run = `mkdir -p ${word}\nchattr -i ${word} 2>/dev/null || true`;
+    const done = `mountpoint -q ${word} || { [ -d ${word} ] && ! ${isImmutable}; }`;
+    return [{ ...common, title: `Create the mount point ${path}`, done, run }];
+  }
   return [
     {
-      phase: 'storage',
-      stage: 'mount-points',
+      ...common,
       title: `Create the mount point ${path} and make it immutable`,
-      hostIds,
-      done: `mountpoint -q ${word} || lsattr -d ${word} | grep '^[^ ]*i' >/dev/null`,
+      done: `mountpoint -q ${word} || ${isImmutable}`,
       run: `mkdir -p ${word}
 chattr +i ${word} || say '  the filesystem does not support the immutable attribute'`,
       check: `[ -d ${word} ]`,
-      elementIds: mounts.map(({ id }) => id),
     },
   ];
+}
+
+/** A package update fails if it cannot write to its own directories. The service's unit requires the mount instead. */
+function containsPackagedData(mount: Mount, index: ViewContext['index']): boolean {
+  return servicesIn(mount, index)
+    .flatMap((service) => packagedDirectories(service, index.design.targetOs))
+    .some((directory) => isBelow(directory, mount.path));
 }
 
 function mountStep(mounts: readonly [Mount, ...Mount[]], phase: 'storage' | 'clients'): RunbookStep {

@@ -1,11 +1,11 @@
 import type { PackageNeed, RunbookStep } from '../../../../bundle/runbook/deployment.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
-import { usesBinds } from '../../model/dataBinds.ts';
 import { dataLabels, labelContext } from '../../model/dataLabels.ts';
 import { isBelow } from '../../model/dataMount.ts';
 import { packagedDirectories } from '../../model/serviceData.ts';
 import { daemonUnit } from '../../model/serviceUnits.ts';
+import { TARGET_SYSTEMS } from '../../model/targetSystems.ts';
 import { boundDirectories } from './bindSteps.ts';
 import { movedPlaces, type DataPlace } from './dataPlaces.ts';
 
@@ -30,7 +30,7 @@ export function selinuxPackages(context: ViewContext): readonly PackageNeed[] {
 }
 
 function confinedPlaces(context: ViewContext): readonly DataPlace[] {
-  return usesBinds(context.index.design.targetOs) ? movedPlaces(context) : [];
+  return TARGET_SYSTEMS[context.index.design.targetOs].hasSelinux ? movedPlaces(context) : [];
 }
 
 function partsOf(at: DataPlace, context: ViewContext): readonly Part[] {

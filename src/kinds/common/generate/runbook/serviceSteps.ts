@@ -9,6 +9,7 @@ import { Service } from '../../model/elements/index.ts';
 import { daemonUnit, serviceUnit } from '../../model/serviceUnits.ts';
 import { workloadOf } from '../../model/workload.ts';
 import { disableStep, isDisabled, verifyDisabledStep, type ClusterUnit } from './bootSteps.ts';
+import { dataPlaces } from './dataPlaces.ts';
 import { isEnabledCheck } from './isEnabledCheck.ts';
 
 /** A systemd unit and the hosts that use it. */
@@ -26,10 +27,13 @@ interface UnitUse {
  * Disables managed services at boot, so that they do not run on two servers, and enables the others (Pacemaker
  * Explained, systemd resources).
  */
-export function serviceSteps({ index, managed, managers }: ViewContext): readonly RunbookStep[] {
+export function serviceSteps(context: ViewContext): readonly RunbookStep[] {
+  const { index, managed, managers } = context;
+  const switchedOver = dataPlaces(context).flatMap(({ service, mountedBy }) => (mountedBy === 'hand' ? [service] : []));
   const { targetOs } = index.design;
   const services = index.all(Service).filter((service) => workloadOf(service, targetOs).unit !== undefined);
-  const isManaged = (service: Service): boolean => managed.some(({ elementIds }) => elementIds.includes(service.id));
+  const isManaged = (service: Service): boolean =>
+    switchedOver.includes(service) || managed.some(({ elementIds }) => elementIds.includes(service.id));
   const uses = (chosen: readonly Service[]): readonly UnitUse[] =>
     [...groupBy(chosen, (service) => daemonUnit(service, targetOs))].map(([daemon, same]) => {
       const hostIds = [...new Set(same.flatMap(candidateServersOf))];
@@ -47,7 +51,7 @@ export function serviceSteps({ index, managed, managers }: ViewContext): readonl
   ];
 }
 
-/** Without a cluster, the storage of a service with standby servers is not mounted at boot. */
+/** Without a cluster, DRBD is not promoted at boot, so the switchover script starts the service. */
 function manualSteps({ unit, companions = [], hostIds, elementIds }: UnitUse): readonly RunbookStep[] {
   if (hostIds.length === 0) return [];
   return [unit, ...companions].map((name) => ({

@@ -8,6 +8,7 @@ import { Service } from '../../model/elements/index.ts';
 import { presetOf } from '../../model/servicePresets.ts';
 import { resourceAgentOf, workloadOf, type Workload } from '../../model/workload.ts';
 import { dataPlaces, type DataPlace } from './dataPlaces.ts';
+import { writeOnce } from './writeOnce.ts';
 
 type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
 
@@ -22,8 +23,8 @@ export function workloadSteps(context: ViewContext): readonly RunbookStep[] {
       const parts = [
         ...requiredFileParts(service, workload, hostId, context),
         ...installedParts(service, workload),
-        ...initializeParts(workload, place),
-        ...(place?.isHome && workload.directories.length === 0 ? [directoryPart(workload, place)] : []),
+        ...initializeParts(workload, place, context),
+        ...(place?.isHome && workload.directories.length === 0 ? [directoryPart(workload, place, context)] : []),
       ];
       return parts.map((part) => ({ ...part, hostIds: [hostId], elementIds: [service.id] }));
     });
@@ -86,7 +87,7 @@ function installedParts(service: Service, workload: Workload): readonly Part[] {
 const GENERIC_PARAMETER = /^(trace_|OCF_)/;
 
 /** Data that is directly on the mount is created once, when that is mounted. Other data is created locally, then moved. */
-function initializeParts(workload: Workload, place: DataPlace | undefined): readonly Part[] {
+function initializeParts(workload: Workload, place: DataPlace | undefined, context: ViewContext): readonly Part[] {
   const { label, daemon = label, initialize, directories } = workload;
   const [directory] = directories;
   if (!initialize || directory === undefined) return [];
@@ -96,35 +97,30 @@ function initializeParts(workload: Workload, place: DataPlace | undefined): read
     const done = `${exists} || [ -e ${directory}.before-quorate ]`;
     return [{ phase: 'files', stage: 'service-instance', title, done, run: initialize.run }];
   }
-  return place.isHome ? [onMount(place, { title, isDone: exists, run: initialize.run })] : [];
+  return place.isHome ? [createData(place, context, { title, isDone: exists, run: initialize.run })] : [];
 }
 
-function directoryPart({ label, user }: Workload, place: DataPlace): Part {
+/** Without a data owner in the design, every mail user must be able to create a directory there, as in /tmp. */
+function directoryPart({ label, user }: Workload, place: DataPlace, context: ViewContext): Part {
   const { dataPath } = place.service;
-  return onMount(place, {
+  const mode = user === 'root' && presetOf(place.service).writesAsLoginUser ? '1777' : '755';
+  return createData(place, context, {
     title: `Create the data directory ${dataPath} of ${label}`,
-    isDone: `[ -d ${quoteShell(dataPath)} ]`,
-    run: `(umask 022 && install -d -o ${user} ${quoteShell(dataPath)})`,
+    // The root directory of a new filesystem exists, but belongs to root.
+    isDone: dataPath === place.mount.path ? `holds_data ${quoteShell(dataPath)}` : `[ -d ${quoteShell(dataPath)} ]`,
+    run: `(umask 022 && install -d -o ${user} -m ${mode} ${quoteShell(dataPath)})`,
   });
 }
 
-/** A step that writes to the mount once. It leaves a marker, because the mount may later be on another server. */
-function onMount(
-  { service, mount }: DataPlace,
+function createData(
+  place: DataPlace,
+  context: ViewContext,
   { title, isDone, run }: { readonly title: string; readonly isDone: string; readonly run: string },
 ): Part {
-  const mark = `"$STATE/$DESIGN/created${service.dataPath.replaceAll(/\W/g, '_')}"`;
-  const why = `nothing is mounted at ${mount.path} on this host. Check findmnt and crm_mon -1`;
-  return {
-    phase: 'clients',
+  return writeOnce(place, context, {
     stage: 'create-data',
     title,
-    done: `[ -e ${mark} ]`,
-    run: `mountpoint -q ${quoteShell(mount.path)} || fail ${quoteShell(why)}
-if ! ${isDone}; then
-  ${run.replaceAll('\n', '\n  ')}
-fi
-mkdir -p "$STATE/$DESIGN"
-: >${mark}`,
-  };
+    marker: `created${place.service.dataPath.replaceAll(/\W/g, '_')}`,
+    run: `if ! ${isDone}; then\n  ${run.replaceAll('\n', '\n  ')}\nfi`,
+  });
 }

@@ -1,7 +1,9 @@
-import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
+import type { PathContext } from '../../../../core/storage/offer.ts';
 import {
+  bindResource,
+  dataBinds,
   dataMountOf,
   isFixed,
   mountsOf,
@@ -29,7 +31,7 @@ export interface Switchover {
   readonly resources: readonly ManagedResource[];
   /** The mounts that are in the fstab of one host. */
   readonly fixedMounts: readonly Mount[];
-  /** The services with data on those mounts. */
+  /** The services with data on those mounts, each after the mounts of its directories. */
   readonly fixedServices: readonly Program[];
 }
 
@@ -54,7 +56,7 @@ export function planSwitchovers(plans: readonly ResourcePlan[], context: ViewCon
 function planSwitchover(
   plans: Switchover['plans'],
   groups: readonly string[],
-  { index, managed }: ViewContext,
+  { index, managed, paths }: ViewContext,
 ): Switchover {
   const hasDisk = ({ replicas }: ResourcePlan, hostId: ElementId): boolean =>
     replicas.some(({ replica }) => replica.serverId === hostId && replica.role !== 'tie-breaker');
@@ -76,24 +78,22 @@ function planSwitchover(
       ...members.toSorted((a, b) => rankOf(a) - rankOf(b)),
     ],
     fixedMounts,
-    fixedServices: fixedMounts.flatMap((mount) => servicesOn(mount, index)),
+    fixedServices: fixedMounts.flatMap((mount) => servicesOn(mount, paths)),
   };
 }
 
-function servicesOn(mount: Mount, index: DesignIndex): readonly Program[] {
+function servicesOn(mount: Mount, paths: PathContext): readonly Program[] {
+  const { index } = paths;
   return index
     .by(Service, 'serverId', mount.serverId)
     .filter((service) => dataMountOf(service, mount.serverId, index) === mount)
-    .map((service) => {
+    .flatMap((service) => {
       const workload = workloadOf(service, index.design.targetOs);
-      const { label: id, parameters } = workload;
-      return {
-        id,
-        agent: resourceAgentOf(workload),
-        parameters,
-        serverIds: [mount.serverId],
-        elementIds: [service.id],
-      };
+      const scope = { serverIds: [mount.serverId], elementIds: [service.id] };
+      return [
+        ...dataBinds(service, mount, paths).map((bind) => ({ ...bindResource(bind), ...scope })),
+        { id: workload.label, agent: resourceAgentOf(workload), parameters: workload.parameters, ...scope },
+      ];
     });
 }
 

@@ -24,7 +24,7 @@ import { serversOf, withDisk } from './resourceHosts.ts';
 import { sharedSteps } from './sharedSteps.ts';
 import { splitBrain } from './splitBrain.ts';
 import { storageSteps } from './storageSteps.ts';
-import { firstStartSteps, switchoverPackages, switchoverSection } from './switchover.ts';
+import { firstStartSteps, switchoverPackages, switchoverSection, switchoverUpdateSection } from './switchover.ts';
 import { verifySteps } from './verifySteps.ts';
 import { volumeSteps } from './volumeSteps.ts';
 
@@ -51,6 +51,7 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...plans.flatMap((plan) => verifySteps(plan, context)),
     ],
     sections: [
+      ...switchovers.map(switchoverUpdateSection),
       ...switchovers.map(switchoverSection),
       ...plans.flatMap((plan) => [splitBrain(plan, context), teardown(plan)]),
     ],

@@ -72,3 +72,15 @@ as preferred or standby server. \`stop\` does the reverse. Stop any other servic
 Every host boots as secondary, with nothing mounted. If no host is primary, run \`/${path} start\` on one.`;
   return { page: 'switchover', topic: 'drbd', lines: linesOf(text, ...plans.map(({ resource }) => resource.id)) };
 }
+
+/** How the hosts of a manual switchover leave and rejoin for an update. */
+export function switchoverUpdateSection({ plans, hostIds }: Switchover): RunbookSection {
+  const hosts = withDisk(plans[0]).filter(({ replica }) => hostIds.includes(replica.serverId));
+  const text = `## DRBD ${plans.map(({ name }) => escapeMarkdown(name)).join(', ')}
+
+Hosts: ${hosts.map(({ host }) => `\`${host}\``).join(', ')}.
+
+If the host is the primary, first follow **Planned switchover** in \`92-manual-switchover.md\`. After the reboot, it rejoins as
+secondary by itself.`;
+  return { page: 'update', topic: 'drbd', lines: linesOf(text, ...plans.map(({ resource }) => resource.id)) };
+}

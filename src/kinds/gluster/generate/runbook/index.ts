@@ -16,6 +16,7 @@ import { packages, poolHosts, repositorySteps } from './packages.ts';
 import { splitBrainSection } from './splitBrainSection.ts';
 import { teardownSection } from './teardownSection.ts';
 import { thinArbiterPorts, thinArbiterSteps } from './thinArbiter.ts';
+import { updateSections } from './updateSections.ts';
 import { volumeSteps } from './volumeSteps.ts';
 
 /** The port of glusterd (glusterd.vol, transport.socket.listen-port). */
@@ -63,7 +64,7 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...volumeSteps(context),
       ...clientSteps(context),
     ],
-    sections: [...splitBrainSection(context.index), ...teardownSection(context)],
+    sections: [...updateSections(context.index), ...splitBrainSection(context.index), ...teardownSection(context)],
     watches: watches(context.index),
   };
 }

@@ -1,0 +1,34 @@
+import type { TargetOs } from '../../core/model/design.ts';
+import { linesOf } from '../files/configFragment.ts';
+import type { RunbookSection } from './deployment.ts';
+import { PHASES } from './phases.ts';
+import type { RunbookContext } from './runbookContext.ts';
+
+/** The steps for every host. The kinds add sections on how their hosts leave and rejoin. */
+export function updateProcedure({ index }: RunbookContext): RunbookSection {
+  const verify = `\`runbook/${PHASES.verify.file}\``;
+  const text = `Update one host at a time. Begin with the hosts that run no services, so that the services move only once, and to a
+host that is already updated. Redundancy is reduced while a host is out of service.
+
+1. **Check.** ${verify} must succeed on all hosts.
+1. **Standby.** Take the host out of service as its sections below describe. If no section names the host, its services are
+   unavailable until it has rebooted.
+1. **Update.** Run \`${updateCommand(index.design.targetOs)}\`. Keep the installed version of each configuration file that the bundle wrote.
+1. **Reboot.** Run \`systemctl reboot\`.
+1. **Verify.** Return the host to service as described below, then run ${verify} on it until it succeeds. That includes the
+   resynchronization of its replicas.
+1. **Swap.** Continue with the next host. The services move when their host is taken out of service.
+
+On a standby host, a package may report that it cannot start its service, because each service refuses to start without its data.
+Files that a package writes to a data directory there stay on the local disk, and are hidden when the data is mounted.
+
+This procedure is for updates that keep the format of the data. A new major version of a database or mail store may have to convert
+the data, and the old version may then be unable to read it. For such an update, make a backup, keep the service stopped on all
+hosts, and follow the software's own instructions on the host where the data is mounted.`;
+  return { page: 'update', topic: 'procedure', lines: linesOf(text) };
+}
+
+function updateCommand(targetOs: TargetOs): string {
+  if (targetOs.startsWith('el-')) return 'dnf upgrade';
+  return targetOs.startsWith('sles-') ? 'zypper update' : 'apt-get update && apt-get upgrade --with-new-pkgs';
+}

@@ -7,9 +7,11 @@ import { QuorateError } from '../src/api/errors.ts';
 import type { BundleEntry } from '../src/bundle/files/bundleEntry.ts';
 import { hasCheckpoint } from './checkpoint.ts';
 import { ensureImage, type Image } from './hosts/images.ts';
+import { ensurePackageFiles } from './hosts/packageFiles.ts';
 import { readOptions, USAGE, type Options } from './support/options.ts';
 import { labDesign, SUITES } from './plan/labDesign.ts';
 import { planLab, type LabPlan } from './plan/planLab.ts';
+import { planUpdate } from './plan/updatePlan.ts';
 import { missingPrerequisites } from './prerequisites.ts';
 import { EXIT, runLab } from './runLab.ts';
 import { LabError } from './support/system.ts';
@@ -33,7 +35,7 @@ async function main(): Promise<number> {
   const plan = planLab(design);
   const missing = missingPrerequisites(plan, options, process.env['PATH']);
   if (missing.length > 0) throw new LabError(missing.join('\n'));
-  checkOptions(options, bundle);
+  checkOptions(options, plan, bundle);
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => stop.abort());
   const images = await imagesOf(plan, options, stop.signal).catch((error: unknown) =>
@@ -48,7 +50,13 @@ async function main(): Promise<number> {
   return runLab(options, plan, images, { interrupted, processId });
 }
 
-function checkOptions({ until, ansible, resume, runFolder }: Options, bundle: readonly BundleEntry[]): void {
+function checkOptions(
+  { until, ansible, convert, resume, runFolder }: Options,
+  plan: LabPlan,
+  bundle: readonly BundleEntry[],
+): void {
+  if (convert && (!resume || plan.switchover))
+    throw new LabError('--convert requires --resume and a Pacemaker cluster.');
   const steps = bundle.flatMap(({ path }) => /^runbook\/(\d+)-.*\.sh$/.exec(path)?.[1] ?? []);
   if (until !== undefined && (ansible || !steps.includes(until))) {
     throw new LabError(`--until takes one of ${steps.join(', ')}, and cannot be combined with --ansible.`);
@@ -58,13 +66,18 @@ function checkOptions({ until, ansible, resume, runFolder }: Options, bundle: re
 }
 
 async function imagesOf(
-  { analysis, guests }: LabPlan,
-  { imageFolder }: Options,
+  plan: LabPlan,
+  { imageFolder, update, convert }: Options,
   signal: AbortSignal,
 ): Promise<readonly Image[]> {
   const images: Image[] = [];
-  const suite = SUITES[analysis.design.targetOs] ?? '';
-  for (const { packageSets } of guests) images.push(await ensureImage(imageFolder, suite, packageSets, signal));
+  const suite = SUITES[plan.analysis.design.targetOs] ?? '';
+  const updated = update || convert ? planUpdate(plan) : undefined;
+  for (const { id, packageSets } of plan.guests) {
+    const image = await ensureImage(imageFolder, suite, packageSets, signal);
+    if (id === updated?.serverId) await ensurePackageFiles(image, updated.packages);
+    images.push(image);
+  }
   return images;
 }
 

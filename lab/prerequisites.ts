@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { Service } from '../src/kinds/common/index.ts';
 import { Filer } from '../src/kinds/nas/index.ts';
 import { SanArray } from '../src/kinds/san/index.ts';
 import type { Options } from './support/options.ts';
@@ -32,6 +33,7 @@ export function missingPrerequisites({ analysis: { index } }: LabPlan, { ansible
     ...PROGRAMS,
     ...(index.all(SanArray).length > 0 ? { tgtd: 'tgt' } : {}),
     ...(index.all(Filer).length > 0 ? { 'ganesha.nfsd': 'nfs-ganesha-vfs' } : {}),
+    ...(index.all(Service).some(({ role }) => role === 'samba') ? { smbclient: 'smbclient' } : {}),
     ...(ansible ? { 'ansible-playbook': 'ansible-core' } : {}),
   };
   const isInstalled = (program: string): boolean => path.split(':').some((folder) => existsSync(join(folder, program)));

@@ -1,6 +1,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { removeDisks, restoreCheckpoint, saveCheckpoint } from './checkpoint.ts';
+import { loadSoftdog } from './devices/sbd.ts';
 import { startDevices } from './devices/startDevices.ts';
 import { storageFolder } from './devices/storageFolder.ts';
 import { Guest } from './hosts/guest.ts';
@@ -44,7 +45,7 @@ export async function runLab(
   if (saved && saved.manifest !== manifest)
     progress('The bundle has changed, so the runbook starts with its first script.');
   const results = saved?.manifest === manifest ? [...saved.results] : [];
-  const stages = stagesOf(options).filter((stage) => !results.some(({ name }) => name === stage.name));
+  const stages = stagesOf(options, plan).filter((stage) => !results.some(({ name }) => name === stage.name));
 
   const isLast = ({ name }: { readonly name: string }): boolean => name.startsWith(`${options.until}-`);
   if (results.some(isLast)) throw new LabError(`The checkpoint is already at or after step ${options.until}.`);
@@ -113,6 +114,7 @@ async function boot(lab: Lab, { ansible, resume }: Options): Promise<void> {
   await Promise.all(guests.map((guest) => guest.waitForSsh()));
   if (!resume) {
     await Promise.all(guests.map(createLogicalVolumes));
+    await loadSoftdog(plan, guests);
     await enterSecrets(lab, ({ origin }) => !ansible || origin.type !== 'given');
   }
   await copyBundle(lab);

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { FenceDevice } from '../../src/kinds/cluster/index.ts';
 import type { Guest } from '../hosts/guest.ts';
 import type { LabPlan } from '../plan/planLab.ts';
+import { isIpmi } from '../plan/whyUnsupported.ts';
 import { startDaemon } from '../support/system.ts';
 import { startBmc } from './bmc.ts';
 import { startFilers } from './filer.ts';
@@ -17,7 +18,7 @@ export async function startDevices(plan: LabPlan, guests: readonly Guest[], runF
   // -x keeps chronyd from adjusting the clock of this machine.
   const settings = ['local stratum 8', 'allow all', 'cmdport 0', 'bindcmdaddress /', 'pidfile /run/chronyd.pid'];
   startDaemon(['chronyd', '-d', '-x', ...settings], join(runFolder, 'chronyd.log'));
-  for (const [at, device] of plan.analysis.index.all(FenceDevice).entries()) {
+  for (const [at, device] of plan.analysis.index.all(FenceDevice).filter(isIpmi).entries()) {
     const guest = guests.find(({ plan: { id } }) => device.targetIds.includes(id));
     if (guest) await startBmc(device, guest, DEVICE_PASSWORD, FIRST_BMC_PORT + at);
   }

@@ -4,7 +4,7 @@ import { openSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { GuestPlan } from '../plan/planLab.ts';
-import { attempt, LabError, outputOf, waitFor, type RunOptions, type RunResult } from '../support/system.ts';
+import { attempt, LabError, outputOf, progress, waitFor, type RunOptions, type RunResult } from '../support/system.ts';
 import type { Image } from './images.ts';
 import { qemuCommand, SNAPSHOT, type Boot } from './qemuCommand.ts';
 
@@ -15,12 +15,13 @@ export class Guest {
   readonly plan: GuestPlan;
   readonly image: Image;
   readonly folder: string;
-  /** How often a fence device has powered it off. */
+  /** How often a fence device has powered it off, or it has reset itself. */
   timesFenced = 0;
   /** While true, powering it on does not boot it. The cluster can then be observed without it. */
   isHeld = false;
   startedAt = 0;
   readonly #sshConfig: string;
+  #isRebooting = false;
   #qemu: ChildProcess | undefined;
   #replies: AsyncIterator<string> | undefined;
 
@@ -45,6 +46,9 @@ export class Guest {
     const log = openSync(join(this.folder, 'qemu.log'), 'a');
     const qemu = spawn(program, args, { stdio: ['pipe', 'pipe', log], detached: true });
     qemu.stdin?.on('error', () => undefined);
+    qemu.on('exit', (code) => {
+      if (code === 0 && !this.#isRebooting) void this.#afterReset();
+    });
     this.#qemu = qemu;
     this.#replies = qemu.stdout ? createInterface(qemu.stdout)[Symbol.asyncIterator]() : undefined;
     this.startedAt = Date.now();
@@ -56,6 +60,29 @@ export class Guest {
     if (!this.#qemu || !this.isRunning) return;
     this.#qemu.kill('SIGKILL');
     await once(this.#qemu, 'exit');
+    await this.#disconnect();
+  }
+
+  /** Reboots in an orderly way, and waits until the guest is back. */
+  async reboot(): Promise<void> {
+    this.#isRebooting = true;
+    // The connection may end before the command returns.
+    await this.attempt('systemctl reboot', { seconds: 30 });
+    await waitFor(`${this.name} to shut down`, BOOT_SECONDS, () => !this.isRunning);
+    this.#isRebooting = false;
+    await this.#disconnect();
+    await this.start();
+    await this.waitForSsh();
+  }
+
+  async #afterReset(): Promise<void> {
+    progress(`  ${this.name} has reset itself.`);
+    this.timesFenced += 1;
+    await this.#disconnect();
+    await this.start().catch(({ message }: Error) => progress(`  ${message}`));
+  }
+
+  async #disconnect(): Promise<void> {
     await attempt(['ssh', '-F', this.#sshConfig, '-O', 'exit', this.plan.sshAddress]);
   }
 

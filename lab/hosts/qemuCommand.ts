@@ -58,7 +58,8 @@ export function qemuCommand(plan: GuestPlan, image: Image, folder: string, boot:
     ['-smp', '1', '-m', plan.isClusterNode ? '2048' : '1024', '-device', 'virtio-rng-pci'],
     ['-kernel', image.kernel, '-initrd', join(folder, 'initrd'), '-append', kernelArguments.join(' ')],
     ['-chardev', `file,id=console,append=on,path=${join(folder, 'console.log')}`, '-serial', 'chardev:console'],
-    ['-qmp', 'stdio'],
+    // A guest that resets itself is started again by the lab, which counts that and ends its first boot.
+    ['-qmp', 'stdio', '-no-reboot'],
     // Killing QEMU discards the guest's caches but not the host's, so flushing to the host's disk would add nothing.
     ...[undefined, ...plan.disks].map((_, at) => [
       '-drive',

@@ -4,20 +4,21 @@ import type { Analysis } from '../../src/engine/analysis.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Cluster } from '../../src/kinds/cluster/index.ts';
 import { clusterState } from '../../src/kinds/cluster/simulation/facts.ts';
-import { Network, Server, Service } from '../../src/kinds/common/index.ts';
+import { Network, Server } from '../../src/kinds/common/index.ts';
 import { Resource } from '../../src/kinds/drbd/index.ts';
 import { Brick } from '../../src/kinds/gluster/index.ts';
 import type { LabPlan, WriterPlan } from './planLab.ts';
+import { mainService } from './updatePlan.ts';
 
 /**
  * The servers and networks that fail, one at a time: the active server, then one part of the storage. That is the
  * replication link, a GlusterFS server or a storage network.
  */
-export function faultsOf({ analysis: { index, simulation }, writers }: LabPlan): readonly ElementBase[] {
-  // The mail test proves nothing unless IMAP has to fail over.
+export function faultsOf(plan: LabPlan): readonly ElementBase[] {
+  const { writers } = plan;
+  const { index, simulation } = plan.analysis;
   const activeId =
-    index.all(Service).find(({ role }) => role === 'imap')?.serverId ??
-    writers.flatMap(({ managedId }) => placementOf(simulation, managedId).startedOn)[0];
+    mainService(plan)?.serverId ?? writers.flatMap(({ managedId }) => placementOf(simulation, managedId).startedOn)[0];
   const storage =
     index.find(Network, index.all(Resource)[0]?.networkIds[0]) ??
     index.find(Server, index.all(Brick)[0]?.serverId) ??

@@ -17,6 +17,9 @@ import {
   Server,
   Service,
 } from '../../src/kinds/common/index.ts';
+import { planResource } from '../../src/kinds/drbd/generate/config/planResource.ts';
+import { planSwitchovers } from '../../src/kinds/drbd/generate/config/planSwitchovers.ts';
+import { Resource } from '../../src/kinds/drbd/index.ts';
 import { generators } from '../../src/kinds/generators.ts';
 import { Filer } from '../../src/kinds/nas/index.ts';
 import { SanController } from '../../src/kinds/san/index.ts';
@@ -32,6 +35,8 @@ export interface LabPlan {
   /** The addresses of fence devices, filers and iSCSI portals. */
   readonly deviceAddresses: readonly string[];
   readonly writers: readonly WriterPlan[];
+  /** What an administrator switches over, in a design without a cluster. */
+  readonly switchover: SwitchoverPlan | undefined;
 }
 
 export interface Bridge {
@@ -69,6 +74,13 @@ export interface WriterPlan {
   readonly managedId: string;
 }
 
+/** The hosts of a switchover script, the first primary first, and a mount that it moves. */
+export interface SwitchoverPlan {
+  readonly script: string;
+  readonly serverIds: readonly [ElementId, ElementId];
+  readonly mount: Mount;
+}
+
 const OWN_BRIDGE: Bridge = { name: 'lab', networkId: undefined, address: `${GATEWAY}/24`, mtu: 1500 };
 
 /** Plans the lab. Throws if it cannot host the design. */
@@ -77,8 +89,11 @@ export function planLab(design: Design): LabPlan {
   const { index } = analysis;
   const writers = index.all(FloatingAddress).flatMap((address) => planWriter(address, analysis));
   const reasons = [...whyUnsupported(index)];
-  if (writers.length === 0)
+  const switchover = planSwitchover(analysis);
+  if (index.all(Cluster).length > 0 && writers.length === 0)
     reasons.push('The clients of the lab need a virtual IP address that fails over with a mount or a service.');
+  if (index.all(Cluster).length === 0 && !switchover)
+    reasons.push('Without a cluster, the lab needs a mount on DRBD that has a standby server.');
   if (reasons.length > 0) throw new LabError(['The lab cannot host this design:', ...reasons].join('\n- '));
   const deployment = joinDeployments(generators.map((kind) => kind.deploy(analysis.view)));
   const deviceAddresses = [
@@ -92,8 +107,9 @@ export function planLab(design: Design): LabPlan {
     deployment,
     bridges,
     guests: index.all(Server).map((server, at) => planGuest(server, at, { analysis, deployment, bridges })),
-    deviceAddresses: [...new Set(deviceAddresses)],
+    deviceAddresses: [...new Set(deviceAddresses)].filter((address) => address !== ''),
     writers,
+    switchover,
   };
 }
 
@@ -164,4 +180,17 @@ function planWriter({ id, ip, followsId }: FloatingAddress, { index, managed }: 
   const mount = service ? dataMountOf(service, service.serverId, index) : index.find(Mount, followsId);
   const managedId = managed.find(({ elementIds }) => elementIds.includes(id))?.id;
   return mount && managedId ? [{ ip, mount, managedId }] : [];
+}
+
+function planSwitchover({ index, view }: Analysis): SwitchoverPlan | undefined {
+  if (index.all(Cluster).length > 0) return undefined;
+  const [first] = planSwitchovers(
+    index.all(Resource).map((resource) => planResource(resource, view)),
+    view,
+  );
+  const mount = first?.resources.flatMap(({ elementIds }) => index.find(Mount, elementIds[0]) ?? [])[0];
+  const standbyId = mount?.standbyIds[0];
+  return first && mount && standbyId
+    ? { script: `/${first.path}`, serverIds: [mount.serverId, standbyId], mount }
+    : undefined;
 }

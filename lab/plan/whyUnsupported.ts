@@ -20,7 +20,9 @@ export function whyUnsupported(index: DesignIndex): readonly string[] {
     elements.map(({ name }) => `${name} ${text}`);
   return [
     ...(servers > MAX_GUESTS ? [`The design has ${servers} servers. The lab boots at most ${MAX_GUESTS}.`] : []),
-    ...(clusters.length === 1 && !clusters.some(isReactor) ? [] : ['The lab requires exactly one Pacemaker cluster.']),
+    ...(clusters.length <= 1 && !clusters.some(isReactor)
+      ? []
+      : ['The lab hosts one Pacemaker cluster, or no cluster.']),
     ...each(
       clusters.filter(({ fencing }) => fencing === 'off'),
       'has no fencing, so it cannot recover from a killed node safely.',
@@ -30,8 +32,8 @@ export function whyUnsupported(index: DesignIndex): readonly string[] {
       'uses DRBD 9, which Debian does not ship. Select DRBD 8.4 in a copy of the design.',
     ),
     ...each(
-      index.all(FenceDevice).filter(({ agent, ip }) => agent !== 'fence_ipmilan' || parseIp(ip)?.bits !== 32),
-      'is not an IPMI device with an IPv4 address. The lab emulates no other fence devices.',
+      index.all(FenceDevice).filter((device) => !isIpmi(device) && !isSbd(device)),
+      'is not an IPMI device with an IPv4 address, nor SBD with a disk. The lab emulates no other fence devices.',
     ),
     ...each(
       index.all(SanArray).filter((array) => array.transport !== 'iscsi' || array.authentication === 'mutual-chap'),
@@ -62,4 +64,12 @@ export function whyUnsupported(index: DesignIndex): readonly string[] {
       `contains ${GATEWAY}, which the lab uses itself.`,
     ),
   ];
+}
+
+export function isIpmi({ agent, ip }: FenceDevice): boolean {
+  return agent === 'fence_ipmilan' && parseIp(ip)?.bits === 32;
+}
+
+export function isSbd({ agent, diskIds = [] }: FenceDevice): boolean {
+  return agent === 'fence_sbd' && diskIds.length > 0;
 }

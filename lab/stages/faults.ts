@@ -3,21 +3,27 @@ import { isA, type ElementBase } from '../../src/core/model/element.ts';
 import type { SimulationState } from '../../src/core/model/simulationState.ts';
 import type { Analysis } from '../../src/engine/analysis.ts';
 import { Network } from '../../src/kinds/common/index.ts';
+import { poisonedHosts } from '../devices/sbd.ts';
 import { setNetwork } from '../hosts/network.ts';
 import type { WriterPlan } from '../plan/planLab.ts';
+import { planUpdate } from '../plan/updatePlan.ts';
 import { progress, type RunResult } from '../support/system.ts';
 import { afterEvent, faultsOf, fencedIn, isWritable, outcomesOf } from '../plan/faultPlan.ts';
 import { measurePhases } from './failoverPhases.ts';
-import { sendMail } from './mail.ts';
 import { postgresWriters, RowWriter } from './postgres.ts';
 import { list, probesOf } from './probes.ts';
-import { RecordWriter } from './recordWriter.ts';
-import { isFailed, type Check, type Lab, type Report } from './stage.ts';
+import { recordChecks, RecordWriter } from './recordWriter.ts';
+import { checkData, storeData } from './serviceData.ts';
+import { guestOf, isFailed, type Check, type FaultOptions, type Lab, type Report } from './stage.ts';
+import { updateStandby } from './update.ts';
 
 /** An outcome counts once it has lasted this long. */
 const STABLE_SECONDS = 20;
 /** The time for reaching the predicted outcome. */
 const SETTLE_SECONDS = 900;
+
+const BEFORE_UPDATE = 'before the update';
+const BEFORE_KILL = 'before the kill';
 
 interface Client {
   readonly plan: WriterPlan;
@@ -36,25 +42,31 @@ interface Event {
 }
 
 /** Causes and ends each fault while clients write. Stops at the first event whose outcome is not the simulated one. */
-export async function injectFaults(lab: Lab, report: Report): Promise<void> {
+export async function injectFaults(lab: Lab, { update, stored }: FaultOptions, report: Report): Promise<void> {
   const clients = [
     ...lab.plan.writers.map((plan) => ({ plan, writer: new RecordWriter(plan.ip, plan.mount.path) })),
     ...postgresWriters(lab.plan).map((plan) => ({ plan, writer: new RowWriter(plan.ip, plan.mount.path) })),
   ];
   for (const { writer } of clients) void writer.write();
   let state = lab.plan.analysis;
-  const play = async (event: Event, lastCheck?: () => Promise<Check>): Promise<boolean> => {
+  const play = async (event: Event, times: readonly string[] = []): Promise<boolean> => {
     const result = await observe(lab, clients, state, event);
-    const checks = lastCheck ? [...result.checks, await lastCheck()] : result.checks;
+    const checks = [...result.checks, ...(await checkData(lab, times))];
     report({ title: event.title, checks });
     state = result.state;
     return !checks.some(isFailed);
   };
   try {
-    if (!(await play({ title: 'Normal state', outcomes: [state], cause: () => Promise.resolve() }))) return;
+    const normal = { title: 'Normal state', outcomes: [state], cause: () => Promise.resolve() };
+    if (!(await play(normal, stored))) return;
+    if (update) {
+      await storeData(lab, BEFORE_UPDATE);
+      if (!(await play(rollingUpdate(lab, state)))) return;
+    }
+    await storeData(lab, BEFORE_KILL);
+    const times = [...stored, ...(update ? [BEFORE_UPDATE] : []), BEFORE_KILL];
     for (const [at, element] of faultsOf(lab.plan).entries()) {
-      const readMail = at === 0 ? await sendMail(lab.plan) : undefined;
-      if (!(await play(failure(lab, element, state), readMail))) break;
+      if (!(await play(failure(lab, element, state, at === 0), at === 0 ? times : []))) break;
       if (!(await play(recovery(lab, element, state)))) break;
     }
   } finally {
@@ -63,7 +75,19 @@ export async function injectFaults(lab: Lab, report: Report): Promise<void> {
   }
 }
 
-function failure(lab: Lab, element: ElementBase, before: Analysis): Event {
+/** Resources end up where they would after a failure and recovery of the host, but nothing is fenced. */
+function rollingUpdate(lab: Lab, before: Analysis): Event {
+  const elementId = planUpdate(lab.plan).serverId;
+  let checks: readonly Check[] = [];
+  return {
+    title: `Update ${guestOf(lab, elementId).name}`,
+    outcomes: [afterEvent(afterEvent(before, { type: 'fail', elementId }), { type: 'recover', elementId })],
+    cause: async () => (checks = await updateStandby(lab)),
+    measure: () => Promise.resolve(checks),
+  };
+}
+
+function failure(lab: Lab, element: ElementBase, before: Analysis, isFirst: boolean): Event {
   const { plan, guests } = lab;
   const isNetwork = isA(Network, element);
   return {
@@ -71,7 +95,7 @@ function failure(lab: Lab, element: ElementBase, before: Analysis): Event {
     outcomes: outcomesOf(before, element.id),
     isOutageAllowed: true,
     // The estimate is for the first failure of the active server.
-    ...(before === plan.analysis && { measure: (causedAt: number) => measurePhases(lab, element.id, causedAt) }),
+    ...(isFirst && { measure: (causedAt: number) => measurePhases(lab, element.id, causedAt) }),
     cause: async () => {
       for (const guest of guests) guest.isHeld = true;
       if (isNetwork) await setNetwork(plan, element.id, false);
@@ -107,14 +131,19 @@ async function observe(
 ): Promise<{ readonly checks: readonly Check[]; readonly state: Analysis }> {
   progress(`  ${event.title}`);
   const timesFenced = lab.guests.map((guest) => guest.timesFenced);
+  const wasPoisoned = await poisonedHosts(lab.plan, lab.guests);
   const started = Date.now();
   await event.cause();
+  const deadline = Date.now() + SETTLE_SECONDS * 1000;
   let matchingSince: number | undefined;
   let waitingFor = '';
   for (;;) {
     await sleep(10_000);
     const probed = await runProbes(lab);
-    const fenced = lab.guests.filter((guest, at) => guest.timesFenced !== timesFenced[at]);
+    const poisoned = (await poisonedHosts(lab.plan, lab.guests)).filter((name) => !wasPoisoned.includes(name));
+    const fenced = lab.guests.filter(
+      (guest, at) => guest.timesFenced !== timesFenced[at] || poisoned.includes(guest.name),
+    );
     const state =
       event.outcomes.find((each) => fenced.every(({ plan }) => fencedIn(each).has(plan.id))) ??
       event.outcomes[0] ??
@@ -139,7 +168,7 @@ async function observe(
     matchingSince = differences === '' ? (matchingSince ?? Date.now()) : undefined;
     const seconds = clients.every(({ writer }) => writer.isWriting) ? STABLE_SECONDS : monitorSeconds(lab);
     const isStable = matchingSince !== undefined && Date.now() - matchingSince >= seconds * 1000;
-    if (!isStable && Date.now() - started < SETTLE_SECONDS * 1000) continue;
+    if (!isStable && Date.now() < deadline) continue;
     const stable = { subject: `As simulated for ${seconds} s`, expected: 'yes', observed: isStable ? 'yes' : 'no' };
     const records = await Promise.all(
       clients.map(({ writer }) => recordChecks(writer, started, event.isOutageAllowed)),
@@ -188,14 +217,4 @@ function writeCheck({ plan, writer }: Client, state: Analysis): Check {
     expected: text(isWritable(plan, state)),
     observed: text(writer.isWriting),
   };
-}
-
-async function recordChecks(writer: RecordWriter, since: number, isOutageAllowed = false): Promise<readonly Check[]> {
-  const outage = {
-    subject: `Outage of ${writer.noun} at ${writer.ip}`,
-    observed: `${writer.outageSince(since).toFixed(0)} s`,
-  };
-  if (isOutageAllowed && !writer.isWriting) return [outage];
-  const subject = `Lost ${writer.noun}, of ${writer.count} acknowledged`;
-  return [outage, { subject, expected: '0', observed: String((await writer.countLost()) ?? 'unreadable') }];
 }

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { PHASE_NAMES, PHASES } from '../../src/bundle/runbook/phases.ts';
 import { DEVICE_PASSWORD } from '../devices/startDevices.ts';
 import { attempt, outputOf, progress, type RunResult } from '../support/system.ts';
-import { configureMail } from './mail.ts';
 import { confirmations, runPhase } from './runbook.ts';
+import { configureServices } from './serviceData.ts';
 import type { Lab } from './stage.ts';
 
 const PLAYBOOK_SECONDS = 3600;
@@ -19,7 +19,7 @@ export async function deployWithPlaybook(lab: Lab): Promise<void> {
   let result = await runPlaybook(lab);
   if (!result.ok && result.output.includes(`The playbook does not run ${PHASES.fencing.file}`)) {
     await runPhase(lab, 'fencing');
-    await configureMail(lab);
+    await configureServices(lab);
     result = await runPlaybook(lab);
   }
   outputOf(result, 'ansible-playbook');

@@ -2,6 +2,7 @@ import { connect, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RECORD_PORT } from '../hosts/initramfs.ts';
+import type { Check } from './stage.ts';
 
 const INTERVAL_MS = 250;
 /** A client gives up on a silent connection after this time, and connects again. */
@@ -18,7 +19,7 @@ export interface RecordSession {
 
 /** A client that writes numbered records and remembers which of them the server acknowledged. */
 export class RecordWriter {
-  readonly ip: string;
+  ip: string;
   /** What the report calls the records. */
   readonly noun: string = 'records';
   readonly #file: string;
@@ -41,14 +42,21 @@ export class RecordWriter {
   async write(): Promise<void> {
     let number = 0;
     while (!this.#isStopped) {
+      const { ip } = this;
       const session = this.open(TIMEOUT_MS);
-      while (!this.#isStopped && (await session.store((number += 1)))) {
+      while (!this.#isStopped && this.ip === ip && (await session.store((number += 1)))) {
         this.#acknowledged.set(number, Date.now());
         await sleep(INTERVAL_MS);
       }
       session.close();
       await sleep(1000);
     }
+  }
+
+  /** Continues on another host, and waits until no request to the previous one is pending. */
+  async redirect(ip: string): Promise<void> {
+    this.ip = ip;
+    await sleep(TIMEOUT_MS);
   }
 
   stop(): void {
@@ -100,4 +108,19 @@ export class RecordWriter {
       },
     };
   }
+}
+
+/** The outage since an event, and the lost records. Those are not counted while an allowed outage lasts. */
+export async function recordChecks(
+  writer: RecordWriter,
+  since: number,
+  isOutageAllowed = false,
+): Promise<readonly Check[]> {
+  const outage = {
+    subject: `Outage of ${writer.noun} at ${writer.ip}`,
+    observed: `${writer.outageSince(since).toFixed(0)} s`,
+  };
+  if (isOutageAllowed && !writer.isWriting) return [outage];
+  const subject = `Lost ${writer.noun}, of ${writer.count} acknowledged`;
+  return [outage, { subject, expected: '0', observed: String((await writer.countLost()) ?? 'unreadable') }];
 }

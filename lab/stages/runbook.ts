@@ -6,8 +6,8 @@ import { quoteShell } from '../../src/formats/shell.ts';
 import { DEVICE_PASSWORD } from '../devices/startDevices.ts';
 import type { Guest } from '../hosts/guest.ts';
 import { outputOf, progress, run } from '../support/system.ts';
-import { configureMail } from './mail.ts';
 import { configurePostgres } from './postgres.ts';
+import { configureServices } from './serviceData.ts';
 import type { Lab } from './stage.ts';
 
 const SECRETS = '/etc/quorate/secrets';
@@ -49,7 +49,7 @@ export async function runPhase(lab: Lab, phase: Phase, confirm = confirmations(l
   const header = /Run it as root on: (.*)\.$/m.exec(readFileSync(scriptFile(lab.folder, phase), 'utf8'));
   const hosts = (header?.[1] ?? '').split(', ').flatMap((name) => lab.guests.filter((guest) => guest.name === name));
   // The runbook asks for the configuration of the services before this script.
-  if (phase === 'clients') await Promise.all([configureMail(lab), configurePostgres(lab)]);
+  if (phase === 'clients') await Promise.all([configureServices(lab), configurePostgres(lab)]);
   if (phase !== 'secrets' && !SERIAL_PHASES.has(phase) && !SUPERVISED_PHASES.has(phase)) {
     await Promise.all(hosts.map((guest) => runScript(guest, phase, confirm)));
     return;
@@ -61,7 +61,7 @@ export async function runPhase(lab: Lab, phase: Phase, confirm = confirmations(l
   }
 }
 
-async function runScript(guest: Guest, phase: Phase, confirm: string): Promise<void> {
+export async function runScript(guest: Guest, phase: Phase, confirm: string): Promise<void> {
   const { file } = PHASES[phase];
   const result = await guest.attempt(`CONFIRM=${quoteShell(confirm)} ${BUNDLE}/runbook/${file}`, {
     seconds: SCRIPT_SECONDS,

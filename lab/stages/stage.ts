@@ -1,3 +1,4 @@
+import type { ElementId } from '../../src/core/model/element.ts';
 import type { Guest } from '../hosts/guest.ts';
 import type { LabPlan } from '../plan/planLab.ts';
 
@@ -6,6 +7,19 @@ export interface Lab {
   readonly plan: LabPlan;
   readonly guests: readonly Guest[];
   readonly folder: string;
+}
+
+export function guestOf({ guests }: Lab, serverId: ElementId): Guest {
+  const guest = guests.find(({ plan }) => plan.id === serverId);
+  if (!guest) throw new Error(`${serverId} has no guest.`);
+  return guest;
+}
+
+/** What precedes the faults. */
+export interface FaultOptions {
+  readonly update: boolean;
+  /** The times at which earlier stages have stored data in the services. */
+  readonly stored: readonly string[];
 }
 
 /** A part of a run. A resumed run continues after the last stage that was completed. */

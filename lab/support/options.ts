@@ -7,11 +7,13 @@ export const USAGE = `Usage: npm run lab -- TEMPLATE|FILE [options]
 
 Boots the servers of a design under QEMU, runs its runbook, injects faults, and compares the outcome with the simulation.
 
-  --services ROLE[,ROLE]  Keep only these services, which is faster: ldap, database, imap, smtp, web.
+  --services ROLE[,ROLE]  Keep only the services of these types, which is faster. For example: imap,smtp
   --os debian-12|debian-13
                           Override the target OS of the design.
   --ansible               Deploy with the bundle's playbook.
   --rerun                 Run the runbook a second time, and check that this changes nothing.
+  --update                Before the faults, update the standby server by reinstalling the packages of the services.
+  --convert               With --resume, convert guests that were deployed with symbolic links by an earlier version.
   --until STEP            Stop after a script, such as 40.
   --resume                Continue an earlier run from its last checkpoint.
   --keep                  At the end, leave the guests running until you press Ctrl+C.
@@ -27,6 +29,8 @@ export interface Options {
   readonly os: string | undefined;
   readonly ansible: boolean;
   readonly rerun: boolean;
+  readonly update: boolean;
+  readonly convert: boolean;
   readonly until: string | undefined;
   readonly resume: boolean;
   readonly keep: boolean;
@@ -53,6 +57,8 @@ export function readOptions(args: readonly string[], env: NodeJS.ProcessEnv): Op
     os: values.os,
     ansible: values.ansible === true,
     rerun: values.rerun === true,
+    update: values.update === true,
+    convert: values.convert === true,
     until: values.until,
     resume: values.resume === true,
     keep: values.keep === true,
@@ -72,6 +78,8 @@ const CONFIG = {
     name: TEXT,
     ansible: FLAG,
     rerun: FLAG,
+    update: FLAG,
+    convert: FLAG,
     resume: FLAG,
     keep: FLAG,
     help: FLAG,

@@ -1,5 +1,5 @@
 import { putElements } from '../../src/core/edits/edit.ts';
-import type { Design } from '../../src/core/model/design.ts';
+import type { Design, TargetOs } from '../../src/core/model/design.ts';
 import type { ElementBase, ElementId } from '../../src/core/model/element.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { type Builder } from '../../src/templates/builder.ts';
@@ -54,6 +54,11 @@ export function draw(add: (build: Builder) => void): MakeDesign {
 /** The same design for the lab. */
 export function inLab(base: MakeDesign): MakeDesign {
   return () => ({ ...base(), profile: 'lab' });
+}
+
+/** A template, or another design, for another target OS. */
+export function onTarget(targetOs: TargetOs, base: string | MakeDesign): MakeDesign {
+  return () => ({ ...start(base), targetOs });
 }
 
 function start(base: string | MakeDesign): Design {

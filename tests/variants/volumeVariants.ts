@@ -32,6 +32,18 @@ export const guestsMovingTogether = change(
   ),
 );
 
+export const guestWithAddress = extend(guestsOnSan, (build) => {
+  build.floatingAddress('192.0.2.50', 'network-client', 'cluster-guests', 'guest-web');
+});
+
+/** The guest web starts after the guest mail, which prefers the same server. */
+export function guestAfterGuest(liveMigration: boolean): MakeDesign {
+  return change(guestsOnSan, {
+    'guest-web': { startAfterIds: ['guest-mail'] },
+    'guest-mail': { liveMigration, serverId: 'server-kvm1', standbyIds: ['server-kvm2', 'server-kvm3'] },
+  });
+}
+
 function withGuests(volumeGroup: string | undefined, hosts: readonly (readonly [string, string])[]): MakeDesign {
   const bare: MakeDesign = () => {
     const design = change('drbd-dual-primary', { [DATA]: { volumeGroup } })();

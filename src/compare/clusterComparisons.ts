@@ -1,5 +1,13 @@
 import type { ElementId } from '../core/model/element.ts';
-import { Cluster, fenceAgentName, FenceDevice, Member, QuorumDevice, quorumOptions } from '../kinds/cluster/index.ts';
+import {
+  Cluster,
+  DEFAULT_TOKEN,
+  fenceAgentName,
+  FenceDevice,
+  Member,
+  QuorumDevice,
+  quorumOptions,
+} from '../kinds/cluster/index.ts';
 import {
   defineComparison,
   MANAGERS,
@@ -47,7 +55,7 @@ export const clusterComparisons: readonly Comparison[] = [
           autoTieBreaker: (cluster, { index }) => quorumOptions(cluster, index).tieBreaker,
           lastManStanding: (cluster, { index }) => quorumOptions(cluster, index).lastManStanding,
           encryption: ({ encryption = 'on' }) => encryption,
-          token: ({ token = 3_000 }) => token,
+          token: ({ token = DEFAULT_TOKEN }) => token,
           consensus: true,
           extraCorosyncOptions: ({ extraCorosyncOptions }) =>
             optionTexts(extraCorosyncOptions).filter((text) => !FOR_COROSYNC_2.test(text)),

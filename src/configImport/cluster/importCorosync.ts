@@ -1,8 +1,8 @@
 import { groupBy } from '../../core/model/groupBy.ts';
 import type { CorosyncConfig, CorosyncNode } from '../../import/config/parseCorosync.ts';
 import { quoted, settingOf, type Setting } from '../../import/config/source.ts';
-import { QuorumDevice, type Cluster, type Member } from '../../kinds/cluster/index.ts';
-import type { Network, Server } from '../../kinds/common/index.ts';
+import { COROSYNC_2_TOKEN, QuorumDevice, type Cluster, type Member } from '../../kinds/cluster/index.ts';
+import { TARGET_SYSTEMS, type Network, type Server } from '../../kinds/common/index.ts';
 import type { ConfigDraft } from '../configDraft.ts';
 import type { ImportContext } from '../context.ts';
 import type { Copy } from '../reportConflicts.ts';
@@ -34,6 +34,7 @@ export function importCorosync(
   const onOrOff = (value: string): string => (value === '0' ? 'off' : 'on');
   draft.take(cluster, 'clusterName', get('totem.cluster_name'));
   draft.take(cluster, 'token', get('totem.token'), Number);
+  if (!get('totem.token') && isCorosync2(context, config)) draft.set(cluster, 'token', COROSYNC_2_TOKEN, config.at);
   draft.take(cluster, 'consensus', get('totem.consensus'), Number);
   draft.take(cluster, 'waitForAll', get('quorum.wait_for_all'), onOrOff);
   draft.take(cluster, 'lastManStanding', get('quorum.last_man_standing'), onOrOff);
@@ -74,6 +75,13 @@ export function importCorosync(
   const rings = importRings(context, cluster, nodes);
   importQuorumDevice(context, cluster, config, { nodes, rings });
   checkVotes(draft, cluster, config, nodes);
+}
+
+/** Without a known target OS, `rrp_mode` identifies the version, because Corosync 3 replaced it with `link_mode`. */
+function isCorosync2({ isTargetOsKnown, targetOs }: ImportContext, { settings }: CorosyncConfig): boolean {
+  return isTargetOsKnown
+    ? TARGET_SYSTEMS[targetOs].corosync === 2
+    : settingOf(settings, 'totem.rrp_mode') !== undefined;
 }
 
 function importRings(

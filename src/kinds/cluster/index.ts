@@ -31,3 +31,4 @@ export const cluster = defineKind({
 export * from './model/elements.ts';
 export { fenceAgentName } from './model/fenceMethod.ts';
 export { quorumOptions } from './model/quorumOptions.ts';
+export { COROSYNC_2_TOKEN, DEFAULT_TOKEN } from './model/tokenTimeout.ts';

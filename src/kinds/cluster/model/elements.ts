@@ -97,7 +97,7 @@ export const Cluster = defineElement(
     token: field(z.int().min(30).max(600_000).optional(), {
       label: 'Token timeout',
       unit: 'milliseconds',
-      help: 'How long a node can be unresponsive before it is declared lost. Default: 3000.',
+      help: 'How long a node can be unresponsive before it is declared lost. Default: 3000. For Corosync 2, whose own default is 1000, the bundle sets this value.',
       source: 'corosync.conf(5), token',
       advanced: true,
       when: UNDER_PACEMAKER,

@@ -1,7 +1,12 @@
 import type { Cluster } from './elements.ts';
 
-/** Milliseconds that Corosync takes by itself, and adds for the third and each further member. */
-const DEFAULT_TOKEN = 3_000;
+/** The token timeout in milliseconds of a design that specifies none, on every target. It is the default since Corosync 3.1. */
+export const DEFAULT_TOKEN = 3_000;
+
+/** The default of Corosync 2 (corosync/corosync, pull requests 600 and 664). Bundles override it. */
+export const COROSYNC_2_TOKEN = 1_000;
+
+/** Milliseconds that Corosync adds for the third and each further member. */
 const TOKEN_COEFFICIENT = 650;
 
 /**

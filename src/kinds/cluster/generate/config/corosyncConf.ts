@@ -9,6 +9,7 @@ import type { Cluster, Member, QuorumDevice } from '../../model/elements.ts';
 import { corosyncOptionProblems } from '../../model/optionSyntax.ts';
 import { quorumDeviceAddress } from '../../model/quorumDeviceAddress.ts';
 import { quorumOptions } from '../../model/quorumOptions.ts';
+import { DEFAULT_TOKEN } from '../../model/tokenTimeout.ts';
 import type { ClusterPlan } from './planCluster.ts';
 
 const CRYPTO = ['crypto_cipher: aes256', 'crypto_hash: sha256'];
@@ -26,7 +27,7 @@ export function corosyncConf(plan: ClusterPlan, index: DesignIndex): readonly Co
     `cluster_name: ${plan.name}`,
     ...transportLines(cluster.ringNetworkIds.length, index),
     ...(cluster.encryption === 'off' ? NO_CRYPTO : CRYPTO),
-    ...(cluster.token === undefined ? [] : [`token: ${cluster.token}`]),
+    ...tokenLines(cluster, index),
     ...(cluster.consensus === undefined ? [] : [`consensus: ${cluster.consensus}`]),
   ];
   const nodes = members.flatMap(({ member, host }) => {
@@ -52,6 +53,12 @@ export function corosyncConf(plan: ClusterPlan, index: DesignIndex): readonly Co
 function transportLines(rings: number, { design }: DesignIndex): readonly string[] {
   if (TARGET_SYSTEMS[design.targetOs].corosync === 3) return ['transport: knet'];
   return ['transport: udpu', ...(rings > 1 ? ['rrp_mode: passive'] : [])];
+}
+
+/** With the default of Corosync 2, a pause of one second would get a node fenced. */
+function tokenLines({ token }: Cluster, { design }: DesignIndex): readonly string[] {
+  const isDefault = token === undefined && TARGET_SYSTEMS[design.targetOs].corosync === 3;
+  return isDefault ? [] : [`token: ${token ?? DEFAULT_TOKEN}`];
 }
 
 /** Writes the specified options even with a quorum device, where a rule reports them as errors. */

@@ -9,7 +9,7 @@ import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
 import { generators } from '../../src/kinds/generators.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
-import { sbdOnLunDesign } from '../support/fencingDesigns.ts';
+import { hypervisorDesign, sbdOnLunDesign } from '../support/fencingDesigns.ts';
 import { reactorTieBreakerDesign } from '../support/reactorDesigns.ts';
 
 const on = (targetOs: TargetOs, design: Design | string): Design => ({
@@ -65,6 +65,18 @@ test('the CIB for Ubuntu 22.04 has the schema and feature set of Pacemaker 2.1.2
 test('Debian 13 installs fence_sbd from its own package', () => {
   expect(packagesOf(on('debian-13', sbdOnLunDesign()))).toContain('fence-agents-sbd');
   expect(packagesOf(on('debian-12', sbdOnLunDesign()))).not.toContain('fence-agents-sbd');
+});
+
+test('SLES 16 installs each fence agent from its own package', () => {
+  const agents = (os: TargetOs) =>
+    new Set(packagesOf(on(os, hypervisorDesign())).filter((name) => name.startsWith('fence')));
+  expect(agents('sles-16')).toEqual(new Set(['fence-agents-virsh']));
+  expect(agents('sles-15')).toEqual(new Set(['fence-agents']));
+});
+
+test('the runbook refers to the Resilient Storage add-on on RHEL 9, but not on RHEL 10', () => {
+  const mentions = (os: TargetOs) => /resilient/i.test(JSON.stringify(deploymentOf(on(os, 'san'))));
+  expect([mentions('el-9'), mentions('el-10')]).toEqual([true, false]);
 });
 
 describe('the fence handler of DRBD 8.4 on Debian 13', () => {

@@ -2,7 +2,7 @@ import type { TargetOs } from '../../../core/model/design.ts';
 import type { Source } from '../../../core/rules/rule.ts';
 
 /** Storage software that not every target system has. */
-export type Stack = 'drbd-8.4' | 'drbd-9' | 'gfs2' | 'ocfs2' | 'glusterfs';
+export type Stack = 'drbd-8.4' | 'drbd-9' | 'dlm' | 'gfs2' | 'ocfs2' | 'glusterfs';
 
 /** How a stack is to be had on a target system. */
 export interface SupportStatus {
@@ -17,6 +17,7 @@ export interface SupportStatus {
 export const STACK_NAMES: Readonly<Record<Stack, string>> = {
   'drbd-8.4': 'DRBD 8.4',
   'drbd-9': 'DRBD 9',
+  dlm: 'DLM',
   gfs2: 'GFS2',
   ocfs2: 'OCFS2',
   glusterfs: 'GlusterFS',
@@ -42,6 +43,14 @@ const SOURCES = {
   suse16: {
     title: 'SUSE Linux Enterprise High Availability 16.0, release notes',
     url: 'https://github.com/SUSE/release-notes/blob/main/adoc/sleha/version160.adoc',
+  },
+  dlmRedHat: {
+    title: 'Red Hat, support policies for RHEL Resilient Storage: dlm',
+    url: 'https://access.redhat.com/articles/3068921',
+  },
+  dlmGone: {
+    title: 'CentOS Stream 10 package set, removal of dlm',
+    url: 'https://github.com/minimization/content-resolver-input/pull/1266',
   },
   gfs2Debian: { title: 'Debian, package gfs2-utils', url: 'https://packages.debian.org/src:gfs2-utils' },
   gfs2Ubuntu: { title: 'Ubuntu, package gfs2-utils', url: 'https://packages.ubuntu.com/noble/gfs2-utils' },
@@ -118,6 +127,15 @@ export const STACKS: Readonly<Record<Stack, Statuses>> = {
     'el-8': redHatDrbd,
     'el-9': fromLinbit,
     'el-10': fromLinbit,
+  },
+  dlm: {
+    'el-8': { ...resilient, source: SOURCES.dlmRedHat },
+    'el-9': { ...resilient, source: SOURCES.dlmRedHat },
+    'el-10': {
+      have: 'absent',
+      where: 'discontinued; RHEL 9 was the last release with the Resilient Storage add-on',
+      source: SOURCES.dlmGone,
+    },
   },
   gfs2: {
     'debian-12': { have: 'included', where: 'as gfs2-utils', source: SOURCES.gfs2Debian },

@@ -129,7 +129,8 @@ export const TARGET_SYSTEMS: Readonly<Record<TargetOs, TargetSystem>> = {
   'el-9': { ...RED_HAT, pcs: '0.11.7' },
   'el-10': { ...RED_HAT, pcs: '0.12', glusterSource: 'unknown' },
   'sles-15': { ...SUSE, corosync: 2 },
-  'sles-16': { ...SUSE, hasSelinux: true },
+  // fence-agents leads to fence-agents-all, which leaves out fence_virsh (openSUSE Factory, fence-agents.spec 4.16).
+  'sles-16': { ...SUSE, hasSelinux: true, fenceAgents: { packages: [], separate: 'all' } },
 };
 
 export function systemFamily(targetOs: TargetOs): SystemFamily {

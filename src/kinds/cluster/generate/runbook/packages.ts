@@ -2,7 +2,7 @@ import { requireGrammar } from '../../../../bundle/files/configProblem.ts';
 import type { PackageNeed, PackageSource, RunbookStep } from '../../../../bundle/runbook/deployment.ts';
 import type { TargetOs } from '../../../../core/model/design.ts';
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
-import { systemFamily, type SystemFamily, TARGET_SYSTEMS } from '../../../common/index.ts';
+import { supportStatusOf, systemFamily, type SystemFamily, TARGET_SYSTEMS } from '../../../common/index.ts';
 import type { FenceDevice } from '../../model/elements.ts';
 import { isPackageName } from '../../model/fenceTexts.ts';
 import { isReactor } from '../../model/managers.ts';
@@ -36,13 +36,21 @@ const CALLED: Readonly<Partial<Record<FenceDevice['agent'], Readonly<Record<Syst
  * The repositories for cluster packages. RHEL's add-on repositories are disabled by default, and their names vary by
  * release; `repositorySteps` enables them. SLES has a separate extension.
  */
-const SOURCE: Readonly<Partial<Record<SystemFamily, PackageSource>>> = {
-  'red-hat': {
-    hint: 'Enable the repository of the High Availability add-on and, for GFS2, the Resilient Storage add-on (on RHEL, use subscription-manager)',
-    comes: `dnf -q repolist --all | grep -Eiq '(^|[-_])(highavailability|ha)([-_ ]|$)'`,
-  },
-  suse: { hint: 'Enable the High Availability extension. For instructions, run SUSEConnect --list-extensions' },
-};
+function sourceOf(targetOs: TargetOs): PackageSource | undefined {
+  const locks = hasResilientStorage(targetOs) ? ' and, for DLM and GFS2, the Resilient Storage add-on' : '';
+  const sources: Readonly<Partial<Record<SystemFamily, PackageSource>>> = {
+    'red-hat': {
+      hint: `Enable the repository of the High Availability add-on${locks} (on RHEL, use subscription-manager)`,
+      comes: `dnf -q repolist --all | grep -Eiq '(^|[-_])(highavailability|ha)([-_ ]|$)'`,
+    },
+    suse: { hint: 'Enable the High Availability extension. For instructions, run SUSEConnect --list-extensions' },
+  };
+  return sources[systemFamily(targetOs)];
+}
+
+function hasResilientStorage(targetOs: TargetOs): boolean {
+  return supportStatusOf('dlm', targetOs)?.have === 'included';
+}
 
 /** LINBIT's repository provides it for all systems. */
 const REACTOR_SOURCE: PackageSource = {
@@ -55,7 +63,7 @@ export function packages(plan: ClusterPlan, index: DesignIndex): readonly Packag
   const { targetOs } = index.design;
   const { family, resourceAgents } = TARGET_SYSTEMS[targetOs];
   const hostIds = clusterHosts(plan, index).map(({ id }) => id);
-  const told = SOURCE[family];
+  const told = sourceOf(targetOs);
   const source = told ? { source: told } : {};
   if (isReactor(cluster)) {
     const agents = family === 'debian' ? resourceAgents : ['resource-agents', 'psmisc'];
@@ -99,16 +107,17 @@ export function repositorySteps(plan: ClusterPlan, index: DesignIndex): readonly
   if (systemFamily(index.design.targetOs) !== 'red-hat' || isReactor(plan.cluster)) return [];
   const hostIds = clusterHosts(plan, index).map(({ id }) => id);
   const { device } = plan;
+  const hasStorage = hasResilientStorage(index.design.targetOs);
   return [
     {
       phase: 'packages',
       stage: 'ha-repositories',
-      title: 'Enable the High Availability and Resilient Storage repositories',
+      title: `Enable the High Availability ${hasStorage ? 'and Resilient Storage repositories' : 'repository'}`,
       hostIds: [...hostIds, ...(device ? [device.serverId] : [])],
       done: 'rpm -q pacemaker corosync || dnf -q list --available pacemaker',
       // The names vary between releases of AlmaLinux and Rocky Linux. RHEL requires subscription-manager(8).
       run: `dnf install -y 'dnf-command(config-manager)'
-for repository in highavailability ha resilientstorage resilient-storage; do
+for repository in highavailability ha${hasStorage ? ' resilientstorage resilient-storage' : ''}; do
   dnf config-manager --set-enabled "$repository" || true
 done
 dnf -q list pacemaker >/dev/null ||

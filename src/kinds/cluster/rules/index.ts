@@ -23,6 +23,7 @@ import { rule as fenceDeviceSharesPower } from './fence-device-shares-power/rule
 import { rule as fenceDeviceValueMalformed } from './fence-device-value-malformed/rule.ts';
 import { rule as fenceDeviceWithoutTarget } from './fence-device-without-target/rule.ts';
 import { rule as fenceRace } from './fence-race/rule.ts';
+import { rule as fenceScsiOnMultipath } from './fence-scsi-on-multipath/rule.ts';
 import { rule as fencingNeedsTargetSystem } from './fencing-needs-target-system/rule.ts';
 import { rule as fencingOff } from './fencing-off/rule.ts';
 import { rule as ffsplitWithOddMembers } from './ffsplit-with-odd-members/rule.ts';
@@ -40,6 +41,7 @@ import { rule as journalsDoNotFit } from './journals-do-not-fit/rule.ts';
 import { rule as journalsFewerThanServers } from './journals-fewer-than-servers/rule.ts';
 import { rule as lastManStandingWithoutWaitForAll } from './last-man-standing-without-wait-for-all/rule.ts';
 import { rule as lockManagerMissing } from './lock-manager-missing/rule.ts';
+import { rule as lockManagerOnSeveralRings } from './lock-manager-on-several-rings/rule.ts';
 import { rule as managedServerOutsideCluster } from './managed-server-outside-cluster/rule.ts';
 import { rule as memberWithoutFenceDevice } from './member-without-fence-device/rule.ts';
 import { rule as memberWithoutRingAddress } from './member-without-ring-address/rule.ts';
@@ -115,6 +117,7 @@ export const rules: readonly Rule[] = [
   fenceDeviceValueMalformed,
   fenceDeviceWithoutTarget,
   fenceRace,
+  fenceScsiOnMultipath,
   fencingNeedsTargetSystem,
   fencingOff,
   ffsplitWithOddMembers,
@@ -132,6 +135,7 @@ export const rules: readonly Rule[] = [
   journalsFewerThanServers,
   lastManStandingWithoutWaitForAll,
   lockManagerMissing,
+  lockManagerOnSeveralRings,
   managedServerOutsideCluster,
   memberWithoutFenceDevice,
   memberWithoutRingAddress,

@@ -33,6 +33,7 @@ import { rule as linkMonitorIncomplete } from './link-monitor-incomplete/rule.ts
 import { rule as linkNotMonitored } from './link-not-monitored/rule.ts';
 import { rule as linkSettingInvalid } from './link-setting-invalid/rule.ts';
 import { rule as liveMigrationImpossible } from './live-migration-impossible/rule.ts';
+import { rule as lockManagerNotOnTarget } from './lock-manager-not-on-target/rule.ts';
 import { rule as logicalVolumeMalformed } from './logical-volume-malformed/rule.ts';
 import { rule as mountHiddenByAnother } from './mount-hidden-by-another/rule.ts';
 import { rule as mountOfForeignDisk } from './mount-of-foreign-disk/rule.ts';
@@ -113,6 +114,7 @@ export const rules: readonly Rule[] = [
   linkNotMonitored,
   linkSettingInvalid,
   liveMigrationImpossible,
+  lockManagerNotOnTarget,
   logicalVolumeMalformed,
   mountHiddenByAnother,
   mountOfForeignDisk,

@@ -1,5 +1,6 @@
 import { Cluster } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
+import { needsSingleRing } from '../needsSingleRing.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/single-ring',
@@ -12,8 +13,8 @@ export const rule = definePacemakerRule({
   ],
   appliesTo: [Cluster],
   reads: ['cluster.ringNetworkIds'],
-  check(cluster) {
-    if (new Set(cluster.ringNetworkIds).size !== 1) return [];
+  check(cluster, context) {
+    if (new Set(cluster.ringNetworkIds).size !== 1 || needsSingleRing(cluster, context)) return [];
     return [
       {
         message: `${cluster.name} has one Corosync link. If that network fails, the nodes lose contact with each other.`,

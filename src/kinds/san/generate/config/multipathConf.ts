@@ -12,8 +12,8 @@ import { wwidOf } from '../../model/wwidOf.ts';
 /**
  * /etc/multipath.conf: only the design's LUNs, by WWID, with the same alias on every server. By default, I/O is queued
  * for a limited number of checks, because a service with no paths could otherwise be neither stopped nor failed over
- * (multipath.conf(5), no_path_retry). Persistent reservation keys are stored, so that restored paths are registered
- * again (mpathpersist(8)). Empty if the server does not run multipathd.
+ * (multipath.conf(5), no_path_retry). The reservation keys of fence_mpath are stored, so that restored paths are
+ * registered again (mpathpersist(8)); those of fence_scsi are not. Empty if the server does not run multipathd.
  *
  * @throws ConfigProblem for a WWID or alias that is invalid.
  */

@@ -37,6 +37,10 @@ case $verb in
     rm -f "$state/enabled/$unit"
     if [ "$now" = yes ]; then stop; fi
     ;;
+  show)
+    limit=$(sed -n 's/^TimeoutStartSec=//p' "/etc/systemd/system/$unit.service.d"/*.conf 2>/dev/null | tail -n 1)
+    echo "TimeoutStartUSec=${limit:-90}s"
+    ;;
   start) start ;;
   stop) stop ;;
   restart) stop && start ;;

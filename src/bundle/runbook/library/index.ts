@@ -7,6 +7,7 @@ import hasPackages from './hasPackages.sh?raw';
 import knownPackages from './knownPackages.sh?raw';
 import packages from './packages.sh?raw';
 import secrets from './secrets.sh?raw';
+import timeouts from './timeouts.sh?raw';
 
 /** Where hosts store secrets. common.sh has the same default. */
 export const SECRETS_FOLDER = '/etc/quorate/secrets';
@@ -30,7 +31,7 @@ export const SECRET_FUNCTIONS = section(secrets);
 export const PACKAGE_FUNCTIONS = section(packages, hasPackages);
 
 /** Included in `15-files.sh`. */
-export const FILE_FUNCTIONS = section(files);
+export const FILE_FUNCTIONS = section(files, timeouts);
 
 /**
  * Included in `20-network-firewall.sh`. firewalld rules belong to zones (firewalld.zones(5)); ufw(8) has a single list. Each

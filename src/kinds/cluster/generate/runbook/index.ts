@@ -24,6 +24,7 @@ import { isOnSharedGroup, plannedFilesystems } from '../config/plannedFilesystem
 import { clusterHosts, ownName } from './clusterHosts.ts';
 import { conflictSteps } from './conflictSteps.ts';
 import { fenceSteps } from './fenceSteps.ts';
+import { kdumpSteps } from './kdumpSteps.ts';
 import { loadSteps } from './loadSteps.ts';
 import { lockUnitSteps } from './lockUnitSteps.ts';
 import { packages, repositorySteps } from './packages.ts';
@@ -65,6 +66,7 @@ function pacemakerSteps(placed: PlacedPlan, context: ViewContext): readonly Runb
     ...conflictSteps(placed.plan, index),
     ...lockUnitSteps(placed.plan, index),
     ...reachabilitySteps(placed.plan, index),
+    ...kdumpSteps(placed.plan, index),
     ...startSteps(placed, index),
     ...qdeviceSteps(placed, index),
     ...sbdSteps(placed, index),

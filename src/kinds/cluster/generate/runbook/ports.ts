@@ -6,6 +6,7 @@ import { isReactor } from '../../model/managers.ts';
 import { locksOverSctp, usesLocks } from '../config/dlmFiles.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import { clusterHosts } from './clusterHosts.ts';
+import { kdumpPorts } from './kdumpSteps.ts';
 
 /**
  * The Corosync port of the first ring. With knet each further ring uses the next port; Corosync 2 uses this one for
@@ -68,5 +69,5 @@ export function ports(plan: ClusterPlan, index: DesignIndex): readonly OpenPort[
     elementIds: [device.id],
   };
   // A port without sources would be open to everyone.
-  return [...own, ...(qnetd ? [qnetd] : [])].filter(({ from }) => from.length > 0);
+  return [...own, ...kdumpPorts(plan, index), ...(qnetd ? [qnetd] : [])].filter(({ from }) => from.length > 0);
 }

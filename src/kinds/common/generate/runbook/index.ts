@@ -12,6 +12,7 @@ import { cyrusSteps } from './cyrusSteps.ts';
 import { dataSteps } from './dataSteps.ts';
 import { diskSteps } from './diskSteps.ts';
 import { ldapSecrets, ldapSteps } from './ldapSteps.ts';
+import { libvirtSteps } from './libvirtSteps.ts';
 import { linkSteps, monitorPackages } from './linkSteps.ts';
 import { listenerSteps } from './listenerSteps.ts';
 import { mountSteps } from './mountSteps.ts';
@@ -21,6 +22,7 @@ import { ports } from './ports.ts';
 import { migrationPorts, rawVolumeSteps } from './rawVolumeSteps.ts';
 import { selinuxPackages, selinuxSteps } from './selinuxSteps.ts';
 import { serviceSteps } from './serviceSteps.ts';
+import { startTimeoutSteps } from './startTimeoutSteps.ts';
 import { systemSteps } from './systemSteps.ts';
 import { workloadSteps } from './workloadSteps.ts';
 
@@ -75,6 +77,8 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...ldapSteps(context),
       ...workloadSteps(context),
       ...rawVolumeSteps(context),
+      ...libvirtSteps(context),
+      ...startTimeoutSteps(context),
       ...listenerSteps(context),
       ...serviceSteps(context),
     ],

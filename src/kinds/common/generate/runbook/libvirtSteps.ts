@@ -1,0 +1,50 @@
+import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+
+const HYPERVISOR = 'qemu:///system';
+
+const RESPONDS = `virsh --connect ${HYPERVISOR} version >/dev/null`;
+const isEnabled = (daemon: string): string =>
+  `{ systemctl is-enabled --quiet ${daemon}.service || systemctl is-enabled --quiet ${daemon}.socket; } 2>/dev/null`;
+const IS_READY = `{ ${isEnabled('virtqemud')} ||\n  ${isEnabled('libvirtd')}; } &&\n  ${RESPONDS} 2>&1`;
+
+/** A host runs either one daemon for each driver or libvirtd, and its packages enable the kind that it uses (libvirt, Daemons). */
+const START = `if ${isEnabled('virtqemud')} || ! systemctl cat libvirtd.service >/dev/null 2>&1; then
+  for driver in qemu interface network nodedev nwfilter secret storage; do
+    if systemctl cat "virt\${driver}d.socket" >/dev/null 2>&1; then systemctl enable --now "virt\${driver}d.socket"; fi
+  done
+else
+  systemctl enable --now libvirtd.service
+fi
+${RESPONDS} || fail 'libvirt does not respond. Check journalctl -u libvirtd -u virtqemud'`;
+
+/**
+ * Starts libvirt on the hosts of guests. The runbook installs packages without starting their services, and the start of a guest
+ * waits for the hypervisor without limit (resource-agents, heartbeat/VirtualDomain).
+ */
+export function libvirtSteps({ managed }: ViewContext): readonly RunbookStep[] {
+  return managed
+    .filter(
+      ({ agent, parameters }) =>
+        agent.type === 'VirtualDomain' && (parameters['hypervisor'] ?? HYPERVISOR) === HYPERVISOR,
+    )
+    .flatMap(({ serverIds: hostIds, elementIds }): RunbookStep[] => [
+      {
+        phase: 'packages',
+        stage: 'libvirt',
+        title: 'Enable and start libvirt',
+        hostIds,
+        done: IS_READY,
+        run: START,
+        elementIds,
+      },
+      {
+        phase: 'verify',
+        stage: 'libvirt',
+        title: 'Check that libvirt is enabled and responds',
+        hostIds,
+        run: `${IS_READY} ||\n  fail 'libvirt is disabled or does not respond. Check systemctl status libvirtd virtqemud'`,
+        elementIds,
+      },
+    ]);
+}

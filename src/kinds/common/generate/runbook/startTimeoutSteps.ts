@@ -1,0 +1,48 @@
+import type { RunbookStep } from '../../../../bundle/runbook/deployment.ts';
+import type { ElementId } from '../../../../core/model/element.ts';
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import type { ManagedResource, ResourceManager } from '../../../../core/resources/managedResource.ts';
+import { managerOn } from '../../../../core/resources/managerOn.ts';
+import { quoteShell } from '../../../../formats/shell.ts';
+import type { ViewContext } from '../../../contract/kind.ts';
+
+/** drbd-reactor runs each OCF agent as an instance of this unit, which sets no timeout (drbd-reactor, example/ocf.rs@.service). */
+const AGENT_WRAPPER = 'ocf.rs@.service';
+
+/**
+ * Gives each unit at least the start timeout of its resource. systemd applies its own limit, 90 s by default, whoever starts
+ * the unit, and would abort a longer crash recovery. Only the host has the unit's limit, and a longer one is kept.
+ */
+export function startTimeoutSteps({ managed, managers }: ViewContext): readonly RunbookStep[] {
+  const starts = managed.flatMap((resource) =>
+    resource.serverIds.flatMap((hostId) => {
+      const unit = unitOn(hostId, resource, managers);
+      const timeout = resource.operations.find(({ name }) => name === 'start')?.timeout;
+      if (unit === undefined || timeout === undefined) return [];
+      return [{ hostId, unit, seconds: parseInt(timeout, 10), elementIds: resource.elementIds }];
+    }),
+  );
+  return [...groupBy(starts, ({ hostId, unit }) => `${hostId} ${unit}`).values()].map((same): RunbookStep => {
+    const [{ hostId, unit }] = same;
+    const seconds = Math.max(...same.map((start) => start.seconds));
+    return {
+      phase: 'files',
+      stage: 'start-timeouts',
+      title: `Allow ${unit} at least ${seconds} s to start`,
+      hostIds: [hostId],
+      done: `allows_start_of ${quoteShell(unit)} ${seconds}`,
+      run: `extend_start_of ${quoteShell(unit)} ${seconds}`,
+      elementIds: same.flatMap(({ elementIds }) => elementIds),
+    };
+  });
+}
+
+/** drbd-reactor promotes DRBD itself, without an agent. */
+function unitOn(
+  hostId: ElementId,
+  { agent, form }: ManagedResource,
+  managers: readonly ResourceManager[],
+): string | undefined {
+  if (agent.standard === 'systemd') return `${agent.type}.service`;
+  return form.type !== 'promotable' && managerOn(hostId, managers)?.decidesBy === 'data' ? AGENT_WRAPPER : undefined;
+}

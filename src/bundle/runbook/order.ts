@@ -56,6 +56,7 @@ const STAGES = {
     'data-mount-points',
     'require-data',
     'selinux',
+    'apparmor',
     'record',
   ],
   network: ['built-in', 'qnetd', 'clock'],

@@ -1,3 +1,4 @@
+import apparmor from './apparmor.sh?raw';
 import binds from './binds.sh?raw';
 import common from './common.sh?raw';
 import data from './data.sh?raw';
@@ -7,6 +8,7 @@ import hasPackages from './hasPackages.sh?raw';
 import knownPackages from './knownPackages.sh?raw';
 import packages from './packages.sh?raw';
 import secrets from './secrets.sh?raw';
+import selinuxContent from './selinuxContent.sh?raw';
 import timeouts from './timeouts.sh?raw';
 
 /** Where hosts store secrets. common.sh has the same default. */
@@ -16,7 +18,7 @@ export const SECRETS_FOLDER = '/etc/quorate/secrets';
 export const STATE_FOLDER = '/var/lib/quorate';
 
 /** The functions that move a service's data directories to shared storage. */
-export const DATA_FUNCTIONS = section(data, binds);
+export const DATA_FUNCTIONS = section(data, binds, selinuxContent);
 
 /** `runbook/lib.sh`, which every script sources. Scripts run as root on their host, from a copy of the whole bundle. */
 export const RUNBOOK_LIBRARY = common + DATA_FUNCTIONS;
@@ -31,7 +33,7 @@ export const SECRET_FUNCTIONS = section(secrets);
 export const PACKAGE_FUNCTIONS = section(packages, hasPackages);
 
 /** Included in `15-files.sh`. */
-export const FILE_FUNCTIONS = section(files, timeouts);
+export const FILE_FUNCTIONS = section(files, timeouts, apparmor);
 
 /**
  * Included in `20-network-firewall.sh`. firewalld rules belong to zones (firewalld.zones(5)); ufw(8) has a single list. Each

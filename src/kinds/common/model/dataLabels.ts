@@ -16,11 +16,11 @@ export type DataLabels =
   /** Postfix needs different labels for its queue and its sockets, which are in one directory. */
   | { readonly by: 'nothing' };
 
-/** The filesystems that store no labels, and the boolean that lets httpd use each (selinux-policy, apache.te). */
-const UNLABELED: ReadonlyMap<string, string> = new Map([
-  ['nfs', 'httpd_use_nfs'],
-  ['nfs4', 'httpd_use_nfs'],
-  ['glusterfs', 'httpd_use_fusefs'],
+/** The filesystems that store no labels, and what the policy calls them in the names of booleans. */
+const UNLABELED: ReadonlyMap<string, 'nfs' | 'fusefs'> = new Map([
+  ['nfs', 'nfs'],
+  ['nfs4', 'nfs'],
+  ['glusterfs', 'fusefs'],
 ]);
 
 const TYPES = Object.values(SERVICE_PRESETS).flatMap(({ selinux }) =>
@@ -31,12 +31,17 @@ function typeOf(directory: string): string | undefined {
   return TYPES.find(([prefix]) => directory.startsWith(prefix))?.[1];
 }
 
+/** What determines the labels on a mount: its files, its `context` option, or the type of its filesystem. */
+export function mountLabels(mount: Mount, paths: PathContext): 'files' | 'administrator' | 'nfs' | 'fusefs' {
+  if (mount.options.some((option) => /(^|,)context=/.test(option))) return 'administrator';
+  return UNLABELED.get(paths.systemPath(mount.sourceId, mount.serverId)?.fstype ?? '') ?? 'files';
+}
+
 export function dataLabels(service: Service, mount: Mount, paths: PathContext): DataLabels {
-  if (mount.options.some((option) => /(^|,)context=/.test(option))) return { by: 'administrator' };
-  const name = UNLABELED.get(paths.systemPath(mount.sourceId, mount.serverId)?.fstype ?? '');
-  if (name === undefined) return { by: 'files' };
+  const by = mountLabels(mount, paths);
+  if (by === 'files' || by === 'administrator') return { by };
   const { selinux } = presetOf(service);
-  if (selinux === 'httpd') return { by: 'boolean', name };
+  if (selinux === 'httpd') return { by: 'boolean', name: `httpd_use_${by}` };
   if (selinux === 'several') return { by: 'nothing' };
   return { by: packagedDirectories(service, paths.index.design.targetOs).every(typeOf) ? 'context' : 'administrator' };
 }

@@ -81,6 +81,15 @@ export interface ServicePreset {
    * not at all, because one directory needs several types.
    */
   readonly selinux?: Readonly<Record<string, string>> | 'httpd' | 'several';
+  /**
+   * How SELinux lets it use files that are directly in its data directory: by their type, or on storage without labels by a
+   * boolean.
+   */
+  readonly selinuxContent?: { readonly type: string; readonly nfs: string; readonly fusefs: string };
+  /** The SELinux booleans that it needs on any storage, or without one. */
+  readonly selinuxBooleans?: readonly string[];
+  /** The variable with which its AppArmor profiles refer to a fixed list of data directories. */
+  readonly apparmorVariable?: string;
   /** TCP ports. */
   readonly ports: readonly string[];
   /** Who may connect. Default: everyone. `clients` adds the client networks of its own virtual IP addresses to `services`. */

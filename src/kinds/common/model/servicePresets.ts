@@ -10,7 +10,7 @@ const clusterPath = ({ instance }: PresetContext): string => instance.replace('-
 const PGDATA = '/var/lib/pgsql/data';
 const LISTEN_EVERYWHERE = `echo "listen_addresses = '*'"`;
 
-/** Sources: the unit files and file lists of the packages, the .fc files of selinux-policy, and the IANA port registry. */
+/** Sources: the unit files and file lists of the packages, selinux-policy, the profiles of AppArmor, and the IANA port registry. */
 const PRESETS = {
   ldap: {
     name: 'LDAP',
@@ -187,6 +187,8 @@ ${LISTEN_EVERYWHERE} >>${PGDATA}/postgresql.conf`,
     companions: ['dovecot.socket'],
     user: 'root',
     writesAsLoginUser: true,
+    selinuxContent: { type: 'mail_spool_t', nfs: 'use_nfs_home_dirs', fusefs: 'use_fusefs_home_dirs' },
+    apparmorVariable: 'DOVECOT_MAILSTORE',
     ports: ['143', '993'],
     listenSetting: 'the listen setting',
     manualSetup:
@@ -206,10 +208,12 @@ ${LISTEN_EVERYWHERE} >>${PGDATA}/postgresql.conf`,
     companions: byFamily(['nmbd'], ['nmb']),
     directories: ['/var/lib/samba'],
     user: 'root',
+    selinux: { '/var/lib/samba': 'samba_var_t' },
+    selinuxContent: { type: 'samba_share_t', nfs: 'samba_share_nfs', fusefs: 'samba_share_fusefs' },
     ports: ['445'],
     listenSetting: 'the interfaces setting',
     manualSetup:
-      'Define the Samba shares on the mount of its data directory, and set the same `netbios name` on all hosts.',
+      'Define the Samba shares in new subdirectories of its data directory, and set the same `netbios name` on all hosts.',
   },
   nginx: {
     name: 'nginx',
@@ -223,6 +227,7 @@ ${LISTEN_EVERYWHERE} >>${PGDATA}/postgresql.conf`,
     packages: ['nginx'],
     unit: 'nginx',
     user: byFamily('www-data', 'nginx'),
+    selinuxContent: { type: 'httpd_sys_content_t', nfs: 'httpd_use_nfs', fusefs: 'httpd_use_fusefs' },
     ports: ['80', '443'],
     listenSetting: 'the listen directives',
     manualSetup: 'Set the `root` of each nginx site that fails over to a path in its data directory.',
@@ -239,6 +244,8 @@ ${LISTEN_EVERYWHERE} >>${PGDATA}/postgresql.conf`,
     packages: ['haproxy'],
     unit: 'haproxy',
     user: 'haproxy',
+    // The design does not specify its backends, and the policy otherwise allows little more than the HTTP ports.
+    selinuxBooleans: ['haproxy_connect_any'],
     ports: [],
     listenSetting: 'the bind lines',
   },
@@ -269,6 +276,7 @@ ${LISTEN_EVERYWHERE} >>${PGDATA}/postgresql.conf`,
     ],
     requiredFile: { parameter: 'config', what: 'domain XML' },
     user: 'root',
+    selinuxContent: { type: 'virt_image_t', nfs: 'virt_use_nfs', fusefs: 'virt_use_fusefs' },
     ports: [],
     manualSetup: 'Copy the disk images of each guest to its data directory, and disable its autostart in libvirt.',
   },

@@ -6,6 +6,7 @@ import { candidateServersOf } from '../../model/dataMount.ts';
 import { FailureDomain, Network, Server, Service, Site } from '../../model/elements/index.ts';
 import { FloatingAddress } from '../../model/floatingAddresses.ts';
 import { serviceUnit } from '../../model/serviceUnits.ts';
+import { apparmorSteps } from './apparmorSteps.ts';
 import { bindSteps } from './bindSteps.ts';
 import { bindTeardown } from './bindTeardown.ts';
 import { cyrusSteps } from './cyrusSteps.ts';
@@ -20,6 +21,7 @@ import { nameSteps } from './nameSteps.ts';
 import { moduleSteps, packages } from './packages.ts';
 import { ports } from './ports.ts';
 import { migrationPorts, rawVolumeSteps } from './rawVolumeSteps.ts';
+import { selinuxContentPackages, selinuxContentSteps } from './selinuxContentSteps.ts';
 import { selinuxPackages, selinuxSteps } from './selinuxSteps.ts';
 import { serviceSteps } from './serviceSteps.ts';
 import { startTimeoutSteps } from './startTimeoutSteps.ts';
@@ -60,7 +62,12 @@ export function deploy(context: ViewContext): DeploymentPart {
   const { index } = context;
   return {
     hostIds: index.all(Server).map(({ id }) => id),
-    packages: [...packages(index), ...selinuxPackages(context), ...monitorPackages(index)],
+    packages: [
+      ...packages(index),
+      ...selinuxPackages(context),
+      ...selinuxContentPackages(context),
+      ...monitorPackages(index),
+    ],
     ports: [...ports(index), ...migrationPorts(index)],
     secrets: ldapSecrets(index),
     steps: [
@@ -73,6 +80,8 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...dataSteps(context),
       ...bindSteps(context),
       ...selinuxSteps(context),
+      ...selinuxContentSteps(context),
+      ...apparmorSteps(context),
       ...cyrusSteps(index),
       ...ldapSteps(context),
       ...workloadSteps(context),

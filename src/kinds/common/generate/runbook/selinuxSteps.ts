@@ -8,6 +8,7 @@ import { daemonUnit } from '../../model/serviceUnits.ts';
 import { TARGET_SYSTEMS } from '../../model/targetSystems.ts';
 import { boundDirectories } from './bindSteps.ts';
 import { movedPlaces, type DataPlace } from './dataPlaces.ts';
+import { booleanParts } from './selinuxBoolean.ts';
 
 type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
 
@@ -75,20 +76,6 @@ function refusal(unit: string, cause: string, remedy: string): Part {
     requires: `${text}.`,
     run: `[ "$(getenforce 2>/dev/null)" != Enforcing ] ||\n  fail ${quoteShell(text)}`,
   };
-}
-
-function booleanParts(name: string): readonly Part[] {
-  const isOn = `! selinuxenabled || getsebool ${name} | grep ' on$' >/dev/null`;
-  const common = { stage: 'selinux', title: `Enable the SELinux boolean ${name}` } as const;
-  return [
-    { ...common, phase: 'files', done: isOn, run: `setsebool -P ${name} on` },
-    {
-      ...common,
-      phase: 'verify',
-      title: `Check that the SELinux boolean ${name} is on`,
-      run: `${isOn} ||\n  fail '${name} is off. Run setsebool -P ${name} on'`,
-    },
-  ];
 }
 
 function rulesPart(unit: string, bound: readonly string[]): Part {

@@ -8,7 +8,7 @@ import { Guest } from './hosts/guest.ts';
 import type { Image } from './hosts/images.ts';
 import { createInitramfs } from './hosts/initramfs.ts';
 import { createNetwork } from './hosts/network.ts';
-import { createDisks, createLogicalVolumes, createSshConfig } from './hosts/provision.ts';
+import { createDisks, createLogicalVolumes, createSshConfig, stepClock } from './hosts/provision.ts';
 import { hasKvm } from './hosts/qemuCommand.ts';
 import type { Options } from './support/options.ts';
 import type { LabPlan } from './plan/planLab.ts';
@@ -112,7 +112,8 @@ async function boot(lab: Lab, { ansible, resume }: Options): Promise<void> {
   await Promise.all(guests.map((guest) => guest.start(resume ? 'resumed' : 'first')));
   await Promise.all(guests.map((guest) => guest.monitor('cont')));
   await Promise.all(guests.map((guest) => guest.waitForSsh()));
-  if (!resume) {
+  if (resume) await Promise.all(guests.map(stepClock));
+  else {
     await Promise.all(guests.map(createLogicalVolumes));
     await loadSoftdog(plan, guests);
     await enterSecrets(lab, ({ origin }) => !ansible || origin.type !== 'given');

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { quoteShell } from '../../src/formats/shell.ts';
 import { logicalVolumeAt } from '../plan/planLab.ts';
-import { run } from '../support/system.ts';
+import { run, waitFor } from '../support/system.ts';
 import type { Guest } from './guest.ts';
 import { diskFile } from './qemuCommand.ts';
 
@@ -56,4 +56,12 @@ export async function createLogicalVolumes(guest: Guest): Promise<void> {
     );
     groups.add(group);
   }
+}
+
+/** The clock of a resumed guest stood still since the checkpoint, and chrony would take hours to slew it. */
+export async function stepClock(guest: Guest): Promise<void> {
+  // Before 10-packages.sh, chrony does not run. It steps the clock when it starts.
+  if (!(await guest.attempt('chronyc makestep 1 100', { seconds: 60 })).ok) return;
+  const isOnTime = async (): Promise<boolean> => Date.now() / 1000 - Number(await guest.run('date +%s')) < 3;
+  await waitFor(`the clock of ${guest.name}`, 300, isOnTime);
 }

@@ -1,10 +1,13 @@
+import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { bundleDesign } from '../../src/api/bundleDesign.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { testedServices } from '../stages/serviceData.ts';
 import { afterEvent, faultsOf, fencedIn, isWritable, outcomesOf } from './faultPlan.ts';
 import { labDesign } from './labDesign.ts';
 import { planLab } from './planLab.ts';
+import { planUpdate } from './updatePlan.ts';
 
 const designOf = (source: string, services?: string[], os?: string) => labDesign({ source, services, os });
 
@@ -67,6 +70,30 @@ test.each(engine.templates.map(({ id }) => id))('writes to %s are expected to st
   const states = [plan.analysis, ...faultsOf(plan).map((fault) => outcomesOf(plan.analysis, fault.id)[0]!)];
   const succeed = states.map((state) => plan.writers.every((writer) => isWritable(writer, state)));
   expect(succeed).toEqual([true, true, id !== 'nas']);
+});
+
+describe('the designs in lab/designs', () => {
+  const planOf = (name) => planLab(designOf(fileURLToPath(new URL(`../designs/${name}.quorate.json`, import.meta.url))));
+
+  test.each([
+    ['logical-volumes', ['dovecot', 'samba', 'nginx'], ['dovecot-imapd', 'nginx', 'samba']],
+    ['manual-switchover', ['dovecot', 'samba'], ['dovecot-imapd', 'samba']],
+    ['san-sbd', ['imap'], ['cyrus-imapd', 'postfix']],
+  ])('%s has a bundle, services with data, and a standby server to update', async (name, roles, packages) => {
+    const plan = planOf(name);
+    expect((await bundleDesign(plan.analysis.design)).map(({ path }) => path)).toContain('runbook/91-rolling-update.md');
+    expect(testedServices(plan).map(({ service }) => service.role)).toEqual(roles);
+    expect(planUpdate(plan).packages).toEqual(packages);
+    expect(planUpdate(plan).serverId).not.toBe(faultsOf(plan)[0].id);
+  });
+
+  test('only the design without a cluster is switched over manually', () => {
+    expect(planOf('manual-switchover').switchover).toMatchObject({
+      script: '/etc/drbd.d/switchover-kolab.sh',
+      serverIds: ['server-alice', 'server-bob'],
+    });
+    expect(planOf('san-sbd').switchover).toBeUndefined();
+  });
 });
 
 describe('what the lab refuses', () => {

@@ -11,7 +11,7 @@ import { runScript } from './runbook.ts';
 import { guestOf, type Check, type Lab } from './stage.ts';
 
 /** No policy keeps the scripts of the packages from starting their services. */
-const REINSTALL = `cd "$(mktemp -d)" && tar --extract &&
+const REINSTALL = `cd "$(mktemp -d)" && tar --extract --touch &&
 DEBIAN_FRONTEND=noninteractive dpkg --force-confold --install ./*.deb </dev/null`;
 
 /** Follows 91-rolling-update.md on the standby server. The update reinstalls the packages of the services. */
@@ -21,6 +21,7 @@ export async function updateStandby(lab: Lab): Promise<readonly Check[]> {
     for (const command of guest.plan.isClusterNode ? commands : []) await guest.run(command);
   };
   await runOnNode(LEAVE_COMMANDS);
+  if (lab.plan.switchover) await guest.run('drbdadm down all');
   const result = await reinstallPackages(lab);
   outputOf(result, `Reinstalling the packages on ${guest.name}`);
   const checks = [
@@ -59,7 +60,8 @@ async function startChecks({ plan }: Lab, guest: Guest): Promise<readonly Check[
     const observed = (await succeeds('is-active')) ? 'running' : 'stopped';
     checks.push({ subject: `${daemon} after the update`, expected: 'stopped', observed });
     if (!mount || !isFloating(mount)) continue;
-    const outcome = (await succeeds('start')) ? 'started' : 'refused';
+    await succeeds('start');
+    const outcome = (await succeeds('is-active')) ? 'started' : 'refused';
     checks.push({ subject: `Start of ${daemon} without its data`, expected: 'refused', observed: outcome });
   }
   return checks;

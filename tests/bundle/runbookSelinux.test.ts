@@ -34,13 +34,12 @@ function stepsOf(design: Design, title: RegExp): readonly RunbookStep[] {
   return steps.filter((step) => title.test(step.title));
 }
 
-test('only the targets that enforce SELinux get mounts instead of links', () => {
+test('only the targets that enforce SELinux get labels and booleans', () => {
   const targets = Object.keys(TARGET_OS) as TargetOs[];
   const having = (title: RegExp): readonly TargetOs[] =>
     targets.filter((targetOs) => stepsOf(on('san', targetOs), title).length > 0);
   const enforcing = ['el-8', 'el-9', 'el-10', 'sles-16'];
-  expect(having(/as mount points|SELinux/).toSorted()).toEqual(enforcing.toSorted());
-  expect(having(/^Link the data/)).toEqual(targets.filter((targetOs) => !enforcing.includes(targetOs)));
+  expect(having(/SELinux/).toSorted()).toEqual(enforcing.toSorted());
 });
 
 describe('on storage that the cluster mounts', () => {
@@ -166,7 +165,7 @@ export -f my_print_defaults`;
     expect(prepare(host).status).toBe(0);
     expect(readdirSync(join(host.root, DIRECTORY))).toEqual([]);
     expect(read(host, 'etc/systemd/system/mariadb.service.d/quorate-mounts.conf')).toBe(
-      `[Unit]\nAssertPathIsMountPoint=${host.root}/${DIRECTORY}\n`,
+      `[Unit]\nConditionPathIsMountPoint=${host.root}/srv/kolab\nConditionPathIsMountPoint=${host.root}/${DIRECTORY}\n`,
     );
     expect(read(host, 'calls')).toContain(`semanage fcontext -a -e ${host.root}/${DIRECTORY} ${sourceOf(host)}\n`);
     expect(prepare(host).output.match(/nothing left to do/g)).toHaveLength(3);
@@ -227,7 +226,7 @@ export -f my_print_defaults`;
   test('is refused if the service is configured to use another local directory', () => {
     const host = freshHost();
     host.put('options', `--datadir=${host.root}/data\n`);
-    const refusal = { status: 1, output: expect.stringContaining('only the default directories') as string };
+    const refusal = { status: 1, output: expect.stringContaining('which this bundle does not mount') as string };
     expect([preflight(host), prepare(host)]).toEqual([refusal, refusal]);
     expect(existsSync(join(host.root, `${DIRECTORY}.before-quorate`))).toBe(false);
   });

@@ -69,13 +69,14 @@ function preflightPart(at: DataPlace, unit: string, context: ViewContext): Part 
 }
 
 /**
- * Keeps a unit from starting without its data, whoever starts it (systemd.unit(5)). The drop-in is not among the files of the
- * host, which are installed earlier: dscreate starts a new instance through its unit while the data is still local.
+ * Keeps a unit from starting without its data, whoever starts it (systemd.unit(5)). An assertion would also fail the package
+ * that starts it, as Debian's dovecot-core does even if the unit is disabled. The drop-in is not among the files of the host,
+ * which are installed earlier: dscreate starts a new instance through its unit while the data is still local.
  */
 function dropInPart(unit: string, mountPoints: readonly string[], mayMount: boolean): Part {
   const folder = `/etc/systemd/system/${unit}.service.d`;
   const file = quoteShell(`${folder}/quorate-mounts.conf`);
-  const settings = [...(mayMount ? ['RequiresMountsFor'] : []), 'AssertPathIsMountPoint'];
+  const settings = [...(mayMount ? ['RequiresMountsFor'] : []), 'ConditionPathIsMountPoint'];
   const lines = ['[Unit]', ...settings.flatMap((name) => mountPoints.map((path) => `${name}=${quoteSystemd(path)}`))];
   const print = `printf '%s\\n' ${lines.map(quoteShell).join(' ')}`;
   return {

@@ -54,7 +54,7 @@ test.each<[TargetOs, string]>([
 test('Postfix has ended before its queue moves, and does not start at boot', () => {
   expect(stepOf(pair(), /^Stop postfix until the cluster/)?.run).toBe('systemctl stop postfix postfix@-');
   expect(stepOf(pair(), /^Disable postfix at boot \(managed by the cluster\)$/)?.run).toBe('systemctl disable postfix');
-  expect(stepOf(pair(), /^Link the data directories of postfix/)?.run).toContain('is-active --quiet postfix@-');
+  expect(stepOf(pair(), /^Prepare the data directories of postfix/)?.run).toContain('is-active --quiet postfix@-');
   expect(stepOf({ ...pair(), targetOs: 'debian-13' }, /^Stop postfix until/)?.run).toBe('systemctl stop postfix');
 });
 
@@ -95,7 +95,7 @@ test('a mount point takes nothing while nothing is mounted, and only the mounts 
 
 describe('the data of a service', () => {
   test.each<[string, TargetOs, string]>([
-    ['cyrus-imapd', 'debian-12', '/var/lib/cyrus /var/spool/cyrus/mail /var/spool/sieve'],
+    ['cyrus-imapd', 'debian-12', '/var/lib/cyrus /var/spool/cyrus/mail /var/spool/cyrus/news /var/spool/sieve'],
     ['cyrus-imapd', 'el-9', '/var/lib/imap /var/spool/imap'],
     ['dirsrv@kolab', 'ubuntu-24.04', '/etc/dirsrv/slapd-kolab /var/lib/dirsrv/slapd-kolab'],
     ['mariadb', 'sles-15', '/var/lib/mysql'],
@@ -103,10 +103,8 @@ describe('the data of a service', () => {
     ['httpd', 'el-10', '/var/www'],
     ['apache2', 'sles-15', '/srv/www'],
   ])('%s of %s comes in %s', (name, targetOs, directories) => {
-    const step = stepOf({ ...pair(), targetOs }, new RegExp(`^(Link|Prepare) the data directories of ${name}`));
-    const head = targetOs.startsWith('el-')
-      ? `are_bound ${directories} &&\n.*directories_of .* ${directories}(; } \\| sort -u)?`
-      : `directories_of .* ${directories}`;
+    const step = stepOf({ ...pair(), targetOs }, new RegExp(`^Prepare the data directories of ${name}`));
+    const head = `are_bound ${directories} &&\n.*directories_of .* ${directories}(; } \\| sort -u)?`;
     expect(step?.done).toMatch(new RegExp(`^${head} \\|\n  lead_to /srv/kolab$`));
   });
 
@@ -119,22 +117,22 @@ describe('the data of a service', () => {
   });
 
   test('is looked for on the storage by every server, and copied there by one', () => {
-    const links = deployed(pair()).steps.filter(
-      ({ title }) => title === 'Link the data directories of cyrus-imapd to /srv/kolab/imap',
+    const prepared = deployed(pair()).steps.filter(
+      ({ title }) => title === 'Prepare the data directories of cyrus-imapd as mount points for /srv/kolab/imap',
     );
-    expect(links.map(({ phase, hostIds, destroys }) => [phase, hostIds, destroys?.name])).toEqual([
+    expect(prepared.map(({ phase, hostIds, destroys }) => [phase, hostIds, destroys?.name])).toEqual([
       ['files', ['server-alice'], 'cyrus-imapd'],
       ['files', ['server-bob'], 'cyrus-imapd'],
     ]);
-    for (const { run } of links)
-      expect(run).toMatch(/cyrus-imapd is running\. Stop it[^]*link_data \/srv\/kolab \/srv\/kolab\/imap$/);
-    expect(links[0]?.destroys?.what).toContain('The data on this host is copied there');
-    expect(links[1]?.destroys?.what).toMatch(
+    for (const { run } of prepared)
+      expect(run).toMatch(/cyrus-imapd is running\. Stop it[^]*bind_data \/srv\/kolab\/imap \/var\/lib\/cyrus /);
+    expect(prepared[0]?.destroys?.what).toContain('The data on this host is copied there');
+    expect(prepared[1]?.destroys?.what).toMatch(
       /uses the data from alice, .* is NOT used\. The original directories are kept/,
     );
     const copy = stepOf(pair(), /^Copy the data of cyrus-imapd/);
     expect(copy).toMatchObject({ phase: 'clients', hostIds: ['server-alice'] });
-    expect(copy?.run).toMatch(/mountpoint -q[^]*copy_data \/srv\/kolab \/srv\/kolab\n: >.*copied-cyrus-imapd"$/);
+    expect(copy?.run).toMatch(/mountpoint -q[^]*copy_data \/srv\/kolab\n.*\n: >.*copied-cyrus-imapd"$/);
   });
 
   test('begins on the home of what moves, wherever the service is drawn', () => {
@@ -174,10 +172,10 @@ describe('the data of a service', () => {
 
   test('is copied by hand before drbd-reactor mounts and starts everything at once', () => {
     const steps = deployed(reactorTieBreakerDesign()).steps.filter(({ title }) =>
-      / cyrus-imapd (is on|to \/)/.test(title),
+      / cyrus-imapd (is on|to \/|as mount)/.test(title),
     );
     expect(steps.map(({ phase }) => phase)).toEqual(['files', 'shared-storage', 'cluster', 'verify', 'files']);
-    expect(steps[1]?.run).toContain('mount /dev/drbd0 "$point"');
+    expect(steps[1]?.run).toContain('mount /dev/drbd0 /srv/r0');
   });
 
   test('of LDAP gets an instance on each host', () => {

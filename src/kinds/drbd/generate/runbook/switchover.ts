@@ -80,7 +80,8 @@ export function switchoverUpdateSection({ plans, hostIds }: Switchover): Runbook
 
 Hosts: ${hosts.map(({ host }) => `\`${host}\``).join(', ')}.
 
-If the host is the primary, first follow **Planned switchover** in \`92-manual-switchover.md\`. After the reboot, it rejoins as
+If the host is the primary, first follow **Planned switchover** in \`92-manual-switchover.md\`. Before the update, run
+${plans.map(({ name }) => `\`drbdadm down ${name}\``).join(' and ')}, so that the primary does not have to wait for a timeout. After the reboot, the host rejoins as
 secondary by itself.`;
   return { page: 'update', topic: 'drbd', lines: linesOf(text, ...plans.map(({ resource }) => resource.id)) };
 }

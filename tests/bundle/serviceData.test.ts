@@ -1,0 +1,208 @@
+import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { joinDeployments } from '../../src/bundle/runbook/deployment.ts';
+import { byStepOrder } from '../../src/bundle/runbook/order.ts';
+import { TARGET_OS } from '../../src/core/model/design.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { generator } from '../../src/engine/generator.ts';
+import { generators } from '../../src/kinds/generators.ts';
+import { change, extend } from '../rules/designs.ts';
+import { templateDesign } from '../support/drbdVariants.ts';
+import { reactorTieBreakerDesign } from '../support/reactorDesigns.ts';
+import { scratchHost } from '../support/scratchHost.ts';
+import { manualSwitchoverDesign } from '../variants/drbdVariants.ts';
+import { presetsDesign } from '../variants/workloadVariants.ts';
+
+const PAIR = ['server-alice', 'server-bob'];
+const MOUNT = 'mount-alice-srv-kolab';
+const pair = () => templateDesign('drbd-single-primary');
+
+/** `mounted` lists the mount points of the host. */
+const MOCKS = `STATE=$PWD/state DESIGN=mail CONFIRM=mariadb
+systemctl() { [ "$1" != is-active ] || [ -e active ]; }
+mountpoint() { grep -qxsF -- "$2" mounted; }
+mount() { echo "$2" >>mounted; }
+umount() { : >mounted; }
+remember() { echo "$1" >>"$STATE/$DESIGN/files"; }
+selinuxenabled() { false; }
+install() { echo "$*" >>calls && command install -d -m "$5" "$6"; }
+my_print_defaults() { :; }
+export -f my_print_defaults`;
+
+const run = (host, file, title) =>
+  host.run(host.steps(file, title).replaceAll(/\/(etc|var\/lib|srv)\//g, `${host.root}$&`));
+const read = ({ root }, path) => readFileSync(join(root, path), 'utf8');
+
+function stepsOf(design, title) {
+  const { steps } = joinDeployments(generators.map((kind) => kind.deploy(engine.analyze(design).view)));
+  return steps.filter((step) => title.test(step.title)).toSorted(byStepOrder);
+}
+
+function fileOf(design, ending) {
+  const file = generator.configs(engine.analyze(design)).find(({ path }) => path.endsWith(ending));
+  return file.lines.map(({ text }) => text).join('\n');
+}
+
+describe('a package update on a standby host', () => {
+  test.each(Object.keys(TARGET_OS))('finds mount points and no symbolic links on %s', (targetOs) => {
+    const design = { ...templateDesign('san'), targetOs };
+    expect(stepsOf(design, /as mount points/)).toHaveLength(10);
+    expect(fileOf(design, 'crm-commands.txt')).toContain('p_dir_var_lib_mysql p_database');
+    expect(fileOf(design, 'runbook/lib.sh') + fileOf(design, '15-files.sh')).not.toContain('ln -s');
+  });
+
+  test('cannot start any service that has data on a mount, nor a daemon that shares its data', () => {
+    const required = stepsOf(presetsDesign(), /require its mounted/).map(({ title, run: shell }) => [
+      title.split(' ')[1],
+      [...shell.matchAll(/ConditionPathIsMountPoint=([\w/]+)/g)].map(([, path]) => path).join(' '),
+    ]);
+    expect(Object.fromEntries(required)).toEqual({
+      'postgresql@15-main': '/srv/pgdata /var/lib/postgresql/15/main',
+      dovecot: '/srv/pgdata',
+      nginx: '/srv/pgdata',
+      smbd: '/srv/pgdata /var/lib/samba',
+      nmbd: '/srv/pgdata /var/lib/samba',
+      'redis-server': '/srv/pgdata /var/lib/redis',
+    });
+  });
+
+  test('may fill a mount point without failing the checks or being moved by the next run', () => {
+    const host = scratchHost(pair(), 'bob', MOCKS);
+    host.put('var/lib/mysql/table', 'packaged');
+    expect(run(host, '15-files.sh', /of mariadb as mount/).status).toBe(0);
+    host.put('var/lib/mysql/table', 'from the update');
+    expect(run(host, '15-files.sh', /of mariadb as mount/).output).toContain('nothing left to do');
+    expect(run(host, '80-verify.sh', /data of mariadb is on|mariadb uses its/).status).toBe(0);
+  });
+
+  describe('with the storage mounted at the packaged directory itself', () => {
+    const design = change(pair, {
+      [MOUNT]: { path: '/var/lib/mysql' },
+      'service-database': { dataPath: '/var/lib/mysql' },
+      ...Object.fromEntries(['ldap', 'imap', 'smtp', 'web'].map((role) => [`service-${role}`, null])),
+    })();
+    const prepare = (host) => run(host, '15-files.sh', /of mariadb (as mount|contain no)/);
+
+    test('can write to the mount point', () => {
+      expect(stepsOf(design, /^Create the mount point/).map(({ run: shell }) => shell)).toEqual([
+        expect.stringContaining('chattr -i /var/lib/mysql'),
+      ]);
+      expect(stepsOf(pair(), /^Create the mount point/)[0].run).toContain('chattr +i /srv/kolab');
+    });
+
+    test('its files are accepted, unlike local data before the deployment', () => {
+      const [fresh, used] = [scratchHost(design, 'bob', MOCKS), scratchHost(design, 'bob', MOCKS)];
+      used.put('var/lib/mysql/table', 'rows');
+      expect(prepare(used)).toEqual({ status: 1, output: expect.stringContaining('would hide') });
+      expect(prepare(fresh).status).toBe(0);
+      fresh.put('var/lib/mysql/table', 'from the update');
+      expect(run(fresh, '80-verify.sh', /data of mariadb is on/).status).toBe(0);
+    });
+  });
+});
+
+describe('a directory whose symbolic link dpkg has replaced', () => {
+  function damagedHost() {
+    const host = scratchHost(pair(), 'bob', MOCKS);
+    host.put('var/lib/mysql.before-quorate/table', 'packaged');
+    host.put('var/lib/mysql/table', 'written after a failover');
+    return host;
+  }
+
+  test('is reported, kept, and replaced with a mount point', () => {
+    const host = damagedHost();
+    host.put('state/mail/15-files.sh', '');
+    expect(run(host, '00-preflight.sh', /directories of mariadb/)).toEqual({
+      status: 0,
+      output: expect.stringContaining('warning: a package update has replaced the symbolic link'),
+    });
+    expect(run(host, '15-files.sh', /of mariadb as mount/).status).toBe(0);
+    expect(readdirSync(join(host.root, 'var/lib/mysql'))).toEqual([]);
+    expect(read(host, 'var/lib/mysql.local.before-quorate/table')).toBe('written after a failover');
+    expect(read(host, 'var/lib/mysql.before-quorate/table')).toBe('packaged');
+  });
+
+  test('is not confused with data that was restored after a teardown', () => {
+    const host = damagedHost();
+    expect(run(host, '15-files.sh', /of mariadb as mount/)).toEqual({
+      status: 1,
+      output: expect.stringContaining('mysql.before-quorate already exists'),
+    });
+    expect(lstatSync(join(host.root, 'var/lib/mysql/table')).isFile()).toBe(true);
+  });
+});
+
+describe('the data directory of Dovecot', () => {
+  const withDovecot = (base, fields = {}) =>
+    change(
+      extend(base, (build) => build.service('dovecot', '/srv/kolab/mail', PAIR)),
+      { 'service-imap': null, 'service-dovecot': fields },
+    )();
+  const create = (host, file) => run(host, file, /^'?Create the data directory/);
+
+  test.each([
+    [{}, 'root', 0o1777],
+    [{ user: 'vmail' }, 'vmail', 0o755],
+  ])('is writable for its mail users: %o', (fields, owner, mode) => {
+    const host = scratchHost(withDovecot(pair, fields), 'alice', MOCKS);
+    host.put('mounted', `${host.root}/srv/kolab\n`);
+    expect(create(host, '70-clients.sh').status).toBe(0);
+    expect(read(host, 'calls')).toContain(`-o ${owner} `);
+    expect(statSync(join(host.root, 'srv/kolab/mail')).mode & 0o7777).toBe(mode);
+  });
+
+  test('is created before the first manual switchover, on a filesystem that the step mounts and releases', () => {
+    const host = scratchHost(withDovecot(manualSwitchoverDesign), 'alice', MOCKS);
+    expect(create(host, '35-shared-storage.sh').status).toBe(0);
+    expect(existsSync(join(host.root, 'srv/kolab/mail'))).toBe(true);
+    expect(read(host, 'mounted')).toBe('');
+  });
+
+  test('is created before drbd-reactor starts', () => {
+    const design = change(reactorTieBreakerDesign, { 'service-imap': { role: 'dovecot' } })();
+    const phases = stepsOf(design, /^Create the data directory|^Enable and start drbd-reactor/).map(({ phase }) => phase);
+    expect(phases).toEqual(['shared-storage', 'cluster']);
+  });
+});
+
+describe('a service on a DRBD mount without a standby server or a cluster', () => {
+  const alone = { standbyIds: [] };
+  const design = change(manualSwitchoverDesign, {
+    [MOUNT]: alone,
+    'service-database': alone,
+    ...Object.fromEntries(['ldap', 'imap', 'smtp', 'web'].map((role) => [`service-${role}`, null])),
+  })();
+
+  test('gets its data before the switchover script starts it, and never starts at boot', () => {
+    const titles = stepsOf(design, /^(Copy the data|Start the mounts|Enable and start mariadb|Disable mariadb at boot \(started)/);
+    expect(titles.map(({ title, phase }) => `${phase} ${title.split(' ')[0]}`)).toEqual([
+      'files Disable',
+      'shared-storage Copy',
+      'clients Start',
+    ]);
+  });
+
+  test('its directory is unmounted before the device is demoted, and its unit mounts nothing', () => {
+    expect(fileOf(design, 'alice/etc/drbd.d/switchover-kolab.sh')).toMatch(
+      /stop mariadb\n.*umount \/var\/lib\/mysql\n.*umount \/srv\/kolab\n.*drbdadm secondary/,
+    );
+    expect(stepsOf(design, /^Make mariadb require/)[0].run).not.toContain('RequiresMountsFor');
+  });
+});
+
+test.each([
+  ['Pacemaker', pair, /apt-get upgrade[^]*## Cluster kolab[^]*standby --update on[^]*standby --delete/],
+  ['drbd-reactor', reactorTieBreakerDesign, /drbd-reactorctl evict/],
+  ['a manual switchover', manualSwitchoverDesign, /## DRBD kolab[^]*Planned switchover/],
+  ['GlusterFS', () => ({ ...templateDesign('glusterfs'), targetOs: 'el-9' }), /dnf upgrade[^]*heal VOLUME info[^]*## Cluster/],
+])('the rolling update covers %s', (_name, design, steps) => {
+  expect(fileOf(design(), '91-rolling-update.md')).toMatch(steps);
+});
+
+test('the simulation names the services, but not the mounts of their directories', () => {
+  const { simulation } = engine.analyze(pair(), [{ type: 'fail', elementId: 'server-alice' }]);
+  const texts = simulation.steps.map(({ text }) => text).join('\n');
+  expect(texts).toContain('IMAP starts on bob.');
+  expect(texts).not.toContain('/var/');
+});

@@ -180,6 +180,7 @@ async function observe(
 /** The time in which the cluster would react to blocked storage: the longest monitor interval plus its timeout. */
 function monitorSeconds({ plan }: Lab): number {
   const monitors = plan.analysis.managed
+    .filter(({ isAuxiliary }) => !isAuxiliary)
     .flatMap(({ operations }) => operations)
     .filter(({ name }) => name === 'monitor');
   return Math.max(

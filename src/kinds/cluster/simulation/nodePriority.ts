@@ -5,14 +5,15 @@ import { managedOnAny } from '../model/units.ts';
 
 /**
  * How much a server counts for priority-fencing-delay: one for each resource that runs there, one more for each that is
- * promoted there (Pacemaker Explained, priority-fencing-delay; every resource is written with priority 1).
+ * promoted there (Pacemaker Explained, priority-fencing-delay; every resource but an auxiliary one has priority 1).
  */
 export function nodePriority(
   serverId: ElementId,
   managed: readonly ManagedResource[],
   simulation: SimulationState,
 ): number {
-  return managedOnAny([serverId], managed).reduce((sum, { id }) => {
+  return managedOnAny([serverId], managed).reduce((sum, { id, isAuxiliary }) => {
+    if (isAuxiliary) return sum;
     const { startedOn, promotedOn } = placementOf(simulation, id);
     return sum + Number(startedOn.includes(serverId)) + Number(promotedOn.includes(serverId));
   }, 0);

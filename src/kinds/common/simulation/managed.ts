@@ -170,7 +170,8 @@ function manageBinds(
   return dataBinds(service, mount, paths).map((bind) => ({
     ...manageService(service, at, group, index),
     ...bindResource(bind),
-    operations: [...START_STOP, watchMount([])],
+    // A mount that is in use cannot disappear, and the storage below it has its own monitor.
+    operations: [...START_STOP, { ...watchMount([]), interval: '120s' }],
     form: { type: 'member', group: group.id, rank: GROUP_RANK.service + at - 0.5 },
     title: bind.directory,
     isAuxiliary: true,

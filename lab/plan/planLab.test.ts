@@ -73,7 +73,8 @@ test.each(engine.templates.map(({ id }) => id))('writes to %s are expected to st
 });
 
 describe('the designs in lab/designs', () => {
-  const planOf = (name) => planLab(designOf(fileURLToPath(new URL(`../designs/${name}.quorate.json`, import.meta.url))));
+  const planOf = (name) =>
+    planLab(designOf(fileURLToPath(new URL(`../designs/${name}.quorate.json`, import.meta.url))));
 
   test.each([
     ['logical-volumes', ['dovecot', 'samba', 'nginx'], ['dovecot-imapd', 'nginx', 'samba']],
@@ -81,7 +82,9 @@ describe('the designs in lab/designs', () => {
     ['san-sbd', ['imap'], ['cyrus-imapd', 'postfix']],
   ])('%s has a bundle, services with data, and a standby server to update', async (name, roles, packages) => {
     const plan = planOf(name);
-    expect((await bundleDesign(plan.analysis.design)).map(({ path }) => path)).toContain('runbook/91-rolling-update.md');
+    expect((await bundleDesign(plan.analysis.design)).map(({ path }) => path)).toContain(
+      'runbook/91-rolling-update.md',
+    );
     expect(testedServices(plan).map(({ service }) => service.role)).toEqual(roles);
     expect(planUpdate(plan).packages).toEqual(packages);
     expect(planUpdate(plan).serverId).not.toBe(faultsOf(plan)[0].id);

@@ -8,8 +8,9 @@ import { probesOf } from './probes.ts';
 test('the output of crm_mon during a real failover differs from the simulation only in the services that are not up yet', () => {
   const plan = planLab(labDesign({ source: 'drbd-single-primary', services: undefined, os: undefined }));
   const after = afterEvent(plan.analysis, { type: 'fail', elementId: 'server-alice' }).simulation;
+  // The recorded cluster had no mounts of service directories.
   const rows = probesOf(plan)
-    .filter(({ command }) => command.startsWith('crm_mon'))
+    .filter(({ command, subject }) => command.startsWith('crm_mon') && !/^\/(etc|var)\//.test(subject))
     .map((probe) => `${probe.subject}: ${probe.predict(after)} / ${probe.read(failover)}`);
   expect(rows.toSorted()).toEqual([
     '/srv/kolab: bob / bob',

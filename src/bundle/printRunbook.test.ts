@@ -135,7 +135,8 @@ test('on each host a script waits for the nearest one before it in which that ho
 
 test('the page that takes all down begins with the data, while it is there, and ends with what the hosts remember', () => {
   const section = { page: 'teardown' as const, topic: 'firewall' as const, lines: linesOf('## The volumes') };
-  const page = runbook({ steps: [step({})], sections: [section] }).get('runbook/99-teardown.md') ?? '';
+  const data = { page: 'teardown', topic: 'data', lines: linesOf('## Service data') };
+  const page = runbook({ steps: [step({})], sections: [section, data] }).get('runbook/99-teardown.md') ?? '';
   expect(page.match(/^## .*$/gm)).toEqual(['## Service data', '## The volumes', '## Deployment state']);
   expect(page).toContain('On `alice`, `bob`:');
   expect(page).toContain('1. Remove the state directory: `rm -r /var/lib/quorate/a-pair`');

@@ -54,8 +54,10 @@ dscreate() {
 
   test('is not created again on a standby host, where its storage is not mounted', () => {
     const host = freshHost();
-    const link = `for d in etc/dirsrv var/lib/dirsrv; do mkdir -p $d && ln -s "$PWD/srv/kolab/ldap/$d/slapd-kolab" $d/; done`;
-    expect(create(host, link).status).toBe(0);
+    const bind = `STATE=$PWD/state DESIGN=mail
+selinuxenabled() { false; }
+bind_data "$PWD/srv/kolab/ldap" "$PWD"/{etc,var/lib}/dirsrv/slapd-kolab`;
+    expect(create(host, bind).status).toBe(0);
     expect(existsSync(join(host.root, 'calls'))).toBe(false);
   });
 
@@ -86,7 +88,9 @@ dscreate() {
         .join('\n');
     const uses = /(dirsrv@|slapd-|instance_name = |dsconf |instance |under the name `|in the design \\?\()kolab\b/g;
     expect(textOf(named('kolab'))).toBe(textOf(design));
-    expect(textOf(named('ldap-1'))).toBe(textOf(design).replaceAll(uses, '$1ldap-1'));
+    expect(textOf(named('ldap-1'))).toBe(
+      textOf(design).replaceAll(uses, '$1ldap-1').replaceAll('slapd_kolab', 'slapd_ldap_1'),
+    );
   });
 
   test('has no bundle if its name is not a plain word', () => {

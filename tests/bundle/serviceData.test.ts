@@ -161,7 +161,9 @@ describe('the data directory of Dovecot', () => {
 
   test('is created before drbd-reactor starts', () => {
     const design = change(reactorTieBreakerDesign, { 'service-imap': { role: 'dovecot' } })();
-    const phases = stepsOf(design, /^Create the data directory|^Enable and start drbd-reactor/).map(({ phase }) => phase);
+    const phases = stepsOf(design, /^Create the data directory|^Enable and start drbd-reactor/).map(
+      ({ phase }) => phase,
+    );
     expect(phases).toEqual(['shared-storage', 'cluster']);
   });
 });
@@ -175,7 +177,10 @@ describe('a service on a DRBD mount without a standby server or a cluster', () =
   })();
 
   test('gets its data before the switchover script starts it, and never starts at boot', () => {
-    const titles = stepsOf(design, /^(Copy the data|Start the mounts|Enable and start mariadb|Disable mariadb at boot \(started)/);
+    const titles = stepsOf(
+      design,
+      /^(Copy the data|Start the mounts|Enable and start mariadb|Disable mariadb at boot \(started)/,
+    );
     expect(titles.map(({ title, phase }) => `${phase} ${title.split(' ')[0]}`)).toEqual([
       'files Disable',
       'shared-storage Copy',
@@ -195,7 +200,11 @@ test.each([
   ['Pacemaker', pair, /apt-get upgrade[^]*## Cluster kolab[^]*standby --update on[^]*standby --delete/],
   ['drbd-reactor', reactorTieBreakerDesign, /drbd-reactorctl evict/],
   ['a manual switchover', manualSwitchoverDesign, /## DRBD kolab[^]*Planned switchover/],
-  ['GlusterFS', () => ({ ...templateDesign('glusterfs'), targetOs: 'el-9' }), /dnf upgrade[^]*heal VOLUME info[^]*## Cluster/],
+  [
+    'GlusterFS',
+    () => ({ ...templateDesign('glusterfs'), targetOs: 'el-9' }),
+    /dnf upgrade[^]*heal VOLUME info[^]*## Cluster/,
+  ],
 ])('the rolling update covers %s', (_name, design, steps) => {
   expect(fileOf(design(), '91-rolling-update.md')).toMatch(steps);
 });

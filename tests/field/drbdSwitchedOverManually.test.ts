@@ -73,11 +73,11 @@ describe('the switchover script', () => {
     expect(start.status).toBe(0);
     expect(start.calls[0]).toBe('drbdadm primary kolab');
     expect(start.calls[1]).toMatch(/^mount -t \w+ \/dev\/drbd0 \/srv\/kolab$/);
-    expect(start.calls[2]).toMatch(/^systemctl start /);
+    expect(start.calls.slice(2).join('\n')).toMatch(/^(mount -t none -o bind .*\n){2}systemctl start dirsrv@kolab\n/);
     expect(run({ cstate: 'Connected', mounted: true }, 'stop').calls).toEqual([
       ...start.calls
         .slice(2)
-        .map((call) => call.replace('start', 'stop'))
+        .map((call) => call.replace('start', 'stop').replace(/^mount .* /, 'umount '))
         .toReversed(),
       'umount /srv/kolab',
       'drbdadm secondary kolab',

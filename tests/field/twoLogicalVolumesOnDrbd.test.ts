@@ -10,7 +10,10 @@ const errorsOf = (design) =>
     .analyze(design)
     .findings.filter(({ severity }) => severity === 'error')
     .map(({ ruleId }) => ruleId);
-const devicesOf = (design) => engine.analyze(design).managed.flatMap(({ parameters }) => parameters.device ?? []);
+const devicesOf = (design) =>
+  engine
+    .analyze(design)
+    .managed.flatMap(({ parameters, isAuxiliary }) => (isAuxiliary ? [] : (parameters.device ?? [])));
 
 test('the cluster mounts two logical volumes of one group, which move together', () => {
   const design = twoVolumesOnDrbd();

@@ -45,7 +45,9 @@ function isOnClusterFilesystem({ subject }: Recovery): boolean {
 /** The server is still a member, so a monitor finds the failure, and the resources are stopped first. */
 function movePhases({ before, moves, assumptions }: Recovery): readonly RecoveryPhase[] {
   const intervals = before.managed
-    .filter(({ elementIds, isAuxiliary }) => !isAuxiliary && moves.some(({ element }) => elementIds.includes(element.id)))
+    .filter(
+      ({ elementIds, isAuxiliary }) => !isAuxiliary && moves.some(({ element }) => elementIds.includes(element.id)),
+    )
     .flatMap(({ operations }) =>
       operations.filter(({ name }) => name === 'monitor').map(({ interval }) => parseInt(interval, 10)),
     );

@@ -67,7 +67,13 @@ test('the tie-breaker is never promoted, and the servers with data may be', () =
 
 test('in a group the filesystem comes first, then the address, then the services', () => {
   const ids = [...nodeOf(single, 'group', 'g_kolab').matchAll(/<primitive id="([^"]+)"/g)].map(([, id]) => id);
-  expect(ids).toEqual(['p_fs_kolab', 'p_ip_kolab', 'p_ldap', 'p_database', 'p_imap', 'p_smtp', 'p_web']);
+  const order =
+    /^p_fs_kolab p_ip_kolab (p_dir_\w+ )+p_ldap p_dir_var_lib_mysql p_database (p_dir_\w+ )+p_imap (p_dir_\w+ )+p_smtp p_dir_var_www p_web$/;
+  expect(ids.join(' ')).toMatch(order);
+});
+
+test('the mount of a service directory does not count toward the priority of its node', () => {
+  expect(nodeOf(single, 'primitive', 'p_dir_var_www')).toContain(has('priority', '0'));
 });
 
 test('the filesystem is that of the DRBD device, of the type it is made with', () => {

@@ -23,6 +23,11 @@ const files = filesOf(tieBreaker);
 
 describe('the promoter of a resource', () => {
   test('starts filesystem, address and services in their order', () => {
+    const binds = (service, ...paths) =>
+      paths.map(
+        (path) =>
+          `  "ocf:heartbeat:Filesystem p_dir${path.replaceAll(/\W/g, '_')} device=/srv/r0/${service}${path} directory=${path} force_unmount=safe fstype=none options=bind",`,
+      );
     expect(files.get('hosts/alice/etc/drbd-reactor.d/r0.toml')).toBe(
       [
         '# drbd-reactor starts these items in order on the node where it promotes the resource.',
@@ -31,7 +36,9 @@ describe('the promoter of a resource', () => {
         'start = [',
         '  "ocf:heartbeat:Filesystem p_fs_r0 device=/dev/drbd0 directory=/srv/r0 fstype=xfs",',
         '  "ocf:heartbeat:IPaddr2 p_ip_r0 ip=192.0.2.10 cidr_netmask=24",',
+        ...binds('ldap', '/etc/dirsrv/slapd-kolab', '/var/lib/dirsrv/slapd-kolab'),
         '  "dirsrv@kolab.service",',
+        ...binds('imap', '/var/lib/cyrus', '/var/spool/cyrus/mail', '/var/spool/cyrus/news', '/var/spool/sieve'),
         '  "cyrus-imapd.service",',
         ']',
         'stop-services-on-exit = false',

@@ -204,7 +204,8 @@ describe('services', () => {
     'of %s do not start before their data lies where it belongs',
     (name) => {
       const design = template(name)();
-      expect(holds(design)).toEqual(held);
+      const mounts = engine.analyze(design).managed.flatMap(({ id, isAuxiliary }) => (isAuxiliary ? id : []));
+      expect(holds(design)).toEqual([...held, ...mounts].sort());
       expect(lastOf(design, 'resources')?.run ?? '').not.toContain('placed p_imap ');
       const start = stepsOf(design, 'clients').filter(({ run }) => run.includes('--delete-parameter target-role'));
       expect(start.map(({ hostIds }) => hostIds.length)).toEqual([1]);

@@ -43,6 +43,7 @@ test.each([
 test('clients mount it at boot, hard and after the network', () => {
   expect(fileOf(kernelNfsOnDrbd(), 'hosts/web1/etc/fstab')).toEqual([
     'nfs1:/srv/nfs/www /srv/www nfs4 hard,_netdev,noatime,nosuid,nfsvers=4.2 0 0',
+    '/srv/www/kolab/var/www /var/www none bind,_netdev,noauto 0 0',
   ]);
 });
 

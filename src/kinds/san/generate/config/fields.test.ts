@@ -66,7 +66,10 @@ test('what lies on a LUN waits for the network at boot', () => {
   const fixed = Object.fromEntries(mounts.map(({ id }) => [id, { standbyIds: [] }]));
   const files = generator.configs(engine.analyze(sanWith({ ...fixed, 'lun-0': { volumeGroup: '' } })));
   const fstab = files.find(({ path }) => path === 'hosts/kolab1/etc/fstab')?.lines.map(({ text }) => text);
-  expect(fstab).toEqual(['/dev/mapper/kolab /srv/kolab xfs _netdev 0 0']);
+  expect(fstab).toEqual([
+    '/dev/mapper/kolab /srv/kolab xfs _netdev 0 0',
+    ...Array(10).fill(expect.stringMatching(/ none bind,_netdev,noauto 0 0$/)),
+  ]);
 });
 
 test.each<[string, Fields, string]>([

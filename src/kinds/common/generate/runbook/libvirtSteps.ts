@@ -43,7 +43,7 @@ export function libvirtSteps({ managed }: ViewContext): readonly RunbookStep[] {
         stage: 'libvirt',
         title: 'Check that libvirt is enabled and responds',
         hostIds,
-        run: `${IS_READY} ||\n  fail 'libvirt is disabled or does not respond. Check systemctl status libvirtd virtqemud'`,
+        run: `{ ${IS_READY}; } ||\n  fail 'libvirt is disabled or does not respond. Check systemctl status libvirtd virtqemud'`,
         elementIds,
       },
     ]);

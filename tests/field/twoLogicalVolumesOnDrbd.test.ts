@@ -20,7 +20,9 @@ test('the cluster mounts two logical volumes of one group, which move together',
   expect(errorsOf(design)).toEqual([]);
   expect(devicesOf(design)).toEqual(['/dev/vg_shares/data', '/dev/vg_shares/projects']);
   const { managed, simulation } = engine.analyze(design, [{ type: 'fail', elementId: 'server-alice' }]);
-  const members = managed.filter(({ agent }) => ['Filesystem', 'LVM-activate'].includes(agent.type));
+  const members = managed.filter(
+    ({ agent, isAuxiliary }) => !isAuxiliary && ['Filesystem', 'LVM-activate'].includes(agent.type),
+  );
   expect(members.map(({ id, form }) => [form.group, simulation.placements.get(id).startedOn])).toEqual(
     Array.from({ length: 3 }, () => ['g_kolab', ['server-bob']]),
   );

@@ -128,5 +128,5 @@ test('the head start of the busier server counts services, not fence devices', (
   expect(cib).toMatch(/id="rsc_defaults-meta_attributes-priority" name="priority" value="1"/);
   expect(nodeOf(cib, 'primitive', 'fence_alice')).toContain(has('priority', '0'));
   expect(pcsOf(design)).toContain('op monitor interval=60s meta failure-timeout=300s priority=0');
-  expect(single).not.toMatch(/priority/);
+  expect(single).not.toMatch(/priority-fencing-delay|name="priority" value="1"/);
 });

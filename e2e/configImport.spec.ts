@@ -1,8 +1,10 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { strToU8, zipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { FORMAT_SAMPLES } from '../tests/import/formatSamples.ts';
+import { CARRIERS, MARK } from '../tests/import/plantedSecrets.ts';
 import { withFolder, type Folder } from './cli.ts';
 import { dropFile, dropFiles } from './dropFile.ts';
 import { expect, test as base } from './workbench.ts';
@@ -42,6 +44,52 @@ test('dropped files become one cluster, and a finding shows its source line', as
     .first()
     .click();
   await expect(finding).toContainText('corosync.conf:24 expected_votes: 3');
+});
+
+test('the report, the command and the export dialog list the free text that was kept', async ({
+  workbench,
+  page,
+  folder,
+}) => {
+  const files = CARRIERS.cib([
+    { name: 'options', value: `--user app --password ${MARK}` },
+    { name: 'pin', value: '4711' },
+  ]);
+  const kept = page.getByRole('region', { name: 'Free-text values kept' }).getByRole('listitem');
+  const listed = [/^options=--user app --password CHANGE_MEdb, cib\.xml:22$/, /^pin=4711db, cib\.xml:22$/];
+  await dropFiles(workbench.part(testIds.start), files);
+  await expect(kept).toHaveText(listed);
+  await page.getByRole('button', { name: 'Replace design' }).click();
+  const svg = (await workbench.exportAs('SVG')).bytes.toString();
+  await expect(kept).toHaveText(listed);
+  expect([svg.includes('4711'), svg.includes(MARK)]).toEqual([true, false]);
+
+  writeFiles(folder, 'files', files);
+  const { err } = folder.sh('quorate import files -o design.json');
+  expect(err).toContain('files/cib.xml:22: Kept in db: pin=4711');
+  expect(err + folder.read('design.json')).not.toContain(MARK);
+});
+
+test('the export dialog shows the secrets that an earlier release imported, and removes the source lines', async ({
+  workbench,
+  page,
+}) => {
+  await workbench
+    .part(testIds.fileInput)
+    .setInputFiles(join(import.meta.dirname, '../tests/fixtures/imported-with-secrets.quorate.json'));
+  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
+  const kept = page.getByRole('region', { name: 'Free-text values kept' }).getByRole('listitem');
+  const suspects = kept.filter({ hasText: 'Possible secret' });
+  await expect(suspects).toHaveCount(7);
+  await expect(kept.first()).toContainText('key=Zq7key');
+  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
+  await page.getByRole('button', { name: 'Remove source lines' }).click();
+  await expect(suspects).toHaveCount(4);
+  await expect(page.getByRole('button', { name: 'Remove source lines' })).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Control+z');
+  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
+  await expect(suspects).toHaveCount(7);
 });
 
 test('a malformed file gives its line and leaves the design as it is', async ({ workbench, page }) => {

@@ -5,6 +5,7 @@ import { pacemakerCopy } from '../../src/configImport/cluster/mergePacemaker.ts'
 import { describeDifference, findDifferences } from '../../src/engine/findDifferences.ts';
 import type { PacemakerConfig } from '../../src/import/config/pacemaker/pacemakerConfig.ts';
 import { readConfig, type ConfigDocument } from '../../src/import/config/readConfig.ts';
+import { removeSecrets } from '../../src/import/config/removeSecrets.ts';
 import { hasShared } from '../support/shared.ts';
 import { CORPUS_KINDS, readCorpus, truthOf, type CorpusFile } from './corpus.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
@@ -62,6 +63,15 @@ describe.skipIf(corpus.length === 0)('the corpus', () => {
       else expect(result.error[0]?.message, `${kind} ${file}`).toMatch(/\.$/);
     }
   }, 120_000);
+
+  test('the filter for secrets changes only lines that name one', () => {
+    const changed = ofKind(...CORPUS_KINDS).flatMap(({ text }) => {
+      const filtered = removeSecrets(text).text.split('\n');
+      return text.split('\n').filter((line, at) => line !== filtered[at]);
+    });
+    expect(changed.length).toBeGreaterThan(50);
+    expect(changed.filter((line) => !/passw(or)?d["=]|secret|community["=]/.test(line))).toEqual([]);
+  });
 
   test('the manual has the share of files that import, for each format', () => {
     const counted = CORPUS_KINDS.map((kind) => {

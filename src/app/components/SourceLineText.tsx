@@ -7,7 +7,7 @@ export function SourceLineText({ origin: { file, line, text } }: { readonly orig
       <span className="text-muted">
         {file}:{line}
       </span>{' '}
-      <code className="rounded bg-sunken px-1">{text}</code>
+      {text !== '' && <code className="rounded bg-sunken px-1">{text}</code>}
     </span>
   );
 }

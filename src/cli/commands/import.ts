@@ -3,6 +3,7 @@ import { printDesign } from '../../core/model/printDesign.ts';
 import { engine } from '../../engine/engine.ts';
 import { mistakesIn } from '../../engine/importConfig.ts';
 import { importDot } from '../../engine/importDot.ts';
+import { keptValuesOf } from '../../engine/keptValues.ts';
 import collectScript from '../../import/config/collect.sh?raw';
 import type { Draft } from '../../import/draft.ts';
 import type { GraphSource } from '../../import/findGraphs.ts';
@@ -21,7 +22,7 @@ export const importFiles: Command = {
   name: 'import',
   usage: 'import PATH… [--target-os OS] [--graph N] [-o FILE] | --collect-script',
   summary:
-    'Convert configuration files, folders or ZIP archives into one design: DRBD, drbd-reactor, Pacemaker, Corosync, GlusterFS, fstab, exports, multipath and lsblk. Or convert DOT graphs, including graphs embedded in reST, Markdown or plain text. Lists what was assumed or skipped. --target-os sets the OS, if the files do not specify it. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design. --collect-script prints a read-only script that collects the configuration on a host.',
+    'Convert configuration files, folders or ZIP archives into one design: DRBD, drbd-reactor, Pacemaker, Corosync, GlusterFS, fstab, exports, multipath and lsblk. Or convert DOT graphs, including graphs embedded in reST, Markdown or plain text. Lists what was assumed or skipped, the secrets that were removed, and the free-text values that were kept. --target-os sets the OS, if the files do not specify it. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design. --collect-script prints a read-only script that collects the configuration on a host.',
   run: async (args) => {
     const read = readArguments(args, {
       graph: { type: 'string' },
@@ -60,6 +61,11 @@ function importConfiguration(files: readonly GivenFile[], targetOs: TargetOs | u
   const { design, secrets, remarks, skipped } = importGivenFiles(files, targetOs);
   for (const name of skipped) printError(`${name}: skipped, because it is not configuration in a known format.`);
   for (const problem of [...secrets, ...remarks, ...mistakesIn(design)]) printError(formatProblem('', problem));
+  const kept = keptValuesOf(design);
+  if (kept.length > 0)
+    printError('These free-text values were kept. Check them for secrets before you share the design:');
+  for (const { place, elementName, text } of kept)
+    printError(formatProblem('', { place, message: `Kept in ${elementName}: ${text}` }));
   printError('Run "quorate check" on the design for all findings and for the values that are still unknown.');
   return design;
 }

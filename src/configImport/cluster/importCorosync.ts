@@ -51,8 +51,11 @@ export function importCorosync(
   );
   // Corosync 1 and 2 encrypt by default.
   if (!cipher && get('totem.transport')?.value !== 'knet') draft.markUnknown(cluster, 'encryption');
+  // As an extra option, the placeholder of the key would override the key file.
+  const key = get('totem.key');
+  if (key) draft.report(key.at, 'The inline key was not imported. A bundle uses the key file /etc/corosync/authkey.');
   const extras = config.settings.filter(
-    ({ name, value }) => !MODELED.test(name) && !GENERATED.test(`${name} ${value}`),
+    ({ name, value }) => name !== 'totem.key' && !MODELED.test(name) && !GENERATED.test(`${name} ${value}`),
   );
   const split = (setting: Setting): Setting & { section: string } => {
     const dot = setting.name.lastIndexOf('.');

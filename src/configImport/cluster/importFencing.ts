@@ -1,6 +1,6 @@
 import { groupBy } from '../../core/model/groupBy.ts';
 import type { Primitive } from '../../import/config/pacemaker/pacemakerConfig.ts';
-import { isSecretName } from '../../import/config/removeSecrets.ts';
+import { isSecretName } from '../../import/config/secretNames.ts';
 import { quoted, settingOf, type Setting } from '../../import/config/source.ts';
 import { FenceDevice } from '../../kinds/cluster/index.ts';
 import type { Server } from '../../kinds/common/index.ts';

@@ -1,5 +1,5 @@
 import type { GlusterVolumeInfo } from '../../import/config/parseGluster.ts';
-import { isSecretName } from '../../import/config/removeSecrets.ts';
+import { isSecretName } from '../../import/config/secretNames.ts';
 import { quoted } from '../../import/config/source.ts';
 import type { GlusterVolume, Pool } from '../../kinds/gluster/index.ts';
 import type { ConfigDraft, FieldName } from '../configDraft.ts';

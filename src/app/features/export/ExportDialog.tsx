@@ -19,6 +19,7 @@ import { dotOf } from './dotOf.ts';
 import { fileStem } from './fileStem.ts';
 import { useImageContent } from './imageContent.ts';
 import { ImageRows } from './ImageRows.tsx';
+import { ImportedText } from './ImportedText.tsx';
 import { StyleChoice } from './StyleChoice.tsx';
 
 /** Everything that leaves the workbench: figures, text for documentation, the design, the bundle. `at`: what it was opened for. */
@@ -65,6 +66,7 @@ export function ExportDialog({ at, onClose }: { readonly at: 'link' | undefined;
   );
   return (
     <Dialog title="Export" wide onClose={onClose}>
+      <ImportedText design={shown.design} />
       {/* What the dialog was opened for stands first: pictures that come later push nothing out of sight. */}
       {at === undefined ? [figure, files] : [files, figure]}
     </Dialog>

@@ -1,7 +1,9 @@
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { mistakesIn, type ConfigImport } from '../../../engine/importConfig.ts';
+import { keptValuesOf } from '../../../engine/keptValues.ts';
 import type { ImportProblem } from '../../../import/draft.ts';
 import { Dialog } from '../../components/Dialog.tsx';
+import { KeptValueList } from '../../components/KeptValueList.tsx';
 import { currentDesign } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
@@ -24,6 +26,7 @@ export function ConfigPreviewDialog({
 }) {
   const { design, files, secrets, remarks, skipped } = result;
   const [isComparing, setComparing] = useState(false);
+  const kept = useMemo(() => keptValuesOf(design), [design]);
   return (
     <Dialog title={`Import ${source}`} wide onClose={onClose}>
       <div className="flex flex-col gap-3 text-sm">
@@ -33,6 +36,13 @@ export function ConfigPreviewDialog({
         <ReportPart title="Mistakes in the files" problems={mistakesIn(design)} isOpen isError />
         <ReportPart title="Left out or assumed" problems={remarks} isOpen />
         <ReportPart title="Secrets removed" problems={secrets} />
+        {kept.length > 0 && (
+          <details open>
+            <summary className="cursor-pointer py-1 font-semibold">Free-text values kept ({kept.length})</summary>
+            <p className="pb-1.5">No filter finds every secret. Check these values before you share the design.</p>
+            <KeptValueList values={kept} />
+          </details>
+        )}
         <ReportPart
           title="Files skipped"
           problems={skipped.map((place) => ({ place, message: 'Not configuration in a known format.' }))}

@@ -1,0 +1,38 @@
+import { useMemo } from 'react';
+import type { Design } from '../../../core/model/design.ts';
+import { hasSourceText, keptValuesOf, removeSourceText } from '../../../engine/keptValues.ts';
+import { KeptValueList } from '../../components/KeptValueList.tsx';
+import { commit, useEditor } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+
+/** The text from imported files that exports contain. */
+export function ImportedText({ design }: { readonly design: Design }) {
+  const values = useMemo(() => keptValuesOf(design), [design]);
+  const isReadOnly = useEditor((state) => Boolean(state.readOnly));
+  const hasLines = hasSourceText(design);
+  if (values.length === 0 && !hasLines) return null;
+  return (
+    <section className="mb-4 flex flex-col gap-1.5 text-sm">
+      <h3 className="text-xs font-semibold text-muted">Free-text values kept ({values.length})</h3>
+      {values.length > 0 && (
+        <>
+          <p>
+            The design file, links, images with an embedded design and the bundle contain these values. Check them for
+            secrets, and change those in the inspector.
+          </p>
+          <KeptValueList values={values} />
+        </>
+      )}
+      {hasLines && (
+        <div className="flex items-center justify-between gap-3">
+          <p>The design also stores the lines that it was imported from, with their original values.</p>
+          {!isReadOnly && (
+            <Button className="shrink-0" onClick={() => commit('Remove source lines', removeSourceText)}>
+              Remove source lines
+            </Button>
+          )}
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,105 @@
+import { putElements } from '../core/edits/edit.ts';
+import type { Design } from '../core/model/design.ts';
+import type { ElementBase } from '../core/model/element.ts';
+import type { ElementOrigin, SourceLine } from '../core/model/imported.ts';
+import type { Option } from '../core/model/optionList.ts';
+import { removeSecrets } from '../import/config/removeSecrets.ts';
+import { placeOf } from '../import/config/source.ts';
+
+/** Free text that an import copied into a design. Every export of the design contains it. */
+export interface KeptValue {
+  readonly elementName: string;
+  /** `name=value`, the options of a mount, or a source line. */
+  readonly text: string;
+  /** The file and line that it came from, or nothing if the element was not imported. */
+  readonly place: string;
+  readonly isSourceLine: boolean;
+  /** The import would remove a part of it. An earlier release kept it, or it was entered later. */
+  readonly looksSecret: boolean;
+}
+
+/** What stands for a secret in a source line and in an agent parameter. */
+const PLACEHOLDER = /REMOVED|CHANGE_ME/g;
+
+/**
+ * The values of an imported design in which a secret can have passed the filter: agent parameters, extra options and mount
+ * options. Other fields and source lines are listed only if they look like a secret. Those that do come first.
+ */
+export function keptValuesOf(design: Design): readonly KeptValue[] {
+  const elements = Object.values(design.elements);
+  if (!design.imported && !elements.some(({ imported }) => imported)) return [];
+  const values = elements.flatMap((element) => [...fieldValuesOf(element), ...secretLinesOf(element)]);
+  // Several elements can come from one line.
+  const keyOf = ({ elementName, place, text, isSourceLine }: KeptValue): string =>
+    [isSourceLine ? '' : elementName, place, text].join('\n');
+  const unique = new Map(values.map((value) => [keyOf(value), value]));
+  return [...unique.values()].sort((a, b) => Number(b.looksSecret) - Number(a.looksSecret));
+}
+
+/** Whether the design has the text of a line of an imported file. */
+export function hasSourceText({ elements }: Design): boolean {
+  return Object.values(elements).some(({ imported }) => linesOf(imported).some(({ text }) => text !== ''));
+}
+
+/** Removes the text of all source lines, which repeats the imported values. File names and line numbers stay. */
+export function removeSourceText(design: Design): Design {
+  const blank = <T extends SourceLine>(line: T): T => ({ ...line, text: '' });
+  const changed = Object.values(design.elements).flatMap((element) => {
+    if (!element.imported) return [];
+    const { fields, mistakes } = element.imported;
+    const imported: ElementOrigin = {
+      ...blank(element.imported),
+      ...(fields && { fields: Object.fromEntries(Object.entries(fields).map(([name, line]) => [name, blank(line)])) }),
+      ...(mistakes && { mistakes: mistakes.map(blank) }),
+    };
+    return [{ ...element, imported }];
+  });
+  return putElements(design, changed);
+}
+
+function fieldValuesOf(element: ElementBase): readonly KeptValue[] {
+  const { name: elementName, imported } = element;
+  return Object.entries(element).flatMap(([field, value]: [string, unknown]) => {
+    const line = imported?.fields?.[field] ?? imported;
+    const kept = (text: string, looksSecret: boolean): KeptValue => {
+      return { elementName, text, place: line ? placeOf(line) : '', isSourceLine: false, looksSecret };
+    };
+    if (field === 'userName' && typeof value === 'string')
+      return isSecretOption({ name: field, value }) ? [kept(value, true)] : [];
+    if (!Array.isArray(value)) return [];
+    if (element.type === 'mount' && field === 'options') {
+      const options = value.join(',');
+      return options.includes('=') ? [kept(options, isSecretOption({ name: field, value: options }))] : [];
+    }
+    return value
+      .filter(isOption)
+      .filter((option) => option.value.replace(PLACEHOLDER, '') !== '')
+      .map((option) => kept(`${option.name}=${option.value}`, isSecretOption(option)));
+  });
+}
+
+function secretLinesOf({ name: elementName, imported }: ElementBase): readonly KeptValue[] {
+  return linesOf(imported)
+    .filter(({ text }) => hasSecret(text))
+    .map((line) => ({ elementName, text: line.text, place: placeOf(line), isSourceLine: true, looksSecret: true }));
+}
+
+function linesOf(origin: ElementOrigin | undefined): readonly SourceLine[] {
+  return origin ? [origin, ...Object.values(origin.fields ?? {}), ...(origin.mistakes ?? [])] : [];
+}
+
+function isOption(row: unknown): row is Option {
+  return typeof row === 'object' && row !== null && 'name' in row && 'value' in row && typeof row.value === 'string';
+}
+
+function isSecretOption(option: Option & { readonly section?: string }): boolean {
+  const { section, name, value } = option;
+  if (section === 'totem') return hasSecret(`${name}: ${value}`);
+  return hasSecret(`${name}="${value.replace(/["\\]/g, '\\$&')}"`);
+}
+
+function hasSecret(text: string): boolean {
+  // A source line may be cut off in the middle of a placeholder.
+  const plain = text.replace(PLACEHOLDER, 'REMOVED').replace(/\bR(E(M(O(VE?)?)?)?)?$/, 'REMOVED');
+  return removeSecrets(plain).text !== plain;
+}

@@ -1,0 +1,48 @@
+/** A text, or the content of a quoted string in it with the escapes resolved. */
+export interface TextLayer {
+  readonly text: string;
+  /** The number of quoted strings around it. */
+  readonly depth: number;
+  /** The offset in the outermost text of an offset in this one. */
+  readonly locate: (offset: number) => number;
+}
+
+/** Which escapes a string has. Entities count everywhere, because crmsh also prints a quote as `&quot;`. */
+export type Escapes = 'entities' | 'entities and backslashes';
+
+const ENTITY = String.raw`&(?:quot|apos|amp|lt|gt|#\d{1,7}|#x[\da-fA-F]{1,6});`;
+const ESCAPES: Readonly<Record<Escapes, RegExp>> = {
+  entities: new RegExp(ENTITY, 'g'),
+  'entities and backslashes': new RegExp(String.raw`${ENTITY}|\\["\\]`, 'g'),
+};
+const NAMED: Readonly<Record<string, string>> = { quot: '"', apos: "'", amp: '&', lt: '<', gt: '>' };
+
+/** The layer of the string between two offsets of another layer. */
+export function innerLayer(outer: TextLayer, start: number, end: number, escapes: Escapes): TextLayer {
+  const raw = outer.text.slice(start, end);
+  /** For each escape: the offset after it in the new text, and how much shorter that text is up to there. */
+  const shifts: { readonly after: number; readonly by: number }[] = [];
+  const text = raw.replace(ESCAPES[escapes], (escape: string, at: number) => {
+    const by = (shifts.at(-1)?.by ?? 0) + escape.length - 1;
+    shifts.push({ after: at + escape.length - by, by });
+    return characterOf(escape);
+  });
+  const locate = (offset: number): number => {
+    let [low, high] = [0, shifts.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((shifts[middle]?.after ?? 0) > offset) high = middle;
+      else low = middle + 1;
+    }
+    return outer.locate(start + offset + (shifts[low - 1]?.by ?? 0));
+  };
+  return { text, depth: outer.depth + 1, locate };
+}
+
+/** Only ASCII has a meaning in the syntax, so one letter stands for all other characters. */
+function characterOf(escape: string): string {
+  if (escape.startsWith('\\')) return escape.charAt(1);
+  const name = escape.slice(1, -1);
+  const code = Number(name.replace('#', '0'));
+  return NAMED[name] ?? (code <= 32 ? ' ' : code < 127 ? String.fromCharCode(code) : 'x');
+}

@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { everyNth, sample } from '../tests/support/full.ts';
+import { fullUnless } from '../tests/support/full.ts';
 import { dropFile } from './dropFile.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
@@ -61,7 +61,7 @@ test('S-17: the page carries its policy, works under it, and asks no other host 
 });
 
 for (const [doorAt, [door, bring]] of Object.entries(DOORS).entries()) {
-  test(`S-01 to S-06, S-08, S-09, S-11 to S-15, S-19: a hostile figure by ${door} becomes plain elements and a clean picture${doorAt === 0 ? '' : ' @full'}`, async ({
+  test(`S-01 to S-06, S-08, S-09, S-11 to S-15, S-19: a hostile figure by ${door} becomes plain elements and a clean picture${fullUnless(doorAt === 0)}`, async ({
     workbench,
     page,
     context,
@@ -112,8 +112,8 @@ for (const [doorAt, [door, bring]] of Object.entries(DOORS).entries()) {
     ],
   ] as const;
   // By default each door gets one of the inputs; the unit tests send every input through every door.
-  for (const [what, text, message] of sample(refused, everyNth(refused.length, doorAt))) {
-    test(`${what}, by ${door}, is told as text and harms nothing`, async ({ workbench, page }) => {
+  for (const [at, [what, text, message]] of refused.entries()) {
+    test(`${what}, by ${door}, is told as text and harms nothing${fullUnless(at === doorAt % refused.length)}`, async ({ workbench, page }) => {
       await bring(workbench, text);
       const dialog = page.getByRole('dialog', { name: /^Cannot open/ });
       await expect(dialog.getByRole('list', { name: 'Problems' })).toContainText(message);

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { isFull } from '../tests/support/full.ts';
+import { fullUnless } from '../tests/support/full.ts';
 
 const TEMPLATES = ['drbd-single-primary', 'drbd-cross-link', 'drbd-dual-primary', 'san', 'nas', 'glusterfs'];
 const GALLERY = [
@@ -52,8 +52,8 @@ test('an engineer asks what the command can do', () => {
     expect(help.out).toContain(`quorate ${word}`);
 });
 
-for (const id of isFull ? TEMPLATES : ['drbd-cross-link']) {
-  test(`${id}: made, checked, drawn and bundled without a file in between`, () => {
+for (const id of TEMPLATES) {
+  test(`${id}: made, checked, drawn and bundled without a file in between${fullUnless(id === 'drbd-cross-link')}`, () => {
     const design = quorate(['new', id]).out;
     expect(quorate(['check', '-'], design).status).toBe(0);
     expect(quorate(['render', '-'], design).out).toMatch(/^digraph \w+ \{/);

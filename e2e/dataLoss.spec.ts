@@ -16,7 +16,7 @@ test.describe('S-31: an edit for which there was no room', () => {
     await expect(workbench.part(testIds.banners)).toContainText('Browser storage is full');
   });
 
-  test('goes on by itself when another tab takes the design over @full', async ({ workbench, page, context }) => {
+  test('goes on by itself when another tab takes the design over', async ({ workbench, page, context }) => {
     const second = new Workbench(await context.newPage());
     await second.open();
     await second.page.getByRole('button', { name: 'Edit in this tab' }).click();
@@ -29,7 +29,7 @@ test.describe('S-31: an edit for which there was no room', () => {
     await expect(titles).toHaveText(['Precious (this tab)', 'By another']);
   });
 
-  test('is there when the design is opened again after another one @full', async ({ workbench, page }) => {
+  test('is there when the design is opened again after another one', async ({ workbench, page }) => {
     await page.getByRole('button', { name: 'Templates' }).click();
     await page.getByRole('menuitem', { name: /^NAS/ }).click();
     await expect(page.getByLabel(NAME)).toHaveValue(/^NAS/);
@@ -43,7 +43,7 @@ test.describe('S-31: an edit for which there was no room', () => {
     await expect(workbench.part(testIds.banners)).toContainText('Browser storage is full');
   });
 
-  test('makes the browser ask before the page is left, and is in the backup @full', async ({ workbench, page }) => {
+  test('makes the browser ask before the page is left, and is in the backup', async ({ workbench, page }) => {
     const [question] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })]);
     expect(question.type()).toBe('beforeunload');
     await question.dismiss();
@@ -78,7 +78,7 @@ test('a name that is being typed is kept when the page is hidden and then killed
   await expect(second.box(/^precious, Server/)).toBeVisible();
 });
 
-test('a tablet that is turned keeps what is being typed, and a focus @full', async ({ workbench, page }) => {
+test('a tablet that is turned keeps what is being typed, and a focus', async ({ workbench, page }) => {
   await workbench.box(/^bob, Server/).press('F2');
   await page.getByLabel('New name for bob').fill('precious');
   await page.setViewportSize({ width: 820, height: 1180 });
@@ -90,7 +90,7 @@ test('a tablet that is turned keeps what is being typed, and a focus @full', asy
   await expect(page.locator('main :focus')).toBeInViewport();
 });
 
-test('a server that is cut and pasted is all that it was, in a file that names its schema @full', async ({
+test('a server that is cut and pasted is all that it was, in a file that names its schema', async ({
   workbench,
   page,
 }) => {

@@ -40,7 +40,7 @@ test('opening a template or a file never overwrites what is kept', async ({ work
   await expect(kept.getByRole('heading', { level: 4 })).toHaveCount(2);
 });
 
-test('undo leads back into the design before, and both stay kept @full', async ({ workbench, page }) => {
+test('undo leads back into the design before, and both stay kept', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.getByRole('button', { name: 'Templates' }).click();
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
@@ -57,7 +57,7 @@ test('undo leads back into the design before, and both stay kept @full', async (
   await expect(workbench.part(testIds.undo)).toBeEnabled();
 });
 
-test('kept designs are renamed, copied, deleted and brought back, by keyboard @full', async ({ workbench, page }) => {
+test('kept designs are renamed, copied, deleted and brought back, by keyboard', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.getByRole('button', { name: 'Designs' }).press('Enter');
   const kept = workbench.part(testIds.keptDesigns);
@@ -90,7 +90,7 @@ test('kept designs are renamed, copied, deleted and brought back, by keyboard @f
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
 });
 
-test('a design that another tab edits is not deleted or renamed @full', async ({ workbench, page, context }) => {
+test('a design that another tab edits is not deleted or renamed', async ({ workbench, page, context }) => {
   await workbench.startFrom('NAS');
   await workbench.waitUntilSaved();
   const second = new Workbench(await context.newPage());

@@ -37,7 +37,7 @@ test('an engineer saves into one file again and again, and sees when it is behin
   expect(await page.evaluate(READ, 'kolab.json')).toMatchObject({ title: 'Mail' });
 });
 
-test('a question that is put aside saves nothing, and a refusal is told @full', async ({ workbench, page }) => {
+test('a question that is put aside saves nothing, and a refusal is told', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.evaluate(CHOOSE, 'cancel' as const);
   await page.keyboard.press('Control+Shift+s');
@@ -47,7 +47,7 @@ test('a question that is put aside saves nothing, and a refusal is told @full', 
   await expect(workbench.part(testIds.fileState)).toHaveCount(0);
 });
 
-test('a browser without such files downloads the design @full', async ({ workbench, page }) => {
+test('a browser without such files downloads the design', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.evaluate(() => Object.defineProperty(window, 'showSaveFilePicker', { value: undefined }));
   const file = await workbench.download(() => page.keyboard.press('Control+s'));
@@ -55,7 +55,7 @@ test('a browser without such files downloads the design @full', async ({ workben
   await expect(page.getByRole('status').filter({ hasText: 'Downloaded nas.quorate.json' })).toBeAttached();
 });
 
-test('a file that was opened is saved into, and is found again among the recent ones @full', async ({
+test('a file that was opened is saved into, and is found again among the recent ones', async ({
   workbench,
   page,
 }) => {

@@ -1,26 +1,42 @@
 import { readFileSync } from 'node:fs';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { everyNth, sample } from '../tests/support/full.ts';
-import { hasShared, sharedPath } from '../tests/support/shared.ts';
-import { expect, test } from './workbench.ts';
+import { fullUnless } from '../tests/support/full.ts';
+import { KOLAB_FIGURES, KOLAB_ORIGINALS, readKolabFixture } from '../tests/support/kolabFigures.ts';
+import { sharedPath, sharedSuite } from '../tests/support/shared.ts';
+import { expect, test, type Workbench } from './workbench.ts';
 
-test.describe('the DOT graphs of the Kolab documentation become designs', () => {
-  const seeds = [
-    ['drbd-master-slave.gv', /^Data Disk, .*Secondary, in server-2/, 1],
-    ['drbd-cross-link.gv', /^Data Disk, .*Secondary/, 2],
-    ['glusterfs.gv', /^GFS Mount,/, 2],
-  ] as const;
-  test.skip(() => !seeds.every(([file]) => hasShared('seed', file)), 'the Kolab graphs are missing');
-  for (const [file, label, count] of sample(seeds, everyNth(3))) {
-    test(file, async ({ workbench, page }) => {
-      const path = sharedPath('seed', file);
-      await workbench
-        .part(testIds.fileInput)
-        .setInputFiles({ name: file, mimeType: 'text/plain', buffer: readFileSync(path) });
-      const dialog = page.getByRole('dialog');
-      await expect(dialog).toContainText('Recognized');
-      await dialog.getByRole('button', { name: 'Replace design' }).click();
-      await expect(workbench.drawn(label)).toHaveCount(count);
+/** For each template: boxes of its figure, and how many there are. */
+const DRAWN = {
+  'drbd-single-primary': [/^Data Disk, .*Secondary, in server-2/, 1],
+  'drbd-cross-link': [/^Data Disk, .*Secondary/, 2],
+  glusterfs: [/^GFS Mount,/, 2],
+} as const;
+
+async function expectImported(workbench: Workbench, dot: string, template: keyof typeof DRAWN): Promise<void> {
+  await workbench
+    .part(testIds.fileInput)
+    .setInputFiles({ name: 'figure.gv', mimeType: 'text/plain', buffer: Buffer.from(dot) });
+  const dialog = workbench.page.getByRole('dialog');
+  await expect(dialog).toContainText('Recognized');
+  await dialog.getByRole('button', { name: 'Replace design' }).click();
+  const [label, count] = DRAWN[template];
+  await expect(workbench.drawn(label)).toHaveCount(count);
+}
+
+test.describe('our fixtures of the Kolab figures become designs', () => {
+  for (const [at, { template, fixture }] of KOLAB_FIGURES.entries()) {
+    test(`${fixture}${fullUnless(at === 0)}`, async ({ workbench }) => {
+      await expectImported(workbench, readKolabFixture(fixture), template);
+    });
+  }
+});
+
+const originals = sharedSuite('the DOT graphs of the Kolab documentation become designs', KOLAB_ORIGINALS);
+test.describe(originals.title, () => {
+  test.skip(originals.isSkipped, 'the Kolab graphs are missing');
+  for (const { template, original } of KOLAB_FIGURES) {
+    test(`${original} @full`, async ({ workbench }) => {
+      await expectImported(workbench, readFileSync(sharedPath('seed', original), 'utf8'), template);
     });
   }
 });

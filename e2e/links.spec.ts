@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { everyNth, sample } from '../tests/support/full.ts';
+import { fullUnless } from '../tests/support/full.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 const NAME = 'Design name';
@@ -43,7 +43,7 @@ test('an architect sends a link, and a colleague opens it beside her own design'
   expect(downloads).toEqual([]);
 });
 
-test('S-30: a link that is put aside changes nothing, and is not asked about again @full', async ({
+test('S-30: a link that is put aside changes nothing, and is not asked about again', async ({
   workbench,
   page,
   context,
@@ -75,8 +75,8 @@ test.describe('S-25: a link that cannot be opened says why and what to do', () =
     ['newer', 'design=7.00000000.q1YqVrJSqgUA', /newer version of Quorate.*Update/],
     ['markup', 'design=<img src=x onerror="document.title=1">', /damaged/],
   ] as const;
-  for (const [what, fragment, message] of sample(cases, everyNth(3))) {
-    test(what, async ({ workbench, page }) => {
+  for (const [at, [what, fragment, message]] of cases.entries()) {
+    test(`${what}${fullUnless(at % 3 === 0)}`, async ({ workbench, page }) => {
       await workbench.startFrom('NAS');
       await page.evaluate((text) => location.assign(`#${text}`), fragment);
       const dialog = page.getByRole('dialog', { name: 'Cannot open the link' });
@@ -89,7 +89,7 @@ test.describe('S-25: a link that cannot be opened says why and what to do', () =
   }
 });
 
-test('a link opens in a browser that has kept nothing yet @full', async ({ workbench, page, browser }) => {
+test('a link opens in a browser that has kept nothing yet', async ({ workbench, page, browser }) => {
   await workbench.startFrom('SAN');
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);

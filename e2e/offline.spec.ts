@@ -76,7 +76,7 @@ test('everything works with the network cut after the first load', async ({ kept
   expect(bytes.toString()).toContain('<svg');
 });
 
-test('a newer build waits until the user asks for it, and nothing is lost @full', async ({ kept, site, page }) => {
+test('a newer build waits until the user asks for it, and nothing is lost', async ({ kept, site, page }) => {
   await kept.startFrom('NAS');
   site.build = 'newer-';
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
@@ -91,7 +91,7 @@ test('a newer build waits until the user asks for it, and nothing is lost @full'
   expect(builds).toHaveLength(1);
 });
 
-test('a newer build is not loaded over changes that are kept nowhere @full', async ({ kept, site, page }) => {
+test('a newer build is not loaded over changes that are kept nowhere', async ({ kept, site, page }) => {
   await kept.startFrom('NAS');
   await fillStore(page);
   await page.getByLabel('Design name').fill('Precious');
@@ -105,7 +105,7 @@ test('a newer build is not loaded over changes that are kept nowhere @full', asy
   await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
 });
 
-test('a newer build can wait, and a tab that is left on the old one is told @full', async ({
+test('a newer build can wait, and a tab that is left on the old one is told', async ({
   kept,
   site,
   page,

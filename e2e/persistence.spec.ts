@@ -1,5 +1,4 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { everyNth, sample } from '../tests/support/full.ts';
 import { example } from './examples.ts';
 import { expect, test } from './workbench.ts';
 
@@ -13,7 +12,7 @@ test('a design survives the reload', async ({ workbench, page }) => {
   await expect(workbench.drawn(/^GFS Mount,/)).toHaveCount(2);
 });
 
-test('undo goes all the way back to the empty page @full', async ({ workbench, page }) => {
+test('undo goes all the way back to the empty page', async ({ workbench, page }) => {
   await workbench.startFrom('SAN');
   await page.getByLabel('Design name').fill('Renamed');
   await page.getByLabel('Design name').press('Enter');
@@ -24,7 +23,7 @@ test('undo goes all the way back to the empty page @full', async ({ workbench, p
   await expect(workbench.drawn('Switch A', true)).toBeVisible();
 });
 
-test('pasted text that cannot be opened is there again, to be corrected @full', async ({ workbench, page }) => {
+test('pasted text that cannot be opened is there again, to be corrected', async ({ workbench, page }) => {
   const paste = page.getByRole('button', { name: /^Paste text/ });
   const text = page.getByRole('dialog').getByRole('textbox');
   await paste.click();
@@ -52,7 +51,7 @@ test.describe('a bad file is refused with its place, and the open design stays',
     ['a graph of something else', 'digraph { a -> b }', /not recognized/],
     ['markup', '<img src=x onerror="document.title=1">', /HTML or XML/],
   ] as const;
-  for (const [what, text, message] of sample(cases, everyNth(6, 1))) {
+  for (const [what, text, message] of cases) {
     test(what, async ({ workbench, page }) => {
       await workbench.startFrom('NAS');
       await workbench
@@ -66,7 +65,7 @@ test.describe('a bad file is refused with its place, and the open design stays',
   }
 });
 
-test('hostile names are shown as text everywhere @full', async ({ workbench, page }) => {
+test('hostile names are shown as text everywhere', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const name = '</script><img src=x onerror="document.title=1">"\\n{__proto__}';
   await workbench.clickCard(/^Kolab Server 1/);

@@ -6,7 +6,7 @@ test.use(PHONE);
 
 const NAME = 'Design name';
 
-test('designs are kept, copied, deleted, brought back and backed up by taps @full', async ({ workbench, page }) => {
+test('designs are kept, copied, deleted, brought back and backed up by taps', async ({ workbench, page }) => {
   await startFrom(workbench, 'NAS');
   await page.getByLabel(NAME).fill('Mail');
   await page.getByRole('button', { name: 'Designs' }).tap();

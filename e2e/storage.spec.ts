@@ -1,11 +1,10 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { everyNth, sample } from '../tests/support/full.ts';
 import { corruptSavedDesign, fillStore, makeRoom, waitUntilRefused } from './browserStore.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 const NAME = 'Design name';
 
-for (const name of sample(['QuotaExceededError', 'NS_ERROR_DOM_QUOTA_REACHED'], everyNth(2))) {
+for (const name of ['QuotaExceededError', 'NS_ERROR_DOM_QUOTA_REACHED']) {
   test(`S-31: a browser without room says so, and the design can still be saved: ${name}`, async ({
     workbench,
     page,
@@ -30,7 +29,7 @@ for (const name of sample(['QuotaExceededError', 'NS_ERROR_DOM_QUOTA_REACHED'], 
   });
 }
 
-test('what could not be written is told of and tried again, also after another design was opened @full', async ({
+test('what could not be written is told of and tried again, also after another design was opened', async ({
   workbench,
   page,
 }) => {
@@ -56,7 +55,7 @@ test('what could not be written is told of and tried again, also after another d
   await expect(titles.filter({ hasText: 'Precious' })).toBeVisible();
 });
 
-test('a browser that refuses storage says so, and the design can still be saved @full', async ({ page, workbench }) => {
+test('a browser that refuses storage says so, and the design can still be saved', async ({ page, workbench }) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException('refused', 'SecurityError');
@@ -76,7 +75,7 @@ test.describe('S-32: a kept copy that cannot be opened is shown, can be saved an
     ['a record of another shape', { colour: 'red' }, '{"colour":"red"}'],
     ['no record at all', 7, '7'],
   ] as const;
-  for (const [what, value, saved] of sample(cases, everyNth(3))) {
+  for (const [what, value, saved] of cases) {
     test(what, async ({ workbench, page }) => {
       await workbench.startFrom('NAS');
       await workbench.waitUntilSaved();
@@ -104,7 +103,7 @@ test.describe('S-32: a kept copy that cannot be opened is shown, can be saved an
   }
 });
 
-test('what had no room and was overtaken by another tab is kept as a design of its own @full', async ({
+test('what had no room and was overtaken by another tab is kept as a design of its own', async ({
   workbench,
   page,
   context,
@@ -132,7 +131,7 @@ test('what had no room and was overtaken by another tab is kept as a design of i
   await expect(titles).toHaveCount(3);
 });
 
-test('a design for which there was no room but in the small store is listed after its tab was killed @full', async ({
+test('a design for which there was no room but in the small store is listed after its tab was killed', async ({
   workbench,
   page,
   context,
@@ -155,7 +154,7 @@ test('a design for which there was no room but in the small store is listed afte
   ).toBeVisible();
 });
 
-test('a part of the page that cannot be fetched says so in its place, and is tried again @full', async ({
+test('a part of the page that cannot be fetched says so in its place, and is tried again', async ({
   context,
 }) => {
   // A tab of its own: the browser tells of what it could not fetch in the console, where the others have nothing.
@@ -181,7 +180,7 @@ test('a part of the page that cannot be fetched says so in its place, and is tri
   await expect(tab.box(/^Kolab Server 1, Server/)).toBeVisible();
 });
 
-test('the page starts whatever is damaged in what the browser remembers of its looks @full', async ({
+test('the page starts whatever is damaged in what the browser remembers of its looks', async ({
   workbench,
   page,
 }) => {
@@ -195,7 +194,7 @@ test('the page starts whatever is damaged in what the browser remembers of its l
   }
 });
 
-test('a page that has failed saves the design, and is whole again without the last step @full', async ({ context }) => {
+test('a page that has failed saves the design, and is whole again without the last step', async ({ context }) => {
   // A tab of its own: the failure is told in the console, where the others have nothing.
   const tab = new Workbench(await context.newPage());
   await tab.open();

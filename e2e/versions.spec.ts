@@ -47,7 +47,7 @@ test('an earlier version is looked at, restored as one step, and undone: by mous
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(1);
 });
 
-test('thirty versions of a design are kept, each design has its own, and none twice @full', async ({
+test('thirty versions of a design are kept, each design has its own, and none twice', async ({
   workbench,
   page,
 }) => {

@@ -1,14 +1,16 @@
 // npm test: installs what is missing, then checks, builds and runs the unit, integration and e2e tests.
 // Usage: node scripts/test.mjs [unit | integration | e2e] [--full] [filters and options for Vitest or Playwright]
+// `remaining` continues `npm test` with the browser tests that it leaves out, and prints the summary of both.
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from './build.mjs';
 import { installBrowser, installDependencies, installFirefox, installTools, TOOL_PATH } from './install.mjs';
 import { project, run, runTool } from './run.mjs';
-import { printSummary, readPlaywrightReport, readVitestReport, unexpectedSkips } from './testReport.mjs';
+import { printSummary, readPlaywrightReport, readVitestReport, saveRun, takeRun, unexpectedSkips } from './testReport.mjs';
 
 const isCi = process.env['CI'] === 'true';
 const results = join(project, 'test-results');
+const savedRun = join(results, 'npm-test.json');
 const buildStamp = join(project, 'node_modules/.cache/quorate/built');
 
 const [only, ...filters] = process.argv.slice(2).filter((arg) => arg !== '--full');
@@ -106,12 +108,12 @@ const unitStage = () => stage('unit', () => vitest(['unit', 'unit-rules', 'unit-
 const integrationStage = () => stage('integration', () => vitest(['integration']));
 const daemonStage = () => stage('integration with daemons', () => vitest(['daemons'], { quiet: true }));
 
-async function e2eStage() {
+async function e2eStage({ isRemaining = false } = {}) {
   if (!hasChromium) return;
-  await stage('e2e', async () => {
-    const report = join(results, 'e2e.json');
+  await stage(isRemaining ? 'remaining e2e' : 'e2e', async () => {
+    const report = join(results, isRemaining ? 'e2e-remaining.json' : 'e2e.json');
     rmSync(report, { force: true });
-    const { code } = await runTool('playwright', ['test', ...filters]);
+    const { code } = await runTool('playwright', ['test', ...filters], { env: { QUORATE_REMAINING: String(isRemaining) } });
     return testOutcome('Playwright', code, readPlaywrightReport(report));
   });
 }
@@ -127,6 +129,12 @@ const PLANS = {
   async e2e() {
     await browsersStage();
     if (await buildStage()) await e2eStage();
+  },
+  async remaining() {
+    // `npm test` has installed the browser and built, or has reported why it could not.
+    if (!existsSync(buildStamp)) return;
+    hasChromium = (await import('./findBrowser.mjs')).findBrowser() !== undefined;
+    await e2eStage({ isRemaining: true });
   },
 };
 
@@ -147,7 +155,10 @@ if (only !== undefined && !Object.hasOwn(PLANS, only)) {
   process.exit(2);
 }
 
+const earlier = only === 'remaining' ? takeRun(savedRun) : { stages: [], seconds: 0 };
 const started = Date.now();
 if (await installDependencies()) await (only === undefined ? runEverything() : PLANS[only]());
 else stages.push({ name: 'npm ci', seconds: 0, files: [], problems: ['npm ci'] });
-process.exitCode = printSummary(stages, (Date.now() - started) / 1000) ? 0 : 1;
+const seconds = earlier.seconds + (Date.now() - started) / 1000;
+if (only === undefined) saveRun(savedRun, stages, seconds);
+process.exitCode = printSummary([...earlier.stages, ...stages], seconds) ? 0 : 1;

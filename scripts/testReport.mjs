@@ -1,12 +1,14 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { project } from './run.mjs';
 
 /**
- * @typedef {{ file: string, seconds: number, passed: number, failed: number, skipped: number, cause: string }} FileResult
- * @typedef {{ name: string, seconds: number, files: FileResult[], problems: string[] }} StageResult
+ * @typedef {import('./testReport.d.mts').StageResult} StageResult
  */
+
+/** Ends the title of a suite that is skipped because shared material is missing; see tests/support/shared.ts. */
+export const WITHOUT_SHARED = '[shared material is missing]';
 
 const SLOWEST_FILES = 10;
 
@@ -16,31 +18,38 @@ const sum = (items, key) => items.reduce((total, item) => total + item[key], 0);
 /** The first line of an error message. */
 const headline = (message = '') => stripVTControlCharacters(message).trim().split('\n')[0].slice(0, 300);
 
-function fileResult(path, milliseconds, statuses, cause) {
-  const count = (wanted) => statuses.filter((status) => status === wanted).length;
-  const [passed, failed] = [count('passed'), count('failed')];
-  const skipped = statuses.length - passed - failed;
-  return { file: relative(project, path), seconds: milliseconds / 1000, passed, failed, skipped, cause };
+/** Each test has a `status`, and a `fullName` that includes the titles of its suites. */
+function fileResult(path, milliseconds, tests, cause) {
+  const count = (wanted) => tests.filter(({ status }) => status === wanted).length;
+  const skips = tests.filter(({ status }) => status !== 'passed' && status !== 'failed');
+  return {
+    file: relative(project, path),
+    seconds: milliseconds / 1000,
+    passed: count('passed'),
+    failed: count('failed'),
+    skipped: skips.length,
+    excused: skips.filter(({ fullName }) => fullName.includes(WITHOUT_SHARED)).length,
+    cause,
+  };
 }
 
 /** Reads Vitest's JSON report. A file that fails outside its tests (on import or in a hook) counts as one failure. */
 export function readVitestReport(report) {
   return (readJson(report)?.testResults ?? []).map((result) => {
     const { name, status, message, startTime, endTime, assertionResults } = result;
-    const statuses = assertionResults.map((test) => test.status);
-    if (status === 'failed' && !statuses.includes('failed')) statuses.push('failed');
     const first = assertionResults.find((test) => test.status === 'failed');
     const cause = first ? `${first.fullName}: ${headline(first.failureMessages[0])}` : headline(message);
-    return fileResult(name, endTime - startTime, statuses, cause);
+    const tests = status === 'failed' && !first ? [...assertionResults, { status, fullName: name }] : assertionResults;
+    return fileResult(name, endTime - startTime, tests, cause);
   });
 }
 
 /** Reads Playwright's JSON report. */
 export function readPlaywrightReport(report) {
   const STATUS = { expected: 'passed', unexpected: 'failed', flaky: 'failed', skipped: 'skipped' };
-  const testsOf = ({ specs = [], suites = [] }) => [
-    ...specs.flatMap(({ title, tests }) => tests.map((test) => ({ ...test, title }))),
-    ...suites.flatMap(testsOf),
+  const testsOf = ({ specs = [], suites = [] }, outer = '') => [
+    ...specs.flatMap(({ title, tests }) => tests.map((test) => ({ ...test, title, fullName: outer + title }))),
+    ...suites.flatMap((suite) => testsOf(suite, `${outer}${suite.title} `)),
   ];
   return (readJson(report)?.suites ?? []).map((suite) => {
     const tests = testsOf(suite);
@@ -52,7 +61,7 @@ export function readPlaywrightReport(report) {
     return fileResult(
       join(project, 'e2e', suite.file),
       milliseconds,
-      tests.map(({ status }) => STATUS[status]),
+      tests.map(({ status, fullName }) => ({ status: STATUS[status], fullName })),
       first ? `${first.title}: ${headline(first.results.find(({ error }) => error)?.error.message)}` : '',
     );
   });
@@ -61,8 +70,22 @@ export function readPlaywrightReport(report) {
 /** Where everything has to run, only the tests on outside material (tests/support/shared.ts) may be skipped. */
 export function unexpectedSkips(files) {
   return files
-    .filter(({ file, skipped }) => skipped > 0 && !/\bhasShared\b/.test(readFileSync(join(project, file), 'utf8')))
-    .map(({ file, skipped }) => `${file} skipped ${skipped} of its tests`);
+    .filter(({ skipped, excused }) => skipped > excused)
+    .map(({ file, skipped, excused }) => `${file} skipped ${skipped - excused} of its tests`);
+}
+
+/** Saves the results of `npm test` for the run that continues it. */
+export function saveRun(file, stages, seconds) {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, JSON.stringify({ stages, seconds }));
+}
+
+/** Reads and deletes what `saveRun` wrote, so that no later run counts it. Without it, `npm test` counts as failed. */
+export function takeRun(file) {
+  const run = readJson(file);
+  rmSync(file, { force: true });
+  const unfinished = { name: 'npm test', seconds: 0, files: [], problems: ['npm test did not finish'] };
+  return run ?? { stages: [unfinished], seconds: 0 };
 }
 
 function formatCounts(files, problems) {

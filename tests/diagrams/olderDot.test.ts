@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
-import { hasShared, sharedPath } from '../support/shared.ts';
+import { describeShared } from '../support/describeShared.ts';
+import { sharedPath } from '../support/shared.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { exportDot, importedDot, topologyOf } from './importedDot.ts';
 
@@ -12,7 +13,7 @@ async function imported(file: string) {
   return { problems: problems.join('\n'), ...topologyOf(design) };
 }
 
-describe.skipIf(!hasShared('cases', 'files', 'groupware.docs.dot'))('exports of version 0.1.0', () => {
+describeShared('exports of version 0.1.0', ['cases/files/groupware.docs.dot'], () => {
   test('two replica sets of three, with a note that arbiters are not shown', async () => {
     const { gluster, mounts, problems } = await imported('gluster-arbiters.docs.dot');
     const set = (disk: number): string =>

@@ -2,7 +2,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
-import { hasShared, sharedPath } from '../support/shared.ts';
+import { describeShared } from '../support/describeShared.ts';
+import { sharedPath } from '../support/shared.ts';
 import { fileRuleOf, readRows, rulesOf } from './catalogueRows.ts';
 import { printCatalogue, printManualChecks } from './printRows.ts';
 
@@ -18,10 +19,12 @@ function studiedMistakes(): string[] {
   return [...(JSON.parse(drbd ?? '[]') as { id: string }[]).map(({ id }) => id), ...cells.filter((id) => id !== 'id')];
 }
 
-test.skipIf(!STUDIES.every((file) => hasShared(file)))('every studied mistake has an answer, and one only', () => {
+describeShared('the studies', STUDIES, () => {
+test('every studied mistake has an answer, and one only', () => {
   const mistakes = studiedMistakes();
   expect(mistakes.length).toBeGreaterThan(360);
   expect(rows.map(({ id }) => id).sort()).toEqual([...mistakes].sort());
+});
 });
 
 test('answers name rules that there are', () => {

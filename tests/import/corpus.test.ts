@@ -1,18 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
-import { describe, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { pacemakerCopy } from '../../src/configImport/cluster/mergePacemaker.ts';
 import { describeDifference, findDifferences } from '../../src/engine/findDifferences.ts';
 import type { PacemakerConfig } from '../../src/import/config/pacemaker/pacemakerConfig.ts';
 import { readConfig, type ConfigDocument } from '../../src/import/config/readConfig.ts';
 import { removeSecrets } from '../../src/import/config/removeSecrets.ts';
-import { hasShared } from '../support/shared.ts';
+import { describeShared } from '../support/describeShared.ts';
 import { CORPUS_KINDS, readCorpus, truthOf, type CorpusFile } from './corpus.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
 import { importFiles, tryImport } from './runningCluster.ts';
 
 // Files are imported under a name that does not reveal their format.
-const corpus = hasShared('corpora/INDEX.tsv') ? readCorpus() : [];
+let corpus: readonly CorpusFile[] = [];
 const ofKind = (...kinds: string[]) => corpus.filter(({ kind }) => kinds.includes(kind));
 const imports = ({ text }: CorpusFile): boolean => tryImport({ input: text }).ok;
 const sorted = (texts: Iterable<string>): string[] => [...new Set(texts)].sort((a, b) => a.localeCompare(b));
@@ -55,7 +55,11 @@ const DESCRIBES: Readonly<Record<string, RegExp>> = {
   lsblk: /"blockdevices"[^]*"name"/,
 };
 
-describe.skipIf(corpus.length === 0)('the corpus', () => {
+describeShared('the corpus', ['corpora/INDEX.tsv'], () => {
+  beforeAll(() => {
+ corpus = readCorpus();
+ });
+
   test('no file crashes, and each import gives a valid design', () => {
     for (const { kind, file, text } of corpus.filter(({ kind }) => !kind.startsWith('dot'))) {
       const result = tryImport({ input: text });

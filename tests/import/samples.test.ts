@@ -1,8 +1,9 @@
 import { readdirSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { Failure } from '../../src/cli/command.ts';
 import { importGivenFiles, readGivenFiles } from '../../src/cli/io/givenFiles.ts';
-import { hasShared, sharedPath } from '../support/shared.ts';
+import { describeShared } from '../support/describeShared.ts';
+import { sharedPath } from '../support/shared.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
 
 const DRBD = 'oracles/drbd/bundles';
@@ -68,7 +69,7 @@ async function expectReported(path: string, expected: string | RegExp): Promise<
   }
 }
 
-describe.skipIf(!hasShared(DRBD))('samples that the real tools have judged', () => {
+describeShared('samples that the real tools have judged', [DRBD], () => {
   test('the table has every bad cluster', () => {
     expect(readdirSync(sharedPath(DRBD)).filter((name) => name.startsWith('bad-'))).toEqual(
       Object.keys(BAD_CLUSTERS).map((name) => `bad-${name}`),

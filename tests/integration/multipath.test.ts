@@ -1,12 +1,13 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { CHECKERS, PRIOS } from '../../src/kinds/san/model/multipathFields.ts';
 import { everyNth, sample } from '../support/full.ts';
-import { hasShared, sharedPath } from '../support/shared.ts';
+import { describeShared } from '../support/describeShared.ts';
+import { sharedPath } from '../support/shared.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';
 import { checkShared } from './sharedChecker.ts';
@@ -64,16 +65,16 @@ test.skipIf(!hasTools('multipath'))('each prioritizer and checker on offer is a 
   for (const checker of CHECKERS) expect(plugins).toContain(`libcheck${checker}.so`);
 });
 
-const tools = hasShared(...CHECKER) && hasTools('multipath', 'iscsiadm', 'targetcli', 'shellcheck');
-describe.skipIf(!tools)('the tools of the SAN', () => {
-  test.each(sample(takes, everyNth(takes.length)))('take %s', async (_, design) => {
+describeShared('the tools of the SAN', [join(...CHECKER)], () => {
+  const lacksTools = !hasTools('multipath', 'iscsiadm', 'targetcli', 'shellcheck');
+  test.skipIf(lacksTools).each(sample(takes, everyNth(takes.length)))('take %s', async (_, design) => {
     const folder = writeConfigs(design);
     const faults = await check(folder);
     removeFolder(folder);
     expect(faults).toEqual([]);
   });
 
-  test.each(sample(targets, everyNth(targets.length)))(
+  test.skipIf(lacksTools).each(sample(targets, everyNth(targets.length)))(
     'make the target of a Linux host that is %s',
     async (_, array, warnings) => {
       const folder = writeConfigs(sanWith({ platform: 'linux-host', ...array }));

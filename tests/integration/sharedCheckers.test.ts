@@ -1,10 +1,11 @@
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
 import { isFull } from '../support/full.ts';
-import { hasShared, sharedPath } from '../support/shared.ts';
+import { describeShared } from '../support/describeShared.ts';
+import { sharedPath } from '../support/shared.ts';
 import { withFolderUntil, writeTextsTo } from '../support/writeBundle.ts';
 import { variants } from '../variants/index.ts';
 import { hasTools } from './hasTools.ts';
@@ -27,10 +28,8 @@ const isIts = (id: string, kind: 'drbd' | 'shared'): boolean =>
   isFull || id === (kind === 'drbd' ? 'drbd-single-primary' : 'nas');
 const drbd = variants.filter(({ id }) => isFull && /^drbd-(9|8\.4|tie-breaker|three-replicas|metadata-apart)/.test(id));
 
-describe.skipIf(!hasShared(...DRBD) || !hasTools('drbdadm', 'corosync', 'pcs', 'crm'))(
-  'the checker of DRBD bundles',
-  () => {
-    test.each(
+describeShared('the checker of DRBD bundles', [join(...DRBD)], () => {
+    test.skipIf(!hasTools('drbdadm', 'corosync', 'pcs', 'crm')).each(
       [...templates.filter(({ id }) => isIts(id, 'drbd')), ...drbd].map(
         ({ title, design }) => [title, design] as const,
       ),
@@ -48,10 +47,9 @@ describe.skipIf(!hasShared(...DRBD) || !hasTools('drbdadm', 'corosync', 'pcs', '
   },
 );
 
-describe.skipIf(!hasShared(...SHARED) || !hasTools('glusterd', 'multipath', 'exportfs', 'iscsiadm', 'shellcheck'))(
-  'the checker of shared storage bundles',
-  () => {
-    test.each(
+describeShared('the checker of shared storage bundles', [join(...SHARED)], () => {
+    const lacksTools = !hasTools('glusterd', 'multipath', 'exportfs', 'iscsiadm', 'shellcheck');
+    test.skipIf(lacksTools).each(
       templates.filter(({ id }) => isIts(id, 'shared')).map(({ id, title, design }) => [title, id, design] as const),
     )('finds no fault in %s', async (_title, id, design) => {
       await withFolderUntil(async (folder) => {
@@ -63,7 +61,7 @@ describe.skipIf(!hasShared(...SHARED) || !hasTools('glusterd', 'multipath', 'exp
     });
 
     if (!isFull) return;
-    test('finds the fault that was put in', async () => {
+    test.skipIf(lacksTools)('finds the fault that was put in', async () => {
       await withFolderUntil(async (folder) => {
         writeTextsTo(folder, bundleFiles(templateDesign('nas')));
         const fstab = join(folder, 'hosts/kolab1/etc/fstab');

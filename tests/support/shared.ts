@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { WITHOUT_SHARED } from '../../scripts/testReport.mjs';
 
 const project = fileURLToPath(new URL('../..', import.meta.url));
 const root = resolve(project, process.env['QUORATE_SHARED'] ?? '../shared');
@@ -10,9 +11,13 @@ export function sharedPath(...parts: readonly string[]): string {
   return join(root, ...parts);
 }
 
-/** Whether that file exists. Tests use it with `skipIf`; such a skip does not fail the run, even with CI=true. */
-export function hasShared(...parts: readonly string[]): boolean {
-  if (existsSync(sharedPath(...parts))) return true;
-  console.warn(`Skipped: ${sharedPath(...parts)} is missing. Set QUORATE_SHARED to the folder that holds it.`);
-  return false;
+/**
+ * The title of a suite that reads these files, and whether to skip it. If one is missing, the title says so, and that excuses
+ * the skip of this suite alone, even with CI=true.
+ */
+export function sharedSuite(title: string, paths: readonly string[]): { readonly title: string; readonly isSkipped: boolean } {
+  const missing = paths.map((path) => sharedPath(path)).find((path) => !existsSync(path));
+  if (missing === undefined) return { title, isSkipped: false };
+  console.warn(`Skipped: ${missing} is missing. Set QUORATE_SHARED to the folder that holds it.`);
+  return { title: `${title} ${WITHOUT_SHARED}`, isSkipped: true };
 }

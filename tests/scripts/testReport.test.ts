@@ -1,0 +1,90 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import {
+  printSummary,
+  readPlaywrightReport,
+  readVitestReport,
+  saveRun,
+  takeRun,
+  unexpectedSkips,
+  type StageResult,
+} from '../../scripts/testReport.mjs';
+import { sharedSuite } from '../support/shared.ts';
+
+function scratchFile(content?: unknown): string {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'report.json');
+  if (content !== undefined) writeFileSync(file, JSON.stringify(content));
+  return file;
+}
+
+function silenced(method: 'log' | 'warn'): unknown[][] {
+  const spy = vi.spyOn(console, method).mockReturnValue();
+  onTestFinished(() => spy.mockRestore());
+  return spy.mock.calls;
+}
+
+/** For each runner: what its report gives for a file with one skipped test in each of these suites. */
+const RUNNERS = {
+  Vitest: (suites: readonly string[]) => {
+    const assertionResults = suites.map((title) => ({ fullName: `${title} a test`, status: 'skipped' }));
+    const name = join(import.meta.dirname, '../integration/multipath.test.ts');
+    return readVitestReport(scratchFile({ testResults: [{ name, startTime: 0, endTime: 1, assertionResults }] }));
+  },
+  Playwright: (titles: readonly string[]) => {
+    const specs = [{ title: 'a test', tests: [{ status: 'skipped', results: [] }] }];
+    const suites = titles.map((title) => ({ title, specs }));
+    return readPlaywrightReport(scratchFile({ suites: [{ title: 'file', file: 'kolabImport.spec.ts', suites }] }));
+  },
+};
+
+describe.each(Object.entries(RUNNERS))('a skip in %s', (_, read) => {
+  const lackingShared = (): string => {
+    silenced('warn');
+    return sharedSuite('the corpus', ['no such file']).title;
+  };
+
+  test('is excused if its suite lacks shared material', () => {
+    const files = read([lackingShared()]);
+    expect([files[0]?.skipped, unexpectedSkips(files)]).toEqual([1, []]);
+  });
+
+  test('is not excused by another suite of its file', () => {
+    expect(unexpectedSkips(read([lackingShared(), 'a tool']))).toEqual([
+      expect.stringMatching(/ skipped 1 of its tests$/),
+    ]);
+  });
+
+  test('is not excused if its suite has all that it reads', () => {
+    const { title, isSkipped } = sharedSuite('a checker and a tool', []);
+    expect([isSkipped, unexpectedSkips(read([title])).length]).toEqual([false, 1]);
+  });
+});
+
+describe('a run that continues another', () => {
+  const stage = (passed: number, failed: number): StageResult => ({
+    name: 'tests',
+    seconds: 1,
+    files: [{ file: 'a.ts', seconds: 1, passed, failed, skipped: 0, excused: 0, cause: '' }],
+    problems: [],
+  });
+
+  test('ends with the total of both, and fails if the first did', () => {
+    const [file, printed] = [scratchFile(), silenced('log')];
+    saveRun(file, [stage(5, 1)], 60);
+    const { stages, seconds } = takeRun(file);
+    expect([seconds, printSummary([...stages, stage(3, 0)], seconds)]).toEqual([60, false]);
+    expect(printed.at(-1)).toEqual(['8 passed, 1 failed']);
+  });
+
+  test('fails if the first left no results, and never counts them twice', () => {
+    const [file, printed] = [scratchFile(), silenced('log')];
+    saveRun(file, [stage(5, 0)], 60);
+    takeRun(file);
+    expect(printSummary([...takeRun(file).stages, stage(3, 0)], 1)).toBe(false);
+    expect(printed.at(-1)).toEqual(['3 passed, 1 failed']);
+  });
+});

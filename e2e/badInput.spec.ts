@@ -113,7 +113,10 @@ for (const [doorAt, [door, bring]] of Object.entries(DOORS).entries()) {
   ] as const;
   // By default each door gets one of the inputs; the unit tests send every input through every door.
   for (const [at, [what, text, message]] of refused.entries()) {
-    test(`${what}, by ${door}, is told as text and harms nothing${fullUnless(at === doorAt % refused.length)}`, async ({ workbench, page }) => {
+    test(`${what}, by ${door}, is told as text and harms nothing${fullUnless(at === doorAt % refused.length)}`, async ({
+      workbench,
+      page,
+    }) => {
       await bring(workbench, text);
       const dialog = page.getByRole('dialog', { name: /^Cannot open/ });
       await expect(dialog.getByRole('list', { name: 'Problems' })).toContainText(message);

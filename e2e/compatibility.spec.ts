@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { BrowserContextOptions } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { contentOf, LINKED_DESIGN, releases } from './releases.ts';
+import { contentOf, LINKED_DESIGN, releasesWith } from './releases.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 const NAME = 'Design name';
@@ -47,7 +47,7 @@ async function expectSaved(workbench: Workbench, designs: readonly SavedDesign[]
   }
 }
 
-for (const { name, folder, read } of releases) {
+for (const { name, folder, read } of releasesWith('backup.json')) {
   test.describe(`what release ${name} wrote opens whole`, () => {
     const linked = read(LINKED_DESIGN);
     const saved = designsIn(read('backup.json'));
@@ -91,5 +91,14 @@ for (const { name, folder, read } of releases) {
       await expectSaved(workbench, saved);
       await context.close();
     });
+  });
+}
+
+for (const { name, folder, read } of releasesWith('arranged.svg')) {
+  test(`the arranged image and the imported designs of release ${name} open whole`, async ({ workbench }) => {
+    for (const file of ['imported-collection.quorate.json', 'arranged.svg', 'imported-with-unknowns.quorate.json']) {
+      await workbench.part(testIds.fileInput).setInputFiles(join(folder, file));
+      await expectOpen(workbench, read(file.replace('.svg', '.quorate.json')));
+    }
   });
 }

@@ -55,10 +55,7 @@ test('a browser without such files downloads the design', async ({ workbench, pa
   await expect(page.getByRole('status').filter({ hasText: 'Downloaded nas.quorate.json' })).toBeAttached();
 });
 
-test('a file that was opened is saved into, and is found again among the recent ones', async ({
-  workbench,
-  page,
-}) => {
+test('a file that was opened is saved into, and is found again among the recent ones', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await page.keyboard.press('Control+s');

@@ -105,12 +105,7 @@ test('a newer build is not loaded over changes that are kept nowhere', async ({ 
   await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
 });
 
-test('a newer build can wait, and a tab that is left on the old one is told', async ({
-  kept,
-  site,
-  page,
-  context,
-}) => {
+test('a newer build can wait, and a tab that is left on the old one is told', async ({ kept, site, page, context }) => {
   await kept.startFrom('NAS');
   await kept.waitUntilSaved();
   const second = new Workbench(await context.newPage());

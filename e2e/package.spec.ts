@@ -33,7 +33,10 @@ console.log(findings.length > 0, load(png).title === load(svg).title, files.leng
 `;
 
 for (const [source, install] of Object.entries(SOURCES)) {
-  test(`installed from ${source}, the command, the API and the web app work${fullUnless(source === 'a tarball')}`, async ({ folder, page }) => {
+  test(`installed from ${source}, the command, the API and the web app work${fullUnless(source === 'a tarball')}`, async ({
+    folder,
+    page,
+  }) => {
     test.setTimeout(900_000);
     expect(folder.sh(install)).toMatchObject({ status: 0 });
     expect(folder.list('node_modules/quorate')).toEqual(['LICENSE', 'README.md', 'dist', 'package.json']);

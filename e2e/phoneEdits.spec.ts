@@ -118,10 +118,7 @@ test('the row of items is pushed sideways, and an item is taken up to the canvas
   await expect(workbench.box(/^Cluster 1, Cluster/)).toBeVisible();
 });
 
-test('a finding is waived with its reason, and an earlier version restored, by taps', async ({
-  workbench,
-  page,
-}) => {
+test('a finding is waived with its reason, and an earlier version restored, by taps', async ({ workbench, page }) => {
   await page.clock.install();
   await startFrom(workbench, 'DRBD, single-primary');
   await workbench.waitUntilSaved();

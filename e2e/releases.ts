@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 const RELEASED = join(import.meta.dirname, '../tests/fixtures/released');
@@ -10,7 +10,9 @@ export const LINKED_DESIGN = 'templates/glusterfs.quorate.json';
 export interface Release {
   readonly name: string;
   readonly folder: string;
-  /** Paths of its design files, relative to the folder. */
+  /** Paths of all its files, relative to the folder. */
+  readonly files: readonly string[];
+  /** Those that are designs. */
   readonly designs: readonly string[];
   read(this: void, path: string): string;
 }
@@ -19,14 +21,24 @@ export const releases: readonly Release[] = readdirSync(RELEASED, { withFileType
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => {
     const folder = join(RELEASED, name);
-    const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
+      statSync(join(folder, path)).isFile(),
+    );
     return {
       name,
       folder,
-      designs: paths.filter((path) => path.endsWith('.quorate.json')).sort(),
+      files,
+      designs: files.filter((path) => path.endsWith('.quorate.json')).sort(),
       read: (path) => readFileSync(join(folder, path), 'utf8'),
     };
   });
+
+/** The releases that have this file. A release has no files in the formats that it left unchanged. */
+export function releasesWith(path: string): readonly Release[] {
+  const found = releases.filter(({ files }) => files.includes(path));
+  if (found.length === 0) throw new Error(`No release has ${path}.`);
+  return found;
+}
 
 /** The content of a design file. Left out: format versions, which a migration may raise, and the page's schema address. */
 export function contentOf(text: string): unknown {

@@ -154,9 +154,7 @@ test('a design for which there was no room but in the small store is listed afte
   ).toBeVisible();
 });
 
-test('a part of the page that cannot be fetched says so in its place, and is tried again', async ({
-  context,
-}) => {
+test('a part of the page that cannot be fetched says so in its place, and is tried again', async ({ context }) => {
   // A tab of its own: the browser tells of what it could not fetch in the console, where the others have nothing.
   const tab = new Workbench(await context.newPage());
   await tab.open();
@@ -180,10 +178,7 @@ test('a part of the page that cannot be fetched says so in its place, and is tri
   await expect(tab.box(/^Kolab Server 1, Server/)).toBeVisible();
 });
 
-test('the page starts whatever is damaged in what the browser remembers of its looks', async ({
-  workbench,
-  page,
-}) => {
+test('the page starts whatever is damaged in what the browser remembers of its looks', async ({ workbench, page }) => {
   for (const damaged of ['{broken', 'null']) {
     await page.addInitScript((text) => {
       Storage.prototype.getItem = () => text;

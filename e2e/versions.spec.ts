@@ -47,10 +47,7 @@ test('an earlier version is looked at, restored as one step, and undone: by mous
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(1);
 });
 
-test('thirty versions of a design are kept, each design has its own, and none twice', async ({
-  workbench,
-  page,
-}) => {
+test('thirty versions of a design are kept, each design has its own, and none twice', async ({ workbench, page }) => {
   await page.clock.install();
   await workbench.startFrom('NAS');
   for (let minute = 1; minute <= 33; minute += 1) {

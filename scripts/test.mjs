@@ -6,7 +6,14 @@ import { dirname, join } from 'node:path';
 import { build } from './build.mjs';
 import { installBrowser, installDependencies, installFirefox, installTools, TOOL_PATH } from './install.mjs';
 import { project, run, runTool } from './run.mjs';
-import { printSummary, readPlaywrightReport, readVitestReport, saveRun, takeRun, unexpectedSkips } from './testReport.mjs';
+import {
+  printSummary,
+  readPlaywrightReport,
+  readVitestReport,
+  saveRun,
+  takeRun,
+  unexpectedSkips,
+} from './testReport.mjs';
 
 const isCi = process.env['CI'] === 'true';
 const results = join(project, 'test-results');
@@ -113,7 +120,9 @@ async function e2eStage({ isRemaining = false } = {}) {
   await stage(isRemaining ? 'remaining e2e' : 'e2e', async () => {
     const report = join(results, isRemaining ? 'e2e-remaining.json' : 'e2e.json');
     rmSync(report, { force: true });
-    const { code } = await runTool('playwright', ['test', ...filters], { env: { QUORATE_REMAINING: String(isRemaining) } });
+    const { code } = await runTool('playwright', ['test', ...filters], {
+      env: { QUORATE_REMAINING: String(isRemaining) },
+    });
     return testOutcome('Playwright', code, readPlaywrightReport(report));
   });
 }

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { releases, type Release } from '../../e2e/releases.ts';
+import { releasesWith, type Release } from '../../e2e/releases.ts';
 import { callsFor, type Call } from './commands.ts';
 import { observe, type Observation } from './observe.ts';
 
@@ -25,7 +25,8 @@ async function recordingOf(release: Release): Promise<readonly Recorded[]> {
   return JSON.parse(readFileSync(file, 'utf8')) as Recorded[];
 }
 
-for (const release of releases) {
+// The calls need this file.
+for (const release of releasesWith('waivers-and-options.quorate.json')) {
   const recording = await recordingOf(release);
   describe.concurrent(`the command line of release ${release.name}`, () => {
     test.each(recording.map((call) => [call.line, call] as const))('quorate %s', async (_, call) => {

@@ -79,7 +79,8 @@ function fieldsIn(bytes: Buffer): readonly string[] {
   );
 }
 
-function fieldsOf(value: unknown, path: string): readonly string[] {
+/** The paths of all fields in a JSON value, with their types. */
+export function fieldsOf(value: unknown, path: string): readonly string[] {
   if (Array.isArray(value)) return [`${path}: array`, ...value.flatMap((entry) => fieldsOf(entry, `${path}[]`))];
   if (typeof value !== 'object' || value === null) return [`${path}: ${typeof value}`];
   // The ids of a design's elements are data, not fields.

@@ -50,7 +50,9 @@ async function expectImported(dot: string, id: string): Promise<void> {
   expect(draft.value.problems.filter((problem) => /^(node|edge|subgraph)/.test(problem.place))).toEqual([]);
   const errors = engine.analyze(design).findings.filter((finding) => finding.severity === 'error');
   // Two copies without an arbiter are what that figure shows, and what is wrong with it.
-  expect(errors.map((finding) => finding.ruleId)).toEqual(id === 'glusterfs' ? ['gluster/replica-2-without-arbiter'] : []);
+  expect(errors.map((finding) => finding.ruleId)).toEqual(
+    id === 'glusterfs' ? ['gluster/replica-2-without-arbiter'] : [],
+  );
 }
 
 describe('our fixtures of the Kolab figures', () => {
@@ -92,14 +94,20 @@ describeShared('the figures of the Kolab documentation', KOLAB_ORIGINALS, () => 
     expect(await canonical(readKolabFixture(fixture))).toEqual(await canonical(seed(original)));
   });
 
-  test.each(KOLAB_FIGURES)('$template gives the nodes and clusters of $original their names', async ({ template: id, original }) => {
-    expect(await names(docsDot(template(id)))).toEqual(await names(seed(original)));
-    const clusters = (dot: string): string[] =>
-      [...dot.matchAll(/subgraph (\w+)/g)].map((match) => match[1] ?? '').sort();
-    expect(clusters(docsDot(template(id)))).toEqual(clusters(seed(original)));
-  });
+  test.each(KOLAB_FIGURES)(
+    '$template gives the nodes and clusters of $original their names',
+    async ({ template: id, original }) => {
+      expect(await names(docsDot(template(id)))).toEqual(await names(seed(original)));
+      const clusters = (dot: string): string[] =>
+        [...dot.matchAll(/subgraph (\w+)/g)].map((match) => match[1] ?? '').sort();
+      expect(clusters(docsDot(template(id)))).toEqual(clusters(seed(original)));
+    },
+  );
 
-  test.each(KOLAB_FIGURES)('the unmodified $original is imported and drawn again', async ({ template: id, original }) => {
-    await expectImported(seed(original), id);
-  });
+  test.each(KOLAB_FIGURES)(
+    'the unmodified $original is imported and drawn again',
+    async ({ template: id, original }) => {
+      await expectImported(seed(original), id);
+    },
+  );
 });

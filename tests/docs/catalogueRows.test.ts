@@ -20,11 +20,11 @@ function studiedMistakes(): string[] {
 }
 
 describeShared('the studies', STUDIES, () => {
-test('every studied mistake has an answer, and one only', () => {
-  const mistakes = studiedMistakes();
-  expect(mistakes.length).toBeGreaterThan(360);
-  expect(rows.map(({ id }) => id).sort()).toEqual([...mistakes].sort());
-});
+  test('every studied mistake has an answer, and one only', () => {
+    const mistakes = studiedMistakes();
+    expect(mistakes.length).toBeGreaterThan(360);
+    expect(rows.map(({ id }) => id).sort()).toEqual([...mistakes].sort());
+  });
 });
 
 test('answers name rules that there are', () => {

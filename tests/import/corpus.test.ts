@@ -57,8 +57,8 @@ const DESCRIBES: Readonly<Record<string, RegExp>> = {
 
 describeShared('the corpus', ['corpora/INDEX.tsv'], () => {
   beforeAll(() => {
- corpus = readCorpus();
- });
+    corpus = readCorpus();
+  });
 
   test('no file crashes, and each import gives a valid design', () => {
     for (const { kind, file, text } of corpus.filter(({ kind }) => !kind.startsWith('dot'))) {

@@ -29,49 +29,51 @@ const isIts = (id: string, kind: 'drbd' | 'shared'): boolean =>
 const drbd = variants.filter(({ id }) => isFull && /^drbd-(9|8\.4|tie-breaker|three-replicas|metadata-apart)/.test(id));
 
 describeShared('the checker of DRBD bundles', [join(...DRBD)], () => {
-    test.skipIf(!hasTools('drbdadm', 'corosync', 'pcs', 'crm')).each(
+  test
+    .skipIf(!hasTools('drbdadm', 'corosync', 'pcs', 'crm'))
+    .each(
       [...templates.filter(({ id }) => isIts(id, 'drbd')), ...drbd].map(
         ({ title, design }) => [title, design] as const,
       ),
     )('finds no fault in %s', async (_title, design) => {
-      await withFolderUntil(async (folder) => {
-        writeTextsTo(folder, bundleFiles(design()));
-        // It takes commands of crmsh by their ending.
-        const commands = join(folder, 'cluster/crm-commands.txt');
-        if (existsSync(commands)) copyFileSync(commands, join(folder, 'cluster/crm-commands.crm'));
-        const { faults, passed } = await checkShared(sharedPath(...DRBD), folder, ...(isFull ? [] : ['--fast']));
-        expect(faults).toEqual([]);
-        expect(passed).toBeGreaterThan(20);
-      });
+    await withFolderUntil(async (folder) => {
+      writeTextsTo(folder, bundleFiles(design()));
+      // It takes commands of crmsh by their ending.
+      const commands = join(folder, 'cluster/crm-commands.txt');
+      if (existsSync(commands)) copyFileSync(commands, join(folder, 'cluster/crm-commands.crm'));
+      const { faults, passed } = await checkShared(sharedPath(...DRBD), folder, ...(isFull ? [] : ['--fast']));
+      expect(faults).toEqual([]);
+      expect(passed).toBeGreaterThan(20);
     });
-  },
-);
+  });
+});
 
 describeShared('the checker of shared storage bundles', [join(...SHARED)], () => {
-    const lacksTools = !hasTools('glusterd', 'multipath', 'exportfs', 'iscsiadm', 'shellcheck');
-    test.skipIf(lacksTools).each(
+  const lacksTools = !hasTools('glusterd', 'multipath', 'exportfs', 'iscsiadm', 'shellcheck');
+  test
+    .skipIf(lacksTools)
+    .each(
       templates.filter(({ id }) => isIts(id, 'shared')).map(({ id, title, design }) => [title, id, design] as const),
     )('finds no fault in %s', async (_title, id, design) => {
-      await withFolderUntil(async (folder) => {
-        writeTextsTo(folder, bundleFiles(design()));
-        const { faults, passed } = await checkShared(sharedPath(...SHARED), folder, '--no-lint', ...daemons(id));
-        expect(faults).toEqual(WARNED_OF[id] ?? []);
-        expect(passed).toBeGreaterThan(20);
-      });
+    await withFolderUntil(async (folder) => {
+      writeTextsTo(folder, bundleFiles(design()));
+      const { faults, passed } = await checkShared(sharedPath(...SHARED), folder, '--no-lint', ...daemons(id));
+      expect(faults).toEqual(WARNED_OF[id] ?? []);
+      expect(passed).toBeGreaterThan(20);
     });
+  });
 
-    if (!isFull) return;
-    test.skipIf(lacksTools)('finds the fault that was put in', async () => {
-      await withFolderUntil(async (folder) => {
-        writeTextsTo(folder, bundleFiles(templateDesign('nas')));
-        const fstab = join(folder, 'hosts/kolab1/etc/fstab');
-        writeFileSync(fstab, readFileSync(fstab, 'utf8').replace('noatime', 'noatimes'));
-        const { faults } = await checkShared(sharedPath(...SHARED), folder, '--no-lint', '--no-gluster');
-        expect(faults.join('\n')).toContain("nfs(5) has no option 'noatimes'");
-      });
+  if (!isFull) return;
+  test.skipIf(lacksTools)('finds the fault that was put in', async () => {
+    await withFolderUntil(async (folder) => {
+      writeTextsTo(folder, bundleFiles(templateDesign('nas')));
+      const fstab = join(folder, 'hosts/kolab1/etc/fstab');
+      writeFileSync(fstab, readFileSync(fstab, 'utf8').replace('noatime', 'noatimes'));
+      const { faults } = await checkShared(sharedPath(...SHARED), folder, '--no-lint', '--no-gluster');
+      expect(faults.join('\n')).toContain("nfs(5) has no option 'noatimes'");
     });
-  },
-);
+  });
+});
 
 /** Only GlusterFS has daemons that the checker can start. */
 function daemons(id: string): string[] {

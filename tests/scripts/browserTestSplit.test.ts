@@ -5,7 +5,9 @@ import { beforeAll, expect, test } from 'vitest';
 
 const PROJECT = join(import.meta.dirname, '../..');
 /** The files on data loss, storage and compatibility. */
-const ALWAYS_RUN = 'backup compatibility dataLoss designs files persistence safeWrites storage tabs versions'.split(' ');
+const ALWAYS_RUN = 'backup compatibility dataLoss designs files persistence safeWrites storage tabs versions'.split(
+  ' ',
+);
 
 async function listTests(env: Readonly<Record<string, string>>): Promise<string[]> {
   const { stdout } = await promisify(execFile)(

@@ -15,7 +15,10 @@ export function sharedPath(...parts: readonly string[]): string {
  * The title of a suite that reads these files, and whether to skip it. If one is missing, the title says so, and that excuses
  * the skip of this suite alone, even with CI=true.
  */
-export function sharedSuite(title: string, paths: readonly string[]): { readonly title: string; readonly isSkipped: boolean } {
+export function sharedSuite(
+  title: string,
+  paths: readonly string[],
+): { readonly title: string; readonly isSkipped: boolean } {
   const missing = paths.map((path) => sharedPath(path)).find((path) => !existsSync(path));
   if (missing === undefined) return { title, isSkipped: false };
   console.warn(`Skipped: ${missing} is missing. Set QUORATE_SHARED to the folder that holds it.`);

@@ -1,2 +1,2 @@
 /** The version of Quorate: that of package.json, to which a test holds it. */
-export const VERSION = '0.1.0';
+export const VERSION = '0.2.0';

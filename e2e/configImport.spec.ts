@@ -85,7 +85,7 @@ test('the export dialog shows the secrets that an earlier release imported, and 
   expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
   await page.getByRole('button', { name: 'Remove source lines' }).click();
   await expect(suspects).toHaveCount(4);
-  await expect(page.getByRole('button', { name: 'Remove source lines' })).toHaveCount(0);
+  await expect(page.getByRole('dialog').getByText('Removed the source lines.')).toBeFocused();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import type { Design } from '../../../core/model/design.ts';
 import { hasSourceText, keptValuesOf, removeSourceText } from '../../../engine/keptValues.ts';
 import { KeptValueList } from '../../components/KeptValueList.tsx';
@@ -10,7 +10,14 @@ export function ImportedText({ design }: { readonly design: Design }) {
   const values = useMemo(() => keptValuesOf(design), [design]);
   const isReadOnly = useEditor((state) => Boolean(state.readOnly));
   const hasLines = hasSourceText(design);
-  if (values.length === 0 && !hasLines) return null;
+  const [hadLines] = useState(hasLines);
+  const status = useRef<HTMLParagraphElement>(null);
+  const removeLines = (): void => {
+    commit('Remove source lines', removeSourceText);
+    // The button disappears.
+    status.current?.focus();
+  };
+  if (values.length === 0 && !hadLines) return null;
   return (
     <section className="mb-4 flex flex-col gap-1.5 text-sm">
       <h3 className="text-xs font-semibold text-muted">Free-text values kept ({values.length})</h3>
@@ -23,11 +30,15 @@ export function ImportedText({ design }: { readonly design: Design }) {
           <KeptValueList values={values} />
         </>
       )}
-      {hasLines && (
+      {hadLines && (
         <div className="flex items-center justify-between gap-3">
-          <p>The design also stores the lines that it was imported from, with their original values.</p>
-          {!isReadOnly && (
-            <Button className="shrink-0" onClick={() => commit('Remove source lines', removeSourceText)}>
+          <p ref={status} tabIndex={-1}>
+            {hasLines
+              ? 'The design stores the lines that it was imported from, with their original values.'
+              : 'Removed the source lines.'}
+          </p>
+          {hasLines && !isReadOnly && (
+            <Button className="shrink-0" onClick={removeLines}>
               Remove source lines
             </Button>
           )}

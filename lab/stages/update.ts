@@ -2,7 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { quoteShell } from '../../src/formats/shell.ts';
 import { LEAVE_COMMANDS, REJOIN_COMMANDS } from '../../src/kinds/cluster/generate/runbook/rollingUpdate.ts';
-import { dataMountOf, isFloating, workloadOf } from '../../src/kinds/common/index.ts';
+import { maskCommands } from '../../src/kinds/common/generate/runbook/maskedUnits.ts';
+import { dataMountOf, workloadOf } from '../../src/kinds/common/index.ts';
 import type { Guest } from '../hosts/guest.ts';
 import { ensurePackageFiles } from '../hosts/packageFiles.ts';
 import { planUpdate } from '../plan/updatePlan.ts';
@@ -20,7 +21,8 @@ export async function updateStandby(lab: Lab): Promise<readonly Check[]> {
   const runOnNode = async (commands: readonly string[]): Promise<void> => {
     for (const command of guest.plan.isClusterNode ? commands : []) await guest.run(command);
   };
-  await runOnNode(LEAVE_COMMANDS);
+  const mask = maskCommands(lab.plan.analysis.view).get(guest.plan.id);
+  await runOnNode([...LEAVE_COMMANDS, ...(mask === undefined ? [] : [mask])]);
   if (lab.plan.switchover) await guest.run('drbdadm down all');
   const result = await reinstallPackages(lab);
   outputOf(result, `Reinstalling the packages on ${guest.name}`);
@@ -47,7 +49,7 @@ export async function reinstallPackages(lab: Lab): Promise<RunResult> {
   return guest.attempt(REINSTALL, { input, seconds: 1800, log: join(guest.folder, 'update.log') });
 }
 
-/** No package has started a service, and each refuses an explicit start. Where all hosts mount the data, it would not refuse. */
+/** No package has started a service, and each refuses an explicit start. */
 async function startChecks({ plan }: Lab, guest: Guest): Promise<readonly Check[]> {
   const { index, design } = plan.analysis;
   const checks: Check[] = [];
@@ -59,10 +61,10 @@ async function startChecks({ plan }: Lab, guest: Guest): Promise<readonly Check[
       (await guest.attempt(`systemctl ${verb} ${quoteShell(daemon)}`, { seconds: 300 })).ok;
     const observed = (await succeeds('is-active')) ? 'running' : 'stopped';
     checks.push({ subject: `${daemon} after the update`, expected: 'stopped', observed });
-    if (!mount || !isFloating(mount)) continue;
+    if (!mount) continue;
     await succeeds('start');
     const outcome = (await succeeds('is-active')) ? 'started' : 'refused';
-    checks.push({ subject: `Start of ${daemon} without its data`, expected: 'refused', observed: outcome });
+    checks.push({ subject: `Start of ${daemon} on the standby`, expected: 'refused', observed: outcome });
   }
   return checks;
 }

@@ -30,8 +30,8 @@ install() { echo "$*" >>calls && command install -d -m "$5" "$6"; }
 my_print_defaults() { :; }
 export -f my_print_defaults`;
 
-const run = (host, file, title) =>
-  host.run(host.steps(file, title).replaceAll(/\/(etc|var\/lib|srv)\//g, `${host.root}$&`));
+const run = (host, file, title, before = '') =>
+  host.run(`${before}\n${host.steps(file, title).replaceAll(/\/(etc|var\/lib|srv)\//g, `${host.root}$&`)}`);
 const read = ({ root }, path) => readFileSync(join(root, path), 'utf8');
 
 function stepsOf(design, title) {
@@ -117,7 +117,8 @@ describe('a directory whose symbolic link dpkg has replaced', () => {
       status: 0,
       output: expect.stringContaining('warning: a package update has replaced the symbolic link'),
     });
-    expect(run(host, '15-files.sh', /of mariadb as mount/).status).toBe(0);
+    expect(run(host, '15-files.sh', /of mariadb as mount/).output).toContain('CONFIRM=local-data');
+    expect(run(host, '15-files.sh', /of mariadb as mount/, 'CONFIRM="mariadb local-data"').status).toBe(0);
     expect(readdirSync(join(host.root, 'var/lib/mysql'))).toEqual([]);
     expect(read(host, 'var/lib/mysql.local.before-quorate/table')).toBe('written after a failover');
     expect(read(host, 'var/lib/mysql.before-quorate/table')).toBe('packaged');
@@ -130,6 +131,38 @@ describe('a directory whose symbolic link dpkg has replaced', () => {
       output: expect.stringContaining('mysql.before-quorate already exists'),
     });
     expect(lstatSync(join(host.root, 'var/lib/mysql/table')).isFile()).toBe(true);
+  });
+});
+
+describe('the conversion of symbolic links', () => {
+  test.each([
+    ['a linked directory is not copied again', 'ln -s "$PWD/srv/kolab/mysql$PWD/var/lib/mysql" var/lib/mysql', true],
+    ['a directory that was not linked still gets its copy', 'mkdir var/lib/mysql', false],
+  ])('%s', (_name, before, isCopied) => {
+    const host = scratchHost(pair(), 'alice', MOCKS);
+    host.put('state/mail/copied-mariadb', '');
+    expect(run(host, '15-files.sh', /of mariadb as mount/, `mkdir -p var/lib && ${before}`).status).toBe(0);
+    expect(existsSync(join(host.root, 'state/mail/copied-mariadb'))).toBe(isCopied);
+  });
+
+  test('guards each unit before the next service can stop the script', () => {
+    const titles = scratchHost(pair(), 'bob', '').steps('15-files.sh', /as mount points|require its mounted/);
+    const verbs = [...titles.matchAll(/^ {2}begin '(\w+)/gm)].map(([, verb]) => verb).join(' ');
+    expect(verbs).toMatch(/^(Prepare Prepare Make ?){5}$/);
+  });
+});
+
+describe('on storage that every host mounts', () => {
+  test('a service with an OCF agent gets its directories from the cluster, because it starts no unit', () => {
+    const design = change('nas', { 'service-database': { agent: 'ocf:heartbeat:mysql' } })();
+    expect(fileOf(design, 'crm-commands.txt')).toContain('p_dir_var_lib_mysql p_database');
+    expect(fileOf(design, 'kolab1/etc/fstab')).not.toContain('/var/lib/mysql');
+    expect(fileOf(design, 'kolab1/etc/fstab')).toContain('/var/www');
+  });
+
+  test('the rolling update masks the services, which a DRBD pair does not need', () => {
+    expect(fileOf(templateDesign('nas'), '91-rolling-update.md')).toMatch(/kolab2# systemctl mask --runtime .*mariadb/);
+    expect(fileOf(pair(), '91-rolling-update.md')).not.toContain('mask');
   });
 });
 
@@ -150,6 +183,13 @@ describe('the data directory of Dovecot', () => {
     expect(create(host, '70-clients.sh').status).toBe(0);
     expect(read(host, 'calls')).toContain(`-o ${owner} `);
     expect(statSync(join(host.root, 'srv/kolab/mail')).mode & 0o7777).toBe(mode);
+  });
+
+  test('leaves the root of a filesystem alone that other services use', () => {
+    const host = scratchHost(withDovecot(pair, { dataPath: '/srv/kolab' }), 'alice', MOCKS);
+    host.put('mounted', `${host.root}/srv/kolab\n`);
+    expect(run(host, '70-clients.sh', /^'?Create the data directory/, 'mkdir -p srv/kolab').status).toBe(0);
+    expect(existsSync(join(host.root, 'calls'))).toBe(false);
   });
 
   test('is created before the first manual switchover, on a filesystem that the step mounts and releases', () => {

@@ -54,7 +54,6 @@ const STAGES = {
     'disable-services',
     'stop-services',
     'data-mount-points',
-    'require-data',
     'selinux',
     'apparmor',
     'record',
@@ -179,7 +178,7 @@ const STAGES = {
 /** The order of the sections on each page of the runbook. */
 const PAGE_TOPICS = {
   outside: ['san-arrays', 'nas-filers', 'nfs-servers', 'san-zones', 'power-loss'],
-  update: ['procedure', 'gluster', 'cluster', 'drbd'],
+  update: ['procedure', 'gluster', 'cluster', 'drbd', 'services'],
   switchover: ['drbd'],
   'split-brain': ['gluster', 'drbd'],
   teardown: [

@@ -19,8 +19,8 @@ host that is already updated. Redundancy is reduced while a host is out of servi
    resynchronization of its replicas.
 1. **Swap.** Continue with the next host. The services move when their host is taken out of service.
 
-A package may try to start its service. On a host without the data, systemd skips that start. On a host that mounts the data too, the
-service then runs until the reboot, so do not leave the reboot out. Files that a package writes to an unmounted data directory stay on
+A package may try to start its service. On a host without the data, systemd skips that start.
+Files that a package writes to an unmounted data directory stay on
 the local disk, and are hidden when the data is mounted.
 
 This procedure is for updates that keep the format of the data. A new major version of a database or mail store may have to convert

@@ -83,7 +83,7 @@ export interface ManagedResource {
   readonly elementIds: readonly ElementId[];
   /** What a person calls it in the failure list: "LDAP on ldap.example.org". */
   readonly title: string;
-  /** True if it always starts and stops with another resource of its element. Descriptions name only that one. */
+  /** True if it always starts and stops with another resource of its element. Descriptions name only that one, and it adds no priority or stickiness. */
   readonly isAuxiliary?: true;
   /** Only of what replicates data: what managers go by that leave the decision to the data. */
   readonly ownQuorum?: OwnQuorum;

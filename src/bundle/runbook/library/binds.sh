@@ -10,7 +10,7 @@ need_bindable() {
       fail "$bound is a symbolic link, which this bundle replaces with a mount. Stop $3 first, so that it stays stopped on all hosts. With Pacemaker, set target-role=Stopped. With drbd-reactor, stop drbd-reactor on all hosts and then the drbd-services@ target. Without a cluster manager, use the switchover script or systemctl stop"
     fi
     if has_lost_link "$bound"; then
-      caution "a package update has replaced the symbolic link $bound with a local directory. If $3 has run on this host since then, the data that it wrote is not on $1. 15-files.sh keeps it in $bound.local.before-quorate"
+      caution "a package update has replaced the symbolic link $bound with a local directory. If $3 has run on this host since then, the data that it wrote is not on $1. Check the files there. With local-data in CONFIRM, 15-files.sh moves them to $bound.local.before-quorate"
     fi
   done
   while read -r directory; do
@@ -32,6 +32,15 @@ has_lost_link() {
   [ -e "$STATE/$DESIGN/15-files.sh" ] && [ -e "$1.before-quorate" ] && [ -d "$1" ] && [ ! -L "$1" ] && ! bound_to "$1" >/dev/null
 }
 
+# has_original DIRECTORY...: succeeds if one of the directories has never been replaced with a link or a mount point.
+has_original() {
+  local directory
+  for directory in "$@"; do
+    if [ ! -L "$directory" ] && ! are_bound "$directory" && ! has_lost_link "$directory"; then return 0; fi
+  done
+  return 1
+}
+
 # are_bound DIRECTORY...: succeeds if bind_data has turned all of the directories into mount points.
 are_bound() {
   local directory
@@ -50,6 +59,8 @@ bind_data() {
       rm "$directory"
       say "  removed the symbolic link $directory"
     elif has_lost_link "$directory"; then
+      [ -z "$(find "$directory" -type f -print -quit)" ] ||
+        confirm local-data "The service goes back to the data on the storage. The files in $directory, which may be newer, are kept in $directory.local.before-quorate but NOT used. Add local-data to the other names in CONFIRM"
       set_aside "$directory" "$directory.local.before-quorate"
     else
       set_aside "$directory" "$directory.before-quorate"

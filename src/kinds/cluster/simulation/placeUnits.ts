@@ -192,5 +192,5 @@ function stickinessOf(unit: Unit, serverId: ElementId, { simulation, stickiness 
   const running = unit.resources.filter((resource) =>
     placementOf(simulation, resource.id).startedOn.includes(serverId),
   );
-  return running.length * stickiness;
+  return running.filter(({ isAuxiliary }) => !isAuxiliary).length * stickiness;
 }

@@ -1,12 +1,14 @@
 import { isPlainPath } from '../../../core/model/isPlainPath.ts';
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ManagedResource } from '../../../core/resources/managedResource.ts';
 import type { PathContext, SystemPath } from '../../../core/storage/offer.ts';
-import { isBelow } from './dataMount.ts';
+import { isBelow, isClusterMount, isFloating } from './dataMount.ts';
 import { dataLabels, labelContext } from './dataLabels.ts';
 import type { Mount, Service } from './elements/index.ts';
 import { pathInside } from './pathInside.ts';
 import { packagedDirectories } from './serviceData.ts';
 import { TARGET_SYSTEMS } from './targetSystems.ts';
+import { workloadOf } from './workload.ts';
 
 /** A mount that makes data on the design's storage appear in one of the service's own directories. */
 export interface DataBind extends Required<Pick<SystemPath, 'device' | 'fstype' | 'options'>> {
@@ -49,6 +51,12 @@ export function dataBinds(service: Service, mount: Mount, paths: PathContext): r
         options: [...new Set([...options, ...separate, labelContext(directory)])],
       };
     });
+}
+
+/** True if the mounts are fstab entries that the service's unit requires. An OCF agent starts no unit, so it needs resources. */
+export function areBindsInFstab(service: Service, mount: Mount, index: DesignIndex): boolean {
+  const hasAgent = workloadOf(service, index.design.targetOs).agent !== undefined;
+  return !hasAgent && !isFloating(mount) && !isClusterMount(mount, index);
 }
 
 /** The mount as a resource of the Filesystem agent. */

@@ -1,8 +1,8 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ManagedOperation, ManagedResource } from '../../../core/resources/managedResource.ts';
 import type { Need, PathContext } from '../../../core/storage/offer.ts';
-import { bindResource, dataBinds } from '../model/dataBinds.ts';
-import { dataMountOf, isClusterMount, isDlmMount, isFloating } from '../model/dataMount.ts';
+import { areBindsInFstab, bindResource, dataBinds } from '../model/dataBinds.ts';
+import { dataMountOf, isClusterMount, isDlmMount } from '../model/dataMount.ts';
 import type { Mount, Service } from '../model/elements/index.ts';
 import { DLM_ID, GROUP_RANK } from '../model/managedIds.ts';
 import {
@@ -156,7 +156,7 @@ function filesystemOf(mount: Mount, index: DesignIndex, paths: PathContext): Fil
 
 /**
  * The mounts of a service's directories. They start directly before the service and stop after it, so they never keep their
- * storage busy. On a fixed mount, systemd mounts them instead.
+ * storage busy.
  */
 function manageBinds(
   service: Service,
@@ -166,7 +166,7 @@ function manageBinds(
 ): readonly ManagedResource[] {
   const { index } = paths;
   const mount = dataMountOf(service, service.serverId, index);
-  if (!mount || !(isFloating(mount) || isClusterMount(mount, index))) return [];
+  if (!mount || areBindsInFstab(service, mount, index)) return [];
   return dataBinds(service, mount, paths).map((bind) => ({
     ...manageService(service, at, group, index),
     ...bindResource(bind),

@@ -72,7 +72,8 @@ test('in a group the filesystem comes first, then the address, then the services
   expect(ids.join(' ')).toMatch(order);
 });
 
-test('the mount of a service directory does not count toward the priority of its node', () => {
+test('the mount of a service directory does not count toward priority or stickiness', () => {
+  expect(nodeOf(single, 'primitive', 'p_dir_var_www')).toContain(has('resource-stickiness', '0'));
   expect(nodeOf(single, 'primitive', 'p_dir_var_www')).toContain(has('priority', '0'));
 });
 

@@ -7,8 +7,8 @@ export function metaAttributes(resource: ManagedResource): Readonly<Record<strin
   return {
     ...resourceMeta(resource),
     ...(resource.allowsMigration && { 'allow-migrate': 'true' }),
-    // The number of directories of a service must not decide a fencing race.
-    ...(resource.isAuxiliary && { priority: '0' }),
+    // The number of directories of a service must decide neither a fencing race nor a failback.
+    ...(resource.isAuxiliary && { priority: '0', 'resource-stickiness': '0' }),
     ...optionsByName(resource.metaOptions),
   };
 }

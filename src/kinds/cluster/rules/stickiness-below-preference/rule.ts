@@ -29,7 +29,9 @@ export const rule = definePacemakerRule({
     const serverIds = membersByName(cluster.id, index).map(({ serverId }) => serverId);
     const here = [...new Set(serverIds.flatMap((serverId) => managedOn(serverId, managed)))];
     const restless = arrangeUnits(here, serverIds).filter(
-      (unit) => unit.resources.length * cluster.stickiness < preferenceFor(unit, unit.serverIds[0] ?? ''),
+      (unit) =>
+        unit.resources.filter(({ isAuxiliary }) => !isAuxiliary).length * cluster.stickiness <
+        preferenceFor(unit, unit.serverIds[0] ?? ''),
     );
     if (restless.length === 0) return [];
     const elements = [

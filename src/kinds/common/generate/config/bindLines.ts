@@ -2,10 +2,9 @@ import type { ConfigLine } from '../../../../bundle/files/configFragment.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import type { PathContext } from '../../../../core/storage/offer.ts';
 import { quoteFstab } from '../../../../formats/fstab.ts';
-import { dataBinds } from '../../model/dataBinds.ts';
+import { areBindsInFstab, dataBinds } from '../../model/dataBinds.ts';
 import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
-import { isFixed } from './fstabLines.ts';
 
 /**
  * The fstab(5) lines of the service directories whose data is on a fixed mount. They are `noauto`, because their source does
@@ -15,7 +14,7 @@ export function bindLines(serverId: ElementId, paths: PathContext): readonly Con
   const { index } = paths;
   return index.all(Service).flatMap((service) => {
     const mount = candidateServersOf(service).includes(serverId) ? dataMountOf(service, serverId, index) : undefined;
-    if (!mount || !isFixed(mount, index)) return [];
+    if (!mount || !areBindsInFstab(service, mount, index)) return [];
     const inherited = [...(paths.systemPath(mount.sourceId, serverId)?.options ?? []), ...mount.options];
     const network = inherited.filter((option) => option === '_netdev');
     return dataBinds(service, mount, paths).map(({ device, directory, fstype, options }) => {

@@ -4,13 +4,12 @@ import { singleLine } from '../../../../bundle/runbook/singleLine.ts';
 import { quoteShell } from '../../../../formats/shell.ts';
 import { quoteSystemd } from '../../../../formats/systemd.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
-import { dataBinds } from '../../model/dataBinds.ts';
+import { areBindsInFstab, dataBinds } from '../../model/dataBinds.ts';
 import { isBelow } from '../../model/dataMount.ts';
 import { mountsOn } from '../../model/mountsOf.ts';
 import { listData, packagedDirectories } from '../../model/serviceData.ts';
 import { daemonUnit } from '../../model/serviceUnits.ts';
 import { workloadOf } from '../../model/workload.ts';
-import { isFixed } from '../config/fstabLines.ts';
 import { dataPlaces, type DataPlace } from './dataPlaces.ts';
 
 type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
@@ -23,10 +22,10 @@ export function bindSteps(context: ViewContext): readonly RunbookStep[] {
     const bound = boundDirectories(at, context);
     const units = daemon === undefined ? [] : [daemon, ...companions.filter((name) => !name.endsWith('.socket'))];
     // Otherwise, starting a unit could mount a DRBD device and thereby promote it.
-    const mayMount = isFixed(at.mount, context.index) && at.mountedBy !== 'hand';
+    const mayMount = areBindsInFstab(at.service, at.mount, context.index) && at.mountedBy !== 'hand';
     const parts = [
       ...(directories.length === 0 ? [] : [preflightPart(at, daemon ?? label, context)]),
-      ...units.map((unit) => dropInPart(unit, [at.mount.path, ...bound], mayMount)),
+      ...units.map((unit) => ({ ...dropInPart(unit, [at.mount.path, ...bound], mayMount), rank: at.rank + 0.5 })),
       ...(daemon === undefined || bound.length === 0 ? [] : [verifyPart(daemon, bound)]),
     ];
     return parts.map((part) => ({ ...part, hostIds: [at.hostId], elementIds: [at.service.id, at.mount.id] }));
@@ -81,7 +80,7 @@ function dropInPart(unit: string, mountPoints: readonly string[], mayMount: bool
   const print = `printf '%s\\n' ${lines.map(quoteShell).join(' ')}`;
   return {
     phase: 'files',
-    stage: 'require-data',
+    stage: 'data-mount-points',
     title: `Make ${unit} require its mounted data directories`,
     done: `is_ours ${file} && ${print} | cmp -s - ${file}`,
     run: `(umask 022 && mkdir -p ${quoteShell(folder)} && ${print} >${file})

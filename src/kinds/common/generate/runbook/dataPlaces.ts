@@ -5,6 +5,7 @@ import { isDataMoved } from '../../model/dataBinds.ts';
 import { candidateServersOf, dataMountOf, isFloating } from '../../model/dataMount.ts';
 import { Service, type Mount } from '../../model/elements/index.ts';
 import { packagedDirectories } from '../../model/serviceData.ts';
+import { serviceUnit } from '../../model/serviceUnits.ts';
 import { isFixed } from '../config/fstabLines.ts';
 
 /** Where a service's data must be on one of its servers. */
@@ -19,10 +20,14 @@ export interface DataPlace {
    * stopped, or manually, because drbd-reactor or the switchover script starts the service together with the mount.
    */
   readonly mountedBy: 'host' | 'cluster' | 'hand';
+  /** Keeps the steps of one service together, so that its unit is guarded before the next service can stop the script. */
+  readonly rank: number;
 }
 
 /** The data locations of all services whose mount is provided by a host or cluster manager. */
 export function dataPlaces({ index, managed, managers, paths }: ViewContext): readonly DataPlace[] {
+  const unitOf = (service: Service): string => serviceUnit(service, index.design.targetOs);
+  const ranks = new Map([...new Set(index.all(Service).map(unitOf))].sort().map((unit, rank) => [unit, rank]));
   return index.all(Service).flatMap((service) =>
     candidateServersOf(service).flatMap((hostId): DataPlace[] => {
       const mount = dataMountOf(service, hostId, index);
@@ -31,7 +36,7 @@ export function dataPlaces({ index, managed, managers, paths }: ViewContext): re
         ? managerOn(hostId, managers)
         : undefined;
       const isHome = hostId === (isFloating(mount) ? mount.serverId : service.serverId);
-      const place = { service, hostId, mount, isHome };
+      const place = { service, hostId, mount, isHome, rank: ranks.get(unitOf(service)) ?? 0 };
       if (manager?.decidesBy === 'votes') return [{ ...place, mountedBy: 'cluster' }];
       const isPromoted = paths.needs(mount.sourceId).some(({ action }) => action === 'promote');
       if (isFixed(mount, index)) return [{ ...place, mountedBy: isPromoted ? 'hand' : 'host' }];

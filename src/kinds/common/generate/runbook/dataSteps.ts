@@ -27,7 +27,7 @@ export function dataSteps(context: ViewContext): readonly RunbookStep[] {
     const common = { hostIds: [at.hostId], elementIds: [at.service.id, at.mount.id] };
     const byHand = at.mountedBy === 'hand';
     return [
-      { ...common, phase: 'files', stage: 'data-mount-points', ...bindPart(at, words, context) },
+      { ...common, phase: 'files', stage: 'data-mount-points', rank: at.rank, ...bindPart(at, words, context) },
       ...directSteps(at, words, context),
       ...(at.isHome ? [{ ...common, ...copyStep(at, words, context) }] : []),
       ...(at.mountedBy === 'host'
@@ -99,7 +99,9 @@ function bindPart(at: DataPlace, words: Words, context: ViewContext): Part {
   const isMoved = testOf(words, 'lead_to');
   // On a host that is already in service, the queue is on the storage.
   const local = unsent && `${isMoved} >/dev/null ||\n${unsent}`;
-  const bind = ['bind_data', ...[target, ...bound].map(quoteShell)].join(' ');
+  const points = bound.map(quoteShell).join(' ');
+  // A directory that no earlier bundle has moved still needs its copy.
+  const bind = `! has_original ${points} || rm -f "$STATE/$DESIGN/${copyMarker(words)}"\nbind_data ${quoteShell(target)} ${points}`;
   return {
     title: `Prepare the data directories of ${unit} as mount points for ${target}`,
     done: `${['are_bound', ...bound.map(quoteShell)].join(' ')} &&\n${isMoved}`,
@@ -112,7 +114,7 @@ function bindPart(at: DataPlace, words: Words, context: ViewContext): Part {
 function switchEffect({ name, unit, target, home }: Words, isHome: boolean): NonNullable<Part['destroys']> {
   // Fresh packages also populate these directories, so their contents do not show which host has the mail.
   const goesOn = isHome
-    ? 'The data on this host is copied there'
+    ? 'The data on this host is copied there, unless an earlier bundle has moved it'
     : `The service uses the data from ${home}, and the local data on this host is NOT used`;
   const kept = `${goesOn}. The original directories are kept as *.before-quorate`;
   return { name: unit, what: `Switches ${name} on this host to ${target}. ${kept}` };
@@ -140,15 +142,19 @@ function directSteps(at: DataPlace, { unit }: Words, { index }: ViewContext): re
 }
 
 function copyStep(at: DataPlace, words: Words, context: ViewContext): Omit<RunbookStep, 'hostIds' | 'elementIds'> {
-  const { unit, daemon, hasInstances, target, list, isLabeled } = words;
+  const { unit, target, list, isLabeled } = words;
   const calls = isLabeled ? ['copy_data', 'label_data'] : ['copy_data'];
   return writeOnce(at, context, {
     stage: 'copy-data',
     // Steps are sorted by title, and the names of services are arbitrary.
     title: `Copy the data of ${unit} to ${target}`,
-    marker: `copied-${hasInstances ? daemon : unit}`,
+    marker: copyMarker(words),
     run: calls.map((call) => `${list} |\n  ${call} ${quoteShell(words.mount)}`).join('\n'),
   });
+}
+
+function copyMarker({ unit, daemon, hasInstances }: Words): string {
+  return `copied-${hasInstances ? daemon : unit}`;
 }
 
 /** Fails with instructions if a service would write outside its storage. */

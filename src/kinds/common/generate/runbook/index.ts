@@ -16,6 +16,7 @@ import { ldapSecrets, ldapSteps } from './ldapSteps.ts';
 import { libvirtSteps } from './libvirtSteps.ts';
 import { linkSteps, monitorPackages } from './linkSteps.ts';
 import { listenerSteps } from './listenerSteps.ts';
+import { maskSections } from './maskedUnits.ts';
 import { mountSteps } from './mountSteps.ts';
 import { nameSteps } from './nameSteps.ts';
 import { moduleSteps, packages } from './packages.ts';
@@ -91,7 +92,7 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...listenerSteps(context),
       ...serviceSteps(context),
     ],
-    sections: [...bindTeardown(context), ...teardownSection(context)],
+    sections: [...maskSections(context), ...bindTeardown(context), ...teardownSection(context)],
     drills: drills(index),
   };
 }

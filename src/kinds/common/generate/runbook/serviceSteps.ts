@@ -122,14 +122,16 @@ function socketSteps(socket: ClusterUnit): readonly RunbookStep[] {
 }
 
 function startSteps({ unit, daemon, hostIds, elementIds }: UnitUse): readonly RunbookStep[] {
+  // A unit that only starts other units stays active while its daemon is stopped.
+  const isRunning = `${isEnabledCheck(unit)}${daemon === undefined ? '' : ` && systemctl is-active --quiet ${daemon}`}`;
   return [
     {
       phase: 'clients',
       stage: 'start-services',
       title: `Enable and start ${unit}`,
       hostIds,
-      done: isEnabledCheck(unit),
-      run: `systemctl enable --now ${unit}`,
+      done: isRunning,
+      run: `systemctl enable --now ${unit}${daemon === undefined ? '' : `\nsystemctl start ${daemon}`}`,
       elementIds,
     },
     {
@@ -138,10 +140,7 @@ function startSteps({ unit, daemon, hostIds, elementIds }: UnitUse): readonly Ru
       title: `Check that ${unit} is running`,
       hostIds,
       run: `systemctl --no-pager --lines=0 status ${daemon ?? unit} || true`,
-      check:
-        daemon === undefined
-          ? isEnabledCheck(unit)
-          : `${isEnabledCheck(unit)} && systemctl is-active --quiet ${daemon}`,
+      check: isRunning,
       elementIds,
     },
   ];

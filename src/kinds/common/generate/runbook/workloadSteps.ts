@@ -6,6 +6,7 @@ import type { ViewContext } from '../../../contract/kind.ts';
 import { candidateServersOf, isBelow, mountAround } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
 import { presetOf } from '../../model/servicePresets.ts';
+import { servicesIn } from '../../model/servicesOn.ts';
 import { resourceAgentOf, workloadOf, type Workload } from '../../model/workload.ts';
 import { dataPlaces, type DataPlace } from './dataPlaces.ts';
 import { writeOnce } from './writeOnce.ts';
@@ -104,11 +105,15 @@ function initializeParts(workload: Workload, place: DataPlace | undefined, conte
 function directoryPart({ label, user }: Workload, place: DataPlace, context: ViewContext): Part {
   const { dataPath } = place.service;
   const mode = user === 'root' && presetOf(place.service).writesAsLoginUser ? '1777' : '755';
+  const directory = quoteShell(dataPath);
+  const create = `(umask 022 && install -d -o ${user} -m ${mode} ${directory})`;
+  // The root directory of a new filesystem exists, but belongs to root. It must stay so if it holds the data of other services.
+  const isOwnRoot = dataPath === place.mount.path && servicesIn(place.mount, context.index).length === 1;
+  const denied = quoteShell(`cannot change ${dataPath}. Make it writable for ${label} on the storage system`);
   return createData(place, context, {
     title: `Create the data directory ${dataPath} of ${label}`,
-    // The root directory of a new filesystem exists, but belongs to root.
-    isDone: dataPath === place.mount.path ? `holds_data ${quoteShell(dataPath)}` : `[ -d ${quoteShell(dataPath)} ]`,
-    run: `(umask 022 && install -d -o ${user} -m ${mode} ${quoteShell(dataPath)})`,
+    isDone: isOwnRoot ? `holds_data ${directory}` : `[ -d ${directory} ]`,
+    run: isOwnRoot ? `${create} ||\n  caution ${denied}` : create,
   });
 }
 

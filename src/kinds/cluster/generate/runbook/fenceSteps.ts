@@ -71,7 +71,10 @@ function fenceStep(
   const proof = quoteShell(devices);
   // A node that learns of its own fencing stops Pacemaker, but not Corosync (pacemaker-controld(7), fence-reaction).
   const staysOn = plan.fences.some((fence) => fence.hosts.includes(target.host) && fencesStorage(fence.device));
-  const gone = quoteShell(staysOn ? `! ${hasJoined(target)}` : `! crm_node --list | grep -q ' ${target.host} member'`);
+  // SBD reports success only after msgwait. By then the node may have rebooted and rejoined Corosync, which counts that.
+  const joins = `corosync-cmapctl | grep -F ".members.$(crm_node --list | awk '$2 == "${target.host}" { print $1 }').join_count "`;
+  const hasLeft = `! crm_node --list | grep -q ' ${target.host} member' || { [ -n "$joins" ] && now=$(${joins}) && [ "$now" != "$joins" ]; }`;
+  const gone = quoteShell(staysOn ? `! ${hasJoined(target)}` : hasLeft);
   return {
     phase: 'fencing',
     stage: 'fence-tests',
@@ -89,7 +92,7 @@ function fenceStep(
     run: [
       ...after.map(({ host }) => provenLine(plan, host, `fence ${host} from ${hosts[0]?.host ?? ''} first`)),
       awaitMembers(hosts, BOOT),
-      ...(staysOn ? [unfenceLine(target.host)] : []),
+      ...(staysOn ? [unfenceLine(target.host)] : [`joins=$(${joins}) || true`, 'export joins']),
       `stonith_admin --reboot ${target.host} --timeout 300 || fail '${target.host} was not fenced. Check journalctl -u pacemaker'`,
       `wait_for 120 ${gone} '${target.host} to leave the cluster' || fail '${target.host} is still in the cluster, so the fence device did not ${staysOn ? 'isolate it' : 'power it off'}'`,
       // Fencing is verified at this point. Membership is checked again before the next node is fenced.

@@ -186,6 +186,7 @@ export const ORDINARY_LINES: readonly string[] = [
   'fencing_topology secret1: fence1',
   'primitive f stonith:fence_ipmilan params auth=password passwd_script=/data/ipmi.sh key=0x1234 login=admin',
   'primitive p systemd:postgresql@15-main',
+  'primitive t iSCSITarget params incoming_username=iqn.2001-04.com.example:init',
   'primitive p app params url="http://db.example:8080/@me" peer="ssh://git@db.example/repo" v6="http://[fd00::1]:80/a@b"',
   'primitive p app params opts="--no-password -h db --password-file /data/pw --token-timeout 30 --password --verbose"',
   'primitive p app params opts="--user 1000:1000 -u www:www -p 8080:80 -pidfile /run/p" bypass=cache use_password=true',
@@ -201,6 +202,8 @@ export const ORDINARY_LINES: readonly string[] = [
 export const FILTERED_LINES: readonly (readonly [string, string])[] = [
   ['//f/a /a cifs password=abc,ro,noatime 0 0', '//f/a /a cifs password=REMOVED,ro,noatime 0 0'],
   ["//f/a /a cifs user=o'neil,pass=a'b,mfsymlinks 0 0", "//f/a /a cifs user=o'neil,pass=REMOVED,mfsymlinks 0 0"],
+  ['params passwd=/var/abc port=1', 'params passwd=REMOVED port=1'],
+  ['params url=https://abcdefghij_0123456789@git.example/x', 'params url=https://REMOVED@git.example/x'],
   ['params password=a,b=c port=1', 'params password=REMOVED port=1'],
   ['params passwd_script="echo abc"', 'params passwd_script="REMOVED"'],
   ['params x="--password \\\n  abc -v"', 'params x="--password \\\n  REMOVED -v"'],

@@ -49,12 +49,12 @@ function is_account(name) { return tolower(name) ~ /^-u$|(user|username|login|au
 function secret_start(name, value,    rest) {
   name = tolower(name)
   if (is_secret(name)) {
-    if (value ~ /^\/(etc|root|home|var|usr|opt|srv|run)\/[^ \t\n]*$/) return 0
+    if (value ~ /^\/(etc|root|home|var|usr|opt|srv|run)\/[^ \t\n]*$/ && name !~ /^-*pass(w(or)?d)?$/) return 0
     if (name ~ /(file|path|dir|script|command|cmd)$/ && value ~ /^\/[^ \t\n]*$/) return 0
     if (name ~ /token$/ && value ~ /^[0-9]+$/ && length(value) <= 6) return 0
     return value != "" && tolower(value) !~ /^(yes|no|true|false|on|off|none)$/
   }
-  if (!is_account(name) || !match(value, /^[^ \t\n:%=,]+[:%]/) || RLENGTH == length(value)) return 0
+  if (!is_account(name) || value ~ /^iqn\./ || !match(value, /^[^ \t\n:%=,]+[:%]/) || RLENGTH == length(value)) return 0
   rest = substr(value, RLENGTH + 1)
   if (substr(value, RLENGTH, 1) == "%") return RLENGTH + 1
   if (name !~ /(auth|credentials?|creds)$/ && (rest == substr(value, 1, RLENGTH - 1) || rest ~ /^[0-9]+$/)) return 0
@@ -180,6 +180,7 @@ function read_tag(d, at,    after, name, end, stop, count, i, key, from, to) {
 }
 
 function read_user_info(d, at,    rest, start) {
+  if (match(ahead(d, at), /^[A-Za-z0-9_-]+@/) && RLENGTH > 20) return remove(d, at, at + RLENGTH - 1)
   if (!match(rest = ahead(d, at), /^[^[ \t\n\/:"']*:/)) return at
   start = at + RLENGTH
   rest = substr(rest, RLENGTH + 1)

@@ -79,6 +79,9 @@ function readTag(scan: Scan, at: number): number {
 
 /** The part of a URL or a CIFS source after `//`. A password may contain `@` and `/`, but a port is not one. */
 function readUserInfo(scan: Scan, at: number): number {
+  // No login name is this long, but an access token in its place is.
+  const [token = ''] = /^[\w-]+(?=@)/.exec(ahead(scan, at)) ?? [];
+  if (token.length >= 20) return record(scan, 'token in a URL', at, at + token.length, scan.found);
   const [, user, rest = ''] = /^([^\s/:["']*:)(\S*)/.exec(ahead(scan, at)) ?? [];
   const length = (rest.split('://', 1)[0] ?? '').lastIndexOf('@');
   if (user === undefined || length <= 0 || /^\d+[/,?]/.test(rest)) return at;

@@ -33,13 +33,16 @@ export function isAccountName(name: string): boolean {
 export function secretOffset(name: string, value: string): number | undefined {
   const lower = name.toLowerCase();
   if (isSecretName(name)) {
-    const isPath = SYSTEM_PATH.test(value) || (REFERENCE_NAME.test(lower) && /^\/\S*$/.test(value));
+    const isPath =
+      (SYSTEM_PATH.test(value) && !/^-*pass(w(or)?d)?$/.test(lower)) ||
+      (REFERENCE_NAME.test(lower) && /^\/\S*$/.test(value));
     // Corosync's token is a timeout.
     const isTimeout = lower.endsWith('token') && /^\d{1,6}$/.test(value);
     return value === '' || isPath || isTimeout || SWITCH_VALUE.test(value) ? undefined : 0;
   }
   const [prefix, user, separator] = (isAccountName(name) && /^([^\s:%=,]+)([:%])(?=[^])/.exec(value)) || [];
-  if (prefix === undefined) return undefined;
+  // An iSCSI name contains a colon.
+  if (prefix === undefined || value.startsWith('iqn.')) return undefined;
   const rest = value.slice(prefix.length);
   const isGroup = !/(auth|credentials?|creds)$/.test(lower) && (rest === user || /^\d+$/.test(rest));
   return separator === ':' && (isGroup || rest.startsWith('//')) ? undefined : prefix.length;

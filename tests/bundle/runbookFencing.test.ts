@@ -48,6 +48,24 @@ describe('the fencing test on a node that has just booted', () => {
   });
 });
 
+test.each([
+  ['accepts a node that has rebooted and rejoined before the device reported success', 2, 0],
+  ['fails if the node never left', 1, 1],
+])('the fencing test %s', (_, joinCount, status) => {
+  const host = bootedHost(0, true);
+  host.put('joins', '1');
+  host.put(
+    'bin/corosync-cmapctl',
+    '#!/bin/bash\nfor id in 1 2; do echo "runtime.members.$id.join_count (u32) = $(<joins)"; done\n',
+  );
+  host.put('bin/stonith_admin', `#!/bin/sh\necho ${joinCount} >joins\n`);
+  host.put('bin/crm_attribute', '#!/bin/sh\n');
+  const state = 'HOST=alice STATE=$PWD DESIGN=. CONFIRM=bob';
+  const result = host.run(`${state}\n${host.steps('50-fencing-test.sh', /Fence bob/)}`);
+  expect(result.status, result.output).toBe(status);
+  expect(result.output.includes('bob is still in the cluster')).toBe(status === 1);
+});
+
 test('the monitor timeout does not invalidate a fencing test that a node has passed', () => {
   const script = scratchHost(design, 'bob', '').script('50-fencing-test.sh');
   expect(script).toContain('pcmk_host_list=bob');

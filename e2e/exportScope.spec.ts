@@ -1,3 +1,4 @@
+import { example } from './examples.ts';
 import { expect, test } from './workbench.ts';
 
 test('an author exports one server, and the failure or good health, with a title and a legend @full', async ({
@@ -42,9 +43,9 @@ test('an author exports one server, and the failure or good health, with a title
 });
 
 test('finding badges and the embedded design can be switched off, and stay off', async ({ workbench, page }) => {
-  await workbench.startFrom('DRBD, single-primary');
+  await workbench.openDesign(example('drbd-single-primary', { 'drbd-kolab': { protocol: 'A' } }));
   const svg = async (): Promise<string> => (await workbench.exportAs('SVG')).bytes.toString('utf8');
-  const finding = /has (an error|a warning|an info finding)/;
+  const finding = /has (an error|a warning)/;
   const dialog = page.getByRole('dialog', { name: 'Export' });
   expect(await svg()).toMatch(finding);
   await expect(dialog).toContainText('the whole design, including fence (IPMI) addresses, hidden layers and notes');

@@ -42,10 +42,12 @@ test('a folded row of the outline counts what is in it @full', async ({ workbenc
   await expect(workbench.part(testIds.findingsShown)).toHaveText(new RegExp(`^${folded} of `));
 });
 
-test('a badge tells errors from what is milder, and a warning from an info @full', async ({ workbench, page }) => {
+test('a badge tells errors from what is milder, and the diagram has none for infos @full', async ({
+  workbench,
+  page,
+}) => {
   await openFindings(workbench, BROKEN);
   const inOutline = page.locator(`[data-test="${outlineTestId('drbd-data')}"] [data-test="${testIds.findingsBadge}"]`);
-  // The arrow of the figure stands for the filesystem too, which has infos of its own.
   const inFigure = workbench.part(testIds.diagram).locator(`[data-test="${testIds.findingsBadge}"]`).first();
   const expectBadges = async (outline: readonly [string, string], figure: readonly [string, string]): Promise<void> => {
     await expect(inOutline).toHaveText(outline[0]);
@@ -53,15 +55,16 @@ test('a badge tells errors from what is milder, and a warning from an info @full
     await expect(inFigure.locator('text')).toHaveText(figure[0]);
     await expect(inFigure.locator('title')).toHaveText(`${figure[1]}; click for details`);
   };
-  await expectBadges(['2+2', '2 errors, 1 warning, 1 info'], ['× 2 +4', '2 errors, 1 warning, 3 infos']);
+  await expectBadges(['2+2', '2 errors, 1 warning, 1 info'], ['× 2 +1', '2 errors, 1 warning']);
   await workbench
     .finding(PROTOCOL)
     .getByRole('button', { name: /to protocol C/ })
     .click();
   await dialog(page).getByRole('button', { name: 'Apply' }).click();
-  await expectBadges(['1+1', '1 warning, 1 info'], ['! 1 +3', '1 warning, 3 infos']);
+  await expectBadges(['1+1', '1 warning, 1 info'], ['! 1', '1 warning']);
   await workbench.finding('drbd/dual-primary-single-path').getByRole('button', { name: 'Waive…' }).click();
   await dialog(page).getByRole('textbox').fill('A lab without data.');
   await dialog(page).getByRole('button', { name: 'Waive', exact: true }).click();
-  await expectBadges(['1', '1 info'], ['i 3', '3 infos']);
+  await expect(inOutline).toHaveAttribute('title', '1 info; click for details');
+  await expect(inFigure).toHaveCount(0);
 });

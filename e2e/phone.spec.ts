@@ -2,6 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { restOf } from './gestures.ts';
 import { expectToFit, PHONE, show, startFrom, tapOutline } from './phone.ts';
 import { Fingers } from './touchInput.ts';
+import { example } from './examples.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 test.use(PHONE);
@@ -107,7 +108,7 @@ test('a finger moves the figure under it, and a tap there shows the fields of wh
 });
 
 test('a tap on a badge shows the findings that it counts @full', async ({ workbench, page }) => {
-  await startFrom(workbench, 'DRBD, single-primary');
+  await workbench.openDesign(example('drbd-single-primary', { 'drbd-kolab': { protocol: 'A' } }));
   const findings = page.getByRole('tab', { name: /^Findings/ });
   const badgeIn = (part: string): ReturnType<Workbench['part']> =>
     workbench.part(part).locator(`[data-test="${testIds.findingsBadge}"]`).first();

@@ -13,16 +13,24 @@ test.each([
   ['san', ['caption cluster-kolab', 'caption server-kolab1', 'caption san-array', 'box lun-0']],
 ])('%s shows where findings are; on the page, which has badges, nothing is shown twice', async (id, places) => {
   const design = templateDesign(id);
-  const diagram = engine.draw(engine.analyze(design));
+  const analysis = engine.analyze(design);
+  const warnings = analysis.findings.map((finding) => ({ ...finding, severity: 'warning' }));
+  const diagram = engine.draw(analysis, warnings);
   const layout = await layoutDiagram(diagram, 'workbench');
   if (!layout.ok) throw new Error(layout.error);
   const signs = (items: readonly DrawingItem[]): string[] =>
     items.flatMap(({ key, shapes }) =>
-      shapes.some((shape) => shape.tag === 'text' && shape.text === 'i') ? [key.replace(/~.*/, '~')] : [],
+      shapes.some((shape) => shape.tag === 'text' && shape.text === '!') ? [key.replace(/~.*/, '~')] : [],
     );
   expect(signs(makeDrawing(layout.value, diagram, { style: 'workbench', theme: 'light' }).items)).toEqual(places);
-  const analysis = engine.analyze(design);
-  const { tiles } = await tiledDrawingOf(engine.drawSections(analysis), analysis.findings);
+  const { tiles } = await tiledDrawingOf(engine.drawSections(analysis), warnings);
   expect(tiles.flatMap((tile) => tile.findings())).not.toEqual([]);
   expect(signs(tiles.flatMap((tile) => tile.items()))).toEqual([]);
+});
+
+test('infos get no badge in either style', () => {
+  const analysis = engine.analyze(templateDesign('san'));
+  expect(new Set(analysis.findings.map(({ severity }) => severity))).toEqual(new Set(['info']));
+  const { status, cards } = engine.draw(analysis);
+  expect([...cards.findings, ...[...status.values()].filter(({ worst }) => worst)]).toEqual([]);
 });

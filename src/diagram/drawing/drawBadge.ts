@@ -1,35 +1,26 @@
 import { short } from '../layout/geometry.ts';
 import type { Point } from '../layout/layout.ts';
+import type { BadgeSeverity } from '../model/badges.ts';
 import type { Palette } from '../model/theme.ts';
 import type { Shape } from './drawing.ts';
 
-export type Severity = 'error' | 'warning' | 'info';
-
 /** What a screen reader says in place of a badge. */
-export function describeFinding(worst: Severity | undefined): string {
-  return worst === undefined
-    ? ''
-    : `has ${{ error: 'an error', warning: 'a warning', info: 'an info finding' }[worst]}`;
+export function describeFinding(worst: BadgeSeverity | undefined): string {
+  return worst === undefined ? '' : `has ${{ error: 'an error', warning: 'a warning' }[worst]}`;
 }
 
-const SIGNS = { error: '!', warning: '!', info: 'i' } as const;
-
-/** A small sign for the worst finding: a red octagon, a yellow triangle or a blue disc, so that shape tells it too. */
-export function drawBadge(worst: Severity, centre: Point, palette: Palette): Shape[] {
-  const tone = { error: palette.bad, warning: palette.caution, info: palette.note }[worst];
+/** A small sign for the worst finding: a red octagon or a yellow triangle, so that color is not the only cue. */
+export function drawBadge(worst: BadgeSeverity, centre: Point, palette: Palette): Shape[] {
+  const tone = { error: palette.bad, warning: palette.caution }[worst];
   const [cx, cy] = [short(centre[0]), short(centre[1])];
   const paint = { fill: palette.paper, stroke: tone.line, strokeWidth: 1.6, strokeLinejoin: 'round' } as const;
-  const outline: Shape =
-    worst === 'info'
-      ? { tag: 'ellipse', cx, cy, rx: 7, ry: 7, ...paint }
-      : { tag: 'polygon', points: worst === 'error' ? octagon(cx, cy, 7.6) : triangle(cx, cy, 9), ...paint };
   return [
-    outline,
+    { tag: 'polygon', points: worst === 'error' ? octagon(cx, cy, 7.6) : triangle(cx, cy, 9), ...paint },
     {
       tag: 'text',
       x: cx,
       y: short(cy + (worst === 'warning' ? 4.4 : 3.8)),
-      text: SIGNS[worst],
+      text: '!',
       fontSize: worst === 'warning' ? 9.5 : 10.5,
       fontWeight: 'bold',
       textAnchor: 'middle',

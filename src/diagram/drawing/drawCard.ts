@@ -3,9 +3,10 @@ import type { Point } from '../layout/layout.ts';
 import type { Font } from '../layout/measureText.ts';
 import type { PlacedCard, PlacedRow, Rect } from '../layout/scene.ts';
 import { CARD, FONTS, pillWidth, type TextLine } from '../layout/typesetCard.ts';
+import type { BadgeSeverity } from '../model/badges.ts';
 import type { Card } from '../model/cardDiagram.ts';
 import { rowTone, seriesColor, type Palette, type Tone } from '../model/theme.ts';
-import { drawBadge, type Severity } from './drawBadge.ts';
+import { drawBadge } from './drawBadge.ts';
 import { drawIcon } from './drawIcon.ts';
 import type { Paint, Shape } from './drawing.ts';
 
@@ -53,7 +54,7 @@ export function drawCardBody({ card, rect, headerHeight }: PlacedCard, palette: 
 export function drawCardHeader(
   { card, rect, lines }: PlacedCard,
   palette: Palette,
-  worst: Severity | undefined,
+  worst: BadgeSeverity | undefined,
 ): Shape[] {
   const ink = card.color === undefined ? palette.softInk : seriesColor(palette, card.color);
   return [
@@ -85,7 +86,7 @@ export function drawRow(
   { row, rect, lines }: PlacedRow,
   card: PlacedCard,
   palette: Palette,
-  worst?: Severity,
+  worst?: BadgeSeverity,
 ): Shape[] {
   const tone = rowTone(row.state.tone, palette);
   const isFact = row.section === 'fact';

@@ -4,8 +4,9 @@ import { FRAME } from '../layout/layoutBlock.ts';
 import { fitText } from '../layout/measureText.ts';
 import type { PlacedSpan } from '../layout/scene.ts';
 import { FONTS } from '../layout/typesetCard.ts';
+import type { BadgeSeverity } from '../model/badges.ts';
 import type { Palette } from '../model/theme.ts';
-import { drawBadge, type Severity } from './drawBadge.ts';
+import { drawBadge } from './drawBadge.ts';
 import { drawRect, drawText } from './drawCard.ts';
 import type { Shape } from './drawing.ts';
 
@@ -24,7 +25,11 @@ export function drawFrame({ span: { frame }, rect }: PlacedSpan, palette: Palett
   ];
 }
 
-export function drawFrameTitle({ span, rect }: PlacedSpan, palette: Palette, worst: Severity | undefined): Shape[] {
+export function drawFrameTitle(
+  { span, rect }: PlacedSpan,
+  palette: Palette,
+  worst: BadgeSeverity | undefined,
+): Shape[] {
   const { size, weight } = FONTS.title;
   const title = fitText(singleLine(spanTitle(span)), FRAME.maxTitleWidth, size, weight);
   const ink = span.frame?.isFailed === true ? palette.bad.ink : palette.ink;

@@ -3,8 +3,9 @@ import type { Point } from '../layout/layout.ts';
 import { busLabel } from '../layout/lineLabels.ts';
 import type { PlacedBus, PlacedLink } from '../layout/scene.ts';
 import { widthOf } from '../layout/typesetCard.ts';
+import type { BadgeSeverity } from '../model/badges.ts';
 import { linkColor, seriesColor, type Palette } from '../model/theme.ts';
-import { drawBadge, type Severity } from './drawBadge.ts';
+import { drawBadge } from './drawBadge.ts';
 import { drawRect, drawText } from './drawCard.ts';
 import type { Shape } from './drawing.ts';
 
@@ -14,7 +15,7 @@ const CORNER = 7;
 interface LinkLook {
   readonly palette: Palette;
   readonly isRounded: boolean;
-  readonly worst: Severity | undefined;
+  readonly worst: BadgeSeverity | undefined;
 }
 
 /** A line with its arrowheads and label. An interrupted line is dotted, and a vote is dashed. */
@@ -75,7 +76,7 @@ function toCurve(points: readonly Point[], radius: number): Point[] {
 export function drawBus(
   { network, from, to, label }: PlacedBus,
   palette: Palette,
-  worst: Severity | undefined,
+  worst: BadgeSeverity | undefined,
 ): Shape[] {
   const color = seriesColor(palette, network.color ?? 0);
   const isFailed = network.state === 'failed';

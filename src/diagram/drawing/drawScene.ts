@@ -1,9 +1,10 @@
 import type { ElementId } from '../../core/model/element.ts';
 import type { FrameSpan } from '../cards/arrangement.ts';
 import type { Anchor, PlacedCard, Scene } from '../layout/scene.ts';
+import type { BadgeSeverity } from '../model/badges.ts';
 import type { Card, CardDiagram, LinkEnd, Row } from '../model/cardDiagram.ts';
 import type { Palette } from '../model/theme.ts';
-import { describeFinding, type Severity } from './drawBadge.ts';
+import { describeFinding } from './drawBadge.ts';
 import { drawCardBody, drawCardHeader, drawRow } from './drawCard.ts';
 import { drawFrame, drawFrameTitle } from './drawFrame.ts';
 import type { DrawingItem } from './drawing.ts';
@@ -23,7 +24,7 @@ interface Represents {
   readonly alsoIds?: readonly ElementId[];
 }
 
-const SEVERITIES: readonly Severity[] = ['error', 'warning', 'info'];
+const SEVERITIES: readonly BadgeSeverity[] = ['error', 'warning'];
 
 /** The items of a diagram in the workbench style, in painting order. */
 export function drawScene(
@@ -32,12 +33,12 @@ export function drawScene(
 ): DrawingItem[] {
   // The findings of an element are shown once, at the first part that represents it.
   const shown = new Set<ElementId>();
-  const takeWorst = ({ elementId, alsoIds = [] }: Represents): Severity | undefined => {
+  const takeWorst = ({ elementId, alsoIds = [] }: Represents): BadgeSeverity | undefined => {
     const own = [elementId, ...alsoIds].filter((id) => !shown.has(id));
     for (const id of own) shown.add(id);
     return SEVERITIES.find((severity) => own.some((id) => findings.get(id) === severity));
   };
-  const badge = (worst: Severity | undefined): Severity | undefined => (hasBadges ? worst : undefined);
+  const badge = (worst: BadgeSeverity | undefined): BadgeSeverity | undefined => (hasBadges ? worst : undefined);
 
   const frames = scene.spans.flatMap((placed): DrawingItem[] => {
     const { span, rect, parent } = placed;

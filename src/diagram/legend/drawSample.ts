@@ -70,7 +70,6 @@ export function drawSample(
       return line(palette.use, 1.4, '2 4');
     case 'error':
     case 'warning':
-    case 'info':
       return drawBadge(sample, [x + SAMPLE.width / 2, y], palette);
   }
 }

@@ -16,7 +16,6 @@ export interface LegendEntry {
     | 'failed'
     | 'error'
     | 'warning'
-    | 'info'
     | 'interrupted'
     | Link['meaning'];
   readonly words: string;
@@ -86,7 +85,6 @@ const LINES: readonly LegendEntry[] = [
 const FINDINGS: readonly LegendEntry[] = [
   { sample: 'error', words: 'has an error' },
   { sample: 'warning', words: 'has a warning' },
-  { sample: 'info', words: 'has an info finding' },
 ];
 
 function cardsLegend(diagram: CardDiagram): LegendEntry[] {

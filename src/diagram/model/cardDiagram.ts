@@ -53,7 +53,7 @@ export interface CardDiagram {
   readonly frames: readonly Frame[];
   readonly links: readonly Link[];
   /** The worst finding of each drawn element, including the findings of its parts that are not drawn. */
-  readonly findings: ReadonlyMap<ElementId, 'error' | 'warning' | 'info'>;
+  readonly findings: ReadonlyMap<ElementId, 'error' | 'warning'>;
   readonly clients: 'collapsed' | 'separate' | 'automatic';
 }
 

@@ -139,7 +139,7 @@ export interface DiagramStatus {
   readonly fillInDocs?: boolean;
   readonly failed?: boolean;
   readonly fenced?: boolean;
-  readonly worst?: 'error' | 'warning' | 'info';
+  readonly worst?: 'error' | 'warning';
 }
 
 /** A group that is drawn, with the group that surrounds it. */

@@ -1,28 +1,29 @@
 import type { DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { nearestShown } from '../../core/model/nearestShown.ts';
-import type { Finding, Severity } from '../../core/rules/rule.ts';
+import type { Finding } from '../../core/rules/rule.ts';
+import { hasBadge, type BadgeSeverity } from './badges.ts';
 import type { Diagram } from './diagram.ts';
 
-const RANK = { error: 0, warning: 1, info: 2 } as const;
-
-/** The worst finding of each element that is not waived. That of an element that is not drawn goes to the nearest that is. */
+/** The worst severity of each element that has a badge. That of an element that is not drawn goes to the nearest that is. */
 export function placeFindings(
   findings: readonly Finding[],
   index: DesignIndex,
   drawn: Pick<ReadonlySet<ElementId>, 'has'>,
-): ReadonlyMap<ElementId, Severity> {
-  const worst = new Map<ElementId, Severity>();
-  for (const { elementId, severity, waived } of findings) {
-    if (waived !== undefined) continue;
+): ReadonlyMap<ElementId, BadgeSeverity> {
+  const worst = new Map<ElementId, BadgeSeverity>();
+  for (const { elementId, severity } of findings.filter(hasBadge)) {
     const id = nearestShown(index, elementId, (one) => (drawn.has(one) ? one : undefined)) ?? elementId;
-    if (RANK[severity] <= RANK[worst.get(id) ?? 'info']) worst.set(id, severity);
+    if (worst.get(id) !== 'error') worst.set(id, severity);
   }
   return worst;
 }
 
 /** The status with the worst finding of each element. */
-export function withWorst(status: Diagram['status'], findings: ReadonlyMap<ElementId, Severity>): Diagram['status'] {
+export function withWorst(
+  status: Diagram['status'],
+  findings: ReadonlyMap<ElementId, BadgeSeverity>,
+): Diagram['status'] {
   const result = new Map(status);
   for (const [id, worst] of findings) result.set(id, { ...status.get(id), worst });
   return result;

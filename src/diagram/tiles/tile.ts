@@ -1,9 +1,9 @@
 import type { ElementId } from '../../core/model/element.ts';
-import type { Severity } from '../../core/rules/rule.ts';
 import type { DrawingItem } from '../drawing/drawing.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { LayoutJob } from '../layout/layoutJobs.ts';
 import type { Rect } from '../layout/scene.ts';
+import type { BadgeSeverity } from '../model/badges.ts';
 import type { DiagramSection } from '../model/sections.ts';
 import type { SortKey } from '../model/sortKey.ts';
 import type { Palette } from '../model/theme.ts';
@@ -26,7 +26,7 @@ export interface PlacedTile {
   /** How many boxes and rows it has, and the sum of the x of their centers. */
   readonly boxes: { readonly count: number; readonly sumOfX: number };
   /** The items in painting order. Their labels mention the findings, but they have no badges. */
-  draw(palette: Palette, findings: ReadonlyMap<ElementId, Severity>): readonly DrawingItem[];
+  draw(palette: Palette, findings: ReadonlyMap<ElementId, BadgeSeverity>): readonly DrawingItem[];
 }
 
 export function measureBoxes(frames: readonly Rect[]): PlacedTile['boxes'] {

@@ -1,10 +1,10 @@
 import { memo } from 'react';
 import { createKeyedCache } from '../../../core/keyedCache.ts';
-import type { Severity } from '../../../core/rules/rule.ts';
 import type { DrawingItem } from '../../../diagram/drawing/drawing.ts';
 import { MARGIN } from '../../../diagram/drawing/makeDrawing.ts';
 import type { Point } from '../../../diagram/layout/layout.ts';
 import type { Rect } from '../../../diagram/layout/scene.ts';
+import type { BadgeSeverity } from '../../../diagram/model/badges.ts';
 import type { DrawnTile, TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
 import type { FindingCount } from '../../state/findings/countByPlace.ts';
 import { formatSeverities } from '../../ui/severity.ts';
@@ -13,11 +13,11 @@ import { badgesOf, type Badge } from './badgesOf.ts';
 import { touches } from './itemsInView.ts';
 import { placeBadges } from './placeBadges.ts';
 
-const TONES: Readonly<Record<Severity, { readonly pill: string; readonly text: string; readonly sign: string }>> = {
-  error: { pill: 'fill-bad-soft stroke-bad', text: 'fill-bad', sign: '×' },
-  warning: { pill: 'fill-warn-soft stroke-warn', text: 'fill-warn', sign: '!' },
-  info: { pill: 'fill-info-soft stroke-info', text: 'fill-info', sign: 'i' },
-};
+const TONES: Readonly<Record<BadgeSeverity, { readonly pill: string; readonly text: string; readonly sign: string }>> =
+  {
+    error: { pill: 'fill-bad-soft stroke-bad', text: 'fill-bad', sign: '×' },
+    warning: { pill: 'fill-warn-soft stroke-warn', text: 'fill-warn', sign: '!' },
+  };
 
 /** A badge is as large as text on the page, but never larger than this, in points of the figure. */
 const LARGEST = 1.6;
@@ -54,7 +54,7 @@ export function DiagramBadges({
               itemKey={item.key}
               tileId={tile.id}
               transform={`translate(${tile.x + x} ${tile.y + y}) scale(${size})`}
-              worst={findings.worst}
+              worst={worstOf(findings)}
               words={wordsOf(findings)}
               summary={formatSeverities(findings.bySeverity)}
             />
@@ -86,7 +86,7 @@ interface PillProps {
   readonly itemKey: string;
   readonly tileId: string;
   readonly transform: string;
-  readonly worst: Severity;
+  readonly worst: BadgeSeverity;
   readonly words: string;
   readonly summary: string;
 }
@@ -111,7 +111,13 @@ const BadgePill = memo(function BadgePill({ itemKey, tileId, transform, worst, w
   );
 });
 
-function wordsOf({ worst, bySeverity, count }: FindingCount): string {
+function worstOf({ bySeverity }: FindingCount): BadgeSeverity {
+  return bySeverity.error > 0 ? 'error' : 'warning';
+}
+
+function wordsOf(findings: FindingCount): string {
+  const { bySeverity, count } = findings;
+  const worst = worstOf(findings);
   const ofWorst = bySeverity[worst];
   return `${TONES[worst].sign} ${ofWorst}${count > ofWorst ? ` +${count - ofWorst}` : ''}`;
 }

@@ -1,4 +1,5 @@
 import type { DrawingItem } from '../../../diagram/drawing/drawing.ts';
+import { hasBadge } from '../../../diagram/model/badges.ts';
 import type { DrawnTile, TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
 import { countByPlace, type FindingCount } from '../../state/findings/countByPlace.ts';
 
@@ -7,10 +8,10 @@ export interface Badge {
   readonly findings: FindingCount;
 }
 
-/** The badges of a tile: one for each item that represents elements with findings. */
+/** The badges of a tile: one for each item that represents elements with errors or warnings. */
 export function badgesOf(drawing: TiledDrawing, tile: DrawnTile): Badge[] {
   const items = new Map<string, DrawingItem>();
-  const counts = countByPlace(tile.findings(), (id) => {
+  const counts = countByPlace(tile.findings().filter(hasBadge), (id) => {
     const item = drawing.locate(id)?.item;
     if (!item) return [];
     items.set(item.key, item);

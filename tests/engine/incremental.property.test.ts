@@ -48,7 +48,11 @@ function sessionOf(length: number): fc.Arbitrary<readonly Step[]> {
 }
 
 const withoutFixes = (findings: Analysis['findings']) =>
-  findings.map(({ fix, ...rest }) => ({ ...rest, fix: fix?.label }));
+  findings.map(({ fix, alternatives, ...rest }) => ({
+    ...rest,
+    fix: fix?.label,
+    alternatives: alternatives?.map(({ label }) => label),
+  }));
 
 function resultsOf(analysis: Analysis) {
   return {

@@ -92,8 +92,9 @@ function findingsOf(rule: Rule, design: Design): Finding[] {
 /** Fails if a rule without `scope: 'design'` looks beyond the group of its element. */
 function expectSameAsUngrouped(rule: Rule, design: Design): void {
   const outcome = (findings: readonly Finding[]) =>
-    findings.map(({ fix, ...finding }) => ({
+    findings.map(({ fix, alternatives, ...finding }) => ({
       ...finding,
+      alternatives: alternatives?.map(({ label }) => label),
       label: fix?.label,
       changes: fix && changedElements(design.elements, fix.edit(design, sequentialIds(design)).elements),
     }));

@@ -1,6 +1,6 @@
 import type { NewId } from '../edits/edit.ts';
 import type { Design } from '../model/design.ts';
-import type { Finding } from './rule.ts';
+import type { Finding, Fix } from './rule.ts';
 
 /** A design after its fixes, the findings whose fixes were made, in order, and what still stands. */
 export interface FixResult {
@@ -39,7 +39,7 @@ export function fixDesign(start: Design, { judge, newId, wants = () => true }: F
     );
     if (!next) break;
     tried.add(keyOf(next));
-    const mended = next.fix.edit(design, newId);
+    const mended = applyFix(design, next.fix, { judge, newId });
     const after = mended === design ? findings : judge(mended);
     if (!isBetter(next, findings, after)) continue;
     done.push(next);
@@ -47,6 +47,22 @@ export function fixDesign(start: Design, { judge, newId, wants = () => true }: F
     findings = after;
   }
   return { design, done, left: findings };
+}
+
+/** The design after a fix and its follow-ups. A follow-up is skipped if its finding is absent or waived. */
+export function applyFix(design: Design, { edit, followUps = [] }: Fix, { judge, newId }: Fixer): Design {
+  return followUps.reduce(
+    (current, { ruleId, elementId }) =>
+      judge(current)
+        .find((finding) => finding.ruleId === ruleId && finding.elementId === elementId && finding.waived === undefined)
+        ?.fix?.edit(current, newId) ?? current,
+    edit(design, newId),
+  );
+}
+
+/** All fixes of a finding, the automatic one first. */
+export function fixesOf({ fix, alternatives = [] }: Finding): readonly Fix[] {
+  return fix ? [fix, ...alternatives] : alternatives;
 }
 
 /** True if the finding is gone and no error came in its place. */

@@ -39,6 +39,14 @@ export interface RuleContext {
   offerOf(elementId: ElementId | undefined, serverId: ElementId): Offer;
 }
 
+/** An edit that resolves a finding. */
+export interface Fix {
+  readonly label: string;
+  readonly edit: Edit;
+  /** Findings whose own fixes finish this one, usually those of another kind. `applyFix` runs them in the same step. */
+  readonly followUps?: readonly Pick<Finding, 'ruleId' | 'elementId'>[];
+}
+
 /** One complaint about the element under test. */
 export interface Violation {
   /** States the fact with names, no "should", one or two sentences, each with a full stop. */
@@ -48,7 +56,9 @@ export interface Violation {
   /** The line of an imported file that it is about. Default: the line of the element. */
   readonly origin?: SourceLine;
   /** A safe edit that removes this complaint. */
-  readonly fix?: { readonly label: string; readonly edit: Edit } | undefined;
+  readonly fix?: Fix | undefined;
+  /** Other ways to resolve it. The user can choose one, but none is applied automatically. */
+  readonly alternatives?: readonly Fix[];
 }
 
 /** One way to lose data or service. A rule looks at everything and blames only the element it is given. */
@@ -97,7 +107,8 @@ export interface Finding {
   readonly remedy: string;
   readonly sources: readonly Source[];
   readonly related: readonly ElementId[];
-  readonly fix?: { readonly label: string; readonly edit: Edit };
+  readonly fix?: Fix;
+  readonly alternatives?: readonly Fix[];
   /** The line of an imported configuration file that the finding is about. */
   readonly origin?: SourceLine;
   /** The author's reason, if the finding is waived. Waived findings block nothing. */

@@ -22,6 +22,7 @@ export function checkElement(rule: Rule, element: ElementBase, context: RuleCont
     related: violation.related ?? [],
     ...(violation.origin && { origin: violation.origin }),
     ...(violation.fix ? { fix: violation.fix } : {}),
+    ...(violation.alternatives && { alternatives: violation.alternatives }),
   }));
 }
 

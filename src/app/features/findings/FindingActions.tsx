@@ -1,4 +1,5 @@
 import { ChevronRight, Wrench } from 'lucide-react';
+import { fixesOf } from '../../../core/rules/fixDesign.ts';
 import { jumpToElement } from '../../commands/jumpToElement.ts';
 import { selectFinding } from '../../commands/stepFinding.ts';
 import type { FindingEntry } from '../../state/findings/arrangeFindings.ts';
@@ -92,21 +93,22 @@ export function FindingActions({
   );
 }
 
-/** Offers the fix of a finding that has one. */
-export function FixButton({ entry, isTabStop }: { readonly entry: FindingEntry; readonly isTabStop: boolean }) {
+/** Offers the fixes of a finding. */
+export function FixButtons({ entry, isTabStop }: { readonly entry: FindingEntry; readonly isTabStop: boolean }) {
   const { finding } = entry;
   const isViewer = useEditor((state) => state.readOnly === 'viewer');
-  if (isViewer || !finding.fix || finding.waived !== undefined) return null;
-  return (
+  if (isViewer || finding.waived !== undefined) return null;
+  return fixesOf(finding).map(({ label }, at) => (
     <Button
+      key={label}
       look="accent"
       size="small"
       tabIndex={isTabStop ? 0 : -1}
-      title="Preview the fix before applying it (F)"
-      onClick={act(entry, () => previewFix(finding))}
-      className="relative -my-0.5"
+      title={`Preview the fix before applying it${at === 0 ? ' (F)' : ''}`}
+      onClick={act(entry, () => previewFix(finding, at))}
+      className={`relative ${fixesOf(finding).length > 1 ? 'my-0.5 mr-1' : '-my-0.5'}`}
     >
-      <Wrench aria-hidden="true" size={12} /> {finding.fix.label}…
+      <Wrench aria-hidden="true" size={12} /> {label}…
     </Button>
-  );
+  ));
 }

@@ -7,7 +7,7 @@ import { useFindingsView } from '../../state/findings/findingsView.ts';
 import { SEVERITY } from '../../ui/severity.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { Explanation } from './Explanation.tsx';
-import { FindingActions, FixButton } from './FindingActions.tsx';
+import { FindingActions, FixButtons } from './FindingActions.tsx';
 import { useRowFocus } from './useRowFocus.ts';
 
 /** One finding with its remedy, its explanation, and the buttons that settle it. */
@@ -74,7 +74,7 @@ export const FindingItem = memo(function FindingItem({
             <span className={struck}>{finding.message}</span>{' '}
             <span className="text-muted">{waived ? `Waived: ${finding.waived}` : finding.remedy}</span>
           </span>{' '}
-          <FixButton entry={entry} isTabStop={isTabStop} />
+          <FixButtons entry={entry} isTabStop={isTabStop} />
           {finding.origin && (isCurrent || isExplained) && <SourceLineText origin={finding.origin} />}
         </div>
         <div className="relative flex flex-wrap items-start pl-[calc(1rem+var(--spacing)*0.5)] @lg:col-start-2 @lg:row-start-1 @lg:-my-0.5">

@@ -1,4 +1,5 @@
 import { unwaiveFinding, waiveFinding } from '../../../core/edits/waive.ts';
+import { fixesOf } from '../../../core/rules/fixDesign.ts';
 import type { Finding } from '../../../core/rules/rule.ts';
 import type { Arrangement, FindingGroup } from '../../state/findings/arrangeFindings.ts';
 import { useChecked, withFindings } from '../../state/findings/checkedAnalysis.ts';
@@ -11,14 +12,15 @@ import { commit, currentDesign, notify } from '../../state/store.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { toPastTense } from '../../ui/toPastTense.ts';
 
-/** Shows what the fix of a finding would change, or says why there is none. */
-export function previewFix(shown: Finding): void {
+/** Shows what a fix of a finding would change, or says why there is none. `at` is its position in `fixesOf`. */
+export function previewFix(shown: Finding, at = 0): void {
   withFindings(({ design, findings }) => {
     const finding = findAgain(shown, findings);
+    const fix = finding && fixesOf(finding)[at];
     if (!finding) notify('This finding no longer applies.', 'bad');
     else if (finding.waived !== undefined) notify('This finding is waived. Remove the waiver before fixing it.', 'bad');
-    else if (!finding.fix) notify(`No automatic fix is available. ${finding.remedy}`, 'bad');
-    else offer(planFix(design, finding));
+    else if (!fix) notify(`No automatic fix is available. ${finding.remedy}`, 'bad');
+    else offer(planFix(design, fix));
   });
 }
 

@@ -11,7 +11,7 @@ const PORT = 'drbd/port-duplicate';
 
 test('a plan tells the changes and the findings that go, and holds the design that it told', () => {
   const finding = analysis.findings.find(({ ruleId }) => ruleId === PORT);
-  const plan = finding && planFix(design, finding);
+  const plan = finding?.fix && planFix(design, finding.fix);
   expect(plan?.changes.flatMap(({ fields }) => fields)).toEqual([{ label: 'TCP port', before: '7788', after: '7789' }]);
   expect(plan?.gone.map(({ ruleId }) => ruleId)).toEqual([PORT, PORT]);
   expect(plan?.come).toEqual([]);
@@ -29,5 +29,5 @@ test('a group is fixed no further than its findings ask for', () => {
 test('what has no fix has no plan', () => {
   const finding = analysis.findings.find(({ fix }) => fix === undefined);
   expect(finding).toBeDefined();
-  expect(finding && planFix(design, finding)).toBeUndefined();
+  expect(planFixes(design, { title: 'A group', entries: [{ key: 'one', finding }] })).toBeUndefined();
 });

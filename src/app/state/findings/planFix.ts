@@ -1,8 +1,8 @@
 import { diffDesigns, type ElementChange } from '../../../core/edits/diffDesigns.ts';
 import type { Design } from '../../../core/model/design.ts';
 import { diffFindings, type FindingsDiff } from '../../../core/rules/diffFindings.ts';
-import { fixDesign } from '../../../core/rules/fixDesign.ts';
-import type { Finding } from '../../../core/rules/rule.ts';
+import { applyFix, fixDesign, type Fixer } from '../../../core/rules/fixDesign.ts';
+import type { Fix } from '../../../core/rules/rule.ts';
 import { engine } from '../../../engine/editorEngine.ts';
 import { newId } from '../../../platform/newId.ts';
 import type { FindingGroup } from './arrangeFindings.ts';
@@ -16,18 +16,19 @@ export interface FixPlan extends FindingsDiff {
   readonly changes: readonly ElementChange[];
 }
 
-/** Plans the fix of one finding; undefined if it has none. */
-export function planFix(before: Design, finding: Finding): FixPlan | undefined {
-  return finding.fix && planOf(finding.fix.label, before, finding.fix.edit(before, newId));
+const FIXER: Fixer = { judge: (design) => engine.analyze(design).findings, newId };
+
+/** Plans one fix of a finding. */
+export function planFix(before: Design, fix: Fix): FixPlan {
+  return planOf(fix.label, before, applyFix(before, fix, FIXER));
 }
 
 /** Plans the fixes of all findings of a group, one after the other, as one step. */
 export function planFixes(before: Design, group: Pick<FindingGroup, 'title' | 'entries'>): FixPlan | undefined {
   const wanted = new Set(group.entries.map(({ finding }) => `${finding.ruleId} ${finding.elementId}`));
   const { design, done } = fixDesign(before, {
-    judge: (some) => engine.analyze(some).findings,
+    ...FIXER,
     wants: ({ ruleId, elementId }) => wanted.has(`${ruleId} ${elementId}`),
-    newId,
   });
   const [first] = done;
   if (!first) return undefined;

@@ -1,5 +1,6 @@
 import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '../../../core/edits/verdict.ts';
+import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
 import { joinNames } from '../../../core/rules/formatNames.ts';
 import { addServer, FloatingAddress, Mount, Server, Service, Site } from '../../common/index.ts';
@@ -13,12 +14,7 @@ export function dropNew(item: string, target: ElementBase | undefined, context: 
   const { index } = context;
   switch (item) {
     case 'cluster':
-      return target
-        ? undefined
-        : allow(
-            'Add a cluster',
-            buildEdit(index.catalog, (sketch) => addCluster(sketch)),
-          );
+      return dropCluster(target, index);
     case 'server':
       return isA(Cluster, target) ? addMember(target, context) : undefined;
     case 'fence-device':
@@ -30,6 +26,21 @@ export function dropNew(item: string, target: ElementBase | undefined, context: 
     default:
       return undefined;
   }
+}
+
+function dropCluster(target: ElementBase | undefined, index: DesignIndex): Verdict | undefined {
+  if (!target)
+    return allow(
+      'Add a cluster',
+      buildEdit(index.catalog, (sketch) => addCluster(sketch)),
+    );
+  if (!isA(Server, target)) return undefined;
+  const own = clusterOf(index, target.id);
+  if (own) return refuse(`${target.name} is already a node of ${own.name}.`);
+  return allow(
+    `Add a cluster with ${target.name}`,
+    buildEdit(index.catalog, (sketch) => joinCluster(sketch, addCluster(sketch).id, target.id)),
+  );
 }
 
 function addMember(cluster: Cluster, { index }: EditContext): Verdict {

@@ -7,7 +7,7 @@ export const palette: readonly PaletteItem[] = [
     label: 'Cluster',
     icon: 'cluster',
     section: 'Servers and disks',
-    hint: 'A group of servers that monitor each other and fail over services (Pacemaker and Corosync). Drag servers into it.',
+    hint: 'A group of servers that monitor each other and fail over services (Pacemaker and Corosync). Drop it onto a server, then drag the others into it.',
   },
   {
     id: 'fence-device',

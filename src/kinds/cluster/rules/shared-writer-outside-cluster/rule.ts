@@ -1,7 +1,13 @@
+import { buildEdit } from '../../../../core/edits/editBuilder.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { titlesOf } from '../../../../core/resources/titlesOf.ts';
-import { defineRule } from '../../../../core/rules/rule.ts';
+import { formatNames } from '../../../../core/rules/formatNames.ts';
+import { defineRule, type Fix } from '../../../../core/rules/rule.ts';
 import { Server } from '../../../common/index.ts';
+import { addCluster, clusterOf, joinCluster } from '../../edits/members.ts';
 import { Member } from '../../model/elements.ts';
+import { isReactor } from '../../model/managers.ts';
+import { isFilesystem } from '../../simulation/describePlacement.ts';
 import { isSharedWriter } from '../isSharedWriter.ts';
 import { managedOn } from '../managedOn.ts';
 
@@ -12,16 +18,37 @@ export const rule = defineRule({
   remedy: 'Add all servers that write to the device to the same cluster.',
   sources: [{ title: 'gfs2(5)' }, { title: 'dlm_controld(8)' }, { title: "DRBD user's guide, using GFS with DRBD" }],
   appliesTo: [Server],
+  // A new cluster needs a name and addresses that no other one has.
+  scope: 'design',
   reads: ['drbd-replica.role', 'filesystem.journals'],
   check(server, { index, managed }) {
     if (index.by(Member, 'serverId', server.id).length > 0) return [];
     const shared = managedOn(server.id, managed).filter(isSharedWriter);
     if (shared.length === 0) return [];
-    const titles = [...new Set(titlesOf(shared))].sort();
+    const stores = shared.filter((resource) => resource.form.type === 'promotable' || isFilesystem(resource));
+    const titles = [...new Set(titlesOf(stores.length > 0 ? stores : shared))].sort();
+    const writers = index.all(Server).filter(({ id }) => shared.some(({ serverIds }) => serverIds.includes(id)));
     return [
       {
         message: `${server.name} writes to shared storage (${titles.slice(0, 3).join(', ')}) but is not in a cluster that can fence it.`,
+        fix: joinWriters(writers, index),
       },
     ];
   },
 });
+
+/** Puts all writers in the cluster that some of them are in, or in a new one. */
+function joinWriters(writers: readonly Server[], index: DesignIndex): Fix | undefined {
+  const [cluster, other] = new Set(writers.flatMap(({ id }) => clusterOf(index, id) ?? []));
+  if (other || (cluster && isReactor(cluster))) return undefined;
+  const outside = writers.filter(({ id }) => !clusterOf(index, id));
+  return {
+    label: cluster ? `Add ${formatNames(outside)} to ${cluster.name}` : `Create a cluster of ${formatNames(outside)}`,
+    edit: buildEdit(index.catalog, (builder) => {
+      const joining = outside.filter(({ id }) => builder.index.get(id) && !clusterOf(builder.index, id));
+      if (joining.length === 0) return;
+      const { id: clusterId } = cluster ?? addCluster(builder);
+      for (const { id } of joining) joinCluster(builder, clusterId, id);
+    }),
+  };
+}

@@ -1,8 +1,12 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { followName } from '../../../../core/edits/rename.ts';
-import { defineRule } from '../../../../core/rules/rule.ts';
-import { Filesystem, isClusterFilesystem } from '../../../common/index.ts';
+import type { DesignIndex } from '../../../../core/model/designIndex.ts';
+import { managerOn } from '../../../../core/resources/managerOn.ts';
+import { defineRule, type Fix } from '../../../../core/rules/rule.ts';
+import { Filesystem, isClusterFilesystem, mountsOf } from '../../../common/index.ts';
+import { modeAction } from '../../edits/roles.ts';
 import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { Volume, type Resource } from '../../model/elements.ts';
 import { resourceUnder } from '../../model/resourceUnder.ts';
 import { holdsData } from '../holdsData.ts';
 
@@ -19,23 +23,41 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Filesystem],
-  check(filesystem, { index }) {
+  check(filesystem, { index, managers }) {
     const resource = resourceUnder(filesystem.id, index);
     if (resource?.mode !== 'dual-primary' || isClusterFilesystem(filesystem)) return [];
-    const hasData = diskfulReplicas(resource.id, index).some((replica) => holdsData(replica, index));
+    const replicas = diskfulReplicas(resource.id, index);
+    const outside = replicas.filter(({ serverId }) => !managerOn(serverId, managers));
+    const useGfs2: Fix = {
+      label:
+        outside.length === 0
+          ? `Change ${filesystem.fsType} on ${resource.name} to GFS2`
+          : `Use GFS2 on ${resource.name}, with a cluster and its lock manager`,
+      edit: (design) =>
+        patchElement(design, filesystem.id, { fsType: 'gfs2', ...followName(filesystem, 'fsType', 'gfs2') }),
+      followUps: outside.map(({ serverId }) => ({
+        ruleId: 'cluster/shared-writer-outside-cluster',
+        elementId: serverId,
+      })),
+    };
     return [
       {
-        message: `${resource.name} is primary on two servers, but ${filesystem.name} uses ${filesystem.fsType}, which is not a cluster filesystem.`,
+        message: `${resource.name} is primary on two servers, but its filesystem is ${filesystem.fsType}, which is not a cluster filesystem.`,
         related: [resource.id],
         // Changing the type requires mkfs.
-        fix: hasData
-          ? undefined
-          : {
-              label: `Change ${filesystem.fsType} on ${resource.name} to GFS2`,
-              edit: (design) =>
-                patchElement(design, filesystem.id, { fsType: 'gfs2', ...followName(filesystem, 'fsType', 'gfs2') }),
-            },
+        fix: replicas.some((replica) => holdsData(replica, index)) ? undefined : useGfs2,
+        alternatives: backToSinglePrimary(resource, index),
       },
     ];
   },
 });
+
+/** Not offered while two servers mount the resource, because one of them would lose its data. */
+function backToSinglePrimary(resource: Resource, index: DesignIndex): readonly Fix[] {
+  const mounts = index.by(Volume, 'resourceId', resource.id).flatMap(({ id }) => mountsOf(index, id));
+  if (new Set(mounts.map(({ serverId }) => serverId)).size > 1) return [];
+  return modeAction(resource, index).map(({ edit }) => ({
+    label: `Go back to single-primary on ${resource.name}`,
+    edit,
+  }));
+}

@@ -96,7 +96,8 @@ test('a design that had errors when it was opened has nothing to be compared wit
   await workbench.openDesign(example('drbd-single-primary', { 'server-alice': { hostName: 'alice.' } }));
   await workbench.openTab('Files');
   await expect(workbench.part(testIds.files)).toHaveCount(0);
-  await page.getByRole('region', { name: 'Errors that block the bundle' }).getByRole('button').first().click();
+  await page.getByRole('button', { name: 'Get ready to deploy…' }).click();
+  await page.getByRole('button', { name: /^Show finding/ }).click();
   await workbench
     .part(testIds.outline)
     .getByRole('treeitem', { name: /^alice, Server/ })

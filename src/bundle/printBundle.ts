@@ -50,6 +50,7 @@ export interface Bundle {
 export interface BundleRefusal {
   readonly message: string;
   readonly elementId: ElementId | undefined;
+  readonly field?: string;
 }
 
 /** Approximate progress after each stage. Checksums take the remainder. */
@@ -92,8 +93,8 @@ export function printBundle(
     });
     return succeed({ entries, texts: textsOf(entries, files) });
   } catch (problem) {
-    if (problem instanceof ConfigProblem) return fail({ message: problem.message, elementId: problem.elementId });
-    throw problem;
+    if (!(problem instanceof ConfigProblem)) throw problem;
+    return fail({ message: problem.message, elementId: problem.elementId, field: problem.field });
   }
 }
 

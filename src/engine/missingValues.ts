@@ -1,6 +1,6 @@
 import type { BundleRefusal } from '../bundle/printBundle.ts';
 import type { DesignIndex } from '../core/model/designIndex.ts';
-import { UNKNOWN_VALUE_RULE, unknownFields } from '../core/model/unknownFields.ts';
+import { incompleteElements, UNKNOWN_VALUE_RULE, unknownFields } from '../core/model/unknownFields.ts';
 import { describeUnknown } from '../core/rules/describeUnknown.ts';
 
 const MAX_LISTED = 5;
@@ -8,7 +8,7 @@ const MAX_LISTED = 5;
 /** Asks for the values that an imported design still lacks. Placeholders must not reach a host unnoticed. */
 export function missingValues(index: DesignIndex): BundleRefusal | undefined {
   const { design } = index;
-  const elements = design.imported ? index.elements.filter((element) => unknownFields(element, design).length > 0) : [];
+  const elements = incompleteElements(index);
   const listed = [
     ...(design.imported?.targetOsUnknown ? ['the target OS'] : []),
     ...elements.slice(0, MAX_LISTED).map((element) => describeUnknown(element, unknownFields(element, design), index)),

@@ -1,4 +1,5 @@
 import { waiverKey, type Design } from './design.ts';
+import type { DesignIndex } from './designIndex.ts';
 import type { ElementBase } from './element.ts';
 import { fieldValue } from './fieldValue.ts';
 
@@ -21,4 +22,10 @@ export function placeholderFields(element: ElementBase): readonly string[] {
 export function unknownFields(element: ElementBase, { waivers }: Design): readonly string[] {
   const fields = placeholderFields(element);
   return fields.length > 0 && Object.hasOwn(waivers, waiverKey(UNKNOWN_VALUE_RULE, element.id)) ? [] : fields;
+}
+
+/** The elements that have unknown fields. Each of them blocks the bundle. */
+export function incompleteElements(index: DesignIndex): readonly ElementBase[] {
+  const { design } = index;
+  return design.imported ? index.elements.filter((element) => unknownFields(element, design).length > 0) : [];
 }

@@ -1,6 +1,5 @@
 import { PackageCheck, Table2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { isBlocking } from '../../../core/rules/runRules.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { elementCount } from '../../state/elementCount.ts';
 import { useFindings, useFindingsOf, withFindings } from '../../state/findings/checkedAnalysis.ts';
@@ -11,25 +10,26 @@ import { DialogActions } from '../../ui/DialogActions.tsx';
 import { ExampleValueList } from '../hosts/ExampleValueList.tsx';
 import { hasPendingChanges, usePendingChanges } from '../hosts/pendingChanges.ts';
 import { WaivedFindings } from '../inspector/WaivedFindings.tsx';
-import { BlockingList } from './BlockingList.tsx';
 import { BuildProgress } from './BuildProgress.tsx';
 import { downloadBundle } from './downloadBundle.ts';
 import { usePacking } from './packing.ts';
+import { ReadyToDeploy } from './ReadyToDeploy.tsx';
+import { useBlockers } from './useBlockers.ts';
 
-/** The last check before a download: blocking errors, leftover example values and waived findings. */
+/** The last check before a download: what blocks the bundle, leftover example values and waived findings. */
 export function BundleDialog({ onClose }: { readonly onClose: () => void }) {
   const design = useEditor((state) => state.history.present);
   const packing = usePacking((state) => state.progress);
   const isPending = hasPendingChanges(usePendingChanges());
   const isChecked = useFindingsOf(design) !== undefined;
   const findings = useFindings();
+  const blockers = useBlockers(design, 'dialog');
   // The findings decide what gets the initial focus, so the dialog waits for them once.
   const [isOpen, setOpen] = useState(false);
   if (isChecked && !isOpen) setOpen(true);
   useEffect(() => {
     if (!isOpen) withFindings(() => undefined, onClose);
   }, [isOpen, onClose]);
-  const blocking = findings.filter(isBlocking);
   const isEmpty = elementCount(design) === 0;
   if (!isOpen && !isEmpty) return null;
   return (
@@ -40,7 +40,7 @@ export function BundleDialog({ onClose }: { readonly onClose: () => void }) {
             ? 'The design is empty. Add a server or start from a template first.'
             : 'A ZIP archive with the configuration of all hosts, the runbook, the diagram and the findings.'}
         </p>
-        {blocking.length > 0 && <BlockingList blocking={blocking} isWanted />}
+        {!isEmpty && <ReadyToDeploy design={design} blockers={blockers} />}
         {isPending && (
           <p className="rounded-lg bg-bad-soft p-3 text-sm">
             The host table has changes that are not applied yet. The bundle does not include them.
@@ -60,7 +60,7 @@ export function BundleDialog({ onClose }: { readonly onClose: () => void }) {
           <Button
             look="accent"
             data-autofocus
-            disabled={isEmpty || !isChecked || blocking.length > 0}
+            disabled={isEmpty || !blockers.isReady}
             onClick={() => void downloadBundle(design)}
           >
             <PackageCheck aria-hidden="true" size={14} /> Download

@@ -1,13 +1,13 @@
 import type { Design } from '../../../core/model/design.ts';
-import { isBlocking } from '../../../core/rules/runRules.ts';
 import { saveDesignFile } from '../../commands/saveDesignFile.ts';
 import { DownloadButton, Row } from '../../components/ExportRow.tsx';
 import { lazyWithPreload } from '../../components/lazyWithPreload.tsx';
-import { useFindings, useFindingsOf } from '../../state/findings/checkedAnalysis.ts';
-import { BlockingList } from '../bundle/BlockingList.tsx';
+import { useFindings } from '../../state/findings/checkedAnalysis.ts';
+import { BlockerSummary } from '../bundle/BlockerSummary.tsx';
 import { BuildProgress } from '../bundle/BuildProgress.tsx';
 import { downloadBundle } from '../bundle/downloadBundle.ts';
 import { usePacking } from '../bundle/packing.ts';
+import { useBlockers } from '../bundle/useBlockers.ts';
 import { ExampleValueList } from '../hosts/ExampleValueList.tsx';
 import { WaivedFindings } from '../inspector/WaivedFindings.tsx';
 
@@ -18,9 +18,8 @@ export function DesignRows({ design, at }: { readonly design: Design; readonly a
   const packing = usePacking((state) => state.progress);
   // The bundle is that of the design in good health, whatever is being played.
   const findings = useFindings();
-  const isChecked = useFindingsOf(design) !== undefined;
+  const { count, isReady } = useBlockers(design, 'export');
   const waived = findings.filter((finding) => finding.waived !== undefined);
-  const blocking = findings.filter(isBlocking);
   return (
     <>
       <Row label="Design file" hint="Can be opened in the app and on the command line">
@@ -38,11 +37,7 @@ export function DesignRows({ design, at }: { readonly design: Design; readonly a
           )
         }
       >
-        <DownloadButton
-          name="bundle"
-          disabled={!isChecked || blocking.length > 0}
-          onClick={() => void downloadBundle(design)}
-        />
+        <DownloadButton name="bundle" disabled={!isReady} onClick={() => void downloadBundle(design)} />
       </Row>
       {waived.length > 0 && (
         <div className="border-t border-line pt-2">
@@ -52,7 +47,7 @@ export function DesignRows({ design, at }: { readonly design: Design; readonly a
           <WaivedFindings findings={waived} />
         </div>
       )}
-      {blocking.length > 0 && <BlockingList blocking={blocking} />}
+      {count > 0 && <BlockerSummary count={count} />}
     </>
   );
 }

@@ -1,22 +1,20 @@
 import { patchView, type ViewPatch } from '../../../core/edits/patchView.ts';
 import {
   SEPARATION,
-  TARGET_OS,
   type Design,
   type Profile,
   type Separation,
-  type TargetOs,
   type ViewSettings,
 } from '../../../core/model/design.ts';
 import { MAX_NAME_LENGTH } from '../../../core/model/nameLength.ts';
 import { fail, succeed } from '../../../core/result.ts';
 import { describeView, VIEW_NAMES, type NamedView } from '../../../diagram/model/namedViews.ts';
-import { engine } from '../../../engine/editorEngine.ts';
 import { LAYERS, showView, viewOf } from '../../commands/showView.ts';
 import { commit } from '../../state/store.ts';
 import { FieldRow } from './FieldRow.tsx';
 import { LabeledSelect } from './LabeledSelect.tsx';
 import { NoteField } from './NoteField.tsx';
+import { TargetOsField } from './TargetOsField.tsx';
 import { TextBox } from './TextBox.tsx';
 
 /** The named views, and what one's own choice of layers is called. */
@@ -48,20 +46,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
             }}
           />
         </FieldRow>
-        <LabeledSelect
-          label="Target OS"
-          help="Determines the packages, paths and service names in the bundle. Only Debian 12 and 13 were tried on booted hosts; the others, including SELinux on RHEL and SLES 16, are checked offline only."
-          value={design.imported?.targetOsUnknown ? 'unknown' : design.targetOs}
-          options={
-            { ...(design.imported?.targetOsUnknown && { unknown: 'Unknown' }), ...TARGET_OS } as Record<
-              TargetOs | 'unknown',
-              string
-            >
-          }
-          onChoose={(targetOs) => {
-            if (targetOs !== 'unknown') commit(`Set target OS to ${TARGET_OS[targetOs]}`, engine.setTargetOs(targetOs));
-          }}
-        />
+        <TargetOsField design={design} />
         <LabeledSelect
           label="Profile"
           help="The Lab profile lowers the severity of findings that affect only redundancy."

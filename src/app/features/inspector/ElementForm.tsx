@@ -1,26 +1,16 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { unknownFields } from '../../../core/model/unknownFields.ts';
 import { SourceLineText } from '../../components/SourceLineText.tsx';
 import type { ElementBase, ElementType } from '../../../core/model/element.ts';
-import { metadataOf, type FieldMetadata } from '../../../core/model/field.ts';
-import { fieldValue } from '../../../core/model/fieldValue.ts';
+import { metadataOf } from '../../../core/model/field.ts';
 import { MAX_NAME_LENGTH } from '../../../core/model/nameLength.ts';
 import { fail, succeed } from '../../../core/result.ts';
-import type { z } from '../../../core/schema.ts';
 import { engine } from '../../../engine/editorEngine.ts';
 import { commit } from '../../state/store.ts';
 import { AdvancedFields } from './AdvancedFields.tsx';
-import { FieldEditor } from './FieldEditor.tsx';
 import { FieldRow } from './FieldRow.tsx';
 import { isShown } from './isShown.ts';
-import { storeField } from './storeField.ts';
+import { SchemaField, type NamedField } from './SchemaField.tsx';
 import { TextBox } from './TextBox.tsx';
-
-interface NamedField {
-  readonly name: string;
-  readonly schema: z.ZodType;
-  readonly note: FieldMetadata | undefined;
-}
 
 /** All fields of an element, generated from its schema: the name first, rare ones folded. */
 export function ElementForm({
@@ -49,37 +39,6 @@ export function ElementForm({
         </p>
       )}
     </div>
-  );
-}
-
-function SchemaField({
-  element,
-  index,
-  field: { name, schema, note: fixed },
-}: {
-  readonly element: ElementBase;
-  readonly index: DesignIndex;
-  readonly field: NamedField;
-}) {
-  const id = `${element.id}-${name}`;
-  const fallback = fixed?.defaultOf?.({ element, index }) || undefined;
-  const note = fixed && fallback ? { ...fixed, help: `${fixed.help ?? ''} Default: ${fallback}.`.trim() } : fixed;
-  const label = `${note?.label ?? name}${unknownFields(element, index.design).includes(name) ? ' (unknown)' : ''}`;
-  const hasNote = note?.help !== undefined || note?.source !== undefined;
-  return (
-    <FieldRow id={id} label={label} note={note}>
-      <FieldEditor
-        id={id}
-        schema={schema}
-        note={note}
-        value={fieldValue(element, name)}
-        placeholder={fallback}
-        index={index}
-        selfId={element.id}
-        describedBy={hasNote ? `${id}-note` : undefined}
-        store={(value, typing) => storeField(element.id, name, value, typing ? `field:${id}` : undefined)}
-      />
-    </FieldRow>
   );
 }
 

@@ -46,7 +46,7 @@ const PREPARE = [
   'echo word >/etc/quorate/secrets/drbd_secret',
   // What the package of Cyrus would have made, and a mail from before there was a cluster.
   "printf '%s\\n' 'configdirectory: /var/lib/cyrus' 'partition-default: /var/spool/cyrus/mail' >/etc/imapd.conf",
-  'mkdir -p /var/lib/cyrus /var/spool/cyrus/mail && hostname >/var/spool/cyrus/mail/1.',
+  'mkdir -p /var/lib/cyrus /var/spool/cyrus/mail /var/spool/cyrus/news /var/spool/sieve && hostname >/var/spool/cyrus/mail/1.',
   // What was done before is the business of another judge.
   `mkdir -p /var/lib/quorate/drbd-single-primary && cd /opt/bundle && sha256sum MANIFEST.sha256 | (cd /var/lib/quorate/drbd-single-primary && tee ${BEFORE.map((phase) => `${phase}.sh`).join(' ')})`,
 ];
@@ -134,15 +134,18 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
     });
 
     test('no member joins while a service would use directories of its own host', async () => {
-      const keep = 'cd /var/spool/cyrus && mv mail link && mv mail.before-quorate mail';
-      await ask('alice', keep);
+      await ask('alice', 'cd /var/spool/cyrus && rmdir mail && mv mail.before-quorate mail');
+      await ask('alice', 'sed -i /cyrus.mail/d /var/lib/quorate/*/binds');
       expect(await faults(['alice'], '40-cluster.sh')).toContain(
         '/var/spool/cyrus/mail does not resolve to a path under /srv/kolab',
       );
       expect(await faults(['alice'], '15-files.sh')).toContain('CONFIRM=cyrus-imapd');
       expect(await ask('alice', 'cat /var/spool/cyrus/mail/1.; pgrep corosync')).toBe('alice');
       expect(await faults(['alice'], '15-files.sh', 'cyrus-imapd')).toBe('');
-      expect(await ask('alice', 'touch /var/spool/cyrus/mail/2. 2>&1')).toContain('No such file');
+      expect(await ask('alice', 'ls -A /var/spool/cyrus/mail')).toBe('');
+      expect(await ask('alice', 'cat /etc/systemd/system/cyrus-imapd.service.d/quorate-mounts.conf')).toContain(
+        'ConditionPathIsMountPoint=/var/spool/cyrus/mail',
+      );
     });
 
     test('members find each other, and the configuration is there with nothing started', async () => {
@@ -198,12 +201,10 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
       expect(await faults(['bob'], '70-clients.sh')).toBe('');
       expect(await ask('alice', 'crm_resource --resource p_imap --locate 2>&1')).toContain('running on: alice');
       const mail = '/srv/kolab/imap/var/spool/cyrus/mail';
-      expect(await ask('alice', `cat ${mail}/1. && stat -c %U ${mail}/1. && realpath /var/spool/cyrus/mail`)).toBe(
-        `alice\ncyrus\n${mail}`,
+      expect(await ask('alice', `cat ${mail}/1. /var/spool/cyrus/mail/1. && stat -c %U ${mail}/1.`)).toBe(
+        'alice\nalice\ncyrus',
       );
-      expect(await ask('bob', 'realpath -m /var/spool/cyrus/mail; cat /var/spool/cyrus/mail.before-quorate/1.')).toBe(
-        `${mail}\nbob`,
-      );
+      expect(await ask('bob', 'ls -A /var/spool/cyrus/mail; cat /var/spool/cyrus/mail.before-quorate/1.')).toBe('bob');
       expect(await faults(HOSTS, '70-clients.sh')).toBe('');
     });
 

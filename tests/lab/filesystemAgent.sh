@@ -7,10 +7,15 @@ case $1 in
   meta-data) exec /usr/lib/ocf/resource.d/heartbeat/Filesystem.real meta-data ;;
   start)
     mountpoint -q "$directory" && exit 0
+    # Nothing is replicated, so the source exists only where the data was copied.
+    if [ "${OCF_RESKEY_options:-}" = bind ]; then
+      mkdir -p "$OCF_RESKEY_device" && exec mount --bind "$OCF_RESKEY_device" "$directory"
+    fi
     mkdir -p "$directory" "$kept" && mount -t tmpfs data "$directory" && cp -a "$kept/." "$directory"
     ;;
   stop)
     mountpoint -q "$directory" || exit 0
+    [ "${OCF_RESKEY_options:-}" != bind ] || exec umount "$directory"
     rm -rf "$kept" && cp -a "$directory" "$kept" && umount "$directory"
     ;;
   # 7 is "not running" (resource agents).

@@ -81,11 +81,11 @@ function readTag(scan: Scan, at: number): number {
 function readUserInfo(scan: Scan, at: number): number {
   // No login name is this long, but an access token in its place is.
   const [token = ''] = /^[\w-]+(?=@)/.exec(ahead(scan, at)) ?? [];
-  if (token.length >= 20) return record(scan, 'token in a URL', at, at + token.length, scan.found);
+  if (token.length >= 20) return record(scan, 'token in a URL', at, at + token.length);
   const [, user, rest = ''] = /^([^\s/:["']*:)(\S*)/.exec(ahead(scan, at)) ?? [];
   const length = (rest.split('://', 1)[0] ?? '').lastIndexOf('@');
   if (user === undefined || length <= 0 || /^\d+[/,?]/.test(rest)) return at;
-  return record(scan, 'password in a URL', at + user.length, at + user.length + length, scan.found);
+  return record(scan, 'password in a URL', at + user.length, at + user.length + length);
 }
 
 /** A quoted string: a name as in `"password": "…"` and `"--password", "…"`, or a text to look into. */
@@ -131,7 +131,7 @@ function readName(scan: Scan, at: number, name: string): number {
     const stop = text.includes('\n', start) ? text.indexOf('\n', start) : text.length;
     const value = text.slice(start, stop).trimEnd();
     const isSecret = isKey ? value !== '' : secretOffset(name, value) === 0;
-    return isSecret ? record(scan, name, start, start + value.length, scan.found) : end;
+    return isSecret ? record(scan, name, start, start + value.length) : end;
   }
   if (isKey) return end;
 
@@ -177,7 +177,7 @@ function readWord(scan: Scan, name: string, start: number, separator: string | u
     return first.end;
   }
   if (!first && isQuote(text.charAt(start)) && isSecretName(name)) {
-    return record(scan, name, start + 1, text.length, scan.found);
+    return record(scan, name, start + 1, text.length);
   }
   let end = start;
   while (end < text.length && !/\s/.test(text.charAt(end))) {
@@ -202,11 +202,11 @@ function readRest(scan: Scan, name: string, start: number): number {
 /** A value whose extent is known. It is a secret, ends with one, or may have some inside. */
 function readValue(scan: Scan, name: string, value: TextLayer): void {
   const offset = secretOffset(name, value.text);
-  if (offset !== undefined) record(value, name, offset, value.text.length, scan.found);
+  if (offset !== undefined) record({ ...value, found: scan.found }, name, offset, value.text.length);
   else if (value.depth <= MAX_DEPTH) scanLayer(value, 'value', scan.found);
 }
 
-function record({ locate }: TextLayer, name: string, start: number, end: number, found: SecretSpan[]): number {
+function record({ locate, found }: Pick<Scan, 'locate' | 'found'>, name: string, start: number, end: number): number {
   if (end > start) found.push({ name, start: locate(start), end: locate(end) });
   return end;
 }

@@ -160,7 +160,7 @@ function copyMarker({ unit, daemon, hasInstances }: Words): string {
 /** Fails with instructions if a service would write outside its storage. */
 function lookPart(words: Words, look: 'lead_to' | 'lie_on'): Part {
   const { name, unit, mount, target, home } = words;
-  const how = `configure the service to use directories there, or run CONFIRM=${unit} runbook/${PHASES.files.file}`;
+  const how = `configure the service to use directories there, or make sure that the design lists them under Directories to move and run CONFIRM=${unit} runbook/${PHASES.files.file}`;
   const why =
     look === 'lead_to'
       ? `${name} would not store its data in ${target} on ${mount}. To fix this, ${how}`

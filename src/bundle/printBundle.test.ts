@@ -59,6 +59,10 @@ test('a name that no file can hold is refused with its element', () => {
   const bent: Design = { ...design, elements: { ...design.elements, 'server-alice': server } };
   expect(generator.bundle(engine.analyze(bent), LOOK)).toEqual({
     ok: false,
-    error: { message: 'hostName "a b" is not valid in a configuration file.', elementId: 'server-alice' },
+    error: {
+      message: 'hostName "a b" is not valid in a configuration file.',
+      elementId: 'server-alice',
+      field: 'hostName',
+    },
   });
 });

@@ -27,6 +27,8 @@ function fenceBob(design: Design): string {
   const script = [
     'set -euo pipefail',
     'wait_for() { true; }',
+    'crm_node() { echo 2 bob member; }',
+    'corosync-cmapctl() { echo "runtime.members.2.join_count (u32) = 1"; }',
     'stonith_admin() { echo "fenced $2"; }',
     `if {\n${step?.done ?? ''}\n} >/dev/null 2>&1; then echo done; else\n${step?.run ?? ''}\nfi`,
   ].join('\n');

@@ -25,7 +25,6 @@ test('the unknown values of an import are entered in the list, and then the down
   await expect(list).toContainText(/\d+ items block the bundle/);
   await expect(download).toBeDisabled();
   expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
-  await page.screenshot({ path: '/tmp/ready.png' });
 
   await list.getByLabel('Target OS').selectOption('debian-12');
   await expect(list.getByRole('listitem').first().getByRole('img')).toHaveAccessibleName('done');
@@ -49,7 +48,6 @@ test('an error is resolved in the list with either of its fixes', async ({ workb
   await finding.getByRole('button', { name: 'Go back to single-primary on kolab…' }).click();
   await expect(workbench.part(testIds.fixPreview)).toContainText('single-primary');
   await page.getByRole('button', { name: 'Cancel' }).click();
-  await page.screenshot({ path: '/tmp/fixes.png' });
 
   const { list, download } = await openList(page);
   await expect(download).toBeDisabled();

@@ -154,7 +154,10 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'drbdmeta', 'mkfs.xfs'))('the ru
 
   test('files are put in place, names stand for their addresses, and a second run changes nothing', async () => {
     expect(await faults(HOSTS, '15-files.sh', UNITS)).toBe('');
-    expect(await ask('bob', 'realpath -m /etc/dirsrv/slapd-kolab')).toBe('/srv/kolab/ldap/etc/dirsrv/slapd-kolab');
+    expect(await ask('bob', 'find /etc/dirsrv/slapd-kolab -type d -empty')).toBe('/etc/dirsrv/slapd-kolab');
+    expect(await ask('bob', 'grep -h slapd-kolab /var/lib/quorate/*/binds')).toContain(
+      '/etc/dirsrv/slapd-kolab /srv/kolab/ldap/etc/dirsrv/slapd-kolab',
+    );
     expect(await ask('alice', 'grep -c "shared-secret .[A-Za-z0-9]*.;" /etc/drbd.d/global_common.conf')).toBe('1');
     expect(await ask('bob', 'getent hosts bob alice')).toMatch(
       /^192\.0\.2\.32 +bob\.example\.org bob[^]*\n192\.0\.2\.31 +alice$/,

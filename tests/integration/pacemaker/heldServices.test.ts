@@ -20,8 +20,9 @@ test.skipIf(!hasTools('crm_resource'))('the services of a group are held and rel
   };
   const held = (): number => readFileSync(cib, 'utf8').split('name="target-role"').length - 1;
 
-  expect(run('40-cluster.sh', '--set-parameter target-role')).toMatch(/^(Set 'p_\w+' option: .*\n){5}$/);
-  expect(held()).toBe(5);
-  expect(run('70-clients.sh', '--delete-parameter target-role')).toMatch(/^(Deleted 'p_\w+' option: .*\n){5}$/);
+  // Five services and their ten data directories.
+  expect(run('40-cluster.sh', '--set-parameter target-role')).toMatch(/^(Set 'p_\w+' option: .*\n){15}$/);
+  expect(held()).toBe(15);
+  expect(run('70-clients.sh', '--delete-parameter target-role')).toMatch(/^(Deleted 'p_\w+' option: .*\n){15}$/);
   expect(held()).toBe(0);
 });

@@ -1,14 +1,11 @@
-import { Maximize2, Minimize2 } from 'lucide-react';
+import { ChevronDown, ChevronUp, Maximize2, Minimize2 } from 'lucide-react';
 import { Inspector } from '../features/inspector/Inspector.tsx';
-import { useShell } from '../state/shellState.ts';
+import { toggleDiagram, toggleDrawer, useShell } from '../state/shellState.ts';
 import { IconButton } from '../ui/IconButton.tsx';
-import { useWide } from '../ui/useWide.ts';
-import { toggleDiagram } from './commands/diagramPanel.ts';
 import { Details, type DetailPanel } from './Details.tsx';
 import { DotPanel, FailurePanel, FilesPanel, FindingsPanel, ResiliencePanel } from './lazyPanels.tsx';
 
-const PANELS: readonly DetailPanel[] = [
-  { id: 'inspector', label: 'Inspector', panel: Inspector },
+const DRAWER_PANELS: readonly DetailPanel[] = [
   { id: 'findings', label: 'Findings', panel: FindingsPanel },
   { id: 'failure', label: 'Simulation', panel: FailurePanel },
   { id: 'resilience', label: 'Resilience', panel: ResiliencePanel },
@@ -16,19 +13,35 @@ const PANELS: readonly DetailPanel[] = [
   { id: 'files', label: 'Files', panel: FilesPanel },
 ];
 
-/** The panels below the diagram, one at a time. */
+const ALL_PANELS: readonly DetailPanel[] = [
+  { id: 'inspector', label: 'Inspector', panel: Inspector },
+  ...DRAWER_PANELS,
+];
+
+/** The inspector and the other panels as tabs, for narrow screens. */
 export function DetailTabs() {
-  return <Details panels={PANELS}>{useWide() && <HeightButton />}</Details>;
+  return <Details panels={ALL_PANELS} tab={useShell((state) => state.detailTab)} />;
 }
 
-/** Long files and lists want the whole column; the figure comes back with a second click. */
-function HeightButton() {
-  const isHidden = useShell((state) => state.isDiagramHidden);
+/** The panels below the diagram. While the drawer is closed, only its tabs are shown. */
+export function Drawer() {
+  const drawer = useShell((state) => state.drawer);
+  const tab = useShell((state) => state.drawerTab);
+  const [isClosed, isMaximized] = [drawer === 'closed', drawer === 'maximized'];
   return (
-    <IconButton
-      icon={isHidden ? Minimize2 : Maximize2}
-      label={isHidden ? 'Restore panel' : 'Maximize panel'}
-      onClick={toggleDiagram}
-    />
+    <Details panels={DRAWER_PANELS} tab={isClosed ? undefined : tab}>
+      {!isClosed && (
+        <IconButton
+          icon={isMaximized ? Minimize2 : Maximize2}
+          label={isMaximized ? 'Restore panel' : 'Maximize panel'}
+          onClick={toggleDiagram}
+        />
+      )}
+      <IconButton
+        icon={isClosed ? ChevronUp : ChevronDown}
+        label={isClosed ? 'Open panel' : 'Close panel'}
+        onClick={toggleDrawer}
+      />
+    </Details>
   );
 }

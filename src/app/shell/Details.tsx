@@ -1,36 +1,40 @@
 import { Tabs } from 'radix-ui';
 import type { ComponentType, ReactNode } from 'react';
-import { showTab, useShell, type DetailTab } from '../state/shellState.ts';
+import { showTab, type DetailTab } from '../state/shellState.ts';
 import { testIds } from '../ui/testIds.ts';
 import { FindingsCount } from './FindingsCount.tsx';
 
-/** One of the panels below the figure. */
+/** One of the panels in a tab. */
 export interface DetailPanel {
   readonly id: DetailTab;
   readonly label: string;
   readonly panel: ComponentType;
 }
 
-/** Panels in tabs, one at a time; the first where the one last opened is not among them. `children` stand beside the tabs. */
+/** Panels in tabs, one at a time. `children` are placed beside the tabs. */
 export function Details({
   panels,
+  tab,
   children,
 }: {
   readonly panels: readonly DetailPanel[];
+  /** The open tab, or the first one if it is not among `panels`. With undefined, only the tab row is shown. */
+  readonly tab: DetailTab | undefined;
   readonly children?: ReactNode;
 }) {
-  const wanted = useShell((state) => state.detailTab);
-  const open = panels.find(({ id }) => id === wanted) ?? panels[0];
+  const open = tab && (panels.find(({ id }) => id === tab) ?? panels[0]);
   return (
     <Tabs.Root
       value={open?.id ?? ''}
+      // Moving the focus across a closed drawer must not open it.
+      activationMode={open ? 'automatic' : 'manual'}
       onValueChange={(value) => {
         const chosen = panels.find(({ id }) => id === value);
         if (chosen) showTab(chosen.id);
       }}
       data-test={testIds.details}
       data-pane="details"
-      className="flex h-full min-h-0 flex-col bg-surface"
+      className="flex h-full min-h-0 flex-col overflow-hidden bg-surface"
     >
       <div className="@container flex shrink-0 items-center border-b border-line pr-1">
         <Tabs.List aria-label="Details" className="flex min-w-0 flex-1 gap-0.5 overflow-x-auto px-1 @md:px-2">
@@ -38,7 +42,7 @@ export function Details({
             <Tabs.Trigger
               key={panel.id}
               value={panel.id}
-              className="-mb-px flex items-center gap-1.5 border-b-2 border-transparent px-1.5 py-2 @md:px-2.5 text-sm font-medium text-muted hover:text-ink data-[state=active]:border-accent data-[state=active]:text-ink"
+              className="flex items-center gap-1.5 border-b-2 border-transparent px-1.5 py-2 lg:h-8 lg:py-0 @md:px-2.5 text-sm font-medium text-muted hover:text-ink focus-visible:-outline-offset-2 data-[state=active]:border-accent data-[state=active]:text-ink"
             >
               {panel.label}
               {panel.id === 'findings' && <FindingsCount />}

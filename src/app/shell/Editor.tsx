@@ -4,7 +4,7 @@ import { startChecking } from '../state/findings/checkedAnalysis.ts';
 import { reportFirstDiagram } from '../state/firstDiagram.ts';
 import { currentDesign } from '../state/store.ts';
 import { testIds } from '../ui/testIds.ts';
-import { isWide, useWide } from '../ui/useWide.ts';
+import { useWide } from '../ui/useWide.ts';
 import { EditorTools } from './lazyEditorParts.tsx';
 import { NarrowWorkspace } from './LazyNarrowWorkspace.tsx';
 import { Workspace } from './Workspace.tsx';
@@ -13,7 +13,7 @@ import { Workspace } from './Workspace.tsx';
 export function Editor({ afterStart }: { readonly afterStart: boolean }) {
   useEffect(startChecking, []);
   useEffect(() => {
-    if (!isWide() || elementCount(currentDesign()) === 0) reportFirstDiagram();
+    if (elementCount(currentDesign()) === 0) reportFirstDiagram();
   }, []);
   useFocusAfterStart(afterStart);
   return (

@@ -3,10 +3,9 @@ import { Tabs } from 'radix-ui';
 import { openOutline, showNarrowTab, useShell, type NarrowTab } from '../state/shellState.ts';
 import { FindingsCount } from './FindingsCount.tsx';
 import { DetailTabs } from './lazyEditorParts.tsx';
-import { CanvasArea, DiagramArea, OutlineArea, PaletteArea } from './Workspace.tsx';
+import { DiagramArea, OutlineArea, PaletteArea } from './Workspace.tsx';
 
 const TABS: readonly { readonly id: NarrowTab; readonly label: string }[] = [
-  { id: 'build', label: 'Build' },
   { id: 'diagram', label: 'Diagram' },
   { id: 'details', label: 'Details' },
 ];
@@ -36,14 +35,11 @@ export function NarrowWorkspace() {
             </Tabs.Trigger>
           ))}
         </Tabs.List>
-        <Tabs.Content value="build" className="flex min-h-0 flex-1 max-sm:flex-col-reverse">
+        <Tabs.Content value="diagram" className="flex min-h-0 flex-1 max-sm:flex-col-reverse">
           <BuildTools />
           <div className="min-h-0 min-w-0 flex-1">
-            <CanvasArea />
+            <DiagramArea />
           </div>
-        </Tabs.Content>
-        <Tabs.Content value="diagram" className="min-h-0 flex-1">
-          <DiagramArea />
         </Tabs.Content>
         <Tabs.Content value="details" className="min-h-0 flex-1">
           <DetailTabs />
@@ -53,11 +49,11 @@ export function NarrowWorkspace() {
   );
 }
 
-/** The palette as one row that a finger pushes sideways; one that moves up takes an item along to the canvas. */
+/** The palette as one row that a finger pushes sideways; one that moves up takes an item along to the diagram. */
 const PALETTE_ROW =
-  'max-sm:flex-1 max-sm:overflow-x-auto max-sm:[&_[role=toolbar]]:w-max max-sm:[&_[role=toolbar]]:flex-row max-sm:[&_[role=toolbar]]:gap-1 max-sm:[&_[role=toolbar]]:p-1.5 max-sm:[&_button]:[touch-action:pan-x] max-sm:[&_button]:px-2.5 max-sm:[&_button]:whitespace-nowrap max-sm:[&_h2]:hidden max-sm:[&_ul]:flex';
+  'max-sm:flex-1 max-sm:overflow-x-auto max-sm:[&_[role=toolbar]]:w-max max-sm:[&_[role=toolbar]]:flex-row max-sm:[&_[role=toolbar]]:gap-1 max-sm:[&_[role=toolbar]]:p-1.5 max-sm:[&_button]:[touch-action:pan-x] max-sm:[&_button]:px-2.5 max-sm:[&_button]:whitespace-nowrap max-sm:[&_h2]:hidden max-sm:[&_ul]:flex-nowrap';
 
-/** Palette and outline: a column beside the canvas, and on a phone a row below it, with the outline only when it is wanted. */
+/** Palette and outline: a column beside the diagram, and on a phone a row below it, with the outline only when it is wanted. */
 function BuildTools() {
   const isOutlineOpen = useShell((state) => state.isOutlineOpen);
   return (

@@ -5,62 +5,74 @@ import { useShell } from '../state/shellState.ts';
 import { useContrast, useTheme } from '../state/theme.ts';
 import { testIds } from '../ui/testIds.ts';
 import { isWide } from '../ui/useWide.ts';
-import { setDiagramSize } from './commands/diagramPanel.ts';
 import { panes } from './commands/paneCommands.ts';
-import { Canvas, DetailTabs, Outline, Palette } from './lazyEditorParts.tsx';
+import { Drawer, Inspector, Outline, Palette } from './lazyEditorParts.tsx';
+import { useDrawerSize } from './useDrawerSize.ts';
 
-/** Three columns: what can be added and what there is, the canvas, the figure above its details. */
+/** The height of the drawer's tab row, whose buttons are larger on touchscreens. */
+const TAB_ROW = matchMedia('(pointer: coarse)').matches ? '2.75rem' : '2rem';
+
+/** Three columns: the palette above the outline, the diagram above the drawer, and the inspector. */
 export function Workspace() {
-  const columns = useDefaultLayout({ id: 'quorate-columns', storage: savedPanes });
-  const rows = useDefaultLayout({ id: 'quorate-rows', storage: savedPanes });
+  const columns = useDefaultLayout({ id: 'quorate-editor-columns', storage: savedPanes });
   return (
     <main className="h-full min-h-0">
       <Group orientation="horizontal" {...columns} className="h-full">
         <Panel
           id="left"
-          panelRef={panes.paletteWidth}
-          defaultSize="248px"
-          minSize="190px"
-          maxSize="420px"
+          panelRef={panes.palette}
+          defaultSize="12rem"
+          minSize="10rem"
+          maxSize="26rem"
           groupResizeBehavior="preserve-pixel-size"
         >
-          <LeftColumn />
+          <div className="flex h-full min-h-0 flex-col bg-surface">
+            <PaletteArea className="min-h-0 flex-3 overflow-y-auto" />
+            <OutlineArea className="min-h-0 flex-2 overflow-y-auto border-t border-line" />
+          </div>
         </Panel>
         <Divider label="Palette width" />
-        <Panel id="canvas" minSize="22%">
-          <CanvasArea />
+        <Panel id="center" minSize="30%">
+          <CenterColumn />
         </Panel>
-        <Divider label="Diagram width" />
-        <Panel id="right" panelRef={panes.figureWidth} defaultSize="40%" minSize="340px">
-          <Group orientation="vertical" {...rows} className="h-full">
-            <Panel
-              id="diagram"
-              defaultSize="52%"
-              minSize="120px"
-              collapsible
-              panelRef={panes.figureHeight}
-              onResize={({ asPercentage }) => setDiagramSize(asPercentage)}
-            >
-              <DiagramArea />
-            </Panel>
-            <Divider label="Diagram height" flat />
-            <Panel id="details" minSize="160px">
-              <DetailTabs />
-            </Panel>
-          </Group>
+        <Divider label="Inspector width" />
+        <Panel
+          id="right"
+          panelRef={panes.inspector}
+          defaultSize="17rem"
+          minSize="15rem"
+          groupResizeBehavior="preserve-pixel-size"
+        >
+          <section aria-label="Inspector" data-pane="details" className="h-full overflow-y-auto bg-surface">
+            <Inspector />
+          </section>
         </Panel>
       </Group>
     </main>
   );
 }
 
-/** Palette above outline, each with its own scroll bar. */
-function LeftColumn() {
+function CenterColumn() {
+  const rows = useDefaultLayout({ id: 'quorate-editor-rows', storage: savedPanes });
+  const onResize = useDrawerSize();
   return (
-    <div className="flex h-full min-h-0 flex-col bg-surface">
-      <PaletteArea className="min-h-0 flex-1 overflow-y-auto" />
-      <OutlineArea className="min-h-0 flex-1 overflow-y-auto border-t border-line" />
-    </div>
+    <Group orientation="vertical" {...rows} className="h-full">
+      <Panel id="diagram" minSize="120px" collapsible>
+        <DiagramArea />
+      </Panel>
+      <Divider label="Diagram height" flat />
+      <Panel
+        id="drawer"
+        panelRef={panes.drawer}
+        defaultSize={TAB_ROW}
+        collapsedSize={TAB_ROW}
+        minSize="10rem"
+        collapsible
+        onResize={onResize}
+      >
+        <Drawer />
+      </Panel>
+    </Group>
   );
 }
 
@@ -87,18 +99,9 @@ export function OutlineArea({ className }: { readonly className: string }) {
   );
 }
 
-/** The canvas, which is loaded after the rest of the page. */
-export function CanvasArea() {
-  return (
-    <section aria-label="Canvas" data-test={testIds.canvas} className="h-full contain-strict">
-      <Canvas />
-    </section>
-  );
-}
-
-/** The live figure. Without height it is not there for keys and screen readers either. */
+/** The diagram. Behind a maximized drawer it is hidden from the keyboard and screen readers too. */
 export function DiagramArea() {
-  const isHidden = useShell((state) => state.isDiagramHidden) && isWide();
+  const isHidden = useShell((state) => state.drawer === 'maximized') && isWide();
   return (
     <section
       aria-label="Diagram"

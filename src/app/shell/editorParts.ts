@@ -1,6 +1,6 @@
 // The parts of the editor that the first diagram does not need. They are built into one file.
-export { Canvas } from '../features/canvas/Canvas.tsx';
+export { Inspector } from '../features/inspector/Inspector.tsx';
 export { Outline } from '../features/outline/Outline.tsx';
 export { Palette } from '../features/palette/Palette.tsx';
-export { DetailTabs } from './DetailTabs.tsx';
+export { DetailTabs, Drawer } from './DetailTabs.tsx';
 export { EditorTools } from './EditorTools.tsx';

@@ -16,7 +16,8 @@ function lazyPart(name: keyof typeof parts, waiting: ReactNode): LazyComponent<o
   }, waiting);
 }
 
-export const Canvas = lazyPart('Canvas', <Skeleton label="Loading the canvas" />);
+export const Inspector = lazyPart('Inspector', <Skeleton label="Loading the editor" />);
+export const Drawer = lazyPart('Drawer', <></>);
 export const Palette = lazyPart('Palette', <></>);
 export const Outline = lazyPart('Outline', <></>);
 export const DetailTabs = lazyPart('DetailTabs', <></>);

@@ -7,7 +7,9 @@ import type { ImportChoice } from '../../import/draft.ts';
 import type { FixPlan } from './findings/planFix.ts';
 
 export type DetailTab = 'inspector' | 'findings' | 'failure' | 'resilience' | 'dot' | 'files';
-export type NarrowTab = 'build' | 'diagram' | 'details';
+export type NarrowTab = 'diagram' | 'details';
+/** The panels below the diagram. A maximized drawer hides the diagram. */
+export type DrawerState = 'closed' | 'open' | 'maximized';
 
 /** The one dialog that may be open, with what it is about. */
 export type OpenDialog =
@@ -32,14 +34,16 @@ export type OpenDialog =
   | { readonly name: 'lost'; readonly text: string; readonly id: string };
 
 interface ShellState {
+  /** The tab that was opened last. Narrow screens and the viewer show it. */
   readonly detailTab: DetailTab;
+  /** The same without the inspector, which has its own column on wide screens. */
+  readonly drawerTab: Exclude<DetailTab, 'inspector'>;
+  readonly drawer: DrawerState;
   readonly narrowTab: NarrowTab;
-  /** Whether a phone shows the outline below the canvas. */
+  /** Whether a phone shows the outline below the diagram. */
   readonly isOutlineOpen: boolean;
-  /** The details have taken the height of the figure. */
-  readonly isDiagramHidden: boolean;
   readonly dialog: OpenDialog | undefined;
-  /** The start panel is put aside for an empty canvas. */
+  /** The start panel is put aside for an empty diagram. */
   readonly startedEmpty: boolean;
   /** The elements over which the start page was called; it goes when others take their place. */
   readonly startOver: Design['elements'] | undefined;
@@ -48,9 +52,10 @@ interface ShellState {
 /** What the shell itself remembers: open tab, open dialog. Nothing of it belongs to the document. */
 export const useShell = create<ShellState>(() => ({
   detailTab: 'inspector',
-  narrowTab: 'build',
+  drawerTab: 'findings',
+  drawer: 'closed',
+  narrowTab: 'diagram',
   isOutlineOpen: false,
-  isDiagramHidden: false,
   dialog: undefined,
   startedEmpty: false,
   startOver: undefined,
@@ -58,7 +63,26 @@ export const useShell = create<ShellState>(() => ({
 
 /** Brings a tab to the front, on narrow screens too. */
 export function showTab(detailTab: DetailTab): void {
-  useShell.setState({ detailTab, narrowTab: 'details' });
+  useShell.setState(({ drawer }) => ({
+    detailTab,
+    narrowTab: 'details',
+    ...(detailTab !== 'inspector' && { drawerTab: detailTab, drawer: drawer === 'closed' ? 'open' : drawer }),
+  }));
+}
+
+/** Opens, closes or maximizes the drawer. */
+export function setDrawer(drawer: DrawerState): void {
+  useShell.setState({ drawer });
+}
+
+/** Opens the drawer if it is closed, and closes it otherwise. */
+export function toggleDrawer(): void {
+  setDrawer(useShell.getState().drawer === 'closed' ? 'open' : 'closed');
+}
+
+/** Maximizes the drawer, or restores the diagram. */
+export function toggleDiagram(): void {
+  setDrawer(useShell.getState().drawer === 'maximized' ? 'open' : 'maximized');
 }
 
 /** Changes the half of a narrow screen. */
@@ -66,9 +90,12 @@ export function showNarrowTab(narrowTab: NarrowTab): void {
   useShell.setState({ narrowTab });
 }
 
-/** Brings the canvas to the front, on narrow screens too, and with it the outline where that is meant. */
-export function showBuildPart(part: 'canvas' | 'outline'): void {
-  useShell.setState({ narrowTab: 'build', ...(part === 'outline' ? { isOutlineOpen: true } : {}) });
+/** Makes sure that the diagram or the outline is on the screen. */
+export function showBuildPart(part: 'diagram' | 'outline'): void {
+  useShell.setState(({ drawer }) => ({
+    narrowTab: 'diagram',
+    ...(part === 'outline' ? { isOutlineOpen: true } : { drawer: drawer === 'maximized' ? 'open' : drawer }),
+  }));
 }
 
 /** Unfolds the outline of a phone, or folds it. */
@@ -86,7 +113,7 @@ export function closeDialog(): void {
   useShell.setState({ dialog: undefined });
 }
 
-/** Shows the canvas of an empty design instead of the start panel, or the panel again. */
+/** Shows the editor with an empty design instead of the start panel, or the panel again. */
 export function startEmpty(startedEmpty: boolean): void {
   useShell.setState({ startedEmpty });
 }

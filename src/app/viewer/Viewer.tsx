@@ -9,6 +9,7 @@ import { FailurePanel } from '../features/simulation/FailurePanel.tsx';
 import { Details, type DetailPanel } from '../shell/Details.tsx';
 import { Dialogs } from '../shell/Dialogs.tsx';
 import { startChecking } from '../state/findings/checkedAnalysis.ts';
+import { useShell } from '../state/shellState.ts';
 import { useEditor } from '../state/store.ts';
 import { useContrast, useTheme } from '../state/theme.ts';
 import { testIds } from '../ui/testIds.ts';
@@ -18,23 +19,24 @@ const PANELS: readonly DetailPanel[] = [
   { id: 'failure', label: 'Simulation', panel: FailurePanel },
 ];
 
-/** A design to look at: its figure, its findings, and failures to play. Nothing of it can be changed or is kept. */
-export function Viewer({ isFigureOnly }: { readonly isFigureOnly: boolean }) {
+/** A design to look at: its diagram, its findings, and failures to play. Nothing of it can be changed or is kept. */
+export function Viewer({ isDiagramOnly }: { readonly isDiagramOnly: boolean }) {
   useEffect(startChecking, []);
   const theme = useTheme();
   const contrast = useContrast();
+  const tab = useShell((state) => state.detailTab);
   return (
     <div className="grid h-full grid-cols-[minmax(0,1fr)] grid-rows-[auto_minmax(0,1fr)]">
       <ViewerHead />
       <main
-        className={`grid min-h-0 ${isFigureOnly ? '' : 'max-lg:grid-rows-[minmax(0,1fr)_minmax(0,1fr)] lg:grid-cols-[minmax(0,1fr)_26rem]'}`}
+        className={`grid min-h-0 ${isDiagramOnly ? '' : 'max-lg:grid-rows-[minmax(0,1fr)_minmax(0,1fr)] lg:grid-cols-[minmax(0,1fr)_26rem]'}`}
       >
         <section aria-label="Diagram" data-test={testIds.diagram} className="min-h-0 min-w-0 bg-surface">
           <DiagramPane theme={theme} contrast={contrast} isFixed />
         </section>
-        {!isFigureOnly && (
+        {!isDiagramOnly && (
           <div className="min-h-0 min-w-0 border-line max-lg:border-t lg:border-l">
-            <Details panels={PANELS} />
+            <Details panels={PANELS} tab={tab} />
           </div>
         )}
       </main>

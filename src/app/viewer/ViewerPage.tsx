@@ -17,7 +17,7 @@ export function ViewerPage() {
     return () => removeEventListener('hashchange', look);
   }, []);
   if (!shown) return null;
-  return shown.ok ? <Viewer isFigureOnly={isDiagramOnly()} /> : <NoDesign problems={shown.error} />;
+  return shown.ok ? <Viewer isDiagramOnly={isDiagramOnly()} /> : <NoDesign problems={shown.error} />;
 }
 
 function show(fragment: string): Result<undefined, readonly LoadProblem[]> {

@@ -135,7 +135,7 @@ function LineOrigin({ file, line }: { readonly file: ReadFile; readonly line: nu
         <button
           key={id}
           type="button"
-          title={`Show ${name || 'unnamed'} on the canvas`}
+          title={`Show ${name || 'unnamed'} in the diagram`}
           onClick={() => jumpToElement(id)}
           className="inline-flex min-h-6 items-center gap-1 rounded px-1 font-medium text-accent hover:bg-hover"
         >

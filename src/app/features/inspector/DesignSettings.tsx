@@ -23,7 +23,7 @@ const VIEWS = {
   own: 'Custom',
 };
 
-/** Settings of the design itself, and what its figure shows. */
+/** Settings of the design itself, and what its diagram shows. */
 export function DesignSettings({ design }: { readonly design: Design }) {
   const change = (label: string, part: Partial<Design>, key?: string): void =>
     commit(label, (present) => ({ ...present, ...part }), key);
@@ -76,7 +76,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
         />
         <LabeledSelect
           label="Server labels"
-          help="Applies to the docs style, the canvas and the outline."
+          help="Applies to the docs style."
           value={design.view.titles}
           options={{ names: 'Names', roles: 'Roles (Master, Slave)' }}
           onChoose={(titles: ViewSettings['titles']) => changeView(`Label servers with ${titles}`, { titles })}

@@ -14,8 +14,8 @@ export function FieldRow({
   readonly children: ReactNode;
 }) {
   return (
-    <div className="grid grid-cols-[minmax(6rem,30%)_1fr] @md:grid-cols-[9.5rem_1fr] gap-x-3">
-      <label htmlFor={id} className="pt-1 text-sm text-muted">
+    <div className="grid grid-cols-1 gap-x-3 gap-y-0.5 @xs:grid-cols-[minmax(6rem,30%)_1fr] @md:grid-cols-[9.5rem_1fr]">
+      <label htmlFor={id} className="text-sm @xs:pt-1 text-muted">
         {label}
       </label>
       <div className="min-w-0">

@@ -16,7 +16,7 @@ const InspectorPage = memo(function InspectorPage({ analysis, selection }: Shown
   const page = useRef<HTMLDivElement>(null);
   // Another element begins with its name, however far down the one before was read.
   useLayoutEffect(() => {
-    page.current?.closest('[role="tabpanel"]')?.scrollTo(0, 0);
+    page.current?.parentElement?.scrollTo(0, 0);
   }, [only?.id]);
   return (
     <div ref={page} data-test={testIds.inspector} className="@container max-w-4xl p-3">

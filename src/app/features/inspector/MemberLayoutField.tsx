@@ -7,7 +7,7 @@ import { LabeledSelect } from './LabeledSelect.tsx';
 
 const OPTIONS = { automatic: 'Automatic', row: 'Side by side', column: 'Stacked' } as const;
 
-/** How the members of a cluster or pool are arranged on the canvas; nothing for other elements. */
+/** How the members of a cluster or pool are arranged in the diagram; nothing for other elements. */
 export function MemberLayoutField({ design, element }: { readonly design: Design; readonly element: ElementBase }) {
   const layout = engine.canvas(design).node(element.id)?.memberLayout;
   if (layout === undefined) return null;
@@ -21,7 +21,7 @@ export function MemberLayoutField({ design, element }: { readonly design: Design
   return (
     <LabeledSelect
       label="Member layout"
-      help="Applies only to the canvas."
+      help="How the diagram arranges the members."
       value={layout}
       options={OPTIONS}
       onChoose={choose}

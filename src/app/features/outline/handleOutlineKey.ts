@@ -18,7 +18,7 @@ export interface OutlineKeys {
 
 /**
  * Keys of an ARIA tree: arrows walk, open and close, what is typed in one go leads to the name that begins so, the
- * rest is shared with the canvas.
+ * rest is shared with the diagram.
  */
 export function handleOutlineKey(event: KeyboardEvent<HTMLElement>, keys: OutlineKeys): void {
   const line = event.target instanceof HTMLElement ? event.target.closest<HTMLElement>('[role="treeitem"]') : null;

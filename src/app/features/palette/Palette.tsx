@@ -1,4 +1,5 @@
 import { Tooltip } from 'radix-ui';
+import { useRef, useState, type KeyboardEvent } from 'react';
 import { createPortal } from 'react-dom';
 import type { PaletteItem } from '../../../core/edits/verdict.ts';
 import { engine } from '../../../engine/editorEngine.ts';
@@ -9,31 +10,66 @@ import { paletteTestId } from '../../ui/testIds.ts';
 import { useRovingFocus, type RovingFocus } from '../../ui/useRovingFocus.ts';
 import { useGesture } from '../canvas/gestures/gesture.ts';
 import { defaultDropTarget } from './defaultDropTarget.ts';
+import { searchPalette } from './searchPalette.ts';
 import { useGhost, usePaletteDrag } from './usePaletteDrag.ts';
 
-const ITEM_IDS = engine.palette.map((item) => item.id);
-const SECTIONS = [...new Set(engine.palette.map((item) => item.section))];
-
-/** Everything that can be added: drag it onto the canvas, or click it to put it into the best place. One stop of the tab key. */
+/** Everything that can be added: drag an item onto the diagram, or click it to add it at the default location. One tab stop. */
 export function Palette() {
-  const roving = useRovingFocus(ITEM_IDS);
+  const [search, setSearch] = useState('');
+  const items = searchPalette(engine.palette, search);
+  const roving = useRovingFocus(items.map((item) => item.id));
+  const input = useRef<HTMLInputElement>(null);
+  const toolbar = useRef<HTMLDivElement>(null);
+  const onSearchKey = (event: KeyboardEvent): void => {
+    const first = toolbar.current?.querySelector('button');
+    if (event.key === 'ArrowDown') first?.focus();
+    else if (event.key === 'Enter' && search !== '' && !event.repeat) first?.click();
+    else if (event.key === 'Escape' && search !== '') setSearch('');
+    else return;
+    event.preventDefault();
+  };
+  const onItemKey = (event: KeyboardEvent<HTMLElement>): void => {
+    if (event.key !== '/') return roving.group.onKeyDown(event);
+    event.preventDefault();
+    input.current?.select();
+    input.current?.focus();
+  };
   return (
     <Tooltip.Provider delayDuration={600} skipDelayDuration={200}>
+      <div className="sticky top-0 bg-surface p-1.5 max-sm:hidden">
+        <input
+          ref={input}
+          type="search"
+          aria-label="Search the palette"
+          aria-keyshortcuts="/"
+          placeholder="Search elements ( / )"
+          autoComplete="off"
+          spellCheck={false}
+          tabIndex={search === '' ? -1 : 0}
+          value={search}
+          onChange={(event) => setSearch(event.target.value)}
+          onKeyDown={onSearchKey}
+          className="h-7 w-full rounded-md border border-line-strong bg-surface px-2 text-xs text-ink placeholder:text-faint"
+        />
+      </div>
+      {items.length === 0 && <output className="block px-3 py-1 text-xs text-muted">No matching elements.</output>}
       <div
+        ref={toolbar}
         role="toolbar"
         aria-label="Available elements"
         aria-orientation="vertical"
-        className="flex flex-col gap-3 p-2.5 pb-4"
-        {...roving.group}
+        className="flex flex-col gap-1.5 px-1.5 pb-2"
+        onFocus={roving.group.onFocus}
+        onKeyDown={onItemKey}
       >
-        {SECTIONS.map((section) => (
+        {[...new Set(items.map((item) => item.section))].map((section) => (
           <section key={section} aria-label={section}>
-            <h2 className="px-1.5 pb-1 text-xs font-semibold text-muted">{section}</h2>
-            <ul className="grid grid-cols-[repeat(auto-fill,minmax(6.4rem,1fr))] gap-1">
-              {engine.palette
+            <h2 className="px-0.5 text-[0.6875rem] font-semibold text-muted">{section}</h2>
+            <ul className="flex flex-wrap gap-0.5">
+              {items
                 .filter((item) => item.section === section)
                 .map((item) => (
-                  <li key={item.id}>
+                  <li key={item.id} className="grow">
                     <PaletteButton item={item} roving={roving.item(item.id)} />
                   </li>
                 ))}
@@ -68,7 +104,7 @@ function PaletteButton({
           onClick={add}
           {...drag.handlers}
           {...roving}
-          className="flex min-h-8 w-full touch-pan-y items-center gap-1.5 rounded-md border border-line bg-surface px-1.5 py-1 text-left text-xs leading-tight text-ink transition-colors select-none hover:border-line-strong hover:bg-hover active:cursor-grabbing max-lg:min-h-11"
+          className="flex min-h-6 w-full scroll-mt-14 touch-pan-y items-center gap-1 rounded-md border border-line bg-surface px-1 text-left text-xs leading-tight text-ink transition-colors select-none hover:border-line-strong hover:bg-hover active:cursor-grabbing max-lg:min-h-11"
         >
           <ElementIcon name={item.icon} className="text-accent" />
           <span className="min-w-0">{item.label}</span>
@@ -88,7 +124,7 @@ function PaletteButton({
   );
 }
 
-/** The palette item under the pointer while it is dragged, red where nothing takes it; the canvas says why. */
+/** The palette item under the pointer while it is dragged, red where nothing takes it; the diagram says why. */
 function DragGhost() {
   const ghost = useGhost((state) => state.ghost);
   const isRefused = useGesture((state) => state.gesture?.over?.ok === false);

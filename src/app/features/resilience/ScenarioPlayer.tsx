@@ -27,7 +27,7 @@ interface Frame {
   readonly elementIds: readonly ElementId[];
 }
 
-/** Steps through a scenario. The diagram and the canvas follow. */
+/** Steps through a scenario. The diagram follows. */
 export function ScenarioPlayer({ scenario, onClose }: { readonly scenario: Scenario; readonly onClose: () => void }) {
   const design = useEditor((state) => state.history.present);
   const frames = useMemo(() => framesOf(design, scenario), [design, scenario]);

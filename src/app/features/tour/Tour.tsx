@@ -34,7 +34,7 @@ export function Tour({ at }: { readonly at: number }) {
         aria-describedby="tour-text"
         tabIndex={-1}
         data-test={testIds.tour}
-        className="fixed inset-x-3 bottom-12 z-50 mx-auto flex max-w-md flex-col gap-2 rounded-xl border border-line bg-raised p-4 shadow-raised lg:right-auto lg:left-68 lg:w-md"
+        className="fixed inset-x-3 bottom-12 z-50 mx-auto flex max-w-md flex-col gap-2 rounded-xl border border-line bg-raised p-4 shadow-raised lg:left-auto lg:w-sm"
       >
         <p className="text-xs text-muted">
           Step {at + 1} of {STEPS.length}

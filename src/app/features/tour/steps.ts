@@ -1,4 +1,4 @@
-import { showNarrowTab, showTab } from '../../state/shellState.ts';
+import { showBuildPart, showTab } from '../../state/shellState.ts';
 import { testIds } from '../../ui/testIds.ts';
 
 /** One stop of the tour. */
@@ -15,21 +15,21 @@ export interface TourStep {
 export const STEPS: readonly TourStep[] = [
   {
     title: 'Build',
-    text: 'Click a palette item to add it at the default location, or drag it onto the canvas. The outline below lists the same design and can be edited entirely with the keyboard.',
+    text: 'Click a palette item to add it at the default location, or drag it onto the diagram. The outline below lists the same design and can be edited entirely with the keyboard.',
     mark: testIds.palette,
-    show: () => showNarrowTab('build'),
+    show: () => showBuildPart('diagram'),
   },
   {
     title: 'Connect',
-    text: 'To replicate a data disk, drag from its handle to another disk, or press L. Invalid links are rejected with a reason. Right-click or press Shift+F10 for more actions.',
-    mark: testIds.canvas,
-    show: () => showNarrowTab('build'),
+    text: 'To replicate a data disk, drag it onto a disk of another server, or press L. Invalid links are rejected with a reason. Right-click or press Shift+F10 for more actions.',
+    mark: testIds.diagram,
+    show: () => showBuildPart('diagram'),
   },
   {
-    title: 'View',
-    text: 'The diagram updates with every change. “Docs” is a plain style for manuals. The selection is shared across all panels.',
-    mark: testIds.diagram,
-    show: () => showNarrowTab('diagram'),
+    title: 'Edit',
+    text: 'The inspector shows the properties of the selected element and its likely next steps. The diagram updates with every change, and is exported as you see it.',
+    mark: testIds.inspector,
+    show: () => showTab('inspector'),
   },
   {
     title: 'Check',

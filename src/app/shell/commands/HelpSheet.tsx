@@ -4,17 +4,19 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { KeyCaps } from '../../ui/KeyCaps.tsx';
 import { commands } from './commands.ts';
 
-/** Keys and gestures that belong to the canvas, the outline and the diagram rather than to a command. */
+/** Keys and gestures that belong to the diagram and the outline rather than to a command. */
 const GESTURES: readonly (readonly [string, string])[] = [
   [
     'Click a palette item',
     'Add an element at the default location, or drag it to a location (touch and hold first on a touchscreen)',
   ],
   ['Drag a data disk onto another', 'Replicate a data disk'],
+  ['Drag a top-level box', 'Change its order or row'],
+  ['/ in the palette', 'Search the palette'],
   ['Esc while dragging', 'Cancel the drag'],
-  ['Double-click the empty canvas', 'Show the elements that can be added there'],
+  ['Double-click the diagram background', 'Show the elements that can be added there'],
   ['Alt + drag', 'Drag a copy'],
-  ['Arrow keys', 'Navigate the canvas and the outline. In the outline, letters other than L and M jump to names'],
+  ['Arrow keys', 'Navigate the diagram and the outline. In the outline, letters other than L and M jump to names'],
   ['Shift + arrow keys', 'Extend the selection by one element'],
   ['Right-click, touch and hold', 'Open the context menu'],
   ['Space + drag, middle button', 'Pan'],
@@ -51,7 +53,7 @@ export function HelpSheet({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title="Help and shortcuts" wide isText onClose={onClose}>
       <p className="mb-4 text-sm text-muted">
-        Build the deployment on the left. The diagram, findings and files on the right update immediately. All data
+        Drag elements from the palette onto the diagram. The findings and files below it update immediately. All data
         stays in this browser. The{' '}
         <a href="docs/guide/contents.html" target="_blank" rel="noopener" className="underline">
           user guide
@@ -62,7 +64,7 @@ export function HelpSheet({ onClose }: { readonly onClose: () => void }) {
         {groups.map((group) => (
           <KeyTable key={group} title={group} rows={rowsOf(commands.filter((command) => command.group === group))} />
         ))}
-        <KeyTable title="Canvas, outline and diagram" rows={GESTURES} />
+        <KeyTable title="Diagram and outline" rows={GESTURES} />
         <KeyTable title="Findings list" rows={FINDINGS} />
         <KeyTable title="Bundle files" rows={FILES} />
       </div>

@@ -78,7 +78,7 @@ export const editCommands: readonly Command[] = [
   },
 ];
 
-/** What is added most often has a letter on the canvas. */
+/** What is added most often has a single-key shortcut. */
 const ADD_KEYS: Readonly<Record<string, readonly string[]>> = { server: ['S'], 'disk-data': ['D'] };
 
 /** The items of the palette; each goes to the best place, as with a click there. */
@@ -98,7 +98,7 @@ function add(itemId: string): void {
   if (isAdded) focusNewElement(undefined, place);
 }
 
-/** Fetches what paints pictures, and copies the figure as it would be exported. */
+/** Fetches what paints pictures, and copies the diagram as it would be exported. */
 async function copyPng(): Promise<void> {
   const { history, events } = useEditor.getState();
   const { copyDiagram } = await import('../../features/export/copyDiagram.ts');

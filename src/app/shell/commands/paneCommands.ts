@@ -1,22 +1,23 @@
 import { createRef } from 'react';
 import type { PanelImperativeHandle } from 'react-resizable-panels';
 import type { Command } from '../../commands/command.ts';
+import { setDrawer } from '../../state/shellState.ts';
 import { notify } from '../../state/store.ts';
 
 /** Each pane that has a divider beside it; only the pane itself can change its size. */
 export const panes = {
-  paletteWidth: createRef<PanelImperativeHandle>(),
-  figureWidth: createRef<PanelImperativeHandle>(),
-  figureHeight: createRef<PanelImperativeHandle>(),
+  palette: createRef<PanelImperativeHandle>(),
+  inspector: createRef<PanelImperativeHandle>(),
+  drawer: createRef<PanelImperativeHandle>(),
 };
 
 /** Pixels by which a command moves a divider. */
 const STEP = 80;
 
 const WORDS: readonly (readonly [keyof typeof panes, larger: string, smaller: string])[] = [
-  ['paletteWidth', 'Widen palette', 'Narrow palette'],
-  ['figureWidth', 'Widen diagram', 'Narrow diagram'],
-  ['figureHeight', 'Increase diagram height', 'Decrease diagram height'],
+  ['palette', 'Widen palette', 'Narrow palette'],
+  ['inspector', 'Widen inspector', 'Narrow inspector'],
+  ['drawer', 'Increase panel height', 'Decrease panel height'],
 ];
 
 /** The way to move the dividers for those who cannot drag them. */
@@ -28,8 +29,9 @@ export const paneCommands: readonly Command[] = WORDS.flatMap(([pane, larger, sm
 function resizeCommand(label: string, pane: keyof typeof panes, by: number): Command {
   const run = (): void => {
     const panel = panes[pane].current;
-    if (panel) panel.resize(panel.getSize().inPixels + by);
-    else notify('Panes cannot be resized on a narrow screen.', 'bad');
+    if (!panel) notify('Panes cannot be resized on a narrow screen.', 'bad');
+    else if (panel.isCollapsed() && by > 0) setDrawer('open');
+    else panel.resize(panel.getSize().inPixels + by);
   };
   const id = label.toLowerCase().replace(' ', '-');
   return { id, group: 'View', label, words: 'column pane divider size resize', keys: [], run };

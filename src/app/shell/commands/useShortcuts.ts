@@ -32,10 +32,7 @@ function runCommand(commands: readonly Command[], event: KeyboardEvent): void {
   if (isOver) return;
   if (isPlaceOf(command, event.target)) command.run();
   else
-    notify(
-      `The shortcut for “${command.label}” does not work here. Press ${command.keys[0]} on the canvas or the diagram.`,
-      'bad',
-    );
+    notify(`The shortcut for “${command.label}” does not work here. Press ${command.keys[0]} on the diagram.`, 'bad');
 }
 
 /** A dialog that is still being fetched has the keys already: what is typed is kept for the list of commands, up to Enter. */

@@ -4,12 +4,19 @@ import type { Command } from '../../commands/command.ts';
 import { showView } from '../../commands/showView.ts';
 import { stepFinding } from '../../commands/stepFinding.ts';
 import { toggleFullScreen } from '../../features/diagram/fullScreen.ts';
-import { openDialog, showTab, type DetailTab } from '../../state/shellState.ts';
+import {
+  openDialog,
+  showBuildPart,
+  showTab,
+  toggleDiagram,
+  toggleDrawer,
+  type DetailTab,
+} from '../../state/shellState.ts';
 import { useEditor } from '../../state/store.ts';
 import { setTool } from '../../state/tool.ts';
-import { activeView, diagramView } from '../../ui/imageView.ts';
+import { activeView } from '../../ui/imageView.ts';
 import { testIds } from '../../ui/testIds.ts';
-import { showDiagram, toggleDiagram } from './diagramPanel.ts';
+import { isWide } from '../../ui/useWide.ts';
 import { paneCommands } from './paneCommands.ts';
 
 const TABS: readonly (readonly [DetailTab, string])[] = [
@@ -78,7 +85,7 @@ export const viewCommands: readonly Command[] = [
     id: 'fit-all',
     group: 'View',
     label: 'Zoom to fit',
-    words: 'canvas diagram whole all',
+    words: 'fit diagram whole all',
     keys: ['1', 'Shift+1', 'Ctrl+Shift+H'],
     run: () => activeView()?.fitAll(),
   },
@@ -86,7 +93,7 @@ export const viewCommands: readonly Command[] = [
     id: 'fit-selection',
     group: 'View',
     label: 'Zoom to selection',
-    words: 'canvas diagram fit',
+    words: 'diagram fit',
     keys: ['2', 'Shift+2'],
     run: () => activeView()?.fit(useEditor.getState().selection),
   },
@@ -94,17 +101,9 @@ export const viewCommands: readonly Command[] = [
     id: 'auto-arrange',
     group: 'View',
     label: 'Auto-arrange',
-    words: 'canvas layout positions reset',
+    words: 'diagram layout order rows reset',
     keys: [],
     run: autoArrange,
-  },
-  {
-    id: 'fit-figure',
-    group: 'View',
-    label: 'Fit diagram',
-    words: 'whole diagram zoom',
-    keys: [],
-    run: () => diagramView()?.fitAll(),
   },
   {
     id: 'tool-hand',
@@ -139,16 +138,24 @@ export const viewCommands: readonly Command[] = [
     run: () => showView(view),
   })),
   {
-    id: 'figure',
+    id: 'toggle-diagram',
     group: 'View',
     label: 'Show or hide the diagram',
     words: 'enlarge maximize panel details files height',
     keys: [],
-    run: toggleDiagram,
+    run: () => (isWide() ? toggleDiagram() : showBuildPart('diagram')),
+  },
+  {
+    id: 'toggle-panel',
+    group: 'View',
+    label: 'Open or close the panel',
+    words: 'drawer details tabs',
+    keys: [],
+    run: () => (isWide() ? toggleDrawer() : showBuildPart('diagram')),
   },
   ...paneCommands,
   {
-    id: 'figure-full-screen',
+    id: 'full-screen',
     group: 'View',
     label: 'Toggle full-screen diagram',
     words: 'present fullscreen',
@@ -158,14 +165,15 @@ export const viewCommands: readonly Command[] = [
   },
 ];
 
-/** The figure has to be on the screen before it can have all of it. */
+/** The diagram has to be on the screen before it can have all of it. */
 function presentDiagram(): void {
-  showDiagram();
+  showBuildPart('diagram');
   requestAnimationFrame(() => void toggleFullScreen());
 }
 
 /** Shows a tab and moves the focus to it, as soon as it is drawn. */
 function goToTab(tab: DetailTab): void {
+  if (tab === 'inspector' && isWide()) return inspectSelected();
   showTab(tab);
   requestAnimationFrame(focusTab);
 }

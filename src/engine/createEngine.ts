@@ -30,6 +30,7 @@ import { drawDiagram } from './drawDiagram.ts';
 import { drawPart } from './drawPart.ts';
 import { createSectionDrawer } from './drawSections.ts';
 import { fieldVerdict } from './fieldVerdict.ts';
+import { reveal } from './reveal.ts';
 import { withFollowUpEdits } from './withFollowUpEdits.ts';
 
 export type { Analysis };
@@ -61,6 +62,8 @@ export interface Engine extends Clipboard, DesignEditor {
   drawSmall(design: Design): Diagram;
   /** The part of the picture that is about some elements; undefined if nothing of them is drawn. */
   drawPart(analysis: Analysis, ids: readonly ElementId[]): Diagram | undefined;
+  /** Shows the hidden layers that keep these elements from being drawn; the same design if there are none. */
+  reveal(design: Design, ids: readonly ElementId[]): Design;
   /** The design in its world as sentences. */
   tell(analysis: Analysis): readonly DescriptionSection[];
   /** A new design from what an import understood. */
@@ -162,6 +165,7 @@ export function createEngine(
     drawSections: createSectionDrawer(kinds),
     drawSmall: (design) => drawDiagram(kinds, analyze(design).view, design, []),
     drawPart: (analysis, ids) => drawPart(draw(analysis), analysis.index, ids),
+    reveal: (design, ids) => reveal(kinds, analyze(design), ids),
     tell: (analysis) => describeTopology(kinds, analysis, draw(analysis)),
     openDraft: (draft) => {
       const empty = emptyDesign(draft.title, versions);

@@ -16,7 +16,7 @@ export interface DiagramGroup {
   readonly layer?: string;
   /** Short word from which DOT names of the group and of the groups in it are made: "gfs" gives gfs0, gfs1, gfs2. */
   readonly stem?: string;
-  /** Drawn even if it holds nothing: a server is still a server. */
+  /** Drawn even if all that belongs in it is drawn in other groups. */
   readonly keepEmpty?: boolean;
 }
 
@@ -35,6 +35,7 @@ export interface DiagramBox {
     | 'mount'
     | 'lun'
     | 'export'
+    | 'volume'
     | 'controller'
     | 'switch'
     | 'network'

@@ -34,9 +34,13 @@ test('sites inside each other end somewhere', () => {
   ]);
 });
 
-test('empty groups are left out unless they ask to be kept', () => {
-  const groups = [group('site', []), group('server', ['site'], { keepEmpty: true }), group('empty', [])];
-  expect(nestParts(groups, [], NO_WISHES).groups.map((item) => item.elementId)).toEqual(['site', 'server']);
+test('a group whose contents went elsewhere is left out unless it asks to be kept, and an unused one is drawn', () => {
+  const drawn = (more: Partial<DiagramGroup>): string[] => {
+    const groups = [group('site', [], more), group('pool', []), group('server', ['site']), group('unused', [])];
+    return nestParts(groups, [], new Map([['server', 'pool']])).groups.map((item) => item.elementId);
+  };
+  expect(drawn({})).toEqual(['pool', 'server', 'unused']);
+  expect(drawn({ keepEmpty: true })).toEqual(['pool', 'server', 'site', 'unused']);
 });
 
 test('siblings stand in sibling order, then by id', () => {

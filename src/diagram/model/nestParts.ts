@@ -9,7 +9,7 @@ export interface Nesting {
 
 /**
  * Puts every group and box into the first wanted group that is drawn. `wishes` come before what the part itself wants.
- * Groups that hold nothing are left out, unless they ask to be kept; a group never ends up inside itself.
+ * A group whose contents all went into other groups is left out, unless it asks to be kept. No group ends up inside itself.
  */
 export function nestParts(
   groups: readonly DiagramGroup[],
@@ -45,7 +45,8 @@ function keepFilled(
   parents: ReadonlyMap<ElementId, ElementId>,
 ): ReadonlySet<ElementId> {
   const kept = new Set<ElementId>();
-  const starts = [...boxes, ...groups.filter((group) => group.keepEmpty)];
+  const wanted = new Set([...groups, ...boxes].flatMap((part) => part.inside));
+  const starts = [...boxes, ...groups.filter((group) => group.keepEmpty === true || !wanted.has(group.elementId))];
   for (const part of starts) {
     if (part.part === 'group') kept.add(part.elementId);
     for (let at = parents.get(part.elementId); at !== undefined && !kept.has(at); at = parents.get(at)) kept.add(at);

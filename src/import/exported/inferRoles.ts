@@ -36,6 +36,7 @@ const BOX_CLASSES: readonly PartRole[] = [
   'controller',
   'switch',
   'export',
+  'volume',
   'mount',
   'service',
   'address',

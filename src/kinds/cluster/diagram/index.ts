@@ -42,10 +42,22 @@ function drawCluster(cluster: Cluster, { index, settings }: DrawContext): Diagra
       inside: around ? [around.id] : [],
       order: cluster.order,
       layer: 'clusters',
-      keepEmpty: members.length === 0,
+      keepEmpty: true,
       ...(/^[a-z][a-z0-9]*$/i.test(cluster.clusterName) ? { stem: cluster.clusterName.toLowerCase() } : {}),
     },
     ...held.map((elementId): DiagramPart => ({ part: 'mark', elementId, inside: cluster.id })),
+    // A frame that can surround none of its members has a line to each.
+    ...(held.length > 0 ? [] : members).map(({ id }): DiagramPart => ({
+      part: 'arrow',
+      elementId: cluster.id,
+      key: id,
+      from: cluster.id,
+      to: id,
+      label: 'member',
+      heads: 'none',
+      meaning: 'access',
+      layer: 'clusters',
+    })),
   ];
 }
 

@@ -14,17 +14,19 @@ export function cards(context: DrawContext): readonly CardDiagramPart[] {
   const { index } = context;
   const serverRanks = new Map(index.all(Server).map((server, at) => [server.id, at]));
   return [
-    ...index.all(Pool).map(({ id, name }): CardDiagramPart => ({
-      part: 'frame',
-      elementId: id,
-      role: 'group',
-      name,
-      title: /gluster/i.test(name) ? name : `GlusterFS pool ${name}`,
-      memberIds: index.by(Peer, 'poolId', id).map((peer) => peer.serverId),
-      layer: 'gluster-pools',
-    })),
+    ...index.all(Pool).map((pool) => poolFrame(pool, context)),
     ...index.all(GlusterVolume).flatMap((volume) => volumeParts(volume, serverRanks, context)),
   ];
+}
+
+/** A frame needs cards, so a pool without peers is a card itself. */
+function poolFrame({ id: elementId, name, order }: Pool, { index }: DrawContext): CardDiagramPart {
+  const memberIds = index.by(Peer, 'poolId', elementId).map((peer) => peer.serverId);
+  const title = /gluster/i.test(name) ? name : `GlusterFS pool ${name}`;
+  const common = { elementId, name, title, layer: 'gluster-pools' };
+  return memberIds.length === 0
+    ? { ...common, part: 'card', role: 'other', isGroup: true, icon: 'server', subtitles: ['no peers'], order }
+    : { ...common, part: 'frame', role: 'group', memberIds };
 }
 
 function volumeParts(
@@ -105,8 +107,16 @@ function volumeParts(
       label: [],
       isCut: isDown(brick),
     })),
+    ...poolLink(volume, context),
     ...thinArbiterLink(volume, context),
   ];
+}
+
+/** Without bricks, nothing else connects a volume to its pool. */
+function poolLink(volume: GlusterVolume, { index }: DrawContext): CardDiagramPart[] {
+  if (bricksOf(index, volume).length > 0 || index.by(Peer, 'poolId', volume.poolId).length > 0) return [];
+  const link = { part: 'link', elementId: volume.id, key: 'pool', from: volume.id, to: volume.poolId } as const;
+  return [{ ...link, meaning: 'path', heads: 'none', label: ['no bricks'] }];
 }
 
 function thinArbiterLink(volume: GlusterVolume, { simulation }: DrawContext): CardDiagramPart[] {

@@ -12,7 +12,19 @@ import { stopsBricks } from '../simulation/serverQuorum.ts';
 export function drawVolumes(context: ViewContext): DiagramPart[] {
   return context.index
     .all(GlusterVolume)
-    .flatMap((volume) => [...drawPeers(volume, context), ...drawThinArbiter(volume), ...placeClients(volume, context)]);
+    .flatMap((volume) => [
+      ...drawIfEmpty(volume, context),
+      ...drawPeers(volume, context),
+      ...drawThinArbiter(volume),
+      ...placeClients(volume, context),
+    ]);
+}
+
+/** The bricks represent a volume, so it is a box only until it has one. */
+function drawIfEmpty(volume: GlusterVolume, { index }: ViewContext): DiagramPart[] {
+  const { id: elementId, name: label, poolId, order } = volume;
+  if (bricksOf(index, volume).length > 0) return [];
+  return [{ part: 'box', elementId, label, detail: 'no bricks', shape: 'volume', inside: [poolId], order }];
 }
 
 /** Within a replica set every later brick points to the one before it, both ways, as in the Kolab documentation. */

@@ -26,6 +26,7 @@ function drawPools({ index, settings }: DrawContext): DiagramPart[] {
       order: pool.order,
       layer: 'gluster-pools',
       stem: 'gfs',
+      keepEmpty: true,
     },
     ...index
       .by(Peer, 'poolId', pool.id)

@@ -1,0 +1,56 @@
+import { patchView } from '../core/edits/patchView.ts';
+import type { Design } from '../core/model/design.ts';
+import type { DesignIndex } from '../core/model/designIndex.ts';
+import type { ElementId } from '../core/model/element.ts';
+import { groupBy } from '../core/model/groupBy.ts';
+import { nearestShown } from '../core/model/nearestShown.ts';
+import type { CardDiagramPart } from '../diagram/model/cardParts.ts';
+import type { DiagramPart } from '../diagram/model/diagram.ts';
+import type { Kind } from '../kinds/contract/kind.ts';
+import type { Analysis } from './analysis.ts';
+import { drawContext } from './drawDiagram.ts';
+
+/** Shows the layers that keep the elements from being drawn, in either style. Returns the same design if there are none. */
+export function reveal(kinds: readonly Kind[], analysis: Analysis, ids: readonly ElementId[]): Design {
+  const { design } = analysis;
+  const { hiddenLayers } = design.view;
+  if (hiddenLayers.length === 0) return design;
+  const needed = new Set(
+    [...groupBy(ids, (id) => analysis.groupOf(id))].flatMap(([group, own]) => {
+      const context = drawContext(group.view, { ...design.view, hiddenLayers: [] }, new Map());
+      const styles = [kinds.flatMap((kind) => kind.diagram(context)), kinds.flatMap((kind) => kind.cards(context))];
+      return styles.flatMap((parts) => own.flatMap(createLayerFinder(parts, group.index)));
+    }),
+  );
+  return patchView(design, { hiddenLayers: hiddenLayers.filter((layer) => !needed.has(layer)) });
+}
+
+/** Finds the layers of an element's box, or else of its line and the ends of that, or else of what represents it. */
+function createLayerFinder(
+  parts: readonly (DiagramPart | CardDiagramPart)[],
+  index: DesignIndex,
+): (id: ElementId) => readonly string[] {
+  const boxes = new Map<ElementId, readonly string[]>();
+  for (const part of parts) {
+    if (!BOX_PARTS.has(part.part) || !('elementId' in part)) continue;
+    if (!boxes.has(part.elementId)) boxes.set(part.elementId, layerOf(part));
+  }
+  const lines = groupBy(
+    parts.filter((part) => part.part === 'arrow' || part.part === 'link'),
+    (line) => line.elementId,
+  );
+  const ofLine = (id: ElementId): readonly string[] | undefined => {
+    const line = lines.get(id)?.[0];
+    return line && [...layerOf(line), ...[line.from, line.to].flatMap((end) => boxes.get(end) ?? [])];
+  };
+  const find = (id: ElementId): readonly string[] | undefined =>
+    boxes.get(id) ?? ofLine(id) ?? ofLine(index.children(id).find((child) => isOnlyLine(child.id))?.id ?? '');
+  const isOnlyLine = (id: ElementId): boolean => lines.has(id) && !boxes.has(id);
+  return (id) => nearestShown(index, id, find) ?? [];
+}
+
+const BOX_PARTS: ReadonlySet<string> = new Set(['group', 'box', 'card', 'frame', 'row']);
+
+function layerOf(part: DiagramPart | CardDiagramPart): readonly string[] {
+  return 'layer' in part && part.layer !== undefined ? [part.layer] : [];
+}

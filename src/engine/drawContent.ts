@@ -2,13 +2,21 @@ import { lazyObject, once } from '../core/lazy.ts';
 import type { ElementId } from '../core/model/element.ts';
 import { resolveCards } from '../diagram/cards/resolveCards.ts';
 import { elementsIn, type CardDiagram } from '../diagram/model/cardDiagram.ts';
-import type { Diagram, DiagramBox, DiagramMark, DiagramPart, DiagramStatus } from '../diagram/model/diagram.ts';
+import type {
+  Diagram,
+  DiagramBox,
+  DiagramGroup,
+  DiagramMark,
+  DiagramPart,
+  DiagramStatus,
+} from '../diagram/model/diagram.ts';
 import { nestParts } from '../diagram/model/nestParts.ts';
 import { placeArrows } from '../diagram/model/placeArrows.ts';
+import { leftToRight, type Positioned } from '../diagram/model/readingOrder.ts';
 import { reverseArrows } from '../diagram/model/reverseArrows.ts';
 import type { DrawContext, Kind } from '../kinds/contract/kind.ts';
-import { cardOrder } from './cardOrder.ts';
 import { collectNotes, type ElementNote } from './collectNotes.ts';
+import { createPositionFinder, type PositionFinder } from './findPositions.ts';
 
 /** What the kinds draw for a design or for one independent group, without findings. Each property is computed on first use. */
 export interface DiagramContent {
@@ -33,6 +41,7 @@ export function drawContent(kinds: readonly Kind[], context: DrawContext): Diagr
   const perKind = once(() => kinds.map((kind) => ({ kind, parts: kind.diagram(context) })));
   const parts = once(() => perKind().flatMap((entry) => entry.parts));
   const cardParts = once(() => kinds.flatMap((kind) => kind.cards(context)));
+  const positions = once(() => createPositionFinder(cardParts, context));
   const isNamed = (entry: ReturnType<typeof perKind>[number]): boolean =>
     entry.kind.graphName !== undefined && entry.parts.some((part) => part.part !== 'mark');
   const content: DiagramContent = lazyObject<DiagramContent>({
@@ -44,14 +53,18 @@ export function drawContent(kinds: readonly Kind[], context: DrawContext): Diagr
         parts().filter((part) => part.part === 'mark'),
         context,
       ),
-    docs: () => drawDocsContent(parts().filter(isShown), hiddenLayers, context.settings.direction),
+    docs: () => drawDocsContent(parts().filter(isShown), context, positions()),
     cards: () =>
       resolveCards({
         parts: cardParts(),
         standIns: parts().filter((part) => part.part === 'stand-in'),
         status: content.status,
         hiddenLayers,
-        sortKeyOf: cardOrder(cardParts(), context),
+        placeOf: ({ elementId: id, order }) => {
+          const [position, inner] = positions()(id);
+          const numbers = [...leftToRight(position), ...leftToRight(inner), order, context.index.get(id)?.order ?? 0];
+          return { sortKey: { numbers, id }, ...(position && { position }) };
+        },
       }),
     notes: () =>
       collectNotes(context.index, (style) =>
@@ -65,16 +78,21 @@ export function drawContent(kinds: readonly Kind[], context: DrawContext): Diagr
 
 function drawDocsContent(
   parts: readonly DiagramPart[],
-  hidden: ReadonlySet<string>,
-  direction: Diagram['direction'],
+  { settings: { hiddenLayers, direction } }: DrawContext,
+  positionsOf: PositionFinder,
 ): DocsContent {
+  const hidden = new Set(hiddenLayers);
+  const withPosition = <T extends DiagramGroup | DiagramBox>(part: T): T & Positioned => {
+    const [position] = positionsOf(part.elementId);
+    return position ? { ...part, position } : part;
+  };
   const marks = parts.filter((part) => part.part === 'mark');
   const wishes = new Map(
     marks.flatMap((mark) => (mark.inside === undefined ? [] : [[mark.elementId, mark.inside] as const])).reverse(),
   );
   const nesting = nestParts(
-    parts.filter((part) => part.part === 'group'),
-    parts.filter((part) => part.part === 'box').map((box) => withoutHiddenDetail(box, hidden)),
+    parts.filter((part) => part.part === 'group').map(withPosition),
+    parts.filter((part) => part.part === 'box').map((box) => withPosition(withoutHiddenDetail(box, hidden))),
     wishes,
   );
   const homes = new Map(nesting.boxes.map((box) => [box.elementId, box.parentId]));

@@ -52,7 +52,7 @@ const EDITS: Readonly<Record<string, (design: Design, id: string, at: number) =>
   },
   place: (design, _id, at) => {
     const { id } = pick(engine.analyze(design).index.children(), at);
-    return withView(design, { positions: { ...design.view.positions, [id]: { x: at % 500, y: 0 } } });
+    return withView(design, { positions: { ...design.view.positions, [id]: { x: at % 500, y: at % 300 } } });
   },
   toggleLayer: (design, _id, at) => {
     const [layer, hidden] = [pick(LAYERS, at), design.view.hiddenLayers];

@@ -40,7 +40,7 @@ export interface ViewSettings {
   readonly frames?: 'filled' | 'outlined';
   /** Whether identical clients share one card in the diagram. By default they do when there are more than four. */
   readonly clients?: 'collapsed' | 'separate';
-  /** Where the author put top-level boxes on the canvas. The diagram follows their order from left to right. */
+  /** Where the author put top-level boxes. The diagram follows their rows, and their order from left to right. */
   readonly positions?: Readonly<Record<ElementId, Position>>;
   /** How the members of a cluster or pool are arranged on the canvas, where the author has chosen. */
   readonly memberLayouts?: Readonly<Record<ElementId, MemberLayout>>;
@@ -52,7 +52,7 @@ export type MemberLayout = 'row' | 'column';
 /** The largest distance of a position from the origin, on either axis. */
 export const MAX_COORDINATE = 1_000_000;
 
-/** The top left corner of a box on the canvas, in pixels. */
+/** The place of a top-level box. Only the order of positions matters, and whether they are in the same row. */
 export interface Position {
   readonly x: number;
   readonly y: number;

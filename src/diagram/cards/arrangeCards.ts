@@ -3,13 +3,17 @@ import type { ElementId } from '../../core/model/element.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
 import type { Card, CardDiagram, Link } from '../model/cardDiagram.ts';
 import { createDisjointSets } from '../../core/model/disjointSets.ts';
+import { inReadingOrder, topLeftOf } from '../model/readingOrder.ts';
 import type { Arrangement, Block, Edge, LocalBus } from './arrangement.ts';
 import { assignRanks } from './assignRanks.ts';
 import { findPeers, type Peers } from './findPeers.ts';
 import { createSpanFinder } from './frameSpans.ts';
 import { mergeLinks, shareEdges, type SharedEdge } from './mergeLinks.ts';
 
-/** Groups the cards into blocks and tiers, and reduces the links to the edges that are drawn. One result per connected part. */
+/**
+ * Groups the cards into blocks and tiers, and reduces the links to the edges that are drawn. There is one result for each
+ * connected part, in reading order.
+ */
 export const arrangeCards: (diagram: CardDiagram) => readonly Arrangement[] = memoize(arrange);
 
 function arrange(diagram: CardDiagram): Arrangement[] {
@@ -62,10 +66,12 @@ function arrange(diagram: CardDiagram): Arrangement[] {
     const isUpward = rankOf(from.blockId) > rankOf(to.blockId);
     return { link, upper: isUpward ? to : from, lower: isUpward ? from : to, isUpward };
   };
-  return [...groupBy(blocks, (block) => find(block.id))].map(([id, own]) => ({
+  const parts = [...groupBy(blocks, (block) => find(block.id))].map(([id, own]) => ({
     blocks: own,
     edges: (sharedIn.get(id) ?? []).map(toEdge),
+    position: topLeftOf(own.flatMap((block) => [...block.cards, ...block.buses.map((bus) => bus.network)])),
   }));
+  return inReadingOrder(parts);
 }
 
 /** A row names what it uses, so no line is needed where a fabric already connects the two cards. */

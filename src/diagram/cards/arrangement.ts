@@ -1,5 +1,6 @@
 import type { ElementId } from '../../core/model/element.ts';
 import type { Card, Frame, Link } from '../model/cardDiagram.ts';
+import type { Positioned } from '../model/readingOrder.ts';
 
 /** A frame around neighboring cards of a block. A location whose cards are apart has several. */
 export interface FrameSpan {
@@ -51,7 +52,7 @@ export interface Edge {
 }
 
 /** A connected part of a diagram. */
-export interface Arrangement {
+export interface Arrangement extends Positioned {
   readonly blocks: readonly Block[];
   readonly edges: readonly Edge[];
 }

@@ -11,7 +11,7 @@ import type {
   RowState,
 } from '../model/cardParts.ts';
 import type { DiagramProxy, DiagramStatus } from '../model/diagram.ts';
-import { compareSortKeys, type SortKey } from '../model/sortKey.ts';
+import { compareSortKeys } from '../model/sortKey.ts';
 import { accessLabel } from '../model/statusLabels.ts';
 
 export interface CardSources {
@@ -19,7 +19,7 @@ export interface CardSources {
   readonly standIns: readonly DiagramProxy[];
   readonly status: ReadonlyMap<ElementId, DiagramStatus>;
   readonly hiddenLayers: ReadonlySet<string>;
-  sortKeyOf(card: Pick<CardPart, 'elementId' | 'order'>): SortKey;
+  placeOf(card: Pick<CardPart, 'elementId' | 'order'>): Pick<Card, 'sortKey' | 'position'>;
 }
 
 /** A card or a row at which a link can end. */
@@ -78,7 +78,7 @@ export function resolveCards(sources: CardSources): Pick<CardDiagram, 'cards' | 
   const working = workingServers(sources);
   const cards = cardParts.map(({ part: _part, layer: _layer, siteId, ...card }): Card => ({
     ...card,
-    sortKey: sources.sortKeyOf(card),
+    ...sources.placeOf(card),
     alsoIds: [],
     siteIds: sitesAround(siteId, sites),
     state: cardState(status.get(card.elementId) ?? {}, working.has(card.elementId)),

@@ -1,6 +1,7 @@
 import type { DotAst, DotAttributes } from '../../formats/dot/dotAst.ts';
 import { dotText } from '../../formats/dot/dotText.ts';
 import type { Diagram, DiagramStatus, DrawnBox, DrawnGroup } from '../model/diagram.ts';
+import { positionOf, splitDiagram } from '../model/splitDiagram.ts';
 import { titleOf } from '../model/titleOf.ts';
 import type { DotStyle } from './dotStyle.ts';
 import { writeDot } from './writeDot.ts';
@@ -52,5 +53,7 @@ function docsFill({ fillInDocs, access }: DiagramStatus, isFilled: boolean): Dot
 
 /** The docs style in the DOT language. All edges are at the top level, which every Graphviz since 2.42 draws correctly. */
 export function docsDot(diagram: Diagram): DotAst {
-  return writeDot(diagram, docsDotStyle, false);
+  const parts = positionOf(diagram) ? splitDiagram(diagram) : [diagram];
+  const [groups, boxes] = [parts.flatMap((part) => part.groups), parts.flatMap((part) => part.boxes)];
+  return writeDot({ ...diagram, groups, boxes }, docsDotStyle, false);
 }

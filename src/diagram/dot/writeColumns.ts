@@ -1,7 +1,7 @@
 import type { ElementId } from '../../core/model/element.ts';
 import type { DotStatement } from '../../formats/dot/dotAst.ts';
 import type { Diagram } from '../model/diagram.ts';
-import { fillerId } from './diagramTree.ts';
+import { fillerId } from '../model/diagramTree.ts';
 import type { DotNames } from './dotNames.ts';
 
 const INVISIBLE = [['style', 'invis']] as const;

@@ -2,7 +2,7 @@ import type { ElementId } from '../../core/model/element.ts';
 import type { DotAst, DotAttributes, DotStatement } from '../../formats/dot/dotAst.ts';
 import type { Diagram, DrawnArrow, DrawnGroup } from '../model/diagram.ts';
 import { isReversedInLayout } from '../model/isReversedInLayout.ts';
-import { diagramTree, type DiagramTree } from './diagramTree.ts';
+import { diagramTree, type DiagramTree } from '../model/diagramTree.ts';
 import { namesById, readableNames, type DotNames } from './dotNames.ts';
 import type { DotStyle } from './dotStyle.ts';
 import { writeColumns, writeFiller, writeRankSets } from './writeColumns.ts';

@@ -1,5 +1,5 @@
 import { joinNames } from '../../core/rules/formatNames.ts';
-import { diagramTree } from '../dot/diagramTree.ts';
+import { diagramTree } from '../model/diagramTree.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { findInterrupted } from '../model/findInterrupted.ts';
 import { accessLabel, roleLabel } from '../model/statusLabels.ts';

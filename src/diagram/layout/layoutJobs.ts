@@ -1,16 +1,18 @@
 import { printDot } from '../../formats/dot/printDot.ts';
 import { arrangeCards } from '../cards/arrangeCards.ts';
+import type { Arrangement } from '../cards/arrangement.ts';
 import { writeDot } from '../dot/writeDot.ts';
 import type { Diagram } from '../model/diagram.ts';
+import type { Positioned } from '../model/readingOrder.ts';
+import { positionOf, splitDiagram } from '../model/splitDiagram.ts';
 import type { DrawingStyle } from '../model/theme.ts';
 import type { Layout, LayoutNeeds } from './layout.ts';
 import { layoutDotStyle } from './layoutDotStyle.ts';
 import { packLayouts } from './packLayouts.ts';
-import { splitDiagram } from './splitDiagram.ts';
-import { nodeName, tierDot, tierGraph, type TierGraph } from './tierGraph.ts';
+import { nodeName, tierDot, tierGraph } from './tierGraph.ts';
 
 /** One piece of work for Graphviz. The text is also the key under which its layout is cached. */
-export interface LayoutJob {
+export interface LayoutJob extends Positioned {
   readonly dot: string;
   readonly needs: LayoutNeeds;
   /** The ids of `needs.boxes`, if the text has other names for them. */
@@ -21,17 +23,17 @@ export interface LayoutJob {
 
 /** One job for each connected part of a diagram, because layout time grows faster than linearly. */
 export function layoutJobs(diagram: Diagram, style: DrawingStyle): LayoutJob[] {
-  return style === 'workbench'
-    ? arrangeCards(diagram.cards).map((part) => workbenchJob(tierGraph(part)))
-    : splitDiagram(diagram).map(docsJob);
+  return style === 'workbench' ? arrangeCards(diagram.cards).map(workbenchJob) : splitDiagram(diagram).map(docsJob);
 }
 
-export function workbenchJob(graph: TierGraph): LayoutJob {
+export function workbenchJob(part: Arrangement): LayoutJob {
+  const graph = tierGraph(part);
   const { nodes } = graph;
   const job = {
     dot: printDot(tierDot(graph)),
     needs: { boxes: nodes.map((_node, at) => nodeName(at)), groups: [], arrows: [] },
     boxIds: nodes.map((node) => node.id),
+    position: part.position,
   };
   const [only] = nodes;
   if (!only || nodes.length > 1) return job;
@@ -49,6 +51,7 @@ export function docsJob(part: Diagram): LayoutJob {
       groups: part.groups.map((group) => group.elementId),
       arrows: part.arrows.map((arrow) => arrow.id),
     },
+    position: positionOf(part),
   };
 }
 
@@ -65,5 +68,8 @@ export function withBoxIds(layout: Layout, job: LayoutJob | undefined): Layout {
 
 /** The layout of a whole diagram, from those of its jobs. */
 export function joinLayouts(jobs: readonly LayoutJob[], layouts: readonly Layout[]): Layout {
-  return packLayouts(layouts.map((layout, at) => withBoxIds(layout, jobs[at])));
+  return packLayouts(
+    layouts.map((layout, at) => withBoxIds(layout, jobs[at])),
+    jobs,
+  );
 }

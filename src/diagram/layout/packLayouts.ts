@@ -1,3 +1,4 @@
+import { inRows, type Positioned } from '../model/readingOrder.ts';
 import type { Layout, LayoutArrow, LayoutBox, Point, TextPlace } from './layout.ts';
 
 /** Space between the parts of a picture in points. */
@@ -11,29 +12,35 @@ export interface Packing extends Pick<Layout, 'width' | 'height'> {
 }
 
 /**
- * Puts the parts of a diagram side by side, in rows, in their order. Reading order is kept rather than space saved, so that
- * an edit in one part leaves the others near their places.
+ * Puts the parts of a diagram side by side, in rows. Those with a position in `places` are in the rows that the author chose.
+ * The others follow in their order and wrap: that keeps the reading order, so an edit leaves other parts near their places.
  */
-export function packParts(parts: readonly Pick<Layout, 'width' | 'height'>[]): Packing {
-  const area = parts.reduce((sum, part) => sum + (part.width + GAP) * (part.height + GAP), 0);
-  const widest = parts.reduce((most, part) => Math.max(most, part.width), Math.sqrt(area * RATIO));
+export function packParts(
+  sizes: readonly Pick<Layout, 'width' | 'height'>[],
+  places: readonly Positioned[] = [],
+): Packing {
+  const parts = sizes.map(({ width, height }, at) => ({ width, height, at, position: places[at]?.position }));
+  const origins = parts.map((): Point => [0, 0]);
   let [x, y, rowHeight, width] = [0, 0, 0, 0];
-  const origins = parts.map((part): Point => {
-    if (x > 0 && x + part.width > widest) [x, y, rowHeight] = [0, y + rowHeight + GAP, 0];
-    const origin: Point = [x, y];
+  const put = (part: (typeof parts)[number], startsRow: boolean): void => {
+    if (x > 0 && startsRow) [x, y, rowHeight] = [0, y + rowHeight + GAP, 0];
+    origins[part.at] = [x, y];
     width = Math.max(width, x + part.width);
     rowHeight = Math.max(rowHeight, part.height);
     x += part.width + GAP;
-    return origin;
-  });
+  };
+  for (const row of inRows(parts)) row.forEach((part, column) => put(part, column === 0));
+  const area = parts.reduce((sum, part) => sum + (part.width + GAP) * (part.height + GAP), 0);
+  const widest = parts.reduce((most, part) => Math.max(most, part.width), Math.max(width, Math.sqrt(area * RATIO)));
+  for (const part of parts) if (!part.position) put(part, x + part.width > widest);
   return { width, height: y + rowHeight, origins };
 }
 
 /** One layout from those of the parts. */
-export function packLayouts(parts: readonly Layout[]): Layout {
+export function packLayouts(parts: readonly Layout[], places: readonly Positioned[] = []): Layout {
   const [only] = parts;
   if (only && parts.length === 1) return only;
-  const { width, height, origins } = packParts(parts);
+  const { width, height, origins } = packParts(parts, places);
   const packed = { boxes: {}, groups: {}, arrows: {} } as Pick<Layout, 'boxes' | 'groups' | 'arrows'>;
   parts.forEach((part, at) => {
     const moved = moveLayout(part, ...(origins[at] ?? [0, 0]));

@@ -1,5 +1,6 @@
 import type { ElementId } from '../../core/model/element.ts';
 import type { CardPart, FramePart, Icon, LinkPart, RowState, Section } from './cardParts.ts';
+import type { Positioned } from './readingOrder.ts';
 import type { SortKey } from './sortKey.ts';
 
 export interface Row {
@@ -19,7 +20,7 @@ export interface Row {
   readonly color: number | undefined;
 }
 
-export interface Card extends Omit<CardPart, 'part' | 'layer' | 'siteId'> {
+export interface Card extends Omit<CardPart, 'part' | 'layer' | 'siteId'>, Positioned {
   readonly alsoIds: readonly ElementId[];
   /** The drawn locations around it, outermost first. */
   readonly siteIds: readonly ElementId[];

@@ -2,6 +2,7 @@ import type { ViewSettings } from '../../core/model/design.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import type { CardDiagram } from './cardDiagram.ts';
 import type { NamedView } from './namedViews.ts';
+import type { Positioned } from './readingOrder.ts';
 
 /** A box around other things: server, cluster, pool, site, array. Its id is the element's id. */
 export interface DiagramGroup {
@@ -144,12 +145,12 @@ export interface DiagramStatus {
 }
 
 /** A group that is drawn, with the group that surrounds it. */
-export interface DrawnGroup extends DiagramGroup {
+export interface DrawnGroup extends DiagramGroup, Positioned {
   readonly parentId?: ElementId;
 }
 
 /** A box that is drawn, with the group that surrounds it. */
-export interface DrawnBox extends DiagramBox {
+export interface DrawnBox extends DiagramBox, Positioned {
   readonly parentId?: ElementId;
 }
 

@@ -1,5 +1,7 @@
 import type { ElementId } from '../../core/model/element.ts';
 import type { DiagramBox, DiagramGroup, DrawnBox, DrawnGroup } from './diagram.ts';
+import { leftToRight } from './readingOrder.ts';
+import { compareSortKeys, type SortKey } from './sortKey.ts';
 
 /** Groups and boxes with their surroundings decided, in the order in which they are drawn. */
 export interface Nesting {
@@ -80,10 +82,15 @@ function sortNested(groups: readonly DrawnGroup[], boxes: readonly DrawnBox[]): 
 
 function byParent<T extends DrawnGroup | DrawnBox>(parts: readonly T[]): ReadonlyMap<ElementId | undefined, T[]> {
   const map = new Map<ElementId | undefined, T[]>();
-  for (const part of [...parts].sort((a, b) => a.order - b.order || (a.elementId < b.elementId ? -1 : 1))) {
+  for (const part of [...parts].sort((a, b) => compareSortKeys(siblingKey(a), siblingKey(b)))) {
     const list = map.get(part.parentId);
     if (list) list.push(part);
     else map.set(part.parentId, [part]);
   }
   return map;
+}
+
+/** Orders the groups or the boxes that have the same parent. */
+export function siblingKey({ elementId, order, position }: DrawnGroup | DrawnBox): SortKey {
+  return { numbers: [...leftToRight(position), order], id: elementId };
 }

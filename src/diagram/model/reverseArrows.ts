@@ -4,7 +4,8 @@ import type { Nesting } from './nestParts.ts';
 
 /**
  * From left to right the later of two replicating servers stands on the right. What is used there is drawn mirrored, so
- * that its users stand on the far side: the arrow is turned for the layout, its head stays.
+ * that its users stand on the far side: the arrow is turned for the layout, its head stays. Between ends that the author has
+ * placed, the one further left comes first.
  */
 export function reverseArrows(arrows: readonly DrawnArrow[], { groups, boxes }: Nesting): DrawnArrow[] {
   const position = new Map(groups.map((group, at) => [group.elementId, at]));
@@ -17,7 +18,11 @@ export function reverseArrows(arrows: readonly DrawnArrow[], { groups, boxes }: 
     if (from === undefined || to === undefined) continue;
     right.add((position.get(from) ?? 0) < (position.get(to) ?? 0) ? to : from);
   }
-  return arrows.map((arrow) =>
-    arrow.meaning === 'use' && right.has(homes.get(arrow.to) ?? '') ? { ...arrow, turned: true } : arrow,
-  );
+  const lefts = new Map([...groups, ...boxes].map((part) => [part.elementId, part.position?.x]));
+  const isTurned = ({ from, to, meaning }: DrawnArrow): boolean => {
+    const [start, end] = [lefts.get(from), lefts.get(to)];
+    if (start !== undefined && end !== undefined && start !== end) return start > end;
+    return meaning === 'use' && right.has(homes.get(to) ?? '');
+  };
+  return arrows.map((arrow) => (isTurned(arrow) ? { ...arrow, turned: true } : arrow));
 }

@@ -2,9 +2,10 @@ import { memoize } from '../../core/lazy.ts';
 import { drawDocs } from '../drawing/drawDocs.ts';
 import type { Layout } from '../layout/layout.ts';
 import { docsJob } from '../layout/layoutJobs.ts';
-import { splitDiagram } from '../layout/splitDiagram.ts';
+import { siblingKey } from '../model/nestParts.ts';
 import { withWorst } from '../model/placeFindings.ts';
 import type { DiagramSection } from '../model/sections.ts';
+import { positionOf, splitDiagram } from '../model/splitDiagram.ts';
 import { measureBoxes, type PlacedTile, type Tile } from './tile.ts';
 
 /** The tiles of a section in the docs style. */
@@ -22,7 +23,8 @@ export function docsTiles(section: DiagramSection): Tile[] {
       {
         section,
         // As in `splitDiagram`, the parts without a group come last.
-        sortKey: { numbers: [first.part === 'group' ? 0 : 1, first.order], id: first.elementId },
+        sortKey: { numbers: [first.part === 'group' ? 0 : 1, ...siblingKey(first).numbers], id: first.elementId },
+        position: positionOf(part),
         job: docsJob(part),
         boxIds: nested.map(({ elementId }) => elementId),
         lineIds: part.arrows.map(({ elementId }) => elementId),

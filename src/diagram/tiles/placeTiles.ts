@@ -17,7 +17,7 @@ interface TilePlacements extends Pick<TiledDrawing, 'boxCount' | 'centerX'> {
 
 /** Packs the tiles as an export packs the parts of a diagram. The smallest rectangle around them begins at the origin. */
 export function placeTiles(tiles: readonly Tile[], layouts: readonly Layout[]): TilePlacements {
-  const { origins } = packParts(layouts);
+  const { origins } = packParts(layouts, tiles);
   const packed = tiles.flatMap((tile, at): Placement[] => {
     const [layout, origin] = [layouts[at], origins[at]];
     return layout && origin ? [{ tile, placed: tile.place(layout), x: origin[0], y: origin[1] }] : [];

@@ -4,12 +4,13 @@ import type { Layout } from '../layout/layout.ts';
 import type { LayoutJob } from '../layout/layoutJobs.ts';
 import type { Rect } from '../layout/scene.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
+import type { Positioned } from '../model/readingOrder.ts';
 import type { DiagramSection } from '../model/sections.ts';
 import type { SortKey } from '../model/sortKey.ts';
 import type { Palette } from '../model/theme.ts';
 
 /** A connected part of a section. It is laid out and drawn on its own, in its own coordinates. */
-export interface Tile {
+export interface Tile extends Positioned {
   readonly section: DiagramSection;
   readonly sortKey: SortKey;
   readonly job: LayoutJob;

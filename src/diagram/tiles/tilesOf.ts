@@ -1,5 +1,6 @@
 import { memoize } from '../../core/lazy.ts';
 import type { ElementId } from '../../core/model/element.ts';
+import { inReadingOrder } from '../model/readingOrder.ts';
 import type { DiagramSection, SectionedDiagram } from '../model/sections.ts';
 import { compareSortKeys } from '../model/sortKey.ts';
 import type { DrawingStyle } from '../model/theme.ts';
@@ -11,7 +12,7 @@ const TILES = { workbench: memoize(workbenchTiles), docs: memoize(docsTiles) } a
 
 /** The tiles of a diagram in reading order. Those of an unchanged section keep their identity. */
 export function tilesOf({ sections }: SectionedDiagram, style: DrawingStyle): readonly Tile[] {
-  return sections.flatMap(TILES[style]).sort((a, b) => compareSortKeys(a.sortKey, b.sortKey));
+  return inReadingOrder(sections.flatMap(TILES[style]).sort((a, b) => compareSortKeys(a.sortKey, b.sortKey)));
 }
 
 /** Where an element is shown. */

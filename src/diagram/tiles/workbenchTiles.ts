@@ -7,7 +7,6 @@ import type { Layout } from '../layout/layout.ts';
 import { withBoxIds, workbenchJob } from '../layout/layoutJobs.ts';
 import { placeScene } from '../layout/placeScene.ts';
 import { boundsOf } from '../layout/scene.ts';
-import { tierGraph } from '../layout/tierGraph.ts';
 import type { Card, Link, Row } from '../model/cardDiagram.ts';
 import type { DiagramSection } from '../model/sections.ts';
 import { measureBoxes, type PlacedTile, type Tile } from './tile.ts';
@@ -20,13 +19,14 @@ export function workbenchTiles(section: DiagramSection): Tile[] {
 function toTile(part: Arrangement, section: DiagramSection): Tile {
   const { blocks, edges } = part;
   const { lines = 'curved', frames } = section.diagram;
-  const job = workbenchJob(tierGraph(part));
+  const job = workbenchJob(part);
   const cards = blocks.flatMap((block) => [...block.cards, ...block.buses.map((bus) => bus.network)]);
   const rows = cards.flatMap((card) => card.rows.filter((row) => !row.isStandby));
   const links = blocks.flatMap((block) => [...block.links, ...block.buses.flatMap((bus) => bus.links)]);
   return {
     section,
     sortKey: cards[0]?.sortKey ?? { numbers: [], id: '' },
+    position: job.position,
     job,
     boxIds: [
       ...blocks.flatMap((block) => block.spans.flatMap((span) => span.frame?.elementId ?? [])),

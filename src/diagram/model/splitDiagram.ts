@@ -1,10 +1,11 @@
 import type { ElementId } from '../../core/model/element.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
-import { diagramTree } from '../dot/diagramTree.ts';
-import type { Diagram } from '../model/diagram.ts';
 import { createDisjointSets } from '../../core/model/disjointSets.ts';
+import type { Diagram } from './diagram.ts';
+import { diagramTree } from './diagramTree.ts';
+import { inReadingOrder, topLeftOf, type Positioned } from './readingOrder.ts';
 
-/** The connected parts of a diagram, in the order of their first group or box. A group holds together what is in it. */
+/** The connected parts of a diagram, in reading order. A group holds together what is in it. */
 export function splitDiagram(diagram: Diagram): Diagram[] {
   const { outermostOf } = diagramTree(diagram);
   const { join, find } = createDisjointSets();
@@ -25,11 +26,17 @@ export function splitDiagram(diagram: Diagram): Diagram[] {
   const arrows = groupBy(diagram.arrows, (arrow) => partOf(arrow.from));
   const stacks = groupBy(diagram.stacks, (stack) => partOf(stack.elementIds[0]));
   const fillers = groupBy(diagram.fillers, (filler) => partOf(filler.below));
-  return [...parts].map(([key, part]) => ({
+  const diagrams = [...parts].map(([key, part]) => ({
     ...diagram,
     ...part,
     arrows: arrows.get(key) ?? [],
     stacks: stacks.get(key) ?? [],
     fillers: fillers.get(key) ?? [],
   }));
+  return inReadingOrder(diagrams.map((part) => ({ part, position: positionOf(part) }))).map(({ part }) => part);
+}
+
+/** The position of a connected part. */
+export function positionOf({ groups, boxes }: Diagram): Positioned['position'] {
+  return topLeftOf([...groups, ...boxes].filter((part) => part.parentId === undefined));
 }

@@ -1,0 +1,47 @@
+import { ancestorsOf } from '../core/model/ancestorsOf.ts';
+import type { Position } from '../core/model/design.ts';
+import type { ElementId } from '../core/model/element.ts';
+import type { CardDiagramPart } from '../diagram/model/cardParts.ts';
+import type { DrawContext } from '../kinds/contract/kind.ts';
+
+/** The stored positions that apply to an element, outermost first. The first places it; the second orders it among its peers. */
+export type PositionFinder = (id: ElementId) => readonly Position[];
+
+/**
+ * An element follows the containers around it: the locations that hold its whole cluster or pool, then that cluster or pool,
+ * then the other locations. Its own position counts only if none of them has one.
+ */
+export function createPositionFinder(
+  cardParts: () => readonly CardDiagramPart[],
+  { index, settings: { positions } }: DrawContext,
+): PositionFinder {
+  if (!positions) return () => [];
+  const frames = cardParts().filter((part) => part.part === 'frame');
+  const frameOf = new Map(
+    frames
+      .filter(({ role }) => role === 'group')
+      .toReversed()
+      .flatMap((frame) => [frame.elementId, ...frame.memberIds].map((id) => [id, frame] as const)),
+  );
+  const pathTo = (id: ElementId): ElementId[] =>
+    ancestorsOf(index, id)
+      .map((element) => element.id)
+      .reverse();
+  const sites = new Set(frames.filter(({ role }) => role === 'site').map(({ elementId }) => elementId));
+  const aroundFrame = new Map(
+    [...new Set(frameOf.values())].map((frame) => {
+      const [first = [], ...others] = frame.memberIds.map(pathTo);
+      const common = first.filter((id) => sites.has(id) && others.every((path) => path.includes(id)));
+      return [frame, [...common, frame.elementId]] as const;
+    }),
+  );
+  const positionsOf = (ids: Iterable<ElementId>): Position[] =>
+    [...ids].flatMap((id) => (Object.hasOwn(positions, id) ? (positions[id] ?? []) : []));
+  return (id) => {
+    const path = pathTo(id);
+    const frame = path.map((one) => frameOf.get(one)).find((one) => one !== undefined);
+    const outer = (frame && aroundFrame.get(frame)) ?? [];
+    const containers = positionsOf(new Set([...outer, ...path.filter((one) => sites.has(one))]));
+    return containers.length > 0 ? containers : positionsOf(path).slice(0, 1);
+  };
+}

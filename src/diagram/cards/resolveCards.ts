@@ -34,7 +34,7 @@ export function resolveCards(sources: CardSources): Pick<CardDiagram, 'cards' | 
   const isShown = ({ layer }: CardDiagramPart): boolean => layer === undefined || !hiddenLayers.has(layer);
   const parts = sources.parts.filter(isShown);
   const ownCards = parts.filter((part) => part.part === 'card');
-  const hosts = new Set(ownCards.filter(({ role }) => role !== 'network').map((card) => card.elementId));
+  const hosts = new Set(ownCards.map((card) => card.elementId));
   const rowsByRef = groupBy(
     parts.filter((part) => part.part === 'row'),
     refOf,

@@ -153,9 +153,12 @@ function frameStyle(span: FrameSpan, { palette, isOutlined }: Writer): DotStatem
 }
 
 function writeBus(network: Card, { palette }: Writer): DotStatement {
-  const text = [network.title, ...network.subtitles, ...(network.state === undefined ? [] : [network.state])].join(
-    ' · ',
-  );
+  const text = [
+    network.title,
+    ...network.subtitles,
+    ...network.rows.map((row) => `via ${row.label}`),
+    ...(network.state === undefined ? [] : [network.state]),
+  ].join(' · ');
   const color = seriesColor(palette, network.color ?? 0);
   const attributes = {
     shape: 'underline',

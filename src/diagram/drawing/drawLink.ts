@@ -1,12 +1,13 @@
 import { between, curvePath, distance, polygonPoints, short } from '../layout/geometry.ts';
 import type { Point } from '../layout/layout.ts';
-import { busLabel } from '../layout/lineLabels.ts';
-import type { PlacedBus, PlacedLink } from '../layout/scene.ts';
+import { BUS_SWITCH, busLabel, switchLabel, switchWidth } from '../layout/lineLabels.ts';
+import type { PlacedBus, PlacedLink, PlacedRow } from '../layout/scene.ts';
 import { widthOf } from '../layout/typesetCard.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
 import { linkColor, seriesColor, type Palette } from '../model/theme.ts';
 import { drawBadge } from './drawBadge.ts';
 import { drawRect, drawText } from './drawCard.ts';
+import { drawIcon } from './drawIcon.ts';
 import type { Shape } from './drawing.ts';
 
 const HEAD = 8;
@@ -100,5 +101,32 @@ export function drawBus(
     ...(worst === undefined
       ? []
       : drawBadge(worst, [label.x + label.width - (isInline ? 0 : 9), label.y + (isInline ? 0 : 7)], palette)),
+  ];
+}
+
+/** The switches of a network, in a row after its name. */
+export function placeSwitches({ network, label }: PlacedBus): PlacedRow[] {
+  let right = label.x + label.width;
+  return network.rows.map((row) => {
+    const rect = { ...label, x: right + BUS_SWITCH.gap, width: switchWidth(row) };
+    right = rect.x + rect.width;
+    return { row, rect, lines: [] };
+  });
+}
+
+/** A switch as a small box on the line of its network. */
+export function drawSwitch(
+  { row, rect }: PlacedRow,
+  { network }: PlacedBus,
+  palette: Palette,
+  worst: BadgeSeverity | undefined,
+): Shape[] {
+  const isFailed = row.state.tone === 'bad';
+  const stroke = isFailed ? palette.bad.line : seriesColor(palette, network.color ?? 0);
+  const center: Point = [rect.x + 11, rect.y + rect.height / 2];
+  return [
+    drawRect(rect, { rx: 3, fill: isFailed ? palette.bad.fill : palette.card.fill, stroke, strokeWidth: 1.2 }),
+    ...(worst === undefined ? [drawIcon(row.icon, center, 11, stroke)] : drawBadge(worst, center, palette)),
+    drawText(switchLabel(row), [rect.x + BUS_SWITCH.textLeft, center[1] + 4], 'detail', palette.ink),
   ];
 }

@@ -8,7 +8,7 @@ import { describeFinding } from './drawBadge.ts';
 import { drawCardBody, drawCardHeader, drawRow } from './drawCard.ts';
 import { drawFrame, drawFrameTitle } from './drawFrame.ts';
 import type { DrawingItem } from './drawing.ts';
-import { drawBus, drawLink } from './drawLink.ts';
+import { drawBus, drawLink, drawSwitch, placeSwitches } from './drawLink.ts';
 
 export interface SceneLook {
   readonly palette: Palette;
@@ -109,6 +109,21 @@ export function drawScene(
       ...parentOf(parent),
     };
   });
+  const switches = scene.buses.flatMap((bus) =>
+    placeSwitches(bus).map((one): DrawingItem => {
+      const { elementId, label, details, state } = one.row;
+      const worst = takeWorst(one.row);
+      return {
+        key: rowKey(one.row),
+        elementId,
+        kind: 'box',
+        label: phrase(label, ...details, state.word, `on ${bus.network.name}`, describeFinding(worst)),
+        frame: one.rect,
+        shapes: drawSwitch(one, bus, palette, badge(worst)),
+        ...parentOf(bus.parent),
+      };
+    }),
+  );
   const names = new Map(
     [...scene.cards.map(({ card }) => card), ...scene.buses.map((bus) => bus.network)].map((card) => [
       card.elementId,
@@ -132,7 +147,7 @@ export function drawScene(
       connector: { fromKey: keyOf(ends[0]), toKey: keyOf(ends[1]), points, heads: link.heads },
     };
   });
-  return [...frames, ...cards, ...buses, ...links];
+  return [...frames, ...cards, ...buses, ...switches, ...links];
 }
 
 function kindOf({ role, isGroup }: Card): 'group' | 'box' {

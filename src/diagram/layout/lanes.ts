@@ -3,7 +3,7 @@ import { singleLine } from '../../formats/dot/dotText.ts';
 import type { Block, FrameSpan, LocalBus } from '../cards/arrangement.ts';
 import type { Link } from '../model/cardDiagram.ts';
 import type { Point } from './layout.ts';
-import { busLabelWidth, labelWidth } from './lineLabels.ts';
+import { busLabelWidth, busNameWidth, labelWidth } from './lineLabels.ts';
 import type { PlacedBus, PlacedCard, PlacedLink, Scene } from './scene.ts';
 
 export const LANE_HEIGHT = 24;
@@ -119,7 +119,7 @@ export function drawLanes(
     const { content } = lane;
     if ('network' in content) {
       const { network } = content;
-      const label = { x: labelX, y: y - 18, width: lane.labelWidth, height: 15 };
+      const label = { x: labelX, y: y - 18, width: busNameWidth(network), height: 15 };
       buses.push({ network, from: [xAt(first(lane)) - 5, y], to: [xAt(last(lane)) + 5, y], label, parent });
       for (const link of content.links) {
         const { placed, points } = dropFrom(link.from.cardId);

@@ -1,5 +1,5 @@
 import { singleLine } from '../../formats/dot/dotText.ts';
-import type { Card, Link } from '../model/cardDiagram.ts';
+import type { Card, Link, Row } from '../model/cardDiagram.ts';
 import { wrapText } from './measureText.ts';
 import { FONTS, widthOf } from './typesetCard.ts';
 
@@ -21,6 +21,24 @@ export function busLabel({ title, subtitles }: Card): string {
 }
 
 /** The room for that label, and for the word "failed" or a finding's badge after it. */
-export function busLabelWidth(network: Card): number {
+export function busNameWidth(network: Card): number {
   return labelWidth([busLabel(network)]) + (network.state === 'failed' ? 56 : 20);
+}
+
+/** The gap before each switch on a network, and the room for its icon. */
+export const BUS_SWITCH = { gap: 8, textLeft: 22 } as const;
+
+/** The name of a switch on a network, with its state if it has failed. */
+export function switchLabel({ label, state }: Row): string {
+  const [name = ''] = wrapText(singleLine(label), MAX_WIDTH, FONTS.detail, 1);
+  return state.tone === 'plain' ? name : `${name} · ${state.word}`;
+}
+
+export function switchWidth(row: Row): number {
+  return BUS_SWITCH.textLeft + labelWidth([switchLabel(row)]) + 4;
+}
+
+/** The room for the name of a network and the switches after it. */
+export function busLabelWidth(network: Card): number {
+  return network.rows.reduce((sum, row) => sum + BUS_SWITCH.gap + switchWidth(row), busNameWidth(network));
 }

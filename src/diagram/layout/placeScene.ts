@@ -3,6 +3,7 @@ import type { Arrangement, EdgeEnd } from '../cards/arrangement.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { PORT_PITCH } from './lanes.ts';
 import type { Layout, LayoutBox, Point } from './layout.ts';
+import { busNameWidth } from './lineLabels.ts';
 import { assignTracks, spread } from './routing.ts';
 import { joinScenes, moveScene, type Anchor, type PlacedBus, type PlacedLink, type Scene } from './scene.ts';
 import {
@@ -221,11 +222,13 @@ function busY(node: TierNode, plane: Plane): number {
 
 function placeBus(node: TierNode & { kind: 'bus' }, plane: Plane): PlacedBus {
   const [x, y] = [leftOf(node, plane), busY(node, plane)];
+  const [network] = node.block.cards;
+  const width = busNameWidth(network);
   return {
-    network: node.block.cards[0],
-    from: [x + node.labelWidth, y],
+    network,
+    from: [x + width, y],
     to: [rightOf(node, plane), y],
-    label: { x, y: y - BUS_HEIGHT / 2, width: node.labelWidth, height: BUS_HEIGHT },
+    label: { x, y: y - BUS_HEIGHT / 2, width, height: BUS_HEIGHT },
     parent: undefined,
   };
 }

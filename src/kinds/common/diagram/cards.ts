@@ -117,9 +117,7 @@ function serverCard({ id, name, hostName, order, siteId }: Server): CardDiagramP
   return { part: 'card', elementId: id, role: 'server', icon: 'server', name, title, subtitles, order, siteId };
 }
 
-function networkBus({ id, name, cidr, order, domainIds = [] }: Network, context: DrawContext): CardDiagramPart {
-  const { index, colorOf } = context;
-  const domains = isLayerShown('failure-domains', context) ? domainIds.flatMap((one) => index.get(one) ?? []) : [];
+function networkBus({ id, name, cidr, order }: Network, { colorOf }: DrawContext): CardDiagramPart {
   return {
     part: 'card',
     elementId: id,
@@ -127,7 +125,7 @@ function networkBus({ id, name, cidr, order, domainIds = [] }: Network, context:
     icon: 'network',
     name,
     title: name,
-    subtitles: [cidr, ...domains.map((domain) => `via ${domain.name}`)].filter((text) => text !== ''),
+    subtitles: cidr === '' ? [] : [cidr],
     order,
     color: colorOf(id),
     layer: 'networks',
@@ -141,11 +139,13 @@ const DOMAIN_ICONS: Readonly<Record<FailureDomain['sort'], Icon>> = {
   enclosure: 'controller',
 };
 
-/** A power feed, switch, hypervisor or enclosure is a fact on each card that depends on it. */
+/** A power feed, switch, hypervisor or enclosure is a fact on each card or network that depends on it. */
 function domainRows(domain: FailureDomain, { index }: DrawContext): RowPart[] {
   const owners = dependentsOf(domain, index).map((element) =>
     isA(Disk, element) || isA(Address, element) ? element.serverId : element.id,
   );
+  // If the networks are hidden, its own card names them.
+  const networks = owners.flatMap((id) => index.find(Network, id) ?? []).map(({ name }) => `on ${name}`);
   return [undefined, ...new Set(owners)].map((cardId) => ({
     part: 'row',
     elementId: domain.id,
@@ -154,7 +154,7 @@ function domainRows(domain: FailureDomain, { index }: DrawContext): RowPart[] {
     section: 'fact',
     icon: DOMAIN_ICONS[domain.sort],
     label: domain.name,
-    details: [DOMAIN_WORDS[domain.sort]],
+    details: [DOMAIN_WORDS[domain.sort], ...(cardId === undefined ? networks : [])],
     layer: 'failure-domains',
   }));
 }

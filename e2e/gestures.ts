@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { testIds } from '../src/app/ui/testIds.ts';
 import { waitForFrames } from './frames.ts';
 
 /** A point of the page in CSS pixels. */
@@ -53,9 +54,23 @@ export async function tabTo(locator: Locator): Promise<void> {
   throw new Error('Tab does not reach it.');
 }
 
-/** An empty place of the canvas, near its upper left corner; the line at its side is dragged to make it wider. */
+/** The background of the diagram, near its upper left corner. The divider at its side is dragged to resize it. */
 export async function emptyCorner(page: Page): Promise<Point> {
-  const area = await page.locator('.react-flow__pane').boundingBox();
-  if (!area) throw new Error('The canvas is not shown.');
+  const area = await page.locator(`[data-test="${testIds.drawingArea}"]`).boundingBox();
+  if (!area) throw new Error('The diagram is not shown.');
   return { x: area.x + 12, y: area.y + 6 };
+}
+
+/** A point on the title of a card or frame. Its middle belongs to what it contains. */
+export async function titleOf(box: Locator): Promise<Point> {
+  const { x, top } = await restOf(box);
+  return { x, y: top + 12 };
+}
+
+/** The dot from which links are drawn, which appears when the pointer is over a box. */
+export async function handleOf(box: Locator): Promise<Point> {
+  const page = box.page();
+  const { x, y } = await titleOf(box);
+  await page.mouse.move(x, y);
+  return restOf(page.locator(`[data-handle="${await box.getAttribute('data-element')}"] circle`));
 }

@@ -59,7 +59,7 @@ export class Workbench {
 
   async startEmpty(): Promise<void> {
     await this.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).click();
-    await expect(this.part(testIds.canvas)).toBeVisible();
+    await expect(this.part(testIds.drawingArea)).toBeVisible();
     await this.editorLoaded();
   }
 
@@ -75,9 +75,25 @@ export class Workbench {
     return this.part(testIds.diagram).locator('svg[role="group"]');
   }
 
-  /** An element's box on the canvas by its spoken name: "alice, Server in kolab". */
-  box(name: RegExp): Locator {
-    return this.part(testIds.canvas).getByRole('button', { name });
+  /** An element in the diagram by its description: "alice, Server in kolab". */
+  box(description: RegExp): Locator {
+    const has = this.page.locator('desc', { hasText: description });
+    return this.part(testIds.diagram).locator('[data-element]').filter({ has });
+  }
+
+  /** Shows the layers that a template hides. This is an undo step, unless none is hidden. */
+  async showLayers(): Promise<void> {
+    const button = this.part(testIds.diagram).getByRole('button', { name: /^Layers/ });
+    if ((await button.textContent()) === 'Layers') return;
+    await button.click();
+    await this.page.getByRole('menuitem', { name: 'Show all layers' }).click();
+    await expect(this.page.getByRole('menu')).toHaveCount(0);
+    await this.diagramDrawn();
+  }
+
+  /** Waits until the diagram shows the current design. */
+  async diagramDrawn(): Promise<void> {
+    await expect(this.part(testIds.diagram).locator('[aria-busy="false"]')).toBeVisible();
   }
 
   /** A part of the figure by its spoken label: "Data Disk, 500 GiB, DRBD kolab, Secondary, in bob". */

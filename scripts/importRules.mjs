@@ -49,7 +49,7 @@ export const RESTRICTIONS = [
   {
     reason: 'the platform adapters do not depend on the UI',
     from: /^src\/platform\//,
-    to: /^(react|react-dom|zustand|@xyflow)(\/|$)/,
+    to: /^(react|react-dom|zustand)(\/|$)/,
   },
   {
     reason: 'the CLI and the API run without a browser',

@@ -21,13 +21,13 @@ function reach(file: string, known: Set<string> = new Set()): Set<string> {
   return known;
 }
 
-test('the start page comes without engine, kinds, canvas and panels', () => {
+test('the start page comes without engine, kinds, editor and panels', () => {
   const reached = reach('src/main.tsx');
   expect([...reached]).toEqual(
     expect.arrayContaining(['src/app/shell/start/StartPanel.tsx', 'react', 'src/kinds/versions.ts']),
   );
   const heavy =
-    /^src\/engine\/(engine|editorEngine|generator|rulePages)\.ts$|^src\/kinds\/\w+\/(?!model\/version\.ts)|^@xyflow|^react-resizable|^cmdk|^radix-ui/;
+    /^src\/engine\/(engine|editorEngine|generator|rulePages)\.ts$|^src\/kinds\/\w+\/(?!model\/version\.ts)|^react-resizable|^cmdk|^radix-ui/;
   expect([...reached].filter((name) => heavy.test(name))).toEqual([]);
 });
 
@@ -40,10 +40,9 @@ test.each(['src/app/shell/Editor.tsx', 'src/app/shell/editorParts.ts', 'src/app/
   },
 );
 
-test('the first diagram does not wait for the canvas, the panels or the DOT import', () => {
+test('the first diagram does not wait for its gestures, the panels or the DOT import', () => {
   const reached = [...reach('src/app/shell/Editor.tsx')];
   expect(reached).toContain('src/app/features/diagram/DiagramPane.tsx');
-  const later =
-    /^src\/app\/features\/(canvas|inspector|outline|palette)\/|^src\/kinds\/importers\.ts$|^@xyflow|^@tanstack/;
+  const later = /^src\/app\/features\/(editing|inspector|outline|palette)\/|^src\/kinds\/importers\.ts$|^@tanstack/;
   expect(reached.filter((name) => later.test(name))).toEqual([]);
 });

@@ -1,5 +1,6 @@
-import type { Verdict } from '../../core/edits/verdict.ts';
+import { allow, type Verdict } from '../../core/edits/verdict.ts';
 import { changedElements } from '../../core/model/changedElements.ts';
+import type { Design } from '../../core/model/design.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { referencesIn } from '../../core/model/reference.ts';
 import type { CanvasTree } from '../../diagram/canvas/canvasTree.ts';
@@ -7,37 +8,51 @@ import { engine } from '../../engine/editorEngine.ts';
 import { applyVerdict, currentDesign, select, useEditor } from '../state/store.ts';
 
 /**
- * Carries out what adds something. Of the new elements the one that matters most is selected: a container rather than what is
- * in it; a mount rather than the filesystem, and a resource rather than the network, that were made for it. Where something that was there has
- * moved in, the new elements only came along, and the selection stays. True if it was carried out.
+ * Carries out an addition, shows it and selects it. If an existing element has only moved, the selection stays. True if it was
+ * carried out.
  */
 export function applyAddition(verdict: Verdict): boolean {
-  const design = currentDesign();
-  const before = design.elements;
+  const before = currentDesign();
   const { selection } = useEditor.getState();
-  if (!applyVerdict(verdict)) return false;
-  const tree = engine.canvas(currentDesign());
-  if (hasMovedIn(engine.canvas(design), tree)) {
-    select(selection.filter((id) => currentDesign().elements[id]));
-    return true;
-  }
-  const added = changedElements(before, currentDesign().elements)
-    .added.map(({ id }) => id)
-    .filter((id) => !Object.hasOwn(before, id));
-  const wanted = wantedBy(added);
-  const asked = added.filter((id) => !wanted.has(id));
-  const formOf = (id: ElementId): string | undefined => tree.node(id)?.box.form;
-  const main =
-    added.find((id) => formOf(id) === 'container') ??
-    ['leaf', 'chip'].map((form) => asked.find((id) => formOf(id) === form)).find(Boolean) ??
-    asked[0];
-  if (main !== undefined) select([main]);
+  if (!applyVerdict(withVisibleAdditions(verdict))) return false;
+  const main = mainAddition(before, currentDesign());
+  select(main === undefined ? selection.filter((id) => currentDesign().elements[id]) : [main]);
   return true;
 }
 
+/** Adds to an edit that the layer of what it adds is shown, in the same undo step. */
+export function withVisibleAdditions(verdict: Verdict): Verdict {
+  if (!verdict.ok) return verdict;
+  return allow(verdict.label, (design, newId) => {
+    const next = verdict.edit(design, newId);
+    const main = design.view.hiddenLayers.length === 0 ? undefined : mainAddition(design, next);
+    return main === undefined ? next : engine.reveal(next, [main]);
+  });
+}
+
+/**
+ * The new element that the user asked for: a container rather than its contents, a mount rather than its filesystem, a resource
+ * rather than its network. Undefined if the new elements only came along with a move.
+ */
+function mainAddition(before: Design, after: Design): ElementId | undefined {
+  const tree = engine.canvas(after);
+  if (hasMovedIn(engine.canvas(before), tree)) return undefined;
+  const added = changedElements(before.elements, after.elements)
+    .added.map(({ id }) => id)
+    .filter((id) => !Object.hasOwn(before.elements, id));
+  const wanted = wantedBy(after, added);
+  const asked = added.filter((id) => !wanted.has(id));
+  const formOf = (id: ElementId): string | undefined => tree.node(id)?.box.form;
+  return (
+    added.find((id) => formOf(id) === 'container') ??
+    ['leaf', 'chip'].map((form) => asked.find((id) => formOf(id) === form)).find(Boolean) ??
+    asked[0]
+  );
+}
+
 /** What some elements refer to, save for what they stand in: it is there for their sake. */
-function wantedBy(ids: readonly ElementId[]): ReadonlySet<ElementId> {
-  const elements = ids.flatMap((id) => currentDesign().elements[id] ?? []);
+function wantedBy(design: Design, ids: readonly ElementId[]): ReadonlySet<ElementId> {
+  const elements = ids.flatMap((id) => design.elements[id] ?? []);
   const uses = elements.flatMap((element) => {
     const type = engine.catalog.get(element.type);
     const all = referencesIn(element, type?.references ?? []);

@@ -1,41 +1,55 @@
 import { patchView } from '../../core/edits/patchView.ts';
 import { allow } from '../../core/edits/verdict.ts';
-import type { Position } from '../../core/model/design.ts';
-import type { Direction } from '../../diagram/canvas/freeSpace.ts';
-import { layoutCanvas } from '../../diagram/canvas/layoutCanvas.ts';
-import { moveRoots, shiftedBy, toPositions } from '../../diagram/canvas/moveRoots.ts';
-import { engine } from '../../engine/editorEngine.ts';
+import type { ElementId } from '../../core/model/element.ts';
 import { selectedElements } from '../state/selection.ts';
-import { applyVerdict, commit, currentDesign, notify } from '../state/store.ts';
-import { toPastTense } from '../ui/toPastTense.ts';
+import { shownDrawing } from '../state/shownDrawing.ts';
+import { applyVerdict, currentDesign, notify } from '../state/store.ts';
+import { gridOf, isSameGrid, moveToSlot, rowsOf, storeGrid, type BoxRow, type Slot } from './boxRows.ts';
 
-/** One step is the spacing of the canvas grid. */
-const STEPS: Readonly<Record<Direction, Position>> = {
-  left: { x: -20, y: 0 },
-  right: { x: 20, y: 0 },
-  up: { x: 0, y: -20 },
-  down: { x: 0, y: 20 },
-};
+export type Direction = 'left' | 'right' | 'up' | 'down';
 
-/** Moves the selected top-level boxes one step, or past a box that is in the way. A series of steps is undone as one. */
+/** Moves the selected top-level boxes by one place or one row. */
 export function nudgeSelected(direction: Direction): void {
-  const design = currentDesign();
-  const { boxes } = layoutCanvas(engine.canvas(design));
-  const moves = shiftedBy(boxes, selectedElements(), STEPS[direction]);
-  const ids = [...moves.keys()];
+  const [design, drawing, selected] = [currentDesign(), shownDrawing(), selectedElements()];
+  const rows = drawing ? rowsOf(design, drawing) : [];
+  const ids = gridOf(rows)
+    .flat()
+    .filter((id) => selected.includes(id));
   const [first] = ids;
   if (first === undefined) {
     notify('Only top-level boxes can be positioned. To reorder other boxes, use Move earlier and Move later.', 'bad');
     return;
   }
-  const positions = toPositions(moveRoots(boxes, moves, [direction]));
-  const label = `Move ${ids.length === 1 ? design.elements[first]?.name || 'unnamed' : `${ids.length} boxes`}`;
-  commit(label, (base) => patchView(base, { positions }), `nudge:${ids.join(' ')}`);
-  if (currentDesign() !== design) notify(toPastTense(`${label} ${direction}`));
+  const name = ids.length === 1 ? design.elements[first]?.name || 'unnamed' : `${ids.length} boxes`;
+  const grid = slotsToward(direction, rows, first)
+    .map((slot) => moveToSlot(rows, ids, slot))
+    .find((one) => !isSameGrid(one, gridOf(rows)));
+  if (grid) applyVerdict(allow(`Move ${name} ${direction}`, (current) => storeGrid(current, grid)));
+  else notify(`${name} cannot move farther ${direction}.`, 'bad');
+}
+
+/** The nearest first. A box gets a row of its own before it joins the next row. */
+function slotsToward(direction: Direction, rows: readonly BoxRow[], id: ElementId): Slot[] {
+  const grid = gridOf(rows);
+  const row = grid.findIndex((ids) => ids.includes(id));
+  const ids = grid[row] ?? [];
+  const column = ids.indexOf(id);
+  const columns = [...ids.keys(), ids.length].map((one) => ({ row, column: one }));
+  const endOf = (other: number): Slot[] => (grid[other] ? [{ row: other, column: grid[other].length }] : []);
+  switch (direction) {
+    case 'left':
+      return columns.slice(0, column).toReversed();
+    case 'right':
+      return columns.slice(column + 2);
+    case 'up':
+      return [{ row, column: 'new row' }, ...endOf(row - 1)];
+    case 'down':
+      return [{ row: row + 1, column: 'new row' }, ...endOf(row + 1)];
+  }
 }
 
 /** Discards all stored positions. */
 export function autoArrange(): void {
-  if (currentDesign().view.positions === undefined) notify('The canvas is already arranged automatically.');
+  if (currentDesign().view.positions === undefined) notify('The diagram is already arranged automatically.');
   else applyVerdict(allow('Auto-arrange', (design) => patchView(design, { positions: undefined })));
 }

@@ -63,7 +63,7 @@ function places(design: Design, elementId: ElementId, purpose: 'link' | 'move'):
       verdict: purpose === 'link' ? engine.connectVerdict(design, elementId, element.id) : moveTo(element.id),
     }));
   if (purpose === 'link') return others;
-  return [...others, { key: 'the canvas', label: 'Canvas (top level)', verdict: moveTo(undefined) }];
+  return [...others, { key: 'top level', label: 'Top level', verdict: moveTo(undefined) }];
 }
 
 /** What the palette has for it, and what its menu makes of it besides. */

@@ -1,20 +1,22 @@
 import { create } from 'zustand';
 import type { ElementId } from '../../core/model/element.ts';
-import { moveFocus } from '../ui/moveFocus.ts';
-import { canvasTestId } from '../ui/testIds.ts';
+import { testIds } from '../ui/testIds.ts';
 
-/** The box that has the focus or is about to get it. The canvas renders it even when it is out of view. */
-export const useFocusedBox = create<{ readonly id: ElementId | undefined }>(() => ({ id: undefined }));
-
-/** Moves the keyboard focus to the box of an element, once it is drawn and if that is still wanted then. */
-export function focusBox(id: ElementId, isWanted = (): boolean => true): void {
-  if (isWanted()) useFocusedBox.setState({ id });
-  requestAnimationFrame(() => {
-    if (isWanted()) moveFocus(() => boxElement(id)?.focus({ preventScroll: true }));
-  });
+interface FocusRequest {
+  readonly id: ElementId;
+  readonly isWanted: () => boolean;
 }
 
-/** The box of an element, if it is drawn. */
-export function boxElement(id: ElementId): HTMLElement | null {
-  return document.querySelector(`[data-test="${canvasTestId(id)}"]`);
+/** The diagram answers the request when it shows the current design. */
+export const useFocusRequest = create<{ readonly request: FocusRequest | undefined }>(() => ({ request: undefined }));
+
+/** Moves the keyboard focus to an element in the diagram, if that is still wanted when it is drawn. */
+export function focusBox(id: ElementId, isWanted = (): boolean => true): void {
+  // A menu or dialog that is closing returns the focus first.
+  requestAnimationFrame(() => useFocusRequest.setState({ request: { id, isWanted } }));
+}
+
+/** The item of an element in the diagram, if it is rendered. */
+export function boxElement(id: ElementId): SVGElement | null {
+  return document.querySelector(`[data-test="${testIds.diagram}"] [data-element="${CSS.escape(id)}"]`);
 }

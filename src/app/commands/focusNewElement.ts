@@ -1,8 +1,7 @@
 import type { ElementId } from '../../core/model/element.ts';
-import { boxOf } from '../state/boxOf.ts';
 import type { Place } from '../state/elementUi.ts';
 import { hasFocusedElement } from '../state/selection.ts';
-import { currentDesign, useEditor } from '../state/store.ts';
+import { useEditor } from '../state/store.ts';
 import { focusBox } from './focusBox.ts';
 import { focusRow } from './focusRow.ts';
 
@@ -12,13 +11,13 @@ export function focusNewElement(besideId: ElementId | undefined, place: Place): 
   if (id === undefined || others.length > 0 || id === besideId) return;
   // Who is quicker than the page has gone on to something else.
   const isWanted = (): boolean => !hasFocusedElement();
-  if (place === 'canvas' && boxOf(currentDesign(), id) === id) focusBox(id, isWanted);
+  if (place === 'diagram') focusBox(id, isWanted);
   else focusRow(id, isWanted);
 }
 
-/** Canvas or outline, by what has the focus. */
+/** Diagram or outline, by what has the focus. */
 export function placeOf(focused: Element | null): Place {
-  return focused?.closest('[role="tree"]') ? 'outline' : 'canvas';
+  return focused?.closest('[role="tree"]') ? 'outline' : 'diagram';
 }
 
 /** If what had the focus has gone with the change that was made, the focus goes to what is selected now. */

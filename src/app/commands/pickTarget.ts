@@ -1,7 +1,7 @@
 import type { ElementId } from '../../core/model/element.ts';
 import { openTargets, type Place, type TargetList } from '../state/elementUi.ts';
 import { applyVerdict, currentDesign, select, useEditor } from '../state/store.ts';
-import { applyAddition } from './applyAddition.ts';
+import { applyAddition, withVisibleAdditions } from './applyAddition.ts';
 import { findTargets, type Target } from './findTargets.ts';
 import { focusNewElement } from './focusNewElement.ts';
 import { moveTogether } from './moveTogether.ts';
@@ -11,12 +11,13 @@ export function pickTarget({ elementId, purpose, place }: TargetList, { verdict,
   if (purpose === 'add') {
     if (applyAddition(verdict)) focusNewElement(elementId, place);
   } else if (purpose === 'follow' || purpose === 'surround') {
-    if (targetId === undefined || (purpose === 'surround' && !applyVerdict(verdict))) return;
+    if (targetId === undefined || (purpose === 'surround' && !applyVerdict(withVisibleAdditions(verdict)))) return;
     select([targetId]);
     focusNewElement(undefined, place);
   } else {
     const others = purpose === 'move' ? selectedWith(elementId) : [];
-    if (applyVerdict(moveTogether(currentDesign(), verdict, others, targetId))) select([elementId, ...others]);
+    const together = moveTogether(currentDesign(), verdict, others, targetId);
+    if (applyVerdict(withVisibleAdditions(together))) select([elementId, ...others]);
   }
 }
 

@@ -1,7 +1,8 @@
+import { patchView } from '../../core/edits/patchView.ts';
 import type { Design } from '../../core/model/design.ts';
 import { hiddenIn, NAMED_VIEWS, viewThatHides, type NamedView } from '../../diagram/model/namedViews.ts';
 import { engine } from '../../engine/editorEngine.ts';
-import { commit } from '../state/store.ts';
+import { commit, currentDesign } from '../state/store.ts';
 
 /** The layers of the figure that its author may hide, of all kinds. */
 export const LAYERS = engine.kinds.flatMap((kind) => kind.layers);
@@ -12,6 +13,16 @@ export function showView(view: NamedView): void {
     ...design,
     view: { ...design.view, hiddenLayers: hiddenIn(view, LAYERS) },
   }));
+}
+
+/** Shows or hides one layer. */
+export function toggleLayer({ id, label }: (typeof LAYERS)[number]): void {
+  const { hiddenLayers } = currentDesign().view;
+  const isHidden = hiddenLayers.includes(id);
+  const name = label.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase());
+  commit(`${isHidden ? 'Show' : 'Hide'} ${name} in the diagram`, (design) =>
+    patchView(design, { hiddenLayers: isHidden ? hiddenLayers.filter((one) => one !== id) : [...hiddenLayers, id] }),
+  );
 }
 
 /** The view that the figure of a design shows; undefined for a choice of one's own. */

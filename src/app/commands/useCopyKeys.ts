@@ -1,13 +1,10 @@
 import { useEffect } from 'react';
 import type { ElementId } from '../../core/model/element.ts';
-import { engine } from '../../engine/editorEngine.ts';
 import { selectedForRemoval } from '../state/selection.ts';
 import { currentDesign } from '../state/store.ts';
 import { isDialogOpen, isTyping } from '../ui/isTyping.ts';
 import { copySelected, notifyCopied } from './copyElements.ts';
 import { cutSelected } from './deleteSelected.ts';
-import { focusAfterDelete } from './focusAfterDelete.ts';
-import { placeOf } from './focusNewElement.ts';
 import { focusRow } from './focusRow.ts';
 import { previousRemainingRow } from './previousRemainingRow.ts';
 
@@ -23,13 +20,10 @@ export function useCopyKeys(): void {
       if (event.type === 'copy') return notifyCopied('copied');
       const focused = document.activeElement;
       const id = focused instanceof HTMLElement ? focused.dataset['element'] : undefined;
-      if (id === undefined) return cutSelected(text);
-      const focusRowLeft = trackRows(id);
-      const before = engine.canvas(currentDesign());
+      // The diagram keeps the focus by itself.
+      const focusRowLeft = id === undefined ? undefined : trackRows(id);
       cutSelected(text);
-      if (currentDesign().elements[id]) return;
-      if (placeOf(focused) === 'outline') focusRowLeft();
-      else if (before.node(id)) focusAfterDelete(before, id);
+      if (id !== undefined && !currentDesign().elements[id]) focusRowLeft?.();
     };
     document.addEventListener('copy', take);
     document.addEventListener('cut', take);

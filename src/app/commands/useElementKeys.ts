@@ -4,8 +4,7 @@ import { isDialogOpen, isTyping } from '../ui/isTyping.ts';
 import { runElementKey } from './elementKeys.ts';
 
 /**
- * What is selected can be worked on by the same keys in the figure, and where nothing has the focus. Canvas and outline take
- * them first, since they lead on from one element to the next.
+ * The keys for the selection, in the diagram and where nothing has the focus. The outline handles them itself.
  */
 export function useElementKeys(): void {
   useEffect(() => {

@@ -1,13 +1,10 @@
 import { useEffect } from 'react';
-import { boxOf } from '../state/boxOf.ts';
 import { isFocusedElement } from '../state/selection.ts';
-import { currentDesign, useEditor } from '../state/store.ts';
-import { focusBox } from './focusBox.ts';
-import { placeOf } from './focusNewElement.ts';
+import { useEditor } from '../state/store.ts';
 import { focusRow } from './focusRow.ts';
 
 /**
- * An edit, undo or redo may select something else than what has the focus: an element that comes back, while the focus
+ * An edit, undo or redo may select something else than the focused row of the outline: an element that comes back, while the focus
  * stands on its neighbour. The focus goes there, so that the next key acts on what has it.
  */
 export function useFocusOnSelection(): void {
@@ -26,11 +23,5 @@ function follow(): void {
   const id = focused instanceof HTMLElement ? focused.dataset['element'] : undefined;
   const { selection } = useEditor.getState();
   const [first] = selection;
-  if (id === undefined || first === undefined || isFocusedElement(id)) return;
-  const isInOutline = placeOf(focused) === 'outline';
-  const shownAt = (selected: string): string | undefined => (isInOutline ? selected : boxOf(currentDesign(), selected));
-  if (selection.some((selected) => selected === id || shownAt(selected) === id)) return;
-  const box = isInOutline ? undefined : shownAt(first);
-  if (box === undefined) focusRow(first);
-  else focusBox(box);
+  if (id !== undefined && first !== undefined && !isFocusedElement(id) && !selection.includes(id)) focusRow(first);
 }

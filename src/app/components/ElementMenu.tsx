@@ -22,7 +22,7 @@ import { useRestoreFocus } from '../ui/useRestoreFocus.ts';
 /** The greatest width of the menu and what is to be left free beside it, in pixels. */
 const WIDEST = 330;
 
-/** The menu of an element or of the empty canvas, at a point. Non-modal: the modal one injects styles. */
+/** The menu of an element or of the background, at a point. Non-modal: the modal one injects styles. */
 export function ElementMenu({ at }: { readonly at: MenuAt }) {
   const content = useRef<HTMLDivElement>(null);
   const next = useRef<() => void>(undefined);
@@ -63,7 +63,7 @@ export function ElementMenu({ at }: { readonly at: MenuAt }) {
               onClosed={(run) => (next.current = run)}
             />
           ) : (
-            <CanvasItems />
+            <BackgroundItems />
           )}
         </DropdownMenu.Content>
       </DropdownMenu.Portal>
@@ -79,7 +79,7 @@ function ElementItems({
 }: {
   readonly elementId: string;
   readonly name: string;
-  readonly place: 'canvas' | 'outline';
+  readonly place: 'diagram' | 'outline';
   /** What to do once the menu has given the focus back; it may take the focus on. */
   readonly onClosed: (run: () => void) => void;
 }) {
@@ -149,7 +149,7 @@ function ShiftItem({
   return <MenuItem label={label} keys={keys} disabled={!verdict.ok} onSelect={() => applyVerdict(verdict)} />;
 }
 
-function CanvasItems() {
+function BackgroundItems() {
   const design = useEditor((state) => state.history.present);
   const possible = engine.palette.flatMap((item) => {
     const verdict = engine.dropVerdict(design, { new: item.id }, undefined);
@@ -166,7 +166,7 @@ function CanvasItems() {
             key={item.id}
             icon={<ElementIcon name={item.icon} />}
             label={item.label}
-            onSelect={() => applyVerdict(verdict)}
+            onSelect={() => applyAddition(verdict)}
           />
         );
       })}

@@ -28,7 +28,7 @@ function ValidationError({
     >
       {children}
     </p>,
-    document.querySelector('main') ?? document.body,
+    document.fullscreenElement ?? document.querySelector('main') ?? document.body,
   );
 }
 
@@ -81,7 +81,7 @@ export function RenameBox({ element, onDone }: { readonly element: ElementBase; 
         defaultValue={element.name}
         autoComplete="off"
         spellCheck={false}
-        className="nodrag nopan min-h-6 w-full min-w-0 rounded-sm border border-accent bg-surface px-1 text-sm text-ink aria-invalid:border-bad"
+        className="min-h-6 w-full min-w-0 rounded-sm border border-accent bg-surface px-1 text-sm text-ink aria-invalid:border-bad"
         onChange={({ currentTarget }) => {
           const why = validateName(currentTarget.value);
           setRefused(why === undefined ? undefined : { why, box: currentTarget.getBoundingClientRect() });

@@ -6,7 +6,7 @@ import { useContrast, useTheme } from '../state/theme.ts';
 import { testIds } from '../ui/testIds.ts';
 import { isWide } from '../ui/useWide.ts';
 import { panes } from './commands/paneCommands.ts';
-import { Drawer, Inspector, Outline, Palette } from './lazyEditorParts.tsx';
+import { Drawer, EDITING, Inspector, Outline, Palette } from './lazyEditorParts.tsx';
 import { useDrawerSize } from './useDrawerSize.ts';
 
 /** The height of the drawer's tab row, whose buttons are larger on touchscreens. */
@@ -110,7 +110,7 @@ export function DiagramArea() {
       data-pane="diagram"
       className="h-full bg-surface"
     >
-      <DiagramPane theme={useTheme()} contrast={useContrast()} />
+      <DiagramPane theme={useTheme()} contrast={useContrast()} editing={EDITING} />
     </section>
   );
 }

@@ -42,7 +42,7 @@ export function closeMenu(): void {
 }
 
 /** Opens the list of targets of an element. */
-export function openTargets(elementId: ElementId, purpose: TargetList['purpose'], place: Place = 'canvas'): void {
+export function openTargets(elementId: ElementId, purpose: TargetList['purpose'], place: Place = 'diagram'): void {
   useElementUi.setState({ targets: { elementId, purpose, place } });
 }
 
@@ -51,17 +51,8 @@ export function closeTargets(): void {
   useElementUi.setState({ targets: undefined });
 }
 
-/**
- * Puts a text box in the place of the element's name; what has no box on the canvas is named in the outline. Either is
- * brought to the front, whatever has the screen.
- */
-export function startRenaming(elementId: ElementId, wanted: Place): void {
-  if (document.fullscreenElement) {
-    // Nothing beside the full screen can have the focus.
-    void document.exitFullscreen().then(() => startRenaming(elementId, wanted));
-    return;
-  }
-  const place = engine.canvas(currentDesign()).node(elementId) ? wanted : 'outline';
+/** Opens a text box over the element's name, and brings the diagram or the outline to the front for it. */
+export function startRenaming(elementId: ElementId, place: Place): void {
   showBuildPart(place);
   useElementUi.setState({ renaming: { elementId, place } });
 }
@@ -87,4 +78,4 @@ export function endRenaming(elementId: ElementId, name: string | undefined): voi
 }
 
 /** Where elements are worked on with the keyboard. */
-export type Place = 'canvas' | 'outline';
+export type Place = 'diagram' | 'outline';

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import type { ElementId } from '../../core/model/element.ts';
 import { isFocusMoved } from '../ui/moveFocus.ts';
-import { boxOf } from './boxOf.ts';
+import { shownAs } from './shownDrawing.ts';
 import { currentDesign, notify, select, useEditor } from './store.ts';
 
 /** The element to which the user has moved the focus since something was selected. */
@@ -39,7 +39,7 @@ export function selectedElements(): readonly ElementId[] {
   const design = currentDesign();
   if (id === undefined || id !== reachedId || !design.elements[id] || selection.includes(id)) return selection;
   // The box with the focus stands for what is selected, which has none.
-  if (selection.some((selected) => boxOf(design, selected) === id)) return selection;
+  if (selection.some((selected) => shownAs(selected) === id)) return selection;
   select([id]);
   return [id];
 }
@@ -63,6 +63,12 @@ export function selectedElement(): ElementId | undefined {
   const chosen = selectedElements();
   const id = elementAt(document.activeElement);
   return id !== undefined && chosen.includes(id) ? id : chosen[0];
+}
+
+/** Adds an element to the selection, or removes it. */
+export function toggleSelected(id: ElementId): void {
+  const { selection } = useEditor.getState();
+  select(selection.includes(id) ? selection.filter((other) => other !== id) : [...selection, id]);
 }
 
 /** Whether the user has moved the focus to this element since something was selected. */

@@ -1,12 +1,12 @@
 /**
  * Names by which the end-to-end stories find parts of the page that have no role and name of their own; one list for
- * page and tests. Put on as `data-test={marks.canvas}`.
+ * page and tests. Put on as `data-test={testIds.diagram}`.
  */
 export const testIds = {
-  canvas: 'canvas',
   palette: 'palette',
   outline: 'outline',
   diagram: 'diagram',
+  drawingArea: 'drawing-area',
   details: 'details',
   inspector: 'inspector',
   findings: 'findings',
@@ -54,11 +54,6 @@ export const testIds = {
 /** The mark of a palette item: `palette-server`. */
 export function paletteTestId(itemId: string): string {
   return `palette-${itemId}`;
-}
-
-/** The mark of an element's box on the canvas: `canvas-disk-7f3a`. */
-export function canvasTestId(elementId: string): string {
-  return `canvas-${elementId}`;
 }
 
 /** The mark of an element's row in the outline: `outline-disk-7f3a`. */

@@ -32,7 +32,7 @@ export function Viewer({ isDiagramOnly }: { readonly isDiagramOnly: boolean }) {
         className={`grid min-h-0 ${isDiagramOnly ? '' : 'max-lg:grid-rows-[minmax(0,1fr)_minmax(0,1fr)] lg:grid-cols-[minmax(0,1fr)_26rem]'}`}
       >
         <section aria-label="Diagram" data-test={testIds.diagram} className="min-h-0 min-w-0 bg-surface">
-          <DiagramPane theme={theme} contrast={contrast} isFixed />
+          <DiagramPane theme={theme} contrast={contrast} />
         </section>
         {!isDiagramOnly && (
           <div className="min-h-0 min-w-0 border-line max-lg:border-t lg:border-l">

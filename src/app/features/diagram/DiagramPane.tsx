@@ -1,38 +1,38 @@
-import { ScrollText, Shapes as ShapesIcon } from 'lucide-react';
+import { ScrollText, MousePointerClick } from 'lucide-react';
 import {
-  useCallback,
   useEffect,
   useLayoutEffect,
   useMemo,
   useRef,
   useState,
+  type ComponentType,
   type MouseEvent,
   type RefObject,
 } from 'react';
-import type { ElementId } from '../../../core/model/element.ts';
 import { drawSample, SAMPLE } from '../../../diagram/legend/drawSample.ts';
 import { paletteOf, type DiagramAppearance, type DrawingTheme } from '../../../diagram/model/theme.ts';
 import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
 import { showFindingsOf } from '../../commands/showFindingsOf.ts';
 import { reportDiagramBusy } from '../../state/afterDiagram.ts';
 import { useDiagramStyle } from '../../state/diagramStyle.ts';
-import { openMenu, useElementUi } from '../../state/elementUi.ts';
+import { closeMenu, openMenu, useElementUi } from '../../state/elementUi.ts';
 import { reportFirstDiagram } from '../../state/firstDiagram.ts';
-import { isFocusedElement } from '../../state/selection.ts';
+import { toggleSelected } from '../../state/selection.ts';
 import { openDialog } from '../../state/shellState.ts';
+import { setShownDrawing } from '../../state/shownDrawing.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { activeTool } from '../../state/tool.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
 import { isFramed } from '../../ui/isFramed.ts';
-import { moveFocus } from '../../ui/moveFocus.ts';
 import { Skeleton } from '../../ui/Skeleton.tsx';
+import { testIds } from '../../ui/testIds.ts';
 import { useFullScreen } from '../../ui/useFullScreen.ts';
 import { useLongPress } from '../../ui/useLongPress.ts';
 import { badgesOf } from './badgesOf.ts';
 import { DiagramTools } from './DiagramTools.tsx';
 import { DiagramView } from './DiagramView.tsx';
-import { frameOf } from './frameOf.ts';
+import { frameOf } from '../../../diagram/tiles/frameOf.ts';
 import { FullScreenNotices } from './FullScreenNotices.tsx';
 import { Shapes } from './Shapes.tsx';
 import { useDrawing } from './useDrawing.ts';
@@ -42,6 +42,21 @@ import { useViewport, type ViewportControls } from './useViewport.ts';
 /** Room for the frame of a sample, which is drawn on its border. */
 const EDGE = 2;
 const DIM_AFTER_MS = 200;
+/** Pixels of background around an editable diagram, to drop things on. */
+const ROOM = 40;
+
+export interface EditorProps {
+  readonly pane: RefObject<HTMLDivElement | null>;
+  readonly drawing: TiledDrawing | undefined;
+  readonly isStale: boolean;
+  readonly controls: ViewportControls;
+}
+
+/** What makes the diagram editable. It is loaded after the first diagram. */
+export interface Editing {
+  readonly Editor: ComponentType<EditorProps>;
+  readonly Tools: ComponentType;
+}
 
 /** What the colours, lines and marks mean that are in the figure now, and the way to the figure in words. */
 function DiagramLegend({
@@ -73,60 +88,71 @@ function DiagramLegend({
   );
 }
 
-/** The live figure of the design, as it will be exported. What is selected here is selected everywhere. */
+/** The live diagram of the design, as it will be exported. */
 export function DiagramPane({
   theme,
   contrast,
-  isFixed = false,
+  editing,
 }: {
   readonly theme: DrawingTheme;
   readonly contrast: 'normal' | 'more';
-  /** For the viewer: the elements have no menu, and no layout is saved. */
-  readonly isFixed?: boolean;
+  /** The viewer has none: its elements have no menu, and no layout is saved. */
+  readonly editing?: Editing;
 }) {
+  const isFixed = editing === undefined;
   const { style, hasLegend } = useDiagramStyle();
-  const { drawing, isStale, problem, retry } = useDrawing({ style, theme, contrast }, !isFixed);
+  const { drawing, design, isStale, problem, retry } = useDrawing({ style, theme, contrast }, !isFixed);
   const selection = useEditor((state) => state.selection);
   const pane = useRef<HTMLDivElement>(null);
-  const controls = useViewport(pane, drawing);
+  const controls = useViewport(pane, drawing, isFixed ? 0 : ROOM);
   useSelectionInView(isStale ? undefined : drawing, controls);
   useRegisteredView(drawing, controls);
-  useFocusInDiagram(pane, drawing);
-  const onSelect = useCallback((id: ElementId, isAdding: boolean) => select(nextSelection(id, isAdding)), []);
+  useLayoutEffect(() => {
+    setShownDrawing(drawing);
+    return () => setShownDrawing(undefined);
+  }, [drawing]);
   useEffect(() => drawing && reportFirstDiagram(), [drawing]);
   const isBusy = isStale && problem === undefined;
   useLayoutEffect(() => {
     reportDiagramBusy(isBusy);
     return () => reportDiagramBusy(false);
   }, [isBusy]);
-  useLongPress(pane, isFixed ? ignore : openLongPressMenu);
+  useLongPress(pane, isFixed ? ignore : openMenuAt, closeMenu);
   const onClick = ({ target, detail, shiftKey, ctrlKey, metaKey }: MouseEvent): void => {
     // Ignore buttons activated by keyboard, and the end of the long press that opened the menu.
-    if (detail === 0 || useElementUi.getState().menu) return;
-    const isAdding = shiftKey || ctrlKey || metaKey;
+    if (detail === 0 || useElementUi.getState().menu || target instanceof HTMLInputElement) return;
+    const isAdding = shiftKey || ctrlKey || metaKey || activeTool() === 'several';
     if (drawing && showClickedFindings(target, drawing)) return;
     const id = elementAt(target)?.getAttribute('data-element');
-    if (id) onSelect(id, isAdding);
-    else if (!isAdding) select([]);
+    if (!isAdding) select(id ? [id] : []);
+    else if (id) toggleSelected(id);
   };
   const isFull = useFullScreen();
   const isEmpty = drawing !== undefined && drawing.tiles.length === 0 && !isStale;
   return (
     <div className="flex h-full min-h-0 flex-col" aria-busy={isBusy}>
-      <DiagramTools style={style} scale={controls.viewport.scale} zoomBy={controls.zoomBy} fit={controls.fit} />
+      <DiagramTools
+        style={style}
+        scale={controls.viewport.scale}
+        zoomBy={controls.zoomBy}
+        fit={controls.fit}
+        extra={editing?.Tools}
+      />
       <div
         ref={pane}
-        className={`relative min-h-0 grow overflow-hidden bg-surface forced-color-adjust-none ${isFramed && !isFull ? 'touch-pan-y' : 'touch-none'}`}
+        className={`relative min-h-0 grow overflow-hidden bg-surface select-none forced-color-adjust-none ${isFramed && !isFull ? 'touch-pan-y' : 'touch-none'}`}
         role="presentation"
+        data-test={testIds.drawingArea}
         onClick={onClick}
         onContextMenu={isFixed ? undefined : openDiagramMenu}
       >
-        {drawing && !isEmpty ? (
+        {drawing && design && !isEmpty ? (
           <DiagramView
             drawing={drawing}
             controls={controls}
             selection={selection}
-            onSelect={onSelect}
+            design={design}
+            isStale={isStale}
             hasBadges={style === 'workbench'}
           />
         ) : null}
@@ -134,9 +160,14 @@ export function DiagramPane({
         {!drawing && problem === undefined ? <Skeleton label="Laying out the diagram" /> : null}
         {isEmpty ? (
           <div className="grid h-full place-items-center">
-            <EmptyPanel icon={ShapesIcon}>The diagram appears here after you add a server.</EmptyPanel>
+            <EmptyPanel icon={MousePointerClick}>
+              {isFixed
+                ? 'This design is empty.'
+                : 'Drag a cluster or a server here from the palette, or click one to add it.'}
+            </EmptyPanel>
           </div>
         ) : null}
+        {editing && <editing.Editor pane={pane} drawing={drawing} isStale={isStale} controls={controls} />}
         {isFull && <FullScreenNotices />}
         {problem === undefined ? null : (
           <div className="absolute inset-x-3 bottom-3 flex items-center gap-3 rounded-md bg-bad-soft px-3 py-2 text-sm text-bad">
@@ -174,45 +205,21 @@ function showClickedFindings(target: EventTarget, drawing: TiledDrawing): boolea
   return true;
 }
 
-function nextSelection(id: ElementId, isAdding: boolean): readonly ElementId[] {
-  if (!isAdding && activeTool() !== 'several') return [id];
-  const { selection } = useEditor.getState();
-  return selection.includes(id) ? selection.filter((other) => other !== id) : [...selection, id];
-}
-
 /** The part of the figure that something in it belongs to. */
 function elementAt(target: EventTarget): Element | undefined {
   return (target instanceof Element && target.closest('[data-element]')) || undefined;
 }
 
-/** Opens the menu of the element under the pointer, as canvas and outline do. */
 function openDiagramMenu(event: MouseEvent): void {
-  if (openLongPressMenu(event.target, { x: event.clientX, y: event.clientY })) event.preventDefault();
+  if (event.target instanceof HTMLInputElement) return;
+  event.preventDefault();
+  openMenuAt(event.target, { x: event.clientX, y: event.clientY });
 }
 
-/** The same for a finger that rests on an element. False if there is none. */
-function openLongPressMenu(target: EventTarget, at: { readonly x: number; readonly y: number }): boolean {
-  const elementId = elementAt(target)?.getAttribute('data-element');
-  if (!elementId) return false;
+/** Opens the menu of the element under the pointer, or that of the background. */
+function openMenuAt(target: EventTarget, at: { readonly x: number; readonly y: number }): void {
+  const elementId = elementAt(target)?.getAttribute('data-element') ?? undefined;
   openMenu({ elementId, ...at }, useEditor.getState().selection);
-  return true;
-}
-
-/**
- * Whoever works in the figure finds the focus on what is selected, also after undo has brought it back: the figure is drawn
- * later than canvas and outline.
- */
-function useFocusInDiagram(pane: RefObject<HTMLElement | null>, drawing: TiledDrawing | undefined): void {
-  const selection = useEditor((state) => state.selection);
-  useEffect(() => {
-    const focused = document.activeElement;
-    const id = pane.current?.contains(focused) === true ? focused?.getAttribute('data-element') : undefined;
-    const [first] = selection;
-    if (!drawing || !id || first === undefined || selection.includes(id) || isFocusedElement(id)) return;
-    const item = drawing.locate(first)?.item;
-    if (!item || item.elementId === id) return;
-    moveFocus(() => pane.current?.querySelector<SVGElement>(`[data-element="${CSS.escape(item.elementId)}"]`)?.focus());
-  }, [pane, drawing, selection]);
 }
 
 /** Brings a newly selected element into view, or what represents it. A new element waits for the drawing that contains it. */

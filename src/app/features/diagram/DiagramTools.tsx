@@ -1,5 +1,5 @@
 import { Expand, Info, Maximize, Shrink, ZoomIn, ZoomOut } from 'lucide-react';
-import { memo } from 'react';
+import { memo, type ComponentType } from 'react';
 import type { DrawingStyle } from '../../../diagram/model/theme.ts';
 import { setDiagramStyle, toggleLegend, useDiagramStyle } from '../../state/diagramStyle.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -16,14 +16,15 @@ const STYLES: readonly (readonly [DrawingStyle, string])[] = [
 interface Props extends Pick<ViewportControls, 'zoomBy' | 'fit'> {
   readonly style: DrawingStyle;
   readonly scale: number;
+  readonly extra: ComponentType | undefined;
 }
 
 /** The toolbar above the diagram: its style, the legend, zoom and full screen. */
-export const DiagramTools = memo(function DiagramTools({ style, scale, zoomBy, fit }: Props) {
+export const DiagramTools = memo(function DiagramTools({ style, scale, zoomBy, fit, extra: Extra }: Props) {
   const isFull = useFullScreen();
   const hasLegend = useDiagramStyle((state) => state.hasLegend);
   return (
-    <div className="flex min-h-10 shrink-0 items-center gap-1 border-b border-line bg-surface px-2">
+    <div className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-1 border-b border-line bg-surface px-2">
       <div role="radiogroup" aria-label="Diagram style" className="flex rounded-md bg-sunken p-0.5 text-xs">
         {STYLES.map(([value, label]) => (
           <label
@@ -49,6 +50,7 @@ export const DiagramTools = memo(function DiagramTools({ style, scale, zoomBy, f
         className={hasLegend ? 'bg-accent-soft text-ink' : ''}
         onClick={toggleLegend}
       />
+      {Extra && <Extra />}
       <span className="grow" />
       <IconButton icon={ZoomOut} label="Zoom out" onClick={() => zoomBy(1 / ZOOM_STEP)} />
       <output aria-label="Zoom" className="w-11 text-center text-xs tabular-nums text-muted max-sm:sr-only">

@@ -1,12 +1,29 @@
-import { useDeferredValue, useMemo, useRef, useState, type FocusEvent, type KeyboardEvent } from 'react';
+import {
+  useDeferredValue,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type FocusEvent,
+  type KeyboardEvent,
+} from 'react';
 import { flushSync } from 'react-dom';
+import type { Design } from '../../../core/model/design.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { FONT_FAMILY } from '../../../diagram/drawing/drawing.ts';
+import { FONT_FAMILY, type DrawingItem } from '../../../diagram/drawing/drawing.ts';
+import { frameOf } from '../../../diagram/tiles/frameOf.ts';
 import type { TiledDrawing, TileItem } from '../../../diagram/tiles/tiledDrawing.ts';
+import { engine } from '../../../engine/editorEngine.ts';
+import { useFocusRequest } from '../../commands/focusBox.ts';
+import { focusRow } from '../../commands/focusRow.ts';
+import { isFocusedElement, selectedElements, toggleSelected } from '../../state/selection.ts';
+import { select } from '../../state/store.ts';
+import { isDialogOpen, isTyping } from '../../ui/isTyping.ts';
+import { moveFocus } from '../../ui/moveFocus.ts';
 import { DiagramBadges } from './DiagramBadges.tsx';
 import { DrawnItem } from './DrawnItem.tsx';
-import { frameOf } from './frameOf.ts';
-import { isSmall, itemsInView, renderedArea } from './itemsInView.ts';
+import { itemsInView, renderedArea } from './itemsInView.ts';
 import { SinglePointMarks } from './SinglePointMarks.tsx';
 import { stepThrough } from './stepThrough.ts';
 import { useLayoutTransition } from './useLayoutTransition.ts';
@@ -16,10 +33,11 @@ const STEPS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, A
 
 interface Props {
   readonly drawing: TiledDrawing;
+  /** The design that `drawing` shows. */
+  readonly design: Design;
+  readonly isStale: boolean;
   readonly controls: Pick<ViewportControls, 'viewport' | 'paneSize' | 'show'>;
   readonly selection: readonly ElementId[];
-  /** Stays the same function, so that unchanged items need not be drawn again. */
-  readonly onSelect: (id: ElementId, isAdding: boolean) => void;
   readonly hasBadges: boolean;
 }
 
@@ -31,50 +49,99 @@ interface Stop {
 }
 
 /**
- * The diagram itself: the Tab key reaches one item, arrow keys go to the others in reading order, Enter selects. Only the items
- * in view are in the DOM, and those that can have the focus: the tab stop and the first selected element.
+ * The diagram itself. Tab reaches one item, and the arrow keys select the others in reading order. Only the items in view are in
+ * the DOM, and those that can have the focus: the tab stop and the first selected element.
  */
 export function DiagramView({
   drawing,
+  design,
+  isStale,
   controls: { viewport, paneSize, show },
   selection,
-  onSelect,
   hasBadges,
 }: Props) {
   // The frame around what is selected may follow a frame later; a marquee goes first.
   const followed = useDeferredValue(selection);
   const selected = useMemo(() => new Set(followed), [followed]);
   const [stop, setStop] = useState<Stop>();
-  const tabStop = (stop && findStop(drawing, stop)) ?? stepThrough(drawing, undefined, 1);
-  const pinned = [tabStop, selection[0] === undefined ? undefined : drawing.locate(selection[0])];
+  const request = useFocusRequest((state) => state.request);
+  const firstSelected = selection[0] === undefined ? undefined : drawing.locate(selection[0]);
+  const requested = request && drawing.locate(request.id);
+  const stopped = stop && findStop(drawing, stop);
+  const isStopSelected = stopped !== undefined && selection.includes(stopped.item.elementId);
+  const tabStop = (isStopSelected ? stopped : (firstSelected ?? stopped)) ?? stepThrough(drawing, undefined, 1);
   const area = renderedArea(drawing, viewport, paneSize);
-  const rendered = itemsInView(
-    drawing,
-    area,
-    pinned.filter((one) => one !== undefined),
-  );
+  const pinned = [stopped, tabStop, firstSelected, requested].filter((one) => one !== undefined);
+  const rendered = itemsInView(drawing, area, pinned);
   const parts = useRef<SVGGElement>(null);
-  useLayoutTransition(parts, rendered, isSmall(drawing));
+  useLayoutTransition(parts, drawing, rendered, viewport);
 
-  const itemAt = (target: EventTarget): TileItem | undefined =>
+  const itemAt = (target: EventTarget | null): TileItem | undefined =>
     rendered[[...(parts.current?.children ?? [])].findIndex((child) => child === target)];
+  const focusItem = (wanted: TileItem | undefined): void => {
+    const child = parts.current?.children[rendered.findIndex(({ item }) => item === wanted?.item)];
+    if (child instanceof SVGElement) moveFocus(() => child.focus({ preventScroll: true }));
+  };
+
+  /** While an item has the focus: it, and the items before it, nearest first. */
+  const trail = useRef<readonly Element[]>(undefined);
+  useLayoutEffect(() => {
+    if (trail.current?.[0]?.isConnected !== false || document.activeElement !== document.body) return;
+    const survivor = trail.current.find((one) => one.isConnected && one.hasAttribute('tabindex'));
+    trail.current = undefined;
+    focusItem(firstSelected ?? itemAt(survivor ?? null) ?? tabStop);
+  });
+  useEffect(() => {
+    if (isStale) return;
+    if (request) {
+      useFocusRequest.setState({ request: undefined });
+      if (!request.isWanted() || isTyping(document.activeElement) || isDialogOpen()) return;
+      if (requested) focusItem(requested);
+      else focusRow(request.id);
+      return;
+    }
+    // An edit or undo has selected another element than the focused one.
+    const id = itemAt(document.activeElement)?.item.elementId;
+    if (id !== undefined && !selection.includes(id) && !isFocusedElement(id)) focusItem(firstSelected);
+  });
+
   const onFocus = ({ target }: FocusEvent<SVGGElement>): void => {
     const focused = itemAt(target);
     if (!focused) return;
+    trail.current = [...(parts.current?.children ?? [])].slice(0, rendered.indexOf(focused) + 1).toReversed();
     setStop(stopAt(focused));
     const frame = frameOf(focused);
     // An item that the pointer presses is visible, and must not move away from under it.
     if (frame && target.matches(':focus-visible')) show(frame);
   };
-  const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
-    const step = STEPS[event.key];
-    if (step === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
-    const next = stepThrough(drawing, itemAt(event.target), step);
-    if (!next) return;
-    event.preventDefault();
-    flushSync(() => setStop(stopAt(next)));
-    parts.current?.querySelector<SVGGElement>('[tabindex="0"]')?.focus();
+  const onBlur = ({ target }: FocusEvent<SVGGElement>): void =>
+    queueMicrotask(() => {
+      if (target.isConnected && trail.current?.[0] === target) trail.current = undefined;
+    });
+  // Holding Space pans, so it selects when it is released.
+  const spaceTarget = useRef<EventTarget>(undefined);
+  const onKeyUp = ({ key, target }: KeyboardEvent<SVGGElement>): void => {
+    const id = key === ' ' && target === spaceTarget.current ? itemAt(target)?.item.elementId : undefined;
+    if (id !== undefined) toggleSelected(id);
+    if (key === ' ') spaceTarget.current = undefined;
   };
+  const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
+    const { key, shiftKey, target } = event;
+    const from = itemAt(target);
+    if (!from || event.altKey || event.ctrlKey || event.metaKey) return;
+    const next = itemAfter(drawing, from, key);
+    if (next) {
+      select([...new Set([next.item.elementId, ...(shiftKey ? selectedElements() : [])])]);
+      flushSync(() => setStop(stopAt(next)));
+      parts.current?.querySelector<SVGGElement>('[tabindex="0"]')?.focus({ preventScroll: true });
+    } else if (key === ' ') spaceTarget.current = target;
+    else if (key === 'Enter' && shiftKey) toggleSelected(from.item.elementId);
+    // On a selected element, Enter renames.
+    else if (key === 'Enter' && !selection.includes(from.item.elementId)) select([from.item.elementId]);
+    else return;
+    event.preventDefault();
+  };
+  const descriptions = describeItems(design, rendered);
   return (
     <svg
       role="group"
@@ -88,7 +155,9 @@ export function DiagramView({
         ref={parts}
         transform={`translate(${viewport.x} ${viewport.y}) scale(${viewport.scale})`}
         onFocus={onFocus}
+        onBlur={onBlur}
         onKeyDown={onKeyDown}
+        onKeyUp={onKeyUp}
       >
         {rendered.map(({ tile, item }) => (
           <DrawnItem
@@ -101,13 +170,36 @@ export function DiagramView({
               (item.kind !== 'arrow' && item.alsoIds?.some((id) => selected.has(id)) === true)
             }
             isTabStop={item === tabStop?.item}
-            onSelect={onSelect}
+            description={descriptions.get(item)}
           />
         ))}
         <SinglePointMarks drawing={drawing} />
         {hasBadges && <DiagramBadges drawing={drawing} area={area} scale={viewport.scale} />}
       </g>
     </svg>
+  );
+}
+
+function itemAfter(drawing: TiledDrawing, from: TileItem, key: string): TileItem | undefined {
+  const first = (): TileItem | undefined => stepThrough(drawing, undefined, 1);
+  if (key === 'Home') return first();
+  if (key === 'End') return stepThrough(drawing, first(), -1);
+  const step = STEPS[key];
+  return step && stepThrough(drawing, from, step);
+}
+
+/** "alice, Server in kolab" for the first box of each element, or else for its first line. */
+function describeItems(design: Design, rendered: readonly TileItem[]): ReadonlyMap<DrawingItem, string> {
+  const items = rendered.map(({ item }) => item).filter((item) => !item.isCaption && !item.isStandby);
+  const ranked = [...items.filter(({ kind }) => kind !== 'arrow'), ...items.filter(({ kind }) => kind === 'arrow')];
+  const tree = engine.canvas(design);
+  const first = new Map(ranked.toReversed().map((item) => [item.elementId, item]));
+  return new Map(
+    [...first].flatMap(([id, item]) => {
+      const [element, container] = [design.elements[id], tree.node(tree.containerOf(id))?.element];
+      const type = element && engine.catalog.get(element.type)?.label;
+      return element ? [[item, `${element.name}, ${type}${container ? ` in ${container.name}` : ''}`] as const] : [];
+    }),
   );
 }
 

@@ -1,5 +1,4 @@
-import { memo, type KeyboardEvent } from 'react';
-import type { ElementId } from '../../../core/model/element.ts';
+import { memo } from 'react';
 import type { DrawingItem } from '../../../diagram/drawing/drawing.ts';
 import { sameItem } from './sameItem.ts';
 import { Shapes } from './Shapes.tsx';
@@ -12,12 +11,13 @@ interface Props {
   readonly isSelected: boolean;
   /** The one item that the tab key reaches; arrow keys walk on from it. */
   readonly isTabStop: boolean;
-  readonly onSelect: (id: ElementId, isAdding: boolean) => void;
+  /** The name, type and container of the element, for its first item. */
+  readonly description: string | undefined;
 }
 
 /** One element of the figure. Clicks are told apart from drags by the pane, which finds the element by `data-element`. */
 export const DrawnItem = memo(
-  function DrawnItem({ item, x, y, isSelected, isTabStop, onSelect }: Props) {
+  function DrawnItem({ item, x, y, isSelected, isTabStop, description }: Props) {
     const transform = x === 0 && y === 0 ? undefined : `translate(${x} ${y})`;
     if (item.isCaption) {
       return (
@@ -26,13 +26,6 @@ export const DrawnItem = memo(
         </g>
       );
     }
-    const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
-      if (event.altKey || event.ctrlKey || event.metaKey) return;
-      // Enter selects, and then means what it does elsewhere: a new name.
-      if (event.key !== ' ' && (event.key !== 'Enter' || (isSelected && !event.shiftKey))) return;
-      event.preventDefault();
-      onSelect(item.elementId, event.shiftKey);
-    };
     return (
       <g
         transform={transform}
@@ -43,8 +36,9 @@ export const DrawnItem = memo(
         data-element={item.elementId}
         data-kind={item.kind}
         className="group cursor-pointer outline-none"
-        onKeyDown={onKeyDown}
+        pointerEvents={item.kind === 'arrow' ? undefined : 'all'}
       >
+        {description !== undefined && <desc>{description}</desc>}
         <ItemFrame item={item} isSelected={isSelected} />
         <Shapes shapes={item.shapes} />
       </g>
@@ -55,7 +49,7 @@ export const DrawnItem = memo(
     before.y === after.y &&
     before.isSelected === after.isSelected &&
     before.isTabStop === after.isTabStop &&
-    before.onSelect === after.onSelect &&
+    before.description === after.description &&
     sameItem(before.item, after.item),
 );
 

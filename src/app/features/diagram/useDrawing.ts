@@ -1,4 +1,5 @@
 import { useCallback, useDeferredValue, useEffect, useMemo, useState } from 'react';
+import type { Design } from '../../../core/model/design.ts';
 import type { Result } from '../../../core/result.ts';
 import type { Layout } from '../../../diagram/layout/layout.ts';
 import type { LayoutJob } from '../../../diagram/layout/layoutJobs.ts';
@@ -15,6 +16,8 @@ import { useAnalysis } from '../../state/useAnalysis.ts';
 export interface LiveDrawing {
   /** The newest drawing that could be made; undefined until there is a first one. */
   readonly drawing: TiledDrawing | undefined;
+  /** The design that it shows. */
+  readonly design: Design | undefined;
   /** True while the drawing shows an older state of the design. */
   readonly isStale: boolean;
   /** Why the present state cannot be drawn. */
@@ -42,7 +45,7 @@ export function useDrawing(
   { style, theme, contrast }: Required<DiagramAppearance>,
   savesLayouts: boolean,
 ): LiveDrawing {
-  const [last, setLast] = useState<LaidOutTiles & { readonly style: DrawingStyle }>();
+  const [last, setLast] = useState<LaidOutTiles & { readonly style: DrawingStyle; readonly design: Design }>();
   const analysis = useAnalysis();
   const isSlow = last?.diagram.sections.some(({ index }) => index.elements.length > LARGE_SECTION) === true;
   const deferred = useDeferredValue(isSlow ? analysis : undefined);
@@ -75,7 +78,11 @@ export function useDrawing(
     return () => clearTimeout(timer);
   }, [savesLayouts, style, jobs, layouts]);
 
-  const current = useMemo(() => layouts && { diagram, tiles, layouts, style }, [diagram, tiles, layouts, style]);
+  const { design } = drawn;
+  const current = useMemo(
+    () => layouts && { diagram, tiles, layouts, style, design },
+    [diagram, tiles, layouts, style, design],
+  );
   if (current && current !== last) setLast(current);
   const shown = current ?? last;
   return {
@@ -83,6 +90,7 @@ export function useDrawing(
       () => shown && drawTiles(shown, findings, { style: shown.style, theme, contrast }),
       [shown, findings, theme, contrast],
     ),
+    design: shown?.design,
     isStale: current === undefined || drawn !== analysis,
     problem: isAnswered && !answer.layouts.ok ? answer.layouts.error : undefined,
     retry: useCallback(() => setAnswer(undefined), []),

@@ -1,55 +1,73 @@
 import { useLayoutEffect, useRef, type RefObject } from 'react';
 import type { DrawingItem } from '../../../diagram/drawing/drawing.ts';
 import type { Rect } from '../../../diagram/layout/scene.ts';
-import type { TileItem } from '../../../diagram/tiles/tiledDrawing.ts';
-import { frameOf } from './frameOf.ts';
+import type { TiledDrawing, TileItem } from '../../../diagram/tiles/tiledDrawing.ts';
+import { frameOf } from '../../../diagram/tiles/frameOf.ts';
+import { isSmall } from './itemsInView.ts';
 import { sameItem } from './sameItem.ts';
+import type { Viewport } from './viewport.ts';
 
 const GLIDE_MS = 240;
 const stillness = matchMedia('(prefers-reduced-motion: reduce)');
 
-type Items = ReadonlyMap<string, TileItem>;
+/** What was painted last. */
+interface Painted {
+  readonly drawing: TiledDrawing;
+  readonly items: ReadonlyMap<string, TileItem>;
+  readonly viewport: Viewport;
+}
 
 /**
- * Moves the items of a diagram smoothly to their new places, and fades in changed lines. `parts` has one child for each item,
- * in their order. Nothing moves if the user prefers reduced motion, or unless `isWhole`: `items` are the whole diagram.
+ * When the drawing changes, its items glide from their places on the screen to the new ones, and changed lines fade in. `parts`
+ * has one child for each item, in their order. Nothing moves if the user prefers reduced motion, or in a large diagram.
  */
 export function useLayoutTransition(
   parts: RefObject<SVGGElement | null>,
+  drawing: TiledDrawing,
   items: readonly TileItem[],
-  isWhole: boolean,
+  viewport: Viewport,
 ): void {
-  const before = useRef<Items>(undefined);
+  const painted = useRef<Painted>(undefined);
   useLayoutEffect(() => {
-    const known = before.current;
-    const present = isWhole ? new Map(items.map((one) => [one.item.key, one])) : undefined;
-    before.current = present;
-    if (!known || !present || stillness.matches) return;
-    items.forEach((one, at) => {
-      const motion = motionOf(one, known, present);
-      if (motion) parts.current?.children[at]?.animate(motion, { duration: GLIDE_MS, easing: 'ease-out' });
+    // Just before painting: a drop changes the viewport in a second render.
+    const frame = requestAnimationFrame(() => {
+      const before = painted.current;
+      const isAnimated = isSmall(drawing) && !stillness.matches;
+      const now = isAnimated
+        ? { drawing, viewport, items: new Map(items.map((one) => [one.item.key, one])) }
+        : undefined;
+      painted.current = now;
+      if (!before || !now || before.drawing === drawing) return;
+      items.forEach((one, at) => {
+        const motion = motionOf(one, before, now);
+        if (motion) parts.current?.children[at]?.animate(motion, { duration: GLIDE_MS, easing: 'ease-out' });
+      });
     });
-  }, [parts, items, isWhole]);
+    return () => cancelAnimationFrame(frame);
+  }, [parts, drawing, items, viewport]);
 }
 
-function motionOf({ tile, item }: TileItem, known: Items, present: Items): Keyframe[] | undefined {
-  const [from, to] = [frameIn(item, known), frameIn(item, present)];
+function motionOf({ tile, item }: TileItem, before: Painted, now: Painted): Keyframe[] | undefined {
+  const [from, to] = [frameIn(item, before), frameIn(item, now)];
+  const [old, view] = [before.viewport, now.viewport];
   if (from && to) {
-    const [x, y] = [from.x - to.x, from.y - to.y];
-    if (Math.hypot(x, y) < 0.01) return undefined;
+    const scale = old.scale / view.scale;
+    const x = (old.x - view.x) / view.scale + (from.x - to.x + tile.x) * scale;
+    const y = (old.y - view.y) / view.scale + (from.y - to.y + tile.y) * scale;
+    if (scale === 1 && Math.hypot(x - tile.x, y - tile.y) < 0.01) return undefined;
     // The animated transform replaces the attribute, which holds the position of the tile.
     return [
-      { transform: `translate(${tile.x + x}px, ${tile.y + y}px)` },
-      { transform: `translate(${tile.x}px, ${tile.y}px)` },
+      { transform: `translate(${x}px, ${y}px) scale(${scale})` },
+      { transform: `translate(${tile.x}px, ${tile.y}px) scale(1)` },
     ];
   }
-  const before = known.get(item.key);
-  const isSame = before?.tile.x === tile.x && before.tile.y === tile.y && sameItem(before.item, item);
-  return isSame ? undefined : [{ opacity: 0 }, { opacity: 1 }];
+  const known = before.items.get(item.key);
+  const isSame = known?.tile.x === tile.x && known.tile.y === tile.y && sameItem(known.item, item);
+  return isSame && old.scale === view.scale ? undefined : [{ opacity: 0 }, { opacity: 1 }];
 }
 
-/** A caption moves with its group. */
-function frameIn({ key, elementId, isCaption }: DrawingItem, items: Items): Rect | undefined {
-  const framed = items.get(isCaption ? `group ${elementId}` : key);
+/** A caption moves with its card or frame. */
+function frameIn({ key, elementId, isCaption }: DrawingItem, { items }: Painted): Rect | undefined {
+  const framed = isCaption ? (items.get(`group ${elementId}`) ?? items.get(`box ${elementId}`)) : items.get(key);
   return framed?.item.frame && frameOf(framed);
 }

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
 import { registerView } from '../../ui/imageView.ts';
-import { frameOf } from './frameOf.ts';
+import { frameOf } from '../../../diagram/tiles/frameOf.ts';
 import type { ViewportControls } from './useViewport.ts';
 
 /** What one press of a key or button zooms by. */
@@ -10,7 +10,7 @@ export const ZOOM_STEP = 1.25;
 /** Lets keys and commands zoom and fit the figure. */
 export function useRegisteredView(drawing: TiledDrawing | undefined, { fit, zoomBy, zoomTo }: ViewportControls): void {
   useEffect(() => {
-    registerView('figure', {
+    registerView({
       zoomIn: () => zoomBy(ZOOM_STEP),
       zoomOut: () => zoomBy(1 / ZOOM_STEP),
       zoomToActualSize: () => zoomTo(1),
@@ -20,6 +20,6 @@ export function useRegisteredView(drawing: TiledDrawing | undefined, { fit, zoom
         fit(items.flatMap((item) => frameOf(item) ?? []));
       },
     });
-    return () => registerView('figure', undefined);
+    return () => registerView(undefined);
   }, [drawing, fit, zoomBy, zoomTo]);
 }

@@ -2,6 +2,7 @@ import { select } from 'd3-selection';
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import type { Drawing } from '../../../diagram/drawing/drawing.ts';
 import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
+import { useEditor } from '../../state/store.ts';
 import { attachZoom } from './attachZoom.ts';
 import { createZoom, firstView, fitView, frameAround, panToShow, transformOf, type Viewport } from './viewport.ts';
 
@@ -12,6 +13,8 @@ export interface ViewportControls {
   readonly paneSize: { readonly width: number; readonly height: number };
   /** Shows these parts of the figure, in its points, as large as they fit; without any, all of it. */
   readonly fit: (frames?: readonly Drawing['view'][]) => void;
+  /** Sets the viewport, which ends automatic fitting. */
+  readonly put: (viewport: Viewport) => void;
   readonly zoomBy: (factor: number) => void;
   /** So many pixels of the screen for a point of the figure. */
   readonly zoomTo: (scale: number) => void;
@@ -21,18 +24,23 @@ export interface ViewportControls {
 
 /**
  * Shows as much of the figure as can be read until the user moves it; from then on it stays where it is put, until it is fitted
- * to its pane as a whole.
+ * to its pane as a whole, or another design is opened. `room`: pixels to leave free on each side of a fitted diagram.
  */
 export function useViewport(
   paneRef: RefObject<HTMLDivElement | null>,
   drawing: TiledDrawing | undefined,
+  room: number,
 ): ViewportControls {
   const [size, setSize] = useState({ width: 0, height: 0 });
   const [own, setOwn] = useState<Viewport | 'whole'>();
-  const fitted = useMemo(
-    () => (own === 'whole' ? fitView(drawing?.view, size) : firstView(drawing, size)),
-    [own, drawing, size],
-  );
+  const fitted = useMemo(() => {
+    const margin = Math.min(room, size.width / 16, size.height / 16);
+    const inner = { width: size.width - 2 * margin, height: size.height - 2 * margin };
+    const { x, y, scale } = own === 'whole' ? fitView(drawing?.view, inner) : firstView(drawing, inner);
+    return { x: x + margin, y: y + margin, scale };
+  }, [own, drawing, size, room]);
+  useEffect(() => useEditor.subscribe((now, before) => now.designId !== before.designId && setOwn(undefined)), []);
+  if (own !== undefined && drawing?.boxCount === 0) setOwn(undefined);
   const viewport = own === undefined || own === 'whole' ? fitted : own;
   const latest = useRef(viewport);
   const [behavior] = useState(createZoom);
@@ -89,6 +97,7 @@ export function useViewport(
       },
       [size, put],
     ),
+    put,
     zoomBy,
     zoomTo: useCallback((scale: number) => zoomBy(scale / latest.current.scale), [zoomBy]),
     show: useCallback(

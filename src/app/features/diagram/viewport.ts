@@ -1,4 +1,5 @@
 import { zoom, zoomIdentity, type ZoomBehavior, type ZoomTransform } from 'd3-zoom';
+import type { Position } from '../../../core/model/design.ts';
 import type { Drawing } from '../../../diagram/drawing/drawing.ts';
 import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
 
@@ -84,6 +85,67 @@ export function panToShow(
     pan(frame.x * scale + x, frame.width * scale, pane.width),
     pan(frame.y * scale + y, frame.height * scale, pane.height),
   ];
+}
+
+/** What a drop has changed, in points of the drawing. */
+interface DropChange {
+  /** The pointer, in the drawing before the drop. */
+  readonly point: Position;
+  /** How far the target of the drop has moved. */
+  readonly shift: Position;
+  readonly whole: Drawing['view'];
+  readonly added: Drawing['view'] | undefined;
+}
+
+/**
+ * The viewport that keeps the target of a drop under the pointer. It zooms out around the pointer to show the whole drawing, or
+ * at least what was added. Only if that would make the text unreadable does the target move.
+ */
+export function viewAfterDrop(
+  before: Viewport,
+  { point, shift, whole, added }: DropChange,
+  pane: { readonly width: number; readonly height: number },
+): Viewport {
+  const at = { x: before.x + point.x * before.scale, y: before.y + point.y * before.scale };
+  const held = { x: point.x + shift.x, y: point.y + shift.y };
+  const viewAt = (scale: number): Viewport => ({ x: at.x - held.x * scale, y: at.y - held.y * scale, scale });
+  const limit = (pixels: number, points: number): number => (points > 0 ? pixels / points : Infinity);
+  const scaleFor = ({ x, y, width, height }: Drawing['view']): number =>
+    Math.min(
+      before.scale,
+      limit(at.x, held.x - x),
+      limit(at.y, held.y - y),
+      limit(pane.width - at.x, x + width - held.x),
+      limit(pane.height - at.y, y + height - held.y),
+    );
+  const smallest = Math.min(before.scale, READABLE);
+  const scale = [whole, added ?? whole].map(scaleFor).find((one) => one >= smallest);
+  if (scale !== undefined || !added) return viewAt(scale ?? before.scale);
+  const fitted = fitView(added, pane);
+  if (fitted.scale < smallest) return fitted;
+  const view = viewAt(smallest);
+  const [dx, dy] = panToShow(view, added, pane);
+  return { ...view, x: view.x + dx, y: view.y + dy };
+}
+
+/** In pixels: how near the edge of the pane a drag pans, how far per frame, and how far past the drawing. */
+const [PAN_ZONE, PAN_STEP, PAN_ROOM] = [24, 12, 80];
+
+/** The next viewport while something is dragged near the edge of the pane. Undefined if it stays. */
+export function edgePan(
+  { x, y, scale }: Viewport,
+  at: Position,
+  view: Drawing['view'],
+  pane: { readonly width: number; readonly height: number },
+): Viewport | undefined {
+  if (at.x < 0 || at.y < 0 || at.x > pane.width || at.y > pane.height) return undefined;
+  const step = (pointer: number, start: number, length: number, room: number): number => {
+    if (pointer < PAN_ZONE && start < PAN_ROOM) return PAN_STEP;
+    return pointer > room - PAN_ZONE && start + length > room - PAN_ROOM ? -PAN_STEP : 0;
+  };
+  const dx = step(at.x, x + view.x * scale, view.width * scale, pane.width);
+  const dy = step(at.y, y + view.y * scale, view.height * scale, pane.height);
+  return dx === 0 && dy === 0 ? undefined : { x: x + dx, y: y + dy, scale };
 }
 
 function pan(start: number, length: number, room: number): number {

@@ -8,7 +8,7 @@ import { currentDesign, useEditor } from '../../state/store.ts';
 import { ElementIcon } from '../../ui/ElementIcon.tsx';
 import { paletteTestId } from '../../ui/testIds.ts';
 import { useRovingFocus, type RovingFocus } from '../../ui/useRovingFocus.ts';
-import { useGesture } from '../canvas/gestures/gesture.ts';
+import { useGesture } from '../editing/gesture.ts';
 import { defaultDropTarget } from './defaultDropTarget.ts';
 import { searchPalette } from './searchPalette.ts';
 import { useGhost, usePaletteDrag } from './usePaletteDrag.ts';
@@ -127,7 +127,7 @@ function PaletteButton({
 /** The palette item under the pointer while it is dragged, red where nothing takes it; the diagram says why. */
 function DragGhost() {
   const ghost = useGhost((state) => state.ghost);
-  const isRefused = useGesture((state) => state.gesture?.over?.ok === false);
+  const isRefused = useGesture((state) => state.over?.ok === false);
   if (!ghost) return null;
   return createPortal(
     <div

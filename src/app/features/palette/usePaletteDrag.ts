@@ -2,9 +2,9 @@ import { useCallback, useRef, type ComponentProps, type PointerEvent } from 'rea
 import { create } from 'zustand';
 import type { PaletteItem } from '../../../core/edits/verdict.ts';
 import { notify } from '../../state/store.ts';
-import { dropZone } from '../canvas/gestures/dropZone.ts';
-import { setGesture } from '../canvas/gestures/gesture.ts';
-import { onEscape } from '../canvas/gestures/onEscape.ts';
+import { dropZone } from '../editing/dropZone.ts';
+import { setGesture } from '../editing/gesture.ts';
+import { onEscape } from '../editing/onEscape.ts';
 
 /** Pixels that the pointer moves before a press becomes a drag. */
 const THRESHOLD = 5;
@@ -34,7 +34,6 @@ export function usePaletteDrag(item: PaletteItem): {
   const press = useRef<Press | undefined>(undefined);
   const dragged = useRef(false);
   const endEscape = useRef<() => void>(undefined);
-  const payload = { new: item.id };
   const pickUp = useRef<ReturnType<typeof setTimeout>>(undefined);
   const ref = useCallback((button: HTMLButtonElement | null) => {
     // React listens to touches passively; a picked up item must keep the page from scrolling.
@@ -51,7 +50,7 @@ export function usePaletteDrag(item: PaletteItem): {
       stop();
       return true;
     });
-    dropZone()?.begin(payload);
+    setGesture({ kind: 'add', payload: { new: item.id } });
     useGhost.setState({ ghost: { item, ...at } });
   };
   const stop = (): void => {
@@ -69,7 +68,7 @@ export function usePaletteDrag(item: PaletteItem): {
     if (!press.current.isDrag && doesScroll(event, press.current)) return;
     if (!press.current.isDrag) begin(at);
     useGhost.setState({ ghost: { item, ...at } });
-    dropZone()?.hover(payload, at);
+    dropZone()?.hover(at);
   };
   return {
     wasDragged: () => {
@@ -91,10 +90,9 @@ export function usePaletteDrag(item: PaletteItem): {
       onPointerMove: move,
       onPointerUp: (event) => {
         dragged.current = press.current?.isDrag ?? false;
+        const isMissed = dragged.current && dropZone()?.drop({ x: event.clientX, y: event.clientY }) !== true;
         stop();
-        if (!dragged.current) return;
-        const isDone = dropZone()?.drop(payload, { x: event.clientX, y: event.clientY });
-        if (isDone !== true) notify(`To add ${item.label}, drop it onto the canvas.`, 'bad');
+        if (isMissed) notify(`To add ${item.label}, drop it onto the diagram.`, 'bad');
       },
       onPointerCancel: stop,
       onContextMenu: (event) => {

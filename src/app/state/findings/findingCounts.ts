@@ -3,7 +3,6 @@ import { memoize } from '../../../core/lazy.ts';
 import { ancestorsOf } from '../../../core/model/ancestorsOf.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
-import { boxOf } from '../boxOf.ts';
 import { useChecked } from './checkedAnalysis.ts';
 import { countByPlace, type FindingCount } from './countByPlace.ts';
 
@@ -15,11 +14,6 @@ export const ownFindings: Counter = memoize(({ findings }) => countByPlace(findi
 /** The active findings of each element and its descendants, as a collapsed row shows them. */
 export const findingsWithin: Counter = memoize(({ findings, index }) =>
   countByPlace(findings, (id) => ancestorsOf(index, id).map((one) => one.id)),
-);
-
-/** The active findings of each box or pill on the canvas, including those of the elements that it represents. */
-export const findingsByBox: Counter = memoize(({ findings, design }) =>
-  countByPlace(findings, (id) => [boxOf(design, id)].filter((box) => box !== undefined)),
 );
 
 /** Subscribes to the count of one element. The component renders again only when that count changes. */

@@ -1,0 +1,121 @@
+import { patchView } from '../../core/edits/patchView.ts';
+import { MAX_COORDINATE, type Design, type Position } from '../../core/model/design.ts';
+import type { ElementId } from '../../core/model/element.ts';
+import type { Rect } from '../../diagram/layout/scene.ts';
+import { boxesIn, tileBounds, type Box } from '../../diagram/tiles/boxes.ts';
+import type { TiledDrawing } from '../../diagram/tiles/tiledDrawing.ts';
+import { engine } from '../../engine/editorEngine.ts';
+
+/** A row of the diagram, with its top-level elements from left to right. */
+export interface BoxRow {
+  readonly top: number;
+  readonly bottom: number;
+  readonly boxes: readonly Box[];
+}
+
+/** A place among the rows: before a column of a row, or in a new row above that row. */
+export interface Slot {
+  readonly row: number;
+  readonly column: number | 'new row';
+}
+
+/** The top-level elements, row by row. */
+export type Grid = readonly (readonly ElementId[])[];
+
+/** The distance between stored positions. Only their order matters. */
+const SPACING = 400;
+/** Points above and below a row that still belong to it. */
+const ROW_MARGIN = 8;
+
+/** The rows as they are drawn. A container in a hidden layer is represented by its first box. */
+export function rowsOf(design: Design, drawing: TiledDrawing): readonly BoxRow[] {
+  const rows: { top: number; bottom: number; boxes: Box[] }[] = [];
+  const seen = new Set<ElementId>();
+  for (const tile of drawing.tiles.toSorted((a, b) => tileBounds(a).y - tileBounds(b).y)) {
+    const boxes = boxesIn(tile).flatMap((box) => {
+      const id = rootOf(design, box.id);
+      if (box.parent || seen.has(id) || !design.elements[id]) return [];
+      seen.add(id);
+      return [{ ...box, id }];
+    });
+    if (boxes.length === 0) continue;
+    const { y, height } = tileBounds(tile);
+    const last = rows.at(-1);
+    if (last && y < last.bottom) {
+      last.bottom = Math.max(last.bottom, y + height);
+      last.boxes.push(...boxes);
+    } else rows.push({ top: y, bottom: y + height, boxes });
+  }
+  for (const { boxes } of rows) boxes.sort((a, b) => centerOf(a) - centerOf(b));
+  return rows;
+}
+
+/** The outermost container of an element, or the element itself. */
+export function rootOf(design: Design, id: ElementId): ElementId {
+  const parentId = engine.canvas(design).containerOf(id);
+  return parentId === undefined ? id : rootOf(design, parentId);
+}
+
+export function slotAt(rows: readonly BoxRow[], { x, y }: Position): Slot {
+  const row = rows.filter(({ bottom }) => bottom + ROW_MARGIN < y).length;
+  const found = rows[row];
+  if (!found || y < found.top - ROW_MARGIN) return { row, column: 'new row' };
+  return { row, column: found.boxes.filter((box) => centerOf(box) < x).length };
+}
+
+export function gridOf(rows: readonly BoxRow[]): Grid {
+  return rows.map(({ boxes }) => boxes.map(({ id }) => id));
+}
+
+/**
+ * The grid with some elements, new or not, in a slot. Connected elements are laid out together, so they follow an element that
+ * changes its row or passes an unconnected one.
+ */
+export function moveToSlot(rows: readonly BoxRow[], ids: readonly ElementId[], slot: Slot): Grid {
+  const boxes = rows.flatMap((row) => row.boxes);
+  const tiles = new Set(boxes.filter(({ id }) => ids.includes(id)).map(({ tile }) => tile));
+  const connected = boxes.filter(({ tile }) => tiles.has(tile)).map(({ id }) => id);
+  const alone = insert(gridOf(rows), ids, slot);
+  const isTogether = alone.some((row) => {
+    const first = row.findIndex((id) => connected.includes(id));
+    return connected.every((id) => row.slice(first, first + connected.length).includes(id));
+  });
+  return isTogether ? alone : insert(gridOf(rows), [...new Set([...connected, ...ids])], slot);
+}
+
+function insert(grid: Grid, ids: readonly ElementId[], { row, column }: Slot): Grid {
+  const others = (part: readonly ElementId[] = []): ElementId[] => part.filter((id) => !ids.includes(id));
+  const [above, below] = [grid.slice(0, row).map(others), grid.slice(row).map(others)];
+  const rows =
+    column === 'new row'
+      ? [...above, ids, ...below]
+      : [
+          ...above,
+          [...others(grid[row]?.slice(0, column)), ...ids, ...others(grid[row]?.slice(column))],
+          ...below.slice(1),
+        ];
+  return rows.filter((part) => part.length > 0);
+}
+
+export function isSameGrid(a: Grid, b: Grid): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
+}
+
+/** Stores a grid as `view.positions`. An element that has entered a container passes its place on, unless that has one. */
+export function storeGrid(design: Design, grid: Grid): Design {
+  const placed = new Set(grid.flat());
+  const coordinate = (index: number): number => Math.min(MAX_COORDINATE, index * SPACING);
+  const entries = grid.flatMap((ids, row) =>
+    ids.flatMap((id, column) => {
+      const root = rootOf(design, id);
+      if (!design.elements[id] || (root !== id && placed.has(root))) return [];
+      placed.add(root);
+      return [[root, { x: coordinate(column), y: coordinate(row) }] as const];
+    }),
+  );
+  return patchView(design, { positions: Object.fromEntries(entries) });
+}
+
+function centerOf({ x, width }: Rect): number {
+  return x + width / 2;
+}

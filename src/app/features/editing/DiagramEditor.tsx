@@ -1,0 +1,122 @@
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { changedElements } from '../../../core/model/changedElements.ts';
+import type { Position } from '../../../core/model/design.ts';
+import { findBox, type Box } from '../../../diagram/tiles/boxes.ts';
+import { frameOf } from '../../../diagram/tiles/frameOf.ts';
+import { currentDesign, useEditor } from '../../state/store.ts';
+import { useTool } from '../../state/tool.ts';
+import type { EditorProps } from '../diagram/DiagramPane.tsx';
+import { edgePan, frameAround, viewAfterDrop } from '../diagram/viewport.ts';
+import { attachPointer } from './attachPointer.ts';
+import { createDropZone, type Surface } from './createDropZone.ts';
+import { registerDropZone } from './dropZone.ts';
+import { GestureHint, GestureMarks, LinkHandle } from './GestureMarks.tsx';
+import { hitBoxes } from './hitBoxes.ts';
+import type { Pointer } from './planGesture.ts';
+import { RenameOverlay } from './RenameOverlay.tsx';
+import { useSpaceHeld } from './useSpaceHeld.ts';
+
+/** A drop whose result is not drawn yet. */
+interface Drop {
+  readonly anchor: Box;
+  readonly pointer: Pointer;
+}
+
+/** Makes the diagram editable. It lies over the drawing, and renders only handles and feedback. */
+export function DiagramEditor({ pane, drawing, isStale, controls }: EditorProps) {
+  const selectedId = useEditor(({ selection }) => (selection.length === 1 ? selection[0] : undefined));
+  const [hoveredId, setHoveredId] = useState<string>();
+  const isSpaceHeld = useSpaceHeld();
+  const isHand = useTool() === 'hand' || isSpaceHeld;
+  const handleBox = drawing && !isHand ? findBox(drawing, hoveredId ?? selectedId) : undefined;
+  const latest = useRef({ drawing, controls, handleBox, isSpaceHeld });
+  useLayoutEffect(() => {
+    latest.current = { drawing, controls, handleBox, isSpaceHeld };
+  });
+
+  const drop = useRef<Drop>(undefined);
+  useLayoutEffect(() => {
+    if (!drop.current || !drawing || isStale || drawing === drop.current.pointer.drawing) return;
+    const { anchor, pointer } = drop.current;
+    drop.current = undefined;
+    const moved = findBox(drawing, anchor.id) ?? anchor;
+    const added = changedElements(pointer.design.elements, currentDesign().elements).added.flatMap(({ id }) => {
+      const item = Object.hasOwn(pointer.design.elements, id) ? undefined : drawing.locate(id);
+      return (item && frameOf(item)) ?? [];
+    });
+    const shift = { x: moved.x - anchor.x, y: moved.y - anchor.y };
+    const change = { point: pointer.point, shift, whole: drawing.view, added: frameAround(added) };
+    controls.put(viewAfterDrop(controls.viewport, change, controls.paneSize));
+  }, [drawing, isStale, controls]);
+
+  useEffect(() => {
+    const element = pane.current;
+    if (!element) return undefined;
+    const inPane = ({ x, y }: Position): Position => {
+      const { left, top } = element.getBoundingClientRect();
+      return { x: x - left, y: y - top };
+    };
+    const surface: Surface = {
+      pointerAt: (at) => {
+        const { drawing: shown, controls: view } = latest.current;
+        const [{ x, y }, { scale, ...origin }] = [inPane(at), view.viewport];
+        const point = { x: (x - origin.x) / scale, y: (y - origin.y) / scale };
+        return shown && { design: currentDesign(), drawing: shown, point, scale };
+      },
+      contains: (at) => {
+        const { x, y } = inPane(at);
+        return x >= 0 && y >= 0 && x <= element.clientWidth && y <= element.clientHeight;
+      },
+      keepInPlace: (anchor, pointer) => {
+        drop.current = anchor && { anchor, pointer };
+        const { put, viewport, fit } = latest.current.controls;
+        if (anchor) put(viewport);
+        else if (viewport.scale >= 1) fit();
+      },
+    };
+    const zone = createDropZone(surface);
+    registerDropZone(zone);
+    const detach = attachPointer({
+      ...surface,
+      pane: element,
+      zone,
+      isPanning: () => latest.current.isSpaceHeld,
+      handleBox: () => latest.current.handleBox,
+      panToward: (at) => {
+        const { drawing: shown, controls: view } = latest.current;
+        const next = shown && edgePan(view.viewport, inPane(at), shown.view, view.paneSize);
+        if (next) view.put(next);
+        return next !== undefined;
+      },
+    });
+    const hover = ({ target, pointerType, buttons, clientX: x, clientY: y }: PointerEvent): void => {
+      if (pointerType === 'touch' || buttons !== 0 || (target instanceof Element && target.closest('[data-handle]')))
+        return;
+      const pointer = surface.pointerAt({ x, y });
+      const [box] = pointer ? hitBoxes(pointer.drawing, pointer.point) : [];
+      setHoveredId(box?.isStandby === false ? box.id : undefined);
+    };
+    element.addEventListener('pointermove', hover);
+    return () => {
+      element.removeEventListener('pointermove', hover);
+      registerDropZone(undefined);
+      detach();
+    };
+  }, [pane]);
+
+  const { x, y, scale } = controls.viewport;
+  return (
+    <>
+      {drawing && (
+        <svg aria-hidden="true" className="pointer-events-none absolute inset-0 size-full contain-strict">
+          <g transform={`translate(${x} ${y}) scale(${scale})`}>
+            <GestureMarks drawing={drawing} controls={controls} />
+            {handleBox && <LinkHandle box={handleBox} scale={scale} />}
+          </g>
+        </svg>
+      )}
+      <GestureHint />
+      <RenameOverlay drawing={drawing} controls={controls} />
+    </>
+  );
+}

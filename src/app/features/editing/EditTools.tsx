@@ -1,0 +1,70 @@
+import { Check, Hand, Layers, LayoutGrid, SquareDashedMousePointer, type LucideIcon } from 'lucide-react';
+import { DropdownMenu } from 'radix-ui';
+import { autoArrange } from '../../commands/arrangeBoxes.ts';
+import { LAYERS, showView, toggleLayer } from '../../commands/showView.ts';
+import { useEditor } from '../../state/store.ts';
+import { setTool, useTool, type Tool } from '../../state/tool.ts';
+import { Button } from '../../ui/Button.tsx';
+import { IconButton } from '../../ui/IconButton.tsx';
+import { Menu, MenuItem } from '../../ui/Menu.tsx';
+
+/** The part of the diagram's toolbar that the viewer does not have. */
+export function EditTools() {
+  return (
+    <>
+      <LayersMenu />
+      <ToolButton
+        tool="several"
+        icon={SquareDashedMousePointer}
+        label="Multi-select tool: click or tap to add elements"
+      />
+      <ToolButton tool="hand" icon={Hand} label="Pan tool: drag to move the view" />
+      <IconButton icon={LayoutGrid} label="Auto-arrange" onClick={autoArrange} />
+    </>
+  );
+}
+
+function LayersMenu() {
+  const hidden = useEditor(({ history }) => history.present.view.hiddenLayers);
+  const count = LAYERS.filter(({ id }) => hidden.includes(id)).length;
+  const trigger = (
+    <Button look="quiet" className="shrink-0 whitespace-nowrap">
+      <Layers aria-hidden="true" size={15} />
+      <span className="max-sm:sr-only">Layers{count > 0 && ` (${count} hidden)`}</span>
+    </Button>
+  );
+  return (
+    <Menu trigger={trigger}>
+      <MenuItem label="Show all layers" disabled={count === 0} onSelect={() => showView('everything')} />
+      {LAYERS.map((layer) => (
+        <DropdownMenu.CheckboxItem
+          key={layer.id}
+          checked={!hidden.includes(layer.id)}
+          onCheckedChange={() => toggleLayer(layer)}
+          onSelect={(event) => event.preventDefault()}
+          className="flex cursor-pointer items-center gap-2.5 rounded-md px-2.5 py-1 text-sm outline-none data-highlighted:bg-hover"
+        >
+          <span className="w-3.5">
+            <DropdownMenu.ItemIndicator>
+              <Check aria-hidden="true" size={14} />
+            </DropdownMenu.ItemIndicator>
+          </span>
+          {layer.label}
+        </DropdownMenu.CheckboxItem>
+      ))}
+    </Menu>
+  );
+}
+
+function ToolButton({ tool, icon, label }: { readonly tool: Tool; readonly icon: LucideIcon; readonly label: string }) {
+  const isActive = useTool() === tool;
+  return (
+    <IconButton
+      icon={icon}
+      label={label}
+      aria-pressed={isActive}
+      className="aria-pressed:bg-accent-soft aria-pressed:text-accent"
+      onClick={() => setTool(isActive ? 'select' : tool)}
+    />
+  );
+}

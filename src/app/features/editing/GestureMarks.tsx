@@ -1,0 +1,167 @@
+import { CircleCheck, CircleSlash } from 'lucide-react';
+import { memo, useMemo } from 'react';
+import type { Position } from '../../../core/model/design.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import type { Rect } from '../../../diagram/layout/scene.ts';
+import { boxesIn, findBox, type Box } from '../../../diagram/tiles/boxes.ts';
+import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
+import { engine } from '../../../engine/editorEngine.ts';
+import { currentDesign } from '../../state/store.ts';
+import { testIds } from '../../ui/testIds.ts';
+import { renderedArea, touches } from '../diagram/itemsInView.ts';
+import type { ViewportControls } from '../diagram/useViewport.ts';
+import { useGesture, type Gesture } from './gesture.ts';
+import { hasCoarsePointer } from './hasCoarsePointer.ts';
+import { boxesWithin, rectBetween } from './hitBoxes.ts';
+
+/** With more boxes in view, marking all that accept a drop is slow and tells little. */
+const MOST_MARKED = 400;
+
+/** The feedback of the current gesture, in points of the drawing. */
+export function GestureMarks({
+  drawing,
+  controls: { viewport, paneSize },
+}: {
+  readonly drawing: TiledDrawing;
+  readonly controls: ViewportControls;
+}) {
+  const { gesture, point, over } = useGesture();
+  if (!gesture) return null;
+  if (gesture.kind === 'marquee') {
+    const area = rectBetween(gesture.start, point ?? gesture.start);
+    return (
+      <>
+        {boxesWithin(drawing, area).map((box, at) => (
+          <Outline key={at} rect={box} mark="covered" className="fill-none stroke-accent" />
+        ))}
+        <Outline rect={area} mark="marquee" className="fill-accent/10 stroke-accent" />
+      </>
+    );
+  }
+  const target = findBox(drawing, over?.targetId);
+  return (
+    <>
+      <Acceptors drawing={drawing} gesture={gesture} {...renderedArea(drawing, viewport, paneSize)} />
+      {target && (
+        <Outline
+          rect={target}
+          mark={over?.ok ? 'target' : 'refused'}
+          className={over?.ok ? 'fill-good/10 stroke-good' : 'fill-bad/10 stroke-bad'}
+        />
+      )}
+      {over?.landing && <rect {...over.landing} data-mark="landing" className="fill-accent" />}
+      {gesture.kind === 'move' && point && <Ghost box={gesture.box} from={gesture.start} to={point} />}
+      {gesture.kind === 'link' && point && (
+        <path
+          d={`M${handleOf(gesture.box).x} ${handleOf(gesture.box).y}L${point.x} ${point.y}`}
+          strokeWidth={2}
+          strokeDasharray="6 4"
+          vectorEffect="non-scaling-stroke"
+          className="stroke-accent"
+        />
+      )}
+    </>
+  );
+}
+
+/** Marks the boxes in an area that would accept the drop or the link. */
+const Acceptors = memo(function Acceptors({
+  drawing,
+  gesture,
+  ...area
+}: Rect & { readonly drawing: TiledDrawing; readonly gesture: Exclude<Gesture, { kind: 'marquee' }> }) {
+  const accepts = useMemo(() => {
+    const known = new Map<ElementId, boolean>();
+    const ask = (id: ElementId): boolean => {
+      if (gesture.kind === 'link') return engine.connectVerdict(currentDesign(), gesture.box.id, id).ok;
+      const payload = gesture.kind === 'add' ? gesture.payload : { move: gesture.box.id };
+      return engine.dropVerdict(currentDesign(), payload, id).ok;
+    };
+    return ({ id }: Box): boolean => known.get(id) ?? known.set(id, ask(id)).get(id) === true;
+  }, [gesture]);
+  const boxes = drawing.tiles.filter((tile) => touches(area, tile, tile.bounds)).flatMap(boxesIn);
+  return (boxes.length > MOST_MARKED ? [] : boxes)
+    .filter((box) => !box.isStandby && accepts(box))
+    .map((box, at) => (
+      <Outline key={at} rect={box} mark="accepts" className="fill-none stroke-good [stroke-dasharray:5_4]" />
+    ));
+});
+
+function Outline({
+  rect: { x, y, width, height },
+  mark,
+  className,
+}: {
+  readonly rect: Rect;
+  readonly mark: string;
+  readonly className: string;
+}) {
+  const look = { rx: 6, strokeWidth: 2, vectorEffect: 'non-scaling-stroke', className };
+  return <rect x={x} y={y} width={width} height={height} data-mark={mark} {...look} />;
+}
+
+/** The outline and the name of a dragged box. */
+function Ghost({ box, from, to }: { readonly box: Box; readonly from: Position; readonly to: Position }) {
+  const rect = { ...box, x: box.x + to.x - from.x, y: box.y + to.y - from.y };
+  return (
+    <>
+      <Outline rect={rect} mark="ghost" className="fill-raised/60 stroke-accent" />
+      <text x={rect.x + 10} y={rect.y + Math.min(19, rect.height - 5)} fontSize={13} className="fill-ink">
+        {currentDesign().elements[box.id]?.name}
+      </text>
+    </>
+  );
+}
+
+/** At the right edge; on a card or frame, beside its title. */
+function handleOf({ x, y, width, height }: Rect): Position {
+  return { x: x + width, y: y + (height > 48 ? 15 : height / 2) };
+}
+
+/** The dot from which links are drawn. It keeps its size at any zoom. */
+export function LinkHandle({ box, scale }: { readonly box: Box; readonly scale: number }) {
+  const { x, y } = handleOf(box);
+  const reach = hasCoarsePointer() ? 44 : 18;
+  return (
+    <g
+      data-handle={box.id}
+      transform={`translate(${x} ${y}) scale(${1 / scale})`}
+      className="pointer-events-auto cursor-crosshair"
+    >
+      <title>Drag to link, or click here and then click the target element</title>
+      <rect x={-7} y={-reach / 2} width={reach} height={reach} className="fill-transparent" />
+      <circle r={5.5} strokeWidth={1.5} className="fill-accent stroke-surface" />
+    </g>
+  );
+}
+
+/** Says what releasing the pointer would do, or why it would do nothing. */
+export function GestureHint() {
+  const isLink = useGesture(({ gesture }) => gesture?.kind === 'link');
+  const text = useGesture(({ over }) => over?.text) ?? (isLink ? askForTarget() : '');
+  const isGood = useGesture(({ over }) => over?.ok ?? true);
+  const Icon = isGood ? CircleCheck : CircleSlash;
+  return (
+    <div
+      role="status"
+      data-test={testIds.gesture}
+      className="pointer-events-none absolute inset-x-0 top-2 z-10 flex justify-center px-3"
+    >
+      {text !== '' && (
+        <span
+          className={`inline-flex max-w-md items-center gap-1.5 rounded-full border bg-raised px-3 py-1 text-xs shadow-raised ${isGood ? 'border-good/50 text-good' : 'border-bad/50 text-bad'}`}
+        >
+          <Icon aria-hidden="true" size={14} className="shrink-0" />
+          {text}
+        </span>
+      )}
+    </div>
+  );
+}
+
+/** A tablet has no Esc. */
+function askForTarget(): string {
+  return hasCoarsePointer()
+    ? 'Tap or drop on the target element. Tap elsewhere to cancel.'
+    : 'Click or drop on the target element. Press Esc to cancel.';
+}

@@ -1,0 +1,205 @@
+import type { Position } from '../../../core/model/design.ts';
+import { boxesAround, findBox, type Box } from '../../../diagram/tiles/boxes.ts';
+import { closeMenu, openMenu, startRenaming, useElementUi } from '../../state/elementUi.ts';
+import { currentDesign, useEditor } from '../../state/store.ts';
+import { activeTool } from '../../state/tool.ts';
+import type { Surface } from './createDropZone.ts';
+import type { DropZone } from './dropZone.ts';
+import { currentGesture, setGesture, type Gesture } from './gesture.ts';
+import { hitBoxes } from './hitBoxes.ts';
+import { ignoreClick, onEscape } from './onEscape.ts';
+import type { Pointer } from './planGesture.ts';
+
+export interface PointerSurface extends Surface {
+  readonly pane: HTMLElement;
+  readonly zone: DropZone;
+  /** True while Space is held. */
+  isPanning(): boolean;
+  /** The box whose link handle is shown. */
+  handleBox(): Box | undefined;
+  /** Pans toward the edge of the pane that the pointer is near. True if the view moved. */
+  panToward(at: Position): boolean;
+}
+
+/** A button or finger that is down. It becomes its gesture when it moves. */
+interface Press {
+  readonly pointerId: number;
+  readonly from: Position;
+  readonly gesture: Gesture;
+  /** A finger on an unselected box pans, unless it rests there first. */
+  readonly needsHold: boolean;
+  isDrag: boolean;
+}
+
+/** Pixels that the pointer moves before a press becomes a drag. */
+const THRESHOLD = 4;
+
+/**
+ * Turns pointer events on the diagram into gestures. What it leaves alone pans and zooms the view. Returns a function that
+ * removes the listeners.
+ */
+export function attachPointer(surface: PointerSurface): () => void {
+  const { pane, zone } = surface;
+  let press: Press | undefined;
+  let last = { at: { x: 0, y: 0 }, isCopy: false };
+  let frame = 0;
+  const isEditing = (): boolean => press !== undefined && (press.isDrag || !press.needsHold || isMenuOpen());
+  const cancel = (): boolean => {
+    const wasActive = currentGesture() !== undefined;
+    press = undefined;
+    setGesture(undefined);
+    return wasActive;
+  };
+  const follow = (): void => {
+    cancelAnimationFrame(frame);
+    const gesture = currentGesture();
+    if (!gesture) return;
+    if ('box' in gesture && !currentDesign().elements[gesture.box.id]) cancel();
+    else zone.hover(last.at, last.isCopy);
+    if (press?.isDrag) frame = requestAnimationFrame(() => surface.panToward(last.at) && follow());
+  };
+
+  const listening = new AbortController();
+  const options = { capture: true, signal: listening.signal };
+  pane.addEventListener(
+    'pointerdown',
+    (event) => {
+      // A divider beside the pane has taken the event if its default is prevented.
+      if (!event.isPrimary || event.button !== 0 || event.defaultPrevented || currentGesture()) return;
+      if (!isControl(event.target)) press = pressOf(event, surface);
+    },
+    options,
+  );
+  // A second finger pinches.
+  addEventListener('pointerdown', (event) => press && !event.isPrimary && cancel(), options);
+  addEventListener('pointercancel', (event) => event.pointerId === press?.pointerId && cancel(), options);
+  addEventListener(
+    'pointermove',
+    (event) => {
+      if (!event.isPrimary || currentGesture()?.kind === 'add') return;
+      last = { at: positionOf(event), isCopy: event.altKey };
+      if (press && !press.isDrag && Math.hypot(last.at.x - press.from.x, last.at.y - press.from.y) > THRESHOLD) {
+        if (isEditing()) {
+          press.isDrag = true;
+          closeMenu();
+          setGesture(press.gesture);
+        } else press = undefined;
+      }
+      follow();
+    },
+    options,
+  );
+  addEventListener(
+    'pointerup',
+    (event) => {
+      if (event.pointerId !== press?.pointerId) return;
+      const { isDrag, gesture } = press;
+      press = undefined;
+      if (isDrag) zone.drop(positionOf(event), event.altKey);
+      // A click on the handle starts a link that the next click ends.
+      else if (gesture.kind === 'link') setGesture(gesture);
+      if (isDrag || gesture.kind === 'link') ignoreClick();
+    },
+    options,
+  );
+  pane.addEventListener(
+    'click',
+    (event) => {
+      if (currentGesture()?.kind !== 'link') return;
+      event.stopPropagation();
+      if (elementAt(event.target) === undefined) cancel();
+      else zone.drop(positionOf(event));
+    },
+    options,
+  );
+  pane.addEventListener(
+    'dblclick',
+    (event) => {
+      if (isAdding(event) || isControl(event.target)) return;
+      const id = elementAt(event.target);
+      if (id === undefined) openMenu({ elementId: undefined, ...positionOf(event) }, []);
+      else startRenaming(id, 'diagram');
+    },
+    options,
+  );
+  for (const type of ['mousedown', 'touchstart', 'touchmove', 'contextmenu'] as const) {
+    pane.addEventListener(
+      type,
+      (event) => {
+        const isDragging = press?.isDrag === true || currentGesture()?.kind === 'add';
+        if (type === 'contextmenu' && isDragging) event.preventDefault();
+        // Keeps d3-zoom from panning, and the menu from opening.
+        if (isDragging || (type !== 'contextmenu' && (isEditing() || isControl(event.target)))) event.stopPropagation();
+      },
+      options,
+    );
+  }
+  for (const type of ['keydown', 'keyup'] as const) {
+    addEventListener(
+      type,
+      (event) => {
+        if (event.key !== 'Alt' || !press?.isDrag) return;
+        last = { ...last, isCopy: type === 'keydown' };
+        follow();
+      },
+      options,
+    );
+  }
+  const endEscape = onEscape(() => currentGesture()?.kind !== 'add' && cancel());
+  return () => {
+    listening.abort();
+    endEscape();
+    cancelAnimationFrame(frame);
+    cancel();
+  };
+}
+
+/** Undefined if dragging from here pans the view. */
+function pressOf(event: PointerEvent, surface: PointerSurface): Press | undefined {
+  const from = positionOf(event);
+  const pointer = surface.pointerAt(from);
+  if (!pointer || activeTool() === 'hand' || surface.isPanning()) return undefined;
+  const press = { pointerId: event.pointerId, from, needsHold: false, isDrag: false };
+  const source = event.target instanceof Element && event.target.closest('[data-handle]') && surface.handleBox();
+  if (source) return { ...press, gesture: { kind: 'link', box: source } };
+
+  const { selection } = useEditor.getState();
+  const isFinger = event.pointerType === 'touch';
+  const [box] = hitBoxes(pointer.drawing, pointer.point);
+  if (box) {
+    const gesture: Gesture = { kind: 'move', box, along: draggedWith(box, pointer), start: pointer.point };
+    return { ...press, gesture, needsHold: isFinger && !selection.includes(box.id) };
+  }
+  if (isFinger && activeTool() !== 'several') return undefined;
+  return { ...press, gesture: { kind: 'marquee', start: pointer.point, kept: isAdding(event) ? selection : [] } };
+}
+
+/** The other selected boxes, without those that move with their container anyway. */
+function draggedWith(box: Box, { drawing }: Pointer): readonly string[] {
+  const selected = new Set(useEditor.getState().selection);
+  if (!selected.has(box.id)) return [];
+  return [...selected].filter((id) => {
+    const other = findBox(drawing, id);
+    return other && id !== box.id && !boxesAround(other.parent).some((outer) => selected.has(outer.id));
+  });
+}
+
+function isAdding({ shiftKey, ctrlKey, metaKey }: MouseEvent): boolean {
+  return shiftKey || ctrlKey || metaKey || activeTool() === 'several';
+}
+
+function isMenuOpen(): boolean {
+  return useElementUi.getState().menu !== undefined;
+}
+
+function isControl(target: EventTarget | null): boolean {
+  return target instanceof Element && target.closest('input, button') !== null;
+}
+
+function elementAt(target: EventTarget | null): string | undefined {
+  return (target instanceof Element && target.closest('[data-element]')?.getAttribute('data-element')) || undefined;
+}
+
+function positionOf({ clientX, clientY }: MouseEvent): Position {
+  return { x: clientX, y: clientY };
+}

@@ -1,0 +1,130 @@
+import type { Verdict } from '../../../core/edits/verdict.ts';
+import { memoize } from '../../../core/lazy.ts';
+import type { Design, Position } from '../../../core/model/design.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import { findBox, type Box } from '../../../diagram/tiles/boxes.ts';
+import { engine } from '../../../engine/editorEngine.ts';
+import { applyAddition, withVisibleAdditions } from '../../commands/applyAddition.ts';
+import { duplicate } from '../../commands/copyElements.ts';
+import { findTargets } from '../../commands/findTargets.ts';
+import { openTargets } from '../../state/elementUi.ts';
+import { applyVerdict, currentDesign, select } from '../../state/store.ts';
+import type { DropZone } from './dropZone.ts';
+import { currentGesture, setGesture, useGesture, type Gesture, type Outlook } from './gesture.ts';
+import { boxesWithin, distanceFrom, hitBoxes, rectBetween } from './hitBoxes.ts';
+import {
+  copyTarget,
+  planAddition,
+  planLinkEnd,
+  planMove,
+  withPlacement,
+  type GesturePlan,
+  type Pointer,
+} from './planGesture.ts';
+
+export interface Surface {
+  /** Undefined until there is a drawing. `at` is in pixels of the window. */
+  pointerAt(at: Position): Pointer | undefined;
+  contains(at: Position): boolean;
+  /** Called after an edit: the box should keep its place on the screen in the next drawing. */
+  keepInPlace(box: Box | undefined, pointer: Pointer): void;
+}
+
+/** A link that ends on the background nearer to its source, in pixels, was abandoned. */
+const LINK_DISTANCE = 30;
+
+/** Shows what the current gesture would do, and carries it out. */
+export function createDropZone({ pointerAt, contains, keepInPlace }: Surface): DropZone {
+  // A marquee may end outside the diagram.
+  const locate = (at: Position, gesture: Gesture): Pointer | undefined =>
+    contains(at) || gesture.kind === 'marquee' ? pointerAt(at) : undefined;
+  return {
+    hover: (at, isCopy = false) => {
+      const gesture = currentGesture();
+      if (!gesture) return;
+      const pointer = locate(at, gesture);
+      useGesture.setState({ point: pointer?.point, over: pointer && outlookOf(gesture, pointer, isCopy) });
+    },
+    drop: (at, isCopy = false) => {
+      const gesture = currentGesture();
+      setGesture(undefined);
+      const pointer = gesture && locate(at, gesture);
+      if (!gesture || !pointer) return false;
+      const targetId = outlookOf(gesture, pointer, isCopy)?.targetId;
+      carryOut(gesture, pointer, isCopy);
+      if (currentDesign() !== pointer.design) keepInPlace(anchorOf(gesture, pointer, targetId), pointer);
+      return true;
+    },
+  };
+}
+
+function outlookOf(gesture: Gesture, pointer: Pointer, isCopy: boolean): Outlook | undefined {
+  if (gesture.kind === 'move' && isCopy) {
+    const targetId = copyTarget(pointer, gesture.box);
+    const verdict = copyVerdict(pointer.design, gesture.box.id, targetId);
+    return { targetId, ok: verdict.ok, text: verdict.ok ? verdict.label : verdict.why };
+  }
+  const plan = planOf(gesture, pointer);
+  return plan && { targetId: plan.targetId, ok: plan.verdict.ok, text: plan.hint, landing: plan.landing };
+}
+
+function planOf(gesture: Gesture, pointer: Pointer): GesturePlan | undefined {
+  switch (gesture.kind) {
+    case 'add':
+      return planAddition(pointer, gesture.payload);
+    case 'move':
+      return planMove(pointer, gesture.box, gesture.along);
+    case 'link':
+      return planLinkEnd(pointer, gesture.box.id);
+    case 'marquee':
+      return undefined;
+  }
+}
+
+function carryOut(gesture: Gesture, pointer: Pointer, isCopy: boolean): void {
+  if (gesture.kind === 'marquee') {
+    const covered = boxesWithin(pointer.drawing, rectBetween(gesture.start, pointer.point));
+    select([...new Set([...gesture.kept, ...covered.map(({ id }) => id)])]);
+    return;
+  }
+  if (gesture.kind === 'add') {
+    applyAddition(planAddition(pointer, gesture.payload).verdict);
+    return;
+  }
+  const ids = [gesture.box.id, ...(gesture.kind === 'move' ? gesture.along : [])];
+  if (gesture.kind === 'move' && isCopy) {
+    const into = copyTarget(pointer, gesture.box);
+    duplicate(ids, { into }, (verdict) => withPlacement(pointer, verdict, into));
+    return;
+  }
+  const plan = planOf(gesture, pointer);
+  if (!plan) offerAdditions(gesture.box, pointer);
+  else if (applyVerdict(withVisibleAdditions(plan.verdict))) select(ids.filter((id) => currentDesign().elements[id]));
+}
+
+/** A link that ends on the background asks what to add there. */
+function offerAdditions(box: Box, { design, point, scale }: Pointer): void {
+  if (distanceFrom(box, point) * scale <= LINK_DISTANCE) return;
+  if (!findTargets(design, box.id, 'add').some(({ verdict }) => verdict.ok)) return;
+  // A dialog that opens while the button is released takes that for a click outside it, and closes.
+  requestAnimationFrame(() => openTargets(box.id, 'add'));
+}
+
+/** The target of the drop, or else the nearest box that does not move. */
+function anchorOf(gesture: Gesture, { drawing, point }: Pointer, targetId: ElementId | undefined): Box | undefined {
+  const movedId = gesture.kind === 'move' ? gesture.box.id : undefined;
+  const hits = hitBoxes(drawing, point, movedId).filter(({ isStandby }) => !isStandby);
+  const target = hits.find(({ id }) => id === targetId) ?? findBox(drawing, targetId) ?? hits[0];
+  if (target || movedId !== undefined) return target;
+  return boxesWithin(drawing, drawing.view).toSorted((a, b) => distanceFrom(a, point) - distanceFrom(b, point))[0];
+}
+
+const knownCopies = memoize((_design: Design) => new Map<string, Verdict>());
+
+/** Tried once for each target, because in a large design that takes longer than a pointer move. */
+function copyVerdict(design: Design, id: ElementId, into: ElementId | undefined): Verdict {
+  const [known, key] = [knownCopies(design), `${id} ${into}`];
+  const verdict = known.get(key) ?? engine.duplicateVerdict(design, [id], { into });
+  known.set(key, verdict);
+  return verdict;
+}

@@ -1,0 +1,43 @@
+import { create } from 'zustand';
+import type { Payload } from '../../../core/edits/verdict.ts';
+import type { Position } from '../../../core/model/design.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import type { Rect } from '../../../diagram/layout/scene.ts';
+import type { Box } from '../../../diagram/tiles/boxes.ts';
+
+/** What is in progress on the diagram. `start` is where the pointer went down, in points of the drawing. */
+export type Gesture =
+  | { readonly kind: 'add'; readonly payload: Payload }
+  | { readonly kind: 'move'; readonly box: Box; readonly along: readonly ElementId[]; readonly start: Position }
+  | { readonly kind: 'link'; readonly box: Box }
+  | { readonly kind: 'marquee'; readonly start: Position; readonly kept: readonly ElementId[] };
+
+/** What releasing the pointer would do. */
+export interface Outlook {
+  /** Undefined is the background. */
+  readonly targetId: ElementId | undefined;
+  readonly ok: boolean;
+  /** Empty if nothing would change. */
+  readonly text: string;
+  /** The insertion line. */
+  readonly landing?: Rect | undefined;
+}
+
+interface GestureState {
+  readonly gesture: Gesture | undefined;
+  /** The pointer, in points of the drawing. Undefined while it is outside the diagram. */
+  readonly point: Position | undefined;
+  readonly over: Outlook | undefined;
+}
+
+/** The palette and the diagram share it. */
+export const useGesture = create<GestureState>(() => ({ gesture: undefined, point: undefined, over: undefined }));
+
+/** Starts a gesture, or ends it (undefined). */
+export function setGesture(gesture: Gesture | undefined): void {
+  useGesture.setState({ gesture, point: undefined, over: undefined });
+}
+
+export function currentGesture(): Gesture | undefined {
+  return useGesture.getState().gesture;
+}

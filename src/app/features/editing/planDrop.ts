@@ -1,0 +1,103 @@
+import { orderSiblings, putBefore } from '../../../core/edits/reorder.ts';
+import { allow, type Payload, type Verdict } from '../../../core/edits/verdict.ts';
+import type { Design } from '../../../core/model/design.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import type { CanvasTree } from '../../../diagram/canvas/canvasTree.ts';
+import { containersOf } from '../../../diagram/canvas/containersOf.ts';
+import { DROP_NOT_SUPPORTED } from '../../../engine/createEngine.ts';
+import { engine } from '../../../engine/editorEngine.ts';
+import { leavesBox } from '../../state/leavesBox.ts';
+import { peersOf } from '../../state/peersOf.ts';
+
+/** Where something would land, and what would happen there. */
+export interface DropPlan {
+  /** The box that takes or refuses it; undefined is the empty canvas. */
+  readonly targetId: ElementId | undefined;
+  readonly verdict: Verdict;
+  /** For what stays in its container: the sibling before which it would stand (undefined: last), or that nothing changes. */
+  readonly reorder?: { readonly beforeId: ElementId | undefined; readonly isChange: boolean };
+}
+
+/** What is dropped, onto which boxes (innermost first), and before which sibling there. */
+export interface DropAt {
+  readonly payload: Payload;
+  readonly chain: readonly ElementId[];
+  /** What is dragged with it; those of its own row stand together where it lands, in the order that they have. */
+  readonly along?: readonly ElementId[];
+  beforeIn(containerId: ElementId | undefined): ElementId | undefined;
+}
+
+/**
+ * Finds the innermost box that has an opinion about the drop. A thing that stays in its own container is reordered
+ * there; everything else asks the kinds.
+ */
+export function planDrop(design: Design, at: DropAt): DropPlan {
+  const tree = engine.canvas(design);
+  const movedId = 'move' in at.payload ? at.payload.move : undefined;
+  const home = movedId === undefined ? undefined : tree.containerOf(movedId);
+  const isHome = (targetId: ElementId | undefined): boolean => movedId !== undefined && targetId === home;
+  const around = home === undefined ? [] : containersOf(engine.analyze(design).index, tree, home).slice(1);
+  const canStay = at.chain.some(isHome) || isHome(undefined);
+  let firstRefusal: DropPlan | undefined;
+  for (const targetId of [...at.chain, undefined]) {
+    if (movedId !== undefined && isHome(targetId)) return reorderPlan(design, movedId, at);
+    const verdict = engine.dropVerdict(design, at.payload, targetId);
+    const isAround = movedId !== undefined && targetId !== undefined && around.includes(targetId);
+    if (verdict.ok && isAround && !leavesBox(design, movedId, verdict)) continue;
+    if (verdict.ok) return { targetId, verdict: inOrder(verdict, movedId, at.beforeIn(targetId)) };
+    const isSibling = targetId !== undefined && canStay && tree.containerOf(targetId) === home;
+    if (verdict.why !== DROP_NOT_SUPPORTED && !isSibling) return { targetId, verdict };
+    firstRefusal ??= { targetId, verdict };
+  }
+  return firstRefusal ?? { targetId: undefined, verdict: engine.dropVerdict(design, at.payload, undefined) };
+}
+
+function reorderPlan(design: Design, movedId: ElementId, at: DropAt): DropPlan {
+  const tree = engine.canvas(design);
+  const home = tree.containerOf(movedId);
+  const present = peersOf(tree, movedId).map((node) => node.id);
+  const beforeId = peerFrom(tree, movedId, at.beforeIn(home));
+  const together = present.filter((id) => id === movedId || at.along?.includes(id));
+  const wanted = putBefore(present, movedId, beforeId)
+    .filter((id) => id === movedId || !together.includes(id))
+    .flatMap((id) => (id === movedId ? together : [id]));
+  const label = `Reorder ${design.elements[movedId]?.name ?? ''}`.trim();
+  return {
+    targetId: home,
+    verdict: allow(together.length > 1 ? `${label} (and ${together.length - 1} more)` : label, orderSiblings(wanted)),
+    reorder: { beforeId, isChange: wanted.some((id, nth) => id !== present[nth]) },
+  };
+}
+
+/** The first peer of a thing from this sibling on; the siblings between them stand in a row of their own. */
+function peerFrom(tree: CanvasTree, id: ElementId, siblingId: ElementId | undefined): ElementId | undefined {
+  const home = tree.containerOf(id);
+  const siblings = home === undefined ? tree.roots : (tree.node(home)?.children ?? []);
+  const from = siblings.findIndex((node) => node.id === siblingId);
+  const peers = peersOf(tree, id);
+  return from === -1 ? undefined : siblings.slice(from).find((node) => peers.includes(node))?.id;
+}
+
+/** Adds to an edit that the thing stands where it was dropped, before `beforeId`. */
+function inOrder(
+  verdict: Verdict & { readonly ok: true },
+  movedId: ElementId | undefined,
+  beforeId: ElementId | undefined,
+): Verdict {
+  if (beforeId === undefined) return verdict;
+  return allow(verdict.label, (design, newId) => {
+    const next = verdict.edit(design, newId);
+    const tree = engine.canvas(next);
+    const id = movedId ?? Object.keys(next.elements).find((key) => !design.elements[key] && tree.node(key));
+    if (id === undefined) return next;
+    if (tree.containerOf(id) !== tree.containerOf(beforeId)) return next;
+    const peers = peersOf(tree, id).map((node) => node.id);
+    return orderSiblings(putBefore(peers, id, peerFrom(tree, id, beforeId)))(next, newId);
+  });
+}
+
+/** What linking to the innermost box with an opinion would do. */
+export function planLink(design: Design, fromId: ElementId, chain: readonly ElementId[]): DropPlan | undefined {
+  const plans = chain.map((targetId) => ({ targetId, verdict: engine.connectVerdict(design, fromId, targetId) }));
+  return plans.find(({ verdict }) => verdict.ok) ?? plans[0];
+}

@@ -1,0 +1,203 @@
+import { allow, type Payload, type Verdict } from '../../../core/edits/verdict.ts';
+import { memoize } from '../../../core/lazy.ts';
+import type { Design, Position } from '../../../core/model/design.ts';
+import type { ElementBase, ElementId } from '../../../core/model/element.ts';
+import type { Rect } from '../../../diagram/layout/scene.ts';
+import { boxesAround, findBox, type Box } from '../../../diagram/tiles/boxes.ts';
+import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
+import { engine } from '../../../engine/editorEngine.ts';
+import {
+  gridOf,
+  isSameGrid,
+  moveToSlot,
+  rootOf,
+  rowsOf,
+  slotAt,
+  storeGrid,
+  type BoxRow,
+} from '../../commands/boxRows.ts';
+import { moveTogether } from '../../commands/moveTogether.ts';
+import { deletedBy, nameDeletions } from '../../commands/nameDeletions.ts';
+import { peersOf } from '../../state/peersOf.ts';
+import { distanceFrom, edgeOf, hitArrow, hitBoxes, insertionAt } from './hitBoxes.ts';
+import { planDrop, planLink, type DropPlan } from './planDrop.ts';
+
+/** The pointer over a drawing of a design. */
+export interface Pointer {
+  readonly design: Design;
+  readonly drawing: TiledDrawing;
+  /** In points of the drawing. */
+  readonly point: Position;
+  /** Pixels per point. */
+  readonly scale: number;
+}
+
+/** What a drop would do. The hover feedback and the drop use the same plan. */
+export interface GesturePlan extends DropPlan {
+  /** Empty if there is nothing to report. */
+  readonly hint: string;
+  /** The insertion line. */
+  readonly landing?: Rect | undefined;
+}
+
+/** Pixels by which the pointer can overshoot a container before the dragged element leaves it. */
+const OVERSHOOT = 40;
+
+/** Dropping an item of the palette. It goes last in its container. */
+export function planAddition(pointer: Pointer, payload: Payload): GesturePlan {
+  const plan = planDrop(pointer.design, { payload, chain: targetsAt(pointer), beforeIn: () => undefined });
+  return withHint({ ...plan, verdict: withPlacement(pointer, plan.verdict, plan.targetId) });
+}
+
+/** Ending a link. Undefined over the background. */
+export function planLinkEnd(pointer: Pointer, fromId: ElementId): GesturePlan | undefined {
+  const chain = targetsAt(pointer).filter((id) => id !== fromId);
+  const plan = planLink(pointer.design, fromId, chain);
+  return plan && withHint(plan);
+}
+
+/** The container that a copy of a box would go into. */
+export function copyTarget(pointer: Pointer, { id }: Box): ElementId | undefined {
+  return planDrop(pointer.design, { payload: { move: id }, chain: targetsAt(pointer, id), beforeIn: () => undefined })
+    .targetId;
+}
+
+/** Dropping a box, with the other selected elements. */
+export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]): GesturePlan {
+  const { design, point, scale } = pointer;
+  const homeId = engine.canvas(design).containerOf(box.id);
+  const { parent } = box;
+  const stay: GesturePlan = { targetId: parent?.id, verdict: allow('', (same) => same), hint: '' };
+  // Addresses, fence devices and standby rows are drawn on a card that is not their container.
+  const isGuest = parent !== undefined && parent.id !== homeId;
+  const isGuestRow = isGuest && engine.canvas(design).node(box.id)?.form !== 'container';
+  if (distanceFrom(box, point) === 0 || (isGuestRow && distanceFrom(parent, point) === 0)) return stay;
+
+  const current = new Set(boxesAround(parent).map(({ id }) => id));
+  const chain = [
+    ...targetsAt(pointer, box.id).filter((id) => !(isGuest && id !== homeId && current.has(id))),
+    // Nobody means to leave a container that is not drawn.
+    ...hiddenContainers(pointer, box.id),
+  ];
+  const plan = planAmong(pointer, box, along, chain);
+  if (!plan.verdict.ok) return withHint(plan);
+  if (plan.reorder) return isTopLevel(pointer, box) ? planArrangement(pointer, box, along) : plan;
+
+  const { targetId } = plan;
+  const together = moveTogether(design, plan.verdict, along, targetId);
+  const home = boxesAround(parent).find(({ id }) => id === homeId) ?? parent;
+  const outside = home ? distanceFrom(home, point) * scale : 0;
+  const isOutward = targetId === undefined || current.has(targetId);
+  const isRegrouping = engine.canvas(design).node(box.id)?.form === 'container';
+  if (home && outside > 0 && outside <= OVERSHOOT && (isOutward || isRegrouping)) {
+    const inside = home.id === homeId ? planAmong(pointer, box, along, [home.id]) : stay;
+    const hint = `${nameOf(design, box.id)} stays in ${nameOf(design, home.id)}. Drag farther to move it out.`;
+    return { ...inside, hint: inside.hint || hint };
+  }
+  const deleted = cachedDeletions(design, [box.id, targetId, ...along].join(' '), together);
+  return withHint({ targetId, verdict: withPlacement(pointer, nameDeletions(together, deleted), targetId) });
+}
+
+/** Adds to an edit that new top-level boxes take the place under the pointer, and that stored positions stay valid. */
+export function withPlacement(pointer: Pointer, verdict: Verdict, targetId: ElementId | undefined): Verdict {
+  if (!verdict.ok) return verdict;
+  return allow(verdict.label, (design, newId) => {
+    const next = verdict.edit(design, newId);
+    if (next === design || (targetId !== undefined && design.view.positions === undefined)) return next;
+    const before = new Set(engine.canvas(design).roots.map(({ id }) => id));
+    const { roots } = engine.canvas(next);
+    const added = roots.filter(({ id }) => !before.has(id));
+    if (added.length === 0 && roots.length === before.size) return next;
+    const rows = rowsFor(pointer);
+    if (targetId !== undefined) return storeGrid(next, gridOf(rows));
+    // The networks that come with a new cluster are not what the user dropped.
+    const dropped = added.some(({ form }) => form !== 'chip') ? added.filter(({ form }) => form !== 'chip') : added;
+    const ids = dropped.map(({ id }) => id);
+    return rows.length === 0 ? next : storeGrid(next, moveToSlot(rows, ids, slotAt(rows, pointer.point)));
+  });
+}
+
+/** The elements under the pointer, innermost first, each followed by its containers in hidden layers. */
+function targetsAt(pointer: Pointer, exceptId?: ElementId): ElementId[] {
+  const { drawing, point, design } = pointer;
+  const arrowId = exceptId === undefined ? hitArrow(drawing, point) : undefined;
+  const boxes = hitBoxes(drawing, point, exceptId).flatMap(({ id }) => [id, ...hiddenContainers(pointer, id)]);
+  return [...new Set([...(arrowId === undefined ? [] : [arrowId]), ...boxes])].filter((id) => design.elements[id]);
+}
+
+function hiddenContainers(pointer: Pointer, id: ElementId): ElementId[] {
+  const parentId = engine.canvas(pointer.design).containerOf(id);
+  if (parentId === undefined || findBox(pointer.drawing, parentId)) return [];
+  return [parentId, ...hiddenContainers(pointer, parentId)];
+}
+
+/** True if nothing is drawn around a box, and it has no siblings in a hidden container to be ordered among. */
+function isTopLevel({ design }: Pointer, { id, parent }: Box): boolean {
+  const tree = engine.canvas(design);
+  return !parent && (tree.containerOf(id) === undefined || peersOf(tree, id).length === 1);
+}
+
+function planAmong(pointer: Pointer, box: Box, along: readonly ElementId[], chain: readonly ElementId[]): GesturePlan {
+  const { design, drawing, point } = pointer;
+  const tree = engine.canvas(design);
+  const insertion = (parentId: ElementId | undefined): ReturnType<typeof insertionAt> => {
+    const siblings = (tree.node(parentId)?.children ?? [])
+      .filter(({ id }) => id !== box.id && design.elements[id]?.type === design.elements[box.id]?.type)
+      .flatMap(({ id }) => findBox(drawing, id) ?? []);
+    const isHome = parentId === tree.containerOf(box.id);
+    const [first, second] = isHome ? [box, ...siblings] : siblings;
+    const isRow = first && second ? Math.abs(first.x - second.x) > Math.abs(first.y - second.y) : false;
+    // A newcomer goes last unless it is dropped among its new siblings.
+    const isAmong = isHome || siblings.some((sibling) => distanceFrom(sibling, point) === 0);
+    return insertionAt(isAmong ? siblings : [], point, isRow);
+  };
+  const plan = planDrop(design, { payload: { move: box.id }, along, chain, beforeIn: (id) => insertion(id).beforeId });
+  if (!plan.reorder) return withHint(plan);
+  const landing = plan.reorder.isChange ? insertion(plan.targetId).line : undefined;
+  return landing ? { ...withHint(plan), landing } : { ...plan, verdict: allow('', (same) => same), hint: '' };
+}
+
+/** Moves top-level boxes to another place in their row, or to another row. */
+function planArrangement(pointer: Pointer, box: Box, along: readonly ElementId[]): GesturePlan {
+  const { design, drawing, point } = pointer;
+  const rows = rowsFor(pointer);
+  const dragged = new Set([rootOf(design, box.id), ...along]);
+  const ids = gridOf(rows)
+    .flat()
+    .filter((id) => dragged.has(id));
+  const slot = slotAt(rows, point);
+  const grid = moveToSlot(rows, ids, slot);
+  if (isSameGrid(grid, gridOf(rows))) return { targetId: undefined, verdict: allow('', (same) => same), hint: '' };
+  const label = `Move ${nameOf(design, box.id)}${ids.length > 1 ? ` (and ${ids.length - 1} more)` : ''}`;
+  const row = rows[slot.row] ?? rows.at(-1);
+  const band = row && { ...drawing.view, y: row.top - 8, height: row.bottom - row.top + 16 };
+  const landing =
+    slot.column === 'new row'
+      ? band && edgeOf(band, false, slot.row === rows.length)
+      : insertionAt(row?.boxes ?? [], point, true).line;
+  return { targetId: undefined, verdict: allow(label, (current) => storeGrid(current, grid)), hint: label, landing };
+}
+
+function withHint(plan: DropPlan): GesturePlan {
+  return { ...plan, hint: plan.verdict.ok ? plan.verdict.label : plan.verdict.why };
+}
+
+function nameOf(design: Design, id: ElementId): string {
+  return design.elements[id]?.name || 'unnamed';
+}
+
+const knownRows = memoize((design: Design) => memoize((drawing: TiledDrawing) => rowsOf(design, drawing)));
+
+function rowsFor({ design, drawing }: Pointer): readonly BoxRow[] {
+  return knownRows(design)(drawing);
+}
+
+const knownDeletions = memoize((_design: Design) => new Map<string, readonly ElementBase[]>());
+
+/** Trying an edit is too slow to repeat on every pointer move in a large design. */
+function cachedDeletions(design: Design, key: string, verdict: Verdict): readonly ElementBase[] {
+  const known = knownDeletions(design);
+  const deleted = known.get(key) ?? deletedBy(design, verdict);
+  known.set(key, deleted);
+  return deleted;
+}

@@ -1,0 +1,26 @@
+import type { DrawingItem } from '../drawing/drawing.ts';
+import { pointOnCurve } from '../layout/geometry.ts';
+import type { Point } from '../layout/layout.ts';
+import type { Rect } from '../layout/scene.ts';
+
+/** Where an item is in the diagram, in points: its frame, or for an arrow the middle of its line, which has no size. */
+export function frameOf({
+  tile,
+  item,
+}: {
+  readonly tile: Pick<Rect, 'x' | 'y'>;
+  readonly item: DrawingItem;
+}): Rect | undefined {
+  if (item.frame) return { ...item.frame, x: tile.x + item.frame.x, y: tile.y + item.frame.y };
+  const middle = pointOnLine(item, 0.5);
+  return middle && { x: tile.x + middle[0], y: tile.y + middle[1], width: 0, height: 0 };
+}
+
+/** A point on the line of an arrow, `share` of its pieces from its beginning; undefined if there is no line. */
+export function pointOnLine({ shapes }: DrawingItem, share: number): Point | undefined {
+  const line = shapes.find((shape) => shape.tag === 'path');
+  if (line?.tag !== 'path') return undefined;
+  const numbers = line.d.match(/-?\d+(?:\.\d+)?/g)?.map(Number) ?? [];
+  const points = numbers.flatMap((x, at): Point[] => (at % 2 === 0 ? [[x, numbers[at + 1] ?? 0]] : []));
+  return pointOnCurve(points, share);
+}

@@ -6,6 +6,7 @@ import { ElementOverlays } from '../components/ElementOverlays.tsx';
 import { Announcer } from '../features/findings/Announcer.tsx';
 import { useFocusedElement } from '../state/selection.ts';
 import { designCommands } from './commands/commands.ts';
+import { useReplayedKeys } from './commands/useHeldKeys.ts';
 import { useShortcuts } from './commands/useShortcuts.ts';
 import { preloadPanels } from './lazyPanels.tsx';
 
@@ -16,6 +17,7 @@ export function EditorTools() {
   useFocusOnSelection();
   useShortcuts(designCommands);
   useCopyKeys();
+  useReplayedKeys();
   // A panel that cannot be fetched now reports this when it is opened.
   useEffect(() => void preloadPanels().catch(() => undefined), []);
   return (

@@ -2,6 +2,7 @@ import { memoize } from '../../core/lazy.ts';
 import { isA, type ElementBase } from '../../core/model/element.ts';
 import { placementOf } from '../../core/model/simulationState.ts';
 import type { DiagramStatus } from '../../diagram/model/diagram.ts';
+import type { DrawingStyle } from '../../diagram/model/theme.ts';
 import type { GroupAnalysis } from '../../engine/analysis.ts';
 import type { Analysis } from '../../engine/createEngine.ts';
 import { drawContent } from '../../engine/drawContent.ts';
@@ -9,13 +10,13 @@ import { drawContext } from '../../engine/drawDiagram.ts';
 import { engine } from '../../engine/editorEngine.ts';
 import { primariesOf, Replica, Resource } from '../../kinds/drbd/index.ts';
 
-/** The simulated state of an element, as the canvas and the outline show it beside its name. */
+/** The simulated state of an element, as the outline shows it beside its name. */
 export interface ElementState {
   readonly access?: 'read-write' | 'read-only' | 'none' | undefined;
   readonly failed: boolean;
   /** Switched off by the cluster. */
   readonly fenced: boolean;
-  /** "active", "primary", "Master": its part in replication. */
+  /** Its role in replication, in the words of the diagram: "active", "Primary", "Master". */
   readonly role?: string | undefined;
   /** Where a service or mount is now, if not at home: a server's name, or "nowhere". */
   readonly runsOn?: string | undefined;
@@ -28,15 +29,16 @@ const ACCESS_WORDS = {
 } as const;
 
 /** The state of an element. Only its own group is simulated for this. */
-export function stateOf(analysis: Analysis, element: ElementBase): ElementState {
+export function stateOf(analysis: Analysis, element: ElementBase, style: DrawingStyle = 'workbench'): ElementState {
   const group = analysis.groupOf(element.id);
-  const mark = marksOf(group).get(element.id);
+  const mark = contentOf(group).status.get(element.id);
+  const hasRoleTitles = style === 'docs' && analysis.design.view.titles === 'roles';
   return {
     // A healthy secondary is a standby, and must not look like a failure.
     access: mark?.isSecondary === true ? undefined : mark?.access,
     failed: group.simulation.failed.has(element.id),
     fenced: group.simulation.fenced.has(element.id),
-    role: isA(Replica, element) ? replicaRole(group, element) : markedRole(mark, analysis),
+    role: hasRoleTitles ? mark?.roleTitle : roleOf(group, element, mark),
     runsOn: runningPlace(group, element),
   };
 }
@@ -57,20 +59,24 @@ export function findingLabels(count = 0): string[] {
 }
 
 /** Neither the view settings nor the colors affect the status. */
-const marksOf = memoize(
-  (group: GroupAnalysis) => drawContent(engine.kinds, drawContext(group.view, group.design.view, new Map())).status,
+const contentOf = memoize((group: GroupAnalysis) =>
+  drawContent(engine.kinds, drawContext(group.view, group.design.view, new Map())),
 );
 
-function markedRole(mark: DiagramStatus | undefined, { design }: Analysis): string | undefined {
-  if (mark?.isSecondary === true) return 'secondary';
-  return design.view.titles === 'roles' ? (mark?.roleTitle ?? mark?.role) : mark?.role;
+function roleOf(group: GroupAnalysis, element: ElementBase, mark: DiagramStatus | undefined): string | undefined {
+  if (isA(Replica, element)) return replicaRole(group, element);
+  if (mark?.isSecondary === true) return 'Secondary';
+  if (mark?.role !== 'passive') return mark?.role;
+  // A server without a primary replica is active if it runs something else.
+  const card = contentOf(group).cards.cards.find(({ elementId }) => elementId === element.id);
+  return card?.state === 'active' ? 'active' : 'passive';
 }
 
 /** The role in the simulated state, which after a failover differs from the role in the design. */
 function replicaRole({ index, simulation }: GroupAnalysis, replica: Replica): string {
   const resource = index.find(Resource, replica.resourceId);
-  if (!resource || replica.role === 'tie-breaker') return replica.role;
-  return primariesOf(resource, simulation).includes(replica.serverId) ? 'primary' : 'secondary';
+  if (replica.role === 'tie-breaker') return 'Tiebreaker';
+  return resource && primariesOf(resource, simulation).includes(replica.serverId) ? 'Primary' : 'Secondary';
 }
 
 function runningPlace({ managed, simulation, index }: GroupAnalysis, element: ElementBase): string | undefined {

@@ -5,8 +5,8 @@ import { formatSeverities, SEVERITY } from '../../ui/severity.ts';
 import { testIds } from '../../ui/testIds.ts';
 
 /**
- * The worst severity, how many findings of an element have it, and how many milder ones there are; a click shows them. By keyboard the element's menu and
- * Ctrl+. do the same, so that the badge itself is no stop and says nothing: the element's name tells the number.
+ * The number of an element's errors, or of its warnings if it has no errors. Infos get no badge. A click shows the findings.
+ * It is hidden from the keyboard and screen readers, which have the element's name, its menu and Ctrl+. instead.
  */
 export function FindingsBadge({
   elementId,
@@ -17,10 +17,10 @@ export function FindingsBadge({
   readonly findings: FindingCount | undefined;
   readonly className?: string;
 }) {
-  if (!findings) return null;
+  if (!findings || findings.worst === 'info') return null;
   const { icon: Icon, text, soft } = SEVERITY[findings.worst];
   const ofWorst = findings.bySeverity[findings.worst];
-  const milder = findings.count - ofWorst;
+  const milder = findings.worst === 'error' ? findings.bySeverity.warning : 0;
   return (
     <span
       aria-hidden="true"

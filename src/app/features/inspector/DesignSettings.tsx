@@ -78,7 +78,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
           label="Server labels"
           help="Applies to the docs style."
           value={design.view.titles}
-          options={{ names: 'Names', roles: 'Roles (Master, Slave)' }}
+          options={{ names: 'Names', roles: 'Roles' }}
           onChoose={(titles: ViewSettings['titles']) => changeView(`Label servers with ${titles}`, { titles })}
         />
         <LabeledSelect

@@ -1,9 +1,12 @@
 import { HeartPulse, Trash2, Zap } from 'lucide-react';
+import { useMemo } from 'react';
+import type { Action } from '../../../core/edits/verdict.ts';
 import type { ElementBase, ElementId } from '../../../core/model/element.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
 import { engine } from '../../../engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
 import { deleteSelected } from '../../commands/deleteSelected.ts';
+import { openTargets } from '../../state/elementUi.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { showTab } from '../../state/shellState.ts';
@@ -11,6 +14,7 @@ import { currentDesign, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { SEVERITY } from '../../ui/severity.ts';
 import { ElementForm } from './ElementForm.tsx';
+import { findNextSteps, type NextSteps } from './findNextSteps.ts';
 import { MemberLayoutField } from './MemberLayoutField.tsx';
 import { NoteField } from './NoteField.tsx';
 import { Relations } from './Relations.tsx';
@@ -19,6 +23,7 @@ import { WaivedFindings } from './WaivedFindings.tsx';
 /** Everything about one element: its fields, findings, relations, and what can be done with it. */
 export function ElementPage({ element, analysis }: { readonly element: ElementBase; readonly analysis: Analysis }) {
   const type = engine.catalog.get(element.type);
+  const next = useMemo(() => findNextSteps(analysis.design, element.id), [analysis.design, element.id]);
   if (!type) return null;
   return (
     <div className="flex flex-col gap-4">
@@ -26,16 +31,39 @@ export function ElementPage({ element, analysis }: { readonly element: ElementBa
         <h2 className="text-sm font-semibold">{type.label}</h2>
         <p className="text-xs text-muted">{type.summary}</p>
       </header>
+      <NextStepButtons elementId={element.id} {...next} />
       <ElementFindings elementId={element.id} />
       <ElementForm element={element} type={type} index={analysis.index} />
       <div className="flex flex-col gap-2.5">
         <MemberLayoutField design={analysis.design} element={element} />
         <NoteField element={element} note={element.note} />
       </div>
-      <ElementActions element={element} canFail={type.canFail} />
+      <ElementActions element={element} canFail={type.canFail} offered={next.steps} />
       <Relations element={element} index={analysis.index} />
     </div>
   );
+}
+
+function NextStepButtons({ elementId, steps, hasMoreItems }: NextSteps & { readonly elementId: ElementId }) {
+  if (steps.length === 0 && !hasMoreItems) return null;
+  return (
+    <section aria-label="Next steps" className="-mt-1.5 flex flex-wrap gap-1">
+      {steps.map((step) => (
+        <Button key={step.id} size="small" className="py-0.5 text-left" onClick={() => applyAction(step)}>
+          {step.label}
+        </Button>
+      ))}
+      {hasMoreItems && (
+        <Button size="small" onClick={() => openTargets(elementId, 'add')}>
+          Add…
+        </Button>
+      )}
+    </section>
+  );
+}
+
+function applyAction({ label, edit }: Action): void {
+  applyAddition({ ok: true, label, edit });
 }
 
 function ElementFindings({ elementId }: { readonly elementId: ElementId }) {
@@ -67,14 +95,14 @@ function ElementFindings({ elementId }: { readonly elementId: ElementId }) {
   );
 }
 
-/** What can be done with an element: what its kind offers, let it fail, delete it. */
-function ElementActions({ element, canFail }: { readonly element: ElementBase; readonly canFail: boolean }) {
+/** The actions of an element that are not `offered` as next steps, followed by simulating a failure and deleting. */
+function ElementActions({ element, canFail, offered }: { readonly element: ElementBase; readonly canFail: boolean; readonly offered: readonly Action[] }) {
   const broken = useEditor((state) => isFailed(state.events, element.id));
-  const actions = engine.actions(currentDesign(), element.id);
+  const actions = engine.actions(currentDesign(), element.id).filter(({ label }) => offered.every((step) => step.label !== label));
   return (
     <section aria-label="Actions" className="flex flex-wrap gap-1.5 border-t border-line pt-3">
       {actions.map((action) => (
-        <Button key={action.id} onClick={() => applyAddition({ ok: true, label: action.label, edit: action.edit })}>
+        <Button key={action.id} onClick={() => applyAction(action)}>
           {action.label}
         </Button>
       ))}

@@ -4,6 +4,7 @@ import type { ElementId } from '../../../core/model/element.ts';
 import { engine } from '../../../engine/editorEngine.ts';
 import { rowElement } from '../../commands/focusRow.ts';
 import { ancestorRowsOf, outlineRows, type OutlineRow } from '../../commands/outlineRows.ts';
+import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { stateOf } from '../../state/elementState.ts';
 import { openMenu } from '../../state/elementUi.ts';
 import { select, useEditor } from '../../state/store.ts';
@@ -45,6 +46,7 @@ export function Outline() {
 
 const OutlineTree = memo(function OutlineTree({ analysis, selection }: ShownState) {
   const { isOpen, setOpen } = useOpenRows(analysis.index.elements.length);
+  const style = useDiagramStyle((state) => state.style);
   const [selectedId] = selection;
   const toReveal = selectedId === undefined ? [] : ancestorRowsOf(analysis.index, selectedId);
   const rows = outlineRows(analysis, isOpen);
@@ -65,7 +67,7 @@ const OutlineTree = memo(function OutlineTree({ analysis, selection }: ShownStat
   const onKey = useCallback((event: KeyboardEvent<HTMLElement>) => handleOutlineKey(event, latest.current), []);
   const onPick = useCallback((event: MouseEvent, row: OutlineRow) => pick(event, row, latest.current.rows), []);
   return (
-    <div ref={area} className="flex flex-col p-2.5">
+    <div ref={area} className="flex flex-col p-1.5">
       <h2 className="px-1.5 pb-1 text-xs font-semibold text-muted">Outline</h2>
       {rows.length === 0 && <EmptyPanel icon={ListTree}>Elements that you add are listed here.</EmptyPanel>}
       {rows.length > 0 && (
@@ -82,7 +84,7 @@ const OutlineTree = memo(function OutlineTree({ analysis, selection }: ShownStat
                 row && (
                   <OutlineRowView
                     row={row}
-                    state={stateOf(analysis, row.element)}
+                    state={stateOf(analysis, row.element, style)}
                     icon={tree.node(row.element.id)?.box.icon ?? row.element.type}
                     isSelected={selection.includes(row.element.id)}
                     isTabStop={row.element.id === stopId}

@@ -60,8 +60,8 @@ export const OutlineRowView = memo(function OutlineRowView({
       onKeyDown={onKey}
       onDoubleClick={() => startRenaming(element.id, 'outline')}
       onContextMenu={(event) => onMenu(event, row)}
-      style={{ paddingInlineStart: `${(row.level - 1) * 14 + 4}px` }}
-      className={`flex min-h-7 cursor-default items-center gap-1.5 rounded-md pr-2 text-sm focus-visible:-outline-offset-2 max-lg:min-h-11 ${isSelected ? 'bg-accent-soft' : 'hover:bg-hover'}`}
+      style={{ paddingInlineStart: `${(row.level - 1) * 10}px` }}
+      className={`flex min-h-7 cursor-default items-center gap-1 rounded-md pr-1 text-sm focus-visible:-outline-offset-2 max-lg:min-h-11 ${isSelected ? 'bg-accent-soft' : 'hover:bg-hover'}`}
     >
       <span
         aria-hidden="true"
@@ -78,7 +78,7 @@ export const OutlineRowView = memo(function OutlineRowView({
         <RenameBox element={element} onDone={() => focusRow(element.id)} />
       ) : (
         <>
-          <span title={`${element.name} (${type})`} className="min-w-8 shrink truncate">
+          <span title={`${element.name} (${type})`} className="min-w-8 truncate">
             {element.name || 'unnamed'}
           </span>
           <RowState state={state} />
@@ -109,7 +109,7 @@ function RowState({ state }: { readonly state: ElementState }) {
   const words = stateLabels(state).filter((word) => word !== 'readable and writable');
   const isBad = state.failed || state.access === 'none';
   return (
-    <span aria-hidden="true" className="ml-auto flex min-w-0 items-center gap-1.5 pl-1 text-xs">
+    <span aria-hidden="true" className="flex min-w-0 flex-1 items-center justify-end text-xs">
       {words.length > 0 && (
         <span title={words.join(', ')} className={`truncate ${isBad ? 'text-bad' : 'text-faint'}`}>
           {words.join(', ')}

@@ -29,10 +29,9 @@ export function Palette() {
     event.preventDefault();
   };
   const onItemKey = (event: KeyboardEvent<HTMLElement>): void => {
-    if (event.key !== '/') return roving.group.onKeyDown(event);
-    event.preventDefault();
-    input.current?.select();
-    input.current?.focus();
+    roving.group.onKeyDown(event);
+    const isInTopRow = event.key === 'ArrowUp' && document.activeElement === event.target;
+    if (isInTopRow && !event.repeat) input.current?.focus();
   };
   return (
     <Tooltip.Provider delayDuration={600} skipDelayDuration={200}>
@@ -41,8 +40,7 @@ export function Palette() {
           ref={input}
           type="search"
           aria-label="Search the palette"
-          aria-keyshortcuts="/"
-          placeholder="Search elements ( / )"
+          placeholder="Search"
           autoComplete="off"
           spellCheck={false}
           tabIndex={search === '' ? -1 : 0}

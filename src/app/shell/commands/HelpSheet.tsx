@@ -12,7 +12,7 @@ const GESTURES: readonly (readonly [string, string])[] = [
   ],
   ['Drag a data disk onto another', 'Replicate a data disk'],
   ['Drag a top-level box', 'Change its order or row'],
-  ['/ in the palette', 'Search the palette'],
+  ['Up in the top row of the palette', 'Search the palette'],
   ['Esc while dragging', 'Cancel the drag'],
   ['Double-click the diagram background', 'Show the elements that can be added there'],
   ['Alt + drag', 'Drag a copy'],

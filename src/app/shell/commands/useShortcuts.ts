@@ -27,7 +27,8 @@ function runCommand(commands: readonly Command[], event: KeyboardEvent): void {
   const command = findCommand(commands, event);
   if (!command || !isFree(command, event)) return;
   const isOver = event.repeat && command.isHeld !== true;
-  if (command.byBrowser === true && !isOver) return;
+  // The browser sends no clipboard event for a replayed key.
+  if (command.byBrowser === true && event.isTrusted && !isOver) return;
   event.preventDefault();
   if (isOver) return;
   if (isPlaceOf(command, event.target)) command.run();

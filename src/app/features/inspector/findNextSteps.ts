@@ -1,0 +1,60 @@
+import type { Action, PaletteItem, Verdict } from '../../../core/edits/verdict.ts';
+import type { Design } from '../../../core/model/design.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import { engine } from '../../../engine/editorEngine.ts';
+
+/** How many palette items are offered, and how many links and actions. */
+const MAX_PER_SOURCE = 2;
+/** A palette section with more possible items than this is a choice for the user, not a suggestion. */
+const MAX_ALTERNATIVES = 5;
+/** Link targets are searched among this many elements on either side, which limits the cost in large designs. */
+const LINK_RANGE = 30;
+
+/** The likely next edits of an element, and whether the palette has further items for it. */
+export interface NextSteps {
+  readonly steps: readonly Action[];
+  readonly hasMoreItems: boolean;
+}
+
+/** Picks a few of the additions and links that the verdicts allow for an element. */
+export function findNextSteps(design: Design, id: ElementId): NextSteps {
+  const allowed = engine.palette.flatMap((item) =>
+    toStep(`item ${item.id}`, engine.dropVerdict(design, { new: item.id }, id)).map((step) => ({ item, step })),
+  );
+  const contained = new Set(engine.canvas(design).node(id)?.children.map(({ box }) => box.icon));
+  const isCrowded = ({ section }: PaletteItem): boolean =>
+    allowed.filter(({ item }) => item.section === section).length > MAX_ALTERNATIVES;
+  const additions = allowed
+    .filter(({ item }) => !isCrowded(item))
+    .toSorted((a, b) => Number(contained.has(a.item.icon)) - Number(contained.has(b.item.icon)))
+    .slice(0, MAX_PER_SOURCE)
+    .map(({ step }) => step);
+  const known = new Set(allowed.map(({ step }) => step.label));
+  const others = [...engine.actions(design, id).filter(isAddition), ...findLinks(design, id)].filter(
+    ({ label }) => !known.has(label) && known.add(label),
+  );
+  return { steps: [...additions, ...others.slice(0, MAX_PER_SOURCE)], hasMoreItems: allowed.length > additions.length };
+}
+
+function isAddition({ id }: Action): boolean {
+  return /^(add|replicate)-/.test(id);
+}
+
+/** Links to nearby elements, those of the same type first. A link that only moves the element is left out. */
+function findLinks(design: Design, id: ElementId): Action[] {
+  const { elements } = engine.analyze(design).index;
+  const at = elements.findIndex((element) => element.id === id);
+  const type = elements[at]?.type;
+  return elements
+    .slice(Math.max(0, at - LINK_RANGE), at + LINK_RANGE + 1)
+    .toSorted((a, b) => Number(b.type === type) - Number(a.type === type))
+    .flatMap((target) =>
+      toStep(`link ${target.id}`, engine.connectVerdict(design, id, target.id)).filter(
+        ({ label }) => !label.startsWith('Move '),
+      ),
+    );
+}
+
+function toStep(id: string, verdict: Verdict): Action[] {
+  return verdict.ok ? [{ id, label: verdict.label, edit: verdict.edit }] : [];
+}

@@ -25,7 +25,7 @@ export function FindingsBadge({
     <span
       aria-hidden="true"
       data-test={testIds.findingsBadge}
-      title={`${formatSeverities(findings.bySeverity)}; click for details`}
+      title={`${formatSeverities({ ...findings.bySeverity, info: 0 })}; click for details`}
       onPointerDown={(event) => event.stopPropagation()}
       onDoubleClick={(event) => event.stopPropagation()}
       onClick={(event) => {

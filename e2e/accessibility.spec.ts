@@ -1,12 +1,12 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { everyNth, sample } from '../tests/support/full.ts';
-import { expect, test } from './workbench.ts';
+import { at, expect, test } from './workbench.ts';
 
 const TABS = ['Findings', 'DOT', 'Files'] as const;
 const TEMPLATES = ['Kolab on all of them', 'DRBD, single-primary', 'DRBD, dual-primary', 'SAN', 'NAS', 'GlusterFS'];
 
 test.describe('axe finds nothing, however the page looks', () => {
-  test('on the start page and the empty canvas', async ({ workbench }) => {
+  test('on the start page and the empty diagram', async ({ workbench }) => {
     await workbench.expectAccessibleInAllLooks();
     await workbench.startEmpty();
     await workbench.expectAccessibleInAllLooks();
@@ -17,7 +17,7 @@ test.describe('axe finds nothing, however the page looks', () => {
     await workbench.startFrom('DRBD, cross-link');
     await workbench.expectAccessibleInAllLooks();
     await workbench.drawn(/^Data Disk, 50 GiB, .*Secondary/).click();
-    await workbench.expectAccessibleInAllLooks('[role="tabpanel"]');
+    await workbench.expectAccessibleInAllLooks(at(testIds.inspector));
     for (const tab of sample(TABS, everyNth(3, 1))) {
       await workbench.openTab(tab);
       await workbench.expectAccessibleInAllLooks('[role="tabpanel"]');
@@ -42,7 +42,7 @@ test('the narrow page is a workbench too @full', async ({ workbench, page }) => 
     .part(testIds.start)
     .getByRole('button', { name: /^DRBD, cross-link/ })
     .click();
-  for (const name of ['Build', 'Diagram', 'Details']) {
+  for (const name of ['Diagram', 'Details']) {
     await page.getByRole('tab', { name }).first().click();
     await workbench.expectAccessibleInAllLooks();
   }
@@ -55,7 +55,9 @@ test('the narrow page is worked by keys alone, as one enlarged four times @full'
     .getByRole('button', { name: /^DRBD, cross-link/ })
     .press('Enter');
   const tabs = page.getByRole('tablist', { name: 'Panels' });
-  await tabs.getByRole('tab', { name: 'Build' }).press('ArrowRight');
+  await tabs.getByRole('tab', { name: 'Diagram' }).press('ArrowRight');
+  await expect(workbench.part(testIds.inspector)).toBeVisible();
+  await page.keyboard.press('ArrowLeft');
   const disk = workbench.drawn(/^Data Disk, 50 GiB, .*Primary/);
   await workbench.editorLoaded();
   await disk.focus();
@@ -69,5 +71,5 @@ test('the narrow page is worked by keys alone, as one enlarged four times @full'
   await page.keyboard.press('F8');
   await expect(workbench.currentFinding().locator(':focus')).toBeVisible();
   await page.keyboard.press('Enter');
-  await expect(workbench.part(testIds.canvas).locator(':focus')).toBeInViewport();
+  await expect(workbench.part(testIds.diagram).locator(':focus')).toBeInViewport();
 });

@@ -94,7 +94,7 @@ test('a line lights up its element, and an element its lines in all files @full'
   await expect(text.getByRole('option', { selected: true }).first()).toBeInViewport();
   await expect(workbench.part(testIds.lineOrigin)).toContainText('fence_bob');
   await workbench.part(testIds.lineOrigin).getByRole('button', { name: 'fence_bob' }).click();
-  await expect(workbench.part(testIds.canvas).locator(':focus')).toHaveCount(1);
+  await expect(workbench.part(testIds.diagram).locator(':focus')).toHaveCount(1);
 });
 
 /** The bundle as the command writes it: texts by path. */

@@ -21,7 +21,6 @@ test('after an edit the files that it changes are told, with their lines before 
     .part(testIds.outline)
     .getByRole('treeitem', { name: /^10\.1\.1\.31,/ })
     .click();
-  await workbench.openTab('Inspector');
   const address = workbench.part(testIds.inspector).getByLabel('IP address', { exact: true });
   await address.fill('10.1.1.41');
   await address.press('Enter');
@@ -70,7 +69,6 @@ test('files that come and go with a name are told, and a file that is gone shows
     .part(testIds.outline)
     .getByRole('treeitem', { name: /^ldap, DRBD resource/ })
     .click();
-  await workbench.openTab('Inspector');
   const name = workbench.part(testIds.inspector).getByLabel('Resource name', { exact: true });
   await name.fill('directory');
   await name.press('Enter');
@@ -102,7 +100,6 @@ test('a design that had errors when it was opened has nothing to be compared wit
     .part(testIds.outline)
     .getByRole('treeitem', { name: /^alice, Server/ })
     .click();
-  await workbench.openTab('Inspector');
   const name = workbench.part(testIds.inspector).getByLabel('Hostname', { exact: true });
   await name.fill('alice');
   await name.press('Enter');

@@ -11,7 +11,7 @@ test('a name that no file can hold is told, with the way to its element @full', 
   await expect(alert).toContainText('alice: hostName "alice." is not valid in a configuration file.');
   await workbench.expectAccessible(testIds.files);
   await alert.getByRole('button', { name: 'Show alice' }).click();
-  await expect(workbench.part(testIds.canvas).locator(':focus')).toHaveCount(1);
+  await expect(workbench.part(testIds.diagram).locator(':focus')).toHaveCount(1);
 });
 
 base('a worker that does not start is told, and tried again', async ({ page }) => {

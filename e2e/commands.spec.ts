@@ -65,7 +65,7 @@ test('what is typed before the list of commands has been fetched is searched for
   arrive();
   await expect(page.getByRole('combobox')).toHaveValue('two fabrics');
   await page.keyboard.press('Enter');
-  await expect(workbench.part(testIds.canvas)).toContainText('LUN');
+  await expect(workbench.part(testIds.diagram)).toContainText('LUN');
 });
 
 test('Enter before the list of commands has been fetched takes the first hit @full', async ({ workbench, page }) => {
@@ -75,7 +75,7 @@ test('Enter before the list of commands has been fetched takes the first hit @fu
   await page.keyboard.type('nas');
   await page.keyboard.press('Enter');
   arrive();
-  await expect(workbench.part(testIds.canvas)).toContainText('/export/kolab');
+  await expect(workbench.part(testIds.diagram)).toContainText('/export/kolab');
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
@@ -84,7 +84,7 @@ test('keys look closer, show all, search, edit fields and turn the theme; while 
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const alice = workbench.part(testIds.canvas).getByRole('button', { name: /^alice, Server/ });
+  const alice = workbench.box(/^alice, Server/);
   const width = async (): Promise<number> => (await restOf(alice)).x && ((await alice.boundingBox())?.width ?? 0);
   await alice.click({ position: { x: 40, y: 10 } });
   const before = await width();
@@ -102,10 +102,7 @@ test('keys look closer, show all, search, edit fields and turn the theme; while 
   await page.keyboard.type('+-012/');
   await expect(first).toHaveValue(`${shown}+-012/`);
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await workbench
-    .part(testIds.canvas)
-    .getByRole('button', { name: /^bob, Server/ })
-    .focus();
+  await workbench.box(/^bob, Server/).focus();
   const isDark = (): Promise<string | undefined> => page.evaluate(() => document.documentElement.dataset['theme']);
   const theme = await isDark();
   await page.keyboard.press('Alt+Shift+D');

@@ -82,11 +82,11 @@ test('a tablet that is turned keeps what is being typed, and a focus', async ({ 
   await workbench.box(/^bob, Server/).press('F2');
   await page.getByLabel('New name for bob').fill('precious');
   await page.setViewportSize({ width: 820, height: 1180 });
-  await expect(page.getByRole('tab', { name: 'Build' })).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Diagram' })).toBeVisible();
   await expect(workbench.box(/^precious, Server/)).toBeVisible();
   await expect(page.locator('main :focus')).toBeInViewport();
   await page.setViewportSize({ width: 1180, height: 820 });
-  await expect(page.getByRole('tab', { name: 'Build' })).toHaveCount(0);
+  await expect(page.getByRole('tab', { name: 'Diagram' })).toHaveCount(0);
   await expect(page.locator('main :focus')).toBeInViewport();
 });
 

@@ -27,7 +27,6 @@ test('lines and frames of the figure are chosen for the design, and go into what
   page,
 }) => {
   await workbench.openDesign(templateNamed('drbd-two-sites'));
-  await workbench.openTab('Inspector');
   const frame = workbench
     .drawn(/^Groupware/)
     .locator('rect')
@@ -72,7 +71,7 @@ test('a new layout glides into place, briefly, and not for those who want no mot
   expect(Math.max(...glides)).toBeLessThanOrEqual(300);
 });
 
-test('an element of the figure has the menu that it has on the canvas @full', async ({ workbench, page }) => {
+test('an element of the diagram has a menu, by pointer and by key @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const menu = page.getByRole('menu', { name: 'Actions for NFS Mount' });
   await workbench

@@ -80,10 +80,10 @@ test('a file that is held over the page is invited, and lines are spoken by thei
 }) => {
   await workbench.startFrom('DRBD, single-primary');
   await expect(page.getByLabel('Replication between Data Disk in alice and Data Disk in bob')).toHaveCount(1);
-  await workbench.part(testIds.canvas).evaluate((canvas) => {
+  await workbench.part(testIds.diagram).evaluate((diagram) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([''], 'x.json'));
-    canvas.dispatchEvent(new DragEvent('dragover', { dataTransfer, bubbles: true, cancelable: true }));
+    diagram.dispatchEvent(new DragEvent('dragover', { dataTransfer, bubbles: true, cancelable: true }));
   });
   await expect(page.getByText('Drop a design, configuration files or a DOT graph')).toBeVisible();
   await workbench.expectAccessibleInAllLooks();

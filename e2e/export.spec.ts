@@ -100,7 +100,7 @@ test('an exported PNG carries the design, and opens again by a drop @full', asyn
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Templates' }).click();
   await page.getByRole('menuitem', { name: /^SAN/ }).click();
-  await dropFile(workbench.part(testIds.canvas), 'figure.png', png.bytes);
+  await dropFile(workbench.part(testIds.diagram), 'figure.png', png.bytes);
   await expect(page.getByLabel('Design name')).toHaveValue('Köln 雪');
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
 });

@@ -56,7 +56,6 @@ test('a finding is waived, its waiver is taken back, and an unused one is remove
     .getByRole('treeitem', { name: /DRBD resource/ })
     .first()
     .click();
-  await workbench.openTab('Inspector');
   await workbench.part(testIds.inspector).getByLabel('Protocol').selectOption('C');
   await workbench.openTab('Findings');
   const unused = workbench.finding('common/waiver-unused');
@@ -106,7 +105,6 @@ test('what is waived is told in the status bar, in the inspector and before the 
   await dialog(page).getByRole('button', { name: 'Waive', exact: true }).click();
   await expect(workbench.part(testIds.findingsCount)).toContainText('1 waived');
   await page.locator(`[data-test="${outlineTestId('drbd-data')}"]`).click();
-  await workbench.openTab('Inspector');
   const waived = workbench.part(testIds.inspector).getByRole('list', { name: 'Waived findings' });
   await expect(waived.getByRole('listitem')).toHaveText(/Waived: A lab without data\./);
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();

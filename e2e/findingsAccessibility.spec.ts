@@ -1,4 +1,4 @@
-import { canvasTestId, outlineTestId, testIds } from '../src/app/ui/testIds.ts';
+import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
 import { manyServers } from './examples.ts';
 import { BROKEN, dialog, group, groupBy, openFindings, PROTOCOL, SAME_PORT } from './findings.ts';
 import { at, expect, test } from './workbench.ts';
@@ -67,7 +67,7 @@ test.describe('axe finds nothing, however the page looks', () => {
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
     await dialog(page).getByRole('button', { name: 'Cancel' }).click();
     await finding.getByRole('button', { name: 'Go to element' }).click();
-    await expect(page.getByRole('tab', { name: 'Build' })).toHaveAttribute('aria-selected', 'true');
-    await expect(page.locator(`[data-test="${canvasTestId('drbd-data')}"]`).first()).toBeFocused();
+    await expect(page.getByRole('tab', { name: 'Diagram' })).toHaveAttribute('aria-selected', 'true');
+    await expect(workbench.figure().locator(':focus')).toHaveAttribute('data-element', /^drbd-data/);
   });
 });

@@ -1,5 +1,5 @@
 import type { Locator } from '@playwright/test';
-import { canvasTestId, outlineTestId, testIds } from '../src/app/ui/testIds.ts';
+import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
 import { BROKEN, dialog, openFindings, PROTOCOL, rows } from './findings.ts';
 import { expect, test } from './workbench.ts';
 
@@ -12,12 +12,11 @@ test('a badge leads to the findings of its element', async ({ workbench, page })
   await openFindings(workbench, BROKEN);
   const total = await workbench.countFindings();
   const places = [
-    page.locator(`[data-test="${canvasTestId('drbd-data')}"]`),
     page.locator(`[data-test="${outlineTestId('drbd-data')}"]`),
     workbench.part(testIds.diagram),
   ];
   for (const place of places) {
-    await workbench.openTab('Inspector');
+    await page.getByRole('button', { name: 'Close panel' }).click();
     await place.locator(`[data-test="${testIds.findingsBadge}"]`).first().click();
     await expect(page.getByRole('tab', { name: 'Findings' })).toHaveAttribute('aria-selected', 'true');
     await expect(workbench.finding(PROTOCOL)).toBeVisible();
@@ -39,10 +38,13 @@ test('a folded row of the outline counts what is in it @full', async ({ workbenc
   const folded = await inBadge(badge);
   expect(folded).toBeGreaterThan(open);
   await badge.click();
-  await expect(workbench.part(testIds.findingsShown)).toHaveText(new RegExp(`^${folded} of `));
+  // The list also has the infos, which the badge leaves out and the name of the row counts.
+  const [, all] = /(\d+) findings$/.exec((await row.getAttribute('aria-label')) ?? '') ?? [];
+  await expect(workbench.part(testIds.findingsShown)).toHaveText(new RegExp(`^${all} of `));
+  await expect(rows(workbench).getByRole('img', { name: /^(error|warning)$/ })).toHaveCount(folded);
 });
 
-test('a badge tells errors from what is milder, and the diagram has none for infos @full', async ({
+test('a badge tells errors from what is milder, and there is none for infos @full', async ({
   workbench,
   page,
 }) => {
@@ -55,16 +57,16 @@ test('a badge tells errors from what is milder, and the diagram has none for inf
     await expect(inFigure.locator('text')).toHaveText(figure[0]);
     await expect(inFigure.locator('title')).toHaveText(`${figure[1]}; click for details`);
   };
-  await expectBadges(['2+2', '2 errors, 1 warning, 1 info'], ['× 2 +1', '2 errors, 1 warning']);
+  await expectBadges(['2+1', '2 errors, 1 warning'], ['× 2 +1', '2 errors, 1 warning']);
   await workbench
     .finding(PROTOCOL)
     .getByRole('button', { name: /to protocol C/ })
     .click();
   await dialog(page).getByRole('button', { name: 'Apply' }).click();
-  await expectBadges(['1+1', '1 warning, 1 info'], ['! 1', '1 warning']);
+  await expectBadges(['1', '1 warning'], ['! 1', '1 warning']);
   await workbench.finding('drbd/dual-primary-single-path').getByRole('button', { name: 'Waive…' }).click();
   await dialog(page).getByRole('textbox').fill('A lab without data.');
   await dialog(page).getByRole('button', { name: 'Waive', exact: true }).click();
-  await expect(inOutline).toHaveAttribute('title', '1 info; click for details');
+  await expect(inOutline).toHaveCount(0);
   await expect(inFigure).toHaveCount(0);
 });

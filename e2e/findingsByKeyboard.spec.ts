@@ -1,4 +1,4 @@
-import { canvasTestId, outlineTestId, testIds } from '../src/app/ui/testIds.ts';
+import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
 import { example, manyServers } from './examples.ts';
 import { BROKEN, dialog, group, groupBy, openFindings, PROTOCOL, rows } from './findings.ts';
 import { tabTo } from './gestures.ts';
@@ -106,7 +106,7 @@ test('Enter goes to the element, F8 comes back to the next finding @full', async
   await page.getByRole('searchbox').fill(PROTOCOL);
   await page.keyboard.press('F8');
   await page.keyboard.press('Enter');
-  await expect(page.locator(`[data-test="${canvasTestId('drbd-data')}"]`).first()).toBeFocused();
+  await expect(workbench.figure().locator(':focus')).toHaveAttribute('data-element', /^drbd-data/);
   await expect(page.locator(`[data-test="${outlineTestId('drbd-data')}"]`)).toHaveAttribute('aria-selected', 'true');
   await page.keyboard.press('F8');
   await expect(workbench.finding(PROTOCOL).getByRole('button').first()).toBeFocused();
@@ -187,7 +187,7 @@ test('F8 shows the finding over the figure that has the full screen @full', asyn
   await expect(strip).toHaveCount(0);
 });
 
-test('the menu of an element opens over the figure that has the full screen; a new name is typed on the canvas @full', async ({
+test('the menu of an element opens over the figure that has the full screen; a new name is typed there @full', async ({
   workbench,
   page,
 }) => {

@@ -21,10 +21,10 @@ test('severity, kind and words filter the list, and the filter is cleared', asyn
   for (const row of await rows(workbench).all()) await expect(row).toHaveAttribute('data-rule', /^drbd\//);
   await page.getByRole('searchbox', { name: 'Search findings' }).fill('protocol-c');
   await expect(rows(workbench)).toHaveCount(1);
-  await workbench.openTab('Inspector');
+  await workbench.openTab('DOT');
   await workbench.openTab('Findings');
   await expect(rows(workbench), 'the filter stays').toHaveCount(1);
-  await page.getByRole('searchbox').fill('xyzzy');
+  await page.getByRole('searchbox', { name: 'Search findings' }).fill('xyzzy');
   await expect(workbench.part(testIds.findings)).toContainText(`The filter hides all ${total} findings.`);
   await page.getByRole('button', { name: 'Clear filter' }).last().click();
   await expect(shown).toHaveText(`${total} of ${total} shown`);

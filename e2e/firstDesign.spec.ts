@@ -148,7 +148,7 @@ test('example values are listed before the download, and lead to cells that are 
   await expect(examples.getByRole('button', { name: /Fence address/ })).toHaveText(['10.3.1.32']);
 });
 
-test('the bundle button is in view on a laptop and on a phone, and a toast does not cover the canvas', async ({
+test('the bundle button is in view on a laptop and on a phone, and a toast does not cover the diagram', async ({
   workbench,
   page,
 }) => {
@@ -157,8 +157,8 @@ test('the bundle button is in view on a laptop and on a phone, and a toast does 
   await restOf(workbench.box(/^alice, Server/));
   await workbench.palette('server').click();
   const toast = workbench.part(testIds.status).getByText('Added a server.');
-  const [box, canvas] = [(await toast.boundingBox())!, (await workbench.part(testIds.canvas).boundingBox())!];
-  expect(box.y).toBeGreaterThanOrEqual(canvas.y + canvas.height);
+  const [box, diagram] = [(await toast.boundingBox())!, (await workbench.part(testIds.diagram).boundingBox())!];
+  expect(box.y).toBeGreaterThanOrEqual(diagram.y + diagram.height);
   await expect(toast).toHaveCSS('pointer-events', 'none');
 
   await page.setViewportSize(PHONE.viewport);

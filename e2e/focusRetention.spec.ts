@@ -21,31 +21,26 @@ test('the focus stays near what has gone: a finding, a box, the whole workbench 
   await page.keyboard.press('Control+z');
   await workbench.box(/^kolab, Cluster/).focus();
   await page.keyboard.press('Delete');
-  await expect(page.locator('[data-test="canvas"] :focus')).toHaveCount(1);
+  await expect(workbench.part(testIds.diagram).locator(':focus')).toHaveCount(1);
   await page.keyboard.press('Control+z');
   await page.keyboard.press('Control+z');
   await expect(workbench.part(testIds.start)).toBeVisible();
   await expect(page.locator('main :focus')).toHaveCount(1);
 });
 
-test('what the arrow keys lead to is in sight, however large canvas and figure are shown @full', async ({
+test('what the arrow keys lead to is in sight, however large the diagram is shown @full', async ({
   workbench,
   page,
 }) => {
   await workbench.startFrom('DRBD, cross-link');
-  const first = {
-    [testIds.diagram]: workbench.drawn(/./).first(),
-    [testIds.canvas]: workbench.box(/, Server/).first(),
-  };
-  for (const [mark, start] of Object.entries(first)) {
-    const closer = workbench.part(mark).getByRole('button', { name: 'Zoom in' });
-    for (let times = 0; times < 5; times += 1) await closer.click();
-    await start.focus();
-    for (let step = 0; step < 8; step += 1) {
-      await page.keyboard.press('ArrowDown');
-      await expect(start).not.toBeFocused();
-      await expect(workbench.part(mark).locator(':focus'), `${mark}, step ${step}`).toBeInViewport();
-    }
+  const diagram = workbench.part(testIds.diagram);
+  const start = workbench.box(/, Server/).first();
+  for (let times = 0; times < 5; times += 1) await diagram.getByRole('button', { name: 'Zoom in' }).click();
+  await start.focus();
+  for (let step = 0; step < 8; step += 1) {
+    await page.keyboard.press('ArrowDown');
+    await expect(start).not.toBeFocused();
+    await expect(diagram.locator(':focus'), `step ${step}`).toBeInViewport();
   }
 });
 
@@ -95,7 +90,7 @@ test('what is chosen from the menu of an element leaves the focus where the elem
   await page.keyboard.press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Delete Del' }).press('Enter');
   await expect(box).toHaveCount(0);
-  await expect(workbench.part(testIds.canvas).locator(':focus')).toHaveCount(1);
+  await expect(workbench.part(testIds.diagram).locator(':focus')).toHaveCount(1);
 
   const row = page.getByRole('treeitem', { name: /^Kolab Server 1, Server/ });
   await row.focus();
@@ -226,10 +221,9 @@ test('who leaves the box of a new name for another field or menu stays there, an
   await page.keyboard.type('ruth');
   await page.keyboard.press('Tab');
   await expect(workbench.box(/^ruth, Server/)).toBeVisible();
-  await expect(workbench.part(testIds.canvas).locator(':focus')).toHaveCount(1);
+  await expect(workbench.part(testIds.diagram).locator(':focus')).toHaveCount(1);
 
   await workbench.box(/^ruth, Server/).click({ position: { x: 40, y: 8 } });
-  await workbench.openTab('Inspector');
   const field = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });
   await field.fill('  ');
   await expect(workbench.part(testIds.inspector)).toContainText('A name is required.');

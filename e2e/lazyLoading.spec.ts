@@ -16,3 +16,20 @@ test('a dialog that cannot be fetched says so and is closed by Esc; the keys wor
   await tab.page.keyboard.press('Control+z');
   await expect(tab.part(testIds.start)).toBeVisible();
 });
+
+test('keys that are pressed while the editor loads take effect in order', async ({ workbench, page }) => {
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/editorParts-[^/]*\.js$/, async (route) => {
+    await released;
+    await route.continue();
+  });
+  await workbench.open();
+  await workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).click();
+  await expect(workbench.part(testIds.diagram)).toBeVisible();
+  for (const key of ['s', 's', 's', 'Control+z']) await page.keyboard.press(key);
+  await expect(page.getByRole('img', { name: 'Loading the editor' })).toBeVisible();
+  release();
+  await expect(workbench.part(testIds.redo)).toHaveAccessibleName('Redo: Add a server');
+  await expect(page.getByRole('treeitem', { name: /, Server/ })).toHaveText([/^alice/, /^bob/]);
+});

@@ -69,7 +69,6 @@ test('hostile names are shown as text everywhere', async ({ workbench, page }) =
   await workbench.startFrom('NAS');
   const name = '</script><img src=x onerror="document.title=1">"\\n{__proto__}';
   await workbench.clickCard(/^Kolab Server 1/);
-  await workbench.openTab('Inspector');
   const box = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });
   await box.fill(name);
   await box.press('Enter');

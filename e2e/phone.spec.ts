@@ -16,9 +16,9 @@ test('the tour is taken by taps: it shows on the way what a phone shows one at a
   await expect(card.getByRole('heading')).toHaveText('Build');
   await expect(workbench.part(testIds.palette)).toBeInViewport();
   await card.getByRole('button', { name: 'Next' }).tap();
-  await expect(workbench.part(testIds.canvas)).toBeInViewport();
-  await card.getByRole('button', { name: 'Next' }).tap();
   await expect(workbench.part(testIds.diagram)).toBeInViewport();
+  await card.getByRole('button', { name: 'Next' }).tap();
+  await expect(workbench.part(testIds.inspector)).toBeInViewport();
   await expectToFit(workbench);
   for (const title of ['Check', 'Simulate', 'Generate']) {
     await card.getByRole('button', { name: 'Next' }).tap();
@@ -46,8 +46,8 @@ test('a SAN is inserted to measure and undone, and an element renamed, by taps @
   await expect.poll(() => count.count()).toBe(added - 3);
   await tapOutline(workbench);
   await expect(count).toHaveCount(0);
-  const canvas = await workbench.part(testIds.canvas).boundingBox();
-  expect(canvas?.height, 'most of the screen is for what is built').toBeGreaterThan(PHONE.viewport.height * 0.6);
+  const diagram = await workbench.part(testIds.diagram).boundingBox();
+  expect(diagram?.height, 'most of the screen is for what is built').toBeGreaterThan(PHONE.viewport.height * 0.6);
 
   const fingers = await Fingers.on(page);
   await fingers.hold(await restOf(workbench.box(/^OS Disk, Disk in Kolab Server 1/)));
@@ -112,8 +112,9 @@ test('a tap on a badge shows the findings that it counts @full', async ({ workbe
   const findings = page.getByRole('tab', { name: /^Findings/ });
   const badgeIn = (part: string): ReturnType<Workbench['part']> =>
     workbench.part(part).locator(`[data-test="${testIds.findingsBadge}"]`).first();
-  for (const part of [testIds.canvas, testIds.diagram]) {
-    if (part === testIds.diagram) await show(workbench, 'Diagram');
+  await tapOutline(workbench);
+  for (const part of [testIds.outline, testIds.diagram]) {
+    await show(workbench, 'Diagram');
     await badgeIn(part).tap();
     await expect(findings).toHaveAttribute('aria-selected', 'true');
     await expect(workbench.part(testIds.finding).first()).toBeInViewport();

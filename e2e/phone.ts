@@ -5,8 +5,8 @@ import { expect, type Workbench } from './workbench.ts';
 /** A telephone, held upright. */
 export const PHONE = { hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } };
 
-/** Taps one of the three parts that a phone shows in turn. */
-export async function show({ page }: Workbench, part: 'Build' | 'Diagram' | 'Details'): Promise<void> {
+/** Taps one of the two parts that a phone shows in turn. */
+export async function show({ page }: Workbench, part: 'Diagram' | 'Details'): Promise<void> {
   await page
     .getByRole('tablist', { name: 'Panels' })
     .getByRole('tab', { name: new RegExp(`^${part}`) })
@@ -19,10 +19,10 @@ export async function startFrom(workbench: Workbench, title: string): Promise<vo
     .part(testIds.start)
     .getByRole('button', { name: new RegExp(`^${title}`) })
     .tap();
-  await expect(workbench.part(testIds.canvas)).toBeVisible();
+  await expect(workbench.part(testIds.diagram)).toBeVisible();
 }
 
-/** Unfolds the outline below the canvas, or folds it. */
+/** Unfolds the outline below the diagram, or folds it. */
 export async function tapOutline({ page }: Workbench): Promise<void> {
   await page.getByRole('button', { name: 'Outline', exact: true }).tap();
 }
@@ -32,12 +32,12 @@ export async function expectToFit({ page }: Workbench): Promise<void> {
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(PHONE.viewport.width);
 }
 
-/** Everything on the page that a finger is to meet and that is too small for it; canvas, figure and text are as large as shown. */
+/** Everything on the page that a finger is to meet and that is too small for it; diagram and text are as large as shown. */
 export function smallTargets(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const targets = 'button, input, select, summary, [role="tab"], [role="treeitem"], [role^="menuitem"]';
     const isInText = (element: HTMLElement): boolean =>
-      element.closest('.react-flow__viewport, .react-flow__attribution, svg, p, [role="treeitem"] *') !== null;
+      element.closest('svg, p, [role="treeitem"] *') !== null;
     // A label is as good as its box; a button may lay itself over the whole row that it stands in.
     const areaOf = (element: HTMLElement): Element => {
       const { position, inset } = getComputedStyle(element, '::after');

@@ -96,15 +96,15 @@ test('a value that cannot be is refused beside its field on a phone @full', asyn
   await workbench.expectAccessible(testIds.inspector);
 });
 
-test('a held finger on the empty canvas offers what can be added there @full', async ({ workbench, page }) => {
+test('a held finger on the empty diagram offers what can be added there @full', async ({ workbench, page }) => {
   await workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).tap();
   const fingers = await Fingers.on(page);
-  await fingers.hold(await restOf(workbench.part(testIds.canvas)));
+  await fingers.hold(await restOf(workbench.part(testIds.diagram)));
   await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Cluster' }).tap();
   await expect(workbench.box(/^Cluster 1, Cluster/)).toBeVisible();
 });
 
-test('the row of items is pushed sideways, and an item is taken up to the canvas @full', async ({
+test('the row of items is pushed sideways, and an item is taken up to the diagram @full', async ({
   workbench,
   page,
 }) => {
@@ -114,7 +114,7 @@ test('the row of items is pushed sideways, and an item is taken up to the canvas
   await fingers.drag(disk, { x: disk.x - 220, y: disk.y });
   const cluster = workbench.palette('cluster');
   await expect.poll(async () => (await restOf(workbench.palette('disk-data'))).x).toBeLessThan(disk.x - 60);
-  await fingers.drag(await restOf(cluster), await restOf(workbench.part(testIds.canvas)));
+  await fingers.drag(await restOf(cluster), await restOf(workbench.part(testIds.diagram)));
   await expect(workbench.box(/^Cluster 1, Cluster/)).toBeVisible();
 });
 
@@ -169,7 +169,7 @@ test('a larger deployment is printed and given away as a page by taps @full', as
     .getByRole('region', { name: 'Production examples' })
     .getByRole('button', { name: /^Kolab on all of them/ })
     .tap();
-  await expect(workbench.part(testIds.canvas)).toBeVisible();
+  await expect(workbench.part(testIds.diagram)).toBeVisible();
   await page.getByRole('button', { name: 'File', exact: true }).tap();
   await page.getByRole('menuitem', { name: /^Print/ }).tap();
   await expect(page.locator('html[data-printed]')).toHaveCount(1);
@@ -193,7 +193,7 @@ test('DOT is pasted, looked at and taken over by taps @full', async ({ workbench
   await page.getByRole('button', { name: 'Replace design' }).tap();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await tapOutline(workbench);
-  await expect(row(workbench, /^server-1, Server, Master/)).toBeVisible();
+  await expect(row(workbench, /^server-1, Server, active/)).toBeVisible();
 });
 
 test('a tab that reads along takes the design over by a tap @full', async ({ workbench, page, context }) => {

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
-const TITLES = ['Build', 'Connect', 'View', 'Check', 'Simulate', 'Generate'];
+const TITLES = ['Build', 'Connect', 'Edit', 'Check', 'Simulate', 'Generate'];
 
 test('a newcomer takes the tour by keyboard; it is offered once', async ({ workbench, page }) => {
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Take the tour' }).focus();

@@ -1,0 +1,80 @@
+import { testIds } from '../src/app/ui/testIds.ts';
+import { expect, test } from './workbench.ts';
+
+const WINDOW = { width: 1280, height: 720 };
+
+test.use({ viewport: WINDOW });
+
+test('the diagram has half of a small window, and the drawer opens on demand', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  const area = async (): Promise<number> => {
+    const box = await workbench.figure().locator('xpath=ancestor::*[@role="presentation"][1]').boundingBox();
+    return ((box?.width ?? 0) * (box?.height ?? 0)) / (WINDOW.width * WINDOW.height);
+  };
+  await expect.poll(area).toBeGreaterThanOrEqual(0.5);
+  expect((await page.getByRole('region', { name: 'Inspector' }).boundingBox())?.height).toBeGreaterThan(640);
+
+  const panel = page.getByRole('tabpanel');
+  await page.getByRole('tab', { name: 'Findings' }).focus();
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByRole('tab', { name: 'Simulation' })).toBeFocused();
+  await expect(panel).toHaveCount(0);
+  await page.keyboard.press('Enter');
+  await expect(workbench.part(testIds.failure)).toBeInViewport();
+  await expect.poll(area).toBeLessThan(0.4);
+  await page.getByRole('button', { name: 'Close panel' }).press('Enter');
+  await expect(panel).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Open panel' })).toBeFocused();
+  await expect.poll(area).toBeGreaterThanOrEqual(0.5);
+
+  await workbench.part(testIds.findingsCount).click();
+  await expect(workbench.part(testIds.finding).first()).toBeInViewport();
+  await page.getByRole('separator', { name: 'Diagram height' }).press('End');
+  await expect(panel).toHaveCount(0);
+});
+
+test('the palette shows half of its items at once and can be searched', async ({ workbench, page }) => {
+  await workbench.startEmpty();
+  const items = workbench.part(testIds.palette).getByRole('button');
+  const total = await items.count();
+  await expect(items.nth(total / 2 - 1)).toBeInViewport({ ratio: 1 });
+  await workbench.palette('server').press('ArrowUp');
+  const search = page.getByRole('searchbox', { name: 'Search the palette' });
+  await expect(search).toBeFocused();
+  await page.keyboard.type('gluster');
+  await expect(items).toHaveText(['GlusterFS volume']);
+  await search.fill('no such thing');
+  await expect(workbench.part(testIds.palette)).toContainText('No matching elements.');
+  await workbench.expectAccessible();
+  await search.fill('filer');
+  await page.keyboard.press('Enter');
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/filer/);
+  await page.keyboard.press('Escape');
+  await expect(items).toHaveCount(total);
+});
+
+test('the next steps of the inspector build a mounted DRBD pair', async ({ workbench, page }) => {
+  await workbench.startEmpty();
+  await workbench.palette('server').click();
+  await workbench.palette('server').click();
+  const steps = page.getByRole('region', { name: 'Next steps' });
+  await steps.getByRole('button', { name: 'Add a data disk to bob' }).click();
+  await steps.getByRole('button', { name: /^Replicate .* on alice$/ }).click();
+  await steps.getByRole('button', { name: /^Mount / }).click();
+  await steps.getByRole('button', { name: 'Add…' }).click();
+  await page.getByRole('option', { name: /^PostgreSQL/ }).click();
+  await expect(workbench.drawn(/^PostgreSQL/).first()).toBeInViewport();
+  await expect(workbench.drawn(/^Data Disk, .*(Primary|Secondary)/)).toHaveCount(2);
+});
+
+test('the outline uses the role names of the diagram style', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  const outline = workbench.part(testIds.outline);
+  await expect(outline.getByRole('treeitem', { name: /^bob, Server, passive/ })).toBeVisible();
+  await expect(outline).toContainText('Secondary');
+  await expect(page.getByRole('main')).not.toContainText(/Master|Slave/);
+  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').click();
+  await expect(workbench.figure()).toContainText('Slave');
+  await expect(outline.getByRole('treeitem', { name: /^bob, Server, Slave/ })).toBeVisible();
+  await expect(outline).not.toContainText(/active|passive|Primary|Secondary/);
+});

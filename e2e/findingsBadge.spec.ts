@@ -11,10 +11,7 @@ async function inBadge(badge: Locator): Promise<number> {
 test('a badge leads to the findings of its element', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
   const total = await workbench.countFindings();
-  const places = [
-    page.locator(`[data-test="${outlineTestId('drbd-data')}"]`),
-    workbench.part(testIds.diagram),
-  ];
+  const places = [page.locator(`[data-test="${outlineTestId('drbd-data')}"]`), workbench.part(testIds.diagram)];
   for (const place of places) {
     await page.getByRole('button', { name: 'Close panel' }).click();
     await place.locator(`[data-test="${testIds.findingsBadge}"]`).first().click();
@@ -44,10 +41,7 @@ test('a folded row of the outline counts what is in it @full', async ({ workbenc
   await expect(rows(workbench).getByRole('img', { name: /^(error|warning)$/ })).toHaveCount(folded);
 });
 
-test('a badge tells errors from what is milder, and there is none for infos @full', async ({
-  workbench,
-  page,
-}) => {
+test('a badge tells errors from what is milder, and there is none for infos @full', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
   const inOutline = page.locator(`[data-test="${outlineTestId('drbd-data')}"] [data-test="${testIds.findingsBadge}"]`);
   const inFigure = workbench.part(testIds.diagram).locator(`[data-test="${testIds.findingsBadge}"]`).first();

@@ -36,8 +36,7 @@ export async function expectToFit({ page }: Workbench): Promise<void> {
 export function smallTargets(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const targets = 'button, input, select, summary, [role="tab"], [role="treeitem"], [role^="menuitem"]';
-    const isInText = (element: HTMLElement): boolean =>
-      element.closest('svg, p, [role="treeitem"] *') !== null;
+    const isInText = (element: HTMLElement): boolean => element.closest('svg, p, [role="treeitem"] *') !== null;
     // A label is as good as its box; a button may lay itself over the whole row that it stands in.
     const areaOf = (element: HTMLElement): Element => {
       const { position, inset } = getComputedStyle(element, '::after');

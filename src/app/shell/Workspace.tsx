@@ -27,8 +27,8 @@ export function Workspace() {
           groupResizeBehavior="preserve-pixel-size"
         >
           <div className="flex h-full min-h-0 flex-col bg-surface">
-            <PaletteArea className="min-h-0 flex-3 overflow-y-auto" />
-            <OutlineArea className="min-h-0 flex-2 overflow-y-auto border-t border-line" />
+            <PaletteArea className="min-h-0 flex-2 overflow-y-auto" />
+            <OutlineArea className="min-h-0 flex-1 overflow-y-auto border-t border-line" />
           </div>
         </Panel>
         <Divider label="Palette width" />
@@ -57,7 +57,7 @@ function CenterColumn() {
   const onResize = useDrawerSize();
   return (
     <Group orientation="vertical" {...rows} className="h-full">
-      <Panel id="diagram" minSize="120px" collapsible>
+      <Panel id="diagram" panelRef={panes.diagram} minSize="120px" collapsible>
         <DiagramArea />
       </Panel>
       <Divider label="Diagram height" flat />

@@ -4,7 +4,7 @@ import { setDrawer, useShell, type DrawerState } from '../state/shellState.ts';
 import { panes } from './commands/paneCommands.ts';
 
 /** The height that the drawer opens to, in percent of the column: the last one that left room for the diagram. */
-let openHeight = 45;
+let openHeight = 50;
 
 /** Keeps the drawer's panel and its state in step, whichever changes. Returns the `onResize` handler of the panel. */
 export function useDrawerSize(): (size: PanelSize, id: unknown, previous: PanelSize | undefined) => void {
@@ -30,5 +30,6 @@ function measure(): DrawerState {
 function resizeTo(state: DrawerState): void {
   if (state === measure()) return;
   if (state === 'closed') panes.drawer.current?.collapse();
-  else panes.drawer.current?.resize(`${state === 'open' ? openHeight : 100}%`);
+  // The library does not shrink a panel whose only neighbor is collapsed, so the neighbor is resized.
+  else panes.diagram.current?.resize(`${state === 'open' ? 100 - openHeight : 0}%`);
 }

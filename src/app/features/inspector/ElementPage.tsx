@@ -96,9 +96,19 @@ function ElementFindings({ elementId }: { readonly elementId: ElementId }) {
 }
 
 /** The actions of an element that are not `offered` as next steps, followed by simulating a failure and deleting. */
-function ElementActions({ element, canFail, offered }: { readonly element: ElementBase; readonly canFail: boolean; readonly offered: readonly Action[] }) {
+function ElementActions({
+  element,
+  canFail,
+  offered,
+}: {
+  readonly element: ElementBase;
+  readonly canFail: boolean;
+  readonly offered: readonly Action[];
+}) {
   const broken = useEditor((state) => isFailed(state.events, element.id));
-  const actions = engine.actions(currentDesign(), element.id).filter(({ label }) => offered.every((step) => step.label !== label));
+  const actions = engine
+    .actions(currentDesign(), element.id)
+    .filter(({ id }) => offered.every((step) => step.id !== id));
   return (
     <section aria-label="Actions" className="flex flex-wrap gap-1.5 border-t border-line pt-3">
       {actions.map((action) => (

@@ -1,4 +1,4 @@
-import type { Action, PaletteItem, Verdict } from '../../../core/edits/verdict.ts';
+import { PALETTE_SECTIONS, type Action, type PaletteItem, type Verdict } from '../../../core/edits/verdict.ts';
 import type { Design } from '../../../core/model/design.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import { engine } from '../../../engine/editorEngine.ts';
@@ -19,21 +19,35 @@ export interface NextSteps {
 /** Picks a few of the additions and links that the verdicts allow for an element. */
 export function findNextSteps(design: Design, id: ElementId): NextSteps {
   const allowed = engine.palette.flatMap((item) =>
-    toStep(`item ${item.id}`, engine.dropVerdict(design, { new: item.id }, id)).map((step) => ({ item, step })),
+    toStep(`add-${item.id}`, engine.dropVerdict(design, { new: item.id }, id)).map((step) => ({ item, step })),
   );
-  const contained = new Set(engine.canvas(design).node(id)?.children.map(({ box }) => box.icon));
+  const contained = new Set(
+    engine
+      .canvas(design)
+      .node(id)
+      ?.children.map(({ box }) => box.icon),
+  );
   const isCrowded = ({ section }: PaletteItem): boolean =>
     allowed.filter(({ item }) => item.section === section).length > MAX_ALTERNATIVES;
+  // Within a section, what the element lacks comes first. The palette lists prerequisites, such as the OS disk, before the
+  // items that are added again and again, so the order is reversed for what it has.
+  const rankOf = (item: PaletteItem): number =>
+    contained.has(item.icon) ? engine.palette.length - engine.palette.indexOf(item) : 0;
   const additions = allowed
     .filter(({ item }) => !isCrowded(item))
-    .toSorted((a, b) => Number(contained.has(a.item.icon)) - Number(contained.has(b.item.icon)))
+    .toSorted((a, b) => sectionOf(a.item) - sectionOf(b.item) || rankOf(a.item) - rankOf(b.item))
     .slice(0, MAX_PER_SOURCE)
     .map(({ step }) => step);
   const known = new Set(allowed.map(({ step }) => step.label));
-  const others = [...engine.actions(design, id).filter(isAddition), ...findLinks(design, id)].filter(
-    ({ label }) => !known.has(label) && known.add(label),
-  );
+  const actions = engine
+    .actions(design, id)
+    .filter((action) => isAddition(action) && !allowed.some(({ step }) => step.id === action.id));
+  const others = [...actions, ...findLinks(design, id)].filter(({ label }) => !known.has(label) && known.add(label));
   return { steps: [...additions, ...others.slice(0, MAX_PER_SOURCE)], hasMoreItems: allowed.length > additions.length };
+}
+
+function sectionOf({ section }: PaletteItem): number {
+  return PALETTE_SECTIONS.indexOf(section);
 }
 
 function isAddition({ id }: Action): boolean {

@@ -102,7 +102,7 @@ function PaletteButton({
           onClick={add}
           {...drag.handlers}
           {...roving}
-          className="flex min-h-6 w-full scroll-mt-14 touch-pan-y items-center gap-1 rounded-md border border-line bg-surface px-1 text-left text-xs leading-tight text-ink transition-colors select-none hover:border-line-strong hover:bg-hover active:cursor-grabbing max-lg:min-h-11"
+          className="flex min-h-6 w-full scroll-mt-14 touch-pan-y items-center gap-1 rounded-md border border-line bg-surface px-1 text-left text-xs leading-tight lg:text-[0.6875rem] text-ink transition-colors select-none hover:border-line-strong hover:bg-hover active:cursor-grabbing max-lg:min-h-11"
         >
           <ElementIcon name={item.icon} className="text-accent" />
           <span className="min-w-0">{item.label}</span>

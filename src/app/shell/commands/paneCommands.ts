@@ -8,6 +8,7 @@ import { notify } from '../../state/store.ts';
 export const panes = {
   palette: createRef<PanelImperativeHandle>(),
   inspector: createRef<PanelImperativeHandle>(),
+  diagram: createRef<PanelImperativeHandle>(),
   drawer: createRef<PanelImperativeHandle>(),
 };
 
@@ -17,7 +18,7 @@ const STEP = 80;
 const WORDS: readonly (readonly [keyof typeof panes, larger: string, smaller: string])[] = [
   ['palette', 'Widen palette', 'Narrow palette'],
   ['inspector', 'Widen inspector', 'Narrow inspector'],
-  ['drawer', 'Increase panel height', 'Decrease panel height'],
+  ['diagram', 'Increase diagram height', 'Decrease diagram height'],
 ];
 
 /** The way to move the dividers for those who cannot drag them. */
@@ -30,7 +31,8 @@ function resizeCommand(label: string, pane: keyof typeof panes, by: number): Com
   const run = (): void => {
     const panel = panes[pane].current;
     if (!panel) notify('Panes cannot be resized on a narrow screen.', 'bad');
-    else if (panel.isCollapsed() && by > 0) setDrawer('open');
+    else if (panel.isCollapsed() || (pane === 'diagram' && by < 0 && panes.drawer.current?.isCollapsed() === true))
+      setDrawer('open');
     else panel.resize(panel.getSize().inPixels + by);
   };
   const id = label.toLowerCase().replace(' ', '-');

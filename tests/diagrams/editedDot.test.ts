@@ -1,8 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
+import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Server } from '../../src/kinds/common/index.ts';
 import { ANNOTATED_TEXT, loadValid } from '../support/annotatedDesign.ts';
+import { threeReplicaDesign } from '../support/drbdVariants.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { exportDot, hiding, importedDot, topologyOf, type Style } from './importedDot.ts';
 
@@ -112,4 +114,34 @@ test.each(STYLES)('notes and their numbers do not become part of a name in the %
 test.each(CASES)('the export of %s in the %s style discloses no hidden address', (id, style) => {
   const design = hiding(templateNamed(id), ['addresses', 'floating-addresses', 'fence-devices', 'networks']);
   expect(exportDot(design, style)).not.toMatch(/\d+\.\d+\.\d+\.\d+/);
+});
+
+describe('a network between the cards of a cluster', () => {
+  const design = templateNamed('drbd-tie-breaker');
+  const networksOf = ({ elements }: Design): string[] =>
+    Object.values(elements)
+      .flatMap((element) => ('cidr' in element ? [`${element.name} ${String(element.cidr)}`] : []))
+      .sort();
+
+  test.each([[[]], [['addresses']]])('is imported once from its lines, with %j hidden', async (hidden) => {
+    const imported = await importedDot(exportDot(hiding(design, ['fence-devices', ...hidden]), 'workbench'));
+    expect(networksOf(imported.design)).toEqual(networksOf(design));
+    expect(imported.problems.filter((problem) => /not recognized|not imported|was used/i.test(problem))).toEqual([]);
+  });
+
+  test('is imported from a node, as earlier versions wrote it', async () => {
+    const dot = exportDot(hiding(design, ['fence-devices']), 'workbench').replace(
+      /("[^"]+") -> ("[^"]+") \[tailport="fact.*taillabel=("[^"]+").*/g,
+      '$3 [shape=underline, label=$3]; $1 -> $3 [dir=none]; $2 -> $3 [dir=none];',
+    );
+    expect(dot).toContain('underline');
+    expect(networksOf((await importedDot(dot)).design)).toEqual(networksOf(design));
+  });
+});
+
+test('a replication line that passes below a card is imported', async () => {
+  const design = hiding(threeReplicaDesign(), []);
+  const dot = exportDot(design, 'workbench');
+  expect(dot).toContain('tailport="below_disk');
+  expect(topologyOf((await importedDot(dot)).design).drbd).toEqual(topologyOf(design).drbd);
 });

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
 import { arrangeCards } from '../../src/diagram/cards/arrangeCards.ts';
+import { chainNetworks } from '../../src/diagram/dot/chainNetworks.ts';
 import { printDiagramDot } from '../../src/diagram/dot/printDiagramDot.ts';
 import { makeDrawing } from '../../src/diagram/drawing/makeDrawing.ts';
 import { printDrawio } from '../../src/diagram/image/printImage.ts';
@@ -47,7 +48,7 @@ function countSvg(svg: string): { nodes: number; clusters: number; edges: number
 function countDiagram({ boxes, groups, arrows, cards }: Diagram, style: DrawingStyle): ReturnType<typeof countSvg> {
   if (style === 'docs') return { nodes: boxes.length, clusters: groups.length, edges: arrows.length };
   const parts = arrangeCards(cards);
-  const blocks = parts.flatMap((part) => part.blocks);
+  const blocks = parts.flatMap((part) => part.blocks).map(chainNetworks);
   const buses = blocks.flatMap((block) => block.buses);
   return {
     nodes: blocks.flatMap((block) => block.cards).length + buses.length,

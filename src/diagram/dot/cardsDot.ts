@@ -7,15 +7,23 @@ import { spanTitle } from '../cards/frameSpans.ts';
 import type { Card, Link, Row } from '../model/cardDiagram.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { linkColor, paletteOf, rowTone, seriesColor, type DrawingTheme, type Palette } from '../model/theme.ts';
+import { EDGE_FONT_SIZE, lineAttributes, placeLines, portName, withPortsBelow } from './blockLines.ts';
+import { chainNetworks, networkText } from './chainNetworks.ts';
 import { SPLINES } from './writeDot.ts';
 
-/** Graphviz 2.43 ignores `dir` on an edge between ports of one rank, unless these are the first attributes of edges. */
+/**
+ * Graphviz 2.43 ignores `dir` on an edge between ports of one rank, unless these are the first attributes of edges, both
+ * here and in alphabetical order.
+ */
 const FIRST_EDGE_DEFAULTS = { arrowsize: '0.8', color: 'black', dir: 'forward' } as const;
-const TOP_DOWN: DotAttributes = [['tailport', 's']];
+/** `nodesep` in points. */
+const NODE_SEPARATION = 0.4 * 72;
 
 interface Writer {
   readonly palette: Palette;
   readonly isOutlined: boolean;
+  /** The length that one unit of `minlen` gives an edge within a rank, in points. */
+  readonly step: number;
 }
 
 /**
@@ -24,7 +32,10 @@ interface Writer {
  */
 export function cardsDot(diagram: Diagram, theme: DrawingTheme): DotAst {
   const palette = paletteOf('workbench', theme);
-  const writer = { palette, isOutlined: diagram.frames === 'outlined' };
+  const parts = arrangeCards(diagram.cards);
+  // Graphviz doubles every `minlen` if any edge has a `label`.
+  const hasLabels = parts.some(({ edges }) => edges.some(({ link }) => link.label.length > 0));
+  const writer = { palette, isOutlined: diagram.frames === 'outlined', step: NODE_SEPARATION * (hasLabels ? 2 : 1) };
   const splines = SPLINES[diagram.lines ?? 'curved'];
   const font = { fontname: 'Helvetica', fontcolor: palette.ink };
   return {
@@ -43,14 +54,15 @@ export function cardsDot(diagram: Diagram, theme: DrawingTheme): DotAst {
       {
         statement: 'defaults',
         of: 'edge',
-        attributes: Object.entries({ ...FIRST_EDGE_DEFAULTS, ...font, fontsize: '11' }),
+        attributes: Object.entries({ ...FIRST_EDGE_DEFAULTS, ...font, fontsize: String(EDGE_FONT_SIZE) }),
       },
-      ...arrangeCards(diagram.cards).flatMap((part) => writePart(part, writer)),
+      ...parts.flatMap((part) => writePart(part, writer)),
     ],
   };
 }
 
-function writePart({ blocks, edges }: Arrangement, writer: Writer): DotStatement[] {
+function writePart({ blocks: arranged, edges }: Arrangement, writer: Writer): DotStatement[] {
+  const blocks = arranged.map(chainNetworks);
   const byId = new Map(blocks.map((block) => [block.id, block]));
   return [
     ...blocks.flatMap((block) => writeBlock(block, writer)),
@@ -69,16 +81,18 @@ function invisible(left: Card, right: Card): DotStatement {
 }
 
 function writeBlock(block: Block, writer: Writer): DotStatement[] {
-  const { cards, spans, links, buses } = block;
+  const { cards, spans, buses } = block;
   const slots = assignSlots(block);
+  const lines = placeLines(block, slots);
   const whole = spans.filter((span) => span.first === 0 && span.last === cards.length - 1);
   const nodes = cards.map((card, column): DotStatement => {
     if (card.role === 'network') return writeBus(card, writer);
     const around = spans.filter((span) => !whole.includes(span) && span.first <= column && column <= span.last);
-    const html = around.reduceRight(
+    const table = around.reduceRight(
       (inner, span) => frameTable(span, inner, writer),
       cardTable(card, column, slots, writer),
     );
+    const html = withPortsBelow(table, card, lines);
     return { statement: 'node', name: card.elementId, attributes: [['class', card.role]], html };
   });
   const framed = whole.reduceRight<DotStatement[]>(
@@ -87,50 +101,27 @@ function writeBlock(block: Block, writer: Writer): DotStatement[] {
     ],
     [...nodes, ...sameRank(cards), ...buses.map((bus) => writeBus(bus.network, writer))],
   );
-  const columnOf = (cardId: string): number => cards.findIndex((card) => card.elementId === cardId);
-  const portOf = (rowId: string | undefined): string =>
-    portName(
-      slots,
-      slots.findIndex((rows) => rows.some((row) => row?.id === rowId)),
-    );
-  const linked = new Set<number>();
-  const lines = links.map((link): DotStatement => {
-    const isBack = columnOf(link.from.cardId) > columnOf(link.to.cardId);
-    const [left, right] = isBack ? [link.to, link.from] : [link.from, link.to];
-    const isFacing =
-      columnOf(right.cardId) - columnOf(left.cardId) === 1 && left.rowId !== undefined && right.rowId !== undefined;
-    if (isFacing) linked.add(columnOf(left.cardId));
-    // A label would bend an edge within a rank; an external label does not.
-    const [east, west] = isFacing ? [':e', ':w'] : ['', ''];
-    const ports =
-      left.rowId !== undefined && right.rowId !== undefined
-        ? { tailport: `${portOf(left.rowId)}${east}`, headport: `${portOf(right.rowId)}${west}` }
-        : {};
-    const text = link.label.length === 0 ? {} : { xlabel: dotText(singleLine(link.label.join(', '))) };
-    const room = isFacing && link.label.length > 0 ? { minlen: '6' } : {};
-    const attributes = [...Object.entries({ ...ports, ...text, ...room }), ...lineStyle(link, isBack, writer)];
-    return { statement: 'edge', tail: left.cardId, head: right.cardId, attributes };
+  const linked = new Set(lines.map(({ gap }) => gap));
+  const lineEdges = lines.map((line): DotStatement => {
+    const attributes = [...lineAttributes(line, lines, writer.step), ...lineStyle(line.link, line.isBack, writer)];
+    return { statement: 'edge', tail: line.left.cardId, head: line.right.cardId, attributes };
   });
+  const busEdges = buses
+    .flatMap((bus) => bus.links)
+    .map((link): DotStatement => {
+      return {
+        statement: 'edge',
+        tail: link.from.cardId,
+        head: link.to.cardId,
+        attributes: lineStyle(link, false, writer),
+      };
+    });
   return [
     ...framed,
     ...cards.slice(1).flatMap((card, at) => (linked.has(at) ? [] : [invisible(cards[at] ?? card, card)])),
-    ...lines,
-    ...buses.flatMap((bus) =>
-      bus.links.map((link): DotStatement => {
-        return {
-          statement: 'edge',
-          tail: link.from.cardId,
-          head: link.to.cardId,
-          attributes: [...TOP_DOWN, ...lineStyle(link, false, writer)],
-        };
-      }),
-    ),
+    ...lineEdges,
+    ...busEdges,
   ];
-}
-
-/** The import reads the section of a row from its port, and the role of a card from its class. */
-function portName(slots: readonly Slot[], slot: number): string {
-  return `${slots[slot]?.find((row) => row !== undefined)?.section ?? ''}${slot}`;
 }
 
 function clusterName(span: FrameSpan): string {
@@ -153,20 +144,16 @@ function frameStyle(span: FrameSpan, { palette, isOutlined }: Writer): DotStatem
 }
 
 function writeBus(network: Card, { palette }: Writer): DotStatement {
-  const text = [
-    network.title,
-    ...network.subtitles,
-    ...network.rows.map((row) => `via ${row.label}`),
-    ...(network.state === undefined ? [] : [network.state]),
-  ].join(' · ');
   const color = seriesColor(palette, network.color ?? 0);
   const attributes = {
-    shape: 'underline',
+    class: 'network',
+    shape: 'box',
+    style: 'rounded',
     height: '0.25',
     fontsize: '11',
-    penwidth: '3',
+    penwidth: '2',
     color,
-    label: dotText(singleLine(text)),
+    label: dotText(singleLine(networkText(network))),
   };
   return { statement: 'node', name: network.elementId, attributes: Object.entries(attributes) };
 }
@@ -223,14 +210,7 @@ function writeEdge(
   const length: DotAttributes = [
     ['minlen', String(head.rank - tail.rank + (blocks.get(upper.blockId)?.buses.length ? 1 : 0))],
   ];
-  const attributes = [
-    ...TOP_DOWN,
-    ...tail.border,
-    ...head.border,
-    ...label,
-    ...length,
-    ...lineStyle(link, isUpward, writer),
-  ];
+  const attributes = [...tail.border, ...head.border, ...label, ...length, ...lineStyle(link, isUpward, writer)];
   return { statement: 'edge', tail: tail.node, head: head.node, attributes };
 }
 

@@ -23,7 +23,7 @@ export function nestingOf(graph: DotGraph): Nesting {
 
 export interface EdgeEnd {
   readonly node: string;
-  /** Without the compass point. */
+  /** Without the compass point, and without the prefix of a line that runs below the cards. */
   readonly port: string;
   /** The subgraph at whose border the edge ends; empty if there is none. */
   readonly border: string;
@@ -46,7 +46,7 @@ export function visibleEdges(graph: DotGraph): VisibleEdge[] {
 function readEdge({ tail, head, attributes }: DotEdge): VisibleEdge {
   const endOf = (node: string, side: 'tail' | 'head'): EdgeEnd => ({
     node,
-    port: attributes[`${side}port`]?.split(':')[0] ?? '',
+    port: attributes[`${side}port`]?.split(':')[0]?.replace(/^below_/, '') ?? '',
     border: attributes[`l${side}`] ?? '',
   });
   const [start, end] = [endOf(tail, 'tail'), endOf(head, 'head')];
@@ -55,7 +55,7 @@ function readEdge({ tail, head, attributes }: DotEdge): VisibleEdge {
     from: dir === 'back' ? end : start,
     to: dir === 'back' ? start : end,
     heads: dir === 'both' || dir === 'none' ? dir : 'forward',
-    label: attributes['label'] || (attributes['xlabel'] ?? ''),
+    label: attributes['label'] || attributes['xlabel'] || (attributes['taillabel'] ?? ''),
     place: `edge "${tail}" -> "${head}"`,
   };
 }

@@ -2,7 +2,7 @@ import { createDisjointSets } from '../../core/model/disjointSets.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
 import { isIpAddress } from '../../core/network/isIpAddress.ts';
 import { HTML_LABEL } from '../../formats/dot/dotAst.ts';
-import type { DotGraph, DotNode, DotSubgraph } from '../../formats/dot/dotGraph.ts';
+import type { DotEdge, DotGraph, DotNode, DotSubgraph } from '../../formats/dot/dotGraph.ts';
 import { isInvisible } from '../dotFacts.ts';
 import type { ImportProblem } from '../draft.ts';
 import { MAX_DOT_NODES } from '../limits.ts';
@@ -16,10 +16,11 @@ const STATE = /^(active|passive|failed|fenced|running|stopped|standby|unavailabl
 const SERVICE_DETAIL = /^(on|LV|with|apart from|after) |^live migration$/;
 
 /** Reads an export in the workbench style, where each machine is a table with a row for each thing in it. */
-export function readCards(graph: DotGraph): DrawnTopology {
+export function readCards(source: DotGraph): DrawnTopology {
+  const graph = withNetworkNodes(source);
   const nesting = nestingOf(graph);
   const frames = createFrames();
-  const blockOf = findBlocks(graph);
+  const blockOf = findBlocks(source);
   const problems: ImportProblem[] = [];
   const rows: PlacedRow[] = [];
   const cards: Card[] = [];
@@ -40,7 +41,7 @@ export function readCards(graph: DotGraph): DrawnTopology {
         rows: new Map(),
       };
       cards.push(card);
-      for (const row of one?.rows ?? []) {
+      for (const row of (one?.rows ?? []).filter((own) => !isNetworkPort(own))) {
         const role = rowRole(row, part);
         if (role === undefined) card.facts.push(row);
         else rows.push({ card, row, role });
@@ -57,6 +58,35 @@ export function readCards(graph: DotGraph): DrawnTopology {
     links: linked.links,
     problems: [...problems, ...linked.problems],
   };
+}
+
+/** Replaces each chain of lines between address rows by a node for its network, and an edge from each card to that node. */
+function withNetworkNodes(graph: DotGraph): DotGraph {
+  const isNetwork = ({ attributes }: DotEdge): boolean =>
+    !isInvisible(attributes) && ['tailport', 'headport'].every((end) => /^fact\d/.test(attributes[end] ?? ''));
+  const lines = graph.edges.filter(isNetwork);
+  const labelOf = ({ attributes }: DotEdge): string => attributes['taillabel'] ?? attributes['label'] ?? 'network';
+  const { join, find } = createDisjointSets();
+  for (const line of lines) join(`${labelOf(line)} at ${line.tail}`, `${labelOf(line)} at ${line.head}`);
+  const chains = [...groupBy(lines, (line) => find(`${labelOf(line)} at ${line.tail}`))];
+  const nodes = chains.map(([name, [first]]) => ({ name, attributes: { class: 'network', label: labelOf(first) } }));
+  const edges = chains.flatMap(([head, own]) =>
+    [...new Set(own.flatMap((line) => [line.tail, line.head]))].map((tail) => ({
+      tail,
+      head,
+      attributes: { dir: 'none' },
+    })),
+  );
+  return {
+    ...graph,
+    nodes: [...graph.nodes, ...nodes],
+    edges: [...graph.edges.filter((edge) => !isNetwork(edge)), ...edges],
+  };
+}
+
+/** Where the address is hidden, the line of a network ends at a row that only names the network. */
+function isNetworkPort({ port, label, details }: TableRow): boolean {
+  return port.startsWith('fact') && !isIpAddress(label) && details.join() === 'network';
 }
 
 /** The cards of a block are chained by edges between their rows, or by invisible ones. */
@@ -148,7 +178,7 @@ function cardPart(node: DotNode, { title, subtitles }: CardTable, within: readon
 function plainPart({ name: node, attributes }: DotNode, within: readonly DrawnPart[]): DrawnPart {
   const [name = '', ...details] = (attributes['label'] ?? node).split(' · ').map(plainText);
   return {
-    role: attributes['shape'] === 'underline' ? 'network' : 'unknown',
+    role: attributes['class'] === 'network' || attributes['shape'] === 'underline' ? 'network' : 'unknown',
     name,
     place: `node "${node}"`,
     details,

@@ -12,7 +12,6 @@ import type { Result } from '../core/result.ts';
 import type { Finding, Rule } from '../core/rules/rule.ts';
 import { runSteps, type Steps } from '../core/steps.ts';
 import type { StorageLayers } from '../core/storage/offer.ts';
-import type { CanvasTree } from '../diagram/canvas/canvasTree.ts';
 import type { Diagram } from '../diagram/model/diagram.ts';
 import type { SectionedDiagram } from '../diagram/model/sections.ts';
 import type { Draft } from '../import/draft.ts';
@@ -24,12 +23,12 @@ import { createChecker } from './checkDesign.ts';
 import { createClipboard, type Clipboard } from './clipboard/clipboard.ts';
 import type { Part } from './clipboard/part.ts';
 import { readPart } from './clipboard/partText.ts';
-import { createCanvas } from './createCanvas.ts';
 import { describeTopology, type DescriptionSection } from './describeTopology.ts';
 import { drawDiagram } from './drawDiagram.ts';
 import { drawPart } from './drawPart.ts';
 import { createSectionDrawer } from './drawSections.ts';
 import { fieldVerdict } from './fieldVerdict.ts';
+import { createNesting, type Nesting } from './nesting.ts';
 import { reveal } from './reveal.ts';
 import { withFollowUpEdits } from './withFollowUpEdits.ts';
 
@@ -71,8 +70,8 @@ export interface Engine extends Clipboard, DesignEditor {
   remove(design: Design, ids: readonly ElementId[]): Design;
   /** Sets the target OS, along with the settings that depend on what it includes. */
   setTargetOs(targetOs: TargetOs): Edit;
-  /** What stands in what on the canvas. The same design gives the same tree object. */
-  canvas(design: Design): CanvasTree;
+  /** Which box is in which. The same design gives the same object. */
+  nesting(design: Design): Nesting;
 }
 
 /** The refusal when no kind had anything to say about a drop; other refusals have a reason of their own. */
@@ -94,7 +93,7 @@ export function createEngine(
   const behaviours = kinds.flatMap(({ id, simulation }) => (simulation ? [{ kindId: id, simulation }] : []));
   const checker = once(() => createChecker(rules()));
   const analyze = createAnalyzer({ kinds, catalog, layers, behaviours }, (healthy) => runSteps(checker()(healthy)));
-  const canvas = createCanvas(kinds, analyze);
+  const nesting = createNesting(analyze);
   const diagrams = new WeakMap<Analysis, WeakMap<readonly Finding[], Diagram>>();
   const draw = (analysis: Analysis, findings = analysis.findings): Diagram => {
     let perFindings = diagrams.get(analysis);
@@ -111,7 +110,7 @@ export function createEngine(
     get managers() {
       return analyze(design).managers;
     },
-    containerOf: (id) => canvas(design).containerOf(id),
+    containerOf: (id) => nesting(design).containerOf(id),
   });
 
   const settling = withFollowUpEdits(kinds, analyze);
@@ -154,7 +153,7 @@ export function createEngine(
     ...createClipboard({
       catalog,
       isStorage,
-      canvas,
+      nesting,
       surplus: (design, copyIds) =>
         kinds.flatMap((kind) => kind.edits.surplus?.(indexDesign(design, catalog), copyIds) ?? []),
       dropVerdict,
@@ -197,7 +196,7 @@ export function createEngine(
       const actions = element ? kinds.flatMap((kind) => kind.edits.actions?.(element, editContext(design)) ?? []) : [];
       return actions.map((action) => ({ ...action, edit: settling.edit(action.edit) }));
     },
-    canvas,
+    nesting,
   };
   return engine;
 }

@@ -281,7 +281,7 @@ test('a rack is copied beside the first one, not into it', () => {
   const after = verdict.ok ? verdict.edit(design, counting()) : design;
   const copy = Object.values(after.elements).find(({ name }) => name === 'Rack 4');
   expect(copy).toBeDefined();
-  expect(engine.canvas(after).containerOf(copy?.id ?? '')).toBe(engine.canvas(design).containerOf(rack?.id ?? ''));
+  expect(engine.nesting(after).containerOf(copy?.id ?? '')).toBe(engine.nesting(design).containerOf(rack?.id ?? ''));
 });
 
 test('a copied host adapter is not called after the WWPN that it has not', () => {

@@ -25,7 +25,7 @@ test.each(['drbd-single-primary', 'san', 'nas', 'glusterfs', 'drbd-two-sites'])(
   (name) => {
     const design = designOf(name);
     const changed = Object.keys(design.elements).filter(
-      (id) => printDesign(cutAndPaste(design, id, engine.canvas(design).containerOf(id))) !== printDesign(design),
+      (id) => printDesign(cutAndPaste(design, id, engine.nesting(design).containerOf(id))) !== printDesign(design),
     );
     expect(changed).toEqual([]);
   },

@@ -57,7 +57,7 @@ test('a blank note removes the field', () => {
   expect(setNote('server-bob', '')(design, newId)).toBe(design);
 });
 
-test('deleting an element removes its canvas settings, and pasting what was cut restores them', () => {
+test('deleting an element removes its layout settings, and pasting what was cut restores them', () => {
   const after = engine.remove(design, ['cluster-kolab']);
   expect(Object.keys(after.view.positions!)).toEqual(['network-client']);
   expect(after.view).not.toHaveProperty('memberLayouts');
@@ -78,7 +78,7 @@ test('a duplicate and a pasted copy keep the note, and move no other box', () =>
   expect(part.ok && count(applied(empty, engine.pasteVerdict(empty, part.value, 'beside')))).toBe(1);
 });
 
-test('the comparison of versions reports notes and canvas settings', () => {
+test('the comparison of versions reports notes and layout settings', () => {
   const changes = (from: Design, to: Design): string[] =>
     diffDesigns(engine.analyze(from).index, engine.analyze(to).index).flatMap(({ name, fields }) =>
       fields.map(({ label, after }) => `${name}: ${label}: ${after}`),
@@ -87,13 +87,13 @@ test('the comparison of versions reports notes and canvas settings', () => {
     expect.arrayContaining([
       `Design: Note: ${design.note}`,
       'Design: Identical clients: Collapsed',
-      'Design: Canvas layout: Manual',
+      'Design: Diagram layout: Manual',
       `alice: Note: ${ALICE}`,
       'kolab: Member layout: Stacked',
     ]),
   );
   const moved = patchView(design, { positions: { ...design.view.positions, 'cluster-kolab': { x: 0, y: 0 } } });
-  expect(changes(design, moved)).toEqual(['Design: Canvas layout: 1 box moved']);
+  expect(changes(design, moved)).toEqual(['Design: Diagram layout: 1 box moved']);
 });
 
 test('notes and positions change no generated configuration', () => {

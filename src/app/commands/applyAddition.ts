@@ -3,8 +3,8 @@ import { changedElements } from '../../core/model/changedElements.ts';
 import type { Design } from '../../core/model/design.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { referencesIn } from '../../core/model/reference.ts';
-import type { CanvasTree } from '../../diagram/canvas/canvasTree.ts';
 import { engine } from '../../engine/editorEngine.ts';
+import type { Nesting } from '../../engine/nesting.ts';
 import { applyVerdict, currentDesign, select, useEditor } from '../state/store.ts';
 
 /**
@@ -35,14 +35,14 @@ export function withVisibleAdditions(verdict: Verdict): Verdict {
  * rather than its network. Undefined if the new elements only came along with a move.
  */
 function mainAddition(before: Design, after: Design): ElementId | undefined {
-  const tree = engine.canvas(after);
-  if (hasMovedIn(engine.canvas(before), tree)) return undefined;
+  const tree = engine.nesting(after);
+  if (hasMovedIn(engine.nesting(before), tree)) return undefined;
   const added = changedElements(before.elements, after.elements)
     .added.map(({ id }) => id)
     .filter((id) => !Object.hasOwn(before.elements, id));
   const wanted = wantedBy(after, added);
   const asked = added.filter((id) => !wanted.has(id));
-  const formOf = (id: ElementId): string | undefined => tree.node(id)?.box.form;
+  const formOf = (id: ElementId): string | undefined => tree.node(id)?.form;
   return (
     added.find((id) => formOf(id) === 'container') ??
     ['leaf', 'chip'].map((form) => asked.find((id) => formOf(id) === form)).find(Boolean) ??
@@ -62,10 +62,9 @@ function wantedBy(design: Design, ids: readonly ElementId[]): ReadonlySet<Elemen
 }
 
 /** True if a box that was elsewhere is now in one that was there before. */
-function hasMovedIn(before: CanvasTree, after: CanvasTree): boolean {
-  const unchanged = new Set(before.sections);
-  const changed = after.sections.filter((section) => !unchanged.has(section));
-  const ids = changed.flatMap(({ nodes }) => [...nodes.keys()]);
+function hasMovedIn(before: Nesting, after: Nesting): boolean {
+  const unchanged = new Set(before.groups);
+  const ids = after.groups.flatMap((boxes) => (unchanged.has(boxes) ? [] : [...boxes.keys()]));
   return ids.some((id) => {
     const home = after.containerOf(id);
     return before.node(id) !== undefined && before.node(home) !== undefined && before.containerOf(id) !== home;

@@ -52,7 +52,7 @@ export function rowsOf(design: Design, drawing: TiledDrawing): readonly BoxRow[]
 
 /** The outermost container of an element, or the element itself. */
 export function rootOf(design: Design, id: ElementId): ElementId {
-  const parentId = engine.canvas(design).containerOf(id);
+  const parentId = engine.nesting(design).containerOf(id);
   return parentId === undefined ? id : rootOf(design, parentId);
 }
 

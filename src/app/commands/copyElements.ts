@@ -73,7 +73,7 @@ function takeCopies(verdict: Verdict, chosen: readonly ElementBase[]): boolean {
 function selectCopies(before: Design['elements'], chosen: readonly ElementBase[]): void {
   const types = new Set(chosen.map(({ type }) => type));
   const { elements } = currentDesign();
-  const tree = engine.canvas(currentDesign());
+  const tree = engine.nesting(currentDesign());
   const isNew = (id: string | undefined): boolean => id !== undefined && !before[id];
   const roots = Object.values(elements).filter(
     ({ id, type }) => isNew(id) && types.has(type) && !isNew(tree.containerOf(id)),

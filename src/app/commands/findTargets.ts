@@ -104,11 +104,14 @@ function surroundings(design: Design, ids: readonly ElementId[]): Target[] {
   });
 }
 
-/** Where the lines of an element lead on the canvas. What has no line leads to what it names, and to what names it. */
+/** Where the storage lines of an element or of its parts lead. An element without any leads to what it names, and to what names it. */
 export function linkTargets(design: Design, id: ElementId): readonly ElementId[] {
-  const ends = engine.canvas(design).links.flatMap(({ elementId, whole, fromId, toId }) => {
-    const isOwn = elementId === id || whole?.elementId === id;
-    return isOwn || fromId === id || toId === id ? [fromId, toId] : [];
+  const { diagram, index } = engine.drawSections(engine.analyze(design)).sectionOf(id);
+  const rows = new Map(diagram.cards.cards.flatMap((card) => card.rows.map((row) => [row.id, row.elementId] as const)));
+  const own = new Set([id, ...(engine.nesting(design).node(id) ? [] : index.children(id).map((part) => part.id))]);
+  const ends = diagram.cards.links.flatMap(({ elementId, meaning, from, to }) => {
+    const both = [from, to].map(({ cardId, rowId }) => rows.get(rowId ?? '') ?? cardId);
+    return meaning !== 'network' && (own.has(elementId) || both.includes(id)) ? both : [];
   });
   const found = new Set(ends.length > 0 ? ends : relationsOf(design, id));
   found.delete(id);

@@ -17,7 +17,7 @@ test('deleted elements are added to a label once, except memberships', () => {
 // The menu and the keyboard use these labels as they are.
 test.each(engine.templates)('every move into a container in $title names what it deletes', (template) => {
   const design = engine.startFrom(template);
-  const tree = engine.canvas(design);
+  const tree = engine.nesting(design);
   const ids = Object.keys(design.elements).filter((id) => tree.node(id));
   const targets = [undefined, ...ids.filter((id) => tree.node(id)?.form === 'container')];
   const verdicts = ids

@@ -1,9 +1,9 @@
 import { ancestorsOf } from '../../core/model/ancestorsOf.ts';
 import { bySiblingOrder, type DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../core/model/element.ts';
-import type { CanvasTree } from '../../diagram/canvas/canvasTree.ts';
 import type { Analysis, GroupAnalysis } from '../../engine/analysis.ts';
 import { engine } from '../../engine/editorEngine.ts';
+import type { Nesting } from '../../engine/nesting.ts';
 
 /** One visible row of the outline. */
 export interface OutlineRow {
@@ -23,7 +23,7 @@ export interface OutlineRow {
  * canvas or not. Containers come first, networks last.
  */
 export function outlineRows(analysis: Analysis, isOpen: (id: ElementId) => boolean): OutlineRow[] {
-  const tree = engine.canvas(analysis.design);
+  const tree = engine.nesting(analysis.design);
   const byOwner = new Map<ElementId | undefined, Branch[]>();
   for (const [at, group] of analysis.groups.entries()) {
     for (const branch of branchesOf(group, tree, at === 0)) {
@@ -61,14 +61,14 @@ const RANKS = { container: 0, leaf: 1, chip: 2 } as const;
 const cache = new WeakMap<DesignIndex, readonly Branch[]>();
 
 /** The elements of a group that are at the top or belong to a shared element. The first group supplies the shared ones. */
-function branchesOf({ index }: GroupAnalysis, tree: CanvasTree, isFirst: boolean): readonly Branch[] {
+function branchesOf({ index }: GroupAnalysis, tree: Nesting, isFirst: boolean): readonly Branch[] {
   const known = cache.get(index);
   if (known) return known;
   const isShared = ({ type }: ElementBase): boolean => index.catalog.get(type)?.isShared === true;
   const grow = (element: ElementBase): Branch => ({
     element,
     ownerId: index.parentOf(element)?.id,
-    rank: RANKS[tree.node(element.id)?.box.form ?? 'leaf'],
+    rank: RANKS[tree.node(element.id)?.form ?? 'leaf'],
     children: isShared(element) ? undefined : index.children(element.id).map(grow),
   });
   const isTop = (element: ElementBase): boolean => {

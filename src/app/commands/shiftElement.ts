@@ -9,7 +9,7 @@ import { peersOf } from '../state/peersOf.ts';
 
 /** Moves an element among its siblings on the canvas: -1 forward, +1 back. */
 export function shiftElement(design: Design, id: ElementId, by: -1 | 1): Verdict {
-  const siblings = peersOf(engine.canvas(design), id).map((node) => node.id);
+  const siblings = peersOf(engine.nesting(design), id).map((node) => node.id);
   const name = design.elements[id]?.name ?? '';
   const from = siblings.indexOf(id);
   const to = from + by;
@@ -24,7 +24,7 @@ export function shiftElement(design: Design, id: ElementId, by: -1 | 1): Verdict
  * server of a cluster belongs is changed only if it leaves the cluster, too.
  */
 export function moveOutOfParent(design: Design, id: ElementId): Verdict {
-  const tree = engine.canvas(design);
+  const tree = engine.nesting(design);
   let refusal: Verdict | undefined;
   const home = tree.containerOf(id);
   if (home === undefined) return refuse(`${design.elements[id]?.name ?? ''} is already at the top level.`);
@@ -38,7 +38,7 @@ export function moveOutOfParent(design: Design, id: ElementId): Verdict {
 
 /** Puts an element into its neighbour, if that is a container which takes it: the one before it, else the one behind. */
 export function moveIntoSibling(design: Design, id: ElementId): Verdict {
-  const tree = engine.canvas(design);
+  const tree = engine.nesting(design);
   const parent = tree.containerOf(id);
   const siblings = (parent === undefined ? tree.roots : (tree.node(parent)?.children ?? [])).map((node) => node.id);
   const at = siblings.indexOf(id);

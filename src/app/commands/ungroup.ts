@@ -23,10 +23,10 @@ export function ungroupVerdict(design: Design, id: ElementId): Verdict {
   const name = design.elements[id]?.name ?? '';
   const inside = insideOf(design, id);
   if (inside.length === 0) return refuse(`${name} is empty.`);
-  const around = engine.canvas(design).containerOf(id);
+  const around = engine.nesting(design).containerOf(id);
   let emptied = design;
   for (const inner of inside) {
-    if (engine.canvas(emptied).containerOf(inner) !== id) {
+    if (engine.nesting(emptied).containerOf(inner) !== id) {
       emptied = settleIn(emptied, inner, around);
       continue;
     }
@@ -59,7 +59,7 @@ function settleIn(design: Design, id: ElementId, around: ElementId | undefined):
  * cluster that is shown in a rack because its servers are there goes with them.
  */
 function insideOf(design: Design, id: ElementId): readonly ElementId[] {
-  const tree = engine.canvas(design);
+  const tree = engine.nesting(design);
   const { index } = engine.analyze(design);
   const belonging = new Set(index.children(id).flatMap((element) => (tree.node(element.id) ? [element.id] : [])));
   const belongs = (at: ElementId): boolean => ancestorsOf(index, at).some((element) => element.id === id);

@@ -51,7 +51,7 @@ test('servers can be put into whatever takes servers; the whole is one step', ()
     'Enclosure or shelf',
   ]);
   const rack = found.get('Rack');
-  const tree = engine.canvas(applyVerdict(design, rack?.verdict));
+  const tree = engine.nesting(applyVerdict(design, rack?.verdict));
   expect(ids.map((id) => tree.containerOf(id))).toEqual([rack?.targetId, rack?.targetId]);
 });
 
@@ -78,7 +78,7 @@ test('a new rack around the servers of a cluster is taken apart again, and all i
   const { design, find } = startHand(engine.fromTemplate('drbd-single-primary'));
   const target = around(design, [find('alice').id, find('bob').id]).get('Rack');
   const held = applyVerdict(design, target?.verdict);
-  expect(engine.canvas(held).containerOf(find('kolab').id)).toBe(target?.targetId);
+  expect(engine.nesting(held).containerOf(find('kolab').id)).toBe(target?.targetId);
   expect(applyVerdict(held, ungroupVerdict(held, target?.targetId ?? '')).elements).toEqual(design.elements);
 });
 
@@ -88,7 +88,7 @@ test('servers of a cluster stay in the site when their rack is taken apart', () 
   hand.move('Rack 1', site.name);
   const parted = applyVerdict(hand.design, ungroupVerdict(hand.design, hand.find('Rack 1').id));
   expect(parted.elements[hand.find('alice').id]).toMatchObject({ siteId: site.id });
-  expect(engine.canvas(parted).containerOf(hand.find('alice').id)).toBe(hand.find('Mail').id);
+  expect(engine.nesting(parted).containerOf(hand.find('alice').id)).toBe(hand.find('Mail').id);
 });
 
 test('a site goes from around the racks of a cluster, and a member leaves the cluster, not its rack', () => {
@@ -96,12 +96,12 @@ test('a site goes from around the racks of a cluster, and a member leaves the cl
   const site = hand.drop('site');
   for (const rack of ['Rack 1', 'Rack 2', 'Rack 3']) hand.move(rack, site.name);
   const [alice, mail] = [hand.find('alice').id, hand.find('Mail').id];
-  expect(engine.canvas(hand.design).containerOf(mail)).toBe(site.id);
+  expect(engine.nesting(hand.design).containerOf(mail)).toBe(site.id);
   const parted = applyVerdict(hand.design, ungroupVerdict(hand.design, site.id));
-  expect(engine.canvas(parted).containerOf(mail)).toBeUndefined();
+  expect(engine.nesting(parted).containerOf(mail)).toBeUndefined();
   expect(parted.elements[alice]).toMatchObject({ siteId: hand.find('Rack 1').id });
   const lifted = applyVerdict(hand.design, moveOutOfParent(hand.design, alice));
-  expect(engine.canvas(lifted).containerOf(alice)).not.toBe(mail);
+  expect(engine.nesting(lifted).containerOf(alice)).not.toBe(mail);
 });
 
 test.each(['Rack', 'Cluster'])('a new %s is taken apart again, and the servers stay', (label) => {
@@ -110,7 +110,7 @@ test.each(['Rack', 'Cluster'])('a new %s is taken apart again, and the servers s
   const held = applyVerdict(design, target?.verdict);
   const parted = applyVerdict(held, ungroupVerdict(held, target?.targetId ?? ''));
   expect(parted.elements[target?.targetId ?? '']).toBeUndefined();
-  expect(ids.map((id) => engine.canvas(parted).containerOf(id))).toEqual([undefined, undefined]);
+  expect(ids.map((id) => engine.nesting(parted).containerOf(id))).toEqual([undefined, undefined]);
 });
 
 test.each([

@@ -45,7 +45,7 @@ export function wrapInContainer(design: Design, ids: readonly ElementId[], item:
  * addresses and node ids are handed out in it, whichever was selected first.
  */
 function outermost(design: Design, ids: readonly ElementId[]): readonly ElementId[] {
-  const tree = engine.canvas(design);
+  const tree = engine.nesting(design);
   return ids
     .flatMap((id) => design.elements[id] ?? [])
     .filter(({ id }) => tree.node(id) && !containersOf(design, id).some((outer) => ids.includes(outer)))
@@ -55,7 +55,7 @@ function outermost(design: Design, ids: readonly ElementId[]): readonly ElementI
 
 /** The containers around an element, the innermost first. */
 function containersOf(design: Design, id: ElementId): readonly ElementId[] {
-  const outer = engine.canvas(design).containerOf(id);
+  const outer = engine.nesting(design).containerOf(id);
   return outer === undefined ? [] : [outer, ...containersOf(design, outer)];
 }
 
@@ -64,5 +64,5 @@ function isHeldBy(design: Design, id: ElementId, aroundId: ElementId): boolean {
   const element = design.elements[id];
   const uses = element ? referencesIn(element, engine.catalog.get(element.type)?.references ?? []) : [];
   // The canvas is asked last: arranging a large one takes longer than all the rest.
-  return uses.some(({ targetId }) => targetId === aroundId) || engine.canvas(design).containerOf(id) === aroundId;
+  return uses.some(({ targetId }) => targetId === aroundId) || engine.nesting(design).containerOf(id) === aroundId;
 }

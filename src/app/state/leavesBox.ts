@@ -9,5 +9,5 @@ import { newId } from '../../platform/newId.ts';
  * in the cluster as before: who has dragged or lifted it out of there has meant something else.
  */
 export function leavesBox(design: Design, id: ElementId, { edit }: Verdict & { readonly ok: true }): boolean {
-  return engine.canvas(edit(design, newId)).containerOf(id) !== engine.canvas(design).containerOf(id);
+  return engine.nesting(edit(design, newId)).containerOf(id) !== engine.nesting(design).containerOf(id);
 }

@@ -1,15 +1,13 @@
 import type { ElementId } from '../../core/model/element.ts';
-import type { CanvasNode, CanvasTree } from '../../diagram/canvas/canvasTree.ts';
+import type { NestedBox, Nesting } from '../../engine/nesting.ts';
 
 /**
  * The boxes that stand together with one, itself among them, in their order. Only these have an order among themselves:
  * chips are at the foot, storage behind its users.
  */
-export function peersOf(tree: CanvasTree, id: ElementId): readonly CanvasNode[] {
+export function peersOf(tree: Nesting, id: ElementId): readonly NestedBox[] {
   const own = tree.node(id);
   const home = tree.containerOf(id);
   const siblings = home === undefined ? tree.roots : (tree.node(home)?.children ?? []);
-  return siblings.filter(
-    (node) => (node.form === 'chip') === (own?.form === 'chip') && node.box.tier === own?.box.tier,
-  );
+  return siblings.filter((node) => (node.form === 'chip') === (own?.form === 'chip') && node.tier === own?.tier);
 }

@@ -1,6 +1,8 @@
 import { bySiblingOrder, type DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../core/model/element.ts';
-import type { ReferenceSpec } from '../../core/model/reference.ts';
+import { fieldValue } from '../../core/model/fieldValue.ts';
+import { groupBy } from '../../core/model/groupBy.ts';
+import { referencesIn, type ReferenceSpec } from '../../core/model/reference.ts';
 import { engine } from '../../engine/editorEngine.ts';
 
 /** Something that a reference may point at, with words that tell it from all others. */
@@ -26,14 +28,14 @@ export function referenceCandidates(index: DesignIndex, spec: ReferenceSpec, sel
     .sort(bySiblingOrder);
 }
 
-/** Elements to choose from. Those of one name in one place are told apart by what their boxes say, or are counted. */
+/** Elements to choose from. Those of one name in one place are told apart by a field, such as the device, or are counted. */
 export function targetsOf(index: DesignIndex, elements: readonly ElementBase[]): ReferenceTarget[] {
-  const tree = engine.canvas(index.design);
   const plain = elements.map((element) => qualifiedName(index, element));
-  const isAmbiguous = repeatedIn(plain);
-  const detailed = elements.map(({ id }, at) => {
+  const alike = groupBy(elements, (element) => qualifiedName(index, element));
+  const fields = new Map([...alike].map(([label, own]) => [label, distinctField(index, own)]));
+  const detailed = elements.map((element, at) => {
     const label = plain[at] ?? '';
-    const detail = isAmbiguous(label) ? tree.node(id)?.box.detail : undefined;
+    const detail = textOf(element, fields.get(label) ?? '');
     return detail ? `${label}, ${detail}` : label;
   });
   const isRepeated = repeatedIn(detailed);
@@ -48,6 +50,23 @@ export function targetsOf(index: DesignIndex, elements: readonly ElementBase[]):
       group: engine.catalog.get(type)?.label ?? type,
     };
   });
+}
+
+/** The first text field that is not a reference, and in which the elements differ. */
+function distinctField(
+  index: DesignIndex,
+  [first, ...others]: readonly [ElementBase, ...ElementBase[]],
+): string | undefined {
+  const { fields = {}, references = [] } = index.catalog.get(first.type) ?? {};
+  const linked = new Set(referencesIn(first, references).map(({ path }) => path[0]));
+  return Object.keys(fields).find(
+    (field) => !linked.has(field) && others.some((other) => textOf(other, field) !== textOf(first, field)),
+  );
+}
+
+function textOf(element: ElementBase, field: string): string {
+  const value = fieldValue(element, field);
+  return typeof value === 'string' ? value : '';
 }
 
 function repeatedIn(labels: readonly string[]): (label: string) => boolean {

@@ -33,7 +33,7 @@ function viewChanges(before: ViewSettings, after: ViewSettings): FieldChange[] {
 
 /** One line for all positions, because the first manual move stores every top-level box. */
 function positionChange({ positions: before }: ViewSettings, { positions: after }: ViewSettings): FieldChange {
-  const label = 'Canvas layout';
+  const label = 'Diagram layout';
   if (!before || !after)
     return { label, before: before ? 'Manual' : 'Automatic', after: after ? 'Manual' : 'Automatic' };
   const moved = Object.entries(after).filter(([id, { x, y }]) => {

@@ -3,7 +3,7 @@ import type { Design } from '../model/design.ts';
 import { indexDesign, type Referrer } from '../model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../model/element.ts';
 import { referencesIn } from '../model/reference.ts';
-import { withoutCanvasSettings } from './patchView.ts';
+import { withoutArrangement } from './patchView.ts';
 
 /** Makes a new id for an element of the type; passed in, because the engine has no randomness of its own. */
 export type NewId = (type: string) => ElementId;
@@ -40,7 +40,7 @@ export function nextOrder(design: Design): number {
 
 /**
  * Deletes elements and repairs every reference to them as the schemas declare: referrers are deleted with them, the
- * reference is cleared, or its entry is dropped. Waivers and canvas positions of deleted elements go too.
+ * reference is cleared, or its entry is dropped. Waivers and positions of deleted elements go too.
  */
 export function removeElements(catalog: ElementCatalog, design: Design, ids: readonly ElementId[]): Design {
   const index = indexDesign(design, catalog);
@@ -60,7 +60,7 @@ export function removeElements(catalog: ElementCatalog, design: Design, ids: rea
     .filter(({ id }) => !doomed.has(id))
     .map((element) => withoutTargets(element, catalog, doomed));
   return {
-    ...withElements(withoutCanvasSettings(design, doomed), touched, [...doomed]),
+    ...withElements(withoutArrangement(design, doomed), touched, [...doomed]),
     waivers: Object.fromEntries(Object.entries(design.waivers).filter(([, waiver]) => !doomed.has(waiver.elementId))),
   };
 }

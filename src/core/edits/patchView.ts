@@ -17,8 +17,8 @@ export function patchView(design: Design, patch: ViewPatch): Design {
 
 const BY_ELEMENT: ReadonlySet<string> = new Set(['positions', 'memberLayouts']);
 
-/** Removes the canvas settings of these elements. */
-export function withoutCanvasSettings(design: Design, ids: ReadonlySet<ElementId>): Design {
+/** Removes the positions and member layouts of these elements. */
+export function withoutArrangement(design: Design, ids: ReadonlySet<ElementId>): Design {
   const kept = <T>(record: Readonly<Record<ElementId, T>> = {}): Record<ElementId, T> =>
     Object.fromEntries(Object.entries(record).filter(([id]) => !ids.has(id)));
   return patchView(design, { positions: kept(design.view.positions), memberLayouts: kept(design.view.memberLayouts) });

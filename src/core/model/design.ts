@@ -42,7 +42,7 @@ export interface ViewSettings {
   readonly clients?: 'collapsed' | 'separate';
   /** Where the author put top-level boxes. The diagram follows their rows, and their order from left to right. */
   readonly positions?: Readonly<Record<ElementId, Position>>;
-  /** How the members of a cluster or pool are arranged on the canvas, where the author has chosen. */
+  /** How the members of a cluster or pool are arranged in the diagram, where the author has chosen. */
   readonly memberLayouts?: Readonly<Record<ElementId, MemberLayout>>;
 }
 

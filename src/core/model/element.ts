@@ -19,6 +19,20 @@ export interface ElementBase {
   readonly imported?: ElementOrigin;
 }
 
+/** How an element takes part in the nesting that the editor, the outline and the clipboard follow. */
+export interface Box {
+  /** A container holds other boxes. A chip is an accessory, such as a fence device or a network, and comes after the leaves. */
+  readonly form: 'container' | 'leaf' | 'chip';
+  /** The name of an icon of the app; by default, the name of the type. */
+  readonly icon?: string;
+  /** Storage comes after the siblings that use it, and switches are between them. */
+  readonly tier?: 'switch' | 'storage';
+  /** Its container, if that is not the nearest one among its parents. */
+  readonly insideId?: ElementId;
+  /** It is in the smallest location that holds all its members. */
+  readonly followsMembers?: boolean;
+}
+
 /** A type of element: its schema and the words for it. */
 export interface ElementType<T extends ElementBase = ElementBase> {
   readonly type: string;
@@ -32,23 +46,26 @@ export interface ElementType<T extends ElementBase = ElementBase> {
   readonly canFail: boolean;
   /** True for infrastructure, such as a network, that independent clusters can have in common. It refers only to shared types. */
   readonly isShared: boolean;
-  /** The fields that say where the element lives; the first that is filled in is its parent in outline and canvas. */
+  /** The fields that say where the element lives; the first that is filled in is its parent in the outline. */
   readonly parents: readonly string[];
-  /** The field whose target lends its name, for what is no more than a tie of that: a member is called like its server. */
+  /** For a membership, the field that names the member. It is called like that member, which is nested in its parent. */
   readonly namedAfter: string | undefined;
   readonly references: readonly ReferencePath[];
+  /** Undefined for a relation, such as an address or a brick. */
+  boxOf(element: T): Box | undefined;
 }
 
 /** The TypeScript type of the elements that an ElementType describes. */
 export type ElementOf<E> = E extends ElementType<infer T> ? T : never;
 
-interface ElementWords {
+interface ElementWords<Fields> {
   readonly label: string;
   readonly summary: string;
   readonly parents?: readonly string[];
   readonly namedAfter?: string;
   readonly canFail?: boolean;
   readonly isShared?: boolean;
+  readonly box?: Box | ((fields: Fields) => Box | undefined);
 }
 
 const baseShape = {
@@ -62,7 +79,7 @@ const baseShape = {
 /** Declares a type of element. Unknown fields are refused, so that a misspelt one is never lost silently. */
 export function defineElement<const N extends string, S extends Record<string, z.ZodType>>(
   type: N,
-  words: ElementWords,
+  words: ElementWords<NoInfer<Readonly<z.output<z.ZodObject<S>>>>>,
   fields: S,
 ): ElementType<ElementBase & { readonly type: N } & Readonly<z.output<z.ZodObject<S>>>> {
   const schema = z.strictObject({ ...baseShape, type: z.literal(type), ...fields });
@@ -77,6 +94,7 @@ export function defineElement<const N extends string, S extends Record<string, z
     canFail: words.canFail ?? false,
     isShared: words.isShared ?? false,
     references: referencePaths(schema),
+    boxOf: (element) => (typeof words.box === 'function' ? words.box(element) : words.box),
   };
 }
 

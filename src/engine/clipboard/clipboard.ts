@@ -3,7 +3,7 @@ import { allow, refuse, type Verdict } from '../../core/edits/verdict.ts';
 import type { Design } from '../../core/model/design.ts';
 import { indexDesign } from '../../core/model/designIndex.ts';
 import type { ElementId } from '../../core/model/element.ts';
-import { containersOf } from '../../diagram/canvas/containersOf.ts';
+import { containersOf } from '../nesting.ts';
 import { copyPart } from './copyPart.ts';
 import { moveCut, type MoveContext } from './moveCut.ts';
 import type { Part } from './part.ts';
@@ -11,7 +11,7 @@ import { pastePart } from './pastePart.ts';
 import type { Cut } from './restoreCut.ts';
 
 /**
- * Where a copy goes: into an element, or the nearest thing around it that takes it (undefined is the empty canvas), or
+ * Where a copy goes: into an element, or the nearest thing around it that takes it (undefined is the background), or
  * beside what it was copied from, if that is still there.
  */
 export type PastePlace = { readonly into: ElementId | undefined } | 'beside';
@@ -32,8 +32,8 @@ interface Surroundings extends MoveContext {
 
 /** Makes a clipboard for the kinds of a workbench. */
 export function createClipboard(surroundings: Surroundings): Clipboard {
-  const { catalog, isStorage, canvas, surplus, dropVerdict } = surroundings;
-  const copy: Clipboard['copy'] = (design, ids) => copyPart(indexDesign(design, catalog), canvas(design), ids);
+  const { catalog, isStorage, nesting, surplus, dropVerdict } = surroundings;
+  const copy: Clipboard['copy'] = (design, ids) => copyPart(indexDesign(design, catalog), nesting(design), ids);
 
   const paste =
     (part: Part, place: PastePlace): Edit =>
@@ -45,7 +45,7 @@ export function createClipboard(surroundings: Surroundings): Clipboard {
       const isCopy = part.roots.some((id) => Object.hasOwn(design.elements, id));
       const fitting = isCopy ? removeElements(catalog, pasted.design, surplus(pasted.design, copyIds)) : pasted.design;
       return pasted.roots.reduce((current, id) => {
-        const tree = canvas(current);
+        const tree = nesting(current);
         if (!tree.node(id) || tree.containerOf(id) !== undefined) return current;
         const verdicts = chain.map((containerId) => dropVerdict(current, { move: id }, containerId));
         const taken = verdicts.find((verdict) => verdict.ok);
@@ -56,7 +56,7 @@ export function createClipboard(surroundings: Surroundings): Clipboard {
   /** What may take the copy, innermost first: not what it was copied from, which would have a rack in a rack. */
   function around(design: Design, part: Part, place: PastePlace): readonly ElementId[] {
     const id = wantedId(design, part, place);
-    const all = id === undefined ? [] : containersOf(indexDesign(design, catalog), canvas(design), id);
+    const all = id === undefined ? [] : containersOf(indexDesign(design, catalog), nesting(design), id);
     return all.filter((outer) => !part.roots.includes(outer));
   }
 

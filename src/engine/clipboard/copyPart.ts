@@ -1,15 +1,14 @@
 import type { DesignIndex } from '../../core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '../../core/model/element.ts';
 import { referencesIn } from '../../core/model/reference.ts';
-import type { CanvasTree } from '../../diagram/canvas/canvasTree.ts';
-import { containersOf } from '../../diagram/canvas/containersOf.ts';
+import { containersOf, type Nesting } from '../nesting.ts';
 import type { Part } from './part.ts';
 
 /**
  * The chosen elements with all that is in them, and the relations that join nothing but these: of two servers also the
  * resource that is replicated between their disks, of one of them not. A resource by itself brings disks of its own.
  */
-export function copyPart(index: DesignIndex, tree: CanvasTree, ids: readonly ElementId[]): Part {
+export function copyPart(index: DesignIndex, tree: Nesting, ids: readonly ElementId[]): Part {
   const chosen = ids.filter((id) => index.get(id));
   const taken = new Set<ElementId>();
   takeInside(index, tree, chosen, taken);
@@ -47,11 +46,11 @@ export function copyPart(index: DesignIndex, tree: CanvasTree, ids: readonly Ele
 }
 
 /** True for what has nothing in it, so that it is whole by itself: a network, not a server. */
-function isWhole(index: DesignIndex, tree: CanvasTree, id: ElementId): boolean {
+function isWhole(index: DesignIndex, tree: Nesting, id: ElementId): boolean {
   return index.children(id).length === 0 && (tree.node(id)?.children ?? []).length === 0;
 }
 
-function takeInside(index: DesignIndex, tree: CanvasTree, ids: readonly ElementId[], taken: Set<ElementId>): void {
+function takeInside(index: DesignIndex, tree: Nesting, ids: readonly ElementId[], taken: Set<ElementId>): void {
   const queue = [...ids];
   for (let id = queue.pop(); id !== undefined; id = queue.pop()) {
     if (taken.has(id)) continue;
@@ -65,7 +64,7 @@ function takeInside(index: DesignIndex, tree: CanvasTree, ids: readonly ElementI
  * What parts without a box of their own lie on and share with nobody: the disks under a resource or a volume. Two of them
  * could not have the same.
  */
-function storageOfParts(index: DesignIndex, tree: CanvasTree, chosen: readonly ElementId[]): readonly ElementId[] {
+function storageOfParts(index: DesignIndex, tree: Nesting, chosen: readonly ElementId[]): readonly ElementId[] {
   return chosen
     .flatMap((id) => index.children(id))
     .filter((part) => !tree.node(part.id))

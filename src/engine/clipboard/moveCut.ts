@@ -5,13 +5,13 @@ import type { Design } from '../../core/model/design.ts';
 import { indexDesign } from '../../core/model/designIndex.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { checkIntegrity } from '../../core/model/integrity.ts';
-import type { CanvasTree } from '../../diagram/canvas/canvasTree.ts';
+import type { Nesting } from '../nesting.ts';
 import type { PasteContext } from './pastePart.ts';
 import { restoreCut, type Cut } from './restoreCut.ts';
 
 /** What moving needs to know of the kinds. */
 export interface MoveContext extends PasteContext {
-  canvas(design: Design): CanvasTree;
+  nesting(design: Design): Nesting;
   dropVerdict(design: Design, payload: Payload, targetId: ElementId | undefined): Verdict;
 }
 
@@ -45,13 +45,13 @@ export function moveCut(context: MoveContext, design: Design, move: Move): Desig
 }
 
 function moveOne(
-  { canvas, dropVerdict }: MoveContext,
+  { nesting, dropVerdict }: MoveContext,
   design: Design,
   id: ElementId,
   { chain, newId }: { readonly chain: readonly ElementId[]; readonly newId: NewId },
 ): Design {
-  const home = canvas(design).containerOf(id);
-  const isContainer = (one: ElementId): boolean => canvas(design).node(one)?.box.form === 'container';
+  const home = nesting(design).containerOf(id);
+  const isContainer = (one: ElementId): boolean => nesting(design).node(one)?.form === 'container';
   for (const targetId of chain) {
     if (targetId === home) break;
     if (!isContainer(targetId)) continue;
@@ -59,7 +59,7 @@ function moveOne(
     if (!verdict.ok) continue;
     const next = verdict.edit(design, newId);
     // A server may join a second group and stay drawn in the first. Smaller things that stay were linked, not moved.
-    if (isContainer(id) || canvas(next).containerOf(id) !== home) return next;
+    if (isContainer(id) || nesting(next).containerOf(id) !== home) return next;
   }
   return design;
 }

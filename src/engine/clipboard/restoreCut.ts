@@ -12,7 +12,7 @@ export interface Cut {
 }
 
 /**
- * Gives a design back all that a cut took: elements, their waivers and canvas positions, and what others said of them. Edits since then stay.
+ * Gives a design back all that a cut took: elements, their waivers and positions, and what others said of them. Edits since then stay.
  * Undefined if something of it is there again. References are not checked: their targets may have gone meanwhile.
  */
 export function restoreCut(catalog: ElementCatalog, design: Design, { before, after }: Cut): Design | undefined {

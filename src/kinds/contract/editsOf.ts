@@ -3,11 +3,8 @@ import type { ElementBase } from '../../core/model/element.ts';
 import type { EditContext, KindEdits } from './kind.ts';
 
 /** What a kind makes of drops and connections, told in elements instead of ids. */
-export interface ElementEdits extends Pick<
-  KindEdits,
-  'palette' | 'actions' | 'settle' | 'surplus' | 'canvas' | 'sharedCanvas' | 'hostCells'
-> {
-  /** `target` undefined is the empty canvas, here and below. */
+export interface ElementEdits extends Pick<KindEdits, 'palette' | 'actions' | 'settle' | 'surplus' | 'hostCells'> {
+  /** `target` undefined is the background, here and below. */
   dropNew(item: string, target: ElementBase | undefined, context: EditContext): Verdict | undefined;
   dropMoved(moved: ElementBase, target: ElementBase | undefined, context: EditContext): Verdict | undefined;
   connectPair(from: ElementBase, to: ElementBase, context: EditContext): Verdict | undefined;

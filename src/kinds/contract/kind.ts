@@ -7,7 +7,6 @@ import type { SimulationState } from '../../core/model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '../../core/resources/managedResource.ts';
 import type { SimulationBehavior } from '../../core/simulation/behavior.ts';
 import type { Offer, PathContext, StorageLayers } from '../../core/storage/offer.ts';
-import type { CanvasPart } from '../../diagram/canvas/canvasPart.ts';
 import type { CardDiagramPart } from '../../diagram/model/cardParts.ts';
 import type { DiagramLayer, DiagramPart } from '../../diagram/model/diagram.ts';
 import type { HostCell } from './hostCell.ts';
@@ -23,14 +22,14 @@ export interface EditContext {
   readonly index: DesignIndex;
   readonly paths: PathContext;
   readonly managers: readonly ResourceManager[];
-  /** The container in which the canvas shows an element: dragging it out means leaving that one. */
+  /** The container that an element is nested in: dragging it out means leaving that one. */
   containerOf(id: ElementId): ElementId | undefined;
 }
 
 /** What may be dropped, connected and done; undefined answers mean "not my business". */
 export interface KindEdits {
   readonly palette: readonly PaletteItem[];
-  /** `targetId` undefined is the empty canvas. */
+  /** `targetId` undefined is the background. */
   drop?(payload: Payload, targetId: ElementId | undefined, context: EditContext): Verdict | undefined;
   connect?(fromId: ElementId, toId: ElementId, context: EditContext): Verdict | undefined;
   actions?(element: ElementBase, context: EditContext): readonly Action[];
@@ -38,10 +37,6 @@ export interface KindEdits {
   settle?(before: ManagerInfo, after: ManagerInfo): Edit;
   /** Of fresh copies those that cannot be beside their originals: nobody mounts the same data once more. */
   surplus?(index: DesignIndex, copyIds: ReadonlySet<ElementId>): readonly ElementId[];
-  /** What the canvas shows of this kind in one group, without the shared elements. */
-  canvas?(index: DesignIndex): readonly CanvasPart[];
-  /** The boxes of its shared elements. */
-  sharedCanvas?(index: DesignIndex): readonly CanvasPart[];
   /** The hostnames, addresses and device names of this kind, for the host table. */
   hostCells?(index: DesignIndex): readonly HostCell[];
 }

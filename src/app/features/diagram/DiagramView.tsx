@@ -192,7 +192,7 @@ function itemAfter(drawing: TiledDrawing, from: TileItem, key: string): TileItem
 function describeItems(design: Design, rendered: readonly TileItem[]): ReadonlyMap<DrawingItem, string> {
   const items = rendered.map(({ item }) => item).filter((item) => !item.isCaption && !item.isStandby);
   const ranked = [...items.filter(({ kind }) => kind !== 'arrow'), ...items.filter(({ kind }) => kind === 'arrow')];
-  const tree = engine.canvas(design);
+  const tree = engine.nesting(design);
   const first = new Map(ranked.toReversed().map((item) => [item.elementId, item]));
   return new Map(
     [...first].flatMap(([id, item]) => {

@@ -49,7 +49,7 @@ test('a reorder puts the thing before its sibling', () => {
   const payload = { move: hand.find('bob').id };
   const { verdict } = planDrop(hand.design, { payload, ...at(hand, ['alice', 'Cluster 1'], 'alice') });
   if (!verdict.ok) throw new Error(verdict.why);
-  const after = engine.canvas(verdict.edit(hand.design, (type) => type));
+  const after = engine.nesting(verdict.edit(hand.design, (type) => type));
   expect(
     after
       .node(hand.find('Cluster 1').id)
@@ -71,7 +71,7 @@ test('a new thing stands where it was dropped', () => {
   const hand = pair();
   const { verdict } = planDrop(hand.design, { payload: { new: 'disk-data' }, ...at(hand, ['alice'], 'vda on alice') });
   if (!verdict.ok) throw new Error(verdict.why);
-  const after = engine.canvas(verdict.edit(hand.design, (type) => `${type}-x`));
+  const after = engine.nesting(verdict.edit(hand.design, (type) => `${type}-x`));
   expect(after.node(hand.find('alice').id)?.children[0]?.id).toBe('disk-x');
 });
 

@@ -5,7 +5,7 @@ import { planDrop } from './planDrop.ts';
 
 const design = templateDesign('drbd-single-primary');
 const services = (of = design): readonly string[] =>
-  (engine.canvas(of).node('server-alice')?.children ?? []).flatMap(({ id }) =>
+  (engine.nesting(of).node('server-alice')?.children ?? []).flatMap(({ id }) =>
     id.startsWith('service-') ? [id.slice(8)] : [],
   );
 

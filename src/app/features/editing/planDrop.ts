@@ -2,10 +2,9 @@ import { orderSiblings, putBefore } from '../../../core/edits/reorder.ts';
 import { allow, type Payload, type Verdict } from '../../../core/edits/verdict.ts';
 import type { Design } from '../../../core/model/design.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import type { CanvasTree } from '../../../diagram/canvas/canvasTree.ts';
-import { containersOf } from '../../../diagram/canvas/containersOf.ts';
 import { DROP_NOT_SUPPORTED } from '../../../engine/createEngine.ts';
 import { engine } from '../../../engine/editorEngine.ts';
+import { containersOf, type Nesting } from '../../../engine/nesting.ts';
 import { leavesBox } from '../../state/leavesBox.ts';
 import { peersOf } from '../../state/peersOf.ts';
 
@@ -32,7 +31,7 @@ export interface DropAt {
  * there; everything else asks the kinds.
  */
 export function planDrop(design: Design, at: DropAt): DropPlan {
-  const tree = engine.canvas(design);
+  const tree = engine.nesting(design);
   const movedId = 'move' in at.payload ? at.payload.move : undefined;
   const home = movedId === undefined ? undefined : tree.containerOf(movedId);
   const isHome = (targetId: ElementId | undefined): boolean => movedId !== undefined && targetId === home;
@@ -53,7 +52,7 @@ export function planDrop(design: Design, at: DropAt): DropPlan {
 }
 
 function reorderPlan(design: Design, movedId: ElementId, at: DropAt): DropPlan {
-  const tree = engine.canvas(design);
+  const tree = engine.nesting(design);
   const home = tree.containerOf(movedId);
   const present = peersOf(tree, movedId).map((node) => node.id);
   const beforeId = peerFrom(tree, movedId, at.beforeIn(home));
@@ -70,7 +69,7 @@ function reorderPlan(design: Design, movedId: ElementId, at: DropAt): DropPlan {
 }
 
 /** The first peer of a thing from this sibling on; the siblings between them stand in a row of their own. */
-function peerFrom(tree: CanvasTree, id: ElementId, siblingId: ElementId | undefined): ElementId | undefined {
+function peerFrom(tree: Nesting, id: ElementId, siblingId: ElementId | undefined): ElementId | undefined {
   const home = tree.containerOf(id);
   const siblings = home === undefined ? tree.roots : (tree.node(home)?.children ?? []);
   const from = siblings.findIndex((node) => node.id === siblingId);
@@ -87,7 +86,7 @@ function inOrder(
   if (beforeId === undefined) return verdict;
   return allow(verdict.label, (design, newId) => {
     const next = verdict.edit(design, newId);
-    const tree = engine.canvas(next);
+    const tree = engine.nesting(next);
     const id = movedId ?? Object.keys(next.elements).find((key) => !design.elements[key] && tree.node(key));
     if (id === undefined) return next;
     if (tree.containerOf(id) !== tree.containerOf(beforeId)) return next;

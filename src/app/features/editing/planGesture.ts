@@ -65,12 +65,12 @@ export function copyTarget(pointer: Pointer, { id }: Box): ElementId | undefined
 /** Dropping a box, with the other selected elements. */
 export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]): GesturePlan {
   const { design, point, scale } = pointer;
-  const homeId = engine.canvas(design).containerOf(box.id);
+  const homeId = engine.nesting(design).containerOf(box.id);
   const { parent } = box;
   const stay: GesturePlan = { targetId: parent?.id, verdict: allow('', (same) => same), hint: '' };
   // Addresses, fence devices and standby rows are drawn on a card that is not their container.
   const isGuest = parent !== undefined && parent.id !== homeId;
-  const isGuestRow = isGuest && engine.canvas(design).node(box.id)?.form !== 'container';
+  const isGuestRow = isGuest && engine.nesting(design).node(box.id)?.form !== 'container';
   if (distanceFrom(box, point) === 0 || (isGuestRow && distanceFrom(parent, point) === 0)) return stay;
 
   const current = new Set(boxesAround(parent).map(({ id }) => id));
@@ -88,7 +88,7 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
   const home = boxesAround(parent).find(({ id }) => id === homeId) ?? parent;
   const outside = home ? distanceFrom(home, point) * scale : 0;
   const isOutward = targetId === undefined || current.has(targetId);
-  const isRegrouping = engine.canvas(design).node(box.id)?.form === 'container';
+  const isRegrouping = engine.nesting(design).node(box.id)?.form === 'container';
   if (home && outside > 0 && outside <= OVERSHOOT && (isOutward || isRegrouping)) {
     const inside = home.id === homeId ? planAmong(pointer, box, along, [home.id]) : stay;
     const hint = `${nameOf(design, box.id)} stays in ${nameOf(design, home.id)}. Drag farther to move it out.`;
@@ -104,8 +104,8 @@ export function withPlacement(pointer: Pointer, verdict: Verdict, targetId: Elem
   return allow(verdict.label, (design, newId) => {
     const next = verdict.edit(design, newId);
     if (next === design || (targetId !== undefined && design.view.positions === undefined)) return next;
-    const before = new Set(engine.canvas(design).roots.map(({ id }) => id));
-    const { roots } = engine.canvas(next);
+    const before = new Set(engine.nesting(design).roots.map(({ id }) => id));
+    const { roots } = engine.nesting(next);
     const added = roots.filter(({ id }) => !before.has(id));
     if (added.length === 0 && roots.length === before.size) return next;
     const rows = rowsFor(pointer);
@@ -126,20 +126,20 @@ function targetsAt(pointer: Pointer, exceptId?: ElementId): ElementId[] {
 }
 
 function hiddenContainers(pointer: Pointer, id: ElementId): ElementId[] {
-  const parentId = engine.canvas(pointer.design).containerOf(id);
+  const parentId = engine.nesting(pointer.design).containerOf(id);
   if (parentId === undefined || findBox(pointer.drawing, parentId)) return [];
   return [parentId, ...hiddenContainers(pointer, parentId)];
 }
 
 /** True if nothing is drawn around a box, and it has no siblings in a hidden container to be ordered among. */
 function isTopLevel({ design }: Pointer, { id, parent }: Box): boolean {
-  const tree = engine.canvas(design);
+  const tree = engine.nesting(design);
   return !parent && (tree.containerOf(id) === undefined || peersOf(tree, id).length === 1);
 }
 
 function planAmong(pointer: Pointer, box: Box, along: readonly ElementId[], chain: readonly ElementId[]): GesturePlan {
   const { design, drawing, point } = pointer;
-  const tree = engine.canvas(design);
+  const tree = engine.nesting(design);
   const insertion = (parentId: ElementId | undefined): ReturnType<typeof insertionAt> => {
     const siblings = (tree.node(parentId)?.children ?? [])
       .filter(({ id }) => id !== box.id && design.elements[id]?.type === design.elements[box.id]?.type)

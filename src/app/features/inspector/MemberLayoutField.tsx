@@ -1,5 +1,5 @@
 import { patchView } from '../../../core/edits/patchView.ts';
-import type { Design, MemberLayout } from '../../../core/model/design.ts';
+import { memberLayoutOf, type Design, type MemberLayout } from '../../../core/model/design.ts';
 import type { ElementBase } from '../../../core/model/element.ts';
 import { engine } from '../../../engine/editorEngine.ts';
 import { commit } from '../../state/store.ts';
@@ -9,8 +9,8 @@ const OPTIONS = { automatic: 'Automatic', row: 'Side by side', column: 'Stacked'
 
 /** How the members of a cluster or pool are arranged in the diagram; nothing for other elements. */
 export function MemberLayoutField({ design, element }: { readonly design: Design; readonly element: ElementBase }) {
-  const layout = engine.canvas(design).node(element.id)?.memberLayout;
-  if (layout === undefined) return null;
+  if (engine.nesting(design).node(element.id)?.hasMembers !== true) return null;
+  const layout = memberLayoutOf(design.view, element.id) ?? 'automatic';
   const choose = (choice: MemberLayout | 'automatic'): void =>
     commit(`Set member layout of ${element.name} to ${OPTIONS[choice].toLowerCase()}`, (current) => {
       const { [element.id]: _previous, ...others } = current.view.memberLayouts ?? {};

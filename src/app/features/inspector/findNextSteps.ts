@@ -23,9 +23,9 @@ export function findNextSteps(design: Design, id: ElementId): NextSteps {
   );
   const contained = new Set(
     engine
-      .canvas(design)
+      .nesting(design)
       .node(id)
-      ?.children.map(({ box }) => box.icon),
+      ?.children.map(({ icon }) => icon),
   );
   const isCrowded = ({ section }: PaletteItem): boolean =>
     allowed.filter(({ item }) => item.section === section).length > MAX_ALTERNATIVES;

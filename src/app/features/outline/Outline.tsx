@@ -50,7 +50,7 @@ const OutlineTree = memo(function OutlineTree({ analysis, selection }: ShownStat
   const [selectedId] = selection;
   const toReveal = selectedId === undefined ? [] : ancestorRowsOf(analysis.index, selectedId);
   const rows = outlineRows(analysis, isOpen);
-  const tree = engine.canvas(analysis.design);
+  const tree = engine.nesting(analysis.design);
   const stopId = rows.find((row) => row.element.id === selectedId)?.element.id ?? rows[0]?.element.id;
   useRevealed(selectedId, toReveal, setOpen);
   // Keys that add to what is selected go on from the one that came last.
@@ -85,7 +85,7 @@ const OutlineTree = memo(function OutlineTree({ analysis, selection }: ShownStat
                   <OutlineRowView
                     row={row}
                     state={stateOf(analysis, row.element, style)}
-                    icon={tree.node(row.element.id)?.box.icon ?? row.element.type}
+                    icon={tree.node(row.element.id)?.icon ?? row.element.type}
                     isSelected={selection.includes(row.element.id)}
                     isTabStop={row.element.id === stopId}
                     onToggle={onToggle}

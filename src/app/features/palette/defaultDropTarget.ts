@@ -1,9 +1,9 @@
 import type { Verdict } from '../../../core/edits/verdict.ts';
 import type { Design } from '../../../core/model/design.ts';
 import type { ElementId } from '../../../core/model/element.ts';
-import { containersOf } from '../../../diagram/canvas/containersOf.ts';
 import { DROP_NOT_SUPPORTED } from '../../../engine/createEngine.ts';
 import { engine } from '../../../engine/editorEngine.ts';
+import { containersOf } from '../../../engine/nesting.ts';
 
 /**
  * Where a click on a palette item puts it: at the selected element or around it; else onto the empty canvas, so that a
@@ -11,7 +11,7 @@ import { engine } from '../../../engine/editorEngine.ts';
  */
 export function defaultDropTarget(design: Design, itemId: string, selection: readonly ElementId[]): Verdict {
   const ask = (targetId: ElementId | undefined): Verdict => engine.dropVerdict(design, { new: itemId }, targetId);
-  const tree = engine.canvas(design);
+  const tree = engine.nesting(design);
   const { index } = engine.analyze(design);
   const near = selection.flatMap((id) => containersOf(index, tree, id)).map(ask);
   const chosen = near.find((verdict) => verdict.ok);
@@ -20,7 +20,7 @@ export function defaultDropTarget(design: Design, itemId: string, selection: rea
   if (onCanvas.ok) return onCanvas;
   const answers = index.elements.flatMap((element) => {
     const node = tree.node(element.id);
-    const verdict = node?.box.form === 'container' ? ask(element.id) : undefined;
+    const verdict = node?.form === 'container' ? ask(element.id) : undefined;
     return node && verdict ? [{ verdict, count: node.children.length }] : [];
   });
   const byRoom = answers.toSorted((a, b) => a.count - b.count).map(({ verdict }) => verdict);

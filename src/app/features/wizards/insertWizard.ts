@@ -6,7 +6,7 @@ import { applyVerdict, currentDesign, select } from '../../state/store.ts';
 export function insertWizard(wanted: WizardRequest): boolean {
   const before = currentDesign();
   if (!applyVerdict(wizardVerdict(engine, before, wanted))) return false;
-  const tree = engine.canvas(currentDesign());
+  const tree = engine.nesting(currentDesign());
   const isNew = (id: string): boolean => !Object.hasOwn(before.elements, id);
   const outermost = Object.keys(currentDesign().elements).filter((id) => {
     const around = tree.containerOf(id);

@@ -1,3 +1,5 @@
+import type { Design } from '../../../core/model/design.ts';
+import type { ElementId } from '../../../core/model/element.ts';
 import { engine } from '../../../engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
 import { copyToClipboard, pasteFromClipboard } from '../../commands/clipboardCommands.ts';
@@ -67,7 +69,7 @@ export const editCommands: readonly Command[] = [
     label: 'Select all links',
     words: 'lines replication mounts',
     keys: ['Ctrl+Shift+E'],
-    run: () => select([...new Set(engine.canvas(currentDesign()).links.map((link) => link.elementId))]),
+    run: () => select(linkElements(currentDesign())),
   },
   {
     id: 'select-none',
@@ -103,4 +105,12 @@ async function copyPng(): Promise<void> {
   const { history, events } = useEditor.getState();
   const { copyDiagram } = await import('../../features/export/copyDiagram.ts');
   await copyDiagram(engine.analyze(history.present, events), useDiagramOptions.getState());
+}
+
+/** The elements that the diagram shows as lines between storage and its users. A card is not among them. */
+function linkElements(design: Design): ElementId[] {
+  const { cards, links } = engine.draw(engine.analyze(design), []).cards;
+  const ids = new Set(links.flatMap(({ elementId, meaning }) => (meaning === 'network' ? [] : [elementId])));
+  for (const { elementId } of cards) ids.delete(elementId);
+  return [...ids];
 }

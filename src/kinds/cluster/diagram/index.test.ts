@@ -57,7 +57,7 @@ test.each<[string, Design, Record<string, string | undefined>]>([
   expect(Object.fromEntries(frames)).toEqual(expected);
 });
 
-test('the canvas shows a cluster in the smallest place that holds all its members, as the figure does', () => {
+test('a cluster is nested in the smallest place that holds all its members, as the figure does', () => {
   const { 'rack-1': rack } = START.elements;
   if (!rack) throw new Error('no rack');
   const hall = { ...rack, id: 'hall', name: 'Hall', scale: 'room' };
@@ -67,7 +67,7 @@ test('the canvas shows a cluster in the smallest place that holds all its member
     withHall,
   );
   const [cluster] = Object.values(START.elements).filter(({ type }) => type === 'cluster');
-  const parentOf = (design: Design): string | undefined => engine.canvas(design).node(cluster?.id ?? '')?.parentId;
+  const parentOf = (design: Design): string | undefined => engine.nesting(design).node(cluster?.id ?? '')?.parentId;
   expect(parentOf(inHall)).toBe('hall');
   expect(parentOf(START)).toBeUndefined();
 });

@@ -1,6 +1,5 @@
 import { editsOf } from '../../contract/editsOf.ts';
 import { actions } from './actions.ts';
-import { canvas } from './canvas.ts';
 import { dropMoved, dropNew } from './drop.ts';
 import { hostCells } from './hostCells.ts';
 import { palette } from './palette.ts';
@@ -12,6 +11,5 @@ export const edits = editsOf({
   dropMoved,
   connectPair: (from, to, context) => dropMoved(from, to, context) ?? dropMoved(to, from, context),
   actions,
-  canvas,
   hostCells,
 });

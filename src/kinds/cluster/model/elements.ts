@@ -24,6 +24,7 @@ export const Cluster = defineElement(
   {
     label: 'Cluster',
     summary: 'A group of servers that fail over services, managed by Pacemaker and Corosync or by drbd-reactor.',
+    box: { form: 'container', followsMembers: true },
   },
   {
     manager: field(z.enum(['pacemaker', 'drbd-reactor']).optional(), {
@@ -181,6 +182,7 @@ export const QuorumDevice = defineElement(
     summary: 'Provides a third vote from outside the cluster (corosync-qnetd).',
     parents: ['clusterId'],
     canFail: true,
+    box: { form: 'chip' },
   },
   {
     clusterId: field(ref('cluster', 'cascade'), { label: 'Cluster' }),

@@ -11,10 +11,8 @@ const OLD = '10.3.1.231';
 function printedOf(make: MakeDesign): string {
   const design = { ...make(), view: DEFAULT_VIEW };
   const analysis = engine.analyze(design);
-  const tree = engine.canvas(design);
-  const cards = Object.keys(design.elements).map((id) => tree.node(id)?.box);
   const { findings } = analysis;
-  return JSON.stringify([engine.draw(analysis), cards, engine.tell(analysis), generator.configs(analysis), findings]);
+  return JSON.stringify([engine.draw(analysis), engine.tell(analysis), generator.configs(analysis), findings]);
 }
 
 test.each<[string, MakeDesign]>([

@@ -24,6 +24,7 @@ export const FenceDevice = defineElement(
     summary: 'Powers off a node that the cluster has lost contact with, or revokes its storage access (STONITH).',
     parents: ['clusterId'],
     canFail: true,
+    box: { form: 'chip' },
   },
   {
     clusterId: field(ref('cluster', 'cascade'), { label: 'Cluster' }),

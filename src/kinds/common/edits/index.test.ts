@@ -47,12 +47,12 @@ describe('new things have names of their own', () => {
 describe('refusals say why', () => {
   test.each<[string, (hand: Hand) => string, string]>([
     [
-      'a disk on the canvas',
+      'a disk on the background',
       (hand) => hand.whyNotDrop('disk-data'),
       'A disk must belong to a server. Drop it onto a server.',
     ],
     [
-      'a service on the canvas',
+      'a service on the background',
       (hand) => hand.whyNotDrop('service-imap'),
       'IMAP must run on a server. Drop it onto a server or a mount.',
     ],
@@ -182,13 +182,15 @@ describe('failure domains', () => {
     expect(hand.find('Hypervisor 1')).toMatchObject({ siteId: hand.find('rack-1').id });
   });
 
-  test('things of other kinds hang on it as well, and the canvas says which', () => {
+  test('things of other kinds hang on it as well, and the diagram names it on their cards', () => {
     const hand = startHand();
     hand.drop('san-array');
     hand.drop('enclosure', 'SAN Array');
     const domain = hand.find('Enclosure 1').id;
     expect(hand.find('SAN Array')).toMatchObject({ domainIds: [domain] });
-    expect(engine.canvas(hand.design).node(domain)?.box.detail).toBe('SAN Array');
+    const { cards } = engine.draw(engine.analyze(hand.design), []).cards;
+    const hosts = cards.filter(({ rows }) => rows.some(({ elementId }) => elementId === domain));
+    expect(hosts.map(({ name }) => name)).toEqual(['SAN Array']);
   });
 
   test('the figure shows it with a line to everything that hangs on it', () => {

@@ -7,7 +7,6 @@ import type { ManagerInfo } from '../../contract/kind.ts';
 import { Mount, type Service } from '../model/elements/index.ts';
 import { FloatingAddress } from '../model/floatingAddresses.ts';
 import { actions } from './actions.ts';
-import { canvas, sharedCanvas } from './canvas.ts';
 import { connectPair } from './connect.ts';
 import { dropMoved } from './dropMoved.ts';
 import { dropNew } from './dropNew.ts';
@@ -26,8 +25,6 @@ export const edits = editsOf({
   actions,
   settle,
   surplus,
-  canvas,
-  sharedCanvas,
   hostCells,
 });
 

@@ -53,7 +53,7 @@ export const palette: readonly PaletteItem[] = [
     label: 'Server',
     icon: 'server',
     section: 'Servers and disks',
-    hint: 'A host with an OS disk. Drop it onto the canvas, a site, a cluster or a GlusterFS pool.',
+    hint: 'A host with an OS disk. Drop it onto the diagram, a site, a cluster or a GlusterFS pool.',
   },
   {
     id: 'disk-os',

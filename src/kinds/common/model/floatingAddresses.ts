@@ -14,6 +14,7 @@ export const FloatingAddress = defineElement(
     label: 'Virtual IP address',
     summary: 'An IP address that fails over with a mount or a service.',
     parents: ['clusterId'],
+    box: { form: 'chip' },
   },
   {
     clusterId: field(ref('cluster', 'cascade'), { label: 'Cluster' }),

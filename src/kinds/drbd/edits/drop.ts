@@ -48,7 +48,7 @@ function isStoredOn(volume: Volume, disk: ElementBase, index: DesignIndex): bool
     .some((replica) => replica.disks.some((share) => share.volumeId === volume.id && share.backingId === disk.id));
 }
 
-/** The servers that are shown inside a container, whatever it is; all servers for the canvas itself. */
+/** The servers that are shown inside a container, whatever it is; all servers for the background. */
 function serversIn(target: ElementBase | undefined, index: DesignIndex): readonly Server[] {
   if (!target) return index.all(Server);
   const ids = new Set(

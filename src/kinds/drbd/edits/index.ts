@@ -1,9 +1,8 @@
 import { editsOf } from '../../contract/editsOf.ts';
 import { actions } from './actions.ts';
-import { canvas } from './canvas.ts';
 import { connectPair, dropMoved, dropNew } from './drop.ts';
 import { palette } from './palette.ts';
 import { settle } from './settle.ts';
 
 /** What may be dropped, connected and done with the elements of this kind. */
-export const edits = editsOf({ palette, dropNew, dropMoved, connectPair, actions, settle, canvas });
+export const edits = editsOf({ palette, dropNew, dropMoved, connectPair, actions, settle });

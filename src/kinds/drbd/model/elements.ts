@@ -124,7 +124,13 @@ export type Volume = ElementOf<typeof Volume>;
 
 export const Replica = defineElement(
   'drbd-replica',
-  { label: 'DRBD replica', summary: 'The instance of a resource on one server.', parents: ['resourceId'] },
+  {
+    label: 'DRBD replica',
+    summary: 'The instance of a resource on one server.',
+    parents: ['resourceId'],
+    box: ({ role, serverId }) =>
+      role === 'tie-breaker' ? { form: 'leaf', icon: role, insideId: serverId } : undefined,
+  },
   {
     resourceId: field(ref('drbd-resource', 'cascade'), { label: 'Resource' }),
     serverId: field(ref('server', 'cascade'), { label: 'Server' }),

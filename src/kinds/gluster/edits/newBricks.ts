@@ -8,7 +8,7 @@ import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 import { brickVerdict } from './bricks.ts';
 import { addBrick, addPeer, bricksInSameSet } from './volumes.ts';
 
-/** Adds a brick from the palette to a volume, a pool, a server or a data disk. `target` undefined is the empty canvas. */
+/** Adds a brick from the palette to a volume, a pool, a server or a data disk. `target` undefined is the background. */
 export function dropBrick(target: ElementBase | undefined, index: DesignIndex): Verdict | undefined {
   const volumes = volumesFor(target, index);
   if (!volumes) return undefined;

@@ -7,7 +7,11 @@ import { hostOrAddressFormat, pathFormat } from '../../common/index.ts';
 
 export const Pool = defineElement(
   'gluster-pool',
-  { label: 'GlusterFS pool', summary: 'A trusted storage pool: the servers that provide GlusterFS volumes.' },
+  {
+    label: 'GlusterFS pool',
+    summary: 'A trusted storage pool: the servers that provide GlusterFS volumes.',
+    box: { form: 'container', tier: 'storage' },
+  },
   {
     networkId: field(namingNetworkRef().optional(), {
       label: 'Network',
@@ -61,7 +65,12 @@ export type Peer = ElementOf<typeof Peer>;
 
 export const GlusterVolume = defineElement(
   'gluster-volume',
-  { label: 'GlusterFS volume', summary: 'A filesystem built from bricks on several servers.', parents: ['poolId'] },
+  {
+    label: 'GlusterFS volume',
+    summary: 'A filesystem built from bricks on several servers.',
+    parents: ['poolId'],
+    box: { form: 'leaf' },
+  },
   {
     poolId: field(ref('gluster-pool', 'cascade'), { label: 'Pool' }),
     volumeName: field(z.string().max(300), {

@@ -5,13 +5,12 @@ import { editsOf } from '../../contract/editsOf.ts';
 import type { ManagerInfo } from '../../contract/kind.ts';
 import { Export, NfsServer } from '../model/elements.ts';
 import { actions } from './actions.ts';
-import { canvas } from './canvas.ts';
 import { connectPair, dropMoved, dropNew } from './drop.ts';
 import { hostCells } from './hostCells.ts';
 import { palette } from './palette.ts';
 
 /** What may be dropped, connected and done with the elements of this kind. */
-export const edits = editsOf({ palette, dropNew, dropMoved, connectPair, actions, settle, canvas, hostCells });
+export const edits = editsOf({ palette, dropNew, dropMoved, connectPair, actions, settle, hostCells });
 
 /** An NFS server of our own serves what lies in its mount: the exports go along when that gets another path. */
 function settle({ index: before }: ManagerInfo, { index: after }: ManagerInfo): Edit {

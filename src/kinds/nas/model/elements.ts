@@ -36,6 +36,7 @@ export const Filer = defineElement(
     summary: 'External file-level shared storage.',
     parents: ['siteId'],
     canFail: true,
+    box: { form: 'container', tier: 'storage' },
   },
   {
     hostName: field(z.string().max(300), { label: 'Hostname', format: hostNameFormat, own: 'design' }),
@@ -94,6 +95,7 @@ export const NfsServer = defineElement(
     label: 'NFS server',
     summary: 'A self-hosted NFS server that fails over with the mount that it exports.',
     parents: ['mountId'],
+    box: { form: 'container', icon: 'filer' },
   },
   {
     mountId: field(ref('mount', 'cascade'), {
@@ -135,6 +137,7 @@ export const Export = defineElement(
     summary: 'A directory exported over NFS by a filer or a self-hosted NFS server.',
     parents: ['filerId'],
     canFail: true,
+    box: { form: 'leaf' },
   },
   {
     filerId: field(ref(['filer', 'nfs-server'], 'cascade'), { label: 'Exported by' }),

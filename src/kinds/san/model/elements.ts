@@ -17,6 +17,7 @@ export const SanArray = defineElement(
     summary: 'External block-level shared storage.',
     parents: ['siteId'],
     canFail: true,
+    box: { form: 'container', tier: 'storage' },
   },
   {
     transport: field(z.enum(['iscsi', 'fc']), { label: 'Transport', options: { iscsi: 'iSCSI', fc: 'Fibre Channel' } }),
@@ -50,6 +51,7 @@ export const SanController = defineElement(
     summary: 'One of the two storage controllers of an array.',
     parents: ['arrayId'],
     canFail: true,
+    box: { form: 'leaf' },
   },
   {
     arrayId: field(ref('san-array', 'cascade'), { label: 'Array' }),
@@ -71,6 +73,7 @@ export const SanSwitch = defineElement(
     summary: 'A switch or fabric between servers and controllers.',
     parents: ['siteId'],
     canFail: true,
+    box: { form: 'leaf', tier: 'switch' },
   },
   {
     networkId: field(ref('network', 'clear').optional(), { label: 'Network', help: 'The subnet of an iSCSI fabric.' }),
@@ -135,6 +138,7 @@ export const Lun = defineElement(
     summary: 'A block device on an array that is mapped to servers.',
     parents: ['arrayId'],
     canFail: true,
+    box: { form: 'leaf' },
   },
   {
     arrayId: field(ref('san-array', 'cascade'), { label: 'Array' }),

@@ -8,7 +8,13 @@ import { raidDisksField, raidField, writeCacheField } from './raidFields.ts';
 
 export const Disk = defineElement(
   'disk',
-  { label: 'Disk', summary: 'A disk, partition or logical volume of a server.', parents: ['serverId'], canFail: true },
+  {
+    label: 'Disk',
+    summary: 'A disk, partition or logical volume of a server.',
+    parents: ['serverId'],
+    canFail: true,
+    box: ({ purpose }) => ({ form: 'leaf', icon: purpose === 'os' ? 'disk-os' : 'disk' }),
+  },
   {
     serverId: field(ref('server', 'cascade'), { label: 'Server' }),
     purpose: field(z.enum(['os', 'data']), { label: 'Purpose', options: { os: 'Operating system', data: 'Data' } }),

@@ -7,7 +7,12 @@ import { hostPath, metaOptionsField } from './fieldSchemas.ts';
 
 export const Mount = defineElement(
   'mount',
-  { label: 'Mount', summary: 'A filesystem, export or volume mounted at a path of a server.', parents: ['serverId'] },
+  {
+    label: 'Mount',
+    summary: 'A filesystem, export or volume mounted at a path of a server.',
+    parents: ['serverId'],
+    box: { form: 'leaf' },
+  },
   {
     serverId: field(ref('server', 'cascade'), {
       label: 'Server',

@@ -7,7 +7,13 @@ import { domainRefs } from './fieldSchemas.ts';
 
 export const Network = defineElement(
   'network',
-  { label: 'Network', summary: 'An IP subnet in which servers have addresses.', canFail: true, isShared: true },
+  {
+    label: 'Network',
+    summary: 'An IP subnet in which servers have addresses.',
+    canFail: true,
+    isShared: true,
+    box: { form: 'chip' },
+  },
   {
     cidr: field(z.string().max(60), {
       label: 'Subnet',

@@ -11,6 +11,7 @@ export const Site = defineElement(
     summary: 'A failure domain. Everything located in it can fail together.',
     parents: ['siteId'],
     canFail: true,
+    box: ({ scale }) => ({ form: 'container', icon: scale === 'rack' ? 'rack' : 'site' }),
   },
   {
     scale: field(z.enum(['site', 'room', 'rack']), {
@@ -31,6 +32,7 @@ export const FailureDomain = defineElement(
       'A shared dependency, such as a power feed, switch or enclosure. Elements that depend on it fail with it, regardless of location.',
     parents: ['siteId'],
     canFail: true,
+    box: ({ sort }) => ({ form: 'chip', icon: sort }),
   },
   {
     sort: field(z.enum(['power-feed', 'switch', 'hypervisor', 'enclosure']), {

@@ -7,7 +7,13 @@ import { domainRefs } from './fieldSchemas.ts';
 
 export const Server = defineElement(
   'server',
-  { label: 'Server', summary: 'A host with disks, mounts and services.', parents: ['siteId'], canFail: true },
+  {
+    label: 'Server',
+    summary: 'A host with disks, mounts and services.',
+    parents: ['siteId'],
+    canFail: true,
+    box: { form: 'container' },
+  },
   {
     hostName: field(z.string().max(300), {
       label: 'Hostname',

@@ -16,6 +16,7 @@ export const Service = defineElement(
     label: 'Service',
     summary: 'An application or virtual machine that runs as a systemd unit or through an OCF agent.',
     parents: ['serverId'],
+    box: (service) => ({ form: 'leaf', icon: presetOf(service).icon }),
   },
   {
     serverId: field(ref('server', 'cascade'), {

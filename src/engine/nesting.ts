@@ -1,0 +1,149 @@
+import { memoize } from '../core/lazy.ts';
+import { ancestorsOf } from '../core/model/ancestorsOf.ts';
+import type { Design } from '../core/model/design.ts';
+import { bySiblingOrder, type DesignIndex } from '../core/model/designIndex.ts';
+import type { Box, ElementBase, ElementId } from '../core/model/element.ts';
+import { fieldValue } from '../core/model/fieldValue.ts';
+import { groupBy } from '../core/model/groupBy.ts';
+import type { Analyze } from './analysis.ts';
+
+/** An element that is a box, with the boxes in it. */
+export interface NestedBox extends Pick<Box, 'form' | 'tier'> {
+  readonly id: ElementId;
+  readonly element: ElementBase;
+  readonly icon: string;
+  readonly parentId: ElementId | undefined;
+  /** By tier and then in sibling order, with chips last. */
+  readonly children: readonly NestedBox[];
+  /** It is a cluster or pool that contains several members. */
+  readonly hasMembers: boolean;
+}
+
+/** Which box is in which. Unlike the diagram, it does not depend on the style, the layers or the scenario. */
+export interface Nesting {
+  readonly roots: readonly NestedBox[];
+  /** The boxes of each independent group, without the shared ones. A map keeps its identity until its group changes. */
+  readonly groups: readonly ReadonlyMap<ElementId, NestedBox>[];
+  node(id: ElementId | undefined): NestedBox | undefined;
+  /** Undefined at the top level, and for an element that is not a box. */
+  containerOf(id: ElementId): ElementId | undefined;
+}
+
+/** Creates the cache of nestings. After an edit, only the changed groups and the shared boxes are nested again. */
+export function createNesting(analyze: Analyze): (design: Design) => Nesting {
+  return memoize((design: Design): Nesting => {
+    const analysis = analyze(design);
+    const groups = analysis.groups.map(({ index }) => nestGroup(index));
+    const tops = groups.flatMap((group) => group.tops);
+    const { index } = analysis.groups[0];
+    const shared = nest(index, index.elements, tops);
+    const node: Nesting['node'] = (id) =>
+      id === undefined ? undefined : (shared.nodes.get(id) ?? nestGroup(analysis.groupOf(id).index).nodes.get(id));
+    return {
+      roots: shared.tops,
+      groups: groups.map(({ nodes }) => nodes),
+      node,
+      containerOf: (id) => node(id)?.parentId,
+    };
+  });
+}
+
+/** An element and its containers, innermost first. An element that is not a box continues with its parent. */
+export function containersOf(index: DesignIndex, nesting: Nesting, id: ElementId): readonly ElementId[] {
+  const ids: ElementId[] = [];
+  for (let at: ElementId | undefined = id; at !== undefined && !ids.includes(at);) {
+    ids.push(at);
+    const element = index.get(at);
+    at = nesting.containerOf(at) ?? (element && index.parentOf(element)?.id);
+  }
+  return ids;
+}
+
+interface Forest {
+  /** The boxes whose container is not in the forest. */
+  readonly tops: readonly NestedBox[];
+  readonly nodes: ReadonlyMap<ElementId, NestedBox>;
+}
+
+const nestGroup = memoize((index: DesignIndex): Forest => {
+  const own = index.elements.filter(({ type }) => index.catalog.get(type)?.isShared !== true);
+  return nest(index, own, []);
+});
+
+/** Nests the boxes among `elements`, and puts the finished boxes `inner` into them. */
+function nest(index: DesignIndex, elements: readonly ElementBase[], inner: readonly NestedBox[]): Forest {
+  const members = membersIn(index);
+  const parents = findParents(index, members);
+  const boxes = elements.flatMap((element) => {
+    const box = boxOf(index, element);
+    return box ? [{ element, box, parentId: parents.get(element.id) }] : [];
+  });
+  const ids = new Set<ElementId | undefined>(boxes.map(({ element }) => element.id));
+  const ownParent = ({ parentId }: Pick<NestedBox, 'parentId'>): ElementId | undefined =>
+    ids.has(parentId) ? parentId : undefined;
+  const [boxesIn, innerIn] = [groupBy(boxes, ownParent), groupBy(inner, ownParent)];
+  const nodes = new Map<ElementId, NestedBox>();
+  const grow = (containerId: ElementId | undefined): NestedBox[] => {
+    const own = (boxesIn.get(containerId) ?? []).map(({ element, box, parentId }) => {
+      const { id, type } = element;
+      const { form, tier, icon = type } = box;
+      const children = grow(id);
+      const hasMembers = members.has(id) && children.filter((child) => child.form === 'container').length > 1;
+      const node: NestedBox = { id, element, form, ...(tier && { tier }), icon, parentId, children, hasMembers };
+      nodes.set(id, node);
+      return node;
+    });
+    return [...own, ...(innerIn.get(containerId) ?? [])].sort(
+      (a, b) => rankOf(a) - rankOf(b) || bySiblingOrder(a.element, b.element),
+    );
+  };
+  return { tops: grow(undefined), nodes };
+}
+
+function rankOf({ form, tier }: NestedBox): number {
+  return form === 'chip' ? 3 : { none: 0, switch: 1, storage: 2 }[tier ?? 'none'];
+}
+
+function boxOf(index: DesignIndex, element: ElementBase | undefined): Box | undefined {
+  return element && index.catalog.get(element.type)?.boxOf(element);
+}
+
+/** The members of each cluster and pool, in the order of the kinds. */
+function membersIn(index: DesignIndex): ReadonlyMap<ElementId, readonly ElementId[]> {
+  const members = new Map<ElementId, ElementId[]>();
+  for (const type of index.catalog.values()) {
+    if (type.namedAfter === undefined) continue;
+    for (const membership of index.all(type)) {
+      const [owner, member] = [index.parentOf(membership), index.get(String(fieldValue(membership, type.namedAfter)))];
+      if (owner && member) members.set(owner.id, [...(members.get(owner.id) ?? []), member.id]);
+    }
+  }
+  return members;
+}
+
+/** The container of each box that has one. A member is in its first cluster or pool. Loops of containers end at the top level. */
+function findParents(index: DesignIndex, members: ReturnType<typeof membersIn>): ReadonlyMap<ElementId, ElementId> {
+  const ownerOf = new Map([...members].flatMap(([owner, ids]) => ids.map((id) => [id, owner] as const)).reverse());
+  const above = (id: ElementId): ElementId[] =>
+    ancestorsOf(index, id)
+      .slice(1)
+      .map((element) => element.id);
+  const aroundAll = (ids: readonly ElementId[] = []): ElementId[] => {
+    const [first = [], ...others] = ids.map(above);
+    return first.filter((id) => others.every((chain) => chain.includes(id)));
+  };
+  const parents = new Map<ElementId, ElementId>();
+  const isWithin = (id: ElementId | undefined, outer: ElementId): boolean =>
+    id !== undefined && (id === outer || isWithin(parents.get(id), outer));
+  for (const element of index.elements) {
+    const { id } = element;
+    const box = boxOf(index, element);
+    if (!box) continue;
+    const around = box.followsMembers === true ? aroundAll(members.get(id)) : above(id);
+    const parentId = [ownerOf.get(id), box.insideId, ...around].find(
+      (one) => boxOf(index, index.get(one))?.form === 'container' && !isWithin(one, id),
+    );
+    if (parentId !== undefined) parents.set(id, parentId);
+  }
+  return parents;
+}

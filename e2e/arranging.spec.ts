@@ -1,80 +1,124 @@
-import type { Locator } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { dragTo, restOf } from './gestures.ts';
+import { dragTo, restOf, titleOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
 const CLUSTER = /^kolab, Cluster/;
+const CHARLIE = /^charlie, Server/;
 
-async function areaOf(box: Locator): Promise<{ x: number; y: number; width: number; height: number }> {
+async function areaOf(box) {
   await restOf(box);
-  return (await box.boundingBox())!;
+  return box.boundingBox();
+}
+
+/** A point on the background, at one side of the diagram. */
+async function side(workbench, name) {
+  const { x, y, width, height } = await workbench.part(testIds.drawingArea).boundingBox();
+  const middle = await restOf(workbench.box(CLUSTER));
+  const points = {
+    left: { x: x + 28, y: middle.y },
+    right: { x: x + width - 28, y: middle.y },
+    above: { x: middle.x, y: y + 28 },
+    below: { x: middle.x, y: y + height - 28 },
+  };
+  return points[name];
+}
+
+/** Where the first rectangle is, seen from the second. */
+function relation(a, b) {
+  if (a.y + a.height <= b.y) return 'above';
+  if (a.y >= b.y + b.height) return 'below';
+  return a.x < b.x ? 'left' : 'right';
+}
+
+async function placeOf(workbench, box = CHARLIE) {
+  await workbench.diagramDrawn();
+  return relation(await areaOf(workbench.box(box)), await areaOf(workbench.box(CLUSTER)));
+}
+
+async function addCharlie(workbench, where) {
+  await dragTo(workbench.page, await restOf(workbench.palette('server')), await side(workbench, where));
+  expect(await placeOf(workbench)).toBe(where);
+  await workbench.page.getByRole('button', { name: 'Fit diagram' }).click();
 }
 
 test.beforeEach(async ({ workbench }) => {
-  await workbench.startFrom('DRBD, single-primary');
+  await workbench.startWithAllLayers('DRBD, single-primary');
 });
 
-test('a box stays where it is dropped, also after a reload, until Auto-arrange', async ({ workbench, page }) => {
-  const [cluster, network] = [workbench.box(CLUSTER), workbench.box(/^client, Network/)];
-  const offset = async (): Promise<number> => {
-    const [a, b] = [await areaOf(cluster), await areaOf(network)];
-    return (b.y - a.y) / a.height;
-  };
-  const automatic = await offset();
-  const [from, other] = [await restOf(cluster), await restOf(network)];
-  await dragTo(page, { x: from.x, y: from.top + 8 }, { x: from.x + 30, y: from.top - 52 });
-  expect(await restOf(cluster)).toMatchObject({
-    x: expect.closeTo(from.x + 30, -0.5),
-    y: expect.closeTo(from.y - 60, -0.5),
-  });
-  expect(await restOf(network)).toEqual(other);
-  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Move kolab');
-  const manual = await offset();
-
-  await workbench.waitUntilSaved();
-  await page.reload();
-  await expect(cluster).toBeVisible();
-  expect(await offset()).toBeCloseTo(manual, 2);
-  await page.getByRole('button', { name: 'Auto-arrange' }).click();
-  await expect.poll(offset).toBeCloseTo(automatic, 2);
-  await page.keyboard.press('Control+z');
-  await expect.poll(offset).toBeCloseTo(manual, 2);
-});
-
-test('a server from the palette and its Alt-dragged copy stay where they are dropped @full', async ({
+test('a top-level box keeps the place it is dragged to, after a reload and in the export, until Auto-arrange', async ({
   workbench,
   page,
 }) => {
-  const cluster = await areaOf(workbench.box(CLUSTER));
-  const at = { x: cluster.x + 110, y: cluster.y - 95 };
-  await dragTo(page, await restOf(workbench.palette('server')), at);
-  const server = await restOf(workbench.box(/^charlie, Server/));
-  expect(server.x).toBeCloseTo(at.x, -0.5);
-  expect(await areaOf(workbench.box(CLUSTER))).toEqual(cluster);
+  await addCharlie(workbench, 'right');
+  for (const where of ['left', 'above']) {
+    await dragTo(page, await titleOf(workbench.box(CHARLIE)), await side(workbench, where));
+    await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Move charlie');
+    expect(await placeOf(workbench)).toBe(where);
+    await page.getByRole('button', { name: 'Fit diagram' }).click();
+  }
+  const svg = (await workbench.exportAs('SVG')).bytes.toString();
+  const heightOf = (name) => Number(new RegExp(`<text [^>]*\\by="([\\d.]+)"[^>]*>${name}<`).exec(svg)[1]);
+  expect(heightOf('charlie')).toBeLessThan(heightOf('alice') - 50);
+  await page.keyboard.press('Escape');
+
+  await workbench.waitUntilSaved();
+  await page.reload();
+  expect(await placeOf(workbench)).toBe('above');
+  await page.getByRole('button', { name: 'Auto-arrange' }).click();
+  await expect.poll(() => placeOf(workbench)).not.toBe('above');
+  await page.keyboard.press('Control+z');
+  await expect.poll(() => placeOf(workbench)).toBe('above');
+});
+
+test('a server from the palette and its Alt-dragged copy go where they are dropped @full', async ({
+  workbench,
+  page,
+}) => {
+  await addCharlie(workbench, 'left');
+  const [from, to] = [await titleOf(workbench.box(CHARLIE)), await side(workbench, 'below')];
   await page.keyboard.down('Alt');
-  await dragTo(page, at, { x: at.x + 260, y: at.y });
+  await dragTo(page, from, to);
   await page.keyboard.up('Alt');
-  const copy = workbench.part(testIds.canvas).getByRole('button', { name: /, Server/, pressed: true });
-  expect(await restOf(copy)).toMatchObject({
-    x: expect.closeTo(server.x + 260, -0.5),
-    y: expect.closeTo(server.y, -0.5),
+  expect(await placeOf(workbench, /^charlie2, Server/)).toBe('below');
+  expect(await placeOf(workbench)).toBe('left');
+});
+
+test('the keyboard moves a box by one place or one row', async ({ workbench, page }) => {
+  await addCharlie(workbench, 'right');
+  await workbench.box(CHARLIE).focus();
+  for (const [key, where] of [
+    ['ArrowLeft', 'left'],
+    ['ArrowUp', 'above'],
+    ['ArrowDown', 'right'],
+    ['ArrowDown', 'below'],
+  ]) {
+    await page.keyboard.press(`Control+Shift+${key}`);
+    await expect.poll(() => placeOf(workbench)).toBe(where);
+    await expect(workbench.box(CHARLIE)).toBeFocused();
+  }
+  await page.keyboard.press('Control+Shift+ArrowDown');
+  await expect(workbench.part(testIds.status)).toContainText('charlie cannot move farther down.');
+});
+
+test.describe('with motion', () => {
+  test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+
+  test('after a drop, the other boxes glide to their places @full', async ({ workbench, page }) => {
+    await restOf(workbench.box(CLUSTER));
+    await page.evaluate(() => {
+      const { animate } = Element.prototype;
+      Element.prototype.animate = function (frames, options) {
+        if (frames[0].transform) this.setAttribute('data-glided', '');
+        return animate.call(this, frames, options);
+      };
+    });
+    await dragTo(page, await restOf(workbench.palette('server')), await titleOf(workbench.box(CLUSTER)));
+    await expect(workbench.box(/^bob, Server/)).toHaveAttribute('data-glided');
   });
 });
 
-test('the keyboard moves a box, and a series of steps is undone as one', async ({ workbench, page }) => {
-  const cluster = workbench.box(CLUSTER);
-  const from = await restOf(cluster);
-  await cluster.focus();
-  for (const key of ['ArrowUp', 'ArrowUp', 'ArrowRight']) await page.keyboard.press(`Control+Shift+${key}`);
-  const to = await restOf(cluster);
-  expect(to.x - from.x).toBeGreaterThan(10);
-  expect(from.y - to.y).toBeCloseTo(2 * (to.x - from.x), 0);
-  await expect(cluster).toBeFocused();
-  await page.keyboard.press('Control+z');
-  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Start from/);
-});
-
 test('a server leaves its cluster only when it is dragged well past the frame', async ({ workbench, page }) => {
+  await page.getByRole('button', { name: 'Zoom out' }).click();
   const frame = await areaOf(workbench.box(CLUSTER));
   const bob = await restOf(workbench.box(/^bob, Server/));
   const carryAbove = async (pixels: number): Promise<void> => {
@@ -85,8 +129,8 @@ test('a server leaves its cluster only when it is dragged well past the frame', 
   await carryAbove(30);
   await expect(workbench.part(testIds.gesture)).toContainText('bob stays in kolab');
   await page.mouse.up();
-  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Start from/);
-  await carryAbove(110);
+  await workbench.expectUnedited();
+  await carryAbove(55);
   await expect(workbench.part(testIds.gesture)).toContainText('Remove bob from kolab and delete fence_bob');
   await page.mouse.up();
   await expect(workbench.box(/^fence_bob/)).toHaveCount(0);

@@ -1,21 +1,12 @@
 import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
-import { dragTo, reachInToolbar, restOf, tabTo, type Point } from './gestures.ts';
+import { dragTo, handleOf, reachInToolbar, restOf, tabTo } from './gestures.ts';
 import { expect, test, type Workbench } from './workbench.ts';
-
-/** The dot at the side of an element's box from which links are drawn. */
-async function handleOf(workbench: Workbench, name: RegExp): Promise<Point> {
-  await workbench.box(name).hover();
-  const node = workbench.page
-    .locator('.react-flow__node')
-    .filter({ has: workbench.page.getByRole('button', { name }) });
-  return restOf(node.locator('.react-flow__handle'));
-}
 
 /** Builds a cluster of alice and bob with a data disk each, all by dragging from the palette. */
 async function dragTwoServers(workbench: Workbench): Promise<void> {
   const { page } = workbench;
   await workbench.startEmpty();
-  await dragTo(page, await restOf(workbench.palette('cluster')), await restOf(workbench.part(testIds.canvas)));
+  await dragTo(page, await restOf(workbench.palette('cluster')), await restOf(workbench.part(testIds.drawingArea)));
   for (const host of ['alice', 'bob']) {
     const cluster = await restOf(workbench.box(/^Cluster 1, Cluster/));
     await dragTo(page, await restOf(workbench.palette('server')), { x: cluster.x, y: cluster.top + 12 });
@@ -29,13 +20,12 @@ test('an architect builds master and slave from an empty page by mouse', async (
   await dragTwoServers(workbench);
   await dragTo(
     page,
-    await handleOf(workbench, /^Data Disk, Disk in alice/),
+    await handleOf(workbench.box(/^Data Disk, Disk in alice/)),
     await restOf(workbench.box(/^Data Disk, Disk in bob/)),
   );
   await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
   await expect(workbench.drawn(/^Data Disk, .*Primary, in alice/)).toBeVisible();
   await expect(workbench.drawn(/^Data Disk, .*Secondary, in bob/)).toBeVisible();
-  await expect(workbench.box(/^Data Disk, Disk in bob, secondary/)).toBeVisible();
   await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');
 });
 
@@ -46,9 +36,9 @@ test('what is refused says why while it is dragged, and when it is let go, and c
   await workbench.startFrom('DRBD, single-primary');
   const bob = await restOf(workbench.box(/^bob, Server/));
   const disk = await restOf(workbench.box(/^Data Disk, Disk in bob/));
-  const free = await restOf(workbench.part(testIds.canvas));
+  const free = await restOf(workbench.part(testIds.drawingArea));
   const drags = [
-    [await handleOf(workbench, /^OS Disk, Disk in alice/), disk, /operating system|OS disk/i],
+    [await handleOf(workbench.box(/^OS Disk, Disk in alice/)), disk, /operating system|OS disk/i],
     [
       await restOf(workbench.box(/^Data Disk, Disk in alice/)),
       { x: bob.x, y: bob.top + 8 },
@@ -57,6 +47,7 @@ test('what is refused says why while it is dragged, and when it is let go, and c
     [await restOf(workbench.palette('disk-data')), { x: free.x, y: free.top + 4 }, /Drop it onto a server/],
   ] as const;
   for (const [from, to, why] of drags) {
+    await workbench.box(/^OS Disk, Disk in alice/).hover();
     await page.mouse.move(from.x, from.y);
     await page.mouse.down();
     await page.mouse.move(to.x, to.y, { steps: 5 });
@@ -64,7 +55,7 @@ test('what is refused says why while it is dragged, and when it is let go, and c
     await page.mouse.up();
     await expect(workbench.part(testIds.gesture)).toBeEmpty();
     await expect(workbench.part(testIds.status)).toContainText(why);
-    await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Start from/);
+    await workbench.expectUnedited();
   }
 });
 
@@ -115,7 +106,7 @@ test('two disks are linked by clicks; dual-primary with ext4 is an error there, 
   page,
 }) => {
   await dragTwoServers(workbench);
-  const handle = await handleOf(workbench, /^Data Disk, Disk in alice/);
+  const handle = await handleOf(workbench.box(/^Data Disk, Disk in alice/));
   const other = await restOf(workbench.box(/^Data Disk, Disk in bob/));
   await page.mouse.click(handle.x, handle.y);
   await expect(workbench.part(testIds.gesture)).toContainText('Click or drop on the target element');
@@ -125,7 +116,6 @@ test('two disks are linked by clicks; dual-primary with ext4 is an error there, 
   await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
 
   await workbench.drawn(/^DRBD \w+, protocol/).click();
-  await workbench.openTab('Inspector');
   const inspector = workbench.part(testIds.inspector);
   const act = (name: string | RegExp) => inspector.getByRole('button', { name }).click();
   await workbench
@@ -151,7 +141,7 @@ test('menus replicate a server, add a peer and make a volume 2+1, and all of it 
   workbench,
   page,
 }) => {
-  await workbench.startFrom('GlusterFS');
+  await workbench.startWithAllLayers('GlusterFS');
   const choose = async (box: RegExp, entry: RegExp | string): Promise<void> => {
     await workbench.box(box).click({ button: 'right', position: { x: 40, y: 8 } });
     await workbench.part(testIds.menu).getByRole('menuitem', { name: entry }).click();
@@ -165,12 +155,12 @@ test('menus replicate a server, add a peer and make a volume 2+1, and all of it 
   const volume = workbench.box(/^gv0, /);
   await choose(/^GlusterFS, /, /^Add a server/);
   await expect(peers).toHaveCount(3);
-  await expect(volume).toContainText('replica 3 · 3 bricks');
+  await expect(workbench.figure()).toContainText('replica 3');
   await page.keyboard.press('Control+z');
   await expect(peers).toHaveCount(2);
   await choose(/^gv0, /, /^Convert to disperse 2\+1/);
   await expect(peers).toHaveCount(3);
-  await expect(volume).toContainText('disperse 2+1 · 3 bricks');
+  await expect(workbench.figure()).toContainText('disperse 3 redundancy 1');
   await page.keyboard.press('Control+z');
   await volume.press('Shift+F10');
   await expect(workbench.part(testIds.menu)).toBeFocused();
@@ -178,10 +168,10 @@ test('menus replicate a server, add a peer and make a volume 2+1, and all of it 
   // The menu goes to what was typed a moment later than a machine presses the next key.
   await expect(workbench.part(testIds.menu).getByRole('menuitem', { name: /^Convert to disperse 2\+1/ })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(volume).toContainText('disperse 2+1 · 3 bricks');
+  await expect(workbench.figure()).toContainText('disperse 3 redundancy 1');
 });
 
-test('a row of the outline is the element of the canvas @full', async ({ workbench, page }) => {
+test('a row of the outline is the element of the diagram @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.locator(`[data-test="${outlineTestId('filer-nas1')}"]`).click();
   await expect(workbench.drawn(/^NAS/).first()).toHaveAttribute('aria-pressed', 'true');
@@ -206,7 +196,6 @@ test('a client of an export is added by clicks, and joins no cluster @full', asy
   const added = rows.locator('visible=true').and(page.locator('[aria-selected="true"]'));
   await expect(added).toHaveCount(1);
   await workbench.palette('mount').click();
-  await workbench.openTab('Inspector');
   const inspector = workbench.part(testIds.inspector);
   await inspector.getByLabel('Mount point', { exact: true }).fill('/srv/archive');
   await expect(inspector.getByLabel('Name', { exact: true })).toHaveValue('/srv/archive');
@@ -217,30 +206,27 @@ test('a client of an export is added by clicks, and joins no cluster @full', asy
   await expect(workbench.part(testIds.undo)).toHaveAttribute('aria-label', /Mount .* at \/srv\/archive/);
 });
 
-test('a rack names the servers that the canvas shows in their cluster @full', async ({ workbench, page }) => {
+test('a rack is drawn around a server inside its cluster @full', async ({ workbench, page }) => {
   await dragTwoServers(workbench);
   await workbench.part(testIds.outline).getByRole('treeitem').first().focus();
   await page.keyboard.press('Escape');
   await workbench.palette('rack').click();
-  // The canvas has moved to the new rack, so alice is selected in the diagram.
   await expect(workbench.drawn(/^rack-1/)).toBeVisible();
   await workbench.clickCard(/^alice, in Cluster 1/);
-  await workbench.openTab('Inspector');
   await workbench
     .part(testIds.inspector)
     .getByLabel(/^Location/)
     .selectOption({ label: 'rack-1' });
-  await expect(workbench.box(/^rack-1, /)).toHaveText(/alice/);
+  await expect(workbench.box(/^alice, Server in Cluster 1/)).toHaveAccessibleName(/in rack-1/);
 });
 
 test('a cluster without a manager named says that Pacemaker is the default @full', async ({ workbench, page }) => {
   await workbench.startEmpty();
   await workbench.palette('cluster').click();
-  await workbench.openTab('Inspector');
   await expect(page.getByLabel('Cluster manager').locator('option:checked')).toHaveText('Pacemaker (default)');
 });
 
-test('a design grows from element to element with Ctrl and the arrows, in canvas and outline @full', async ({
+test('a design grows from element to element with Ctrl and the arrows, in the diagram and the outline @full', async ({
   workbench,
   page,
 }) => {

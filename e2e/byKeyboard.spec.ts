@@ -55,8 +55,8 @@ test('a key that is held deletes one element, and the next press none that only 
   workbench,
   page,
 }) => {
-  await workbench.startFrom('DRBD, cross-link');
-  const boxes = workbench.part(testIds.canvas).locator('.react-flow__node');
+  await workbench.startWithAllLayers('DRBD, cross-link');
+  const boxes = workbench.box(/, Service/);
   const before = await boxes.count();
   await workbench.box(/^SMTP, Service in bob/).click();
   for (let beat = 0; beat < 8; beat += 1) await page.keyboard.down('Delete');
@@ -73,7 +73,7 @@ test('a key that is held deletes one element, and the next press none that only 
   await expect(neighbour).toHaveCount(0);
 });
 
-test('keys act on what is selected, whether it was added, clicked in the figure or found @full', async ({
+test('keys act on what is selected, whether it was added, clicked in the diagram or found @full', async ({
   workbench,
   page,
 }) => {

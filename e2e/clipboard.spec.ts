@@ -58,11 +58,11 @@ test('a pair is pasted into another tab, with what is replicated between its ser
   await second.open();
   await second.page.getByRole('button', { name: 'Designs' }).click();
   await second.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).click();
-  await expect(second.part(testIds.canvas)).toBeVisible();
+  await expect(second.part(testIds.drawingArea)).toBeVisible();
   await second.page.keyboard.press('Control+v');
   await expect(second.box(/^alice, Server/)).toBeVisible();
   await expect(second.box(/^bob, Server/)).toBeVisible();
-  await expect(second.part(testIds.canvas).getByRole('button', { name: /^kolab .*DRBD resource/ })).toBeVisible();
+  await expect(second.drawn(/^DRBD kolab, /)).toBeVisible();
 });
 
 test('Alt and drag leaves a copy in the server that it is let go on @full', async ({ workbench, page }) => {
@@ -124,8 +124,8 @@ test('a text that is still selected does not keep a box from being copied; where
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await workbench.startFrom('NAS');
   const selected = (): Promise<string> => page.evaluate(() => getSelection()?.toString() ?? '');
-  const area = await workbench.part(testIds.canvas).boundingBox();
-  if (!area) throw new Error('There is no canvas.');
+  const area = await workbench.part(testIds.drawingArea).boundingBox();
+  if (!area) throw new Error('There is no diagram.');
   await page.mouse.dblclick(area.x + 12, area.y + 6);
   await expect(workbench.part(testIds.menu)).toBeVisible();
   await page.keyboard.press('Escape');

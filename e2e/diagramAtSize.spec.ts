@@ -6,34 +6,34 @@ test('a large diagram has DOM only for what is in view, and the keyboard and pri
   workbench,
   page,
 }) => {
-  await workbench.openDesign(manyPairs(30));
+  await workbench.openDesign(manyPairs(100));
   const primaries = workbench.drawn(/^alice\d+,/);
-  const last = workbench.drawn(/^DRBD kolab29, protocol/);
+  const last = workbench.drawn(/^DRBD kolab99, protocol/);
   await expect(workbench.drawn(/^alice4,/)).toBeAttached();
-  expect(await primaries.count()).toBeLessThan(25);
+  expect(await primaries.count()).toBeLessThan(80);
   await expect(last).toHaveCount(0);
 
   await workbench.figure().locator('[tabindex="0"]').focus();
   await page.keyboard.press('ArrowLeft');
   await expect(last).toBeFocused();
-  await expect(workbench.drawn(/^alice29,/)).toBeInViewport();
+  await expect(workbench.drawn(/^alice99,/)).toBeInViewport();
   await expect(workbench.drawn(/^alice0,/)).toHaveCount(0);
 
   // The focused item stays when it is moved out of view.
   await workbench.figure().hover();
   await page.mouse.wheel(-2000, 0);
-  await expect(workbench.drawn(/^alice29,/)).toHaveCount(0);
+  await expect(workbench.drawn(/^alice99,/)).toHaveCount(0);
   await expect(last).toBeFocused();
   await page.keyboard.press('ArrowRight');
   await expect(workbench.drawn(/^alice0,/)).toBeFocused();
 
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   const printed = workbench.part(testIds.printSheet).locator('svg text', { hasText: /^DRBD kolab\d+$/ });
-  await expect(printed).toHaveCount(30);
+  await expect(printed).toHaveCount(100);
   await page.evaluate(() => dispatchEvent(new Event('afterprint')));
 
   await page.getByRole('button', { name: 'Fit diagram' }).click();
-  await expect(primaries).toHaveCount(30);
+  await expect(primaries).toHaveCount(100);
 });
 
 test('a template and the last open design are drawn without Graphviz', async ({ context }) => {

@@ -21,7 +21,7 @@ async function pickUp(page: Page, box: Locator): Promise<Point> {
 }
 
 async function expectNothingDone(workbench: Workbench): Promise<void> {
-  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Start from/);
+  await workbench.expectUnedited();
   await expect(workbench.box(/^bob, Server in kolab/)).toBeVisible();
 }
 
@@ -32,10 +32,10 @@ async function middleOf(part: Locator): Promise<Point> {
 }
 
 test.beforeEach(async ({ workbench }) => {
-  await workbench.startFrom('DRBD, single-primary');
+  await workbench.startWithAllLayers('DRBD, single-primary');
 });
 
-test('a server that is let go beside the canvas stays where it was, in sight @full', async ({ workbench, page }) => {
+test('a server that is let go beside the diagram stays where it was, in sight @full', async ({ workbench, page }) => {
   await pickUp(page, workbench.box(BOB));
   const beside = await middleOf(workbench.part(testIds.inspector));
   await page.mouse.move(beside.x, beside.y, { steps: 5 });
@@ -46,8 +46,10 @@ test('a server that is let go beside the canvas stays where it was, in sight @fu
 });
 
 test('another button does not let go of what is carried @full', async ({ workbench, page }) => {
-  const { x, y } = await pickUp(page, workbench.box(BOB));
-  await page.mouse.move(x, y - 140, { steps: 5 });
+  await page.getByRole('button', { name: 'Zoom out' }).click();
+  const { x } = await pickUp(page, workbench.box(BOB));
+  const area = await workbench.part(testIds.drawingArea).boundingBox();
+  await page.mouse.move(x, area.y + 30, { steps: 5 });
   await expect(workbench.part(testIds.gesture)).toContainText('from kolab');
   for (const button of ['right', 'middle'] as const) {
     await page.mouse.down({ button });
@@ -60,7 +62,7 @@ test('another button does not let go of what is carried @full', async ({ workben
   await expectNothingDone(workbench);
 });
 
-test('the canvas answers the pointer again after a box was deleted in the hand @full', async ({ workbench, page }) => {
+test('the diagram answers the pointer again after a box was deleted in the hand @full', async ({ workbench, page }) => {
   await workbench.box(/^Web/).click();
   const { x, y } = await pickUp(page, workbench.box(/^Web/));
   await page.keyboard.press('Delete');
@@ -78,7 +80,7 @@ test('a fast hand has the box under the pointer @full', async ({ workbench, page
   await page.mouse.move(x + 90, y + 60);
   await page.mouse.move(x + 100, y + 70);
   await expect
-    .poll(() => middleOf(workbench.box(/^LDAP/)))
+    .poll(() => middleOf(workbench.mark('ghost')))
     .toEqual({
       x: expect.closeTo(x + 100, -1),
       y: expect.closeTo(y + 70, -1),
@@ -89,16 +91,19 @@ test('a fast hand has the box under the pointer @full', async ({ workbench, page
 
 test('a box stays under a pointer that rests in a corner while the view follows @full', async ({ workbench, page }) => {
   const ldap = workbench.box(/^LDAP/);
+  await page.getByRole('button', { name: 'Zoom in' }).click();
   const from = await restOf(ldap);
-  const pane = await workbench.part(testIds.canvas).locator('.react-flow__pane').boundingBox();
-  if (!pane) throw new Error('The canvas is not shown.');
+  const pane = await workbench.part(testIds.drawingArea).boundingBox();
+  if (!pane) throw new Error('The diagram is not shown.');
   const [x, y] = [pane.x + pane.width - 5, pane.y + pane.height - 30];
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(x, y, { steps: 5 });
-  // The view reaches its right limit before its lower one.
   await waitForFrames(page, PAN_FRAMES);
-  await expect.poll(() => middleOf(ldap)).toEqual({ x: expect.closeTo(x, -1), y: expect.closeTo(y, -1) });
+  await expect
+    .poll(() => middleOf(workbench.mark('ghost')))
+    .toEqual({ x: expect.closeTo(x, -1), y: expect.closeTo(y, -1) });
+  expect((await restOf(ldap)).x, 'the view has followed').toBeLessThan(from.x - 10);
 });
 
 test('services that are picked up together and put back keep their order @full', async ({ workbench, page }) => {
@@ -142,7 +147,7 @@ test('several services that are dragged above the first one stand there together
 test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, viewport: { width: 1024, height: 768 } });
 
-  test('a second finger beside the canvas ends a drag, and boxes answer again @full', async ({ workbench, page }) => {
+  test('a second finger beside the diagram ends a drag, and boxes answer again @full', async ({ workbench, page }) => {
     const fingers = await Fingers.on(page);
     const at = await restOf(workbench.box(/^Web/));
     const to = { x: at.x + 60, y: at.y + 30 };

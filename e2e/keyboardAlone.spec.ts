@@ -13,6 +13,16 @@ async function start(workbench: Workbench, title: string): Promise<void> {
   await workbench.editorLoaded();
 }
 
+/** The same, with all layers shown. */
+async function startWithLayers(workbench: Workbench, title: string): Promise<void> {
+  await start(workbench, title);
+  await tabTo(workbench.part(testIds.diagram).getByRole('button', { name: /^Layers/ }));
+  await workbench.page.keyboard.press('Enter');
+  await expect(workbench.page.getByRole('menuitem', { name: 'Show all layers' })).toBeFocused();
+  await workbench.page.keyboard.press('Enter');
+  await workbench.diagramDrawn();
+}
+
 /** Walks on with a key until it is there. */
 async function walkTo(wanted: Locator, key: string): Promise<void> {
   const page = wanted.page();
@@ -25,26 +35,22 @@ async function walkTo(wanted: Locator, key: string): Promise<void> {
   throw new Error(`${key} does not lead there.`);
 }
 
-/** Tab leads to the canvas, arrows to the box. */
+/** Tab leads to the diagram, arrows to the box. */
 async function goToBox(workbench: Workbench, name: RegExp): Promise<Locator> {
   const box = workbench.box(name);
-  await tabTo(workbench.part(testIds.canvas).locator('[data-element]'));
+  await tabTo(workbench.part(testIds.drawingArea).locator('[data-element]'));
   await workbench.page.keyboard.press('Home');
   await walkTo(box, 'ArrowDown');
   await expect(box).toHaveAttribute('aria-pressed', 'true');
   return box;
 }
 
-test('from the start page to a template, an element in canvas and figure, and the export', async ({
-  workbench,
-  page,
-}) => {
+test('from the start page to a template, an element in the diagram, and the export', async ({ workbench, page }) => {
   await start(workbench, 'DRBD, single-primary');
   const bob = await goToBox(workbench, /^bob, Server/);
   await tabTo(workbench.figure().getByRole('button'));
   const drawn = workbench.drawn(/^alice,/);
   await walkTo(drawn, 'ArrowRight');
-  await page.keyboard.press('Enter');
   await expect(drawn).toHaveAttribute('aria-pressed', 'true');
   await expect(workbench.box(/^alice, Server/)).toHaveAttribute('aria-pressed', 'true');
   await expect(bob).toHaveAttribute('aria-pressed', 'false');
@@ -60,8 +66,7 @@ test('Backspace deletes, both keys of redo do it again; keys zoom, fit and searc
   workbench,
   page,
 }) => {
-  const scale = (): Promise<number> =>
-    page.locator('.react-flow__viewport').evaluate((view) => new DOMMatrix(getComputedStyle(view).transform).a);
+  const scale = async (): Promise<number> => (await workbench.view()).zoom;
   await start(workbench, 'DRBD, single-primary');
   const bob = await goToBox(workbench, /^bob, Server/);
   await page.keyboard.press('Backspace');
@@ -140,11 +145,7 @@ test('keys of the browser stay its own, and single keys mean nothing to those wh
 }) => {
   await start(workbench, 'NAS');
   expect(await takenKeys(page, true), 'the page').toEqual(['select all']);
-  for (const place of [
-    workbench.part(testIds.canvas).locator('[data-element]'),
-    workbench.part(testIds.outline).getByRole('treeitem'),
-    workbench.figure().getByRole('button'),
-  ]) {
+  for (const place of [workbench.part(testIds.outline).getByRole('treeitem'), workbench.figure().getByRole('button')]) {
     await tabTo(place);
     expect(await takenKeys(page)).toEqual(['select all']);
   }
@@ -171,7 +172,7 @@ test('a link is followed; servers move out, in, and into a new rack, which is ta
   workbench,
   page,
 }) => {
-  await start(workbench, 'DRBD, single-primary');
+  await startWithLayers(workbench, 'DRBD, single-primary');
   await goToBox(workbench, /^Data Disk, Disk in bob/);
   await page.keyboard.press('Shift+L');
   await expect(workbench.box(/^Data Disk, Disk in alice/)).toBeFocused();
@@ -193,7 +194,7 @@ test('a link is followed; servers move out, in, and into a new rack, which is ta
   await page.keyboard.type('rack');
   await page.keyboard.press('Enter');
   await expect(workbench.box(/^rack-1, /)).toBeFocused();
-  await expect(workbench.box(/^rack-1, /)).toContainText('bob');
+  await expect(workbench.box(/^bob, Server/)).toHaveAccessibleName(/in rack-1/);
   await page.keyboard.press('Control+Shift+G');
   await expect(workbench.box(/^rack-1, /)).toHaveCount(0);
 });
@@ -207,7 +208,7 @@ test('what is put around an element is asked for, even where there is only one t
   await page.keyboard.press('Control+g');
   await expect(page.getByRole('dialog', { name: 'Group LUN 0 into a new' })).toContainText('SAN array');
   await page.keyboard.press('Escape');
-  await expect(workbench.box(/^LUN 0, /)).toHaveAccessibleName('LUN 0, LUN in SAN Array, 1 finding');
+  await expect(workbench.box(/^LUN 0, /)).toHaveAccessibleName(/in SAN Array/);
 });
 
 test('a name that cannot be is refused in its box, with the reason @full', async ({ workbench, page }) => {
@@ -234,7 +235,7 @@ test('the next key acts on what has the focus: a server just added, and what und
   await page.keyboard.press('Control+k');
   await page.keyboard.type('kolab drbd');
   await page.keyboard.press('Enter');
-  await expect(workbench.box(/^kolab · xfs, DRBD resource/)).toBeFocused();
+  await expect(workbench.drawn(/^DRBD kolab, /).first()).toBeFocused();
   await page.keyboard.press('Insert');
   await page.keyboard.type('tie');
   await page.keyboard.press('Enter');
@@ -243,7 +244,7 @@ test('the next key acts on what has the focus: a server just added, and what und
   await expect(charlie).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('Delete');
   await expect(charlie).toHaveCount(0);
-  await expect(workbench.box(/^kolab · xfs, DRBD resource/)).toBeVisible();
+  await expect(workbench.drawn(/^DRBD kolab, /).first()).toBeVisible();
 
   const row = (name: RegExp): Locator => workbench.part(testIds.outline).getByRole('treeitem', { name });
   await tabTo(workbench.part(testIds.outline).getByRole('treeitem'));
@@ -256,12 +257,11 @@ test('the next key acts on what has the focus: a server just added, and what und
   await expect(row(/^fence_bob, /)).toHaveAttribute('aria-selected', 'true');
 });
 
-test('in the figure, too, the focus goes to what undo brings back @full', async ({ workbench, page }) => {
+test('in the diagram, too, the focus goes to what undo brings back @full', async ({ workbench, page }) => {
   await start(workbench, 'DRBD, single-primary');
   await tabTo(workbench.figure().getByRole('button'));
   const slave = workbench.drawn(/^bob,/);
   await walkTo(slave, 'ArrowRight');
-  await page.keyboard.press('Enter');
   await page.keyboard.press('Delete');
   await expect(slave).toHaveCount(0);
   await page.keyboard.press('Control+z');

@@ -25,7 +25,7 @@ test('an architect selects, renames, replicates, adds a peer and makes room by k
   workbench,
   page,
 }) => {
-  await workbench.startFrom('GlusterFS');
+  await workbench.startWithAllLayers('GlusterFS');
   const server = workbench.box(/^Kolab Server 1, Server/);
   const inspector = workbench.part(testIds.inspector);
   await server.press('Space');
@@ -34,6 +34,7 @@ test('an architect selects, renames, replicates, adds a peer and makes room by k
   await expect(inspector).toContainText('3 elements selected');
   await page.keyboard.press('Escape');
 
+  await server.press('Enter');
   await server.press('Enter');
   await page.keyboard.type('mail');
   await page.keyboard.press('Enter');
@@ -49,15 +50,17 @@ test('an architect selects, renames, replicates, adds a peer and makes room by k
   await choose(workbench, mail, 'replicate mail');
   await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
   // The focus goes to what is new; a key that is pressed before belongs to that.
-  await expect(workbench.box(/^r0\b.*DRBD resource/)).toBeFocused();
+  await expect(workbench.drawn(/^DRBD r0, /)).toBeFocused();
   await choose(workbench, workbench.box(/^GlusterFS, /), 'add a server');
-  await expect(workbench.box(/^gv0, /)).toContainText('replica 3 · 3 bricks');
+  await expect(workbench.figure()).toContainText('replica 3');
 
-  const last = workbench.box(/^replication, Network/);
+  const last = workbench.box(/^gv0, /);
   await mail.focus();
-  for (let step = 0; step < 6; step += 1) await page.keyboard.press('+');
-  await expect(last).not.toBeInViewport();
+  for (let step = 0; step < 5; step += 1) await page.keyboard.press('+');
   await page.keyboard.press('End');
+  await expect(last).not.toBeInViewport();
+  for (let step = 0; step < 80 && (await last.getAttribute('aria-pressed')) !== 'true'; step += 1)
+    await page.keyboard.press('ArrowDown');
   await expect(last).toBeFocused();
   await expect(last, 'the view follows the focus').toBeInViewport({ ratio: 1 });
 
@@ -74,7 +77,7 @@ test('an architect selects, renames, replicates, adds a peer and makes room by k
   }
 });
 
-test('an author sets the figure up and gives it away by keys alone @full', async ({ workbench, page, context }) => {
+test('an author sets the diagram up and gives it away by keys alone @full', async ({ workbench, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await workbench.startFrom('DRBD, single-primary');
   /** Types what is wanted into a list of choices that has the focus. */
@@ -169,9 +172,9 @@ test('a writer chooses the look, opens a recent file and takes the design over b
   await second.open();
   await second.page.getByRole('button', { name: 'Edit in this tab' }).press('Enter');
   await expect(second.part(testIds.banners)).toBeEmpty();
-  await second.box(/^IMAP, /).press('Space');
+  await second.box(/^OS Disk, Disk in Kolab Server 1/).press('Space');
   await second.page.keyboard.press('Delete');
-  await expect(second.box(/^IMAP, /)).toHaveCount(0);
+  await expect(second.box(/^OS Disk, Disk in Kolab Server 1/)).toHaveCount(0);
   await page.bringToFront();
   await expect(workbench.part(testIds.banners)).toContainText('being edited in another tab');
 });

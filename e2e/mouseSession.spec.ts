@@ -10,7 +10,7 @@ async function choose(workbench: Workbench, box: RegExp, entry: string): Promise
 }
 
 test('an architect moves, cuts, replicates, links and resizes without a key @full', async ({ workbench, page }) => {
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   const targets = workbench.part(testIds.targets);
   await choose(workbench, /^IMAP, /, 'Move to…');
   await targets.getByRole('button', { name: /^Kolab Server 2/ }).click();
@@ -25,9 +25,17 @@ test('an architect moves, cuts, replicates, links and resizes without a key @ful
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(to.x, to.y, { steps: 8 });
-  await expect(second!, 'what is under the pointer takes it').toHaveCSS('outline-style', 'solid');
-  await expect(workbench.box(/^Kolab Server 2, Server/), 'so does this').toHaveCSS('outline-style', 'dashed');
-  await expect(workbench.box(/^\/export\/kolab, /), 'this does not').toHaveCSS('opacity', '0.4');
+  expect(await restOf(workbench.mark('target')), 'what is under the pointer takes it').toMatchObject({
+    x: expect.closeTo(to.x, -0.5),
+    y: expect.closeTo(to.y, -0.5),
+  });
+  const accepting = await Promise.all((await workbench.mark('accepts').all()).map(restOf));
+  const isMarked = async (box) => {
+    const { x, y } = await restOf(workbench.box(box));
+    return accepting.some((mark) => Math.hypot(mark.x - x, mark.y - y) < 4);
+  };
+  expect(await isMarked(/^Kolab Server 2, Server/), 'so does this').toBe(true);
+  expect(await isMarked(/^\/export\/kolab, /), 'this does not').toBe(false);
   await page.mouse.up();
   await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
 
@@ -46,7 +54,7 @@ test('an architect moves, cuts, replicates, links and resizes without a key @ful
   await expect(workbench.drawn(/^NFS Mount, .*on (DRBD|Data Disk).*read-write/)).toHaveCount(1);
 });
 
-test('a reader makes room, chooses what the figure tells and saves it, without a key @full', async ({
+test('a reader makes room, chooses what the diagram tells and saves it, without a key @full', async ({
   workbench,
   page,
 }) => {

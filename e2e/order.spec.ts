@@ -5,7 +5,7 @@ import { expect, test, type Workbench } from './workbench.ts';
 
 const SERVERS = /^(alice|bob), Server/;
 
-/** The servers from the left to the right, as the canvas shows them. */
+/** The servers from the left to the right, as the diagram shows them. */
 async function shown(workbench: Workbench): Promise<string[]> {
   const boxes = await workbench.box(SERVERS).all();
   const placed = await Promise.all(
@@ -32,17 +32,17 @@ test('a server that is dragged down where it is the last one stays there, and th
   workbench,
   page,
 }) => {
-  await workbench.startFrom('DRBD, single-primary');
+  await workbench.startWithAllLayers('DRBD, single-primary');
   const bob = await restOf(workbench.box(/^bob, Server/));
   await dragTo(page, { x: bob.x, y: bob.top + 8 }, { x: bob.x, y: bob.top + 60 });
-  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Start from/);
+  await workbench.expectUnedited();
 });
 
-test('Alt and the arrows change the order, on the canvas and in the outline; at the end it says so @full', async ({
+test('Alt and the arrows change the order, on the diagram and in the outline; at the end it says so @full', async ({
   workbench,
   page,
 }) => {
-  await workbench.startFrom('DRBD, single-primary');
+  await workbench.startWithAllLayers('DRBD, single-primary');
   const alice = workbench.box(/^alice, Server/);
   await alice.focus();
   await page.keyboard.press('Alt+ArrowDown');
@@ -62,7 +62,7 @@ test.describe('on a touch screen', () => {
 
   test('the menu of an element moves it forward and back @full', async ({ workbench, page }) => {
     const fingers = await Fingers.on(page);
-    await workbench.startFrom('DRBD, single-primary');
+    await workbench.startWithAllLayers('DRBD, single-primary');
     const menu = workbench.part(testIds.menu);
     const at = await restOf(workbench.box(/^alice, Server/));
     await fingers.hold({ x: at.x, y: at.top + 8 });

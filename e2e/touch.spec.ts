@@ -6,16 +6,16 @@ import { expect, test, type Workbench } from './workbench.ts';
 
 test.use({ hasTouch: true, isMobile: true, viewport: { width: 1180, height: 820 } });
 
-/** A free place on the canvas, below everything. */
+/** A free place on the diagram, below everything. */
 async function freePlace(workbench: Workbench): Promise<{ x: number; y: number }> {
-  const area = await workbench.part(testIds.canvas).boundingBox();
-  if (!area) throw new Error('There is no canvas.');
+  const area = await workbench.part(testIds.drawingArea).boundingBox();
+  if (!area) throw new Error('There is no diagram.');
   return { x: area.x + area.width - 30, y: area.y + area.height - 30 };
 }
 
 test('one finger selects, moves the view, and drags an element to another place', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
-  await workbench.startFrom('DRBD, single-primary');
+  await workbench.startWithAllLayers('DRBD, single-primary');
   const alice = workbench.box(/^alice, Server/);
   const before = await restOf(alice);
   await fingers.tap({ x: before.x, y: before.top + 8 });
@@ -43,24 +43,23 @@ test('one finger selects, moves the view, and drags an element to another place'
   await fingers.lift();
   await expect(workbench.box(/^Data Disk, Disk in alice/)).toBeVisible();
 
-  await fingers.hold(await restOf(workbench.box(/^kolab .*DRBD resource/)));
+  await fingers.hold(await restOf(workbench.drawn(/^DRBD kolab, /)));
   await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions for kolab');
 });
 
-test('two fingers zoom canvas and figure where they lie, and move them along @full', async ({ workbench, page }) => {
+test('two fingers zoom the diagram where they lie, and move them along @full', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
-  await workbench.startFrom('NAS');
-  for (const shown of [workbench.box(/^Kolab Server 1, Server/), workbench.drawn(/^Kolab Server 1/).first()]) {
-    const from = await restOf(shown);
-    const width = (await shown.boundingBox())?.width ?? 0;
-    const to = { x: from.x + 40, y: from.y + 30 };
-    await fingers.pinch(from, to, [60, 180]);
-    const after = await restOf(shown);
-    expect((await shown.boundingBox())?.width).toBeGreaterThan(width * 1.5);
-    expect(Math.hypot(after.x - to.x, after.y - to.y), 'what was between the fingers still is').toBeLessThan(4);
-  }
+  await workbench.startWithAllLayers('NAS');
+  const shown = workbench.box(/^Kolab Server 1, Server/);
+  const from = await restOf(shown);
+  const width = (await shown.boundingBox())?.width ?? 0;
+  const to = { x: from.x + 40, y: from.y + 30 };
+  await fingers.pinch(from, to, [60, 180]);
+  const after = await restOf(shown);
+  expect((await shown.boundingBox())?.width).toBeGreaterThan(width * 1.5);
+  expect(Math.hypot(after.x - to.x, after.y - to.y), 'what was between the fingers still is').toBeLessThan(4);
 
-  await page.getByRole('button', { name: 'Zoom to fit' }).tap();
+  await page.getByRole('button', { name: 'Fit diagram' }).tap();
   const service = await restOf(workbench.box(/^IMAP, /));
   const other = await restOf(workbench.box(/^Kolab Server 2, Server/));
   await fingers.tap(service);
@@ -77,16 +76,16 @@ test('two fingers on boxes edit nothing, whichever is lifted first, and the next
   page,
 }) => {
   const fingers = await Fingers.on(page);
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   const from = await restOf(workbench.box(/^IMAP, /));
   await fingers.tap(from);
   await fingers.join(from, await restOf(workbench.box(/^SMTP, /)));
   await fingers.goOn({ x: from.x - 30, y: from.y }, { x: from.x - 30, y: from.y + 60 });
   await expect(workbench.part(testIds.gesture)).toBeEmpty();
   await fingers.lift();
-  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Start from NAS');
+  await workbench.expectUnedited();
 
-  await page.getByRole('button', { name: 'Zoom to fit' }).tap();
+  await page.getByRole('button', { name: 'Fit diagram' }).tap();
   const other = await restOf(workbench.box(/^Kolab Server 2, Server/));
   await fingers.tap(await restOf(workbench.box(/^IMAP, /)));
   await fingers.drag(await restOf(workbench.box(/^IMAP, /)), { x: other.x, y: other.top + 8 });
@@ -98,23 +97,23 @@ test('two fingers give up a line that is drawn, and leave a link that waits for 
   page,
 }) => {
   const fingers = await Fingers.on(page);
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   const hint = workbench.part(testIds.gesture);
   const other = async (): Promise<{ x: number; y: number }> => {
     const { x, top } = await restOf(workbench.box(/^Kolab Server 2, Server/));
     return { x, y: top + 8 };
   };
   await fingers.tap(await restOf(workbench.box(/^NFS Mount, Mount in Kolab Server 1/)));
-  const handle = page.locator('.react-flow__node.selected > .link-handle');
+  const handle = page.locator('[data-handle] circle');
   const at = await other();
   await fingers.carry(await restOf(handle), at);
   await expect(hint).toContainText('Allow NFS Mount to fail over to Kolab Server 2');
   await fingers.join(at, { x: at.x + 60, y: at.y });
   await expect(hint).toBeEmpty();
   await fingers.lift();
-  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Start from NAS');
+  await workbench.expectUnedited();
 
-  await page.getByRole('button', { name: 'Zoom to fit' }).tap();
+  await page.getByRole('button', { name: 'Fit diagram' }).tap();
   await fingers.tap(await restOf(handle));
   await expect(hint).toContainText('Tap or drop on the target element');
   const free = await freePlace(workbench);
@@ -126,12 +125,12 @@ test('two fingers give up a line that is drawn, and leave a link that waits for 
   );
 });
 
-test('a thumb that rests on the canvas zooms nothing while a finger drags from the palette @full', async ({
+test('a thumb that rests on the diagram zooms nothing while a finger drags from the palette @full', async ({
   workbench,
   page,
 }) => {
   const fingers = await Fingers.on(page);
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   const server = await restOf(workbench.box(/^Kolab Server 2, Server/));
   const over = { x: server.x, y: server.top + 8 };
   await fingers.carry(await restOf(workbench.palette('disk-data')), over, workbench.dragImage());
@@ -145,7 +144,7 @@ test('a thumb that rests on the canvas zooms nothing while a finger drags from t
 test('holding a finger on an element opens its menu, and a tap there acts @full', async ({ workbench, page }) => {
   await page.clock.install();
   const fingers = await Fingers.on(page);
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   const at = await restOf(workbench.box(/^Kolab Server 1, Server/));
   await fingers.hold({ x: at.x, y: at.top + 8 });
   const menu = workbench.part(testIds.menu);
@@ -178,7 +177,7 @@ test('a cluster of two servers is built and linked by taps alone @full', async (
     .getByRole('dialog')
     .getByRole('button', { name: /^Data Disk \(bob\)/ })
     .tap();
-  await expect(workbench.part(testIds.canvas).getByRole('button', { name: /^r0, DRBD resource/ })).toBeVisible();
+  await expect(workbench.drawn(/^DRBD r0, /)).toBeVisible();
 });
 
 test('a finger links from the handle of a box: to another box, and to what it adds @full', async ({
@@ -186,7 +185,7 @@ test('a finger links from the handle of a box: to another box, and to what it ad
   page,
 }) => {
   const fingers = await Fingers.on(page);
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   const server = await restOf(workbench.box(/^Kolab Server 2, Server/));
   await fingers.hold({ x: server.x, y: server.top + 8 });
   await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Add element…' }).tap();
@@ -197,7 +196,7 @@ test('a finger links from the handle of a box: to another box, and to what it ad
   await fingers.tap(await restOf(workbench.box(/^Data Disk, Disk in Kolab Server 2/)));
 
   const hint = workbench.part(testIds.gesture);
-  const handle = page.locator('.react-flow__node.selected > .link-handle');
+  const handle = page.locator('[data-handle] circle');
   const dot = await restOf(handle);
   const other = await restOf(workbench.box(/^OS Disk, Disk in Kolab Server 2/));
   await fingers.carry(dot, other);
@@ -222,7 +221,7 @@ test('a finger links from the handle of a box: to another box, and to what it ad
 
 test('a finger scrolls the palette, and drags an item from it onto a server @full', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   const server = await restOf(workbench.box(/^Kolab Server 2, Server/));
   const item = await restOf(workbench.palette('disk-data'));
   // Straight down it would scroll, unless the finger rests first; sideways it is picked up at once.
@@ -241,19 +240,21 @@ test('a finger scrolls the palette, and drags an item from it onto a server @ful
 
 test('several elements are selected by taps, and by a frame that a finger draws @full', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
-  await workbench.startFrom('DRBD, single-primary');
+  await workbench.startWithAllLayers('DRBD, single-primary');
   await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();
   const chips = ['fence_alice', 'fence_bob'].map((name) => workbench.box(new RegExp(`^${name}, `)));
   for (const chip of chips) await fingers.tap(await restOf(chip));
-  await expect(page.locator('.react-flow__node.selected')).toHaveCount(2);
+  await expect(workbench.selectedBoxes()).toHaveCount(2);
   await fingers.tap(await restOf(workbench.box(/^fence_bob, /)));
-  await expect(page.locator('.react-flow__node.selected')).toHaveCount(1);
+  await expect(workbench.selectedBoxes()).toHaveCount(1);
 
-  const network = await workbench.box(/^replication, Network/).boundingBox();
-  if (!network) throw new Error('The network is not shown.');
-  const below = { x: network.x - 4, y: network.y + network.height + 4 };
-  await fingers.drag(below, { x: network.x + network.width + 4, y: network.y - 4 });
-  await expect(page.locator('.react-flow__node.selected')).toHaveCount(2);
+  const cluster = await workbench.box(/^kolab, Cluster/).boundingBox();
+  const disk = await workbench.box(/^OS Disk, Disk in bob/).boundingBox();
+  await fingers.drag(
+    { x: cluster.x + cluster.width + 25, y: disk.y - 3 },
+    { x: disk.x - 3, y: disk.y + disk.height + 3 },
+  );
+  await expect(workbench.selectedBoxes()).toHaveCount(2);
 
   const rows = workbench.part(testIds.outline).getByRole('treeitem');
   for (const at of [0, 1]) await rows.nth(at).tap();
@@ -261,7 +262,7 @@ test('several elements are selected by taps, and by a frame that a finger draws 
 
   await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();
   await fingers.tap(await restOf(workbench.box(/^bob, Server/)));
-  await expect(page.locator('.react-flow__node.selected')).toHaveCount(1);
+  await expect(workbench.selectedBoxes()).toHaveCount(1);
 
   const palette = workbench.part(testIds.palette);
   const { width } = (await palette.boundingBox())!;
@@ -272,11 +273,11 @@ test('several elements are selected by taps, and by a frame that a finger draws 
 
 test('several elements are dragged together with a finger @full', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();
   const services = ['IMAP', 'SMTP'].map((name) => workbench.box(new RegExp(`^${name}, `)));
   for (const service of services) await fingers.tap(await restOf(service));
-  await expect(page.locator('.react-flow__node.selected')).toHaveCount(2);
+  await expect(workbench.selectedBoxes()).toHaveCount(2);
   const [from, to] = [await restOf(workbench.box(/^SMTP, /)), await restOf(workbench.box(/^Kolab Server 2, Server/))];
   await fingers.drag(from, { x: to.x, y: to.top + 8 });
   for (const service of services) await expect(service).toHaveAccessibleName(/ in Kolab Server 2/);
@@ -289,20 +290,18 @@ test('several elements are dragged together with a finger @full', async ({ workb
   for (const service of services) await expect(service).toBeVisible();
 });
 
-test('a tap on a row brings what it means into sight, on canvas and figure @full', async ({ workbench, page }) => {
-  await workbench.startFrom('NAS');
+test('a tap on a row brings what it means into sight, on the diagram @full', async ({ workbench, page }) => {
+  await workbench.startWithAllLayers('NAS');
   const fingers = await Fingers.on(page);
-  const places = [workbench.box(/^Kolab Server 2, Server/), workbench.drawn(/^Kolab Server 2/).first()];
-  for (const place of places) {
-    const { x, y } = await restOf(place);
-    for (let push = 0; push < 3; push += 1) await fingers.pinch({ x, y }, { x: x - 200, y }, [60, 60]);
-    await expect(place).not.toBeInViewport();
-  }
+  const place = workbench.box(/^Kolab Server 2, Server/);
+  const { x, y } = await restOf(place);
+  for (let push = 0; push < 4; push += 1) await fingers.pinch({ x, y }, { x: x - 250, y }, [60, 60]);
+  await expect(place).not.toBeInViewport();
   await workbench
     .part(testIds.outline)
     .getByRole('treeitem', { name: /^Kolab Server 2, Server/ })
     .tap();
-  for (const place of places) await expect(place).toBeInViewport({ ratio: 1 });
+  await expect(place).toBeInViewport({ ratio: 1 });
 });
 
 test('what is tapped is 44 pixels high and wide: on a tablet and on a phone, in menus and dialogs @full', async ({
@@ -310,7 +309,7 @@ test('what is tapped is 44 pixels high and wide: on a tablet and on a phone, in 
   page,
 }) => {
   const fingers = await Fingers.on(page);
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   const server = await restOf(workbench.box(/^Kolab Server 1, Server/));
   await fingers.tap({ x: server.x, y: server.top + 8 });
   expect(await smallTargets(page)).toEqual([]);

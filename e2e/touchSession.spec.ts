@@ -10,7 +10,7 @@ test.describe('on a tablet', () => {
 
   test('an architect moves, renames, replicates and adds peers with one finger @full', async ({ workbench, page }) => {
     const fingers = await Fingers.on(page);
-    await workbench.startFrom('GlusterFS');
+    await workbench.startWithAllLayers('GlusterFS');
     const choose = async (name: RegExp, entry: string | RegExp): Promise<void> => {
       const { x, top } = await restOf(workbench.box(name));
       await fingers.hold({ x, y: top + 6 });
@@ -38,20 +38,19 @@ test.describe('on a tablet', () => {
     );
     await expect(workbench.drawn(/^DRBD \w+, protocol/)).toHaveCount(1);
 
-    const volume = workbench.box(/^gv0, /);
     await choose(/^GlusterFS, /, /^Add a server/);
-    await expect(volume).toContainText('replica 3 · 3 bricks');
+    await expect(workbench.figure()).toContainText('replica 3');
     await page.getByRole('button', { name: /^Undo:/ }).tap();
-    await expect(volume).toContainText('replica 2 · 2 bricks');
+    await expect(workbench.figure()).toContainText('replica 2');
     await choose(/^gv0, /, /^Convert to disperse 2\+1/);
-    await expect(volume).toContainText('disperse 2+1 · 3 bricks');
+    await expect(workbench.figure()).toContainText('disperse 3 redundancy 1');
   });
 });
 
 test.describe('on a phone', () => {
   test.use({ ...PHONE, permissions: ['clipboard-read', 'clipboard-write'] });
 
-  test('an author reads the figure, exports the part that fails and gives the design away by taps @full', async ({
+  test('an author reads the diagram, exports the part that fails and gives the design away by taps @full', async ({
     workbench,
     page,
   }) => {

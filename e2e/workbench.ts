@@ -91,6 +91,34 @@ export class Workbench {
     await this.diagramDrawn();
   }
 
+  async startWithAllLayers(title: string): Promise<void> {
+    await this.startFrom(title);
+    await this.showLayers();
+  }
+
+  /** Nothing was edited after the template was opened and its layers were shown. */
+  async expectUnedited(): Promise<void> {
+    await expect(this.part(testIds.undo)).toHaveAccessibleName(/^Undo: (Start from|Show everything)/);
+  }
+
+  /** The feedback of a gesture. */
+  mark(name: 'accepts' | 'target' | 'refused' | 'landing' | 'ghost' | 'covered'): Locator {
+    return this.part(testIds.diagram).locator(`[data-mark="${name}"]`);
+  }
+
+  /** The selected elements in the diagram, each once. */
+  selectedBoxes(): Locator {
+    return this.box(/./).and(this.page.locator('[aria-pressed="true"]'));
+  }
+
+  /** The position and zoom of the diagram in its pane. */
+  view(): Promise<{ x: number; y: number; zoom: number }> {
+    return this.figure().evaluate((svg) => {
+      const { e, f, a } = svg.querySelector('g')!.getCTM()!;
+      return { x: e, y: f, zoom: a };
+    });
+  }
+
   /** Waits until the diagram shows the current design. */
   async diagramDrawn(): Promise<void> {
     await expect(this.part(testIds.diagram).locator('[aria-busy="false"]')).toBeVisible();

@@ -87,6 +87,16 @@ export function panToShow(
   ];
 }
 
+/** True if all of a drawing is in the pane, apart from its margin. */
+export function showsAll(
+  { x, y, scale }: Viewport,
+  view: Drawing['view'],
+  pane: { readonly width: number; readonly height: number },
+): boolean {
+  const [left, top] = [x + view.x * scale, y + view.y * scale];
+  return Math.max(-left, -top, left + view.width * scale - pane.width, top + view.height * scale - pane.height) <= EDGE;
+}
+
 /** What a drop has changed, in points of the drawing. */
 interface DropChange {
   /** The pointer, in the drawing before the drop. */
@@ -119,7 +129,7 @@ export function viewAfterDrop(
       limit(pane.height - at.y, y + height - held.y),
     );
   const smallest = Math.min(before.scale, READABLE);
-  const scale = [whole, added ?? whole].map(scaleFor).find((one) => one >= smallest);
+  const scale = [frameAround([whole]) ?? whole, added ?? whole].map(scaleFor).find((one) => one >= smallest);
   if (scale !== undefined || !added) return viewAt(scale ?? before.scale);
   const fitted = fitView(added, pane);
   if (fitted.scale < smallest) return fitted;

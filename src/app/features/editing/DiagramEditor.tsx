@@ -6,7 +6,7 @@ import { frameOf } from '../../../diagram/tiles/frameOf.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
 import { useTool } from '../../state/tool.ts';
 import type { EditorProps } from '../diagram/DiagramPane.tsx';
-import { edgePan, frameAround, viewAfterDrop } from '../diagram/viewport.ts';
+import { edgePan, frameAround, showsAll, viewAfterDrop } from '../diagram/viewport.ts';
 import { attachPointer } from './attachPointer.ts';
 import { createDropZone, type Surface } from './createDropZone.ts';
 import { registerDropZone } from './dropZone.ts';
@@ -68,10 +68,11 @@ export function DiagramEditor({ pane, drawing, isStale, controls }: EditorProps)
         return x >= 0 && y >= 0 && x <= element.clientWidth && y <= element.clientHeight;
       },
       keepInPlace: (anchor, pointer) => {
+        setHoveredId(undefined);
         drop.current = anchor && { anchor, pointer };
-        const { put, viewport, fit } = latest.current.controls;
-        if (anchor) put(viewport);
-        else if (viewport.scale >= 1) fit();
+        const { put, viewport, fit, paneSize } = latest.current.controls;
+        if (!anchor && showsAll(viewport, pointer.drawing.view, paneSize)) fit();
+        else put(viewport);
       },
     };
     const zone = createDropZone(surface);

@@ -50,13 +50,18 @@ export function attachPointer(surface: PointerSurface): () => void {
     setGesture(undefined);
     return wasActive;
   };
-  const follow = (): void => {
+  const follow = (hasPanned = false): void => {
     cancelAnimationFrame(frame);
     const gesture = currentGesture();
     if (!gesture) return;
     if ('box' in gesture && !currentDesign().elements[gesture.box.id]) cancel();
     else zone.hover(last.at, last.isCopy);
-    if (press?.isDrag) frame = requestAnimationFrame(() => surface.panToward(last.at) && follow());
+    if (!press?.isDrag) return;
+    frame = requestAnimationFrame(() => {
+      const isPanning = surface.panToward(last.at);
+      // The view is rendered after a step, so the last one needs another frame.
+      if (isPanning || hasPanned) follow(isPanning);
+    });
   };
 
   const listening = new AbortController();

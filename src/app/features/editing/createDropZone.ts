@@ -26,7 +26,7 @@ export interface Surface {
   /** Undefined until there is a drawing. `at` is in pixels of the window. */
   pointerAt(at: Position): Pointer | undefined;
   contains(at: Position): boolean;
-  /** Called after an edit: the box should keep its place on the screen in the next drawing. */
+  /** Called after an edit: the box should keep its place on the screen. There is none for a drop on the background. */
   keepInPlace(box: Box | undefined, pointer: Pointer): void;
 }
 
@@ -52,7 +52,7 @@ export function createDropZone({ pointerAt, contains, keepInPlace }: Surface): D
       if (!gesture || !pointer) return false;
       const targetId = outlookOf(gesture, pointer, isCopy)?.targetId;
       carryOut(gesture, pointer, isCopy);
-      if (currentDesign() !== pointer.design) keepInPlace(anchorOf(gesture, pointer, targetId), pointer);
+      if (currentDesign() !== pointer.design) keepInPlace(anchorOf(pointer, targetId), pointer);
       return true;
     },
   };
@@ -110,13 +110,11 @@ function offerAdditions(box: Box, { design, point, scale }: Pointer): void {
   requestAnimationFrame(() => openTargets(box.id, 'add'));
 }
 
-/** The target of the drop, or else the nearest box that does not move. */
-function anchorOf(gesture: Gesture, { drawing, point }: Pointer, targetId: ElementId | undefined): Box | undefined {
-  const movedId = gesture.kind === 'move' ? gesture.box.id : undefined;
-  const hits = hitBoxes(drawing, point, movedId).filter(({ isStandby }) => !isStandby);
-  const target = hits.find(({ id }) => id === targetId) ?? findBox(drawing, targetId) ?? hits[0];
-  if (target || movedId !== undefined) return target;
-  return boxesWithin(drawing, drawing.view).toSorted((a, b) => distanceFrom(a, point) - distanceFrom(b, point))[0];
+/** The box of the drop's target. A container in a hidden layer has none, so the box under the pointer stands in. */
+function anchorOf({ drawing, point }: Pointer, targetId: ElementId | undefined): Box | undefined {
+  if (targetId === undefined) return undefined;
+  const hits = hitBoxes(drawing, point).filter(({ isStandby }) => !isStandby);
+  return hits.find(({ id }) => id === targetId) ?? findBox(drawing, targetId) ?? hits[0];
 }
 
 const knownCopies = memoize((_design: Design) => new Map<string, Verdict>());

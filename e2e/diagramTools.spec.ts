@@ -1,23 +1,23 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { dragTo, emptyCorner, restOf } from './gestures.ts';
+import { dragTo, emptyCorner, handleOf, restOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
-test('a frame drawn over the canvas marks what it takes at once, and selects it when it is let go', async ({
+test('a frame drawn over the diagram marks what it takes at once, and selects it when it is let go', async ({
   workbench,
   page,
 }) => {
-  await workbench.startFrom('DRBD, single-primary');
+  await workbench.startWithAllLayers('DRBD, single-primary');
   const from = await emptyCorner(page);
-  const area = await restOf(page.locator('.react-flow__pane'));
-  const marked = page.locator('.react-flow__node.selected');
+  const area = await restOf(workbench.part(testIds.drawingArea));
+  const marked = workbench.selectedBoxes();
   const rows = workbench.part(testIds.outline).getByRole('treeitem', { selected: true });
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(area.x, area.y, { steps: 4 });
   // Nearer to the edge the view would move along.
   await page.mouse.move(2 * area.x - from.x - 60, 2 * area.y - from.y - 60, { steps: 4 });
-  await expect(marked).not.toHaveCount(0);
-  const taken = await marked.count();
+  await expect(workbench.mark('covered')).not.toHaveCount(0);
+  const taken = await workbench.mark('covered').count();
   await expect(rows).toHaveCount(0);
   await page.mouse.up();
   await expect(marked).toHaveCount(taken);
@@ -29,23 +29,26 @@ test('a frame drawn over the canvas marks what it takes at once, and selects it 
   await page.keyboard.press('1');
   await restOf(workbench.box(/^alice, Server/));
   await workbench.box(/^alice, Server/).click({ position: { x: 30, y: 8 } });
-  await restOf(workbench.box(/^replication, Network/));
-  const network = await workbench.box(/^replication, Network/).boundingBox();
-  if (!network) throw new Error('The network is not shown.');
+  const cluster = await workbench.box(/^kolab, Cluster/).boundingBox();
+  const disk = await workbench.box(/^OS Disk, Disk in bob/).boundingBox();
   await page.keyboard.down('Shift');
-  const below = { x: network.x - 3, y: network.y + network.height + 3 };
-  await dragTo(page, below, { x: network.x + network.width + 3, y: network.y - 3 });
+  // From the background into the cluster, around one row.
+  await dragTo(
+    page,
+    { x: cluster.x + cluster.width + 10, y: disk.y - 2 },
+    { x: disk.x - 2, y: disk.y + disk.height + 2 },
+  );
   await page.keyboard.up('Shift');
   await expect(marked).toHaveCount(2);
   await expect(workbench.part(testIds.inspector)).toContainText('2 elements selected');
 });
 
-test('letters add servers and disks, F gives the figure the screen, Ctrl+F searches @full', async ({
+test('letters add servers and disks, F gives the diagram the screen, Ctrl+F searches @full', async ({
   workbench,
   page,
 }) => {
   await workbench.startEmpty();
-  await workbench.part(testIds.canvas).click({ position: { x: 5, y: 5 } });
+  await workbench.part(testIds.drawingArea).click({ position: { x: 5, y: 5 } });
   await page.keyboard.press('s');
   await expect(workbench.box(/^alice, Server/)).toBeVisible();
   await page.keyboard.press('d');
@@ -58,18 +61,18 @@ test('letters add servers and disks, F gives the figure the screen, Ctrl+F searc
   await expect(page.getByPlaceholder('Search commands and elements')).toBeFocused();
 });
 
-test('the figure is copied as a PNG, and links are selected, by their keys @full', async ({
+test('the diagram is copied as a PNG, and links are selected, by their keys @full', async ({
   workbench,
   page,
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await workbench.startFrom('DRBD, single-primary');
+  await workbench.startWithAllLayers('DRBD, single-primary');
   await page.keyboard.press('Control+Shift+E');
   await expect(
     workbench.part(testIds.outline).getByRole('treeitem', { name: /^alice, Server/, selected: true }),
   ).toHaveCount(0);
-  await expect(page.locator('.react-flow__edge.selected')).not.toHaveCount(0);
+  await expect(workbench.figure().locator('[data-kind="arrow"][aria-pressed="true"]')).not.toHaveCount(0);
   await page.keyboard.press('Alt+Shift+C');
   await expect(page.getByText('Copied the PNG to the clipboard.').first()).toBeVisible();
   const types = await page.evaluate(async () => (await navigator.clipboard.read()).flatMap((item) => item.types));
@@ -80,7 +83,7 @@ test('what is typed after F2 is the name, though its letters are commands elsewh
   workbench,
   page,
 }) => {
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   await workbench.box(/^Kolab Server 1, Server/).focus();
   await page.keyboard.press('F2');
   await page.keyboard.type('shdf');
@@ -93,7 +96,7 @@ test('a double click on a box or a row, or its menu, asks for a new name in its 
   workbench,
   page,
 }) => {
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   const name = page.getByRole('textbox', { name: /^New name for/ });
   const ways = [
     () => workbench.box(/^Kolab Server 1, Server/).dblclick({ position: { x: 40, y: 8 } }),
@@ -116,11 +119,11 @@ test('a double click on a box or a row, or its menu, asks for a new name in its 
   }
 });
 
-test('letters add nothing outside of the canvas; in the outline they go to names @full', async ({
+test('letters add nothing outside of the diagram; in the outline they go to names @full', async ({
   workbench,
   page,
 }) => {
-  await workbench.startFrom('DRBD, single-primary');
+  await workbench.startWithAllLayers('DRBD, single-primary');
   const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.first().focus();
   const undo = (await workbench.part(testIds.undo).getAttribute('aria-label')) ?? '';
@@ -136,15 +139,11 @@ test('letters add nothing outside of the canvas; in the outline they go to names
 
 test('a link that is drawn to an empty place offers what could be there @full', async ({ workbench, page }) => {
   await workbench.startEmpty();
-  await workbench.part(testIds.canvas).click({ position: { x: 20, y: 20 } });
+  await workbench.part(testIds.drawingArea).click({ position: { x: 20, y: 20 } });
   await page.keyboard.press('s');
   await page.keyboard.press('d');
   const disk = workbench.box(/^Data Disk, Disk in alice/);
-  await disk.hover();
-  const node = page
-    .locator('.react-flow__node')
-    .filter({ has: page.getByRole('button', { name: /^Data Disk, Disk in alice/ }) });
-  const from = await restOf(node.locator('.react-flow__handle'));
+  const from = await handleOf(disk);
   await dragTo(page, from, { x: from.x + 120, y: from.y + 90 });
   const dialog = page.getByRole('dialog', { name: /^Add to Data Disk/ });
   await dialog
@@ -156,12 +155,14 @@ test('a link that is drawn to an empty place offers what could be there @full', 
   ).toHaveCount(1);
 
   await page.keyboard.press('Control+z');
-  await dragTo(page, await restOf(node.locator('.react-flow__handle')), { x: from.x + 8, y: from.y + 6 });
+  await expect(workbench.box(/, Mount/)).toHaveCount(0);
+  const again = await handleOf(disk);
+  await dragTo(page, again, { x: again.x + 8, y: again.y + 6 });
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
 test('single keys can be switched off @full', async ({ workbench, page }) => {
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   await page.getByRole('button', { name: 'Preferences' }).click();
   await page.getByRole('menuitemradio', { name: 'Disabled' }).click();
   await workbench.box(/^Kolab Server 1, Server/).focus();
@@ -173,11 +174,11 @@ test('single keys can be switched off @full', async ({ workbench, page }) => {
   await expect(page.getByRole('dialog', { name: 'Commands' })).toBeVisible();
 });
 
-test('Shift and arrows take along what had the focus, on the canvas and in the outline @full', async ({
+test('Shift and arrows take along what had the focus, on the diagram and in the outline @full', async ({
   workbench,
   page,
 }) => {
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   const rows = workbench.part(testIds.outline).getByRole('treeitem');
   for (const place of [workbench.box(/^IMAP, /), rows.filter({ hasText: 'IMAP' })]) {
     await page.keyboard.press('Escape');
@@ -192,7 +193,7 @@ test('Shift and arrows take along what had the focus, on the canvas and in the o
 });
 
 test('what is selected together is dragged together @full', async ({ workbench, page }) => {
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   const services = ['IMAP', 'SMTP'].map((name) => workbench.box(new RegExp(`^${name}, `)));
   for (const service of services) await service.click({ modifiers: ['Shift'] });
   const [from, to] = [await restOf(workbench.box(/^SMTP, /)), await restOf(workbench.box(/^Kolab Server 2, Server/))];
@@ -217,35 +218,29 @@ test('a line is the link that it shows: a click selects it, a right click has it
   workbench,
   page,
 }) => {
-  await workbench.startFrom('DRBD, single-primary');
-  const [alice, bob] = [
-    await restOf(workbench.box(/^Data Disk, Disk in alice/)),
-    await restOf(workbench.box(/^Data Disk, Disk in bob/)),
-  ];
-  const pill = await restOf(workbench.box(/^kolab .*DRBD resource/));
-  // The line goes from the side of a disk to the pill.
-  const edge = (await workbench.box(/^Data Disk, Disk in alice/).boundingBox())!;
-  const onLine = { x: edge.x + edge.width + 12, y: alice.y };
-  expect(bob.y !== alice.y || pill.x > alice.x).toBe(true);
+  await workbench.startWithAllLayers('DRBD, single-primary');
+  const alice = await restOf(workbench.box(/^Data Disk, Disk in alice/));
+  const bob = await restOf(workbench.box(/^Data Disk, Disk in bob/));
+  const onLine = { x: (alice.x + bob.x) / 2, y: alice.y };
   await page.mouse.click(onLine.x, onLine.y);
   await expect(workbench.part(testIds.inspector).getByLabel('Name', { exact: true })).toHaveValue('kolab');
   await page.mouse.click(onLine.x, onLine.y, { button: 'right' });
   await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions for kolab');
 });
 
-test('a double click on the empty canvas offers what can be added @full', async ({ workbench, page }) => {
+test('a double click on the background offers what can be added @full', async ({ workbench, page }) => {
   await workbench.startEmpty();
-  const area = await restOf(workbench.part(testIds.canvas));
+  const area = await restOf(workbench.part(testIds.drawingArea));
   await page.mouse.dblclick(area.x, area.y);
   await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Server' }).click();
   await expect(workbench.box(/^alice, Server/)).toBeVisible();
 });
 
 test('what is let go where it was is no step; a copy has the focus @full', async ({ workbench, page }) => {
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   const service = await restOf(workbench.box(/^LDAP, /));
   await dragTo(page, service, { x: service.x + 6, y: service.y + 3 });
-  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/Start from/);
+  await workbench.expectUnedited();
   // The focus alone is enough.
   await page.keyboard.press('Escape');
   await workbench.box(/^LDAP, /).focus();
@@ -254,24 +249,22 @@ test('what is let go where it was is no step; a copy has the focus @full', async
 });
 
 test('Esc in a field takes back what was typed there @full', async ({ workbench }) => {
-  await workbench.startFrom('NAS');
+  await workbench.startWithAllLayers('NAS');
   await workbench.box(/^Kolab Server 2, Server/).click({ position: { x: 30, y: 8 } });
   const name = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });
   await name.fill('Frontend');
   await expect(workbench.box(/^Frontend, Server/)).toBeVisible();
   await name.press('Escape');
   await expect(name).toHaveValue('Kolab Server 2');
-  await expect(workbench.part(testIds.undo), 'and leaves no step').toHaveAccessibleName(/Start from/);
+  await workbench.expectUnedited();
   await expect(workbench.box(/^Kolab Server 2, Server/)).toBeVisible();
 });
 
 test('Esc gives up what is dragged: a box, a link, an item of the palette @full', async ({ workbench, page }) => {
-  await workbench.startFrom('DRBD, single-primary');
-  const undo = workbench.part(testIds.undo);
+  await workbench.startWithAllLayers('DRBD, single-primary');
   const alice = await restOf(workbench.box(/^alice, Server/));
   const disk = workbench.box(/^Data Disk, Disk in bob/);
-  await disk.hover();
-  const handle = await restOf(page.locator('.react-flow__node:hover .link-handle').last());
+  const handle = await handleOf(disk);
   const target = await restOf(workbench.box(/^Data Disk, Disk in alice/));
   const drags = [
     [await restOf(disk), { x: alice.x, y: alice.top + 8 }, 'Delete that element first'],
@@ -279,6 +272,7 @@ test('Esc gives up what is dragged: a box, a link, an item of the palette @full'
     [await restOf(workbench.palette('disk-data')), { x: alice.x, y: alice.top + 8 }, 'Add a data disk to alice'],
   ] as const;
   for (const [from, to, outlook] of drags) {
+    await disk.hover();
     await page.mouse.move(from.x, from.y);
     await page.mouse.down();
     await page.mouse.move(to.x, to.y, { steps: 5 });
@@ -287,6 +281,6 @@ test('Esc gives up what is dragged: a box, a link, an item of the palette @full'
     await expect(workbench.part(testIds.gesture)).toBeEmpty();
     await page.mouse.move(to.x + 4, to.y, { steps: 2 });
     await page.mouse.up();
-    await expect(undo).toHaveAccessibleName(/Start from/);
+    await workbench.expectUnedited();
   }
 });

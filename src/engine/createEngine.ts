@@ -26,7 +26,7 @@ import { readPart } from './clipboard/partText.ts';
 import { describeTopology, type DescriptionSection } from './describeTopology.ts';
 import { drawDiagram } from './drawDiagram.ts';
 import { drawPart } from './drawPart.ts';
-import { createSectionDrawer } from './drawSections.ts';
+import { createDrawer } from './drawSections.ts';
 import { fieldVerdict } from './fieldVerdict.ts';
 import { createNesting, type Nesting } from './nesting.ts';
 import { reveal } from './reveal.ts';
@@ -94,12 +94,13 @@ export function createEngine(
   const checker = once(() => createChecker(rules()));
   const analyze = createAnalyzer({ kinds, catalog, layers, behaviours }, (healthy) => runSteps(checker()(healthy)));
   const nesting = createNesting(analyze);
+  const drawer = createDrawer(kinds);
   const diagrams = new WeakMap<Analysis, WeakMap<readonly Finding[], Diagram>>();
   const draw = (analysis: Analysis, findings = analysis.findings): Diagram => {
     let perFindings = diagrams.get(analysis);
     if (!perFindings) diagrams.set(analysis, (perFindings = new WeakMap()));
     let diagram = perFindings.get(findings);
-    if (!diagram) perFindings.set(findings, (diagram = drawDiagram(kinds, analysis.view, analysis.design, findings)));
+    if (!diagram) perFindings.set(findings, (diagram = drawer.draw(analysis, findings)));
     return diagram;
   };
   const editContext = (design: Design): EditContext => ({
@@ -161,7 +162,7 @@ export function createEngine(
     analyze,
     checkInSteps: (design) => checker()(analyze(design)),
     draw,
-    drawSections: createSectionDrawer(kinds),
+    drawSections: drawer.drawSections,
     drawSmall: (design) => drawDiagram(kinds, analyze(design).view, design, []),
     drawPart: (analysis, ids) => drawPart(draw(analysis), analysis.index, ids),
     reveal: (design, ids) => reveal(kinds, analyze(design), ids),

@@ -1,7 +1,7 @@
 import { lazyObject, once } from '../core/lazy.ts';
 import type { ElementId } from '../core/model/element.ts';
 import { resolveCards } from '../diagram/cards/resolveCards.ts';
-import { elementsIn, type CardDiagram } from '../diagram/model/cardDiagram.ts';
+import { elementsIn, type ResolvedCards } from '../diagram/model/cardDiagram.ts';
 import type {
   Diagram,
   DiagramBox,
@@ -26,7 +26,9 @@ export interface DiagramContent {
   readonly hasVisibleParts: boolean;
   readonly status: Diagram['status'];
   readonly docs: DocsContent;
-  readonly cards: Pick<CardDiagram, 'cards' | 'frames' | 'links'>;
+  readonly cards: ResolvedCards;
+  /** The cards, without those for the elements that other groups show. The result is not cached. */
+  cardsBeside(shownElsewhere: ReadonlySet<ElementId>): ResolvedCards;
   readonly notes: readonly ElementNote[];
 }
 
@@ -54,8 +56,10 @@ export function drawContent(kinds: readonly Kind[], context: DrawContext): Diagr
         context,
       ),
     docs: () => drawDocsContent(parts().filter(isShown), context, positions()),
-    cards: () =>
+    cards: () => content.cardsBeside(new Set()),
+    cardsBeside: () => (shownElsewhere) =>
       resolveCards({
+        shownElsewhere,
         parts: cardParts(),
         standIns: parts().filter((part) => part.part === 'stand-in'),
         status: content.status,

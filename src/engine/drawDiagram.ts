@@ -10,7 +10,7 @@ import { numberNotes } from './collectNotes.ts';
 import { drawContent, type DiagramContent } from './drawContent.ts';
 import { coloredTypes, seriesColors, type SeriesColors } from './seriesColors.ts';
 
-/** The diagram of a whole design in the state that `view` holds. A style is computed when it is first read. */
+/** The diagram of a whole design in the state that `view` holds, without any cache. A style is computed when it is first read. */
 export function drawDiagram(
   kinds: readonly Kind[],
   view: ViewContext,
@@ -27,9 +27,14 @@ export function drawContext(view: ViewContext, settings: ViewSettings, colors: S
   return { index, paths, simulation, managed, managers, offerOf, afterLossOf, settings, colorOf };
 }
 
+/** The part of the content that a diagram is made from. */
+export interface DiagramSources extends Pick<DiagramContent, 'name' | 'status' | 'docs' | 'cards'> {
+  readonly context: Pick<DrawContext, 'index' | 'settings'>;
+}
+
 /** Adds what the kinds do not draw. */
 export function toDiagram(
-  content: DiagramContent,
+  content: DiagramSources,
   title: string,
   notes: readonly DiagramNote[],
   findings: readonly Finding[],

@@ -1,31 +1,37 @@
 import { createKeyedCache } from '../core/keyedCache.ts';
-import { memoize } from '../core/lazy.ts';
+import { lazyObject, memoize, once } from '../core/lazy.ts';
 import type { ViewSettings } from '../core/model/design.ts';
 import type { DesignIndex } from '../core/model/designIndex.ts';
 import { groupBy } from '../core/model/groupBy.ts';
-import type { DiagramNote } from '../diagram/model/diagram.ts';
+import type { Finding } from '../core/rules/rule.ts';
+import { joinCards, withoutShared } from '../diagram/cards/joinCards.ts';
+import type { ResolvedCards } from '../diagram/model/cardDiagram.ts';
+import type { Diagram, DiagramNote } from '../diagram/model/diagram.ts';
 import { asOneSection, type DiagramSection, type SectionedDiagram } from '../diagram/model/sections.ts';
 import type { Kind } from '../kinds/contract/kind.ts';
 import type { Analysis, GroupAnalysis } from './analysis.ts';
 import { numberNotes } from './collectNotes.ts';
 import { drawContent, type DiagramContent } from './drawContent.ts';
-import { drawContext, drawDiagram, toDiagram } from './drawDiagram.ts';
-import { coloredTypes, seriesColors } from './seriesColors.ts';
+import { drawContext, toDiagram, type DiagramSources } from './drawDiagram.ts';
+import { coloredTypes, seriesColors, type SeriesColors } from './seriesColors.ts';
 
 type Positions = NonNullable<ViewSettings['positions']>;
 
-/**
- * Creates the function that draws a design as one section for each independent group, and reuses the sections of unchanged
- * groups. A shared element that is shown, such as a network or a rack, makes the whole design one section.
- */
-export function createSectionDrawer(kinds: readonly Kind[]): (analysis: Analysis) => SectionedDiagram {
+/** Draws designs from the contents of their independent groups, which are reused across edits. */
+export interface Drawer {
+  /** The whole design. */
+  draw(analysis: Analysis, findings: readonly Finding[]): Diagram;
+  /** One section for each group. A shared element that is shown, such as a network or a rack, joins them into one. */
+  drawSections(analysis: Analysis): SectionedDiagram;
+}
+
+export function createDrawer(kinds: readonly Kind[]): Drawer {
   const types = coloredTypes(kinds);
   const coloredIn = memoize((index: DesignIndex) => types.flatMap((type) => index.all(type).map(({ id }) => id)));
   const contents = createKeyedCache<GroupAnalysis, DiagramContent>();
   const sections = createKeyedCache<DiagramContent, DiagramSection>();
 
-  return memoize((analysis: Analysis): SectionedDiagram => {
-    const { design, groups } = analysis;
+  const drawGroups = memoize(({ design, groups }: Analysis): DrawnGroups => {
     const { positions, memberLayouts: _memberLayouts, ...settings } = design.view;
     const settingsKey = JSON.stringify(settings);
     const colors = seriesColors(
@@ -42,34 +48,71 @@ export function createSectionDrawer(kinds: readonly Kind[]): (analysis: Analysis
         return drawContent(kinds, drawContext(group.view, ownSettings, ownColors));
       });
     };
-    const shared = contentOf(groups[0]);
-    if (shared.hasVisibleParts) {
-      return asOneSection(drawDiagram(kinds, analysis.view, design, []), analysis.index);
-    }
+    const [shared, own] = [contentOf(groups[0]), groups.slice(1).map(contentOf)];
+    const ownNotes = own.flatMap(({ notes }) => notes.filter(({ element }) => !groups[0].index.get(element.id)));
+    const notes = numberNotes(design, [...shared.notes, ...ownNotes]);
+    return { shared, own, colors, notes, cards: once(() => joinContents(shared, own)) };
+  });
 
-    const drawn = groups.map((group) => ({ group, content: contentOf(group) }));
-    const notes = numberNotes(
-      design,
-      drawn.flatMap(({ content }) => content.notes),
-    );
+  const draw: Drawer['draw'] = (analysis, findings) => {
+    const { design } = analysis;
+    const { shared, colors, notes, cards } = drawGroups(analysis);
+    // The docs style is one graph for Graphviz, whose layout takes far longer than drawing the whole design again.
+    const whole = once(() => drawContent(kinds, drawContext(analysis.view, design.view, colors)));
+    const content = lazyObject<DiagramSources>({
+      context: () => ({ index: analysis.index, settings: shared.context.settings }),
+      name: () => whole().name,
+      status: () => whole().status,
+      docs: () => whole().docs,
+      cards,
+    });
+    return toDiagram(content, design.title, notes, findings);
+  };
+
+  const drawSections = memoize((analysis: Analysis): SectionedDiagram => {
+    const { shared, own, notes } = drawGroups(analysis);
+    if (shared.hasVisibleParts) return asOneSection(draw(analysis, []), analysis.index);
     const marked = groupBy(notes, ({ cardAnchorId: id }) => (id === undefined ? undefined : analysis.groupOf(id)));
-    const byGroup = new Map<GroupAnalysis, DiagramSection>();
-    for (const { group, content } of drawn) {
-      const own: readonly DiagramNote[] = marked.get(group) ?? [];
-      const numbers = own.map(({ number }) => number);
-      byGroup.set(
-        group,
-        sections(content, numbers, () => toSection(content, own)),
-      );
-    }
+    const byGroup = new Map(
+      analysis.groups.map((group, at) => {
+        const content = own[at - 1] ?? shared;
+        const ownNotes: readonly DiagramNote[] = marked.get(group) ?? [];
+        const numbers = ownNotes.map(({ number }) => number);
+        return [group, sections(content, numbers, () => toSection(content, ownNotes))];
+      }),
+    );
     const empty = toSection(shared, []);
     return {
-      title: design.title,
+      title: analysis.design.title,
       notes,
       sections: [...byGroup.values()],
       sectionOf: (id) => byGroup.get(analysis.groupOf(id)) ?? empty,
     };
   });
+  return { draw, drawSections };
+}
+
+interface DrawnGroups {
+  readonly shared: DiagramContent;
+  /** In the order of the groups after the first. */
+  readonly own: readonly DiagramContent[];
+  readonly colors: SeriesColors;
+  readonly notes: readonly DiagramNote[];
+  cards(): ResolvedCards;
+}
+
+const ownCardsOf = memoize(({ cards, context: { index } }: DiagramContent) =>
+  withoutShared(cards, (id) => index.catalog.get(index.get(id)?.type ?? '')?.isShared === true),
+);
+const sharedCards = createKeyedCache<DiagramContent, ResolvedCards>();
+
+function joinContents(shared: DiagramContent, own: readonly DiagramContent[]): ResolvedCards {
+  const groups = own.map(ownCardsOf);
+  const shown = new Set(groups.flatMap(({ sharedIds }) => sharedIds));
+  return joinCards(
+    sharedCards(shared, [...shown], () => shared.cardsBeside(shown)),
+    groups,
+  );
 }
 
 function toSection(content: DiagramContent, notes: readonly DiagramNote[]): DiagramSection {

@@ -1,16 +1,18 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { patchElement } from '../../src/core/edits/edit.ts';
+import { patchElement, putElements } from '../../src/core/edits/edit.ts';
 import type { Design, ViewSettings } from '../../src/core/model/design.ts';
 import type { ScenarioEvent } from '../../src/core/model/simulationState.ts';
 import { makeDrawing } from '../../src/diagram/drawing/makeDrawing.ts';
 import { layoutJobs } from '../../src/diagram/layout/layoutJobs.ts';
 import { legendOf } from '../../src/diagram/legend/legendOf.ts';
+import type { CardDiagram } from '../../src/diagram/model/cardDiagram.ts';
 import { asOneSection } from '../../src/diagram/model/sections.ts';
 import type { DrawingStyle } from '../../src/diagram/model/theme.ts';
 import type { TiledDrawing } from '../../src/diagram/tiles/tiledDrawing.ts';
 import { tilesOf } from '../../src/diagram/tiles/tilesOf.ts';
 import { createEngine } from '../../src/engine/createEngine.ts';
+import { drawDiagram } from '../../src/engine/drawDiagram.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { layoutDiagram } from '../../src/platform/layout/layoutDiagram.ts';
 import { sampleRuns } from '../support/full.ts';
@@ -99,6 +101,18 @@ function contentOf(drawing: TiledDrawing, design: Design): unknown {
   };
 }
 
+/** The cards without what follows the order of the groups: that of frames and links, and which row of a shared element is first. */
+function unordered({ cards, frames, links }: CardDiagram): unknown {
+  const sorted = (items: readonly unknown[]): string[] => items.map((item) => JSON.stringify(item)).sort();
+  const rowIds = cards.flatMap((card) => card.rows.map((row) => row.id));
+  expect(new Set(rowIds).size).toBe(rowIds.length);
+  return {
+    cards: cards.map((card) => ({ ...card, rows: card.rows.map((row) => ({ ...row, id: row.slotKey })) })),
+    frames: sorted(frames),
+    links: sorted(links),
+  };
+}
+
 const template = fc.constantFrom(...TEMPLATES.map(([id]) => id));
 const step = fc.tuple(
   fc.constantFrom(...Object.keys(EDITS), 'fail', 'fail', 'recover', 'undo'),
@@ -117,9 +131,10 @@ test(
         fc.boolean(),
         fc.array(step, { minLength: 4, maxLength: 8 }),
         fc.constantFrom<DrawingStyle>('workbench', 'workbench', 'docs'),
-        async ([first, ...others], share, steps, style) => {
+        fc.oneof(fc.constant(SHARED_LAYERS), fc.subarray(SHARED_LAYERS)),
+        async ([first, ...others], share, steps, style, hiddenLayers) => {
           const start = sideBySide([templateNamed(first), ...others.map(templateNamed)], share);
-          const history: State[] = [{ design: withView(start, { hiddenLayers: SHARED_LAYERS }), events: [] }];
+          const history: State[] = [{ design: withView(start, { hiddenLayers }), events: [] }];
           for (const next of [undefined, ...steps]) {
             if (next) history.push(applyStep(history, next));
             const { design, events } = history.at(-1)!;
@@ -130,6 +145,8 @@ test(
             const fresh = createEngine(engine.kinds, [], () => []);
             const copy = fresh.analyze(structuredClone(design), structuredClone(events));
             const whole = fresh.draw(copy, []);
+            const unsplit = drawDiagram(fresh.kinds, copy.view, copy.design, []);
+            expect(unordered(whole.cards)).toEqual(unordered(unsplit.cards));
             // Exports and printing find the page's layouts in the cache.
             expect(tilesOf(incremental, style).map(({ job }) => job)).toEqual(
               layoutJobs(whole, style).filter(({ needs }) => needs.boxes.length + needs.groups.length > 0),
@@ -142,7 +159,7 @@ test(
           }
         },
       ),
-      { numRuns: sampleRuns(40), endOnFailure: true },
+      { numRuns: sampleRuns(60), endOnFailure: true },
     );
     expect(sectioned).toBeGreaterThan(sampleRuns(40));
   },
@@ -204,4 +221,40 @@ describe.each(STYLES)('in the %s style', (style) => {
     expect(redrawn(await itemsOf(start, [{ type: 'fail', elementId: 'server-alice-copy1' }]))).toBe(1);
     expect(redrawn(await itemsOf(start, [], true))).toBe(1);
   });
+});
+
+test.each(['networks', 'sites'])('with %s shown, a rename draws no card of another group again', async (layer) => {
+  const pair = templateNamed('drbd-two-sites');
+  const start = withView(sideBySide([pair, pair, pair], true), {
+    hiddenLayers: SHARED_LAYERS.filter((one) => one !== layer),
+  });
+  const cardsOf = async (design: Design) => {
+    const { tiles } = await tiledDrawingOf(engine.drawSections(engine.analyze(design)));
+    return tiles.flatMap((tile) => tile.items()).filter(({ key }) => key.startsWith('group server-'));
+  };
+  const before = await cardsOf(start);
+  const after = await cardsOf(patchElement(start, 'server-alice-copy1', { name: 'ALICE' }));
+  expect(after).toHaveLength(9);
+  const redrawn = after.filter((item) => !before.includes(item)).map(({ elementId }) => elementId);
+  expect(redrawn).toContain('server-alice-copy1');
+  expect(redrawn.filter((id) => !id.endsWith('-copy1'))).toEqual([]);
+});
+
+test('a power feed of two groups has a row in each, and no card; an unused rack and feed are cards', () => {
+  const pair = templateNamed('drbd-single-primary');
+  const feed = { type: 'failure-domain', name: 'Feed', order: 0, sort: 'power-feed' };
+  const rack = { id: 'rack', type: 'site', name: 'Rack', order: 0, scale: 'rack' };
+  const added = [{ ...feed, id: 'feed', siteId: 'rack' }, { ...feed, id: 'spare' }, rack];
+  const design = ['server-alice', 'server-bob-copy0'].reduce(
+    (before, id) => patchElement(before, id, { domainIds: ['feed'] }),
+    putElements(withView(sideBySide([pair, pair], true), { hiddenLayers: [] }), added),
+  );
+  const analysis = engine.analyze(design);
+  const { cards } = engine.draw(analysis, []);
+  expect(unordered(cards)).toEqual(unordered(drawDiagram(engine.kinds, analysis.view, design, []).cards));
+  expect(cards.cards.filter(({ role }) => role === 'other').map(({ elementId }) => elementId)).toEqual([
+    'rack',
+    'spare',
+  ]);
+  expect(cards.cards.flatMap(({ rows }) => rows).filter(({ elementId }) => elementId === 'feed')).toHaveLength(2);
 });

@@ -1,5 +1,5 @@
 import type { ElementId } from '../../core/model/element.ts';
-import type { CardDiagram } from '../model/cardDiagram.ts';
+import type { Card, CardDiagram, Row } from '../model/cardDiagram.ts';
 import type { DiagramNote } from '../model/diagram.ts';
 
 /** Appends the number of each note, as in "alice [1]", to the part that represents its element. */
@@ -19,19 +19,27 @@ export function markFootnotes(diagram: CardDiagram, notes: readonly DiagramNote[
       })
       .join('');
   const frames = diagram.frames.map((frame) => ({ ...frame, title: frame.title + take(frame.elementId) }));
-  const cards = diagram.cards.map((card) => ({
-    ...card,
-    title: card.title + take(card.elementId),
-    rows: card.rows.map((row) =>
-      row.isStandby ? row : { ...row, label: row.label + take(row.elementId, ...row.alsoIds) },
-    ),
-  }));
+  const isMarked = ({ elementId, alsoIds }: Card | Row): boolean => [elementId, ...alsoIds].some((id) => marks.has(id));
+  // A card without marks keeps its identity.
+  const cards = diagram.cards.map((card) =>
+    isMarked(card) || card.rows.some(isMarked) ? withMarks(card, take) : card,
+  );
   const links = diagram.links.map((link) => {
     const [first = '', ...rest] = link.label;
     const mark = take(link.elementId);
     return mark === '' ? link : { ...link, label: [(first + mark).trim(), ...rest] };
   });
   return { ...diagram, frames, cards, links };
+}
+
+function withMarks(card: Card, take: (...ids: readonly ElementId[]) => string): Card {
+  return {
+    ...card,
+    title: card.title + take(card.elementId),
+    rows: card.rows.map((row) =>
+      row.isStandby ? row : { ...row, label: row.label + take(row.elementId, ...row.alsoIds) },
+    ),
+  };
 }
 
 /** The marks at the end of a text; empty if it has none. */

@@ -1,6 +1,6 @@
 import type { ElementId } from '../../core/model/element.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
-import type { Card, CardDiagram, Frame, Link, LinkEnd, Row } from '../model/cardDiagram.ts';
+import type { Card, Frame, Link, LinkEnd, ResolvedCards, Row } from '../model/cardDiagram.ts';
 import type {
   AnnotationPart,
   CardDiagramPart,
@@ -19,6 +19,8 @@ export interface CardSources {
   readonly standIns: readonly DiagramProxy[];
   readonly status: ReadonlyMap<ElementId, DiagramStatus>;
   readonly hiddenLayers: ReadonlySet<string>;
+  /** Locations that hold cards, and elements that have rows, in another part of the diagram. They need no card of their own. */
+  readonly shownElsewhere: ReadonlySet<ElementId>;
   placeOf(card: Pick<CardPart, 'elementId' | 'order'>): Pick<Card, 'sortKey' | 'position'>;
 }
 
@@ -29,8 +31,8 @@ interface Target extends LinkEnd {
 }
 
 /** Turns the parts of all kinds into cards with their rows, frames, and links whose ends are drawn. */
-export function resolveCards(sources: CardSources): Pick<CardDiagram, 'cards' | 'frames' | 'links'> {
-  const { status, hiddenLayers } = sources;
+export function resolveCards(sources: CardSources): ResolvedCards {
+  const { status, hiddenLayers, shownElsewhere } = sources;
   const isShown = ({ layer }: CardDiagramPart): boolean => layer === undefined || !hiddenLayers.has(layer);
   const parts = sources.parts.filter(isShown);
   const ownCards = parts.filter((part) => part.part === 'card');
@@ -52,7 +54,7 @@ export function resolveCards(sources: CardSources): Pick<CardDiagram, 'cards' | 
   for (const [ref, all] of rowsByRef) {
     const placed = onePerCard(all.filter(({ cardId }) => cardId !== undefined && hosts.has(cardId)));
     const main = placed.find((row) => row.isStandby !== true) ?? placed[0];
-    if (!main && all[0].key === undefined) cardParts.push(cardInsteadOf(all[0]));
+    if (!main && all[0].key === undefined && !shownElsewhere.has(ref)) cardParts.push(cardInsteadOf(all[0]));
     for (const part of placed) {
       const cardId = part.cardId ?? '';
       const added = annotations.get(ref) ?? [];
@@ -64,7 +66,7 @@ export function resolveCards(sources: CardSources): Pick<CardDiagram, 'cards' | 
       targets.set(ref, { cardId, rowId: ref, usedAs, isDown });
     }
   }
-  cardParts.push(...emptySites(cardParts, sites));
+  cardParts.push(...emptySites(cardParts, sites).filter((site) => !shownElsewhere.has(site.elementId)));
   for (const { elementId, title } of cardParts) {
     targets.set(elementId, { cardId: elementId, usedAs: title, isDown: status.get(elementId)?.failed === true });
   }
@@ -89,7 +91,9 @@ export function resolveCards(sources: CardSources): Pick<CardDiagram, 'cards' | 
   }));
   const occupied = new Set(cards.flatMap((card) => card.siteIds));
   const frames = frameParts
-    .filter(({ elementId, memberIds }) => memberIds.length > 0 || occupied.has(elementId))
+    .filter(
+      ({ elementId, memberIds }) => memberIds.length > 0 || occupied.has(elementId) || shownElsewhere.has(elementId),
+    )
     .map((frame): Frame => {
       const { elementId, role, name, title, memberIds } = frame;
       const isFailed = status.get(elementId)?.failed === true;

@@ -1,3 +1,5 @@
+import { createKeyedCache } from '../../core/keyedCache.ts';
+import { once } from '../../core/lazy.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import type { FrameSpan } from '../cards/arrangement.ts';
 import type { Anchor, PlacedCard, Scene } from '../layout/scene.ts';
@@ -34,6 +36,7 @@ export function drawScene(
   // The findings of an element are shown once, at the first part that represents it.
   const shown = new Set<ElementId>();
   const takeWorst = ({ elementId, alsoIds = [] }: Represents): BadgeSeverity | undefined => {
+    if (alsoIds.length === 0 && !findings.has(elementId)) return undefined;
     const own = [elementId, ...alsoIds].filter((id) => !shown.has(id));
     for (const id of own) shown.add(id);
     return SEVERITIES.find((severity) => own.some((id) => findings.get(id) === severity));
@@ -65,36 +68,13 @@ export function drawScene(
       { ...common, key: `caption ${span.id}`, label: span.title, shapes: title, isCaption: true },
     ];
   });
-  const cards = scene.cards.flatMap((placed): DrawingItem[] => {
-    const { card, rect, parent } = placed;
-    const worst = takeWorst(card);
-    const common = { elementId: card.elementId, alsoIds: card.alsoIds, kind: kindOf(card) };
-    const title = card.title.toLowerCase() === card.name.toLowerCase() ? '' : card.title;
-    const label = phrase(card.name, title, card.state, within(parent), describeFinding(worst));
-    const header = drawCardHeader(placed, palette, badge(worst));
-    return [
-      { ...common, key: cardKey(card), label, frame: rect, shapes: drawCardBody(placed, palette), ...parentOf(parent) },
-      { ...common, key: `caption ${card.elementId}`, label: card.title, shapes: header, isCaption: true },
-      ...drawRows(placed),
+  const cards = scene.cards.flatMap((placed) => {
+    const worst = [
+      takeWorst(placed.card),
+      ...placed.rows.map(({ row }) => (row.isStandby ? undefined : takeWorst(row))),
     ];
+    return cardItems(placed, [palette, hasBadges, ...worst], () => drawCard(placed, worst, { palette, hasBadges }));
   });
-  function drawRows(placed: PlacedCard): DrawingItem[] {
-    return placed.rows.map((one): DrawingItem => {
-      const { elementId, alsoIds, label, details, state, isStandby } = one.row;
-      const worst = isStandby ? undefined : takeWorst(one.row);
-      return {
-        key: rowKey(one.row),
-        elementId,
-        alsoIds,
-        kind: 'box',
-        label: phrase(label, ...details, state.word, `in ${placed.card.name}`, describeFinding(worst)),
-        frame: one.rect,
-        shapes: drawRow(one, placed, palette, badge(worst)),
-        parentKey: cardKey(placed.card),
-        ...(isStandby && { isStandby }),
-      };
-    });
-  }
   const buses = scene.buses.map((bus): DrawingItem => {
     const { network, parent } = bus;
     const worst = takeWorst(network);
@@ -148,6 +128,44 @@ export function drawScene(
     };
   });
   return [...frames, ...cards, ...buses, ...switches, ...links];
+}
+
+const cardItems = createKeyedCache<PlacedCard, readonly DrawingItem[]>();
+
+/** A card and its rows. `findings` has the worst finding of the card, and then that of each row. */
+function drawCard(
+  placed: PlacedCard,
+  [worst, ...findings]: readonly (BadgeSeverity | undefined)[],
+  { palette, hasBadges }: Pick<SceneLook, 'palette' | 'hasBadges'>,
+): DrawingItem[] {
+  const { card, rect, parent } = placed;
+  const common = { elementId: card.elementId, alsoIds: card.alsoIds, kind: kindOf(card) };
+  const title = card.title.toLowerCase() === card.name.toLowerCase() ? '' : card.title;
+  const label = phrase(card.name, title, card.state, within(parent), describeFinding(worst));
+  const header = drawCardHeader(placed, palette, hasBadges ? worst : undefined);
+  const rows = placed.rows.map((one, at): DrawingItem => {
+    const { elementId, alsoIds, details, state, isStandby } = one.row;
+    // Most rows of a large part are out of view, and their shapes are never read.
+    const shapes = once(() => drawRow(one, placed, palette, hasBadges ? findings[at] : undefined));
+    return {
+      key: rowKey(one.row),
+      elementId,
+      alsoIds,
+      kind: 'box',
+      label: phrase(one.row.label, ...details, state.word, `in ${card.name}`, describeFinding(findings[at])),
+      frame: one.rect,
+      get shapes() {
+        return shapes();
+      },
+      parentKey: cardKey(card),
+      ...(isStandby && { isStandby }),
+    };
+  });
+  return [
+    { ...common, key: cardKey(card), label, frame: rect, shapes: drawCardBody(placed, palette), ...parentOf(parent) },
+    { ...common, key: `caption ${card.elementId}`, label: card.title, shapes: header, isCaption: true },
+    ...rows,
+  ];
 }
 
 function kindOf({ role, isGroup }: Card): 'group' | 'box' {

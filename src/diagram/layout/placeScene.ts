@@ -1,3 +1,4 @@
+import { createKeyedCache } from '../../core/keyedCache.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
 import type { Arrangement, EdgeEnd } from '../cards/arrangement.ts';
 import type { Diagram } from '../model/diagram.ts';
@@ -88,10 +89,17 @@ function placePart(graph: TierGraph, boxes: ReadonlyMap<TierNode, LayoutBox>, li
   for (const side of sides) if (side[0].node.kind === 'bus') attachToBus(side, plane);
 
   const blocks = graph.nodes.flatMap((node) =>
-    node.kind === 'block' ? [moveScene(node.layout.scene, leftOf(node, plane), plane.topOf(node))] : [],
+    node.kind === 'block' ? [placeBlock(node.layout.scene, leftOf(node, plane), plane.topOf(node))] : [],
   );
   const buses = graph.nodes.flatMap((node) => (node.kind === 'bus' ? [placeBus(node, plane)] : []));
   return joinScenes([...blocks, { spans: [], cards: [], buses, links: drawRoutes(routes, plane, lines) }]);
+}
+
+const placedBlocks = createKeyedCache<Scene, Scene>();
+
+/** The cards of a block that has neither changed nor moved keep their identity, so they are not drawn again. */
+function placeBlock(scene: Scene, x: number, y: number): Scene {
+  return placedBlocks(scene, [x, y], () => moveScene(scene, x, y));
 }
 
 /** The positions of the nodes of one part. Waypoints and buses still move within their free room. */

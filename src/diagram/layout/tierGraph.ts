@@ -1,11 +1,13 @@
+import { createKeyedCache } from '../../core/keyedCache.ts';
 import { memoize } from '../../core/lazy.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
 import type { DotAst, DotStatement } from '../../formats/dot/dotAst.ts';
 import type { Arrangement, Block, Edge, EdgeEnd } from '../cards/arrangement.ts';
 import { keepsOrder } from '../cards/keepsOrder.ts';
+import type { Card } from '../model/cardDiagram.ts';
 import { PORT_PITCH } from './lanes.ts';
-import { layoutBlock, type BlockLayout } from './layoutBlock.ts';
+import { layoutBlock, type BlockLayout, type Exits } from './layoutBlock.ts';
 import { busLabelWidth, labelWidth, withWrappedLabel } from './lineLabels.ts';
 
 export const LABEL_LINE_HEIGHT = 14;
@@ -42,6 +44,16 @@ export interface TierGraph {
 /** The graph of one connected part. Every edge has a node in each rank that it passes, so no line needs to cross a node. */
 export const tierGraph: (part: Arrangement) => TierGraph = memoize(buildGraph);
 
+const blockLayouts = createKeyedCache<Card, BlockLayout>();
+
+/** A block is arranged again after every edit of its part, but typeset only if something in it has changed. */
+function cachedLayout(block: Block, exits: Exits): BlockLayout {
+  const { cards, spans, links, buses } = block;
+  const ends = cards.map(({ elementId }) => [exits.top.get(elementId), exits.bottom.get(elementId)]);
+  const key = [...cards, JSON.stringify([spans, links, buses, ends])];
+  return blockLayouts(cards[0], key, () => layoutBlock(block, exits));
+}
+
 function buildGraph({ blocks, edges }: Arrangement): TierGraph {
   const count = (ends: readonly EdgeEnd[]): ReadonlyMap<ElementId, number> =>
     new Map([...groupBy(ends, (end) => end.cardId ?? '')].map(([id, own]) => [id, own.length]));
@@ -50,7 +62,7 @@ function buildGraph({ blocks, edges }: Arrangement): TierGraph {
     blocks.map((block): [ElementId, TierNode] => {
       const { id, rank, cards } = block;
       if (cards[0].role !== 'network') {
-        const layout = layoutBlock(block, exits);
+        const layout = cachedLayout(block, exits);
         return [id, { kind: 'block', id, rank, width: layout.width, height: layout.height, block, layout }];
       }
       const label = busLabelWidth(cards[0]);

@@ -58,8 +58,11 @@ export interface CardDiagram {
   readonly clients: 'collapsed' | 'separate' | 'automatic';
 }
 
+/** A diagram without its findings and settings. */
+export type ResolvedCards = Pick<CardDiagram, 'cards' | 'frames' | 'links'>;
+
 /** The elements that a card, a row, a frame or a link represents. */
-export function elementsIn({ cards, frames, links }: Pick<CardDiagram, 'cards' | 'frames' | 'links'>): Set<ElementId> {
+export function elementsIn({ cards, frames, links }: ResolvedCards): Set<ElementId> {
   const parts = [...cards, ...cards.flatMap((card) => card.rows), ...links];
   return new Set([
     ...parts.flatMap(({ elementId, alsoIds }) => [elementId, ...alsoIds]),

@@ -48,10 +48,11 @@ export function touches(area: Rect, tile: DrawnTile, { x, y, width, height }: Re
 }
 
 /** A rectangle around the frame, the line and the text of an item. No letter is wider than its font size. */
-const extentOf = memoize(({ frame, connector, bus, shapes }: DrawingItem): Rect => {
+const extentOf = memoize((item: DrawingItem): Rect => {
+  const { frame, connector, bus } = item;
   const points: Point[] = [...(connector?.points ?? []), ...(bus ?? [])];
   if (frame) points.push([frame.x, frame.y], [frame.x + frame.width, frame.y + frame.height]);
-  for (const shape of frame ? [] : shapes) {
+  for (const shape of frame ? [] : item.shapes) {
     if (shape.tag !== 'text') continue;
     const width = shape.text.length * shape.fontSize;
     points.push([shape.x - (shape.textAnchor ? width : 0), shape.y - shape.fontSize], [shape.x + width, shape.y]);

@@ -1,0 +1,46 @@
+import { createKeyedCache } from '../../core/keyedCache.ts';
+import type { ElementId } from '../../core/model/element.ts';
+import type { Card, ResolvedCards } from '../model/cardDiagram.ts';
+import { compareSortKeys } from '../model/sortKey.ts';
+
+/** What one independent group adds to the cards of the shared elements. */
+export interface OwnCards extends ResolvedCards {
+  /** The shared elements that its cards show: their locations, and the failure domains in their rows. */
+  readonly sharedIds: readonly ElementId[];
+}
+
+export function withoutShared({ cards, frames, links }: ResolvedCards, isShared: (id: ElementId) => boolean): OwnCards {
+  const own = cards.filter((card) => !isShared(card.elementId));
+  const shown = own.flatMap((card) => [...card.siteIds, ...card.rows.map((row) => row.elementId).filter(isShared)]);
+  return {
+    cards: own,
+    frames: frames.filter((frame) => !isShared(frame.elementId)),
+    links,
+    sharedIds: [...new Set(shown)],
+  };
+}
+
+const renamed = createKeyedCache<Card, Card>();
+
+/** The cards of a whole design. Those of an unchanged group keep their identity, on which the later steps cache. */
+export function joinCards(shared: ResolvedCards, groups: readonly OwnCards[]): ResolvedCards {
+  // Only one row in a diagram has the plain id of its element.
+  const taken = new Set(shared.cards.flatMap((card) => card.rows.map((row) => row.id)));
+  const own = groups.flatMap(({ cards, sharedIds }) => {
+    const repeated = sharedIds.filter((id) => taken.has(id));
+    for (const id of sharedIds) taken.add(id);
+    return repeated.length === 0 ? cards : cards.map((card) => withOwnRowIds(card, repeated));
+  });
+  return {
+    cards: [...shared.cards, ...own].sort((a, b) => compareSortKeys(a.sortKey, b.sortKey)),
+    frames: [shared, ...groups].flatMap(({ frames }) => frames),
+    links: [shared, ...groups].flatMap(({ links }) => links),
+  };
+}
+
+function withOwnRowIds(card: Card, ids: readonly ElementId[]): Card {
+  return renamed(card, ids, () => ({
+    ...card,
+    rows: card.rows.map((row) => (ids.includes(row.id) ? { ...row, id: `${row.id}~${card.elementId}` } : row)),
+  }));
+}

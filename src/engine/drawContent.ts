@@ -1,4 +1,5 @@
 import { lazyObject, once } from '../core/lazy.ts';
+import { memberLayoutOf } from '../core/model/design.ts';
 import type { ElementId } from '../core/model/element.ts';
 import { resolveCards } from '../diagram/cards/resolveCards.ts';
 import { elementsIn, type ResolvedCards } from '../diagram/model/cardDiagram.ts';
@@ -64,6 +65,7 @@ export function drawContent(kinds: readonly Kind[], context: DrawContext): Diagr
         standIns: parts().filter((part) => part.part === 'stand-in'),
         status: content.status,
         hiddenLayers,
+        isStacked: (id) => memberLayoutOf(context.settings, id) === 'column',
         placeOf: ({ elementId: id, order }) => {
           const [position, inner] = positions()(id);
           const numbers = [...leftToRight(position), ...leftToRight(inner), order, context.index.get(id)?.order ?? 0];

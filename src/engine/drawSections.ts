@@ -32,7 +32,7 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
   const sections = createKeyedCache<DiagramContent, DiagramSection>();
 
   const drawGroups = memoize(({ design, groups }: Analysis): DrawnGroups => {
-    const { positions, memberLayouts: _memberLayouts, ...settings } = design.view;
+    const { positions, ...settings } = design.view;
     const settingsKey = JSON.stringify(settings);
     const colors = seriesColors(
       types,

@@ -62,6 +62,26 @@ function peersOf(design: Design): string[][] {
   );
 }
 
+describe('stacked members', () => {
+  // Lines between stacked cards go around their side, so the limit on detours does not apply.
+  const defectsOf = (picture: Picture): string[] => defects(picture).filter((defect) => !/ long, not /.test(defect));
+  const designs = [...TEMPLATES, ...generatedDesigns(20, 27).map((design, at) => [`design ${at}`, design] as const)];
+
+  test.each(designs)('%s has no defect, and each cluster and pool is a column', async (_id, design) => {
+    const frames = engine.draw(engine.analyze(design), []).cards.frames.filter(({ memberIds }) => memberIds.length > 1);
+    const memberLayouts = Object.fromEntries(frames.map(({ elementId }) => [elementId, 'column'] as const));
+    const stacked = { ...design, view: { ...design.view, memberLayouts } };
+    expect(defectsOf(await pictureOf(stacked, 'storage'))).toEqual([]);
+    const picture = await pictureOf(stacked);
+    expect(defectsOf(picture)).toEqual([]);
+    for (const { memberIds } of frames) {
+      const cards = memberIds.map((id) => picture.boxes.get(`group-${id}`)!);
+      expect(new Set(cards.map(({ x, width }) => `${x} ${width}`)).size).toBe(1);
+      expect(new Set(cards.map(({ y }) => y)).size).toBe(cards.length);
+    }
+  });
+});
+
 describe('generated designs', () => {
   const designs = generatedDesigns(50, Number(process.env['QUORATE_DIAGRAM_SEED'] ?? 27));
   const withClients = (type: typeof GlusterVolume | typeof Export) =>

@@ -50,6 +50,7 @@ function arrange(diagram: CardDiagram): Arrangement[] {
     shared.flatMap(({ from, to }) => [from, to]).flatMap((end) => (end.cardId === undefined ? [end.blockId] : [])),
   );
   const findSpans = createSpanFinder(diagram.frames);
+  const stacked = new Set(diagram.frames.flatMap((frame) => (frame.isStacked ? frame.memberIds : [])));
   const blocks = peers.map(({ cards, isClients }): Block => {
     const id = cards[0].elementId;
     const ownLinks = groupBy(inner.get(id) ?? [], ({ from, to, label }) => JSON.stringify([from, to, label]));
@@ -59,6 +60,7 @@ function arrange(diagram: CardDiagram): Arrangement[] {
       spans: findSpans(cards, framed.has(id) ? (isClients ? 'Clients' : '') : undefined),
       links: [...ownLinks.values()].map(mergeLinks),
       buses: buses.get(id) ?? [],
+      isStacked: cards.length > 1 && cards.some((card) => stacked.has(card.elementId)),
       rank: rankOf(id),
     };
   });

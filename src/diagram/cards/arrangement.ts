@@ -22,7 +22,7 @@ export interface LocalBus {
   readonly links: readonly Link[];
 }
 
-/** Peers that are drawn in one row, with equal size: the members of a cluster or pool, or similar clients. */
+/** Peers that are drawn in one row or column: the members of a cluster or pool, or similar clients. */
 export interface Block {
   /** The id of its first card. */
   readonly id: ElementId;
@@ -32,6 +32,8 @@ export interface Block {
   /** Links between its own cards. */
   readonly links: readonly Link[];
   readonly buses: readonly LocalBus[];
+  /** The cards are one above the other. */
+  readonly isStacked: boolean;
   /** From the top. Networks have the odd ranks, between the tiers. */
   readonly rank: number;
 }

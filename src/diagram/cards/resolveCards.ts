@@ -21,6 +21,7 @@ export interface CardSources {
   readonly hiddenLayers: ReadonlySet<string>;
   /** Locations that hold cards, and elements that have rows, in another part of the diagram. They need no card of their own. */
   readonly shownElsewhere: ReadonlySet<ElementId>;
+  isStacked(frameId: ElementId): boolean;
   placeOf(card: Pick<CardPart, 'elementId' | 'order'>): Pick<Card, 'sortKey' | 'position'>;
 }
 
@@ -97,7 +98,16 @@ export function resolveCards(sources: CardSources): ResolvedCards {
     .map((frame): Frame => {
       const { elementId, role, name, title, memberIds } = frame;
       const isFailed = status.get(elementId)?.failed === true;
-      return { elementId, role, name, title, memberIds, isHidden: !isShown(frame), isFailed };
+      return {
+        elementId,
+        role,
+        name,
+        title,
+        memberIds,
+        isHidden: !isShown(frame),
+        isFailed,
+        isStacked: sources.isStacked(elementId),
+      };
     });
   return { cards: cards.sort((a, b) => compareSortKeys(a.sortKey, b.sortKey)), frames, links };
 }

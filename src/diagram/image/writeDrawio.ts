@@ -141,7 +141,8 @@ function writeVertex({ key, texts, style, area }: Vertex, parent: Parent): strin
   );
 }
 
-function busArea([[left, y], [right]]: readonly [Point, Point]): Rect {
+function busArea([[left, y], [right, bottom]]: readonly [Point, Point]): Rect {
+  if (bottom > y) return { x: left - BUS_THICKNESS / 2, y, width: BUS_THICKNESS, height: bottom - y };
   return { x: left, y: y - BUS_THICKNESS / 2, width: right - left, height: BUS_THICKNESS };
 }
 
@@ -150,6 +151,7 @@ function writeBus(item: DrawingItem, area: Rect, parent: Parent): string[] {
   const { stroke, strokeWidth, strokeDasharray } = item.shapes.find((shape) => shape.tag === 'path') ?? {};
   const line = {
     shape: 'line',
+    direction: area.height > BUS_THICKNESS ? 'south' : undefined,
     collapsible: 0,
     strokeColor: stroke,
     strokeWidth,

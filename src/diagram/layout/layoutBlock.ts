@@ -4,6 +4,7 @@ import { assignSlots, type Slot } from '../cards/assignSlots.ts';
 import { spanTitle } from '../cards/frameSpans.ts';
 import type { Link, Row } from '../model/cardDiagram.ts';
 import { drawLanes, LANE_HEIGHT, planLanes, PORT_PITCH } from './lanes.ts';
+import type { Point } from './layout.ts';
 import { labelWidth, withWrappedLabel } from './lineLabels.ts';
 import type { PlacedCard, PlacedLink, PlacedSpan, Scene } from './scene.ts';
 import { cardWidth, typesetHeader, typesetRow, widthOf } from './typesetCard.ts';
@@ -21,6 +22,8 @@ export interface BlockLayout {
   readonly scene: Scene;
   /** The x of each edge that ends at a card, from left to right. */
   portsOf(cardId: ElementId, side: 'top' | 'bottom'): readonly number[];
+  /** In a column, an edge turns from its port to the side of its card. This is where it ends, by the x of the port. */
+  readonly sideEnds?: ReadonlyMap<number, Point>;
 }
 
 /** A link between rows at the same height on neighboring cards: a straight line. */
@@ -94,7 +97,8 @@ export function layoutBlock(block: Block, exits: Exits): BlockLayout {
   };
 }
 
-function innermost(spans: readonly FrameSpan[], column: number, below: number): FrameSpan | undefined {
+/** The innermost span around a card whose level is less than `below`. */
+export function innermost(spans: readonly FrameSpan[], column: number, below: number): FrameSpan | undefined {
   return spans.findLast((span) => span.level < below && span.first <= column && column <= span.last);
 }
 
@@ -137,8 +141,9 @@ function gapFor(facing: readonly FacingLink[], column: number): number {
   return Math.max(...facing.map(({ link }) => labelWidth(link.label))) + 52;
 }
 
-function placeCards(
-  { cards, spans }: Block,
+/** Typesets cards with equal size and aligned rows. */
+export function placeCards(
+  { cards, spans }: Pick<Block, 'cards' | 'spans'>,
   slots: readonly Slot[],
   { width, top, leftOf }: { readonly width: number; readonly top: number; leftOf(column: number): number },
 ): PlacedCard[] {

@@ -241,20 +241,23 @@ function placeBus(node: TierNode & { kind: 'bus' }, plane: Plane): PlacedBus {
   };
 }
 
-/** The point and the thing at which an edge ends. */
+/** The last points of an edge that reaches a node at `x`, from its end outwards, and the thing at which it ends. */
 function endOf(
   node: TierNode,
   { cardId }: EdgeEnd,
-  side: Side,
+  { side, x }: { readonly side: Side; readonly x: number },
   plane: Plane,
-): { y: number; anchor: Anchor } | undefined {
+): { points: Point[]; anchor: Anchor } | undefined {
   if (node.kind === 'waypoint') return undefined;
-  if (node.kind === 'bus') return { y: busY(node, plane), anchor: { card: node.block.cards[0] } };
-  const { cards, spans } = node.layout.scene;
-  const placed = cardId === undefined ? spans[0] : cards.find(({ card }) => card.elementId === cardId);
+  if (node.kind === 'bus') return { points: [[x, busY(node, plane)]], anchor: { card: node.block.cards[0] } };
+  const { scene, sideEnds = [] } = node.layout;
+  const placed = cardId === undefined ? scene.spans[0] : scene.cards.find(({ card }) => card.elementId === cardId);
   if (!placed) return undefined;
-  const y = plane.topOf(node) + placed.rect.y + (side === 'bottom' ? placed.rect.height : 0);
-  return { y, anchor: 'span' in placed ? { span: placed.span } : { card: placed.card } };
+  const [left, top] = [leftOf(node, plane), plane.topOf(node)];
+  const anchor = 'span' in placed ? { span: placed.span } : { card: placed.card };
+  const [, end] = (cardId !== undefined && [...sideEnds].find(([port]) => left + port === x)) || [];
+  if (end) return { points: [left + end[0], x].map((one) => [one, top + end[1]]), anchor };
+  return { points: [[x, top + placed.rect.y + (side === 'bottom' ? placed.rect.height : 0)]], anchor };
 }
 
 function drawRoutes(routes: readonly Route[], plane: Plane, lines: 'orthogonal' | 'straight'): PlacedLink[] {
@@ -279,12 +282,13 @@ function drawRoutes(routes: readonly Route[], plane: Plane, lines: 'orthogonal' 
   }
   return [...groupBy(steps, (step) => step.route)].flatMap(([{ edge, nodes, xs }, own]): PlacedLink[] => {
     const [first, last] = [own[0].node, nodes.at(-1) ?? own[0].node];
-    const [upper, lower] = [endOf(first, edge.upper, 'bottom', plane), endOf(last, edge.lower, 'top', plane)];
+    const upper = endOf(first, edge.upper, { side: 'bottom', x: xs[0] ?? 0 }, plane);
+    const lower = endOf(last, edge.lower, { side: 'top', x: xs.at(-1) ?? 0 }, plane);
     if (!upper || !lower) return [];
     const points: Point[] = [
-      [xs[0] ?? 0, upper.y],
+      ...upper.points,
       ...own.flatMap((step) => bends.get(step) ?? []),
-      [xs.at(-1) ?? 0, lower.y],
+      ...lower.points.toReversed(),
     ];
     const middle = nodes[1] ?? first;
     const center = plane.topOf(middle) + (plane.graph.ranks.get(middle.rank)?.height ?? 0) / 2;
@@ -296,7 +300,7 @@ function drawRoutes(routes: readonly Route[], plane: Plane, lines: 'orthogonal' 
         points: edge.isUpward ? points.toReversed() : points,
         ends: edge.isUpward ? [lower.anchor, upper.anchor] : [upper.anchor, lower.anchor],
         label: label.map((_line, at) => [x + 9, center + (at - (label.length - 1) / 2) * LABEL_LINE_HEIGHT + 4]),
-        badge: middle.kind === 'waypoint' ? [x, center] : [xs[0] ?? 0, upper.y + 9],
+        badge: middle.kind === 'waypoint' ? [x, center] : [xs[0] ?? 0, (upper.points[0]?.[1] ?? 0) + 9],
       },
     ];
   });

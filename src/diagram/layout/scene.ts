@@ -33,7 +33,7 @@ export interface PlacedCard {
   readonly rows: readonly PlacedRow[];
 }
 
-/** A network: a horizontal line with its name above it or, between tiers, at its left end. Its switches follow the name. */
+/** A network: a line, which is vertical beside stacked cards, with its name above it or, between tiers, at its left end. Its switches follow the name. */
 export interface PlacedBus {
   readonly network: Card;
   readonly from: Point;

@@ -8,6 +8,7 @@ import { keepsOrder } from '../cards/keepsOrder.ts';
 import type { Card } from '../model/cardDiagram.ts';
 import { PORT_PITCH } from './lanes.ts';
 import { layoutBlock, type BlockLayout, type Exits } from './layoutBlock.ts';
+import { layoutColumn } from './layoutColumn.ts';
 import { busLabelWidth, labelWidth, withWrappedLabel } from './lineLabels.ts';
 
 export const LABEL_LINE_HEIGHT = 14;
@@ -48,10 +49,10 @@ const blockLayouts = createKeyedCache<Card, BlockLayout>();
 
 /** A block is arranged again after every edit of its part, but typeset only if something in it has changed. */
 function cachedLayout(block: Block, exits: Exits): BlockLayout {
-  const { cards, spans, links, buses } = block;
+  const { cards, spans, links, buses, isStacked } = block;
   const ends = cards.map(({ elementId }) => [exits.top.get(elementId), exits.bottom.get(elementId)]);
-  const key = [...cards, JSON.stringify([spans, links, buses, ends])];
-  return blockLayouts(cards[0], key, () => layoutBlock(block, exits));
+  const key = [...cards, isStacked, JSON.stringify([spans, links, buses, ends])];
+  return blockLayouts(cards[0], key, () => (isStacked ? layoutColumn : layoutBlock)(block, exits));
 }
 
 function buildGraph({ blocks, edges }: Arrangement): TierGraph {

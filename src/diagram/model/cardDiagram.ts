@@ -32,6 +32,8 @@ export interface Card extends Omit<CardPart, 'part' | 'layer' | 'siteId'>, Posit
 export interface Frame extends Pick<FramePart, 'elementId' | 'role' | 'name' | 'title' | 'memberIds'> {
   readonly isHidden: boolean;
   readonly isFailed: boolean;
+  /** The author chose a column for its members. */
+  readonly isStacked: boolean;
 }
 
 export interface LinkEnd {

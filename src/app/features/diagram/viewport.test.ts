@@ -1,7 +1,7 @@
 import { select } from 'd3-selection';
 import { zoomTransform } from 'd3-zoom';
-import { expect, test } from 'vitest';
-import { createZoom, firstView, fitView, panToShow, transformOf, type Viewport } from './viewport.ts';
+import { describe, expect, test } from 'vitest';
+import { createZoom, edgePan, firstView, fitView, panToShow, showsAll, transformOf, viewAfterDrop, type Viewport } from './viewport.ts';
 
 const view = { x: -16, y: -16, width: 400, height: 200 };
 
@@ -64,4 +64,41 @@ test.each([
 
 test('a pane without size moves nothing', () => {
   expect(panToShow({ x: 0, y: 0, scale: 1 }, view, { width: 0, height: 0 })).toEqual([0, 0]);
+});
+
+describe('after a drop', () => {
+  const pane = { width: 800, height: 600 };
+  const before = { x: 100, y: 100, scale: 1 };
+  const point = { x: 200, y: 100 };
+  const onScreen = ({ x, y, scale }, at) => ({ x: x + at.x * scale, y: y + at.y * scale });
+
+  test('a target that has moved in the drawing stays under the pointer', () => {
+    const change = { point, shift: { x: 50, y: 30 }, whole: { ...view, width: 450 }, added: undefined };
+    const after = viewAfterDrop(before, change, pane);
+    expect(after.scale).toBe(1);
+    expect(onScreen(after, { x: 250, y: 130 })).toEqual({ x: 300, y: 200 });
+  });
+
+  test('a drawing that has outgrown the pane is zoomed out around the pointer', () => {
+    const whole = { x: 0, y: 0, width: 900, height: 200 };
+    const after = viewAfterDrop(before, { point, shift: { x: 0, y: 0 }, whole, added: undefined }, pane);
+    expect(onScreen(after, point)).toEqual({ x: 300, y: 200 });
+    expect(showsAll(after, whole, pane)).toBe(true);
+  });
+
+  test('a new element far from the target is shown at a readable size', () => {
+    const added = { x: 3_000, y: 0, width: 200, height: 100 };
+    const whole = { x: 0, y: 0, width: 3_200, height: 200 };
+    const after = viewAfterDrop(before, { point, shift: { x: 0, y: 0 }, whole, added }, pane);
+    expect(after.scale).toBe(0.6);
+    expect(showsAll(after, added, pane)).toBe(true);
+  });
+});
+
+test('a drag near the edge pans only while there is more to see', () => {
+  const pane = { width: 300, height: 600 };
+  const atRight = { x: 295, y: 300 };
+  expect(edgePan({ x: 0, y: 0, scale: 1 }, atRight, view, pane)).toEqual({ x: -12, y: 0, scale: 1 });
+  expect(edgePan({ x: -200, y: 0, scale: 1 }, atRight, view, pane)).toBeUndefined();
+  expect(edgePan({ x: 0, y: 0, scale: 1 }, { x: 305, y: 300 }, view, pane)).toBeUndefined();
 });

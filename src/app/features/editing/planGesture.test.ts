@@ -1,0 +1,207 @@
+import { describe, expect, test } from 'vitest';
+import { startHand } from '../../../../tests/support/editor.ts';
+import { tiledDrawingOf } from '../../../../tests/support/tiledDrawing.ts';
+import { boxesOf, findBox } from '../../../diagram/tiles/boxes.ts';
+import { engine } from '../../../engine/engine.ts';
+import { newId } from '../../../platform/newId.ts';
+import { productionExamples } from '../../../templates/production/index.ts';
+import { gridOf, rowsOf } from '../../commands/boxRows.ts';
+import { hitBoxes } from './hitBoxes.ts';
+import { planAddition, planLinkEnd, planMove } from './planGesture.ts';
+
+const withAllLayers = (design) => ({ ...design, view: { ...design.view, hiddenLayers: [] } });
+const templates = [...engine.templates, ...productionExamples].map((template) => engine.startFrom(template));
+const kolab = engine.fromTemplate('drbd-single-primary');
+const pair = withAllLayers(kolab);
+
+/** Gestures on the drawing of a design. Each gives its plan and the design afterwards. */
+async function on(design, style = 'workbench') {
+  const drawing = await tiledDrawingOf(design, style);
+  const pointer = (point) => ({ design, drawing, point, scale: 1 });
+  const done = (plan) => ({ ...plan, after: plan.verdict.ok ? plan.verdict.edit(design, newId) : design });
+  const box = (id) => findBox(drawing, id);
+  return {
+    drawing,
+    box,
+    names: gridOf(rowsOf(design, drawing)).map((row) => row.map((id) => design.elements[id].name)),
+    add: (item, point) => done(planAddition(pointer(point), { new: item })),
+    move: (id, point, along = []) => done(planMove(pointer(point), typeof id === 'string' ? box(id) : id, along)),
+    link: (id, point) => done(planLinkEnd(pointer(point), id)),
+  };
+}
+
+const titleOf = ({ x, y, width }) => ({ x: x + width / 2, y: y + 8 });
+const middleOf = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });
+const around = ({ x, y, width, height }, by) => ({
+  left: { x: x - by, y: y + height / 2 },
+  right: { x: x + width + by, y: y + height / 2 },
+  above: { x: x + width / 2, y: y - by },
+  below: { x: x + width / 2, y: y + height + by },
+});
+
+test('the boxes under a point are listed from the inside out, without the dragged one', async () => {
+  const { drawing, box } = await on(pair);
+  const point = middleOf(box('disk-bob-kolab'));
+  const ids = (exceptId) => hitBoxes(drawing, point, exceptId).map(({ id }) => id);
+  expect(ids()).toEqual(['disk-bob-kolab', 'server-bob', 'cluster-kolab']);
+  expect(ids('server-bob')).toEqual(['cluster-kolab']);
+});
+
+describe.each(['workbench', 'docs'])('top-level boxes in the %s style', (style) => {
+  const servers = (count) => {
+    const hand = startHand();
+    for (let at = 0; at < count; at += 1) hand.drop('server');
+    const ids = ['alice', 'bob', 'charlie'].slice(0, count).map((name) => hand.find(name).id);
+    const positions = Object.fromEntries(ids.map((id, at) => [id, { x: 400 * at, y: 0 }]));
+    const view = { ...hand.design.view, hiddenLayers: ['networks'], positions };
+    return { ids, design: { ...hand.design, view } };
+  };
+
+  test.each([
+    ['left', [['charlie', 'alice', 'bob']]],
+    ['above', [['charlie'], ['alice', 'bob']]],
+    ['below', [['alice', 'bob'], ['charlie']]],
+  ])('a box that is dropped %s of the first is drawn there', async (side, expected) => {
+    const { ids, design } = servers(3);
+    const diagram = await on(design, style);
+    const { after, hint, landing } = diagram.move(ids[2], around(diagram.box(ids[0]), 60)[side]);
+    expect(hint).toBe('Move charlie');
+    expect(landing).toBeDefined();
+    expect(after.elements).toBe(design.elements);
+    expect((await on(after, style)).names).toEqual(expected);
+  });
+
+  test('selected boxes move together', async () => {
+    const { ids, design } = servers(3);
+    const diagram = await on(design, style);
+    const { after } = diagram.move(ids[2], around(diagram.box(ids[0]), 60).above, [ids[1]]);
+    expect((await on(after, style)).names).toEqual([['bob', 'charlie'], ['alice']]);
+  });
+
+  test('a box that keeps its place is not an edit', async () => {
+    const { ids, design } = servers(2);
+    const diagram = await on(design, style);
+    expect(diagram.move(ids[1], around(diagram.box(ids[1]), 60).right).after).toBe(design);
+  });
+
+  test.each(['server', 'cluster', 'site', 'filer'])('a new %s goes where it is dropped', async (item) => {
+    const { ids, design } = servers(2);
+    const diagram = await on(design, style);
+    const { after } = diagram.add(item, around(diagram.box(ids[0]), 60).above);
+    const { names } = await on(after, style);
+    expect(names).toHaveLength(2);
+    expect(names[1]).toEqual(['alice', 'bob']);
+  });
+});
+
+test('a drop into a container stores no positions', async () => {
+  const diagram = await on(pair);
+  const { after, hint } = diagram.add('disk-data', titleOf(diagram.box('server-bob')));
+  expect(hint).toBe('Add a data disk to bob');
+  expect(after.view).toEqual(pair.view);
+});
+
+test('a server has a position only while it is outside its cluster', async () => {
+  const diagram = await on(pair);
+  const outside = diagram.move('server-bob', around(diagram.box('cluster-kolab'), 100).right).after;
+  expect(outside.view.positions).toHaveProperty('server-bob');
+  const next = await on(outside);
+  const inside = next.move('server-bob', titleOf(next.box('cluster-kolab'))).after;
+  expect(engine.nesting(inside).containerOf('server-bob')).toBe('cluster-kolab');
+  expect(inside.view.positions).not.toHaveProperty('server-bob');
+});
+
+describe('a cluster in a hidden layer', () => {
+  test('is not left by dragging a server away, which reorders it at most', async () => {
+    const diagram = await on(kolab);
+    const sides = around(diagram.box('server-alice'), 600);
+    expect(diagram.move('server-bob', sides.right).after).toBe(kolab);
+    expect(diagram.move('server-bob', sides.left).hint).toBe('Reorder bob');
+  });
+
+  test('takes what is dropped on one of its servers', async () => {
+    const diagram = await on(kolab);
+    expect(diagram.add('server', titleOf(diagram.box('server-bob'))).hint).toBe('Add a server to kolab');
+  });
+});
+
+test('the replication arrow is a drop target', async () => {
+  const hand = startHand();
+  for (const name of ['alice', 'bob']) {
+    hand.drop('server');
+    hand.drop('disk-data', name);
+  }
+  hand.drop('drbd-resource');
+  const diagram = await on(hand.design);
+  const [from, to] = ['alice', 'bob'].map((name) => diagram.box(hand.find(`vdb on ${name}`).id));
+  const point = { x: (from.x + from.width + to.x) / 2, y: middleOf(from).y };
+  expect(diagram.add('mount', point).hint).toMatch(/^Mount r0/);
+});
+
+describe.each(['workbench', 'docs'])('in every template in the %s style', (style) => {
+  test.each(templates)('no small slip of the hand changes $title, apart from its order', async (template) => {
+    const design = withAllLayers(template);
+    const diagram = await on(design, style);
+    const tree = engine.nesting(design);
+    const changes = boxesOf(diagram.drawing).flatMap((box) => {
+      const isMember = box.parent && tree.node(box.id)?.form === 'container' && box.parent.id === tree.containerOf(box.id);
+      const overshoots = isMember ? [5, 35].flatMap((by) => Object.values(around(box.parent, by))) : [];
+      return [middleOf(box), ...overshoots].flatMap((point) => {
+        const { after, hint } = diagram.move(box, point);
+        const isKept =
+          engine.nesting(after).containerOf(box.id) === tree.containerOf(box.id) &&
+          Object.keys(after.elements).length === Object.keys(design.elements).length;
+        return isKept ? [] : [hint];
+      });
+    });
+    expect(changes).toEqual([]);
+  });
+});
+
+test.each(['cluster', 'gluster-volume', 'site'])('a server leaves a %s only when dragged well past it', async (item) => {
+  const hand = startHand();
+  const group = hand.drop(item);
+  hand.drop('server');
+  hand.move('alice', group.name);
+  const { id } = hand.find('alice');
+  const diagram = await on(hand.design);
+  const near = diagram.move(id, around(diagram.box(group.id), 35).left);
+  expect(near.after).toBe(hand.design);
+  expect(near.hint).toBe(`alice stays in ${group.name}. Drag farther to move it out.`);
+  const far = diagram.move(id, around(diagram.box(group.id), 300).left);
+  expect(far.hint).toContain(`Remove alice from ${group.name}`);
+  expect(engine.nesting(far.after).containerOf(id)).toBeUndefined();
+});
+
+test('a removal names what it deletes, also for the servers that are dragged along', async () => {
+  const diagram = await on(pair);
+  const far = { x: 2_000, y: 0 };
+  expect(diagram.move('server-bob', far).hint).toBe('Remove bob from kolab and delete fence_bob');
+  expect(diagram.move('server-bob', far, ['server-alice']).hint).toMatch(/fence_bob.*fence_alice/);
+});
+
+test('a server of a cluster over two sites is dragged into the other site, and stays in the cluster', async () => {
+  const design = withAllLayers(templates.find(({ title }) => title.startsWith('Two sites')));
+  const diagram = await on(design);
+  const north = diagram.box('server-alice').parent;
+  const { after } = diagram.move('server-bob', titleOf(north));
+  expect(after.elements['server-bob'].siteId).toBe(north.id);
+  expect(engine.nesting(after).containerOf('server-bob')).toBe(engine.nesting(design).containerOf('server-bob'));
+});
+
+test('a row is inserted where the line shows it', async () => {
+  const diagram = await on(pair);
+  const first = diagram.box('service-ldap');
+  const { after, landing } = diagram.move('service-web', { x: first.x + 20, y: first.y + 2 });
+  expect(landing.y + landing.height / 2).toBe(first.y);
+  expect((await on(after)).box('service-web').y).toBe(first.y);
+});
+
+test('a link from a disk to another server replicates it', async () => {
+  const hand = startHand();
+  hand.drop('server');
+  hand.drop('server');
+  const disk = hand.drop('disk-data', 'alice');
+  const diagram = await on(hand.design);
+  expect(diagram.link(disk.id, titleOf(diagram.box(hand.find('bob').id))).hint).toMatch(/^Replicate Data Disk/);
+});

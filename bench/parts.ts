@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import type { Browser } from '@playwright/test';
-import { benchCanvas } from './canvas.ts';
 import { benchCommands } from './commands.ts';
 import { benchConfigImport } from './configImport.ts';
 import { benchConnected, benchEdits } from './edits.ts';
+import { benchGestures } from './gestures.ts';
 import { benchHeap } from './heap.ts';
 import { table, type Report, type Target } from './report.ts';
 import { benchResilience } from './resilience.ts';
@@ -18,7 +18,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
   edits: benchEdits,
   connected: benchConnected,
   start: reportStart,
-  canvas: reportCanvas,
+  gestures: reportGestures,
   heap: benchHeap,
   commands: () => Promise.resolve(reportCommands()),
   resilience: () => Promise.resolve(benchResilience(resolve('dist/cli/quorate.js'))),
@@ -53,10 +53,10 @@ function kilobytes({ plain, gzip, brotli }: Bytes): string[] {
   return [plain, gzip, brotli].map((bytes) => `${round(bytes / 1000)} kB`);
 }
 
-async function reportCanvas(browser: Browser, url: string): Promise<Report> {
-  const { elements, gestures } = await benchCanvas(browser, url);
+async function reportGestures(browser: Browser, url: string): Promise<Report> {
+  const { elements, gestures } = await benchGestures(browser, url);
   return {
-    title: 'On the canvas',
+    title: 'Gestures on the diagram',
     targets: [],
     blocks: [
       `Main-thread time for each step of a gesture with ${elements} elements, from one frame to the next, as Chromium counts it.`,

@@ -67,7 +67,7 @@ test('Backspace deletes, both keys of redo do it again; keys zoom, fit and searc
   page,
 }) => {
   const scale = async (): Promise<number> => (await workbench.view()).zoom;
-  await start(workbench, 'DRBD, single-primary');
+  await startWithLayers(workbench, 'DRBD, single-primary');
   const bob = await goToBox(workbench, /^bob, Server/);
   await page.keyboard.press('Backspace');
   for (const redo of ['Control+y', 'Control+Shift+Z']) {

@@ -54,19 +54,19 @@ test('an architect selects, renames, replicates, adds a peer and makes room by k
   await choose(workbench, workbench.box(/^GlusterFS, /), 'add a server');
   await expect(workbench.figure()).toContainText('replica 3');
 
-  const last = workbench.box(/^gv0, /);
+  const last = workbench.box(/^OS Disk, Disk in GlusterFS Node 1/);
   await mail.focus();
-  for (let step = 0; step < 5; step += 1) await page.keyboard.press('+');
-  await page.keyboard.press('End');
+  for (let step = 0; step < 6; step += 1) await page.keyboard.press('+');
+  await page.keyboard.press('ArrowDown');
   await expect(last).not.toBeInViewport();
-  for (let step = 0; step < 80 && (await last.getAttribute('aria-pressed')) !== 'true'; step += 1)
+  for (let step = 0; step < 120 && (await last.getAttribute('aria-pressed')) !== 'true'; step += 1)
     await page.keyboard.press('ArrowDown');
   await expect(last).toBeFocused();
   await expect(last, 'the view follows the focus').toBeInViewport({ ratio: 1 });
 
   for (const [name, mark] of [
     ['Palette width', testIds.palette],
-    ['Diagram width', testIds.diagram],
+    ['Inspector width', testIds.inspector],
   ] as const) {
     const width = async (): Promise<number> => (await workbench.part(mark).boundingBox())?.width ?? 0;
     const before = await width();
@@ -170,6 +170,7 @@ test('a writer chooses the look, opens a recent file and takes the design over b
 
   const second = new Workbench(await context.newPage());
   await second.open();
+  await second.editorLoaded();
   await second.page.getByRole('button', { name: 'Edit in this tab' }).press('Enter');
   await expect(second.part(testIds.banners)).toBeEmpty();
   await second.box(/^OS Disk, Disk in Kolab Server 1/).press('Space');

@@ -69,12 +69,12 @@ test('a reader makes room, chooses what the diagram tells and saves it, without 
   await expect.poll(() => widthOf(testIds.palette)).toBe(palette);
   const figure = await widthOf(testIds.diagram);
   await page.getByRole('button', { name: /^Commands/ }).click();
-  await page.getByRole('dialog').getByRole('combobox').fill('widen');
-  await page.getByRole('option', { name: 'Widen diagram' }).click();
-  await expect.poll(() => widthOf(testIds.diagram)).toBe(figure + 80);
+  await page.getByRole('dialog').getByRole('combobox').fill('widen inspector');
+  await page.getByRole('option', { name: 'Widen inspector' }).click();
+  await expect.poll(() => widthOf(testIds.diagram)).toBe(figure - 80);
   await workbench.waitUntilSaved();
   await page.reload();
-  await expect.poll(() => widthOf(testIds.diagram)).toBe(figure + 80);
+  await expect.poll(() => widthOf(testIds.diagram)).toBe(figure - 80);
 
   const alice = workbench.drawn(/^alice,/).first();
   const fitted = await restOf(alice);

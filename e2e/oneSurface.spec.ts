@@ -124,7 +124,7 @@ test('a GlusterFS pool of three with two clients is dragged together and grown t
     await build.add('server', 'top', new RegExp(`^${host}, Server$`));
     await build.link(new RegExp(`^${host}, Server`), volume, workbench.box(new RegExp(`, Mount in ${host}`)));
   }
-  await addPeers(['gluster4', 'gluster5', 'gluster6']);
+  await addPeers(['gluster-4', 'gluster-5', 'gluster-6']);
   await expect(workbench.box(/, Server in GlusterFS/)).toHaveCount(6);
   await expect(workbench.figure()).toContainText('2 replica sets');
   await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');

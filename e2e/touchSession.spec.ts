@@ -13,7 +13,7 @@ test.describe('on a tablet', () => {
     await workbench.startWithAllLayers('GlusterFS');
     const choose = async (name: RegExp, entry: string | RegExp): Promise<void> => {
       const { x, top } = await restOf(workbench.box(name));
-      await fingers.hold({ x, y: top + 6 });
+      await fingers.hold({ x: x - 15, y: top + 6 });
       await workbench.part(testIds.menu).getByRole('menuitem', { name: entry }).tap();
     };
     await choose(/^IMAP, /, 'Move to…');

@@ -102,7 +102,7 @@ export function DiagramView({
     }
     // An edit or undo has selected another element than the focused one.
     const id = itemAt(document.activeElement)?.item.elementId;
-    if (id !== undefined && !selection.includes(id) && !isFocusedElement(id)) focusItem(firstSelected);
+    if (firstSelected && id !== undefined && !selection.includes(id) && !isFocusedElement(id)) focusItem(tabStop);
   });
 
   const onFocus = ({ target }: FocusEvent<SVGGElement>): void => {

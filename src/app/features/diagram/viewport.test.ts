@@ -1,7 +1,17 @@
 import { select } from 'd3-selection';
 import { zoomTransform } from 'd3-zoom';
 import { describe, expect, test } from 'vitest';
-import { createZoom, edgePan, firstView, fitView, panToShow, showsAll, transformOf, viewAfterDrop, type Viewport } from './viewport.ts';
+import {
+  createZoom,
+  edgePan,
+  firstView,
+  fitView,
+  panToShow,
+  showsAll,
+  transformOf,
+  viewAfterDrop,
+  type Viewport,
+} from './viewport.ts';
 
 const view = { x: -16, y: -16, width: 400, height: 200 };
 

@@ -65,7 +65,7 @@ export function attachPointer(surface: PointerSurface): () => void {
   };
 
   const listening = new AbortController();
-  const options = { capture: true, signal: listening.signal };
+  const options = { capture: true, passive: false, signal: listening.signal };
   pane.addEventListener(
     'pointerdown',
     (event) => {
@@ -132,9 +132,10 @@ export function attachPointer(surface: PointerSurface): () => void {
       type,
       (event) => {
         const isDragging = press?.isDrag === true || currentGesture()?.kind === 'add';
-        if (type === 'contextmenu' && isDragging) event.preventDefault();
-        // Keeps d3-zoom from panning, and the menu from opening.
-        if (isDragging || (type !== 'contextmenu' && (isEditing() || isControl(event.target)))) event.stopPropagation();
+        if (!isDragging && (type === 'contextmenu' || !(isEditing() || isControl(event.target)))) return;
+        // Keeps d3-zoom from panning, the menu from opening, and the browser from starting a scroll gesture.
+        event.stopPropagation();
+        if ((type === 'contextmenu' || type === 'touchmove') && event.cancelable) event.preventDefault();
       },
       options,
     );

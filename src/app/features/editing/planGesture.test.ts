@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { startHand } from '../../../../tests/support/editor.ts';
-import { tiledDrawingOf } from '../../../../tests/support/tiledDrawing.ts';
+import { tiledDrawingOf } from '../../../../tests/diagrams/tiledDrawingOf.ts';
 import { boxesOf, findBox } from '../../../diagram/tiles/boxes.ts';
 import { engine } from '../../../engine/engine.ts';
 import { newId } from '../../../platform/newId.ts';
@@ -16,7 +16,7 @@ const pair = withAllLayers(kolab);
 
 /** Gestures on the drawing of a design. Each gives its plan and the design afterwards. */
 async function on(design, style = 'workbench') {
-  const drawing = await tiledDrawingOf(design, style);
+  const drawing = await tiledDrawingOf(engine.drawSections(engine.analyze(design)), [], style);
   const pointer = (point) => ({ design, drawing, point, scale: 1 });
   const done = (plan) => ({ ...plan, after: plan.verdict.ok ? plan.verdict.edit(design, newId) : design });
   const box = (id) => findBox(drawing, id);
@@ -144,7 +144,8 @@ describe.each(['workbench', 'docs'])('in every template in the %s style', (style
     const diagram = await on(design, style);
     const tree = engine.nesting(design);
     const changes = boxesOf(diagram.drawing).flatMap((box) => {
-      const isMember = box.parent && tree.node(box.id)?.form === 'container' && box.parent.id === tree.containerOf(box.id);
+      const isMember =
+        box.parent && tree.node(box.id)?.form === 'container' && box.parent.id === tree.containerOf(box.id);
       const overshoots = isMember ? [5, 35].flatMap((by) => Object.values(around(box.parent, by))) : [];
       return [middleOf(box), ...overshoots].flatMap((point) => {
         const { after, hint } = diagram.move(box, point);
@@ -158,20 +159,23 @@ describe.each(['workbench', 'docs'])('in every template in the %s style', (style
   });
 });
 
-test.each(['cluster', 'gluster-volume', 'site'])('a server leaves a %s only when dragged well past it', async (item) => {
-  const hand = startHand();
-  const group = hand.drop(item);
-  hand.drop('server');
-  hand.move('alice', group.name);
-  const { id } = hand.find('alice');
-  const diagram = await on(hand.design);
-  const near = diagram.move(id, around(diagram.box(group.id), 35).left);
-  expect(near.after).toBe(hand.design);
-  expect(near.hint).toBe(`alice stays in ${group.name}. Drag farther to move it out.`);
-  const far = diagram.move(id, around(diagram.box(group.id), 300).left);
-  expect(far.hint).toContain(`Remove alice from ${group.name}`);
-  expect(engine.nesting(far.after).containerOf(id)).toBeUndefined();
-});
+test.each(['cluster', 'gluster-volume', 'site'])(
+  'a server leaves a %s only when dragged well past it',
+  async (item) => {
+    const hand = startHand();
+    const group = hand.drop(item);
+    hand.drop('server');
+    hand.move('alice', group.name);
+    const { id } = hand.find('alice');
+    const diagram = await on(hand.design);
+    const near = diagram.move(id, around(diagram.box(group.id), 35).left);
+    expect(near.after).toBe(hand.design);
+    expect(near.hint).toBe(`alice stays in ${group.name}. Drag farther to move it out.`);
+    const far = diagram.move(id, around(diagram.box(group.id), 300).left);
+    expect(far.hint).toContain(`Remove alice from ${group.name}`);
+    expect(engine.nesting(far.after).containerOf(id)).toBeUndefined();
+  },
+);
 
 test('a removal names what it deletes, also for the servers that are dragged along', async () => {
   const diagram = await on(pair);

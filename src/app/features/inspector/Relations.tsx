@@ -47,7 +47,7 @@ function LinkList({
             <button
               type="button"
               onClick={() => select([element.id])}
-              className="flex w-full items-baseline gap-2 rounded px-1 py-0.5 text-left text-sm hover:bg-hover max-lg:min-h-9"
+              className="flex min-h-6 w-full items-baseline gap-2 rounded px-1 py-0.5 text-left text-sm hover:bg-hover max-lg:min-h-9"
             >
               <span className="min-w-0 truncate text-accent underline decoration-accent/40 underline-offset-2">
                 {qualifiedName(index, element)}

@@ -12,26 +12,27 @@ export interface GestureTimes {
   readonly longest: number;
 }
 
-export interface CanvasTimes {
+export interface GestureReport {
   readonly elements: number;
   readonly gestures: readonly GestureTimes[];
 }
 
 const SERVERS = 42;
 const STEPS = 60;
-/** Nearer to its edge, in pixels, the pointer takes hold of the line that makes the canvas wider. */
+/** Nearer to its edge, in pixels, the pointer takes hold of the divider beside the diagram. */
 const EDGE = 12;
-const CANVAS = `[data-test="${testIds.canvas}"]`;
+const AREA = `[data-test="${testIds.drawingArea}"]`;
 
-/** Drags, selects and undoes on the canvas of a design of about 500 elements. */
-export async function benchCanvas(browser: Browser, url: string): Promise<CanvasTimes> {
+/** Drags, selects and undoes on the diagram of a design of about 500 elements. */
+export async function benchGestures(browser: Browser, url: string): Promise<GestureReport> {
   const design = designOfPairs(SERVERS);
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
   const page = await context.newPage();
   await page.goto(url);
   const file = { name: 'bench.json', mimeType: 'application/json', buffer: Buffer.from(printDesign(design)) };
   await page.locator(`[data-test="${testIds.fileInput}"]`).setInputFiles(file);
-  await page.locator(`${CANVAS} .react-flow__node`).first().waitFor({ timeout: 60_000 });
+  await page.locator(`${AREA} [data-element]`).first().waitFor({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Fit diagram' }).click();
   await page.waitForTimeout(3_000);
   const session = await context.newCDPSession(page);
   await session.send('Performance.enable');
@@ -49,14 +50,14 @@ export async function benchCanvas(browser: Browser, url: string): Promise<Canvas
 
 /** A server is picked up by the first move, dragged across the others and let go where it was. */
 async function dragBox(page: Page, session: CDPSession): Promise<GestureTimes> {
-  const from = await middleOf(page, '[data-id="server-alice12"] .box-head');
+  const from = await middleOf(page, '[data-element="server-alice12"] + g');
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   const times = await steps(page, session, (step) =>
     page.mouse.move(from.x + 8 + 150 * Math.sin(step / 6), from.y + 8 + 2 * step),
   );
   // A hand that has missed the box would be fast, too.
-  await page.locator(`${CANVAS} .dragging[data-id="server-alice12"]`).waitFor();
+  await page.locator(`${AREA} [data-mark="ghost"]`).waitFor();
   await page.mouse.move(from.x, from.y);
   await page.keyboard.press('Escape');
   await page.mouse.up();
@@ -64,8 +65,8 @@ async function dragBox(page: Page, session: CDPSession): Promise<GestureTimes> {
 }
 
 async function marquee(page: Page, session: CDPSession): Promise<GestureTimes> {
-  const area = await page.locator(`${CANVAS} .react-flow__pane`).boundingBox();
-  if (!area) throw new Error('The canvas has no size.');
+  const area = await page.locator(AREA).boundingBox();
+  if (!area) throw new Error('The diagram has no size.');
   await page.mouse.move(area.x + EDGE, area.y + EDGE);
   await page.mouse.down();
   const times = await steps(page, session, (step) =>
@@ -80,7 +81,7 @@ async function marquee(page: Page, session: CDPSession): Promise<GestureTimes> {
 }
 
 async function pan(page: Page, session: CDPSession): Promise<GestureTimes> {
-  const from = await middleOf(page, '.react-flow__pane');
+  const from = await middleOf(page, 'svg');
   await page.mouse.move(from.x, from.y);
   await page.mouse.down({ button: 'middle' });
   const times = await steps(page, session, (step) => page.mouse.move(from.x + 2 * step, from.y + step));
@@ -95,19 +96,20 @@ async function zoom(page: Page, session: CDPSession): Promise<GestureTimes> {
   return told('zooming, each turn of the wheel', times);
 }
 
-/** One server after the other is selected in the outline, which canvas, figure and inspector follow. */
+/** One server after the other is selected in the outline, which the diagram and the inspector follow. */
 async function selectEach(page: Page, session: CDPSession): Promise<GestureTimes> {
   await page.locator(`[data-test="${testIds.outline}"] [role="treeitem"]`).first().focus();
   const times = await steps(page, session, () => page.keyboard.press('ArrowDown'));
   return told('selecting the next element, each', times);
 }
 
-/** Servers are deleted and come back one by one, on the canvas and in the findings. */
+/** Servers are deleted and come back one by one, in the diagram and in the findings. */
 async function undoEach(page: Page, session: CDPSession): Promise<GestureTimes> {
   const rounds = 20;
-  const server = (pair: number): Locator => page.locator(`${CANVAS} [data-element="server-bob${pair}"]`);
+  await page.getByRole('button', { name: 'Fit diagram' }).click();
+  const server = (pair: number): Locator => page.locator(`${AREA} [data-element="server-bob${pair}"]`).first();
   for (let round = 1; round <= rounds; round += 1) {
-    await server(round).dispatchEvent('click');
+    await server(round).dispatchEvent('click', { detail: 1 });
     await server(round).press('Delete');
     await server(round).waitFor({ state: 'detached' });
   }
@@ -154,8 +156,8 @@ async function workOf(session: CDPSession): Promise<number> {
 }
 
 async function middleOf(page: Page, selector: string): Promise<{ x: number; y: number }> {
-  const box = await page.locator(`${CANVAS} ${selector}`).first().boundingBox();
-  if (!box) throw new Error(`${selector} is not on the canvas.`);
+  const box = await page.locator(`${AREA} ${selector}`).first().boundingBox();
+  if (!box) throw new Error(`${selector} is not in the diagram.`);
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 

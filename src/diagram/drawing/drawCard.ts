@@ -1,6 +1,6 @@
 import { short } from '../layout/geometry.ts';
 import type { Point } from '../layout/layout.ts';
-import type { Font } from '../layout/measureText.ts';
+import type { Font } from '../model/measureText.ts';
 import type { PlacedCard, PlacedRow, Rect } from '../layout/scene.ts';
 import { CARD, FONTS, pillWidth, type TextLine } from '../layout/typesetCard.ts';
 import type { BadgeSeverity } from '../model/badges.ts';

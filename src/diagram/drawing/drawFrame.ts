@@ -1,7 +1,7 @@
 import { singleLine } from '../../formats/dot/dotText.ts';
 import { spanTitle } from '../cards/frameSpans.ts';
 import { FRAME } from '../layout/layoutBlock.ts';
-import { fitText } from '../layout/measureText.ts';
+import { fitText } from '../model/measureText.ts';
 import type { PlacedSpan } from '../layout/scene.ts';
 import { FONTS } from '../layout/typesetCard.ts';
 import type { BadgeSeverity } from '../model/badges.ts';

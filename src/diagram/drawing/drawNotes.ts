@@ -1,4 +1,4 @@
-import { wrapText } from '../layout/measureText.ts';
+import { wrapText } from '../model/measureText.ts';
 import { FONTS, widthOf } from '../layout/typesetCard.ts';
 import { drawText } from './drawCard.ts';
 import type { Drawing, DrawingItem } from './drawing.ts';

@@ -2,7 +2,7 @@ import { groupBy } from '../../core/model/groupBy.ts';
 import type { Drawing, DrawingItem, Shape } from '../drawing/drawing.ts';
 import { between, distance, short } from '../layout/geometry.ts';
 import type { Point } from '../layout/layout.ts';
-import { measureText } from '../layout/measureText.ts';
+import { measureText } from '../model/measureText.ts';
 import type { Rect } from '../layout/scene.ts';
 import { escapeXml } from './writeSvg.ts';
 

@@ -1,6 +1,6 @@
 import { singleLine } from '../../formats/dot/dotText.ts';
 import type { Card, Row } from '../model/cardDiagram.ts';
-import { measureText, wrapText, type Font } from './measureText.ts';
+import { measureText, wrapText, type Font } from '../model/measureText.ts';
 
 /** The fonts of the workbench style. */
 export const FONTS = {

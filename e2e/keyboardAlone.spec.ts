@@ -176,12 +176,13 @@ test('a link is followed; servers move out, in, and into a new rack, which is ta
   await goToBox(workbench, /^Data Disk, Disk in bob/);
   await page.keyboard.press('Shift+L');
   await expect(workbench.box(/^Data Disk, Disk in alice/)).toBeFocused();
+  await goToBox(workbench, /^IMAP, Service/);
   await page.keyboard.press('Shift+L');
-  await expect(page.getByRole('dialog', { name: 'Elements linked to Data Disk' })).toBeVisible();
-  await page.keyboard.type('srv');
+  await expect(page.getByRole('dialog', { name: 'Elements linked to IMAP' })).toBeVisible();
+  await page.keyboard.type('bob');
   await page.keyboard.press('Enter');
-  await expect(workbench.box(/^\/srv\/kolab, Mount/)).toBeFocused();
-  await expect(workbench.box(/^\/srv\/kolab, Mount/)).toHaveAttribute('aria-pressed', 'true');
+  await expect(workbench.box(/^bob, Server/)).toBeFocused();
+  await expect(workbench.box(/^bob, Server/)).toHaveAttribute('aria-pressed', 'true');
 
   await goToBox(workbench, /^bob, Server/);
   await page.keyboard.press('Alt+Shift+ArrowLeft');

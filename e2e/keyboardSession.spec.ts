@@ -59,7 +59,8 @@ test('an architect selects, renames, replicates, adds a peer and makes room by k
   for (let step = 0; step < 6; step += 1) await page.keyboard.press('+');
   await page.keyboard.press('ArrowDown');
   await expect(last).not.toBeInViewport();
-  for (let step = 0; step < 120 && (await last.getAttribute('aria-pressed')) !== 'true'; step += 1)
+  await page.keyboard.press('Home');
+  while (!(await last.evaluateAll((found) => found.includes(document.activeElement))))
     await page.keyboard.press('ArrowDown');
   await expect(last).toBeFocused();
   await expect(last, 'the view follows the focus').toBeInViewport({ ratio: 1 });

@@ -125,8 +125,12 @@ test('a GlusterFS pool of three with two clients is dragged together and grown t
     await build.link(new RegExp(`^${host}, Server`), volume, workbench.box(new RegExp(`, Mount in ${host}`)));
   }
   await addPeers(['gluster-4', 'gluster-5', 'gluster-6']);
+  for (const at of [4, 5, 6]) {
+    const disk = new RegExp(`^Data Disk, Disk in gluster-${at}`);
+    await build.move(disk, volume, disk);
+  }
   await expect(workbench.box(/, Server in GlusterFS/)).toHaveCount(6);
-  await expect(workbench.figure()).toContainText('2 replica sets');
+  await expect(workbench.figure()).toContainText('gv0, set 2');
   await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');
   await workbench.expectAccessible();
 });

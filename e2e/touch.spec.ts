@@ -117,7 +117,7 @@ test('two fingers give up a line that is drawn, and leave a link that waits for 
   await fingers.tap(await restOf(handle));
   await expect(hint).toContainText('Tap or drop on the target element');
   const free = await freePlace(workbench);
-  await fingers.pinch({ x: free.x - 40, y: free.y }, { x: free.x - 40, y: free.y }, [60, 80]);
+  await fingers.pinch({ x: free.x - 40, y: free.y }, { x: free.x - 40, y: free.y }, [80, 60]);
   await expect(hint).toContainText('Tap or drop on the target element');
   await fingers.tap(await other());
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName(

@@ -2,7 +2,7 @@ import { patchView } from '../../core/edits/patchView.ts';
 import { MAX_COORDINATE, type Design, type Position } from '../../core/model/design.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import type { Rect } from '../../diagram/layout/scene.ts';
-import { boxesIn, tileBounds, type Box } from '../../diagram/tiles/boxes.ts';
+import { connectedBoxes, type Box } from '../../diagram/tiles/boxes.ts';
 import type { TiledDrawing } from '../../diagram/tiles/tiledDrawing.ts';
 import { engine } from '../../engine/editorEngine.ts';
 
@@ -10,7 +10,12 @@ import { engine } from '../../engine/editorEngine.ts';
 export interface BoxRow {
   readonly top: number;
   readonly bottom: number;
-  readonly boxes: readonly Box[];
+  readonly boxes: readonly RowBox[];
+}
+
+interface RowBox extends Box {
+  /** Equal for boxes that lines connect. */
+  readonly group: number;
 }
 
 /** A place among the rows: before a column of a row, or in a new row above that row. */
@@ -29,22 +34,25 @@ const ROW_MARGIN = 8;
 
 /** The rows as they are drawn. A container in a hidden layer is represented by its first box. */
 export function rowsOf(design: Design, drawing: TiledDrawing): readonly BoxRow[] {
-  const rows: { top: number; bottom: number; boxes: Box[] }[] = [];
+  const groups = drawing.tiles.flatMap(connectedBoxes).map((boxes) => ({
+    boxes,
+    top: Math.min(...boxes.map(({ y }) => y)),
+    bottom: Math.max(...boxes.map(({ y, height }) => y + height)),
+  }));
+  const rows: { top: number; bottom: number; boxes: RowBox[] }[] = [];
   const seen = new Set<ElementId>();
-  for (const tile of drawing.tiles.toSorted((a, b) => tileBounds(a).y - tileBounds(b).y)) {
-    const boxes = boxesIn(tile).flatMap((box) => {
+  for (const [group, { top, bottom, boxes: all }] of groups.toSorted((a, b) => a.top - b.top).entries()) {
+    const boxes = all.flatMap((box) => {
       const id = rootOf(design, box.id);
-      if (box.parent || seen.has(id) || !design.elements[id]) return [];
+      if (seen.has(id) || !design.elements[id]) return [];
       seen.add(id);
-      return [{ ...box, id }];
+      return [{ ...box, id, group }];
     });
-    if (boxes.length === 0) continue;
-    const { y, height } = tileBounds(tile);
     const last = rows.at(-1);
-    if (last && y < last.bottom) {
-      last.bottom = Math.max(last.bottom, y + height);
+    if (last && top < last.bottom) {
+      last.bottom = Math.max(last.bottom, bottom);
       last.boxes.push(...boxes);
-    } else rows.push({ top: y, bottom: y + height, boxes });
+    } else if (boxes.length > 0) rows.push({ top, bottom, boxes });
   }
   for (const { boxes } of rows) boxes.sort((a, b) => centerOf(a) - centerOf(b));
   return rows;
@@ -73,8 +81,8 @@ export function gridOf(rows: readonly BoxRow[]): Grid {
  */
 export function moveToSlot(rows: readonly BoxRow[], ids: readonly ElementId[], slot: Slot): Grid {
   const boxes = rows.flatMap((row) => row.boxes);
-  const tiles = new Set(boxes.filter(({ id }) => ids.includes(id)).map(({ tile }) => tile));
-  const connected = boxes.filter(({ tile }) => tiles.has(tile)).map(({ id }) => id);
+  const groups = new Set(boxes.filter(({ id }) => ids.includes(id)).map(({ group }) => group));
+  const connected = boxes.filter(({ group }) => groups.has(group)).map(({ id }) => id);
   const alone = insert(gridOf(rows), ids, slot);
   const isTogether = alone.some((row) => {
     const first = row.findIndex((id) => connected.includes(id));

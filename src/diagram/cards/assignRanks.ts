@@ -1,5 +1,7 @@
+import { createDisjointSets } from '../../core/model/disjointSets.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import { groupBy } from '../../core/model/groupBy.ts';
+import { inRows, topLeftOf } from '../model/readingOrder.ts';
 import type { Peers } from './findPeers.ts';
 import type { SharedEdge } from './mergeLinks.ts';
 
@@ -9,11 +11,55 @@ import type { SharedEdge } from './mergeLinks.ts';
  * Tiers have even ranks. A network gets an odd rank among the blocks that it connects.
  */
 export function assignRanks(blocks: readonly Peers[], edges: readonly SharedEdge[]): ReadonlyMap<ElementId, number> {
-  const idOf = ({ cards }: Peers): ElementId => cards[0].elementId;
   const networks = new Set(blocks.filter(({ cards }) => cards[0].role === 'network').map(idOf));
   const ids = blocks.map(idOf).filter((id) => !networks.has(id));
   const downward = edges.filter((edge) => !networks.has(edge.to.blockId));
-  const order = usersFirst(ids, downward);
+  const tiers = new Map<ElementId, number>();
+  for (const row of rowsOf(
+    blocks.filter((block) => !networks.has(idOf(block))),
+    downward,
+  )) {
+    const own = new Set(row.map(idOf));
+    const first = Math.max(-1, ...tiers.values()) + 1;
+    const inRow = assignTiers(
+      row,
+      downward.filter((edge) => own.has(edge.from.blockId)),
+    );
+    for (const [id, tier] of inRow) tiers.set(id, first + tier);
+  }
+
+  const ranks = new Map(ids.map((id) => [id, 2 * (tiers.get(id) ?? 0) + 2]));
+  const attached = groupBy(edges, (edge) => edge.to.blockId);
+  for (const id of networks) {
+    const own = (attached.get(id) ?? []).map((edge) => ranks.get(edge.from.blockId) ?? 0);
+    const [top, lowest] = [Math.min(...own), Math.max(...own)];
+    ranks.set(id, own.length === 0 ? 1 : top === lowest ? top - 1 : top + 1);
+  }
+  return ranks;
+}
+
+function idOf({ cards }: Peers): ElementId {
+  return cards[0].elementId;
+}
+
+/** Blocks that share only networks are in the rows that the author chose. Those without a position join the last row. */
+function rowsOf(blocks: readonly Peers[], edges: readonly SharedEdge[]): Peers[][] {
+  const { join, find } = createDisjointSets();
+  for (const { from, to } of edges) join(from.blockId, to.blockId);
+  const parts = [...groupBy(blocks, (block) => find(idOf(block))).values()].map((own) => ({
+    own,
+    position: topLeftOf(own.flatMap((block) => block.cards)),
+  }));
+  const rows = inRows(parts);
+  const last = [...(rows.at(-1) ?? []), ...parts.filter(({ position }) => !position)];
+  return [...rows.slice(0, -1), last].map((row) => {
+    const members = new Set(row.flatMap(({ own }) => own));
+    return blocks.filter((block) => members.has(block));
+  });
+}
+
+function assignTiers(blocks: readonly Peers[], downward: readonly SharedEdge[]): ReadonlyMap<ElementId, number> {
+  const order = usersFirst(blocks.map(idOf), downward);
   const position = new Map(order.map((id, at) => [id, at]));
   // In a cycle, the edge that leads back counts as if it were reversed.
   const steps = downward.map(({ from: { blockId: a }, to: { blockId: b } }) =>
@@ -34,15 +80,7 @@ export function assignRanks(blocks: readonly Peers[], edges: readonly SharedEdge
   // Storage that is used directly joins the other storage, at the bottom.
   const bottom = Math.max(0, ...tiers.values());
   for (const id of storage) if (!below.has(id)) tiers.set(id, bottom);
-
-  const ranks = new Map(ids.map((id) => [id, 2 * tierOf(id) + 2]));
-  const attached = groupBy(edges, (edge) => edge.to.blockId);
-  for (const id of networks) {
-    const own = (attached.get(id) ?? []).map((edge) => ranks.get(edge.from.blockId) ?? 0);
-    const [top, lowest] = [Math.min(...own), Math.max(...own)];
-    ranks.set(id, own.length === 0 ? 1 : top === lowest ? top - 1 : top + 1);
-  }
-  return ranks;
+  return tiers;
 }
 
 /** A topological order, by depth-first search. */

@@ -94,6 +94,19 @@ describe.each(['workbench', 'docs'])('top-level boxes in the %s style', (style) 
   });
 });
 
+test.each([
+  ['above', [['charlie'], ['kolab']]],
+  ['below', [['kolab'], ['charlie']]],
+  ['left', [['charlie', 'kolab']]],
+])('a server that shares only a network with a cluster can be put %s it', async (side, expected) => {
+  const first = await on(pair);
+  const diagram = await on(first.add('server', around(first.box('cluster-kolab'), 60).right).after);
+  const charlie = boxesOf(diagram.drawing).find(({ id, parent }) => !parent && !pair.elements[id]);
+  expect(diagram.drawing.tiles).toHaveLength(1);
+  const { after } = diagram.move(charlie, around(diagram.box('cluster-kolab'), 60)[side]);
+  expect((await on(after)).names).toEqual(expected);
+});
+
 test('a drop into a container stores no positions', async () => {
   const diagram = await on(pair);
   const { after, hint } = diagram.add('disk-data', titleOf(diagram.box('server-bob')));

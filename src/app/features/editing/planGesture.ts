@@ -1,4 +1,4 @@
-import { allow, type Payload, type Verdict } from '../../../core/edits/verdict.ts';
+import { allow, refuse, type Payload, type Verdict } from '../../../core/edits/verdict.ts';
 import { memoize } from '../../../core/lazy.ts';
 import type { Design, Position } from '../../../core/model/design.ts';
 import type { ElementBase, ElementId } from '../../../core/model/element.ts';
@@ -165,6 +165,11 @@ function planArrangement(pointer: Pointer, box: Box, along: readonly ElementId[]
   const ids = gridOf(rows)
     .flat()
     .filter((id) => dragged.has(id));
+  if (ids.length === 0)
+    return withHint({
+      targetId: undefined,
+      verdict: refuse('A network is drawn between the servers that it connects.'),
+    });
   const slot = slotAt(rows, point);
   const grid = moveToSlot(rows, ids, slot);
   if (isSameGrid(grid, gridOf(rows))) return { targetId: undefined, verdict: allow('', (same) => same), hint: '' };

@@ -21,7 +21,7 @@ test('the reference page states the limits that the code enforces', () => {
     'Nesting levels in JSON': MAX_JSON_DEPTH,
     'Characters in a title or element name': MAX_NAME_LENGTH,
     'Characters in a note': MAX_NOTE_LENGTH,
-    'Distance of a canvas position from the origin, in pixels on each axis': MAX_COORDINATE,
+    'Distance of a stored position from the origin, on each axis': MAX_COORDINATE,
     'DOT graphs in one file': limits.MAX_GRAPHS,
     'Characters in all DOT graphs of one file': limits.MAX_DOT_LENGTH,
     'Nesting levels of braces in DOT': MAX_DOT_DEPTH,

@@ -28,33 +28,37 @@ interface Sample {
 
 /** The edit targets for separate DRBD pairs. */
 export async function benchEdits(browser: Browser, url: string): Promise<Report> {
-  const subjects = [10, 100, 1_000].map((servers) => ({ design: designOfPairs(servers), hasBaseline: servers <= 100 }));
+  const subjects = [
+    ...[10, 100, 1_000].map((servers) => ({ design: designOfPairs(servers), hasBaseline: servers <= 100 })),
+    { design: withNetworks(designOfPairs(100)), hasBaseline: true },
+  ];
   const rounds = 9;
   const samples = await measure(browser, url, subjects, rounds);
-  const median = (servers: number, name: Sample['name'], field: 'own' | 'baseline'): number =>
-    percentile(valuesOf(samples, `${servers} servers`, name, field), 0.5);
-  const speedup = (servers: number, limit: number): Target[] =>
+  const median = (title: string, name: Sample['name'], field: 'own' | 'baseline'): number =>
+    percentile(valuesOf(samples, title, name, field), 0.5);
+  const speedup = (title: string, limit: number): Target[] =>
     EDITS.map((name) => ({
-      what: `${name} at ${servers} servers, speed relative to the baseline`,
-      value: median(servers, name, 'baseline') / median(servers, name, 'own'),
+      what: `${name} at ${title}, speed relative to the baseline`,
+      value: median(title, name, 'baseline') / median(title, name, 'own'),
       bound: 'at least',
       limit,
       unit: '×',
     }));
   const growth = EDITS.map((name): Target => ({
     what: `${name} at 1,000 servers, time relative to 100 servers`,
-    value: median(1_000, name, 'own') / median(100, name, 'own'),
+    value: median('1000 servers', name, 'own') / median('100 servers', name, 'own'),
     bound: 'at most',
     limit: 2,
     unit: '×',
   }));
   return {
     title: 'From an edit to the new diagram',
-    targets: [...speedup(100, 5), ...speedup(10, 1), ...growth],
+    targets: [...speedup('100 servers', 5), ...speedup('100 servers with networks', 5), ...speedup('10 servers', 1), ...growth],
     blocks: [
       [
         `The time from the key event to the end of the frame in which the diagram shows the edit, in Chromium: median / longest of ${rounds} rounds.`,
         'The designs are DRBD pairs, each a cluster of its own, with networks, sites and fence devices hidden as in the templates.',
+        'With networks shown, three networks connect all servers.',
         'A server is failed with the button in the inspector.',
       ].join('\n'),
       [
@@ -65,6 +69,11 @@ export async function benchEdits(browser: Browser, url: string): Promise<Report>
       printSamples(samples, subjects),
     ],
   };
+}
+
+function withNetworks(design: Design): Design {
+  const hiddenLayers = design.view.hiddenLayers.filter((layer) => layer !== 'networks');
+  return { ...design, title: `${design.title} with networks`, view: { ...design.view, hiddenLayers } };
 }
 
 /** The edit target for designs that are one independent group. */

@@ -13,7 +13,8 @@ export interface Peers {
 
 /**
  * Members of a cluster or pool are peers, and so are cards that replicate to each other. Other servers are peers if they
- * follow each other in their connected part of the diagram and are linked to the same cards.
+ * follow each other in their connected part of the diagram and are linked to the same cards. A shared network alone does not
+ * override their stored positions.
  */
 export function findPeers({ cards, frames, links, clients }: CardDiagram): Peers[] {
   const { join, find } = createDisjointSets();
@@ -44,7 +45,8 @@ export function findPeers({ cards, frames, links, clients }: CardDiagram): Peers
     connected.forEach((card, at) => {
       const previous = connected[at - 1];
       const isAlike = signatures[at] !== '' && signatures[at] === signatures[at - 1];
-      if (previous && isAlike && !targets.has(card.elementId) && !targets.has(previous.elementId)) {
+      const isPlacedAlone = card.position !== undefined && linksOf(card).every(({ meaning }) => meaning === 'network');
+      if (previous && isAlike && !isPlacedAlone && !targets.has(card.elementId) && !targets.has(previous.elementId)) {
         join(previous.elementId, card.elementId);
       }
     });

@@ -53,7 +53,12 @@ export async function benchEdits(browser: Browser, url: string): Promise<Report>
   }));
   return {
     title: 'From an edit to the new diagram',
-    targets: [...speedup('100 servers', 5), ...speedup('100 servers with networks', 5), ...speedup('10 servers', 1), ...growth],
+    targets: [
+      ...speedup('100 servers', 5),
+      ...speedup('100 servers with networks', 5),
+      ...speedup('10 servers', 1),
+      ...growth,
+    ],
     blocks: [
       [
         `The time from the key event to the end of the frame in which the diagram shows the edit, in Chromium: median / longest of ${rounds} rounds.`,

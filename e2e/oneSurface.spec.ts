@@ -110,7 +110,7 @@ test('a DRBD pair is built on the diagram and downloaded by keyboard alone', asy
   await expectPairInBundle(workbench, () => page.keyboard.press('Enter'));
 });
 
-test('a GlusterFS pool of three with two clients is dragged together and grown to six', async ({ workbench, page }) => {
+test('a GlusterFS pool of three with two clients is dragged together and grown to six', async ({ workbench }) => {
   await workbench.startEmpty();
   const build = builder(workbench);
   const [pool, volume] = [/^GlusterFS, /, /^gv0, /];
@@ -135,7 +135,7 @@ test('a GlusterFS pool of three with two clients is dragged together and grown t
   await workbench.expectAccessible();
 });
 
-test('a cluster over two sites with a witness is dragged together', async ({ workbench, page }) => {
+test('a cluster over two sites with a witness is dragged together', async ({ workbench }) => {
   await workbench.startEmpty();
   const build = builder(workbench);
   for (const [at, host] of ['alice', 'bob', 'charlie'].entries()) {

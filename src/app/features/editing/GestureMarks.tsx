@@ -1,5 +1,6 @@
 import { CircleCheck, CircleSlash } from 'lucide-react';
-import { memo, useMemo } from 'react';
+import { memo } from 'react';
+import { memoize } from '../../../core/lazy.ts';
 import type { Position } from '../../../core/model/design.ts';
 import type { ElementId } from '../../../core/model/element.ts';
 import type { Rect } from '../../../diagram/layout/scene.ts';
@@ -64,24 +65,31 @@ export function GestureMarks({
   );
 }
 
+type Targeted = Exclude<Gesture, { kind: 'marquee' }>;
+
+const knownAnswers = memoize((_gesture: Targeted) => new Map<ElementId, boolean>());
+
+function accepts(gesture: Targeted, id: ElementId): boolean {
+  const known = knownAnswers(gesture);
+  const ask = (): boolean => {
+    if (gesture.kind === 'link') return engine.connectVerdict(currentDesign(), gesture.box.id, id).ok;
+    return engine.dropVerdict(currentDesign(), gesture.kind === 'add' ? gesture.payload : { move: gesture.box.id }, id)
+      .ok;
+  };
+  const answer = known.get(id) ?? ask();
+  known.set(id, answer);
+  return answer;
+}
+
 /** Marks the boxes in an area that would accept the drop or the link. */
 const Acceptors = memo(function Acceptors({
   drawing,
   gesture,
   ...area
-}: Rect & { readonly drawing: TiledDrawing; readonly gesture: Exclude<Gesture, { kind: 'marquee' }> }) {
-  const accepts = useMemo(() => {
-    const known = new Map<ElementId, boolean>();
-    const ask = (id: ElementId): boolean => {
-      if (gesture.kind === 'link') return engine.connectVerdict(currentDesign(), gesture.box.id, id).ok;
-      const payload = gesture.kind === 'add' ? gesture.payload : { move: gesture.box.id };
-      return engine.dropVerdict(currentDesign(), payload, id).ok;
-    };
-    return ({ id }: Box): boolean => known.get(id) ?? known.set(id, ask(id)).get(id) === true;
-  }, [gesture]);
+}: Rect & { readonly drawing: TiledDrawing; readonly gesture: Targeted }) {
   const boxes = drawing.tiles.filter((tile) => touches(area, tile, tile.bounds)).flatMap(boxesIn);
   return (boxes.length > MOST_MARKED ? [] : boxes)
-    .filter((box) => !box.isStandby && accepts(box))
+    .filter((box) => !box.isStandby && accepts(gesture, box.id))
     .map((box, at) => (
       <Outline key={at} rect={box} mark="accepts" className="fill-none stroke-good [stroke-dasharray:5_4]" />
     ));

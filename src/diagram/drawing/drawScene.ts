@@ -2,6 +2,7 @@ import { createKeyedCache } from '../../core/keyedCache.ts';
 import { once } from '../../core/lazy.ts';
 import type { ElementId } from '../../core/model/element.ts';
 import type { FrameSpan } from '../cards/arrangement.ts';
+import { footnoteOf } from '../cards/footnotes.ts';
 import type { Anchor, PlacedCard, Scene } from '../layout/scene.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
 import type { Card, CardDiagram, LinkEnd, Row } from '../model/cardDiagram.ts';
@@ -140,8 +141,10 @@ function drawCard(
 ): DrawingItem[] {
   const { card, rect, parent } = placed;
   const common = { elementId: card.elementId, alsoIds: card.alsoIds, kind: kindOf(card) };
-  const title = card.title.toLowerCase() === card.name.toLowerCase() ? '' : card.title;
-  const label = phrase(card.name, title, card.state, within(parent), describeFinding(worst));
+  const footnote = footnoteOf(card.title);
+  const bare = card.title.slice(0, card.title.length - footnote.length);
+  const title = bare.toLowerCase() === card.name.toLowerCase() ? '' : bare;
+  const label = phrase(card.name, title, card.state, within(parent), describeFinding(worst), footnote && 'has a note');
   const header = drawCardHeader(placed, palette, hasBadges ? worst : undefined);
   const rows = placed.rows.map((one, at): DrawingItem => {
     const { elementId, alsoIds, details, state, isStandby } = one.row;

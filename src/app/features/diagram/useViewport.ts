@@ -3,8 +3,21 @@ import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState, typ
 import type { Drawing } from '../../../diagram/drawing/drawing.ts';
 import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
 import { useEditor } from '../../state/store.ts';
+import { textScale } from '../../ui/textScale.ts';
 import { attachZoom } from './attachZoom.ts';
-import { createZoom, firstView, fitView, frameAround, panToShow, transformOf, type Viewport } from './viewport.ts';
+import {
+  createZoom,
+  firstView,
+  fitView,
+  frameAround,
+  magnified,
+  panToShow,
+  transformOf,
+  type Viewport,
+} from './viewport.ts';
+
+/** A selection is fitted up to this many times as large as a whole diagram. */
+const SELECTION_ZOOM = 1.5;
 
 /** How the figure lies in its pane, and the gestures that move it. */
 export interface ViewportControls {
@@ -36,7 +49,9 @@ export function useViewport(
   const fitted = useMemo(() => {
     const margin = Math.min(room, size.width / 16, size.height / 16);
     const inner = { width: size.width - 2 * margin, height: size.height - 2 * margin };
-    const { x, y, scale } = own === 'whole' ? fitView(drawing?.view, inner) : firstView(drawing, inner);
+    const { x, y, scale } = magnified(textScale, inner, (pane) =>
+      own === 'whole' ? fitView(drawing?.view, pane) : firstView(drawing, pane),
+    );
     return { x: x + margin, y: y + margin, scale };
   }, [own, drawing, size, room]);
   useEffect(() => useEditor.subscribe((now, before) => now.designId !== before.designId && setOwn(undefined)), []);
@@ -92,7 +107,7 @@ export function useViewport(
     fit: useCallback(
       (frames: readonly Drawing['view'][] = []) => {
         const around = frameAround(frames);
-        if (around) put(fitView(around, size));
+        if (around) put(magnified(SELECTION_ZOOM * textScale, size, (pane) => fitView(around, pane)));
         else setOwn('whole');
       },
       [size, put],

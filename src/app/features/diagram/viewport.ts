@@ -32,6 +32,16 @@ export function fitView(
   };
 }
 
+/** The result of `fit` with its scale limits multiplied by `factor`. */
+export function magnified(
+  factor: number,
+  { width, height }: { readonly width: number; readonly height: number },
+  fit: (pane: { readonly width: number; readonly height: number }) => Viewport,
+): Viewport {
+  const { x, y, scale } = fit({ width: width / factor, height: height / factor });
+  return { x: x * factor, y: y * factor, scale: scale * factor };
+}
+
 /** The smallest frame that holds some others, with a little space around them; undefined without any. */
 export function frameAround(frames: readonly Drawing['view'][]): Drawing['view'] | undefined {
   if (frames.length === 0) return undefined;

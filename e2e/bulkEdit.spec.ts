@@ -45,6 +45,7 @@ test('several elements are moved together by keyboard @full', async ({ workbench
   await page.keyboard.type('Server 2');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
+  await workbench.showLayers();
   for (const name of ['IMAP', 'SMTP'])
     await expect(workbench.box(new RegExp(`^${name}, `))).toHaveAccessibleName(/ in Kolab Server 2/);
 });

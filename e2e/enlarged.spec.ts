@@ -66,7 +66,7 @@ test('text of twice the size: boxes keep theirs inside and are fitted larger, ic
   expect(await overfull(page), 'boxes with text beyond their edge').toEqual([]);
 });
 
-/** Heights in pixels of ordinary text, an icon of the top bar, and a box of the canvas. */
+/** Heights in pixels of ordinary text, an icon of the top bar, and a row of the diagram. */
 function sizes(page: Page): Promise<{ text: number; icon: number; box: number }> {
   return page.evaluate(() => {
     const heightOf = (selector: string): number =>
@@ -74,21 +74,20 @@ function sizes(page: Page): Promise<{ text: number; icon: number; box: number }>
     return {
       text: Number.parseFloat(getComputedStyle(document.body).fontSize),
       icon: heightOf('header button[aria-label="Help and shortcuts"] svg'),
-      box: heightOf('.react-flow__node'),
+      box: heightOf('[data-test="diagram"] [data-kind="box"]'),
     };
   });
 }
 
-/** What the boxes say whose text reaches beyond their upper or lower edge. */
+/** The texts of the diagram's rows that reach beyond the upper or lower edge of their row. */
 function overfull(page: Page): Promise<string[]> {
   return page.evaluate(() =>
-    [...document.querySelectorAll('.box-leaf')]
-      .filter((box) => {
-        const { top, bottom } = box.getBoundingClientRect();
-        return [...box.querySelectorAll('*')]
-          .map((part) => part.getBoundingClientRect())
-          .some((part) => part.height > 0 && (part.top < top - 1 || part.bottom > bottom + 1));
+    [...document.querySelectorAll('[data-test="diagram"] [data-kind="box"] text')]
+      .filter((text) => {
+        const row = text.closest('[data-element]')?.querySelector('rect')?.getBoundingClientRect();
+        const { top, bottom } = text.getBoundingClientRect();
+        return !row || top < row.top || bottom > row.bottom;
       })
-      .map((box) => box.textContent),
+      .map((text) => text.textContent),
   );
 }

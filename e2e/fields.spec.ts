@@ -56,6 +56,7 @@ test('another path of a mount takes the data of its services along, and another 
   await expect(page.getByRole('status').filter({ hasText: 'Also updated' })).toBeVisible();
   await rows.filter({ hasText: 'IMAP' }).first().click();
   await expect(inspector.getByLabel('Data directory', { exact: true })).toHaveValue('/var/mail/imap');
+  await workbench.showLayers();
   await workbench.box(/^client, Network/).click();
   await inspector.getByLabel('Subnet', { exact: true }).fill('10.20.30.0/24');
   await expect(rows.filter({ hasText: /^10\.20\.30\./ })).not.toHaveCount(0);

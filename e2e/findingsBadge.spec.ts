@@ -1,5 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
+import { example } from './examples.ts';
 import { BROKEN, dialog, openFindings, PROTOCOL, rows } from './findings.ts';
 import { expect, test } from './workbench.ts';
 
@@ -25,7 +26,13 @@ test('a badge leads to the findings of its element', async ({ workbench, page })
 });
 
 test('a folded row of the outline counts what is in it @full', async ({ workbench, page }) => {
-  await openFindings(workbench, BROKEN);
+  await openFindings(
+    workbench,
+    example('drbd-dual-primary', {
+      'drbd-data': { protocol: 'A' },
+      'filesystem-drbd-data-volume-0': { fsType: 'ext4' },
+    }),
+  );
   const row = page.locator(`[data-test="${outlineTestId('drbd-data')}"]`);
   const badge = row.locator(`[data-test="${testIds.findingsBadge}"]`);
   const open = await inBadge(badge);

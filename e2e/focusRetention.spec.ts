@@ -4,6 +4,7 @@ import { expect, test } from './workbench.ts';
 
 test('the focus stays near what has gone: a finding, a box, the whole workbench @full', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
+  await workbench.showLayers();
   await workbench.openTab('Findings');
   const finding = workbench.finding('cluster/two-members-without-quorum-device').getByRole('button').first();
   await workbench.box(/^kolab, Cluster/).click({ position: { x: 40, y: 8 } });
@@ -22,8 +23,7 @@ test('the focus stays near what has gone: a finding, a box, the whole workbench 
   await workbench.box(/^kolab, Cluster/).focus();
   await page.keyboard.press('Delete');
   await expect(workbench.part(testIds.diagram).locator(':focus')).toHaveCount(1);
-  await page.keyboard.press('Control+z');
-  await page.keyboard.press('Control+z');
+  for (let step = 0; step < 3; step += 1) await page.keyboard.press('Control+z');
   await expect(workbench.part(testIds.start)).toBeVisible();
   await expect(page.locator('main :focus')).toHaveCount(1);
 });
@@ -33,6 +33,7 @@ test('what the arrow keys lead to is in sight, however large the diagram is show
   page,
 }) => {
   await workbench.startFrom('DRBD, cross-link');
+  await workbench.showLayers();
   const diagram = workbench.part(testIds.diagram);
   const start = workbench.box(/, Server/).first();
   for (let times = 0; times < 5; times += 1) await diagram.getByRole('button', { name: 'Zoom in' }).click();
@@ -221,7 +222,7 @@ test('who leaves the box of a new name for another field or menu stays there, an
   await page.keyboard.type('ruth');
   await page.keyboard.press('Tab');
   await expect(workbench.box(/^ruth, Server/)).toBeVisible();
-  await expect(workbench.part(testIds.diagram).locator(':focus')).toHaveCount(1);
+  await expect(workbench.part(testIds.details).locator(':focus'), 'the next stop after the diagram').toHaveCount(1);
 
   await workbench.box(/^ruth, Server/).click({ position: { x: 40, y: 8 } });
   const field = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });
@@ -284,5 +285,5 @@ test('what is cut leaves the focus on its neighbour, and the figure has the keys
   await page.keyboard.press('Escape');
   await lun.focus();
   await page.keyboard.press('Alt+Enter');
-  await expect(workbench.part(testIds.inspector)).toBeVisible();
+  await expect(workbench.part(testIds.inspector).locator(':focus')).toHaveCount(1);
 });

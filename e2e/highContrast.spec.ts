@@ -1,4 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
+import { paletteOf } from '../src/diagram/model/theme.ts';
 import { expect, test } from './workbench.ts';
 
 test('what is not accessible stands out more where high contrast is asked for @full', async ({ workbench, page }) => {
@@ -6,12 +7,15 @@ test('what is not accessible stands out more where high contrast is asked for @f
   await workbench.openTab('Simulation');
   await page.getByLabel('Element to fail').selectOption({ label: 'alice' });
   await page.getByRole('button', { name: 'Simulate failure', exact: true }).click();
-  for (const [colorScheme, strong] of [
-    ['light', 'rgb(125, 10, 18)'],
-    ['dark', 'rgb(255, 194, 194)'],
-  ] as const) {
-    await page.emulateMedia({ colorScheme, contrast: 'more' });
-    await expect(workbench.box(/not accessible/).first()).toHaveCSS('border-top-color', strong);
+  const state = workbench
+    .drawn(/offline/)
+    .first()
+    .getByText('offline', { exact: true });
+  for (const theme of ['light', 'dark'] as const) {
+    const [normal, strong] = [paletteOf('workbench', theme).bad.ink, paletteOf('workbench', theme, 'more').bad.ink];
+    expect(strong).not.toBe(normal);
+    await page.emulateMedia({ colorScheme: theme, contrast: 'more' });
+    await expect(state).toHaveAttribute('fill', strong);
   }
 });
 

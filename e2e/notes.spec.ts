@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
-test('notes are edited in the inspector, marked on the canvas and exported as text', async ({ workbench, page }) => {
+test('notes are edited in the inspector, marked in the diagram and exported as text', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   const note = workbench.part(testIds.inspector).getByLabel('Note', { exact: true });
   await note.fill('For <b>ACME</b>');
@@ -10,7 +10,7 @@ test('notes are edited in the inspector, marked on the canvas and exported as te
   await expect(note).toHaveValue('');
   await note.pressSequentially('Rack A\nUnit 12');
   await expect(alice).toHaveAccessibleName(/has a note$/);
-  await expect(alice.getByTitle(/Rack A\s+Unit 12/)).toBeVisible();
+  await expect(workbench.figure()).toContainText(/\[1\] alice.*Rack A\s*Unit 12/);
   await page.keyboard.press('Control+z');
   await expect(note).toHaveValue('');
   await page.keyboard.press('Control+Shift+z');
@@ -18,7 +18,8 @@ test('notes are edited in the inspector, marked on the canvas and exported as te
 
   await note.fill('x'.repeat(1_001));
   await expect(page.getByText('Enter at most 1,000 characters. The note was not saved.')).toBeVisible();
-  await page.getByRole('button', { name: 'Show design note' }).click();
+  await expect(workbench.figure()).toContainText('For <b>ACME</b>');
+  await alice.press('Escape');
   await expect(note).toHaveValue('For <b>ACME</b>');
   await workbench.expectAccessible();
 
@@ -27,7 +28,7 @@ test('notes are edited in the inspector, marked on the canvas and exported as te
   expect(html).toContain('<strong>alice (Server)</strong></p><p class="note">Rack A\nUnit 12</p>');
   await page.keyboard.press('Escape');
   await note.fill('');
-  await expect(page.getByRole('button', { name: 'Show design note' })).toHaveCount(0);
+  await expect(workbench.figure()).not.toContainText('ACME');
 });
 
 test('the automatic setting for identical clients is not stored', async ({ workbench, page }) => {

@@ -38,6 +38,7 @@ test('a deployment is inserted with a plan of sizes and addresses, once the plan
   );
   await subnet.fill('10.77.1.0/29');
   await page.keyboard.press('Enter');
+  await workbench.showLayers();
   await expect(workbench.box(/^storage, Network/)).toContainText('10.77.1.0/29');
   await expect(workbench.box(/^Data Disk/).filter({ hasText: '1.5 TiB' })).toHaveCount(3);
   await workbench.box(/^storage, Network/).click();

@@ -8,7 +8,7 @@ test.use({ viewport: WINDOW });
 test('the diagram has half of a small window, and the drawer opens on demand', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   const area = async (): Promise<number> => {
-    const box = await workbench.figure().locator('xpath=ancestor::*[@role="presentation"][1]').boundingBox();
+    const box = await workbench.part(testIds.drawingArea).boundingBox();
     return ((box?.width ?? 0) * (box?.height ?? 0)) / (WINDOW.width * WINDOW.height);
   };
   await expect.poll(area).toBeGreaterThanOrEqual(0.5);
@@ -62,7 +62,10 @@ test('the next steps of the inspector build a mounted DRBD pair', async ({ workb
   await steps.getByRole('button', { name: /^Replicate .* on alice$/ }).click();
   await steps.getByRole('button', { name: /^Mount / }).click();
   await steps.getByRole('button', { name: 'Add…' }).click();
-  await page.getByRole('option', { name: /^PostgreSQL/ }).click();
+  await workbench
+    .part(testIds.targets)
+    .getByRole('button', { name: /^PostgreSQL/ })
+    .click();
   await expect(workbench.drawn(/^PostgreSQL/).first()).toBeInViewport();
   await expect(workbench.drawn(/^Data Disk, .*(Primary|Secondary)/)).toHaveCount(2);
 });

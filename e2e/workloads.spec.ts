@@ -3,6 +3,7 @@ import { expect, test } from './workbench.ts';
 
 test('the inspector shows the unit of a service, and changes its software and agent', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
+  await workbench.showLayers();
   const inspector = workbench.part(testIds.inspector);
   const field = (label: string) => inspector.getByLabel(label, { exact: true });
   await workbench

@@ -18,6 +18,7 @@ import { engine } from '../../../engine/editorEngine.ts';
 import { useFocusRequest } from '../../commands/focusBox.ts';
 import { focusRow } from '../../commands/focusRow.ts';
 import { isFocusedElement, selectedElements, toggleSelected } from '../../state/selection.ts';
+import { showBuildPart } from '../../state/shellState.ts';
 import { select } from '../../state/store.ts';
 import { isDialogOpen, isTyping } from '../../ui/isTyping.ts';
 import { moveFocus } from '../../ui/moveFocus.ts';
@@ -97,7 +98,10 @@ export function DiagramView({
       useFocusRequest.setState({ request: undefined });
       if (!request.isWanted() || isTyping(document.activeElement) || isDialogOpen()) return;
       if (requested) focusItem(requested);
-      else focusRow(request.id);
+      else {
+        showBuildPart('outline');
+        focusRow(request.id);
+      }
       return;
     }
     // An edit or undo has selected another element than the focused one.

@@ -71,5 +71,6 @@ test('the narrow page is worked by keys alone, as one enlarged four times @full'
   await page.keyboard.press('F8');
   await expect(workbench.currentFinding().locator(':focus')).toBeVisible();
   await page.keyboard.press('Enter');
-  await expect(workbench.part(testIds.diagram).locator(':focus')).toBeInViewport();
+  // The element of this finding is in a hidden layer, so the outline unfolds.
+  await expect(workbench.part(testIds.outline).locator(':focus')).toBeInViewport();
 });

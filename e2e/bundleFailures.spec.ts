@@ -3,15 +3,16 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
-test('a name that no file can hold is told, with the way to its element @full', async ({ workbench }) => {
+test('a name that no file can hold is reported, with the way to its field @full', async ({ workbench, page }) => {
   const design = example('drbd-single-primary', { 'server-alice': { hostName: 'alice.' } });
   await workbench.openDesign({ ...design, waivers: waived('common/host-name-malformed', 'server-alice') });
   await workbench.openTab('Files');
-  const alert = workbench.part(testIds.files).getByRole('alert');
-  await expect(alert).toContainText('alice: hostName "alice." is not valid in a configuration file.');
-  await workbench.expectAccessible(testIds.files);
-  await alert.getByRole('button', { name: 'Show alice' }).click();
-  await expect(workbench.part(testIds.diagram).locator(':focus')).toHaveCount(1);
+  await expect(page.getByRole('tabpanel')).toContainText('1 item blocks the bundle.');
+  await page.getByRole('button', { name: 'Get ready to deploy…' }).click();
+  const list = page.getByRole('region', { name: 'Ready to deploy' });
+  await expect(list).toContainText('"alice." is not valid in a configuration file.');
+  await expect(list.getByLabel('Hostname')).toHaveValue('alice.');
+  await workbench.expectAccessible();
 });
 
 base('a worker that does not start is told, and tried again', async ({ page }) => {

@@ -1,3 +1,4 @@
+import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, test } from './workbench.ts';
 
@@ -11,7 +12,7 @@ test('an author exports one server, and the failure or good health, with a title
   await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').click();
   await workbench.openTab('Simulation');
   await page.getByLabel('Element to fail').selectOption({ label: 'alice' });
-  await page.getByRole('button', { name: 'Simulate failure', exact: true }).click();
+  await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).click();
   const text = async (name: string): Promise<string> => (await workbench.exportAs(name)).bytes.toString('utf8');
 
   const failing = await text('SVG');

@@ -39,7 +39,7 @@ test.describe('axe finds nothing, however the page looks', () => {
     }
     await page.locator(`[data-test="${outlineTestId('drbd-imap')}"] [data-test="${testIds.findingsBadge}"]`).click();
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
-    await page.getByRole('searchbox').fill('nothing of the sort');
+    await page.getByRole('searchbox', { name: 'Search findings' }).fill('nothing of the sort');
     await expect(workbench.part(testIds.findings)).toContainText('The filter hides all');
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });

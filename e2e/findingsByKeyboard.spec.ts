@@ -66,7 +66,7 @@ test('an unused waiver appears when its cause has gone, and F removes it @full',
   });
   const unused = workbench.finding('common/waiver-unused');
   await expect(unused).toHaveCount(1);
-  await tabTo(page.getByRole('searchbox'));
+  await tabTo(page.getByRole('searchbox', { name: 'Search findings' }));
   await page.keyboard.type('waiver');
   await expect(rows(workbench)).toHaveCount(1);
   await page.keyboard.press('F8');
@@ -103,7 +103,7 @@ test('F8 goes round through what is shown, opens folded groups and tells where i
 
 test('Enter goes to the element, F8 comes back to the next finding @full', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
-  await page.getByRole('searchbox').fill(PROTOCOL);
+  await page.getByRole('searchbox', { name: 'Search findings' }).fill(PROTOCOL);
   await page.keyboard.press('F8');
   await page.keyboard.press('Enter');
   await expect(workbench.figure().locator(':focus')).toHaveAttribute('data-element', /^drbd-data/);

@@ -70,7 +70,7 @@ test('a failure is played and the picture saved by taps', async ({ workbench, pa
   await show(workbench, 'Diagram');
   await expect(workbench.drawn(/^(alice|bob), failed/)).toBeVisible();
   await expectToFit(workbench);
-  await page.getByRole('button', { name: 'Export', exact: true }).tap();
+  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).tap();
   const exporting = page.getByRole('dialog', { name: 'Export' });
   const { name, bytes } = await workbench.download(() => exporting.getByRole('button', { name: 'Download PNG' }).tap());
   expect(name).toBe('drbd-single-primary.png');

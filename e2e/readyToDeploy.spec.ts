@@ -61,7 +61,7 @@ test('a value that cannot be written blocks the download although its error is w
   await workbench.openTab('Findings');
   await page.locator('[data-rule="common/host-name-malformed"]').getByRole('button', { name: 'Waive…' }).click();
   await page.getByRole('dialog').getByRole('textbox').fill('A test');
-  await page.keyboard.press('Enter');
+  await page.getByRole('dialog').getByRole('button', { name: 'Waive', exact: true }).click();
   await workbench.openTab('Files');
   await page.getByRole('button', { name: 'Get ready to deploy…' }).click();
   const list = page.getByRole('region', { name: 'Ready to deploy' });

@@ -24,10 +24,7 @@ test('the steps of docs/guide/first-design.md', async ({ workbench, page }, test
   });
 
   await test.step('2. Enter your hostname', async () => {
-    await workbench
-      .box(/^alice, Server/)
-      .getByText('alice', { exact: true })
-      .click();
+    await workbench.clickCard(/^alice, active/);
     await inspector.getByLabel('Hostname', { exact: true }).fill('mail1');
     await page.keyboard.press('Enter');
     await expect(workbench.box(/^mail1, Server/)).toBeVisible();

@@ -53,7 +53,7 @@ export class Workbench {
 
   /** The keys and panels of the editor are loaded after the first diagram, and so are the rules. */
   async editorLoaded(): Promise<void> {
-    await expect(this.page.getByRole('img', { name: /^Loading the (editor|canvas)$/ })).toHaveCount(0);
+    await expect(this.page.getByRole('img', { name: /^Loading the editor$/ })).toHaveCount(0);
     await expect(this.part(testIds.findingsCount)).toBeVisible();
   }
 
@@ -152,7 +152,7 @@ export class Workbench {
     return this.page.locator('body > [aria-hidden="true"][style*="translate"]');
   }
 
-  async openTab(name: 'Inspector' | 'Findings' | 'Simulation' | 'Resilience' | 'DOT' | 'Files'): Promise<void> {
+  async openTab(name: 'Findings' | 'Simulation' | 'Resilience' | 'DOT' | 'Files'): Promise<void> {
     await this.page.getByRole('tab', { name }).click();
   }
 

@@ -177,7 +177,7 @@ test('the note on a cluster membership is exported only with its server', async 
   expect(await render('kolab2')).not.toContain('Leased');
 });
 
-test('cards follow the positions of their boxes on the canvas', async () => {
+test('cards follow the positions of their boxes in the diagram', async () => {
   const design = fromWizard(nasClients, { servers: 3, cluster: false });
   const ids = engine.analyze(design).index.elements.flatMap(({ id, type }) => (type === 'server' ? [id] : []));
   const positions = Object.fromEntries(ids.map((id, at) => [id, { x: [600, 0, 300][at]!, y: 10 * at }]));

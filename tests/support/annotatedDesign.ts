@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 
-/** A design file with notes, canvas positions, a member layout and collapsed clients. */
+/** A design file with notes, positions, a member layout and collapsed clients. */
 export const ANNOTATED_TEXT = readFileSync(new URL('../fixtures/annotated.quorate.json', import.meta.url), 'utf8');
 
 /** Loads a design file that must be valid. */

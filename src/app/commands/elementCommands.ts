@@ -89,7 +89,7 @@ const COMMANDS: readonly ElementCommand[] = [
   ...ARROWS.map(([direction, arrow]): ElementCommand => ({
     id: `nudge-${direction}`,
     label: `Nudge ${direction}`,
-    words: 'position canvas',
+    words: 'position order row',
     keys: [`Ctrl+Shift+${arrow}`],
     isHeld: true,
     act: () => nudgeSelected(direction),
@@ -111,7 +111,7 @@ const COMMANDS: readonly ElementCommand[] = [
   { id: 'menu-of', label: 'Show context menu', keys: ['M', 'Shift+F10', 'Menu'], act: openMenuOf },
 ];
 
-/** What is done with the selected element; canvas, outline and figure share the keys, which mean nothing elsewhere. */
+/** What is done with the selected element; the diagram and the outline share the keys, which mean nothing elsewhere. */
 export const elementCommands: readonly Command[] = COMMANDS.map(({ act, ...about }) => ({
   ...about,
   group: 'Selected element',

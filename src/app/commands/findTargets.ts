@@ -13,7 +13,7 @@ export interface Target {
   readonly key: string;
   readonly label: string;
   readonly verdict: Verdict;
-  /** The element that it is, or will be; undefined for the empty canvas, and for what is to be added. */
+  /** The element that it is, or will be; undefined for the top level, and for what is to be added. */
   readonly targetId?: ElementId;
 }
 

@@ -20,7 +20,7 @@ export interface OutlineRow {
 
 /**
  * The rows that are visible, top to bottom: every element below the one that it belongs to, whether it has a box on the
- * canvas or not. Containers come first, networks last.
+ * diagram or not. Containers come first, networks last.
  */
 export function outlineRows(analysis: Analysis, isOpen: (id: ElementId) => boolean): OutlineRow[] {
   const tree = engine.nesting(analysis.design);

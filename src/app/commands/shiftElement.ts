@@ -7,7 +7,7 @@ import { engine } from '../../engine/editorEngine.ts';
 import { leavesBox } from '../state/leavesBox.ts';
 import { peersOf } from '../state/peersOf.ts';
 
-/** Moves an element among its siblings on the canvas: -1 forward, +1 back. */
+/** Moves an element among its siblings: -1 forward, +1 back. */
 export function shiftElement(design: Design, id: ElementId, by: -1 | 1): Verdict {
   const siblings = peersOf(engine.nesting(design), id).map((node) => node.id);
   const name = design.elements[id]?.name ?? '';
@@ -20,7 +20,7 @@ export function shiftElement(design: Design, id: ElementId, by: -1 | 1): Verdict
 }
 
 /**
- * Takes an element out of its container, into the next one around it that has it; the empty canvas is the last. Where a
+ * Takes an element out of its container, into the next one around it that has it; the top level is the last. Where a
  * server of a cluster belongs is changed only if it leaves the cluster, too.
  */
 export function moveOutOfParent(design: Design, id: ElementId): Verdict {

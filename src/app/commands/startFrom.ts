@@ -26,7 +26,7 @@ export function startNew(): void {
   replaceDesign('New design', blankDesign());
 }
 
-/** An empty canvas; a design that is open stays kept. */
+/** An empty design; a design that is open stays kept. */
 export function startOver(): void {
   if (Object.keys(currentDesign().elements).length > 0) replaceDesign('New design', blankDesign());
   startEmpty(true);

@@ -48,7 +48,7 @@ export function ungroupVerdict(design: Design, id: ElementId): Verdict {
 
 /** What belongs to the frame but is shown elsewhere stays there, and belongs to what is around the frame. */
 function settleIn(design: Design, id: ElementId, around: ElementId | undefined): Design {
-  // Moved to the empty canvas, a server would leave its cluster, too.
+  // Moved to the top level, a server would leave its cluster, too.
   if (around === undefined) return design;
   const move = engine.dropVerdict(design, { move: id }, around);
   return move.ok ? move.edit(design, newId) : design;

@@ -2,7 +2,7 @@ import { useElementUi } from '../state/elementUi.ts';
 import { ElementMenu } from './ElementMenu.tsx';
 import { TargetDialog } from './TargetDialog.tsx';
 
-/** What canvas, outline and figure open over the page: the menu of an element, and the list of targets. */
+/** What the diagram and the outline open over the page: the menu of an element, and the list of targets. */
 export function ElementOverlays() {
   const menu = useElementUi((state) => state.menu);
   const targets = useElementUi((state) => state.targets);

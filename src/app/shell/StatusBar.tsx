@@ -1,5 +1,6 @@
 import { BadgeCheck, Check, CloudOff, Eye, FileCheck, FilePen, LoaderCircle, WifiOff } from 'lucide-react';
 import { useSyncExternalStore } from 'react';
+import { once } from '../../core/lazy.ts';
 import { lazyWithPreload } from '../components/lazyWithPreload.tsx';
 import { Notices } from '../components/Notices.tsx';
 import { elementCount } from '../state/elementCount.ts';
@@ -82,8 +83,10 @@ function SaveState() {
 }
 
 /** The time of day as the reader's country writes it: "12:03". */
+const timeFormat = once(() => new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit' }));
+
 function timeOf(at: number): string {
-  return new Date(at).toLocaleTimeString(undefined, { hour: '2-digit', minute: '2-digit' });
+  return timeFormat().format(at);
 }
 
 /** Says that the browser has no network, which designs do not need. */

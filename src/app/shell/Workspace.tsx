@@ -43,7 +43,11 @@ export function Workspace() {
           minSize="15rem"
           groupResizeBehavior="preserve-pixel-size"
         >
-          <section aria-label="Inspector" data-pane="details" className="h-full overflow-y-auto bg-surface">
+          <section
+            aria-label="Inspector"
+            data-pane="details"
+            className="h-full overflow-y-auto bg-surface contain-strict"
+          >
             <Inspector />
           </section>
         </Panel>

@@ -6,7 +6,7 @@ import { showBuildPart } from './shellState.ts';
 import { commit, currentDesign, notify, select } from './store.ts';
 import { validateName } from './validateName.ts';
 
-/** A menu that hangs at a point of the window: for an element, or for the empty canvas (no id). */
+/** A menu that hangs at a point of the window: for an element, or for the background (no id). */
 export interface MenuAt {
   readonly elementId: ElementId | undefined;
   readonly x: number;
@@ -20,7 +20,7 @@ export interface TargetList {
   readonly place: Place;
 }
 
-/** What canvas and outline have open on an element; one thing at a time. */
+/** What the diagram and the outline have open on an element; one thing at a time. */
 interface ElementUi {
   readonly menu: MenuAt | undefined;
   /** A list: what to link the element to, where to move it to, what to add to it or to put around it, where its links lead. */

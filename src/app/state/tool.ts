@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 
 /**
- * What pointer and finger do on the canvas: they select and move boxes; each click or tap adds a box to what is selected,
+ * What pointer and finger do in the diagram: they select and move boxes; each click or tap adds a box to what is selected,
  * and dragging draws a frame, with a finger too; or dragging moves the view wherever it begins.
  */
 export type Tool = 'select' | 'several' | 'hand';

@@ -42,7 +42,7 @@ import {
 } from 'lucide-react';
 import { createElement, memo } from 'react';
 
-/** Icons by palette item, element type, or what a kind calls for on the canvas. */
+/** Icons by palette item, element type, or what a kind calls for in the diagram. */
 const ICONS: Readonly<Record<string, LucideIcon>> = {
   site: Building2,
   rack: Rows3,

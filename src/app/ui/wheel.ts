@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import { readPreference, savePreference } from '../../platform/persistence/preferences.ts';
 
-/** What the wheel alone does over canvas and figure; with Ctrl, Cmd or Alt it zooms always. */
+/** What the wheel alone does over the diagram; with Ctrl, Cmd or Alt it zooms always. */
 export type WheelChoice = 'scrolls' | 'zooms';
 
 const KEY = 'quorate-wheel';

@@ -10,7 +10,7 @@ import { peersOf } from '../../state/peersOf.ts';
 
 /** Where something would land, and what would happen there. */
 export interface DropPlan {
-  /** The box that takes or refuses it; undefined is the empty canvas. */
+  /** The box that takes or refuses it; undefined is the top level. */
   readonly targetId: ElementId | undefined;
   readonly verdict: Verdict;
   /** For what stays in its container: the sibling before which it would stand (undefined: last), or that nothing changes. */

@@ -1,5 +1,5 @@
 import { HeartPulse, Trash2, Zap } from 'lucide-react';
-import { useMemo } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import type { Action } from '../../../core/edits/verdict.ts';
 import type { ElementBase, ElementId } from '../../../core/model/element.ts';
 import type { Analysis } from '../../../engine/createEngine.ts';
@@ -11,6 +11,7 @@ import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { showTab } from '../../state/shellState.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
+import { useShownState } from '../../state/useShownState.ts';
 import { Button } from '../../ui/Button.tsx';
 import { SEVERITY } from '../../ui/severity.ts';
 import { ElementForm } from './ElementForm.tsx';
@@ -23,7 +24,10 @@ import { WaivedFindings } from './WaivedFindings.tsx';
 /** Everything about one element: its fields, findings, relations, and what can be done with it. */
 export function ElementPage({ element, analysis }: { readonly element: ElementBase; readonly analysis: Analysis }) {
   const type = engine.catalog.get(element.type);
-  const next = useMemo(() => findNextSteps(analysis.design, element.id), [analysis.design, element.id]);
+  // What surrounds the form can wait until the diagram has shown a keystroke.
+  const later = useShownState('diagram', 'details').analysis;
+  const { id } = element;
+  const { above, below } = useMemo(() => surroundingsOf(id, later), [id, later]);
   if (!type) return null;
   return (
     <div className="flex flex-col gap-4">
@@ -31,17 +35,39 @@ export function ElementPage({ element, analysis }: { readonly element: ElementBa
         <h2 className="text-sm font-semibold">{type.label}</h2>
         <p className="text-xs text-muted">{type.summary}</p>
       </header>
-      <NextStepButtons elementId={element.id} {...next} />
-      <ElementFindings elementId={element.id} />
+      {above}
       <ElementForm element={element} type={type} index={analysis.index} />
       <div className="flex flex-col gap-2.5">
         <MemberLayoutField design={analysis.design} element={element} />
         <NoteField element={element} note={element.note} />
       </div>
-      <ElementActions element={element} canFail={type.canFail} offered={next.steps} />
-      <Relations element={element} index={analysis.index} />
+      {below}
     </div>
   );
+}
+
+function surroundingsOf(
+  id: ElementId,
+  { design, index }: Analysis,
+): { readonly above?: ReactNode; readonly below?: ReactNode } {
+  const element = index.get(id);
+  if (!element) return {};
+  const next = findNextSteps(design, id);
+  const canFail = engine.catalog.get(element.type)?.canFail === true;
+  return {
+    above: (
+      <>
+        <NextStepButtons elementId={id} {...next} />
+        <ElementFindings elementId={id} />
+      </>
+    ),
+    below: (
+      <>
+        <ElementActions element={element} canFail={canFail} offered={next.steps} />
+        <Relations element={element} index={index} />
+      </>
+    ),
+  };
 }
 
 function NextStepButtons({ elementId, steps, hasMoreItems }: NextSteps & { readonly elementId: ElementId }) {

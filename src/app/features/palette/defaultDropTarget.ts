@@ -6,7 +6,7 @@ import { engine } from '../../../engine/editorEngine.ts';
 import { containersOf } from '../../../engine/nesting.ts';
 
 /**
- * Where a click on a palette item puts it: at the selected element or around it; else onto the empty canvas, so that a
+ * Where a click on a palette item puts it: at the selected element or around it; else onto the top level, so that a
  * server joins no cluster unasked; else into the emptiest of the things that take it. A refusal if nothing does.
  */
 export function defaultDropTarget(design: Design, itemId: string, selection: readonly ElementId[]): Verdict {
@@ -16,8 +16,8 @@ export function defaultDropTarget(design: Design, itemId: string, selection: rea
   const near = selection.flatMap((id) => containersOf(index, tree, id)).map(ask);
   const chosen = near.find((verdict) => verdict.ok);
   if (chosen) return chosen;
-  const onCanvas = ask(undefined);
-  if (onCanvas.ok) return onCanvas;
+  const atTopLevel = ask(undefined);
+  if (atTopLevel.ok) return atTopLevel;
   const answers = index.elements.flatMap((element) => {
     const node = tree.node(element.id);
     const verdict = node?.form === 'container' ? ask(element.id) : undefined;
@@ -25,5 +25,5 @@ export function defaultDropTarget(design: Design, itemId: string, selection: rea
   });
   const byRoom = answers.toSorted((a, b) => a.count - b.count).map(({ verdict }) => verdict);
   const reason = [...near, ...byRoom].find((verdict) => !verdict.ok && verdict.why !== DROP_NOT_SUPPORTED);
-  return byRoom.find((verdict) => verdict.ok) ?? reason ?? onCanvas;
+  return byRoom.find((verdict) => verdict.ok) ?? reason ?? atTopLevel;
 }

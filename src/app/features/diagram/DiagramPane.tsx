@@ -229,6 +229,8 @@ function useSelectionInView(drawing: TiledDrawing | undefined, { show }: Viewpor
   useEffect(() => {
     if (!drawing || shownId.current === selectedId) return;
     shownId.current = selectedId;
+    // The focused item is in view already, and may be a standby row far from the element's first item.
+    if (document.activeElement?.matches(`g[data-element="${CSS.escape(selectedId ?? '')}"]:focus-visible`)) return;
     const item = selectedId === undefined ? undefined : drawing.locate(selectedId);
     const frame = item && frameOf(item);
     if (frame) show(frame);

@@ -21,7 +21,7 @@ export function MemberLayoutField({ design, element }: { readonly design: Design
   return (
     <LabeledSelect
       label="Member layout"
-      help="How the diagram arranges the members."
+      help="Applies to the workbench style."
       value={layout}
       options={OPTIONS}
       onChoose={choose}

@@ -54,13 +54,16 @@ function isAddition({ id }: Action): boolean {
   return /^(add|replicate)-/.test(id);
 }
 
-/** Links to nearby elements, those of the same type first. A link that only moves the element is left out. */
+/** Links to nearby elements of the same type, then from a leaf to containers. A link that only moves it is left out. */
 function findLinks(design: Design, id: ElementId): Action[] {
   const { elements } = engine.analyze(design).index;
   const at = elements.findIndex((element) => element.id === id);
   const type = elements[at]?.type;
+  const tree = engine.nesting(design);
+  const isContainer = (one: ElementId): boolean => tree.node(one)?.form === 'container';
   return elements
     .slice(Math.max(0, at - LINK_RANGE), at + LINK_RANGE + 1)
+    .filter((target) => target.type === type || (isContainer(target.id) && !isContainer(id)))
     .toSorted((a, b) => Number(b.type === type) - Number(a.type === type))
     .flatMap((target) =>
       toStep(`link ${target.id}`, engine.connectVerdict(design, id, target.id)).filter(

@@ -79,7 +79,7 @@ test('a file that is held over the page is invited, and lines are spoken by thei
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  await expect(workbench.drawn(/^DRBD kolab, .*Data Disk in alice to Data Disk in bob/)).toHaveCount(1);
+  await expect(workbench.drawn('DRBD kolab, protocol C, alice to bob')).toHaveCount(1);
   await workbench.part(testIds.diagram).evaluate((diagram) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([''], 'x.json'));

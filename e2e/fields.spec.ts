@@ -57,7 +57,11 @@ test('another path of a mount takes the data of its services along, and another 
   await rows.filter({ hasText: 'IMAP' }).first().click();
   await expect(inspector.getByLabel('Data directory', { exact: true })).toHaveValue('/var/mail/imap');
   await workbench.showLayers();
-  await workbench.box(/^client, Network/).click();
+  await workbench
+    .box(/^client, Network/)
+    .locator('text')
+    .first()
+    .click();
   await inspector.getByLabel('Subnet', { exact: true }).fill('10.20.30.0/24');
   await expect(rows.filter({ hasText: /^10\.20\.30\./ })).not.toHaveCount(0);
   expect(await workbench.countFindings(), 'nothing is left to mend').toBe(findings);

@@ -222,7 +222,7 @@ test('who leaves the box of a new name for another field or menu stays there, an
   await page.keyboard.type('ruth');
   await page.keyboard.press('Tab');
   await expect(workbench.box(/^ruth, Server/)).toBeVisible();
-  await expect(workbench.part(testIds.details).locator(':focus'), 'the next stop after the diagram').toHaveCount(1);
+  await expect(page.getByRole('separator', { name: 'Diagram height' }), 'the next tab stop').toBeFocused();
 
   await workbench.box(/^ruth, Server/).click({ position: { x: 40, y: 8 } });
   const field = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });

@@ -41,7 +41,11 @@ test('a deployment is inserted with a plan of sizes and addresses, once the plan
   await workbench.showLayers();
   await expect(workbench.box(/^storage, Network/)).toContainText('10.77.1.0/29');
   await expect(workbench.box(/^Data Disk/).filter({ hasText: '1.5 TiB' })).toHaveCount(3);
-  await workbench.box(/^storage, Network/).click();
+  await workbench
+    .box(/^storage, Network/)
+    .locator('text')
+    .first()
+    .click();
   await expect(
     workbench.part(testIds.inspector).getByRole('button', { name: /^10\.77\.1\.\d \([\w-]+\) Address/ }),
   ).toHaveCount(3);

@@ -10,6 +10,7 @@ test('the steps of docs/guide/first-design.md', async ({ workbench, page }, test
   // `npm run screenshots` writes into the guide. Other runs leave the checkout unchanged.
   const folder = testInfo.config.updateSnapshots === 'changed' ? IMAGES : testInfo.outputDir;
   const screenshot = async (name: string): Promise<void> => {
+    await page.mouse.move(0, 0);
     await restOf(workbench.figure());
     await page.screenshot({ path: join(folder, `${name}.png`) });
   };
@@ -19,6 +20,7 @@ test('the steps of docs/guide/first-design.md', async ({ workbench, page }, test
   await test.step('1. Start from a template', async () => {
     await workbench.startFrom('DRBD, single-primary');
     await expect(findingsCount).toContainText('0 errors');
+    await workbench.showLayers();
     await restOf(workbench.box(/^alice, Server/));
     await screenshot('editor');
   });
@@ -57,7 +59,7 @@ test('the steps of docs/guide/first-design.md', async ({ workbench, page }, test
     await panel.getByRole('button', { name: 'Simulate failure', exact: true }).click();
     for (const event of ['bob fences mail1', 'bob is promoted', 'IMAP starts on bob'])
       await expect(workbench.failureSteps().filter({ hasText: event })).toHaveCount(1);
-    await expect(workbench.drawn('mail1, failed')).toBeVisible();
+    await expect(workbench.drawn(/^mail1, failed/)).toBeVisible();
     await screenshot('simulation');
   });
 

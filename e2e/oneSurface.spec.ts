@@ -1,7 +1,7 @@
 import { unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { dragTo, handleOf, reachInToolbar, restOf, tabTo, titleOf } from './gestures.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test, Workbench } from './workbench.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -176,4 +176,30 @@ test('the target of a drop stays under the pointer, and a hidden layer is shown 
   await expect(workbench.box(/^LDAP, Service/), 'other layers stay hidden').toHaveCount(0);
   await page.keyboard.press('Control+z');
   await expect(workbench.box(/, Service/)).toHaveCount(0);
+});
+
+test('undo after a drop brings the whole diagram back into view', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await builder(workbench).add('server', /^bob, Server/, /^charlie, Server/);
+  await page.keyboard.press('Control+z');
+  await expect(workbench.box(/^charlie, Server/)).toHaveCount(0);
+  for (const box of [/^alice, Server/, /^bob, Server/]) await expect(workbench.box(box)).toBeInViewport({ ratio: 1 });
+});
+
+test('a read-only tab refuses a drag before it is released, and opens no name box', async ({ workbench, context }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await workbench.waitUntilSaved();
+  const second = new Workbench(await context.newPage());
+  await second.open();
+  await second.editorLoaded();
+  await expect(second.part(testIds.banners)).toContainText('another tab');
+  const [from, to] = [await restOf(second.palette('disk-data')), await titleOf(second.box(/^bob, Server/))];
+  await second.page.mouse.move(from.x, from.y);
+  await second.page.mouse.down();
+  await second.page.mouse.move(to.x, to.y, { steps: 5 });
+  await expect(second.part(testIds.gesture)).toContainText('being edited in another tab');
+  await second.page.mouse.up();
+  await second.page.mouse.dblclick(to.x, to.y);
+  await expect(second.box(/^bob, Server/)).toHaveAttribute('aria-pressed', 'true');
+  await expect(second.page.getByRole('textbox', { name: /^New name/ })).toHaveCount(0);
 });

@@ -4,7 +4,7 @@ import type { ElementId } from '../../core/model/element.ts';
 import { selectedElements } from '../state/selection.ts';
 import { shownDrawing } from '../state/shownDrawing.ts';
 import { applyVerdict, currentDesign, notify } from '../state/store.ts';
-import { gridOf, isSameGrid, moveToSlot, rowsOf, storeGrid, type BoxRow, type Slot } from './boxRows.ts';
+import { gridOf, isVisibleChange, moveToSlot, rowsOf, storeGrid, type BoxRow, type Slot } from './boxRows.ts';
 
 export type Direction = 'left' | 'right' | 'up' | 'down';
 
@@ -23,7 +23,7 @@ export function nudgeSelected(direction: Direction): void {
   const name = ids.length === 1 ? design.elements[first]?.name || 'unnamed' : `${ids.length} boxes`;
   const grid = slotsToward(direction, rows, first)
     .map((slot) => moveToSlot(rows, ids, slot))
-    .find((one) => !isSameGrid(one, gridOf(rows)));
+    .find((one) => isVisibleChange(rows, one));
   if (grid) applyVerdict(allow(`Move ${name} ${direction}`, (current) => storeGrid(current, grid)));
   else notify(`${name} cannot move farther ${direction}.`, 'bad');
 }

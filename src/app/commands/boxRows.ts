@@ -105,8 +105,18 @@ function insert(grid: Grid, ids: readonly ElementId[], { row, column }: Slot): G
   return rows.filter((part) => part.length > 0);
 }
 
-export function isSameGrid(a: Grid, b: Grid): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
+/** False if the grid is that of the rows, or differs only in the order of connected boxes in different tiers. */
+export function isVisibleChange(rows: readonly BoxRow[], grid: Grid): boolean {
+  return rows.some(({ boxes }, row) => {
+    const columns = new Map(grid[row]?.map((id, column) => [id, column]));
+    if (columns.size !== boxes.length || boxes.some(({ id }) => !columns.has(id))) return true;
+    const columnOf = ({ id }: Box): number => columns.get(id) ?? 0;
+    const isBeside = (a: RowBox, b: RowBox): boolean =>
+      a.group !== b.group || (a.y < b.y + b.height && b.y < a.y + a.height);
+    return boxes.some(
+      (a, at) => columnOf(a) !== at && boxes.slice(at + 1).some((b) => columnOf(b) < columnOf(a) && isBeside(a, b)),
+    );
+  });
 }
 
 /** Stores a grid as `view.positions`. An element that has entered a container passes its place on, unless that has one. */
@@ -121,7 +131,12 @@ export function storeGrid(design: Design, grid: Grid): Design {
       return [[root, { x: coordinate(column), y: coordinate(row) }] as const];
     }),
   );
-  return patchView(design, { positions: Object.fromEntries(entries) });
+  // A box in a hidden layer keeps its position. That of a network would only hold its servers back.
+  const kept = Object.entries(design.view.positions ?? {}).filter(([id]) => {
+    const node = engine.nesting(design).node(id);
+    return node !== undefined && node.form !== 'chip' && node.parentId === undefined && !placed.has(id);
+  });
+  return patchView(design, { positions: Object.fromEntries([...kept, ...entries]) });
 }
 
 function centerOf({ x, width }: Rect): number {

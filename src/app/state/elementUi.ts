@@ -3,7 +3,7 @@ import type { ElementId } from '../../core/model/element.ts';
 import { fieldValue } from '../../core/model/fieldValue.ts';
 import { engine } from '../../engine/editorEngine.ts';
 import { showBuildPart } from './shellState.ts';
-import { commit, currentDesign, notify, select } from './store.ts';
+import { commit, currentDesign, isRefused, notify, select } from './store.ts';
 import { validateName } from './validateName.ts';
 
 /** A menu that hangs at a point of the window: for an element, or for the background (no id). */
@@ -53,6 +53,7 @@ export function closeTargets(): void {
 
 /** Opens a text box over the element's name, and brings the diagram or the outline to the front for it. */
 export function startRenaming(elementId: ElementId, place: Place): void {
+  if (isRefused()) return;
   showBuildPart(place);
   useElementUi.setState({ renaming: { elementId, place } });
 }

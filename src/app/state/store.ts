@@ -68,11 +68,17 @@ const REFUSALS = {
   viewer: 'This page is read-only. Open the design in Quorate to edit it.',
 } as const;
 
-/** Refuses, with the reason, what would change a design that is only shown. */
-function isRefused(): boolean {
+/** Why the design cannot be edited here; undefined if it can. */
+export function whyReadOnly(): string | undefined {
   const { readOnly } = get();
-  if (readOnly) notify(REFUSALS[readOnly], 'bad');
-  return readOnly !== false;
+  return readOnly ? REFUSALS[readOnly] : undefined;
+}
+
+/** Refuses, with the reason, what would change a design that is only shown. */
+export function isRefused(): boolean {
+  const why = whyReadOnly();
+  if (why !== undefined) notify(why, 'bad');
+  return why !== undefined;
 }
 
 function advance(label: string, design: Design, designId: string, coalesceKey?: string): void {

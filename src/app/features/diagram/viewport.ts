@@ -107,6 +107,9 @@ export function showsAll(
   return Math.max(-left, -top, left + view.width * scale - pane.width, top + view.height * scale - pane.height) <= EDGE;
 }
 
+/** Down to this scale, a drop zooms out rather than push a part of the diagram out of view. */
+const RECOGNIZABLE = 0.45;
+
 /** What a drop has changed, in points of the drawing. */
 interface DropChange {
   /** The pointer, in the drawing before the drop. */
@@ -139,7 +142,11 @@ export function viewAfterDrop(
       limit(pane.height - at.y, y + height - held.y),
     );
   const smallest = Math.min(before.scale, READABLE);
-  const scale = [frameAround([whole]) ?? whole, added ?? whole].map(scaleFor).find((one) => one >= smallest);
+  const ofWhole = scaleFor(frameAround([whole]) ?? whole);
+  const scale =
+    ofWhole >= Math.min(before.scale, RECOGNIZABLE)
+      ? ofWhole
+      : [scaleFor(added ?? whole)].find((one) => one >= smallest);
   if (scale !== undefined || !added) return viewAt(scale ?? before.scale);
   const fitted = fitView(added, pane);
   if (fitted.scale < smallest) return fitted;

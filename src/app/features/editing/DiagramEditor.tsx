@@ -1,12 +1,12 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { changedElements } from '../../../core/model/changedElements.ts';
-import type { Position } from '../../../core/model/design.ts';
+import type { Design, Position } from '../../../core/model/design.ts';
 import { findBox, type Box } from '../../../diagram/tiles/boxes.ts';
 import { frameOf } from '../../../diagram/tiles/frameOf.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
 import { useTool } from '../../state/tool.ts';
 import type { EditorProps } from '../diagram/DiagramPane.tsx';
-import { edgePan, frameAround, showsAll, viewAfterDrop } from '../diagram/viewport.ts';
+import { edgePan, frameAround, showsAll, viewAfterDrop, type Viewport } from '../diagram/viewport.ts';
 import { attachPointer } from './attachPointer.ts';
 import { createDropZone, type Surface } from './createDropZone.ts';
 import { registerDropZone } from './dropZone.ts';
@@ -20,6 +20,12 @@ import { useSpaceHeld } from './useSpaceHeld.ts';
 interface Drop {
   readonly anchor: Box;
   readonly pointer: Pointer;
+  /** The user had not zoomed in on a part of the diagram. */
+  readonly wasWhole: boolean;
+}
+
+function isSameView(a: Viewport | undefined, b: Viewport): boolean {
+  return a?.x === b.x && a.y === b.y && a.scale === b.scale;
 }
 
 /** Makes the diagram editable. It lies over the drawing, and renders only handles and feedback. */
@@ -35,9 +41,20 @@ export function DiagramEditor({ pane, drawing, isStale, controls }: EditorProps)
   });
 
   const drop = useRef<Drop>(undefined);
+  /** The view after a drop that interrupted a view of the whole diagram, and the design that it was chosen for. */
+  const held = useRef<{ readonly viewport: Viewport; readonly design: Design }>(undefined);
   useLayoutEffect(() => {
-    if (!drop.current || !drawing || isStale || drawing === drop.current.pointer.drawing) return;
-    const { anchor, pointer } = drop.current;
+    if (!drawing || isStale) return;
+    if (!drop.current) {
+      if (!held.current || held.current.design === currentDesign()) return;
+      // Another kind of edit, such as undo, brings all of the diagram back.
+      const { viewport, paneSize, fit } = controls;
+      if (isSameView(held.current.viewport, viewport) && !showsAll(viewport, drawing.view, paneSize)) fit();
+      held.current = isSameView(held.current.viewport, viewport) ? { viewport, design: currentDesign() } : undefined;
+      return;
+    }
+    if (drawing === drop.current.pointer.drawing) return;
+    const { anchor, pointer, wasWhole } = drop.current;
     drop.current = undefined;
     const moved = findBox(drawing, anchor.id) ?? anchor;
     const added = changedElements(pointer.design.elements, currentDesign().elements).added.flatMap(({ id }) => {
@@ -46,7 +63,9 @@ export function DiagramEditor({ pane, drawing, isStale, controls }: EditorProps)
     });
     const shift = { x: moved.x - anchor.x, y: moved.y - anchor.y };
     const change = { point: pointer.point, shift, whole: drawing.view, added: frameAround(added) };
-    controls.put(viewAfterDrop(controls.viewport, change, controls.paneSize));
+    const viewport = viewAfterDrop(controls.viewport, change, controls.paneSize);
+    held.current = wasWhole ? { viewport, design: currentDesign() } : undefined;
+    controls.put(viewport);
   }, [drawing, isStale, controls]);
 
   useEffect(() => {
@@ -69,9 +88,11 @@ export function DiagramEditor({ pane, drawing, isStale, controls }: EditorProps)
       },
       keepInPlace: (anchor, pointer) => {
         setHoveredId(undefined);
-        drop.current = anchor && { anchor, pointer };
         const { put, viewport, fit, paneSize } = latest.current.controls;
-        if (!anchor && showsAll(viewport, pointer.drawing.view, paneSize)) fit();
+        const wasWhole =
+          showsAll(viewport, pointer.drawing.view, paneSize) || isSameView(held.current?.viewport, viewport);
+        drop.current = anchor && { anchor, pointer, wasWhole };
+        if (!anchor && wasWhole) fit();
         else put(viewport);
       },
     };

@@ -8,7 +8,7 @@ import { applyAddition, withVisibleAdditions } from '../../commands/applyAdditio
 import { duplicate } from '../../commands/copyElements.ts';
 import { findTargets } from '../../commands/findTargets.ts';
 import { openTargets } from '../../state/elementUi.ts';
-import { applyVerdict, currentDesign, select } from '../../state/store.ts';
+import { applyVerdict, currentDesign, select, whyReadOnly } from '../../state/store.ts';
 import type { DropZone } from './dropZone.ts';
 import { currentGesture, setGesture, useGesture, type Gesture, type Outlook } from './gesture.ts';
 import { boxesWithin, distanceFrom, hitBoxes, rectBetween } from './hitBoxes.ts';
@@ -59,6 +59,8 @@ export function createDropZone({ pointerAt, contains, keepInPlace }: Surface): D
 }
 
 function outlookOf(gesture: Gesture, pointer: Pointer, isCopy: boolean): Outlook | undefined {
+  const why = gesture.kind === 'marquee' ? undefined : whyReadOnly();
+  if (why !== undefined) return { targetId: undefined, ok: false, text: why };
   if (gesture.kind === 'move' && isCopy) {
     const targetId = copyTarget(pointer, gesture.box);
     const verdict = copyVerdict(pointer.design, gesture.box.id, targetId);

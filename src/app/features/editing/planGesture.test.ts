@@ -222,3 +222,77 @@ test('a link from a disk to another server replicates it', async () => {
   const diagram = await on(hand.design);
   expect(diagram.link(disk.id, titleOf(diagram.box(hand.find('bob').id))).hint).toMatch(/^Replicate Data Disk/);
 });
+
+describe('a cluster node that is dropped on storage', () => {
+  test.each(templates)('never leaves its cluster in $title', async (template) => {
+    const diagram = await on(withAllLayers(template));
+    const tree = engine.nesting(template);
+    const boxes = boxesOf(diagram.drawing);
+    const nodes = boxes.filter(
+      ({ id }) =>
+        template.elements[tree.containerOf(id)]?.type === 'cluster' && template.elements[id].type === 'server',
+    );
+    const storage = boxes.filter(({ id }) =>
+      /lun|export|filer|array|switch|network|volume/.test(template.elements[id].type),
+    );
+    const hints = nodes.flatMap((node) => storage.map((box) => diagram.move(node, middleOf(box)).hint));
+    expect(hints.filter((hint) => hint.startsWith('Remove'))).toEqual([]);
+  });
+
+  test('mounts it', async () => {
+    const hand = startHand();
+    hand.drop('cluster');
+    hand.drop('server', 'Cluster 1');
+    const { id } = hand.drop('export', hand.drop('filer').name);
+    const diagram = await on(hand.design);
+    expect(diagram.move(hand.find('alice').id, middleOf(diagram.box(id))).hint).toMatch(/^Mount /);
+  });
+});
+
+test('dragging a site past the other site of its cluster swaps them', async () => {
+  const design = templates.find(({ title }) => title.startsWith('Two sites'));
+  const diagram = await on(design);
+  const [north, south] = ['server-alice', 'server-bob'].map((id) => diagram.box(id).parent);
+  for (const by of [-5, 200]) {
+    const { after } = diagram.move(north, around(south, by).right);
+    expect(after.elements[north.id]).toEqual(design.elements[north.id]);
+    const swapped = await on(after);
+    expect(swapped.box(north.id).x).toBeGreaterThan(swapped.box(south.id).x);
+  }
+});
+
+test('storage stays below its servers, and the hint says why', async () => {
+  const design = engine.fromTemplate('nas');
+  const diagram = await on(design);
+  const sides = around(diagram.box('cluster-kolab'), 60);
+  for (const point of [sides.above, sides.right]) {
+    const { after, hint } = diagram.move('filer-nas1', point);
+    expect(hint).toBe('The links of NAS decide what is above and below it.');
+    expect(after).toBe(design);
+  }
+});
+
+test('a service that is dragged over a standby row of its own card stays on that server', async () => {
+  const design = withAllLayers(engine.fromTemplate('drbd-cross-link'));
+  const diagram = await on(design);
+  const standbys = boxesOf(diagram.drawing).filter(
+    ({ isStandby, parent }) => isStandby && parent.id === 'server-alice',
+  );
+  expect(standbys).not.toEqual([]);
+  for (const row of standbys) {
+    expect(diagram.move('service-ldap', middleOf(row)).after.elements['service-ldap'].serverId).toBe('server-alice');
+    expect(diagram.move(row, { x: -200, y: 0 }).hint).toMatch(/^This is a standby/);
+  }
+});
+
+test('a box in a hidden layer keeps its position when another is moved', async () => {
+  const hand = startHand();
+  const site = hand.drop('site');
+  hand.drop('server');
+  hand.drop('server');
+  const view = { ...hand.design.view, hiddenLayers: ['sites'], positions: { [site.id]: { x: 7, y: 9 } } };
+  const diagram = await on({ ...hand.design, view });
+  const { after, hint } = diagram.move(hand.find('bob').id, { x: 0, y: -300 });
+  expect(hint).toBe('Move bob');
+  expect(after.view.positions[site.id]).toEqual({ x: 7, y: 9 });
+});

@@ -3,12 +3,12 @@ import { memoize } from '../../../core/lazy.ts';
 import type { Design, Position } from '../../../core/model/design.ts';
 import type { ElementBase, ElementId } from '../../../core/model/element.ts';
 import type { Rect } from '../../../diagram/layout/scene.ts';
-import { boxesAround, findBox, type Box } from '../../../diagram/tiles/boxes.ts';
+import { boxesAround, boxesOf, findBox, type Box } from '../../../diagram/tiles/boxes.ts';
 import type { TiledDrawing } from '../../../diagram/tiles/tiledDrawing.ts';
 import { engine } from '../../../engine/editorEngine.ts';
 import {
   gridOf,
-  isSameGrid,
+  isVisibleChange,
   moveToSlot,
   rootOf,
   rowsOf,
@@ -73,6 +73,13 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
   const isGuestRow = isGuest && engine.nesting(design).node(box.id)?.form !== 'container';
   if (distanceFrom(box, point) === 0 || (isGuestRow && distanceFrom(parent, point) === 0)) return stay;
 
+  if (box.isStandby)
+    return refusal(`This is a standby. To move ${nameOf(design, box.id)}, drag it from where it runs.`);
+  if (isGuest && !isGuestRow) {
+    const reordered = planMemberFrame(pointer, box, parent);
+    if (reordered) return reordered;
+  }
+
   const current = new Set(boxesAround(parent).map(({ id }) => id));
   const chain = [
     ...targetsAt(pointer, box.id).filter((id) => !(isGuest && id !== homeId && current.has(id))),
@@ -81,6 +88,19 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
   ];
   const plan = planAmong(pointer, box, along, chain);
   if (!plan.verdict.ok) return withHint(plan);
+  if (plan.targetId === undefined) {
+    // The background has answered, although the pointer is over another box.
+    const others = chain.filter(
+      (id) => design.elements[id]?.type !== design.elements[box.id]?.type && !current.has(id),
+    );
+    const link = planLink(design, box.id, others);
+    if (link?.verdict.ok === true) return withHint(link);
+    if (!plan.reorder && chain.some((id) => !current.has(id))) {
+      return refusal(
+        `${nameOf(design, box.id)} cannot be dropped here. To move it to the top level, drop it on the background.`,
+      );
+    }
+  }
   if (plan.reorder) return isTopLevel(pointer, box) ? planArrangement(pointer, box, along) : plan;
 
   const { targetId } = plan;
@@ -96,6 +116,30 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
   }
   const deleted = cachedDeletions(design, [box.id, targetId, ...along].join(' '), together);
   return withHint({ targetId, verdict: withPlacement(pointer, nameDeletions(together, deleted), targetId) });
+}
+
+/** A site or rack inside the frame of a cluster follows its servers, so dragging it reorders them. Undefined for other boxes. */
+function planMemberFrame(pointer: Pointer, box: Box, parent: Box): GesturePlan | undefined {
+  const tree = engine.nesting(pointer.design);
+  const around = boxesAround(parent).map(({ id }) => id);
+  const [first, ...others] = boxesOf(pointer.drawing).filter(
+    (one) =>
+      one !== box &&
+      boxesAround(one).includes(box) &&
+      around.includes(tree.containerOf(one.id) ?? '') &&
+      tree.node(one.id)?.form === 'container',
+  );
+  const homeId = first && tree.containerOf(first.id);
+  const isOverOther = hitBoxes(pointer.drawing, pointer.point).some(
+    (hit) => !boxesAround(hit).some(({ id }) => id === homeId),
+  );
+  if (!first || homeId === undefined || isOverOther) return undefined;
+  return planAmong(
+    pointer,
+    first,
+    others.map(({ id }) => id),
+    [homeId],
+  );
 }
 
 /** Adds to an edit that new top-level boxes take the place under the pointer, and that stored positions stay valid. */
@@ -121,7 +165,10 @@ export function withPlacement(pointer: Pointer, verdict: Verdict, targetId: Elem
 function targetsAt(pointer: Pointer, exceptId?: ElementId): ElementId[] {
   const { drawing, point, design } = pointer;
   const arrowId = exceptId === undefined ? hitArrow(drawing, point) : undefined;
-  const boxes = hitBoxes(drawing, point, exceptId).flatMap(({ id }) => [id, ...hiddenContainers(pointer, id)]);
+  const boxes = hitBoxes(drawing, point, exceptId)
+    // A moved element means the card, and not what could fail over to it.
+    .filter(({ isStandby }) => !isStandby || exceptId === undefined)
+    .flatMap(({ id }) => [id, ...hiddenContainers(pointer, id)]);
   return [...new Set([...(arrowId === undefined ? [] : [arrowId]), ...boxes])].filter((id) => design.elements[id]);
 }
 
@@ -165,14 +212,17 @@ function planArrangement(pointer: Pointer, box: Box, along: readonly ElementId[]
   const ids = gridOf(rows)
     .flat()
     .filter((id) => dragged.has(id));
-  if (ids.length === 0)
-    return withHint({
-      targetId: undefined,
-      verdict: refuse('A network is drawn between the servers that it connects.'),
-    });
+  if (ids.length === 0) return refusal('A network is drawn between the servers that it connects.');
   const slot = slotAt(rows, point);
   const grid = moveToSlot(rows, ids, slot);
-  if (isSameGrid(grid, gridOf(rows))) return { targetId: undefined, verdict: allow('', (same) => same), hint: '' };
+  if (!isVisibleChange(rows, grid)) {
+    const all = rows.flatMap(({ boxes }) => boxes);
+    const own = all.find(({ id }) => id === ids[0]);
+    const isLinked = all.some((other) => other !== own && other.group === own?.group);
+    return isLinked && (point.y < box.y || point.y > box.y + box.height)
+      ? refusal(`The links of ${nameOf(design, box.id)} decide what is above and below it.`)
+      : { targetId: undefined, verdict: allow('', (same) => same), hint: '' };
+  }
   const label = `Move ${nameOf(design, box.id)}${ids.length > 1 ? ` (and ${ids.length - 1} more)` : ''}`;
   const row = rows[slot.row] ?? rows.at(-1);
   const band = row && { ...drawing.view, y: row.top - 8, height: row.bottom - row.top + 16 };
@@ -181,6 +231,10 @@ function planArrangement(pointer: Pointer, box: Box, along: readonly ElementId[]
       ? band && edgeOf(band, false, slot.row === rows.length)
       : insertionAt(row?.boxes ?? [], point, true).line;
   return { targetId: undefined, verdict: allow(label, (current) => storeGrid(current, grid)), hint: label, landing };
+}
+
+function refusal(why: string): GesturePlan {
+  return { targetId: undefined, verdict: refuse(why), hint: why };
 }
 
 function withHint(plan: DropPlan): GesturePlan {

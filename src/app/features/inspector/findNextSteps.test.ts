@@ -18,3 +18,12 @@ test('the next steps lead from two servers to a mounted DRBD resource', () => {
   hand.link('vdb on alice', 'vdb on bob');
   expect(stepsOf(hand, 'vdb on alice')).toContainEqual(expect.stringMatching(/^Mount /));
 });
+
+test('a cluster node is not offered the fence device of its peer', () => {
+  const hand = startHand();
+  hand.drop('cluster');
+  hand.drop('server', 'Cluster 1');
+  hand.drop('server', 'Cluster 1');
+  expect(hand.find('fence_bob')).toBeDefined();
+  expect(stepsOf(hand, 'alice').join()).not.toContain('fence_bob');
+});

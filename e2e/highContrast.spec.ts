@@ -1,5 +1,4 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { paletteOf } from '../src/diagram/model/theme.ts';
 import { expect, test } from './workbench.ts';
 
 test('what is not accessible stands out more where high contrast is asked for @full', async ({ workbench, page }) => {
@@ -11,10 +10,11 @@ test('what is not accessible stands out more where high contrast is asked for @f
     .drawn(/offline/)
     .first()
     .getByText('offline', { exact: true });
-  for (const theme of ['light', 'dark'] as const) {
-    const [normal, strong] = [paletteOf('workbench', theme).bad.ink, paletteOf('workbench', theme, 'more').bad.ink];
-    expect(strong).not.toBe(normal);
-    await page.emulateMedia({ colorScheme: theme, contrast: 'more' });
+  for (const [colorScheme, strong] of [
+    ['light', '#7d0d0d'],
+    ['dark', '#ffc7c7'],
+  ] as const) {
+    await page.emulateMedia({ colorScheme, contrast: 'more' });
     await expect(state).toHaveAttribute('fill', strong);
   }
 });

@@ -57,6 +57,7 @@ export function Palette() {
         aria-label="Available elements"
         aria-orientation="vertical"
         className="flex flex-col gap-1.5 px-1.5 pb-2"
+        tabIndex={-1}
         onFocus={roving.group.onFocus}
         onKeyDown={onItemKey}
       >

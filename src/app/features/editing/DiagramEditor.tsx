@@ -118,9 +118,12 @@ export function DiagramEditor({ pane, drawing, isStale, controls }: EditorProps)
       const [box] = pointer ? hitBoxes(pointer.drawing, pointer.point) : [];
       setHoveredId(box?.isStandby === false ? box.id : undefined);
     };
+    const leave = (): void => setHoveredId(undefined);
     element.addEventListener('pointermove', hover);
+    element.addEventListener('pointerleave', leave);
     return () => {
       element.removeEventListener('pointermove', hover);
+      element.removeEventListener('pointerleave', leave);
       registerDropZone(undefined);
       detach();
     };

@@ -72,7 +72,6 @@ export async function editRound(page: Page, start: Design, round: number, addedI
   const fail = await timeKey(page, 'Enter', { selector: down, change: 1 });
   await findCommand(page, 'Reset simulation');
   await timeKey(page, 'Enter', { selector: down, change: -1 });
-  await page.getByRole('button', { name: 'Close panel' }).press('Enter');
   await page.waitForTimeout(SAVE_TIME);
 
   const renamed = engine.rename(id, name)(start, (type) => `${type}-${round}`);

@@ -27,8 +27,8 @@ export function Workspace() {
           groupResizeBehavior="preserve-pixel-size"
         >
           <div className="flex h-full min-h-0 flex-col bg-surface">
-            <PaletteArea className="min-h-0 flex-2 overflow-y-auto" />
-            <OutlineArea className="min-h-0 flex-1 overflow-y-auto border-t border-line" />
+            <PaletteArea className="min-h-0 flex-2 overflow-y-auto contain-strict" />
+            <OutlineArea className="min-h-0 flex-1 overflow-y-auto border-t border-line contain-strict" />
           </div>
         </Panel>
         <Divider label="Palette width" />

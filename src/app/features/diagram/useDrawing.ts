@@ -31,7 +31,7 @@ interface Answer {
   readonly layouts: Result<readonly Layout[], string | undefined>;
 }
 
-/** A section of more elements takes longer than a frame to draw, so the rest of the page shows an edit first. */
+/** In the docs style, a section of more elements takes several frames to draw, so the rest of the page shows an edit first. */
 const LARGE_SECTION = 200;
 
 /** Layouts are saved when the diagram has been unchanged for this many milliseconds. */
@@ -47,7 +47,8 @@ export function useDrawing(
 ): LiveDrawing {
   const [last, setLast] = useState<LaidOutTiles & { readonly style: DrawingStyle; readonly design: Design }>();
   const analysis = useAnalysis();
-  const isSlow = last?.diagram.sections.some(({ index }) => index.elements.length > LARGE_SECTION) === true;
+  const isSlow =
+    last?.style === 'docs' && last.diagram.sections.some(({ index }) => index.elements.length > LARGE_SECTION);
   const deferred = useDeferredValue(isSlow ? analysis : undefined);
   const drawn = (isSlow ? deferred : undefined) ?? analysis;
   const diagram = engine.drawSections(drawn);

@@ -196,9 +196,11 @@ test('a page that has failed saves the design, and is whole again without the la
   await tab.startFrom('NAS');
   await tab.waitUntilSaved();
   await tab.page.evaluate(() => {
-    Date.prototype.toLocaleTimeString = () => {
-      throw new Error('no such clock');
-    };
+    Object.defineProperty(Intl.DateTimeFormat.prototype, 'format', {
+      get() {
+        throw new Error('no such clock');
+      },
+    });
   });
   await tab.page.getByLabel(NAME).fill('The last step');
   const crash = tab.page.getByRole('alert').filter({ hasText: 'An unexpected error occurred' });

@@ -11,6 +11,8 @@ import { outputOf, progress, waitFor, type RunResult } from '../support/system.t
 import { runScript } from './runbook.ts';
 import { guestOf, type Check, type Lab } from './stage.ts';
 
+const VERIFY_SECONDS = 300;
+
 /** No policy keeps the scripts of the packages from starting their services. */
 const REINSTALL = `cd "$(mktemp -d)" && tar --extract --touch &&
 DEBIAN_FRONTEND=noninteractive dpkg --force-confold --install ./*.deb </dev/null`;
@@ -37,7 +39,17 @@ export async function updateStandby(lab: Lab): Promise<readonly Check[]> {
     await waitFor(`${guest.name} to rejoin`, 600, async () => (await guest.attempt(isStandby, { seconds: 60 })).ok);
   }
   await runOnNode(REJOIN_COMMANDS);
-  await runScript(guest, 'verify', '');
+  // The procedure repeats the verification until the replicas have reconnected and are in sync.
+  const deadline = Date.now() + VERIFY_SECONDS * 1000;
+  await waitFor(`${guest.name} to pass the verification`, 2 * VERIFY_SECONDS, () =>
+    runScript(guest, 'verify', '').then(
+      () => true,
+      (error: unknown) => {
+        if (Date.now() > deadline) throw error;
+        return false;
+      },
+    ),
+  );
   return checks;
 }
 

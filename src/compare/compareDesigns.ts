@@ -5,15 +5,15 @@ import { fieldValue } from '../core/model/fieldValue.ts';
 import type { SourceLine } from '../core/model/imported.ts';
 import { printSize } from '../core/model/size.ts';
 import { unknownFields } from '../core/model/unknownFields.ts';
-import { clusterComparisons } from './clusterComparisons.ts';
+import { clusterComparisons } from '../kinds/cluster/import/config/comparisons.ts';
 import { compareMistakes } from './compareMistakes.ts';
 import { UNKNOWN, type Comparison, type Reader, type Side } from './comparison.ts';
 import { coverageOf, createSide, type Analyzed, type MatchedSide } from './createSide.ts';
-import { drbdComparisons } from './drbdComparisons.ts';
-import { hostComparisons } from './hostComparisons.ts';
+import { drbdComparisons } from '../kinds/drbd/import/config/comparisons.ts';
+import { hostComparisons } from '../kinds/common/import/config/hostComparisons.ts';
 import { matchElements, withKeys, type Keyed } from './matchElements.ts';
-import { storageComparisons } from './storageComparisons.ts';
-import { filesystemComparison, workloadComparisons } from './workloadComparisons.ts';
+import { storageComparisons } from '../kinds/gluster/import/config/comparisons.ts';
+import { filesystemComparison, workloadComparisons } from '../kinds/common/import/config/workloadComparisons.ts';
 
 /** One way in which the second design differs from the first. */
 export interface Difference {

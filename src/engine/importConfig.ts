@@ -1,4 +1,4 @@
-import { mergeConfig } from '../configImport/mergeConfig.ts';
+import { mergeConfig } from './mergeConfig.ts';
 import { putElements, type NewId } from '../core/edits/edit.ts';
 import type { Design, TargetOs } from '../core/model/design.ts';
 import { MAX_DESIGN_LENGTH } from '../core/model/loadDesign.ts';
@@ -7,7 +7,7 @@ import { fail, succeed, type Result } from '../core/result.ts';
 import { FORMAT_NAMES } from '../import/config/formats.ts';
 import type { ConfigText } from '../import/config/holdsConfig.ts';
 import { readConfig } from '../import/config/readConfig.ts';
-import { ConfigError, placeOf, type Remark } from '../import/config/source.ts';
+import { ConfigError, placeOf, type Remark } from '../formats/config/source.ts';
 import type { ImportProblem } from '../import/draft.ts';
 import { formatCount } from '../import/limits.ts';
 import { blankDesign } from './blankDesign.ts';

@@ -4,7 +4,7 @@ import type { ElementBase } from '../core/model/element.ts';
 import type { ElementOrigin, SourceLine } from '../core/model/imported.ts';
 import type { Option } from '../core/model/optionList.ts';
 import { removeSecrets } from '../import/config/removeSecrets.ts';
-import { placeOf } from '../import/config/source.ts';
+import { placeOf } from '../formats/config/source.ts';
 
 /** Free text that an import copied into a design. Every export of the design contains it. */
 export interface KeptValue {

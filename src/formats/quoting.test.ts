@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { isCrmshWord, quoteCrmsh } from './crmsh.ts';
-import { quoteExports } from './exports.ts';
-import { quoteFstab } from './fstab.ts';
+import { isCrmshWord, quoteCrmsh } from './pacemaker/quoteCrmsh.ts';
+import { quoteExports } from './exports/quoteExports.ts';
+import { quoteFstab } from './fstab/quoteFstab.ts';
 import { quoteShell } from './shell.ts';
 import { quoteSystemd } from './systemd.ts';
 import { quoteToml, quoteTomlKey } from './toml.ts';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
 import { beforeAll, expect, test } from 'vitest';
-import { pacemakerCopy } from '../../src/configImport/cluster/mergePacemaker.ts';
+import { pacemakerCopy } from '../../src/kinds/cluster/import/config/mergePacemaker.ts';
 import { describeDifference, findDifferences } from '../../src/engine/findDifferences.ts';
-import type { PacemakerConfig } from '../../src/import/config/pacemaker/pacemakerConfig.ts';
+import type { PacemakerConfig } from '../../src/formats/pacemaker/pacemakerConfig.ts';
 import { readConfig, type ConfigDocument } from '../../src/import/config/readConfig.ts';
 import { removeSecrets } from '../../src/import/config/removeSecrets.ts';
 import { describeShared } from '../support/describeShared.ts';

@@ -1,21 +1,21 @@
 import { fail, succeed, type Result } from '../../core/result.ts';
 import { formatCount, MAX_CONFIG_LENGTH } from '../limits.ts';
-import { parseDrbd } from './drbd/parseDrbd.ts';
+import { parseDrbd } from '../../formats/drbd/parseDrbd.ts';
 import type { Format } from './formats.ts';
 import { holdsConfig, type ConfigText } from './holdsConfig.ts';
-import { parseCib } from './pacemaker/parseCib.ts';
-import { parseCrmsh } from './pacemaker/parseCrmsh.ts';
-import { parsePcs } from './pacemaker/parsePcs.ts';
-import { parseCorosync } from './parseCorosync.ts';
-import { parseExports } from './parseExports.ts';
-import { parseFstab } from './parseFstab.ts';
-import { parseGlusterCommands, parseGlusterText, parseGlusterXml } from './parseGluster.ts';
-import { parseAddresses, parseAssignments, parseHosts } from './parseHostFiles.ts';
-import { parseLsblk } from './parseLsblk.ts';
-import { parseMultipathConf, parseMultipathList } from './parseMultipath.ts';
-import { parseReactor } from './parseReactor.ts';
+import { parseCib } from '../../formats/pacemaker/parseCib.ts';
+import { parseCrmsh } from '../../formats/pacemaker/parseCrmsh.ts';
+import { parsePcs } from '../../formats/pacemaker/parsePcs.ts';
+import { parseCorosync } from '../../formats/corosync/parseCorosync.ts';
+import { parseExports } from '../../formats/exports/parseExports.ts';
+import { parseFstab } from '../../formats/fstab/parseFstab.ts';
+import { parseGlusterCommands, parseGlusterText, parseGlusterXml } from '../../formats/gluster/parseGluster.ts';
+import { parseAddresses, parseAssignments, parseHosts } from '../../formats/host/parseHostFiles.ts';
+import { parseLsblk } from '../../formats/host/parseLsblk.ts';
+import { parseMultipathConf, parseMultipathList } from '../../formats/multipath/parseMultipath.ts';
+import { parseReactor } from '../../formats/reactor/parseReactor.ts';
 import { removeSecrets } from './removeSecrets.ts';
-import { ConfigError, lineAt, quoted, type Located, type Remark, type Report, type Section } from './source.ts';
+import { ConfigError, lineAt, quoted, type Located, type Remark, type Report, type Section } from '../../formats/config/source.ts';
 import { splitSections } from './splitSections.ts';
 
 const PARSERS = {

@@ -1,5 +1,5 @@
 import { formatOfLine, formatOfPath, isConfirmed, type Format } from './formats.ts';
-import type { Section } from './source.ts';
+import type { Section } from '../../formats/config/source.ts';
 
 /** A section and its format. It has none if its text was not recognized. */
 export interface DetectedSection extends Section {

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { isCrmshWord, quoteCrmsh } from '../../../src/formats/crmsh.ts';
+import { isCrmshWord, quoteCrmsh } from '../../../src/formats/pacemaker/quoteCrmsh.ts';
 import { withFolder } from '../../support/writeBundle.ts';
 import { ENVIRONMENT, hasTools } from '../hasTools.ts';
 

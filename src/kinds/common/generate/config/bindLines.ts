@@ -1,7 +1,7 @@
 import type { ConfigLine } from '../../../../bundle/files/configFragment.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import type { PathContext } from '../../../../core/storage/offer.ts';
-import { quoteFstab } from '../../../../formats/fstab.ts';
+import { quoteFstab } from '../../../../formats/fstab/quoteFstab.ts';
 import { areBindsInFstab, dataBinds } from '../../model/dataBinds.ts';
 import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';

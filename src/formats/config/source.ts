@@ -1,0 +1,116 @@
+import type { SourceLine } from '../../core/model/imported.ts';
+import { MAX_CONFIG_DEPTH } from '../../import/limits.ts';
+
+/** Consecutive lines of a file or a paste that have one format. */
+export interface Section {
+  readonly file: string;
+  /** The path on its host, if a header or a prompt names one; otherwise the same as `file`. */
+  readonly path: string;
+  /** The host that a header or a prompt names. */
+  readonly host: string | undefined;
+  /** The number of its first line in the file. */
+  readonly firstLine: number;
+  readonly lines: readonly string[];
+}
+
+/** Something that was read from a line. */
+export interface Located {
+  readonly at: SourceLine;
+}
+
+/** A name and a value in a file. */
+export interface Setting extends Located {
+  readonly name: string;
+  readonly value: string;
+}
+
+/** A statement about a line: something that was skipped, simplified or refused. */
+export interface Remark extends Located {
+  readonly message: string;
+}
+
+/** Lists something in a file that is not imported as written. */
+export type Report = (at: SourceLine, message: string) => void;
+
+/** A file is malformed. Nothing is imported. */
+export class ConfigError extends Error {
+  readonly at: SourceLine;
+
+  constructor(at: SourceLine, message: string) {
+    super(message);
+    this.at = at;
+  }
+}
+
+const EXCERPT = 200;
+
+/** The line of a section with this index. `text` replaces a line that holds much more than the statement in question. */
+export function lineAt({ file, firstLine, lines }: Section, index: number, text = lines[index] ?? ''): SourceLine {
+  const excerpt = text
+    .slice(0, 2 * EXCERPT)
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim();
+  return { file: file.slice(-EXCERPT), line: firstLine + index, text: excerpt.slice(0, EXCERPT) };
+}
+
+/** A line without its indentation. */
+export interface TextLine extends Located {
+  readonly text: string;
+  readonly indent: number;
+}
+
+/** The lines that are neither empty nor `#` comments. With `join`, a backslash at the end continues a line. */
+export function contentLines(section: Section, { join = false }: { readonly join?: boolean } = {}): TextLine[] {
+  const found: TextLine[] = [];
+  for (let index = 0; index < section.lines.length; index += 1) {
+    const [first, raw] = [index, section.lines[index] ?? ''];
+    const parts = [raw.trim()];
+    if (parts[0] === '' || parts[0]?.startsWith('#')) continue;
+    if (join) {
+      for (let last = raw.trim(); last.endsWith('\\'); parts.push(last)) {
+        parts[parts.length - 1] = last.slice(0, -1);
+        index += 1;
+        last = section.lines[index]?.trim() ?? '';
+      }
+    }
+    const text = parts.join(' ').trim();
+    if (text !== '')
+      found.push({ text, indent: raw.length - raw.trimStart().length, at: lineAt(section, first, text) });
+  }
+  return found;
+}
+
+/** Returns a function that gives the index of the line at an offset in the joined lines. */
+export function lineIndexer({ lines }: Section): (offset: number) => number {
+  let end = 0;
+  const ends = lines.map(({ length }) => (end += length + 1));
+  return (offset) => {
+    let [low, high] = [0, ends.length - 1];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((ends[middle] ?? 0) > offset) high = middle;
+      else low = middle + 1;
+    }
+    return low;
+  };
+}
+
+/** Text from a file, in quotes and short enough for a message. */
+export function quoted(text: string): string {
+  return `"${text.length > 80 ? `${text.slice(0, 79)}…` : text}"`;
+}
+
+/** A line as it is named in messages. */
+export function placeOf({ file, line }: SourceLine): string {
+  return `${file}:${line}`;
+}
+
+/** The last setting with one of the names, which overrides earlier ones. */
+export function settingOf<T extends Setting>(settings: readonly T[], ...names: readonly string[]): T | undefined {
+  return settings.findLast(({ name }) => names.includes(name));
+}
+
+/** @throws ConfigError if the nesting is past the limit. */
+export function requireDepth(depth: number, at: SourceLine): void {
+  if (depth > MAX_CONFIG_DEPTH) throw new ConfigError(at, `The limit is ${MAX_CONFIG_DEPTH} levels of nesting.`);
+}

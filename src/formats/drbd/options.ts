@@ -1,0 +1,49 @@
+import type { Report, Setting } from '../config/source.ts';
+import { requireValues, type Statement } from './statements.ts';
+
+const SECTIONS = ['net', 'disk', 'options', 'handlers', 'startup'] as const;
+
+/** An option under the section and the name that it has since DRBD 8.4. */
+export interface DrbdOption extends Setting {
+  readonly section: (typeof SECTIONS)[number];
+}
+
+/** Where the options of the syncer section of DRBD 8.3 went. The others went to the disk section. */
+const SYNCER: ReadonlyMap<string, readonly [DrbdOption['section'], string?]> = new Map([
+  ['rate', ['disk', 'resync-rate']],
+  ['after', ['disk', 'resync-after']],
+  ['verify-alg', ['net']],
+  ['csums-alg', ['net']],
+  ['use-rle', ['net']],
+  ['cpu-mask', ['options']],
+  ['on-no-data-accessible', ['options']],
+]);
+
+/** The options of a statement in a `common` or `resource` section. Undefined if it is another kind of statement. */
+export function readOptions(statement: Statement, report: Report): readonly DrbdOption[] | undefined {
+  const { keyword, block, at } = statement;
+  if (keyword === 'protocol') return [readOption('net', statement)];
+  if (!block) return undefined;
+  if (keyword === 'proxy') {
+    report(at, 'DRBD Proxy is not supported. Its settings were not imported.');
+    return [];
+  }
+  if (keyword === 'syncer') {
+    return block.map((option) => {
+      const [section, name = option.keyword] = SYNCER.get(option.keyword) ?? ['disk'];
+      return readOption(section, { ...option, keyword: name });
+    });
+  }
+  const section = SECTIONS.find((name) => name === keyword);
+  return section && block.map((option) => readOption(section, option));
+}
+
+function readOption(section: DrbdOption['section'], statement: Statement): DrbdOption {
+  requireValues(statement, 0, 1);
+  const { keyword, values, at } = statement;
+  if (/^no-(?:disk-(?:barrier|flushes|drain)|md-flushes|tcp-cork)$/.test(keyword)) {
+    return { section, name: keyword.slice(3), value: 'no', at };
+  }
+  const name = keyword === 'outdate-peer' ? 'fence-peer' : keyword;
+  return { section, name, value: values[0] ?? (section === 'startup' ? '' : 'yes'), at };
+}

@@ -1,0 +1,219 @@
+import { ConfigError, quoted, type Located, type Report, type Section, type Setting } from '../config/source.ts';
+import { readOptions, type DrbdOption } from './options.ts';
+import { parseStatements, requireValues, unexpected, type Statement } from './statements.ts';
+
+export interface DrbdAddress extends Located {
+  readonly ip: string;
+  readonly port: number;
+}
+
+/** A volume of one host, with what it inherits from the resource. */
+export interface DrbdVolume extends Located {
+  readonly number: number;
+  readonly device?: Located & { readonly path: string | undefined; readonly minor: number | undefined };
+  readonly disk?: Setting;
+  readonly metaDisk?: Setting;
+}
+
+/** An `on`, `floating` or `stacked-on-top-of` section. */
+export interface DrbdHost extends Located {
+  /** Undefined for a floating peer, and for `_this_host` in the output of drbdsetup. */
+  readonly name: string | undefined;
+  readonly lowerResource: string | undefined;
+  readonly nodeId: Setting | undefined;
+  readonly address: DrbdAddress | undefined;
+  readonly volumes: readonly DrbdVolume[];
+}
+
+/** One end of a path. Without an address, it uses that of the host section. */
+export interface DrbdEndpoint extends Located {
+  readonly host: string | undefined;
+  readonly address: DrbdAddress | undefined;
+}
+
+/** A `connection` or a `connection-mesh`. */
+export interface DrbdConnection extends Located {
+  readonly paths: readonly (readonly DrbdEndpoint[])[];
+}
+
+export interface DrbdResource extends Located {
+  readonly name: string;
+  readonly options: readonly DrbdOption[];
+  readonly hosts: readonly DrbdHost[];
+  readonly connections: readonly DrbdConnection[];
+}
+
+export interface DrbdFile {
+  readonly common: readonly DrbdOption[];
+  readonly resources: readonly DrbdResource[];
+  readonly includes: readonly Setting[];
+}
+
+/**
+ * Reads the configuration of DRBD 8.3, 8.4 and 9 (drbd.conf(5)).
+ *
+ * @throws ConfigError
+ */
+export function parseDrbd(section: Section, report: Report): DrbdFile {
+  const statements = parseStatements(section);
+  const named = (keyword: string): Statement[] => statements.filter((statement) => statement.keyword === keyword);
+  for (const statement of statements) {
+    const { keyword, block, values } = statement;
+    if (keyword === 'include') requireValues(statement, 1);
+    else if (!block || !['global', 'common', 'resource'].includes(keyword))
+      throw unexpected(statement, 'at the top level');
+    else if (values.length !== Number(keyword === 'resource')) throw unexpected(statement, 'with this number of names');
+  }
+  for (const { at, keyword } of named('global').flatMap(({ block = [] }) => block)) {
+    if (keyword !== 'usage-count' && keyword !== 'udev-always-use-vnr') {
+      report(at, `The global option ${quoted(keyword)} was not imported.`);
+    }
+  }
+  return {
+    common: named('common').flatMap(({ block = [] }) =>
+      block.flatMap((statement) => readOptions(statement, report) ?? refuse(statement, 'in the common section')),
+    ),
+    resources: named('resource').map((statement) => readResource(statement, report)),
+    includes: named('include').map(({ values, at }) => ({ name: 'include', value: values[0] ?? '', at })),
+  };
+}
+
+function refuse(statement: Statement, place: string): never {
+  throw unexpected(statement, place);
+}
+
+const HOST_SECTIONS = new Set(['on', 'floating', 'stacked-on-top-of', '_this_host']);
+
+function readResource({ values: [name = ''], block = [], at }: Statement, report: Report): DrbdResource {
+  const options: (readonly DrbdOption[])[] = [];
+  const [hosts, connections, rest]: [Statement[], DrbdConnection[], Statement[]] = [[], [], []];
+  for (const statement of block) {
+    const found = readOptions(statement, report);
+    if (found) options.push(found);
+    else if (HOST_SECTIONS.has(statement.keyword)) hosts.push(statement);
+    else if (/^connection(?:-mesh)?$/.test(statement.keyword)) connections.push(readConnection(statement, report));
+    else if (statement.keyword === 'template-file')
+      report(statement.at, 'The template file was not applied to this resource only.');
+    else rest.push(statement);
+  }
+  const inherited = readVolumes(rest, 'in a resource section', report);
+  if (hosts.length > MAX_HOSTS || hosts.length * inherited.size > MAX_HOST_VOLUMES) {
+    throw new ConfigError(at, `The resource ${quoted(name)} has too many hosts or volumes.`);
+  }
+  return {
+    name,
+    at,
+    options: options.flat(),
+    connections,
+    hosts: hosts.map((host) => readHost(host, inherited, report)),
+  };
+}
+
+/** DRBD allows 32 nodes, and a rule reports more. */
+const MAX_HOSTS = 64;
+const MAX_HOST_VOLUMES = 4_096;
+
+function readHost(statement: Statement, inherited: ReadonlyMap<number, DrbdVolume>, report: Report): DrbdHost {
+  const { keyword, values, block = [], at } = statement;
+  if (keyword !== '_this_host' && values.length === 0) throw new ConfigError(at, `${quoted(keyword)} requires a name.`);
+  if (keyword === 'on' && values.length > 1)
+    report(at, 'Only the first of the hosts that share this section was imported.');
+  let address = keyword === 'floating' ? readAddress(values, statement) : undefined;
+  let nodeId: Setting | undefined;
+  const rest: Statement[] = [];
+  for (const inner of block) {
+    if (inner.keyword === 'address') address = readAddress(inner.values, inner);
+    else if (inner.keyword === 'node-id') nodeId = readSetting(inner);
+    else if (inner.keyword !== 'volume' && inner.block)
+      report(inner.at, 'Options for a single host were not imported.');
+    else rest.push(inner);
+  }
+  const own = readVolumes(rest, 'in a host section', report);
+  // Statements outside a volume section describe volume 0.
+  const numbers = [...new Set([...inherited.keys(), ...own.keys()])].sort((a, b) => a - b);
+  return {
+    at,
+    name: keyword === 'on' ? values[0] : undefined,
+    lowerResource: keyword === 'stacked-on-top-of' ? values[0] : undefined,
+    nodeId,
+    address,
+    volumes: numbers.map((number) => ({ number, at, ...inherited.get(number), ...own.get(number) })),
+  };
+}
+
+function readVolumes(statements: readonly Statement[], place: string, report: Report): ReadonlyMap<number, DrbdVolume> {
+  const volumes = new Map<number, DrbdVolume>();
+  const read = (number: number, statement: Statement, where: string): void => {
+    if (statement.keyword === 'tiebreaker')
+      report(statement.at, 'The tiebreaker setting of a volume was not imported.');
+    else if (statement.keyword === 'disk' && statement.block) {
+      if (statement.block.length > 0) report(statement.at, 'Options for a single volume were not imported.');
+    } else volumes.set(number, { number, at: statement.at, ...volumes.get(number), ...readPart(statement, where) });
+  };
+  for (const statement of statements) {
+    if (statement.keyword !== 'volume' || !statement.block) {
+      read(0, statement, place);
+      continue;
+    }
+    const number = readNumber(statement.values.join(' '), statement);
+    volumes.set(number, { number, at: statement.at, ...volumes.get(number) });
+    for (const inner of statement.block) read(number, inner, 'in a volume section');
+  }
+  return volumes;
+}
+
+function readPart(statement: Statement, place: string): Partial<DrbdVolume> {
+  const { keyword, values, at } = statement;
+  if (keyword === 'disk') return { disk: readSetting(statement) };
+  if (keyword === 'meta-disk' || keyword === 'flexible-meta-disk') {
+    const [value, index] = [values[0] ?? '', values.slice(1).join('')];
+    if (!/^(?:\[\d+\])?$/.test(index) || value === '') requireValues(statement, 1);
+    return { metaDisk: { name: 'meta-disk', value: value + index, at } };
+  }
+  if (keyword !== 'device') throw unexpected(statement, place);
+  const path = values[0] === 'minor' ? undefined : values[0];
+  const hasMinor = values[Number(path !== undefined)] === 'minor';
+  requireValues(statement, Number(path !== undefined) + 2 * Number(hasMinor) || 1);
+  return { device: { at, path, minor: hasMinor ? readNumber(values.at(-1) ?? '', statement) : undefined } };
+}
+
+function readConnection({ block = [], at }: Statement, report: Report): DrbdConnection {
+  const endpoints = (statements: readonly Statement[]): DrbdEndpoint[] =>
+    statements.flatMap((statement): DrbdEndpoint[] => {
+      const { keyword, values } = statement;
+      if (keyword === 'hosts') return values.map((host) => ({ host, address: undefined, at: statement.at }));
+      if (keyword === 'path') return [];
+      if (keyword !== 'host' && keyword !== 'address') {
+        report(statement.at, `${quoted(keyword)} in a connection was not imported.`);
+        return [];
+      }
+      const via = values.indexOf('via');
+      if (via >= 0) report(statement.at, 'DRBD Proxy is not supported. The hosts were connected directly.');
+      const words = [keyword, ...(via < 0 ? values : values.slice(0, via))];
+      const from = words.indexOf('address', keyword === 'host' ? 2 : 0);
+      const address = from < 0 ? undefined : readAddress(words.slice(from + 1), statement);
+      return [{ host: keyword === 'host' ? values[0] : undefined, address, at: statement.at }];
+    });
+  const paths = [block, ...block.flatMap((inner) => (inner.keyword === 'path' ? [inner.block ?? []] : []))];
+  return { at, paths: paths.map(endpoints).filter((path) => path.length > 0) };
+}
+
+function readAddress(words: readonly string[], { at }: Statement): DrbdAddress {
+  const text = words.slice(/^(?:ipv[46]|sdp|ssocks|sci)$/.test(words[0] ?? '') ? 1 : 0).join('');
+  const [, bracketed, plain, port] = /^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$/.exec(text) ?? [];
+  const ip = bracketed ?? plain;
+  if (ip === undefined) {
+    throw new ConfigError(at, `Expected an address, a port and a semicolon, but found ${quoted(words.join(' '))}.`);
+  }
+  return { ip, port: Number(port), at };
+}
+
+function readSetting(statement: Statement): Setting {
+  requireValues(statement, 1);
+  return { name: statement.keyword, value: statement.values[0] ?? '', at: statement.at };
+}
+
+function readNumber(text: string, { at, keyword }: Statement): number {
+  if (!/^\d{1,9}$/.test(text)) throw new ConfigError(at, `${quoted(keyword)} requires a number, not ${quoted(text)}.`);
+  return Number(text);
+}

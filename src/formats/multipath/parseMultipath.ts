@@ -1,0 +1,74 @@
+import { blocksAt, parseBlocks, type Block } from '../config/blocks.ts';
+import { readBinarySize } from '../config/readBinarySize.ts';
+import { ConfigError, contentLines, quoted, type Located, type Report, type Section, type Setting } from '../config/source.ts';
+
+export interface MultipathConf {
+  readonly defaults: readonly Setting[];
+  readonly devices: readonly Block[];
+  readonly overrides: readonly Setting[];
+  readonly maps: readonly Block[];
+}
+
+/**
+ * Reads multipath.conf(5).
+ *
+ * @throws ConfigError
+ */
+export function parseMultipathConf(section: Section, report: Report): MultipathConf {
+  const lines = contentLines(section).filter(({ text }) => !text.startsWith('!'));
+  const root = parseBlocks(lines, ({ text, at }) => {
+    const [, name = '', rest = ''] = /^(\S+)\s*(.*)$/s.exec(text) ?? [];
+    if (!rest.startsWith('"')) return { name, value: /^[^\s#!]*/.exec(rest)?.[0] ?? '', at };
+    // Two quotes stand for one.
+    const value = rest.slice(1).replaceAll('""', '\0');
+    if (rest !== '""' && !value.includes('"')) throw new ConfigError(at, 'A closing quote is missing.');
+    return { name, value: (value.split('"', 1)[0] ?? '').replaceAll('\0', '"'), at };
+  });
+  const [stray] = root.settings;
+  if (stray) throw new ConfigError(stray.at, `${quoted(stray.name)} is outside of any section.`);
+  for (const { name, at } of root.blocks) {
+    if (!['defaults', 'devices', 'overrides', 'multipaths', 'blacklist_exceptions'].includes(name)) {
+      report(at, `The section ${quoted(name)} was not imported.`);
+    }
+  }
+  const settingsOf = (name: string): Setting[] => blocksAt(root, name).flatMap(({ settings }) => settings);
+  return {
+    defaults: settingsOf('defaults'),
+    devices: blocksAt(root, 'devices', 'device'),
+    overrides: settingsOf('overrides'),
+    maps: blocksAt(root, 'multipaths', 'multipath'),
+  };
+}
+
+/** A map in the output of `multipath -ll`. */
+export interface MultipathMap extends Located {
+  readonly alias: string;
+  readonly wwid: string;
+  /** Vendor and product. */
+  readonly model: string;
+  size: number | undefined;
+  /** The SCSI address of each path. */
+  readonly paths: (Located & { readonly adapter: number; readonly lun: number; readonly isFailed: boolean })[];
+}
+
+/** Reads the output of `multipath -ll`, and skips the log lines of higher verbosity levels. */
+export function parseMultipathList(section: Section): readonly MultipathMap[] {
+  const maps: MultipathMap[] = [];
+  for (const { text: line, at } of contentLines(section)) {
+    const text = line.slice(0, 400);
+    const [, alias, wwid, model = ''] = /^(?:\w+: )?(\S+)\s+(?:\((\S+)\)\s+)?dm-\d+\s+([^,]*,.*)$/.exec(text) ?? [];
+    const [, size] = /^\[?size=([\d.]+ ?\w)/.exec(text) ?? [];
+    const [, adapter, lun] = /^[|`\\_ -]+(\d+):\d+:\d+:(\d+)\s/.exec(text) ?? [];
+    const map = maps.at(-1);
+    if (alias !== undefined) maps.push({ alias, wwid: wwid ?? alias, model, size: undefined, paths: [], at });
+    else if (map && size !== undefined) map.size = readBinarySize(size);
+    else if (map && lun !== undefined)
+      map.paths.push({
+        adapter: Number(adapter),
+        lun: Number(lun),
+        isFailed: /\b(?:failed|faulty|offline)\b/.test(text),
+        at,
+      });
+  }
+  return maps;
+}

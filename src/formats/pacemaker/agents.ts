@@ -1,0 +1,54 @@
+import { isIpv4 } from '../../core/network/isIpAddress.ts';
+import type { Primitive } from './pacemakerConfig.ts';
+import { settingOf, type Located } from '../config/source.ts';
+
+/** The resource agents that have an equivalent in a design, other than a service. */
+const AGENTS = {
+  drbd: /^ocf:drbd$/,
+  filesystem: /^ocf:Filesystem$/,
+  address: /^ocf:(?:IPaddr2?|IPv6addr)$/,
+  'volume-group': /^ocf:LVM(?:-activate)?$/,
+  dlm: /^ocf:controld$|^(?:systemd|lsb|service):dlm/,
+  'lock-daemon': /^ocf:(?:lvmlockd|clvmd?|o2cb)$|^(?:systemd|lsb|service):(?:lvmlockd|clvmd|o2cb)/,
+  'link-monitor': /^ocf:(?:pingd?|ethmonitor)$/,
+  'nfs-server':
+    /^ocf:(?:nfsserver|ganesha-nfsd)$|^(?:systemd|lsb|service):nfs-?(?:kernel-server|server|ganesha)(?:\.service)?$/,
+  export: /^ocf:exportfs$/,
+  fence: /^stonith:/,
+  'nfs-notify': /^ocf:nfsnotify$/,
+  remote: /^ocf:remote$/,
+} as const;
+
+export type AgentKind = keyof typeof AGENTS | 'service';
+
+export function kindOf({ agent }: Primitive): AgentKind {
+  const name = `${agent.standard}:${agent.type}`;
+  return (Object.keys(AGENTS) as (keyof typeof AGENTS)[]).find((kind) => AGENTS[kind].test(name)) ?? 'service';
+}
+
+export function parameterOf({ parameters }: Primitive, ...names: readonly string[]): string | undefined {
+  return settingOf(parameters, ...names)?.value;
+}
+
+/** The address that a resource manages, if it is a virtual IP address. */
+export function virtualAddressOf(
+  primitive: Primitive,
+): (Located & { readonly ip: string; readonly prefix: number | undefined }) | undefined {
+  const address = kindOf(primitive) === 'address' ? settingOf(primitive.parameters, 'ip', 'ipv6addr') : undefined;
+  const mask = parameterOf(primitive, 'cidr_netmask', 'netmask') ?? '';
+  const bits = isIpv4(mask)
+    ? mask
+        .split('.')
+        .map((byte) => Number(byte).toString(2))
+        .join('')
+        .replaceAll('0', '').length
+    : undefined;
+  return address && { ip: address.value, prefix: /^\d{1,3}$/.test(mask) ? Number(mask) : bits, at: address.at };
+}
+
+/** Reads a duration of Pacemaker, such as `90`, `2min` or `500ms`, in whole seconds. NaN if it is none. */
+export function readSeconds(text: string): number {
+  const [, amount, unit = ''] = /^(\d{1,9}) ?(ms|msec|s|sec|m|min|h|hr)?$/i.exec(text) ?? [];
+  const factor = /^ms/i.test(unit) ? 0.001 : /^m/i.test(unit) ? 60 : /^h/i.test(unit) ? 3_600 : 1;
+  return Math.round(Number(amount) * factor);
+}

@@ -1,0 +1,31 @@
+import type { ElementBase } from '../../core/model/element.ts';
+import { groupBy } from '../../core/model/groupBy.ts';
+import { placeOf, quoted, type Located, type Setting } from '../../formats/config/source.ts';
+import type { ConfigDraft } from './configDraft.ts';
+
+/** One copy of something that every host must have alike, as a list of named facts. */
+export interface Copy extends Located {
+  readonly facts: readonly Setting[];
+}
+
+const MAX_CONFLICTS = 10;
+
+/** Records where the other copies differ from the first, which is the one that was imported. */
+export function reportConflicts(draft: ConfigDraft, element: ElementBase, [first, ...others]: readonly Copy[]): void {
+  if (!first || others.length === 0) return;
+  const factsOf = ({ facts }: Copy): ReadonlyMap<string, Setting> => new Map(facts.map((fact) => [fact.name, fact]));
+  const describe = (fact: Setting | undefined, copy: Copy): string =>
+    fact ? `${quoted(fact.value)} in ${placeOf(fact.at)}` : `missing in ${placeOf(copy.at)}`;
+  const ours = factsOf(first);
+  for (const other of others) {
+    const theirs = factsOf(other);
+    const names = [...new Set([...ours.keys(), ...theirs.keys()])];
+    const different = names.filter((one) => ours.get(one)?.value !== theirs.get(one)?.value);
+    // One line may hold several facts, such as a disk that all hosts inherit.
+    const byLine = groupBy(different, (name) => [ours, theirs].map((facts) => facts.get(name)?.at.line).join(' '));
+    for (const [name] of [...byLine.values()].slice(0, MAX_CONFLICTS)) {
+      const message = `In ${element.name}, ${name} is ${describe(ours.get(name), first)}, but ${describe(theirs.get(name), other)}. The first was imported.`;
+      draft.mistake(element, 'common/copies-differ', theirs.get(name)?.at ?? other.at, message);
+    }
+  }
+}

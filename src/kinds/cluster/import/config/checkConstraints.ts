@@ -1,0 +1,188 @@
+import type { ElementBase } from '../../../../core/model/element.ts';
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import { isTrue, type Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { settingOf } from '../../../../formats/config/source.ts';
+import { isBelow, presetOf, workloadOf } from '../../../common/index.ts';
+import { kindOf, parameterOf } from '../../../../formats/pacemaker/agents.ts';
+import { logicalVolumeAt } from '../../../common/import/config/devices.ts';
+import type { ClusterScope } from './clusterScope.ts';
+import { drbdResourceIdOf, type ImportedFilesystem } from './importFilesystem.ts';
+import { softwareOf } from './importServices.ts';
+import { linksFrom, type Family } from './resourceGraph.ts';
+
+/** Records the missing constraints between filesystems and what they depend on. */
+export function checkFilesystems(scope: ClusterScope, filesystems: readonly ImportedFilesystem[]): void {
+  const { graph, drbd } = scope;
+  const families = new Map(
+    [...drbd].flatMap(([family, list]) => list.map(({ resource }) => [resource.id, { family, resource }] as const)),
+  );
+  const dlm = graph.families.filter(({ primitives }) => primitives.some((one) => kindOf(one) === 'dlm'));
+  const hasLockDaemon = graph.families.some(({ primitives }) =>
+    primitives.some((one) => kindOf(one) === 'lock-daemon'),
+  );
+  for (const filesystem of filesystems) {
+    const {
+      primitive,
+      mounts: [mount],
+    } = filesystem;
+    if (!mount) continue;
+    const data = families.get(drbdResourceIdOf(filesystem) ?? '');
+    if (data?.family.clone)
+      requireDependency(scope, filesystem, mount, {
+        families: [data.family],
+        action: 'promote',
+        what: `the promotion of ${data.resource.name}`,
+      });
+    const fsType = parameterOf(primitive, 'fstype');
+    const logical = /^(?:gfs2|ocfs2)$/.test(fsType ?? '')
+      ? logicalVolumeAt(parameterOf(primitive, 'device') ?? '')
+      : undefined;
+    if (logical && filesystem.device?.logicalVolume !== undefined && filesystem.family.clone && !hasLockDaemon) {
+      scope.draft.mistake(
+        mount,
+        'cluster/lock-manager-missing',
+        primitive.at,
+        `Several nodes use the volume group ${logical.group}, but the cluster runs neither lvmlockd nor clvmd.`,
+      );
+    }
+    if (fsType === 'gfs2' && dlm.length === 0 && !parameterOf(primitive, 'options')?.includes('lock_nolock')) {
+      scope.draft.mistake(
+        mount,
+        'cluster/lock-manager-missing',
+        primitive.at,
+        `${primitive.id} mounts GFS2, but the cluster does not run the lock manager (ocf:pacemaker:controld).`,
+      );
+    } else if ((fsType === 'gfs2' || fsType === 'ocfs2') && dlm.length > 0) {
+      requireDependency(scope, filesystem, mount, { families: dlm, action: 'start', what: 'the lock manager' });
+      const { clone } = filesystem.family;
+      if (clone && !dlm.includes(filesystem.family) && !isTrue(settingOf(clone.meta, 'interleave'))) {
+        scope.draft.mistake(
+          mount,
+          'cluster/clone-not-interleaved',
+          clone.at,
+          `${clone.id} lacks interleave=true, so a restart of the lock manager on one node unmounts it on all.`,
+        );
+      }
+    }
+  }
+  checkGroupOrder(scope, filesystems);
+}
+
+function requireDependency(
+  { draft, graph }: ClusterScope,
+  { primitive, family }: ImportedFilesystem,
+  mount: ElementBase,
+  {
+    families,
+    action,
+    what,
+  }: { readonly families: readonly Family[]; readonly action: 'start' | 'promote'; readonly what: string },
+): void {
+  const isColocated =
+    families.includes(family) ||
+    linksFrom(family).some(
+      ({ clone, isPromoted, isMandatory }) =>
+        isMandatory && families.includes(clone) && (isPromoted || action === 'start'),
+    );
+  // The lock manager runs on every node, so the order is enough.
+  if (!isColocated && action === 'promote') {
+    draft.mistake(
+      mount,
+      'cluster/colocation-missing',
+      primitive.at,
+      `No mandatory colocation ties ${primitive.id} to ${what}, so Pacemaker may start it on a secondary.`,
+    );
+  }
+  const isWanted = (earlier: Primitive, done: string): boolean =>
+    (done === action || action === 'start') &&
+    families.some((one) => one === graph.familyOf(earlier.id)) &&
+    kindOf(earlier) === (action === 'start' ? 'dlm' : 'drbd');
+  if (!graph.startsAfter(primitive, isWanted)) {
+    draft.mistake(
+      mount,
+      'cluster/order-missing',
+      primitive.at,
+      `No mandatory order starts ${primitive.id} after ${what}, so the mount can fail.`,
+    );
+  }
+}
+
+/** A service that stores data starts too early if it precedes all filesystems of its group. */
+function checkGroupOrder({ draft, graph }: ClusterScope, filesystems: readonly ImportedFilesystem[]): void {
+  const seen = new Set<string>();
+  for (const {
+    primitive,
+    mounts: [mount],
+  } of filesystems) {
+    const group = graph.parentOf(primitive.id);
+    if (!mount || group?.form !== 'group' || seen.has(group.id)) continue;
+    seen.add(group.id);
+    const members = graph.primitivesOf(group.id);
+    const early = members
+      .slice(0, members.indexOf(primitive))
+      .find((one) => /^(?:export|nfs-server)$/.test(kindOf(one)) || storesData(one));
+    if (early)
+      draft.mistake(
+        mount,
+        'cluster/group-order-wrong',
+        early.at,
+        `In the group ${group.id}, ${early.id} starts before the filesystem ${primitive.id}.`,
+      );
+  }
+}
+
+/** Records the missing constraints between services and the filesystems that hold their data. */
+export function checkServices(scope: ClusterScope, filesystems: readonly ImportedFilesystem[]): void {
+  const { draft, graph, config } = scope;
+  const byPath = groupBy(filesystems, ({ mounts }) => mounts[0]?.path);
+  const byFamily = groupBy(filesystems, ({ family }) => family);
+  const around = (path: string): readonly ImportedFilesystem[] => {
+    const folders = path.slice(0, 300).split('/');
+    return folders.flatMap((_, at) =>
+      at > 0 ? (byPath.get(folders.slice(0, at + 1).join('/'))?.slice(0, 10) ?? []) : [],
+    );
+  };
+  for (const service of config.resources) {
+    const family = graph.familyOf(service.id);
+    if (service.form !== 'primitive' || kindOf(service) !== 'service' || !family) continue;
+    const role = storesData(service) ? softwareOf(service) : undefined;
+    const directories = role ? workloadOf({ role }, scope.targetOs).directories : [];
+    const named = [...service.parameters.map(({ value }) => value), ...directories].flatMap(around);
+    const own = role ? (byFamily.get(family) ?? []) : [];
+    // Software also uses a filesystem that is mounted inside one of its directories.
+    const inside =
+      own.length > 0
+        ? []
+        : filesystems.filter(({ mounts: [mount] }) => mount && directories.some((path) => isBelow(mount.path, path)));
+    const needed = [...named, ...own, ...inside];
+    const [first] = needed;
+    const mount = first?.mounts[0];
+    if (!first || !mount) continue;
+    const near = new Set([family, ...linksFrom(family).map(({ clone }) => clone)]);
+    if (!needed.some((one) => near.has(one.family) || one.family.clone)) {
+      draft.mistake(
+        mount,
+        'cluster/colocation-missing',
+        service.at,
+        `No colocation ties ${service.id} to ${first.primitive.id}, so it can run on a node without ${mount.path}.`,
+      );
+    }
+    // The order within a group has its own rule.
+    const group = graph.parentOf(service.id);
+    const primitives = new Set(needed.map(({ primitive }) => primitive));
+    if ([...primitives].some(({ id }) => group?.form === 'group' && graph.parentOf(id) === group)) continue;
+    if (!graph.startsAfter(service, (earlier) => primitives.has(earlier))) {
+      draft.mistake(
+        mount,
+        'cluster/order-missing',
+        service.at,
+        `No mandatory order starts ${service.id} after ${first.primitive.id}, so it can start without ${mount.path}.`,
+      );
+    }
+  }
+}
+
+function storesData(primitive: Primitive): boolean {
+  const role = kindOf(primitive) === 'service' ? softwareOf(primitive) : undefined;
+  return role !== undefined && presetOf({ role }).data !== 'optional';
+}

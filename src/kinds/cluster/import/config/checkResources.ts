@@ -1,0 +1,51 @@
+import { isTrue } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { placeOf, quoted, settingOf, type Located } from '../../../../formats/config/source.ts';
+import type { ClusterScope } from './clusterScope.ts';
+
+const QUALIFIER = {
+  order: /^(?:start|stop|promote|demote)$/,
+  colocation: /^(?:started|stopped|master|slave|promoted|unpromoted)$/i,
+};
+
+/** Records the ids and constraints for which Pacemaker refuses the configuration. */
+export function checkReferences({ draft, cluster, config, graph }: ClusterScope): void {
+  const invalid = ({ at }: Located, message: string): void =>
+    draft.mistake(cluster, 'cluster/configuration-invalid', at, message);
+  const requireResource = (id: string, owner: Located): void => {
+    if (!graph.resource(id))
+      invalid(owner, `The configuration refers to the resource ${quoted(id)}, which is not defined.`);
+  };
+  for (const resource of config.resources) {
+    const last = graph.resource(resource.id);
+    if (last && last !== resource)
+      invalid(resource, `The id ${quoted(resource.id)} is used again in ${placeOf(last.at)}.`);
+    if (resource.form !== 'primitive') for (const id of resource.memberIds) requireResource(id, resource);
+  }
+  for (const location of config.locations) requireResource(location.resourceId, location);
+  for (const constraint of config.constraints) {
+    for (const { id, qualifier } of constraint.sets.flatMap(({ members }) => members)) {
+      requireResource(id, constraint);
+      if (qualifier !== undefined && !QUALIFIER[constraint.type].test(qualifier)) {
+        invalid(
+          constraint,
+          `${quoted(qualifier)} is not a valid ${constraint.type === 'order' ? 'action' : 'role'} in a constraint.`,
+        );
+      }
+    }
+  }
+}
+
+/** Records what Pacemaker has been told not to run or not to move. */
+export function checkManaged({ draft, cluster, config }: ClusterScope): void {
+  const record = ({ at }: Located, message: string): void =>
+    draft.mistake(cluster, 'cluster/resource-not-managed', at, message);
+  const maintenance = settingOf(config.properties, 'maintenance-mode');
+  if (maintenance && isTrue(maintenance))
+    record(maintenance, `${cluster.name} is in maintenance mode, so nothing fails over.`);
+  for (const { id, meta } of config.resources) {
+    const [role, managed, own] = ['target-role', 'is-managed', 'maintenance'].map((name) => settingOf(meta, name));
+    if (role?.value.toLowerCase() === 'stopped') record(role, `${id} is stopped by its target-role.`);
+    const unmanaged = managed && !isTrue(managed) ? managed : isTrue(own) ? own : undefined;
+    if (unmanaged) record(unmanaged, `${id} is not managed, so it does not fail over.`);
+  }
+}

@@ -1,0 +1,71 @@
+import { createDisjointSets } from '../../../../core/model/disjointSets.ts';
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import type { PacemakerConfig } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import type { CorosyncConfig, CorosyncNode } from '../../../../formats/corosync/parseCorosync.ts';
+import { settingOf, type Setting } from '../../../../formats/config/source.ts';
+import type { Server } from '../../../common/index.ts';
+import type { ImportContext } from '../../../common/import/config/context.ts';
+
+/** The files of one cluster. Each list may hold several hosts' copies. */
+export interface ClusterFiles {
+  readonly corosync: readonly CorosyncConfig[];
+  readonly pacemaker: readonly PacemakerConfig[];
+}
+
+/** The link addresses of a node, by link number. */
+export function ringsOf({ settings }: CorosyncNode): readonly Setting[] {
+  return settings.filter(({ name }) => /^ring[0-7]_addr$/.test(name));
+}
+
+/** The name of a node: its `name`, or else the address of its first link. */
+export function nodeNameOf(node: CorosyncNode): Setting | undefined {
+  return settingOf(node.settings, 'name') ?? settingOf(node.settings, 'ring0_addr') ?? ringsOf(node)[0];
+}
+
+/** Adds the servers that the clusters name, before any other file can: their names are those of `uname -n`. */
+export function nameClusterNodes({ documents, hosts }: ImportContext): void {
+  const byNodeId = new Map<string | undefined, Server>();
+  for (const { name, id, at } of documents('cib', 'crmsh', 'pcs').flatMap(({ content }) => content.nodes)) {
+    byNodeId.set(id, hosts.node(name, at));
+  }
+  for (const node of documents('corosync').flatMap(({ content }) => content.nodes)) {
+    const name = nodeNameOf(node);
+    const sameId = settingOf(node.settings, 'name')
+      ? undefined
+      : byNodeId.get(settingOf(node.settings, 'nodeid')?.value ?? '');
+    // A node that has only an address is added later, because a DRBD resource may name it.
+    const server =
+      name &&
+      (hosts.find(name.value) ?? sameId ?? (isIpAddress(name.value) ? undefined : hosts.node(name.value, name.at)));
+    if (!server) continue;
+    hosts.node(server.hostName, node.at);
+    for (const { value } of ringsOf(node)) hosts.claim(value, server);
+  }
+}
+
+/** Groups the files by the nodes that they share. A file without nodes joins the cluster of its host, or the first one. */
+export function groupClusterFiles({ documents, hosts }: ImportContext): readonly ClusterFiles[] {
+  const files = [
+    ...documents('corosync').map((document) => ({
+      document,
+      names: document.content.nodes.flatMap((node) => nodeNameOf(node)?.value ?? []),
+    })),
+    ...documents('cib', 'crmsh', 'pcs').map((document) => ({
+      document,
+      names: document.content.nodes.map(({ name }) => name),
+    })),
+  ].map(({ document, names }) => ({ document, keys: names.map((name) => hosts.find(name)?.id ?? name) }));
+  const sets = createDisjointSets();
+  for (const { keys } of files) for (const key of keys) sets.join(keys[0] ?? key, key);
+  const nodes = new Set(files.flatMap(({ keys }) => keys));
+  const [anyNode = ''] = nodes;
+  const groups = groupBy(files, ({ document, keys }) => {
+    const own = hosts.findOf(document)?.id ?? '';
+    return sets.find(keys[0] ?? (nodes.has(own) ? own : anyNode));
+  });
+  return [...groups.values()].map((group) => ({
+    corosync: group.flatMap(({ document }) => (document.format === 'corosync' ? [document.content] : [])),
+    pacemaker: group.flatMap(({ document }) => (document.format === 'corosync' ? [] : [document.content])),
+  }));
+}

@@ -1,0 +1,145 @@
+import type { ElementId } from '../../../../core/model/element.ts';
+import {
+  Cluster,
+  DEFAULT_TOKEN,
+  fenceAgentName,
+  FenceDevice,
+  Member,
+  QuorumDevice,
+  quorumOptions,
+} from '../../index.ts';
+import {
+  defineComparison,
+  MANAGERS,
+  namesOf,
+  optionTexts,
+  PACEMAKER,
+  sorted,
+  UNKNOWN,
+  type Comparison,
+  type Side,
+} from '../../../../compare/comparison.ts';
+import { addressesIn, ipText } from '../../../common/import/config/hostComparisons.ts';
+
+function serversOf(clusterId: ElementId, { index }: Side): readonly ElementId[] {
+  return index.by(Member, 'clusterId', clusterId).map(({ serverId }) => serverId);
+}
+
+/** A bundle sets these by itself where the target OS has Corosync 2. */
+const FOR_COROSYNC_2 = /^totem\.(?:transport=udpu|rrp_mode=passive)$/;
+
+const hasLogin = ({ agent }: FenceDevice): boolean => /^(?:fence_(?:ipmilan|apc_snmp|virsh)|other)$/.test(agent);
+
+export const clusterComparisons: readonly Comparison[] = [
+  defineComparison({
+    type: Cluster,
+    keys: (cluster, side) => [
+      side.known(cluster, 'clusterName'),
+      ...namesOf(serversOf(cluster.id, side), side).map((name) => `with ${name}`),
+    ],
+    isExpected: () => false,
+    facts: [
+      {
+        in: ['corosync', ...MANAGERS],
+        fields: {
+          manager: ({ manager = 'pacemaker' }) => manager,
+          clusterName: ({ manager, clusterName }) => (manager === 'drbd-reactor' ? UNKNOWN : clusterName),
+        },
+      },
+      {
+        in: ['corosync'],
+        fields: {
+          ringNetworkIds: ({ id, ringNetworkIds }, side) =>
+            ringNetworkIds.map((networkId) => addressesIn(networkId, serversOf(id, side), side)),
+          waitForAll: (cluster, { index }) => quorumOptions(cluster, index).waitForAll,
+          autoTieBreaker: (cluster, { index }) => quorumOptions(cluster, index).tieBreaker,
+          lastManStanding: (cluster, { index }) => quorumOptions(cluster, index).lastManStanding,
+          encryption: ({ encryption = 'on' }) => encryption,
+          token: ({ token = DEFAULT_TOKEN }) => token,
+          consensus: true,
+          extraCorosyncOptions: ({ extraCorosyncOptions }) =>
+            optionTexts(extraCorosyncOptions).filter((text) => !FOR_COROSYNC_2.test(text)),
+        },
+      },
+      {
+        in: PACEMAKER,
+        fields: {
+          fencing: true,
+          noQuorumPolicy: true,
+          stickiness: true,
+          priorityDelay: true,
+          extraProperties: ({ extraProperties }) => optionTexts(extraProperties),
+        },
+      },
+      {
+        in: ['reactor'],
+        fields: {
+          demoteFailure: ({ demoteFailure = 'reboot' }) => demoteFailure,
+          preferredNodesPolicy: ({ preferredNodesPolicy = 'start-only' }) => preferredNodesPolicy,
+        },
+      },
+    ],
+  }),
+  defineComparison({
+    type: Member,
+    keys: ({ serverId }, side) => [side.nameOf(serverId)],
+    isAssumed: ({ clusterId }, { index }) => index.find(Cluster, clusterId)?.manager === 'drbd-reactor',
+    isExpected: ({ clusterId }, _, files) =>
+      files.includes(clusterId) && files.describes(['corosync', ...PACEMAKER], []),
+    facts: [{ in: ['corosync'], fields: { nodeId: true, votes: true } }],
+  }),
+  defineComparison({
+    type: QuorumDevice,
+    keys: ({ clusterId }, side) => [`of ${side.nameOf(clusterId)}`],
+    isExpected: ({ clusterId }, _, files) => files.includes(clusterId) && files.describes(['corosync'], []),
+    facts: [{ in: ['corosync'], fields: { serverId: ({ serverId }, side) => side.nameOf(serverId), algorithm: true } }],
+  }),
+  defineComparison({
+    type: FenceDevice,
+    keys: (device, side) => {
+      const agent = fenceAgentName(device);
+      const targets = `for ${namesOf(device.targetIds, side).join(', ')}`;
+      const address = hasLogin(device) && device.ip !== '' ? ` at ${ipText(device.ip)}` : '';
+      return [
+        `${agent}${address} ${targets}`,
+        `${agent} ${targets}`,
+        `${agent}${address} in ${side.nameOf(device.clusterId)}`,
+        targets,
+      ];
+    },
+    isExpected: ({ clusterId }, { index }, files) =>
+      index.find(Cluster, clusterId)?.fencing === 'on' && files.includes(clusterId) && files.describes(PACEMAKER, []),
+    facts: [
+      {
+        in: PACEMAKER,
+        fields: {
+          agent: fenceAgentName,
+          targetIds: ({ targetIds }, side) => namesOf(targetIds, side),
+          ip: (device) => (hasLogin(device) ? ipText(device.ip) : ''),
+          userName: (device) =>
+            (hasLogin(device)
+              ? (device.userName ?? (device.imported || device.agent === 'other' ? undefined : 'fence'))
+              : undefined) ?? UNKNOWN,
+          plugs: ({ agent, plugs }, side) =>
+            plugs?.length && agent !== 'fence_ipmilan'
+              ? sorted(plugs.map(({ targetId, plug }) => `${side.nameOf(targetId)}:${plug}`))
+              : UNKNOWN,
+          diskIds: ({ diskIds }, side) => namesOf(diskIds, side),
+          delay: true,
+          randomDelay: ({ randomDelay = 0 }) => randomDelay,
+          level: rankOf,
+          parameters: ({ parameters }) => optionTexts(parameters),
+        },
+      },
+    ],
+  }),
+];
+
+/** The place of a device among the levels of its first target. A bundle orders devices that have no level by itself. */
+function rankOf({ clusterId, targetIds, level }: FenceDevice, { index }: Side): number | string {
+  const rivals = index
+    .by(FenceDevice, 'clusterId', clusterId)
+    .filter((other) => other.targetIds.includes(targetIds[0] ?? ''));
+  if (level === undefined || rivals.some((other) => other.level === undefined)) return UNKNOWN;
+  return new Set(rivals.flatMap((other) => ((other.level ?? 0) <= level ? [other.level] : []))).size;
+}

@@ -1,0 +1,223 @@
+import { isTrue, readScore, type PacemakerConfig } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { ConfigError, placeOf, quoted, settingOf, type Located } from '../../../../formats/config/source.ts';
+import { Cluster, FenceDevice, Member } from '../../index.ts';
+import type { Server } from '../../../common/index.ts';
+import { kindOf, parameterOf, readSeconds } from '../../../../formats/pacemaker/agents.ts';
+import type { ConfigDraft } from '../../../../import/config/configDraft.ts';
+import type { ImportContext } from '../../../common/import/config/context.ts';
+import type { ImportedResource } from '../../../drbd/import/config/importedResource.ts';
+import type { RemoteStorage } from '../../../common/import/config/remoteStorage.ts';
+import { reportConflicts } from '../../../../import/config/reportConflicts.ts';
+import { groupClusterFiles, nodeNameOf, type ClusterFiles } from './clusterFiles.ts';
+import { corosyncCopy, importCorosync, type ImportedNode } from './importCorosync.ts';
+import { importFencing } from './importFencing.ts';
+import { importResources } from './importResources.ts';
+import { mergePacemaker, STATUS_PROPERTY } from './mergePacemaker.ts';
+import { buildGraph } from './resourceGraph.ts';
+
+/** What a cluster is before its files are applied. The last three are the defaults of Pacemaker. */
+export const BLANK_CLUSTER = {
+  clusterName: '',
+  ringNetworkIds: [],
+  fencing: 'on',
+  noQuorumPolicy: 'stop',
+  stickiness: 0,
+} as const;
+
+/** Corosync supports 32 nodes. More are accepted, so that nothing is lost, up to this number. */
+const MAX_NODES = 256;
+
+/** Imports the Pacemaker clusters. */
+export function importClusters(context: ImportContext, drbd: readonly ImportedResource[], remote: RemoteStorage): void {
+  for (const files of groupClusterFiles(context)) importCluster(context, files, drbd, remote);
+}
+
+function importCluster(
+  context: ImportContext,
+  files: ClusterFiles,
+  drbd: readonly ImportedResource[],
+  remote: RemoteStorage,
+): void {
+  const { draft, networks } = context;
+  const [corosync] = files.corosync;
+  const { config, copies } = mergePacemaker(files.pacemaker);
+  const at = (corosync ?? config)?.at;
+  const candidates = nodesOf(context, files, config, drbd);
+  if (!at) return;
+  if (candidates.size > MAX_NODES)
+    throw new ConfigError(at, `The cluster has more than the limit of ${MAX_NODES} nodes.`);
+  if (candidates.size === 0) {
+    draft.report(at, 'This cluster configuration names no node and was not imported.');
+    return;
+  }
+  const name = settingOf(
+    [...(config?.properties ?? []), ...(corosync?.settings ?? [])],
+    'cluster-name',
+    'totem.cluster_name',
+  );
+  const unknown = [
+    'clusterName',
+    'ringNetworkIds',
+    ...(config ? [] : (['fencing', 'noQuorumPolicy', 'stickiness'] as const)),
+  ] as const;
+  const cluster = draft.add(
+    Cluster,
+    { name: name?.value ?? 'Cluster', at },
+    { ...BLANK_CLUSTER, ringNetworkIds: [] },
+    unknown,
+  );
+  draft.take(cluster, 'clusterName', name);
+  const servers = [...candidates.keys()];
+  const members = new Map(
+    [...candidates].map(([server, line], index) => [
+      server,
+      addMember(draft, cluster, server, { at: line.at, nodeId: index + 1 }),
+    ]),
+  );
+  if (corosync) {
+    const nodes = corosync.nodes.flatMap((node): ImportedNode[] => {
+      const server = context.hosts.find(nodeNameOf(node)?.value ?? '');
+      const member = server && members.get(server);
+      return server && member ? [{ node, server, member }] : [];
+    });
+    importCorosync(context, cluster, corosync, nodes);
+    reportConflicts(draft, cluster, files.corosync.map(corosyncCopy));
+    if (config) checkNodeNames(context, cluster, nodes, config);
+  }
+  if (cluster.ringNetworkIds.length === 0) {
+    const ring = networks.link(
+      { name: 'ring0', purpose: 'cluster', at },
+      servers.map((server) => ({ server, at })),
+    );
+    draft.assume(cluster, 'ringNetworkIds', [ring.id]);
+  }
+  if (!config) return;
+  reportConflicts(draft, cluster, copies);
+  const scope = { ...context, cluster, servers, config, graph: buildGraph(config), drbd: new Map(), remote };
+  importFencing(scope);
+  applyProperties(draft, cluster, config);
+  importResources(scope, drbd);
+}
+
+/** Adds a node whose id and votes are still unknown. */
+export function addMember(
+  draft: ConfigDraft,
+  cluster: Cluster,
+  server: Server,
+  { at, nodeId }: Located & { readonly nodeId: number },
+): Member {
+  const fields = { clusterId: cluster.id, serverId: server.id, nodeId, votes: 1 };
+  return draft.add(
+    Member,
+    { name: server.name, at },
+    fields,
+    cluster.manager === 'drbd-reactor' ? [] : ['nodeId', 'votes'],
+  );
+}
+
+/** The nodes that the files list, or else those that the fence devices, the DRBD resources and the constraints name. */
+function nodesOf(
+  { hosts }: ImportContext,
+  { corosync }: ClusterFiles,
+  config: PacemakerConfig | undefined,
+  drbd: readonly ImportedResource[],
+): ReadonlyMap<Server, Located> {
+  const listed = [
+    ...(config?.nodes ?? []).map(({ name, at }) => ({ value: name, at })),
+    ...(corosync[0]?.nodes ?? []).flatMap((node) => nodeNameOf(node) ?? []),
+  ];
+  if (listed.length > 0 || !config) return new Map(listed.map((node) => [hosts.named(node.value, node.at), node]));
+  const primitives = config.resources.filter((resource) => resource.form === 'primitive');
+  const names = new Set(primitives.map((one) => kindOf(one) === 'drbd' && parameterOf(one, 'drbd_resource')));
+  const fenced = primitives.flatMap((one) =>
+    kindOf(one) === 'fence'
+      ? (settingOf(one.parameters, 'pcmk_host_list') ?? settingOf(one.parameters, 'pcmk_host_map') ?? [])
+      : [],
+  );
+  const servers = [
+    ...fenced.flatMap(({ value, at }) =>
+      (value.replace(/[:=][^;\s]*/g, '').match(/[^\s,;]+/g) ?? []).map((node) => hosts.named(node, at)),
+    ),
+    ...drbd.flatMap(({ resource, replicas }) =>
+      names.has(resource.resourceName) ? replicas.map(({ server }) => server) : [],
+    ),
+    ...config.locations.flatMap(({ match, names: nodes, at }) =>
+      match === 'attributes' ? [] : nodes.map((node) => hosts.named(node, at)),
+    ),
+  ];
+  return new Map(servers.map((server) => [server, config]));
+}
+
+function checkNodeNames(
+  { draft, hosts }: ImportContext,
+  cluster: Cluster,
+  nodes: readonly ImportedNode[],
+  config: PacemakerConfig,
+): void {
+  const listed = new Map(nodes.map((node) => [node.server, settingOf(node.node.settings, 'name')]));
+  for (const { name, at } of nodes.length === 0 ? [] : config.nodes) {
+    const server = hosts.named(name, at);
+    const other = listed.get(server);
+    if (!listed.has(server)) {
+      draft.mistake(
+        cluster,
+        'common/host-name-differs',
+        at,
+        `Pacemaker has the node ${quoted(name)}, which is not in the node list at ${placeOf(nodes[0]?.node.at ?? at)}.`,
+      );
+    } else if (other && other.value !== name) {
+      draft.mistake(
+        server,
+        'common/host-name-differs',
+        other.at,
+        `Corosync names the host ${quoted(other.value)}, but Pacemaker names it ${quoted(name)}.`,
+      );
+    }
+  }
+}
+
+/** The properties that have a field, under their names before and since Pacemaker 3. */
+const MODELED =
+  /^(?:(?:stonith|fencing)[-_](?:enabled|watchdog-timeout)|no[-_]quorum[-_]policy|priority-fencing-delay|default-resource-stickiness)$/;
+
+function applyProperties(
+  draft: ConfigDraft,
+  cluster: Cluster,
+  { properties, resourceDefaults, resources }: PacemakerConfig,
+): void {
+  const fencing = settingOf(properties, 'stonith-enabled', 'stonith_enabled', 'fencing-enabled');
+  if (fencing) draft.set(cluster, 'fencing', isTrue(fencing) ? 'on' : 'off', fencing.at);
+  draft.take(cluster, 'noQuorumPolicy', settingOf(properties, 'no-quorum-policy', 'no_quorum_policy'), (value) =>
+    value.replace(/^fence$/, 'suicide'),
+  );
+  draft.take(cluster, 'priorityDelay', settingOf(properties, 'priority-fencing-delay'), readSeconds);
+  const stickiness = settingOf(
+    [...properties, ...resourceDefaults],
+    'resource-stickiness',
+    'default-resource-stickiness',
+  );
+  draft.take(cluster, 'stickiness', stickiness, readScore);
+  const hasSbd = draft
+    .all(FenceDevice)
+    .some(({ clusterId, agent }) => clusterId === cluster.id && agent === 'fence_sbd');
+  const extras = properties.filter(({ name, value, at }) => {
+    if (MODELED.test(name) || STATUS_PROPERTY.test(name) || (name === 'maintenance-mode' && value === 'false'))
+      return false;
+    // Location constraints are imported as the nodes that they allow, whichever way the cluster counts them.
+    const isLeftOut =
+      name === 'maintenance-mode' || name === 'symmetric-cluster' || (name === 'stonith-timeout' && hasSbd);
+    if (isLeftOut && `${name}=${value}` !== 'symmetric-cluster=true')
+      draft.report(at, `The property ${quoted(name)} was not imported. A bundle sets it as needed.`);
+    return !isLeftOut;
+  });
+  draft.setOptions(cluster, 'extraProperties', extras);
+  for (const { name, at } of resourceDefaults) {
+    if (name !== 'resource-stickiness' && !(name === 'priority' && cluster.priorityDelay !== undefined))
+      draft.report(at, `The resource default ${quoted(name)} was not imported.`);
+  }
+  const [operation] = resources.flatMap((resource) =>
+    resource.form === 'primitive' ? resource.operations.slice(0, 1) : [],
+  );
+  if (operation)
+    draft.report(operation.at, 'The timeouts and intervals of operations were not imported. A bundle sets its own.');
+}

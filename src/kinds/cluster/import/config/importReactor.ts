@@ -1,0 +1,133 @@
+import { createDisjointSets } from '../../../../core/model/disjointSets.ts';
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import {
+  emptyConfig,
+  INFINITY,
+  printAgent,
+  readAgent,
+  singleSet,
+  type PacemakerConfig,
+} from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import type { Promoter } from '../../../../formats/reactor/parseReactor.ts';
+import { quoted, settingOf } from '../../../../formats/config/source.ts';
+import { Cluster } from '../../index.ts';
+import type { Server } from '../../../common/index.ts';
+import type { ImportContext } from '../../../common/import/config/context.ts';
+import type { ImportedResource } from '../../../drbd/import/config/importedResource.ts';
+import type { RemoteStorage } from '../../../common/import/config/remoteStorage.ts';
+import { reportConflicts, type Copy } from '../../../../import/config/reportConflicts.ts';
+import { addMember, BLANK_CLUSTER } from './importClusters.ts';
+import { importResources } from './importResources.ts';
+import { buildGraph } from './resourceGraph.ts';
+
+/** The copies of a promoter and the servers that run it. */
+interface Promoted {
+  readonly copies: readonly [Promoter, ...Promoter[]];
+  readonly servers: readonly Server[];
+  /** The nodes of its DRBD resource. */
+  readonly nodes: readonly Server[];
+}
+
+/** Imports the promoters of drbd-reactor. Those whose resources share a node form one cluster. */
+export function importReactor(context: ImportContext, drbd: readonly ImportedResource[], remote: RemoteStorage): void {
+  const { documents, hosts, draft } = context;
+  const found = documents('reactor').flatMap((document) =>
+    document.content.map((promoter) => ({ promoter, document })),
+  );
+  const byName = new Map(drbd.map((imported) => [imported.resource.resourceName, imported]));
+  const sets = createDisjointSets();
+  const promoted = [...groupBy(found, ({ promoter }) => promoter.resourceName)].flatMap(
+    ([name, [first, ...others]]): Promoted[] => {
+      const { preferredNodes, at } = first.promoter;
+      const replicas = byName.get(name)?.replicas;
+      const named = [
+        ...preferredNodes.slice(0, 32),
+        ...[first, ...others].flatMap(({ document }) => document.host ?? []),
+      ].map((host) => hosts.named(host, at));
+      const nodes = replicas?.map(({ server }) => server) ?? [...new Set(named)];
+      const diskful =
+        replicas?.flatMap(({ replica, server }) => (replica.role === 'tie-breaker' ? [] : [server])) ?? nodes;
+      for (const { id } of nodes) sets.join(nodes[0]?.id ?? id, id);
+      if (nodes.length === 0)
+        draft.report(
+          at,
+          `No given file names the hosts of ${quoted(name)}, so its promoter was not imported. Add its .res file.`,
+        );
+      return nodes.length === 0
+        ? []
+        : [{ copies: [first.promoter, ...others.map(({ promoter }) => promoter)], servers: diskful, nodes }];
+    },
+  );
+  for (const group of groupBy(promoted, ({ nodes }) => sets.find(nodes[0]?.id ?? '')).values()) {
+    const [{ settings, at }] = group[0].copies;
+    const fields = {
+      ...BLANK_CLUSTER,
+      ringNetworkIds: [],
+      clusterName: 'reactor',
+      manager: 'drbd-reactor' as const,
+      demoteFailure: 'none' as const,
+    };
+    const cluster = draft.add(Cluster, { name: 'drbd-reactor', at }, fields);
+    draft.take(cluster, 'demoteFailure', settingOf(settings, 'on-drbd-demote-failure'));
+    draft.take(cluster, 'preferredNodesPolicy', settingOf(settings, 'preferred-nodes-policy'));
+    const servers = [...new Set(group.flatMap(({ nodes }) => nodes))];
+    for (const [index, server] of servers.entries()) addMember(draft, cluster, server, { at, nodeId: index + 1 });
+    const config = emptyConfig(at);
+    const used = new Set<string>();
+    for (const one of group) {
+      addPromoter(config, one, servers, used);
+      reportConflicts(draft, cluster, one.copies.map(copyOf));
+      for (const setting of one.copies[0].settings) {
+        if (!/^(?:on-drbd-demote-failure|preferred-nodes-policy|stop-services-on-exit)$/.test(setting.name))
+          draft.report(setting.at, `${quoted(setting.name)} was not imported.`);
+      }
+    }
+    importResources({ ...context, cluster, servers, config, graph: buildGraph(config), drbd: new Map(), remote }, drbd);
+  }
+}
+
+/** A promoter does what a group does that is colocated with a promoted DRBD resource. */
+function addPromoter(
+  config: PacemakerConfig,
+  { copies: [promoter], servers }: Promoted,
+  members: readonly Server[],
+  used: Set<string>,
+): void {
+  const { resourceName: name, at, preferredNodes } = promoter;
+  const [data, clone, group] = [`${name} data`, `${name} clone`, `${name} group`];
+
+  const start = promoter.start.map((item) => (used.has(item.id) ? { ...item, id: `${item.id} (${name})` } : item));
+  const parameters = [{ name: 'drbd_resource', value: name, at }];
+  config.resources.push(
+    { form: 'primitive', id: data, agent: readAgent('ocf:linbit:drbd'), parameters, meta: [], operations: [], at },
+    { form: 'clone', id: clone, memberIds: [data], meta: [{ name: 'promotable', value: 'true', at }], at },
+    { form: 'group', id: group, memberIds: start.map(({ id }) => id), meta: [], at },
+  );
+  for (const item of start) {
+    config.resources.push(item);
+    used.add(item.id);
+  }
+  config.constraints.push({
+    type: 'colocation',
+    score: INFINITY,
+    sets: [singleSet(group, undefined), singleSet(clone, 'Promoted')],
+    at,
+  });
+  const location = { resourceId: group, isForPromoted: false, match: 'nodes' as const, at };
+  config.locations.push({
+    ...location,
+    score: -INFINITY,
+    names: members.filter((one) => !servers.includes(one)).map(({ name: host }) => host),
+  });
+  for (const [rank, node] of preferredNodes.slice(0, 32).entries())
+    config.locations.push({ ...location, score: 100 - rank, names: [node] });
+}
+
+function copyOf({ at, resourceName, start, settings, preferredNodes }: Promoter): Copy {
+  const items = start.map(({ agent, parameters, at: line }, index) => ({
+    name: `start item ${index + 1} of ${resourceName}`,
+    value: [printAgent(agent), ...parameters.map(({ name, value }) => `${name}=${value}`)].join(' '),
+    at: line,
+  }));
+  return { at, facts: [...settings, ...items, { name: 'preferred-nodes', value: preferredNodes.join(' '), at }] };
+}

@@ -1,0 +1,270 @@
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import type { Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { quoted, settingOf } from '../../../../formats/config/source.ts';
+import { Address, FloatingAddress, type Mount, type Service } from '../../../common/index.ts';
+import { kindOf, parameterOf, virtualAddressOf, type AgentKind } from '../../../../formats/pacemaker/agents.ts';
+import { addUndefinedVolume, setPrimaries, type ImportedResource } from '../../../drbd/import/config/importedResource.ts';
+import { checkFilesystems, checkServices } from './checkConstraints.ts';
+import { checkManaged, checkReferences } from './checkResources.ts';
+import type { ClusterScope } from './clusterScope.ts';
+import { importDrbdAgents } from './importDrbdAgents.ts';
+import { drbdUnder, importFilesystem, type ImportedFilesystem } from './importFilesystem.ts';
+import { importNfsServer } from '../../../nas/import/config/importNfsServer.ts';
+import { importService, metaOf } from './importServices.ts';
+import { createPlacer, type Placement } from './placeFamily.ts';
+import { relateServices } from './relateServices.ts';
+import { isPromotable, linksFrom, promotedMax, type Family } from './resourceGraph.ts';
+
+/** What has become of the resources so far. */
+interface Progress {
+  readonly mountsOf: (family: Family) => readonly Mount[];
+  readonly mountsInGroup: ReadonlyMap<string | undefined, readonly Mount[]>;
+  readonly hasExports: boolean;
+  readonly services: Map<Primitive, Service>;
+  /** The link monitors that a virtual IP address has taken over. */
+  readonly monitors: Set<Primitive>;
+  readonly monitorsByAttribute: ReadonlyMap<string, Primitive>;
+}
+
+/** Imports the resources of a cluster, other than its fence devices, as mounts, services, addresses and NFS servers. */
+export function importResources(scope: ClusterScope, defined: readonly ImportedResource[]): void {
+  const { graph, cluster } = scope;
+  const place = createPlacer(scope);
+  checkReferences(scope);
+  checkManaged(scope);
+  importDrbdAgents(scope, defined, place);
+  const families = graph.families.filter(({ primitives }) =>
+    primitives.some((one) => !/^(?:fence|drbd)$/.test(kindOf(one))),
+  );
+  const placements = new Map(families.map((family) => [family, onDisks(scope, family, place(family))]));
+  const filesystems = [...placements].flatMap(([family, placement]) =>
+    ofKind(family, 'filesystem').flatMap((primitive) => importFilesystem(scope, primitive, family, placement) ?? []),
+  );
+  if (cluster.manager !== 'drbd-reactor') {
+    checkFilesystems(scope, filesystems);
+    checkServices(scope, filesystems);
+  }
+  const byFamily = groupBy(filesystems, ({ family }) => family);
+  const firstMounts = (list: readonly ImportedFilesystem[]): readonly Mount[] =>
+    list.flatMap(({ mounts }) => mounts.slice(0, 1));
+  const mountsOf = (family: Family): readonly Mount[] => firstMounts(byFamily.get(family) ?? []);
+  const grouped = groupBy(
+    filesystems.filter(({ primitive }) => graph.parentOf(primitive.id)?.form === 'group'),
+    ({ primitive }) => graph.parentOf(primitive.id)?.id,
+  );
+  const mountsInGroup = new Map([...grouped].map(([id, list]) => [id, firstMounts(list)]));
+  const progress: Progress = {
+    mountsOf,
+    mountsInGroup,
+    hasExports: families.some((family) => ofKind(family, 'export').length > 0),
+    services: new Map(),
+    monitors: new Set(),
+    monitorsByAttribute: new Map(
+      families.flatMap((family) => ofKind(family, 'link-monitor')).map((one) => [attributeOf(one), one]),
+    ),
+  };
+  // An address may follow a clone, and may take over a link monitor.
+  const rankOf = (family: Family): number => (ofKind(family, 'link-monitor').length > 0 ? 2 : Number(!family.clone));
+  for (const [family, placement] of [...placements].sort(([a], [b]) => rankOf(a) - rankOf(b))) {
+    importFamily(scope, family, placement, progress);
+  }
+  relateServices(scope, progress.services, mountsOf);
+  reportGenerated(scope);
+  const users = groupBy(
+    [...placements].flatMap(([family, placement]) =>
+      drbdUnder(scope, family).map((imported) => ({ imported, placement })),
+    ),
+    ({ imported }) => imported,
+  );
+  for (const [family, list] of scope.drbd) {
+    for (const imported of list)
+      finishDrbd(scope, imported, family, users.get(imported)?.[0].placement ?? place(family, true));
+  }
+}
+
+/** In a design, nothing runs on a node that has no disk for its DRBD resource. */
+function onDisks(scope: ClusterScope, family: Family, placement: Placement): Placement {
+  const [primitive] = [...ofKind(family, 'filesystem'), ...family.primitives];
+  if (!primitive) return placement;
+  if (placement.isNowhere)
+    scope.draft.report(primitive.at, `The constraints allow ${primitive.id} on no node. It was imported without them.`);
+  const diskless = drbdUnder(scope, family).flatMap(({ replicas }) =>
+    replicas.filter(({ replica, server }) => replica.role === 'tie-breaker' && placement.servers.includes(server)),
+  );
+  const servers = placement.servers.filter((server) => !diskless.some((one) => one.server === server));
+  if (servers.length === 0) return placement;
+  for (const { replica, server } of diskless) {
+    scope.draft.mistake(
+      replica,
+      'cluster/tiebreaker-may-be-promoted',
+      primitive.at,
+      `No constraint keeps ${primitive.id} away from ${server.name}, which has no disk for it.`,
+    );
+  }
+  return { ...placement, servers };
+}
+
+function ofKind({ primitives }: Family, ...kinds: readonly AgentKind[]): readonly Primitive[] {
+  return primitives.filter((primitive) => kinds.includes(kindOf(primitive)));
+}
+
+function importFamily(scope: ClusterScope, family: Family, placement: Placement, progress: Progress): void {
+  const { mountsOf, services, monitors } = progress;
+  const { draft } = scope;
+  const own = mountsOf(family);
+  const mounts = own.length > 0 ? own : linksFrom(family).flatMap(({ clone }) => mountsOf(clone));
+  const isCloned = family.clone !== undefined;
+  // Colocated groups each keep their own storage.
+  const mountsFor = ({ id }: Primitive): readonly Mount[] =>
+    progress.mountsInGroup.get(scope.graph.parentOf(id)?.id) ?? mounts;
+  const nfs = isCloned || own.length === 0 ? [] : ofKind(family, 'nfs-server', 'export');
+  const addresses = isCloned ? [] : ofKind(family, 'address').filter((one) => virtualAddressOf(one));
+  const daemons =
+    isCloned && progress.hasExports && ofKind(family, 'export').length === 0 ? ofKind(family, 'nfs-server') : [];
+  for (const { id, at } of daemons) draft.report(at, generatedMessage(id));
+  const taken = new Set([...nfs, ...daemons, ...addresses]);
+  const others = ofKind(family, 'service', 'address', 'nfs-server', 'export', 'link-monitor').filter(
+    (one) => !taken.has(one) && !monitors.has(one),
+  );
+  // An address with nothing to follow would not be managed, so it stays a service.
+  const [followed] = family.links.flatMap(({ clone }) => clone.primitives.flatMap((one) => services.get(one) ?? []));
+  const isAlone = own.length === 0 && others.length === 0 && !followed;
+  for (const primitive of isAlone ? addresses : others) {
+    services.set(
+      primitive,
+      importService(scope, primitive, {
+        placement,
+        mounts: kindOf(primitive) === 'service' ? mountsFor(primitive) : [],
+        isCloned,
+      }),
+    );
+  }
+  const [first] = family.primitives.flatMap((primitive) => services.get(primitive) ?? []);
+  if (first && family.clone && isPromotable(family.clone)) {
+    draft.report(
+      family.clone.at,
+      `Only DRBD is promotable in a design. ${family.clone.id} was imported as a plain clone.`,
+    );
+  }
+  const { preference } = placement;
+  if (first && !isCloned && preference && preference.score > 0 && preference.score !== 100) {
+    if (preference.score > MAX_PREFERENCE)
+      draft.report(preference.at, `The location score was imported as ${MAX_PREFERENCE}, the highest in a design.`);
+    draft.set(first, 'preference', Math.min(preference.score, MAX_PREFERENCE), preference.at);
+  }
+  const floating = (isAlone ? [] : addresses).flatMap((primitive) =>
+    importAddress(scope, primitive, placement, {
+      followsId: ((own.length > 0 ? mountsFor(primitive)[0] : first) ?? followed)?.id,
+      isForNfs: nfs.length > 0,
+    }),
+  );
+  if (nfs.length > 0) importNfsServer(scope, nfs, own, floating[0]);
+  importMonitors(scope, placement, floating[0], progress);
+}
+
+const MAX_PREFERENCE = 5_000;
+
+function importAddress(
+  scope: ClusterScope,
+  primitive: Primitive,
+  { servers }: Placement,
+  { followsId, isForNfs }: { readonly followsId: string | undefined; readonly isForNfs: boolean },
+): FloatingAddress[] {
+  const { draft, networks, cluster } = scope;
+  const { at } = primitive;
+  const ip = virtualAddressOf(primitive)?.ip;
+  if (ip === undefined) return [];
+  const purpose = isForNfs ? 'storage' : 'client';
+  const network = networks.link(
+    { name: purpose, purpose, ip, at },
+    servers.map((server) => ({ server, at })),
+  );
+  const address = draft.add(
+    FloatingAddress,
+    { name: ip, at },
+    { clusterId: cluster.id, networkId: network.id, ip, followsId },
+  );
+  draft.setOptions(address, 'metaOptions', metaOf(scope, primitive));
+  for (const one of primitive.parameters) {
+    if (!/^(?:ip|ipv6addr|(?:cidr_)?netmask)$/.test(one.name))
+      draft.report(one.at, `The parameter ${quoted(one.name)} of ${primitive.id} was not imported.`);
+  }
+  return [address];
+}
+
+function attributeOf(monitor: Primitive): string {
+  return (
+    parameterOf(monitor, 'name') ??
+    (monitor.agent.type === 'ethmonitor' ? `ethmonitor-${parameterOf(monitor, 'interface')}` : 'pingd')
+  );
+}
+
+/** A location rule on the attribute that ping or ethmonitor sets becomes the link monitor of the address. */
+function importMonitors(
+  { draft }: ClusterScope,
+  { rules }: Placement,
+  address: FloatingAddress | undefined,
+  { monitors, monitorsByAttribute }: Progress,
+): void {
+  for (const { names, at } of rules) {
+    const monitor = monitorsByAttribute.get(names[0] ?? '');
+    if (!monitor || !address) {
+      draft.report(at, 'A location rule on node attributes was not imported.');
+      continue;
+    }
+    monitors.add(monitor);
+    draft.set(address, 'monitor', monitor.agent.type === 'ethmonitor' ? 'ethmonitor' : 'ping', monitor.at);
+    const name = settingOf(monitor.parameters, 'interface');
+    for (const own of name ? draft.all(Address) : [])
+      if (own.networkId === address.networkId) draft.take(own, 'interfaceName', name);
+    const hosts = parameterOf(monitor, 'host_list');
+    if (hosts !== undefined) draft.set(address, 'pingHosts', hosts.split(/\s+/).filter(Boolean), monitor.at);
+  }
+}
+
+function generatedMessage(id: string): string {
+  return `${id} has no element of its own. A bundle adds it if the storage requires it.`;
+}
+
+/** A design has no element for the resources that a bundle derives from its storage. */
+function reportGenerated({ draft, graph, devices, remote, servers }: ClusterScope): void {
+  const [server] = servers;
+  for (const family of graph.families) {
+    for (const primitive of ofKind(family, 'volume-group', 'dlm', 'lock-daemon', 'nfs-notify', 'remote')) {
+      const { id, at } = primitive;
+      const name = parameterOf(primitive, 'vgname', 'volgrpname');
+      const storage = server && name !== undefined ? devices.findVolumeGroup(server, name, at) : undefined;
+      if (storage) {
+        draft.set(storage, 'volumeGroup', name, at);
+        remote.connect(storage, servers, at);
+      } else if (name !== undefined)
+        draft.report(
+          at,
+          `${id} was not imported, because no given file shows the device of the volume group ${quoted(name)}. Add the output of lsblk -J.`,
+        );
+      else if (kindOf(primitive) === 'remote')
+        draft.report(at, `Pacemaker Remote is not supported. ${id} was not imported.`);
+      else draft.report(at, generatedMessage(id));
+    }
+  }
+}
+
+function finishDrbd(
+  scope: ClusterScope,
+  imported: ImportedResource,
+  { clone, primitives: [primitive] }: Family,
+  { servers, preference }: Placement,
+): void {
+  if (!primitive) return;
+  if (imported.volumes.length === 0 && !imported.isDefined) addUndefinedVolume(scope, imported, '', primitive.at);
+  const diskful = servers.filter((server) =>
+    imported.replicas.some((one) => one.server === server && one.replica.role !== 'tie-breaker'),
+  );
+  const count = clone && promotedMax(clone) > 1 && imported.resource.mode === 'dual-primary' ? 2 : 1;
+  setPrimaries(
+    scope.draft,
+    imported,
+    diskful.slice(0, count),
+    diskful.length <= count ? (clone ?? primitive).at : preference?.at,
+  );
+}

@@ -1,0 +1,117 @@
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import type { Option } from '../../../../core/model/optionList.ts';
+import type { TargetOs } from '../../../../core/model/design.ts';
+import {
+  isTrue,
+  printAgent,
+  type PacemakerConfig,
+  type Primitive,
+} from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { REMOVED } from '../../../../import/config/removeSecrets.ts';
+import { quoted, settingOf, type Setting } from '../../../../formats/config/source.ts';
+import { isBelow, presetOf, Service, SERVICE_ROLES, workloadOf, type Mount } from '../../../common/index.ts';
+import { parameterOf } from '../../../../formats/pacemaker/agents.ts';
+import type { ClusterScope } from './clusterScope.ts';
+import type { Placement } from './placeFamily.ts';
+
+/** Where a service runs and what it may store its data on. */
+export interface ServicePlace {
+  readonly placement: Placement;
+  readonly mounts: readonly Mount[];
+  readonly isCloned: boolean;
+}
+
+/** The meta attributes of a resource and its group that are not about its current state. */
+export function metaOf({ graph }: ClusterScope, { id, meta }: Primitive): readonly Setting[] {
+  const parent = graph.parentOf(id);
+  return [...(parent?.form === 'group' ? parent.meta.slice(0, 100) : []), ...meta].filter(
+    ({ name, value }) => !/^(?:target[-_]role started|is[-_]managed true)$/i.test(`${name} ${value}`),
+  );
+}
+
+/** Imports a resource as a service: with a preset if its software and its storage are recognized, otherwise as a custom one. */
+export function importService(
+  scope: ClusterScope,
+  primitive: Primitive,
+  { placement, mounts, isCloned }: ServicePlace,
+): Service {
+  const { draft, targetOs } = scope;
+  const { id, at, agent, parameters } = primitive;
+  const isOcf = agent.standard === 'ocf';
+  const preset = agent.type === 'VirtualDomain' ? 'guest' : presetFor(scope, primitive);
+  // A preset that stores data requires a data directory, and without a mount nothing suggests one.
+  const role = preset && (mounts.length > 0 || presetOf({ role: preset }).data === 'optional') ? preset : 'custom';
+  const [serverId = '', ...standbyIds] = placement.servers.map((server) => server.id);
+  const service = draft.add(Service, { name: id, at }, { serverId, standbyIds, role, dataPath: '' });
+  if (role === 'custom') draft.markUnknown(service, 'ports');
+  if (isCloned) draft.set(service, 'runsOn', 'all', at);
+  else if (!placement.preference && standbyIds.length > 0) draft.markUnknown(service, 'serverId');
+  const [, instance] =
+    role === 'guest'
+      ? (/([\w.-]+)\.xml$/.exec(parameterOf(primitive, 'config')?.slice(-200) ?? '') ?? [])
+      : agent.type.replace(/\.service$/, '').split('@');
+  if (instance !== undefined && presetOf(service).instance?.isValid(instance))
+    draft.set(service, 'instanceName', instance, at);
+  const defaults = workloadOf(service, targetOs);
+  const unit = agent.type.replace(/\.service$/, '');
+  if (isOcf && printAgent(agent) !== defaults.agent) draft.set(service, 'agent', printAgent(agent), at);
+  if (!isOcf && unit !== defaults.daemon) draft.set(service, 'unit', unit, at);
+  if (!isOcf && agent.standard !== 'systemd')
+    draft.report(at, `${quoted(printAgent(agent))} was imported as a systemd unit.`);
+  draft.setOptions(
+    service,
+    'parameters',
+    parameters
+      .filter(({ name, value }) => service.agent !== undefined || defaults.parameters[name] !== value)
+      .map((one) => ({ ...one, value: one.value.replaceAll(REMOVED, 'CHANGE_ME') })),
+  );
+  if (parameters.some(({ value }) => value.includes(REMOVED))) draft.markUnknown(service, 'parameters');
+  const meta = metaOf(scope, primitive);
+  const migration = role === 'guest' ? settingOf(meta, 'allow-migrate') : undefined;
+  if (migration) draft.set(service, 'liveMigration', isTrue(migration), migration.at);
+  draft.setOptions(
+    service,
+    'metaOptions',
+    meta.filter((one) => one !== migration),
+  );
+  const stated = statedDataPath(parameters, mounts);
+  if (stated) draft.set(service, 'dataPath', stated.value.replace(/(?<=.)\/$/, ''), stated.at);
+  else draft.assume(service, 'dataPath', likelyDataPath(service, mounts, targetOs));
+  return service;
+}
+
+const presetUses = new WeakMap<PacemakerConfig, ReadonlyMap<Service['role'] | undefined, readonly Primitive[]>>();
+
+/** A preset stands for the one packaged instance of its software, so it does not suit a cluster that runs several. */
+function presetFor({ config }: ClusterScope, primitive: Primitive): Service['role'] | undefined {
+  const uses =
+    presetUses.get(config) ??
+    groupBy(
+      config.resources.filter((one) => one.form === 'primitive'),
+      softwareOf,
+    );
+  presetUses.set(config, uses);
+  const role = softwareOf(primitive);
+  return uses.get(role)?.length === 1 ? role : undefined;
+}
+
+/** The preset whose software an agent or a unit runs. */
+export function softwareOf({ agent }: Primitive): Service['role'] | undefined {
+  return SERVICE_ROLES.find((role) => presetOf({ role }).pattern?.test(agent.type));
+}
+
+function statedDataPath<T extends Option>(parameters: readonly T[], mounts: readonly Mount[]): T | undefined {
+  return parameters.find(
+    ({ name, value }) =>
+      /^(?:datadir|pgdata|data_?dir(?:ectory)?)$/.test(name) && mounts.some(({ path }) => isBelow(value, path)),
+  );
+}
+
+/** The mount over a directory of the software, or else the first one. */
+function likelyDataPath(service: Service, mounts: readonly Mount[], targetOs: TargetOs): string {
+  const { directories } = workloadOf(service, targetOs);
+  const over = mounts.find(({ path }) =>
+    directories.some((directory) => isBelow(directory, path) || isBelow(path, directory)),
+  );
+  return (over ?? mounts[0])?.path ?? '';
+}

@@ -1,0 +1,80 @@
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import type { SourceLine } from '../../../../core/model/imported.ts';
+import { INFINITY, isTrue, type Location } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { settingOf } from '../../../../formats/config/source.ts';
+import type { Server } from '../../../common/index.ts';
+import type { ClusterScope } from './clusterScope.ts';
+import { linksFrom, type Family } from './resourceGraph.ts';
+
+/** Where a family of resources may run. */
+export interface Placement {
+  /** The preferred server comes first. */
+  readonly servers: readonly Server[];
+  /** True if the constraints allow no server. `servers` then has all of them. */
+  readonly isNowhere: boolean;
+  /** The constraint that prefers the first server, if there is one. */
+  readonly preference: { readonly score: number; readonly at: SourceLine } | undefined;
+  /** Its location rules on node attributes. */
+  readonly rules: readonly Location[];
+}
+
+/** Returns a function that applies the location constraints to a family, or to the promoted role of a clone. */
+export function createPlacer({
+  config,
+  graph,
+  servers,
+  hosts,
+  drbd,
+  draft,
+}: ClusterScope): (family: Family, isPromoted?: boolean) => Placement {
+  const isOptIn =
+    config.properties.some(({ name }) => name === 'symmetric-cluster') &&
+    !isTrue(settingOf(config.properties, 'symmetric-cluster'));
+  const permanent = config.locations.filter(({ at }) => {
+    const isTemporary = at.text.includes('drbd-fence-by-handler');
+    if (isTemporary) draft.report(at, 'DRBD set this constraint to fence an outdated peer. It was not imported.');
+    return !isTemporary;
+  });
+  const byFamily = groupBy(permanent, ({ resourceId }) => graph.familyOf(resourceId));
+  const locationsOf = (family: Family, isPromoted: boolean): readonly Location[] =>
+    (byFamily.get(family) ?? []).filter(({ isForPromoted }) => isPromoted || !isForPromoted);
+  const serversOf = ({ match, names }: Location): readonly Server[] => {
+    const named = new Set(names.map((name) => hosts.find(name)));
+    return match === 'attributes' ? [] : servers.filter((server) => named.has(server) === (match === 'nodes'));
+  };
+  return (family, isPromoted = false) => {
+    const own = locationsOf(family, isPromoted);
+    const links = linksFrom(family).filter(({ isMandatory }) => isMandatory);
+    // A preference for all instances of a clone does not decide where its dependents run.
+    const inherited = links.flatMap((link) =>
+      locationsOf(link.clone, link.isPromoted).filter(
+        ({ score, isForPromoted }) => isForPromoted || score <= -INFINITY,
+      ),
+    );
+    const scores = new Map<Server, { score: number; at: SourceLine }>();
+    for (const location of new Set([...own, ...inherited])) {
+      for (const server of serversOf(location)) {
+        const score = location.score <= -INFINITY ? -Infinity : location.score;
+        scores.set(server, { score: (scores.get(server)?.score ?? 0) + score, at: location.at });
+      }
+    }
+    const data = [family, ...links.map(({ clone }) => clone)].flatMap((one) => drbd.get(one) ?? []);
+    const scoreOf = (server: Server): number =>
+      scores.get(server)?.score ?? (isOptIn && own.length > 0 ? -Infinity : 0);
+    const allowed = servers
+      .filter(
+        (server) =>
+          scoreOf(server) > -Infinity && data.every(({ replicas }) => replicas.some((one) => one.server === server)),
+      )
+      .sort((a, b) => scoreOf(b) - scoreOf(a));
+    const [first, second] = allowed;
+
+    return {
+      servers: first ? allowed : servers,
+      isNowhere: !first,
+      preference:
+        first && second && scoreOf(first) > scoreOf(second) ? (scores.get(first) ?? scores.get(second)) : undefined,
+      rules: [...own, ...inherited].filter(({ match }) => match === 'attributes'),
+    };
+  };
+}

@@ -1,0 +1,197 @@
+import { createDisjointSets } from '../../../../core/model/disjointSets.ts';
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import {
+  INFINITY,
+  isPromotedRole,
+  isTrue,
+  type ClusterResource,
+  type Collection,
+  type Constraint,
+  type PacemakerConfig,
+  type Primitive,
+  type ResourceSet,
+} from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { ConfigError, settingOf, type Located } from '../../../../formats/config/source.ts';
+
+type Side = ResourceSet['members'][number];
+
+/** A constraint between two resources. In an order, `first` starts first. */
+export interface Pair extends Located {
+  readonly type: Constraint['type'];
+  readonly score: number;
+  readonly first: Side;
+  readonly second: Side;
+}
+
+/** A colocation with a clone. */
+export interface CloneLink extends Located {
+  readonly clone: Family;
+  readonly isPromoted: boolean;
+  readonly isMandatory: boolean;
+}
+
+/** A clone, or the other resources that groups and colocations keep on one node. */
+export interface Family {
+  readonly clone: Collection | undefined;
+  readonly primitives: readonly Primitive[];
+  readonly links: CloneLink[];
+}
+
+/** The resources of a cluster and how the constraints relate them. */
+export interface ResourceGraph {
+  readonly families: readonly Family[];
+  readonly pairs: readonly Pair[];
+  resource(id: string): ClusterResource | undefined;
+  familyOf(id: string): Family | undefined;
+  parentOf(id: string): Collection | undefined;
+  /** The primitives in a resource, in the order in which they start. */
+  primitivesOf(id: string): readonly Primitive[];
+  /** Whether mandatory orders and groups start the primitive after an action of a resource that passes the test. */
+  startsAfter(primitive: Primitive, test: (earlier: Primitive, action: string) => boolean): boolean;
+}
+
+export function isPromotable(clone: Collection | undefined): boolean {
+  return isTrue(clone && settingOf(clone.meta, 'promotable'));
+}
+
+export function promotedMax({ meta }: Collection): number {
+  return Number(settingOf(meta, 'promoted-max', 'master-max')?.value ?? 1);
+}
+
+/** The links of a family, and those of the clones that it is colocated with. */
+export function linksFrom(family: Family): readonly CloneLink[] {
+  const reached = new Set([family]);
+  const links: CloneLink[] = [];
+  for (const { links: own } of reached) {
+    for (const link of own) {
+      links.push(link);
+      if (reached.size < MAX_LINKED) reached.add(link.clone);
+    }
+  }
+  return links;
+}
+
+/** Far more clones than one resource depends on. */
+const MAX_LINKED = 50;
+const MAX_PAIRS = 100_000;
+
+/** @throws ConfigError if the sets of the constraints expand to too many pairs. */
+export function buildGraph({ resources, constraints }: PacemakerConfig): ResourceGraph {
+  const byId = new Map(resources.map((resource) => [resource.id, resource]));
+  const parents = new Map<string, Collection>();
+  const previous = new Map<string, string>();
+  for (const parent of byId.values()) {
+    if (parent.form === 'primitive') continue;
+    for (const [index, id] of parent.memberIds.entries()) {
+      const form = byId.get(id)?.form;
+      if (form === 'primitive' || (form === 'group' && parent.form === 'clone')) parents.set(id, parent);
+      if (index > 0) previous.set(id, parent.memberIds[index - 1] ?? id);
+    }
+  }
+  const topOf = (id: string): string => (parents.has(id) ? topOf(parents.get(id)?.id ?? '') : id);
+  const primitivesOf = (id: string): readonly Primitive[] => {
+    const resource = byId.get(id);
+    if (!resource || resource.form === 'primitive') return resource ? [resource] : [];
+    return [...new Set(resource.memberIds)].flatMap((member) =>
+      parents.get(member) === resource ? primitivesOf(member) : [],
+    );
+  };
+  const pairs = pairsOf(constraints);
+  const known = pairs.filter(({ first, second }) => byId.has(first.id) && byId.has(second.id));
+  const cloneOf = (id: string): Collection | undefined => {
+    const top = byId.get(topOf(id));
+    return top?.form === 'clone' ? top : undefined;
+  };
+  const together = known.filter(({ type, score }) => type === 'colocation' && score > 0);
+  const sets = createDisjointSets();
+  // All that is colocated with the only promoted instance of a clone runs on one node.
+  const keyOf = ({ id, qualifier }: Side): string | undefined => {
+    const clone = cloneOf(id);
+    if (!clone) return topOf(id);
+    return isPromotedRole(qualifier) && promotedMax(clone) === 1 ? `promoted ${clone.id}` : undefined;
+  };
+  for (const { first, second } of together) {
+    const [a, b] = [keyOf(first), keyOf(second)];
+    if (a !== undefined && b !== undefined) sets.join(a, b);
+  }
+  const tops = [...byId.keys()].filter((id) => !parents.has(id));
+  const families = new Map(
+    [...groupBy(tops, (id) => sets.find(id))].map(([key, ids]): [string, Family] => [
+      key,
+      { clone: cloneOf(ids[0]), primitives: ids.flatMap(primitivesOf), links: [] },
+    ]),
+  );
+  const familyOf = (id: string): Family | undefined => families.get(sets.find(topOf(id)));
+  for (const { first, second, score, at } of together) {
+    const link = (from: Side, to: Side): void => {
+      const clone = familyOf(to.id);
+      if (clone?.clone)
+        familyOf(from.id)?.links.push({
+          clone,
+          isPromoted: isPromotedRole(to.qualifier),
+          isMandatory: score >= INFINITY,
+          at,
+        });
+    };
+    link(first, second);
+    // A clone that follows a single resource does not become a dependency of it, except through its promoted instance.
+    if (isPromotedRole(first.qualifier) || !cloneOf(second.id)) link(second, first);
+  }
+  // Without its own action, the second resource takes that of the first, and only a clone can be promoted.
+  const isEffective = ({ type, score, second }: Pair): boolean =>
+    type === 'order' && score > 0 && (second.qualifier !== 'promote' || isPromotable(cloneOf(second.id)));
+  const before = groupBy(known.filter(isEffective), ({ second }) => second.id);
+  return {
+    families: [...families.values()],
+    pairs,
+    resource: (id) => byId.get(id),
+    familyOf,
+    parentOf: (id) => parents.get(id),
+    primitivesOf,
+    startsAfter: (primitive, test) => {
+      const waiting = new Set([primitive.id]);
+      for (const id of waiting) {
+        const earlier = [
+          ...(before.get(id) ?? []).map(({ first }) => first),
+          ...(previous.has(id) ? [{ id: previous.get(id) ?? id, qualifier: 'start' }] : []),
+        ];
+        for (const side of earlier) {
+          for (const one of primitivesOf(side.id)) {
+            if (test(one, side.qualifier ?? 'start')) return true;
+            waiting.add(one.id);
+          }
+        }
+        const parent = parents.get(id);
+        if (parent) waiting.add(parent.id);
+      }
+      return false;
+    },
+  };
+}
+
+const OPPOSITE: ReadonlyMap<string | undefined, string> = new Map([
+  ['stop', 'start'],
+  ['demote', 'promote'],
+]);
+
+/** Expands resource sets. An order of two stops is turned into the order of starts that it implies. */
+export function pairsOf(constraints: readonly Constraint[]): readonly Pair[] {
+  const pairs: Pair[] = [];
+  for (const { type, score, sets, at } of constraints) {
+    const steps = sets.flatMap(({ members, isSequential }) =>
+      isSequential ? members.map((member) => [member]) : [members],
+    );
+    for (const [index, step] of steps.entries()) {
+      for (const first of steps[index - 1] ?? []) {
+        for (const second of step) {
+          const [a, b] = [OPPOSITE.get(second.qualifier), OPPOSITE.get(first.qualifier)];
+          const sides =
+            a && b ? { first: { ...second, qualifier: a }, second: { ...first, qualifier: b } } : { first, second };
+          if (pairs.push({ type, score, at, ...sides }) > MAX_PAIRS)
+            throw new ConfigError(at, 'The constraints relate too many resources.');
+        }
+      }
+    }
+  }
+  return pairs;
+}

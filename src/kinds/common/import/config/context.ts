@@ -1,0 +1,41 @@
+import type { NewId } from '../../../../core/edits/edit.ts';
+import { DEFAULT_TARGET_OS, type TargetOs } from '../../../../core/model/design.ts';
+import type { ConfigDocument } from '../../../../import/config/readConfig.ts';
+import { createConfigDraft, type ConfigDraft } from '../../../../import/config/configDraft.ts';
+import { createDevices, type Devices } from './devices.ts';
+import { assignHosts, type Documents } from '../../../../import/config/documents.ts';
+import { createHosts, type Hosts } from './hosts.ts';
+import { createNetworks, type Networks } from './networks.ts';
+import { readTargetOs } from '../../../../import/config/readTargetOs.ts';
+
+/** What the steps of an import share, so that the facts of different files meet in the same elements. */
+export interface ImportContext {
+  readonly draft: ConfigDraft;
+  readonly documents: Documents;
+  readonly hosts: Hosts;
+  readonly networks: Networks;
+  readonly devices: Devices;
+  /** The default, if no file specifies one. */
+  readonly targetOs: TargetOs;
+  readonly isTargetOsKnown: boolean;
+}
+
+export function createContext(
+  parsed: readonly ConfigDocument[],
+  newId: NewId,
+  chosenOs: TargetOs | undefined,
+): ImportContext {
+  const draft = createConfigDraft(newId);
+  const documents = assignHosts(parsed);
+  const hosts = createHosts(draft, documents);
+  const targetOs = chosenOs ?? readTargetOs(documents, draft.report);
+  return {
+    targetOs: targetOs ?? DEFAULT_TARGET_OS,
+    isTargetOsKnown: targetOs !== undefined,
+    draft,
+    documents,
+    hosts,
+    networks: createNetworks(draft, documents, hosts),
+    devices: createDevices(draft, documents, hosts),
+  };
+}

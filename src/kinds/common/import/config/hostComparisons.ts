@@ -1,0 +1,53 @@
+import type { ElementId } from '../../../../core/model/element.ts';
+import { printSize } from '../../../../core/model/size.ts';
+import { parseIp, printIp } from '../../../../core/network/subnet.ts';
+import { Address, Disk, Server } from '../../index.ts';
+import { defineComparison, sorted, UNKNOWN, type Comparison, type Side } from '../../../../compare/comparison.ts';
+
+export function ipText(text: string): string {
+  const ip = parseIp(text);
+  return ip ? printIp(ip) : text;
+}
+
+/** The addresses of some servers in a network. */
+export function addressesIn(networkId: ElementId, serverIds: readonly ElementId[], side: Side): string {
+  const own = serverIds.flatMap((id) =>
+    side.index.by(Address, 'serverId', id).filter((address) => address.networkId === networkId),
+  );
+  return sorted(own.map((address) => ipText(side.known(address, 'ip')))).join(' ');
+}
+
+/** LVM has two paths for each logical volume. */
+function deviceText(path: string): string {
+  const [, group, volume] = /^\/dev\/(?!mapper\/|disk\/|md\/)([^/]+)\/([^/]+)$/.exec(path) ?? [];
+  return group === undefined
+    ? path
+    : `/dev/mapper/${[group, volume ?? ''].map((name) => name.replaceAll('-', '--')).join('-')}`;
+}
+
+export const hostComparisons: readonly Comparison[] = [
+  defineComparison({
+    type: Server,
+    keys: (server, side) => {
+      const name = side.known(server, 'hostName').toLowerCase();
+      const ips = side.index.by(Address, 'serverId', server.id).map((address) => ipText(side.known(address, 'ip')));
+      return [name, name.split('.', 1)[0] ?? name, ...ips];
+    },
+    isExpected: () => false,
+    facts: [],
+  }),
+  defineComparison({
+    type: Address,
+    keys: (address, side) => [`${ipText(side.known(address, 'ip'))} of ${side.nameOf(address.serverId)}`],
+    isExpected: () => false,
+    facts: [],
+  }),
+  defineComparison({
+    type: Disk,
+    keys: (disk, side) => {
+      const device = side.known(disk, 'device');
+      return [device, deviceText(device)].map((path) => `${path} on ${side.nameOf(disk.serverId)}`);
+    },
+    facts: [{ in: ['lsblk'], fields: { size: ({ size }) => (size === undefined ? UNKNOWN : printSize(size)) } }],
+  }),
+];

@@ -1,0 +1,112 @@
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import type { SourceLine } from '../../../../core/model/imported.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import { canonicalIp } from '../../../../core/network/subnet.ts';
+import { Server } from '../../index.ts';
+import type { ConfigDraft } from '../../../../import/config/configDraft.ts';
+import { shortName, type Documents, type HostDocument } from '../../../../import/config/documents.ts';
+
+/** Gives one server for each machine, whichever of its names or addresses a file uses. */
+export interface Hosts {
+  find(nameOrAddress: string): Server | undefined;
+  /** Finds the server or adds it. */
+  named(nameOrAddress: string, at: SourceLine): Server;
+  /** The server that a document comes from, if it is one already. */
+  findOf(document: HostDocument): Server | undefined;
+  /** The same, added if necessary. */
+  of(document: HostDocument): Server;
+  /** Records that a file gives the server this address or other name. */
+  claim(nameOrAddress: string, server: Server): void;
+  /** Finds or adds a server that a cluster has as a node. */
+  node(nameOrAddress: string, at: SourceLine): Server;
+  isClusterNode(server: Server): boolean;
+  /** The address itself, or that of the name in a hosts file. */
+  addressOf(nameOrAddress: string): string | undefined;
+  /** The first name of an address in a hosts file. */
+  nameOf(address: string): string | undefined;
+}
+
+export function createHosts(draft: ConfigDraft, documents: Documents): Hosts {
+  const entries = documents('hosts').flatMap(({ content }) => content);
+  const byName = groupBy(entries, ({ name }) => name.toLowerCase());
+  const byAddress = groupBy(entries, ({ value }) => canonicalIp(value));
+  const interfaces = new Map(
+    documents('addresses').flatMap((document) => document.content.map(({ ip }) => [canonicalIp(ip), document])),
+  );
+  const machines = new Map(
+    documents('hosts').flatMap(({ host }) => (host === undefined ? [] : [[host.toLowerCase(), host]])),
+  );
+  const servers = new Map<string, Server>();
+  const nodes = new Set<Server>();
+  const byShortName = new Map<string, Server[]>();
+  const keyOf = (text: string): string => canonicalIp(text) ?? text.toLowerCase();
+  const addressOf: Hosts['addressOf'] = (text) =>
+    isIpAddress(text) ? text : byName.get(text.toLowerCase())?.[0].value;
+
+  /** A name without a domain matches the only host that has it with a domain, and the reverse. */
+  const findName = (name: string): Server | undefined => {
+    const alike = isIpAddress(name) ? [] : (byShortName.get(shortName(name)) ?? []);
+    const [only] = alike.length === 1 ? alike : [];
+    return (
+      servers.get(keyOf(name)) ?? (only && !(name.includes('.') && only.hostName.includes('.')) ? only : undefined)
+    );
+  };
+  /** The name of the machine that has an address: by its own list of addresses, or by a hosts file. */
+  const ownerName = (address: string): string | undefined => {
+    const names = (byAddress.get(canonicalIp(address)) ?? []).slice(0, 20).map(({ name }) => name);
+    // By convention, "alice-storage" is another address of alice.
+    const stems = names.flatMap((name) =>
+      machines.has(name.toLowerCase()) ? name : (machines.get(name.replace(/-[a-z]+$/i, '').toLowerCase()) ?? []),
+    );
+    return interfaces.get(canonicalIp(address))?.host ?? names.find((name) => findName(name)) ?? stems[0] ?? names[0];
+  };
+  const find: Hosts['find'] = (text) => {
+    const address = addressOf(text);
+    return (
+      findName(text) ??
+      (address === undefined ? undefined : (servers.get(keyOf(address)) ?? findName(ownerName(address) ?? address)))
+    );
+  };
+  const addUnnamed = (key: string, name: string, at: SourceLine): Server => {
+    const server = draft.add(Server, { name, at }, { hostName: '' }, ['hostName']);
+    servers.set(key, server);
+    return server;
+  };
+  const named: Hosts['named'] = (text, at) => {
+    const found = find(text);
+    if (found) return found;
+    const hostName = isIpAddress(text)
+      ? ownerName(text)
+      : (interfaces.get(canonicalIp(addressOf(text) ?? ''))?.host ?? text);
+    if (hostName === undefined) return addUnnamed(keyOf(text), text, at);
+    const server = draft.add(Server, { name: hostName, at }, { hostName });
+    servers.set(hostName.toLowerCase(), server).set(keyOf(text), server);
+    byShortName.set(shortName(hostName), [...(byShortName.get(shortName(hostName)) ?? []).slice(0, 1), server]);
+    return server;
+  };
+  const findOf: Hosts['findOf'] = ({ host, machine }) => (host === undefined ? servers.get(machine) : find(host));
+  return {
+    find,
+    named,
+    node: (text, at) => {
+      const server = named(text, at);
+      nodes.add(server);
+      return server;
+    },
+    isClusterNode: (server) => nodes.has(server),
+    findOf,
+    of: (document) => {
+      const { host, machine, at } = document;
+      const found = host === undefined ? findOf(document) : named(host, at);
+      if (!found)
+        draft.report(
+          at,
+          'The host of this file is unknown. Put the file below hosts/NAME/, where NAME is the host name.',
+        );
+      return found ?? addUnnamed(machine, 'Unknown host', at);
+    },
+    claim: (text, server) => void servers.set(keyOf(text), servers.get(keyOf(text)) ?? server),
+    addressOf,
+    nameOf: (address) => byAddress.get(canonicalIp(address))?.[0].name,
+  };
+}

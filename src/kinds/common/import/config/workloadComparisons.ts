@@ -1,0 +1,182 @@
+import { createDisjointSets } from '../../../../core/model/disjointSets.ts';
+import type { ElementBase, ElementId } from '../../../../core/model/element.ts';
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import type { Option } from '../../../../core/model/optionList.ts';
+import {
+  candidateServersOf,
+  Filesystem,
+  FloatingAddress,
+  groupServices,
+  isClusterMount,
+  isFixed,
+  isFloating,
+  logicalDeviceOf,
+  Mount,
+  Network,
+  Service,
+  workloadOf,
+} from '../../index.ts';
+import {
+  defineComparison,
+  MANAGERS,
+  namesOf,
+  optionTexts,
+  PACEMAKER,
+  sorted,
+  UNKNOWN,
+  type Comparison,
+  type Side,
+} from '../../../../compare/comparison.ts';
+import { ipText } from './hostComparisons.ts';
+
+/** The meta attributes that are in effect. A bundle sets a failure timeout on some resources by itself. */
+function metaTexts({
+  metaOptions = [],
+}: ElementBase & { readonly metaOptions?: readonly Option[] | undefined }): readonly string[] {
+  return optionTexts(metaOptions).filter((text) => text !== 'failure-timeout=300s');
+}
+
+const groupNames = new WeakMap<Side, ReadonlyMap<ElementId, string>>();
+
+/** The first name among the services and mounts that always run on the same server as an element. */
+function groupName(id: ElementId | undefined, side: Side): string {
+  let names = groupNames.get(side);
+  if (!names) {
+    const sets = createDisjointSets();
+    const members = groupServices(side.index).groups.flatMap(({ id: groupId, mounts, services }) =>
+      [...mounts, ...services].map((member) => ({ id: member.id, groupId })),
+    );
+    for (const member of members) sets.join(member.groupId, member.id);
+    for (const service of side.index.all(Service))
+      for (const other of service.runsWithIds ?? []) sets.join(service.id, other);
+    names = new Map(
+      [...groupBy(members, (member) => sets.find(member.id)).values()].flatMap((group) => {
+        const [first = UNKNOWN] = namesOf(
+          group.map((member) => member.id),
+          side,
+        );
+        return group.map((member) => [member.id, first] as const);
+      }),
+    );
+    groupNames.set(side, names);
+  }
+  return names.get(id ?? '') ?? 'nothing';
+}
+
+function programOf(service: Service, { design }: Side): string {
+  const { agent, daemon, label } = workloadOf(service, design.targetOs);
+  // An imported unit is the one that runs, whatever the target OS turns out to be.
+  return agent ?? `systemd:${(service.imported && service.unit) ?? daemon ?? label}`;
+}
+
+function parametersOf(service: Service, side: Side): readonly string[] {
+  const { agent, parameters } = workloadOf(service, side.design.targetOs);
+  const managed = side.managedFor(service.id).find((resource) => agent?.endsWith(`:${resource.agent.type}`));
+  return sorted(Object.entries(managed?.parameters ?? parameters).map((pair) => pair.join('=')));
+}
+
+export const filesystemComparison = defineComparison({
+  type: Filesystem,
+  keys: ({ id, backingId }, side) => {
+    const device = logicalDeviceOf(backingId, { ownerId: id }, side.index);
+    return [`${device === undefined ? '' : `${device} on `}${side.nameOf(backingId)}`];
+  },
+  facts: [{ in: ['fstab', ...MANAGERS], fields: { fsType: true } }],
+});
+
+export const workloadComparisons: readonly Comparison[] = [
+  defineComparison({
+    type: Mount,
+    keys: (mount, side) => [
+      `${mount.path} on ${namesOf(candidateServersOf(mount), side).join(', ')}`,
+      ...(isFloating(mount) ? [`${mount.path} with failover`] : []),
+    ],
+    isExpected: (mount, side, files) =>
+      isFixed(mount, side.index)
+        ? files.hasFileOf('fstab', mount.serverId)
+        : side.managedFor(mount.id).length > 0 && files.describes(MANAGERS, candidateServersOf(mount)),
+    facts: [
+      {
+        in: ['fstab', ...MANAGERS],
+        fields: {
+          serverId: ({ serverId }, side) => side.nameOf(serverId),
+          standbyIds: (mount, side) => namesOf(candidateServersOf(mount), side),
+          sourceId: ({ sourceId }, side) => side.nameOf(sourceId),
+          options: (mount, { paths, index }) => {
+            const { sourceId, serverId, options } = mount;
+            if (sourceId === undefined) return UNKNOWN;
+            const ofSource = paths.systemPath(sourceId, serverId)?.options ?? [];
+            const implied = [
+              ...ofSource,
+              'defaults',
+              '_netdev',
+              'noauto',
+              ...(isClusterMount(mount, index) ? ['noatime'] : []),
+            ];
+            return sorted(options.filter((option) => !implied.includes(option)));
+          },
+          metaOptions: metaTexts,
+        },
+      },
+    ],
+  }),
+  defineComparison({
+    type: Service,
+    keys: (service, side) => {
+      const program = programOf(service, side);
+      const { parameters } = workloadOf(service, side.design.targetOs);
+      const exact = [program, parameters['config']].filter(Boolean).join(' ');
+      const place = `on ${namesOf(candidateServersOf(service), side).join(', ')}`;
+      return [`${exact} ${place}`, `${exact} ${JSON.stringify(optionTexts(service.parameters))}`, exact];
+    },
+    // With SELinux, a bundle mounts parts of an export over the directories of a service.
+    implies: (service, side) =>
+      workloadOf(service, side.design.targetOs).directories.flatMap((path) =>
+        namesOf(candidateServersOf(service), side).map((host) => [Mount.type, `${path} on ${host}`] as const),
+      ),
+    isExpected: (service, side, files) =>
+      side.managedFor(service.id).length > 0 && files.describes(MANAGERS, candidateServersOf(service)),
+    facts: [
+      {
+        in: MANAGERS,
+        fields: {
+          serverId: ({ serverId, runsOn }, side) => (runsOn === 'all' ? UNKNOWN : side.nameOf(serverId)),
+          standbyIds: (service, side) => namesOf(candidateServersOf(service), side),
+          runsOn: ({ runsOn = 'one' }) => runsOn,
+          runsWithIds: ({ id }, side) => groupName(id, side),
+          parameters: parametersOf,
+        },
+      },
+      {
+        in: PACEMAKER,
+        fields: { liveMigration: ({ liveMigration = false }) => liveMigration, metaOptions: metaTexts },
+      },
+    ],
+  }),
+  defineComparison({
+    type: FloatingAddress,
+    keys: ({ ip }) => [ipText(ip)],
+    isExpected: ({ clusterId, followsId }, _, files) =>
+      followsId !== undefined && files.includes(clusterId) && files.describes(MANAGERS, []),
+    facts: [
+      {
+        in: MANAGERS,
+        fields: {
+          networkId: ({ networkId }, side) => {
+            const network = side.index.find(Network, networkId);
+            return network ? side.known(network, 'cidr') : UNKNOWN;
+          },
+          followsId: ({ followsId }, side) => groupName(followsId, side),
+        },
+      },
+      {
+        in: PACEMAKER,
+        fields: {
+          monitor: true,
+          pingHosts: ({ monitor, pingHosts = [] }) => (monitor === 'ping' ? sorted(pingHosts) : []),
+          metaOptions: metaTexts,
+        },
+      },
+    ],
+  }),
+];

@@ -1,0 +1,112 @@
+import type { ElementId } from '../../../../core/model/element.ts';
+import { Member } from '../../../cluster/index.ts';
+import { Replica, Resource, splitBrainPolicies, Volume } from '../../index.ts';
+import {
+  defineComparison,
+  MANAGERS,
+  optionTexts,
+  sorted,
+  UNKNOWN,
+  type Comparison,
+  type Coverage,
+  type Side,
+} from '../../../../compare/comparison.ts';
+import { addressesIn } from '../../../common/import/config/hostComparisons.ts';
+
+function serversOf(resourceId: ElementId, { index }: Side): readonly ElementId[] {
+  return index.by(Replica, 'resourceId', resourceId).map(({ serverId }) => serverId);
+}
+
+const isDefined = ({ resourceId }: Volume | Replica, _: Side, files: Coverage): boolean =>
+  files.includes(resourceId) && files.describes(['drbd'], []);
+const hasQuorum = ({ generation, quorum }: Resource): boolean => generation === '9' && quorum !== 'off';
+
+export const drbdComparisons: readonly Comparison[] = [
+  defineComparison({
+    type: Resource,
+    keys: ({ resourceName, name, imported }) => [resourceName, ...(imported ? [name] : [])],
+    isExpected: ({ id }, side, files) => files.describes(['drbd'], serversOf(id, side)),
+    facts: [
+      {
+        in: ['drbd'],
+        fields: {
+          generation: true,
+          mode: true,
+          protocol: true,
+          // A bundle has no fencing policy for a resource that is switched manually.
+          fencing: ({ id, fencing, mode, imported }, side) =>
+            imported ||
+            mode === 'dual-primary' ||
+            serversOf(id, side).some((one) => side.index.by(Member, 'serverId', one).length > 0)
+              ? fencing
+              : 'dont-care',
+          quorum: (resource) => (hasQuorum(resource) ? resource.quorum : 'off'),
+          quorumNumber: (resource) =>
+            hasQuorum(resource) && resource.quorum === 'number' ? resource.quorumNumber : undefined,
+          onNoQuorum: (resource) => (hasQuorum(resource) ? resource.onNoQuorum : undefined),
+          onNoData: (resource) => resource.onNoData ?? (hasQuorum(resource) ? resource.onNoQuorum : 'io-error'),
+          minimumRedundancy: (resource) => (hasQuorum(resource) ? resource.minimumRedundancy : undefined),
+          autoPromote: ({ generation, autoPromote = 'no' }) => (generation === '9' ? autoPromote : UNKNOWN),
+          port: true,
+          networkIds: ({ id, networkIds, generation }, side) =>
+            networkIds
+              .slice(0, generation === '9' ? undefined : 1)
+              .map((networkId) => addressesIn(networkId, serversOf(id, side), side)),
+          onIoError: ({ onIoError = 'detach' }) => onIoError,
+          diskFlushes: ({ diskFlushes = 'yes' }) => diskFlushes,
+          mdFlushes: ({ mdFlushes = 'yes' }) => mdFlushes,
+          diskTimeout: ({ diskTimeout = 0 }) => diskTimeout,
+          afterSb0pri: (resource) => splitBrainPolicies(resource)[0],
+          afterSb1pri: (resource) => splitBrainPolicies(resource)[1],
+          afterSb2pri: (resource) => splitBrainPolicies(resource)[2],
+          rrConflict: ({ rrConflict = 'disconnect' }) => rrConflict,
+          timeout: ({ timeout = 60 }) => timeout,
+          pingInt: ({ pingInt = 10 }) => pingInt,
+          connectInt: ({ connectInt = 10 }) => connectInt,
+          onCongestion: ({ onCongestion = 'block' }) => onCongestion,
+          cPlanAhead: ({ cPlanAhead = 20 }) => cPlanAhead,
+          cMaxRate: ({ cMaxRate = 102_400 }) => cMaxRate,
+          resyncRate: ({ resyncRate = 250 }) => resyncRate,
+          cramHmacAlg: ({ cramHmacAlg = 'sha256' }) => cramHmacAlg,
+          verifyAlg: ({ verifyAlg = 'sha256' }) => verifyAlg,
+          // A bundle sets this by itself for drbd-reactor.
+          extraOptions: ({ extraOptions }) =>
+            optionTexts(extraOptions).filter(
+              (text) => text !== 'options.on-suspended-primary-outdated=force-secondary',
+            ),
+        },
+      },
+    ],
+  }),
+  defineComparison({
+    type: Volume,
+    keys: ({ resourceId, number }, side) => [`${side.nameOf(resourceId)}/${number}`],
+    isExpected: isDefined,
+    facts: [{ in: ['drbd', ...MANAGERS], fields: { minor: true } }],
+  }),
+  defineComparison({
+    type: Replica,
+    keys: ({ resourceId, serverId }, side) => [`${side.nameOf(resourceId)} on ${side.nameOf(serverId)}`],
+    isExpected: isDefined,
+    facts: [
+      { in: ['drbd', ...MANAGERS], fields: { role: true } },
+      {
+        in: ['drbd'],
+        fields: {
+          nodeId: ({ resourceId, nodeId }, { index }) =>
+            index.find(Resource, resourceId)?.generation === '9' ? nodeId : UNKNOWN,
+          disks: ({ disks, role }, side) =>
+            sorted(
+              (role === 'tie-breaker' ? [] : disks).map(({ volumeId, backingId, metaId, metaIndex }) => {
+                const meta =
+                  metaId === undefined
+                    ? ''
+                    : `, metadata on ${side.nameOf(metaId)}${metaIndex === undefined ? '' : ` [${metaIndex}]`}`;
+                return `${side.nameOf(volumeId)}: ${side.nameOf(backingId)}${meta}`;
+              }),
+            ),
+        },
+      },
+    ],
+  }),
+];

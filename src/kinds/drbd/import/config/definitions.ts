@@ -1,0 +1,123 @@
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import type { DrbdOption } from '../../../../formats/drbd/options.ts';
+import type { DrbdResource } from '../../../../formats/drbd/parseDrbd.ts';
+import { ConfigError, placeOf, quoted, type Setting } from '../../../../formats/config/source.ts';
+import type { ImportContext } from '../../../common/import/config/context.ts';
+import type { HostDocument } from '../../../../import/config/documents.ts';
+import type { Copy } from '../../../../import/config/reportConflicts.ts';
+
+/** A resource with the options that it inherits, and the document that defines it. */
+export interface Definition extends DrbdResource {
+  readonly document: HostDocument<'drbd'>;
+}
+
+/**
+ * The copies of each resource, with the `common` section of their machine applied.
+ *
+ * @throws ConfigError for a file that includes itself or defines a resource twice.
+ */
+export function definitionsOf(context: ImportContext): readonly (readonly [Definition, ...Definition[]])[] {
+  const documents = context.documents('drbd');
+  const byMachine = groupBy(documents, ({ machine }) => machine);
+  const commonOf = (list: readonly HostDocument<'drbd'>[]): readonly DrbdOption[] => {
+    const options = list.flatMap(({ content }) => content.common);
+    return [...new Map(options.map((option) => [`${option.section} ${option.name}`, option])).values()].slice(
+      0,
+      MAX_COMMON,
+    );
+  };
+  // People often copy global_common.conf from one host only.
+  const fallback = [...byMachine.values()].map(commonOf).find((options) => options.length > 0) ?? [];
+  const definitions = [...byMachine.values()].flatMap((list) => {
+    checkIncludes(list, context);
+    const own = commonOf(list);
+    const common = own.length > 0 ? own : fallback;
+    return list.flatMap((document) =>
+      document.content.resources.map((resource) => ({
+        ...resource,
+        document,
+        options: [...common, ...resource.options],
+      })),
+    );
+  });
+  if (definitions.length === 0 && fallback[0])
+    context.draft.report(fallback[0].at, 'No resource uses this common section.');
+  // Separate clusters may use the same resource name.
+  const copies = new Map<string, [Definition, ...Definition[]]>();
+  for (const definition of definitions) {
+    const keys = [...definition.hosts.map(hostKey), ...(definition.hosts.length === 0 ? [''] : [])].map(
+      (key) => `${definition.name} ${key}`,
+    );
+    const known = keys.map((key) => copies.get(key)).find(Boolean);
+    const twin = known?.at(-1);
+    if (twin?.document === definition.document) {
+      throw new ConfigError(
+        definition.at,
+        `The resource ${quoted(definition.name)} is already defined in ${placeOf(twin.at)}.`,
+      );
+    }
+    known?.push(definition);
+    const list = known ?? [definition];
+    for (const key of keys) copies.set(key, list);
+  }
+  return [...new Set(copies.values())];
+}
+
+/** More options than DRBD has. */
+const MAX_COMMON = 200;
+
+function hostKey({ name, lowerResource, address }: DrbdResource['hosts'][number]): string {
+  return name ?? lowerResource ?? address?.ip ?? '';
+}
+
+/** An include is matched by file name against the given files, all of which are read anyway. Nothing else is opened. */
+function checkIncludes(documents: readonly HostDocument<'drbd'>[], { draft }: ImportContext): void {
+  const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+  const names = new Set(documents.map(({ path }) => baseName(path)));
+  const endings = new Set([...names].map((name) => name.slice(name.lastIndexOf('.'))));
+  for (const { path, content } of documents) {
+    for (const { value, at } of content.includes) {
+      const name = baseName(value);
+      if (value === baseName(path) || value === path) throw new ConfigError(at, 'The file includes itself.');
+      const isGiven = /[*?[]/.test(name)
+        ? name.endsWith('*') || endings.has(name.slice(name.lastIndexOf('.')))
+        : names.has(name);
+      if (!isGiven) draft.report(at, `${quoted(value)} is not among the given files and was not read.`);
+    }
+  }
+}
+
+/** What must be the same in every host's copy. */
+export function copyOf({ at, options, hosts, connections }: Definition): Copy {
+  const fact = (name: string, value: string | number | undefined, line = at): Setting[] =>
+    value === undefined ? [] : [{ name, value: String(value), at: line }];
+  const facts = hosts.flatMap((host) => [
+    ...fact(`the host ${hostKey(host)}`, 'defined', host.at),
+    ...fact(`the node-id of ${hostKey(host)}`, host.nodeId?.value, host.nodeId?.at),
+    ...fact(
+      `the address of ${hostKey(host)}`,
+      host.address && `${host.address.ip}:${host.address.port}`,
+      host.address?.at,
+    ),
+    ...host.volumes.flatMap(({ number, device, disk, metaDisk }) => [
+      ...fact(
+        `the minor of volume ${number} on ${hostKey(host)}`,
+        device?.minor ?? device?.path?.replace('/dev/drbd', ''),
+        device?.at,
+      ),
+      ...fact(`the disk of volume ${number} on ${hostKey(host)}`, disk?.value, disk?.at),
+      ...fact(`the meta-disk of volume ${number} on ${hostKey(host)}`, metaDisk?.value, metaDisk?.at),
+    ]),
+  ]);
+  const endpoints = connections.flatMap(({ paths }) => paths.flat());
+  return {
+    at,
+    facts: [
+      ...options,
+      ...facts,
+      ...endpoints.flatMap(({ address, at: line }) =>
+        address ? fact(`the endpoint ${address.ip}:${address.port}`, 'defined', line) : [],
+      ),
+    ],
+  };
+}

@@ -1,0 +1,29 @@
+import type { SourceLine } from '../../../../core/model/imported.ts';
+import { settingOf } from '../../../../formats/config/source.ts';
+import type { Definition } from './definitions.ts';
+
+/** The first line that only DRBD 9 accepts. */
+export function syntaxOf9({ options, hosts, connections }: Definition): SourceLine | undefined {
+  const option = options.find(
+    ({ section, name }) =>
+      (section === 'net' && name === 'fencing') || /^(?:quorum|on-no-quorum|auto-promote)$/.test(name),
+  );
+  return (hosts.find(({ nodeId }) => nodeId)?.nodeId ?? connections[0] ?? option ?? hosts[2])?.at;
+}
+
+/** The first line that only DRBD 8 accepts. */
+export function syntaxOf8({ options }: Definition): SourceLine | undefined {
+  return options.find(({ section, name }) => section === 'disk' && name === 'fencing')?.at;
+}
+
+/** The DRBD version that a definition requires, with the line that shows it. Many definitions suit both. */
+export function generationOf(
+  definition: Definition,
+): { readonly value: '8.4' | '9'; readonly at: SourceLine } | undefined {
+  const handler = settingOf(definition.options, 'fence-peer');
+  const of9 = syntaxOf9(definition);
+  const of8 = syntaxOf8(definition);
+  if (of9) return { value: '9', at: of9 };
+  if (of8) return { value: '8.4', at: of8 };
+  return handler?.value.includes('crm-fence-peer.9.sh') ? { value: '9', at: handler.at } : undefined;
+}

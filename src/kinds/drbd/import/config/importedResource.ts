@@ -1,0 +1,114 @@
+import type { SourceLine } from '../../../../core/model/imported.ts';
+import type { Server } from '../../../common/index.ts';
+import { Replica, Resource, Volume } from '../../index.ts';
+import type { ConfigDraft } from '../../../../import/config/configDraft.ts';
+import type { ImportContext } from '../../../common/import/config/context.ts';
+
+/** A DRBD resource in the draft. */
+export interface ImportedResource {
+  readonly resource: Resource;
+  readonly volumes: Volume[];
+  readonly replicas: readonly { readonly replica: Replica; readonly server: Server }[];
+  /** False if only a cluster manager mentions it. */
+  readonly isDefined: boolean;
+}
+
+/** Registers the paths of a volume on a server, with those that udev adds. */
+export function shareVolume(
+  { devices }: ImportContext,
+  { resource, volume, server }: { readonly resource: Resource; readonly volume: Volume; readonly server: Server },
+  paths: readonly string[],
+): void {
+  const link = `/dev/drbd/by-res/${resource.resourceName}`;
+  devices.share(
+    volume,
+    [...paths.filter(Boolean), `${link}/${volume.number}`, ...(volume.number === 0 ? [link] : [])],
+    server,
+  );
+}
+
+/** Makes the servers primary. Without `at`, no file specifies the roles; without servers, the first ones with a disk are taken. */
+export function setPrimaries(
+  draft: ConfigDraft,
+  { resource, replicas, isDefined }: ImportedResource,
+  servers: readonly Server[],
+  at: SourceLine | undefined,
+): void {
+  const diskful = replicas.filter(({ replica }) => replica.role !== 'tie-breaker');
+  const chosen = diskful.filter(({ server }) => servers.includes(server));
+  const primaries = chosen.length > 0 ? chosen : diskful.slice(0, resource.mode === 'dual-primary' ? 2 : 1);
+  for (const one of diskful) {
+    const role = primaries.includes(one) ? 'primary' : 'secondary';
+    // Without the resource file, a secondary may also be a tiebreaker.
+    if (at && chosen.length > 0 && (isDefined || role === 'primary')) draft.set(one.replica, 'role', role, at);
+    else draft.assume(one.replica, 'role', role);
+  }
+}
+
+/** Adds a resource that a cluster manager runs but no given file defines. */
+export function addUndefinedResource(
+  context: ImportContext,
+  name: string,
+  servers: readonly Server[],
+  at: SourceLine,
+): ImportedResource {
+  const { draft, networks } = context;
+  draft.report(at, `No given file defines the DRBD resource ${name}. Add its .res file.`);
+  const network = networks.link(
+    { name: 'replication', purpose: 'replication', at },
+    servers.map((server) => ({ server, at })),
+  );
+  const resource = draft.add(
+    Resource,
+    { name, at },
+    {
+      resourceName: name,
+      generation: servers.length > 2 ? '9' : '8.4',
+      mode: 'single-primary',
+      protocol: 'C',
+      fencing: 'resource-and-stonith',
+      quorum: 'off',
+      onNoQuorum: 'io-error',
+      port: 7788,
+      networkIds: [network.id],
+    },
+    ['generation', 'mode', 'protocol', 'fencing', 'quorum', 'port', 'networkIds'],
+  );
+  const replicas = servers.map((server, nodeId) => {
+    const fields = { resourceId: resource.id, serverId: server.id, nodeId, role: 'secondary' as const, disks: [] };
+    return {
+      server,
+      replica: draft.add(Replica, { name: `${name} on ${server.name}`, at }, fields, ['nodeId', 'role', 'disks']),
+    };
+  });
+  return { resource, volumes: [], replicas, isDefined: false };
+}
+
+/** Adds a volume to such a resource, with the device that a filesystem on it names. */
+export function addUndefinedVolume(
+  context: ImportContext,
+  imported: ImportedResource,
+  path: string,
+  at: SourceLine,
+): Volume {
+  const { draft, devices } = context;
+  const { resource, volumes, replicas } = imported;
+  const number = volumes.length;
+  const [, minor] = /^\/dev\/drbd(\d+)$/.exec(path) ?? [];
+  const volume = draft.add(
+    Volume,
+    { name: `${resource.name}/${number}`, at },
+    { resourceId: resource.id, number, minor: 0 },
+    ['minor'],
+  );
+  if (minor !== undefined) draft.set(volume, 'minor', Number(minor), at);
+  volumes.push(volume);
+  for (const { replica, server } of replicas) {
+    draft.assume(replica, 'disks', [
+      ...replica.disks,
+      { volumeId: volume.id, backingId: devices.disk(server, undefined, at).id },
+    ]);
+    shareVolume(context, { resource, volume, server }, [path]);
+  }
+  return volume;
+}

@@ -1,0 +1,218 @@
+import { createDisjointSets } from '../../../../core/model/disjointSets.ts';
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import type { SourceLine } from '../../../../core/model/imported.ts';
+import type { FstabEntry } from '../../../../formats/fstab/parseFstab.ts';
+import type { GlusterBrick, GlusterVolumeInfo } from '../../../../formats/gluster/parseGluster.ts';
+import { quoted } from '../../../../formats/config/source.ts';
+import { isBelow, type Network, type Server } from '../../../common/index.ts';
+import { Brick, GlusterVolume, Peer, Pool } from '../../index.ts';
+import type { ImportContext } from '../../../common/import/config/context.ts';
+import { reportConflicts, type Copy } from '../../../../import/config/reportConflicts.ts';
+import { applyVolumeOptions, layoutOf } from './glusterOptions.ts';
+import { optionValue, type RemoteMount } from '../../../common/import/config/remoteMount.ts';
+
+/** The GlusterFS volumes of an import. */
+export interface GlusterImport {
+  /** The volume that a mount names, added if no file describes it. The clients join the network of its pool. */
+  mount(request: RemoteMount, clients: readonly Server[]): GlusterVolume;
+  /** The fstab entries that hold bricks. */
+  readonly brickMounts: ReadonlySet<FstabEntry>;
+}
+
+interface ImportedPool {
+  readonly pool: Pool;
+  readonly network: Network;
+  readonly volumes: Map<string, GlusterVolume>;
+  /** Whether a file lists its volumes. */
+  readonly isListed: boolean;
+}
+
+interface Scope extends ImportContext {
+  readonly pools: Map<Server, ImportedPool>;
+  readonly brickMounts: Set<FstabEntry>;
+}
+
+const BLANK_VOLUME = {
+  setSize: 1,
+  redundancy: 0,
+  quorumType: 'default',
+  serverQuorum: 'off',
+  pingTimeout: 42,
+} as const;
+
+/** Imports the volumes. Those that share a server are in one pool. */
+export function importGluster(context: ImportContext): GlusterImport {
+  const { documents, hosts, draft } = context;
+  const scope: Scope = { ...context, pools: new Map(), brickMounts: new Set() };
+  const infos = documents('gluster-text', 'gluster-xml', 'gluster-commands')
+    .flatMap(({ content }) => content)
+    .filter(({ bricks, name, at }) => {
+      if (bricks.length === 0) draft.report(at, `The volume ${quoted(name)} has no bricks and was not imported.`);
+      return bricks.length > 0;
+    });
+  const sets = createDisjointSets();
+  const idsOf = ({ bricks }: GlusterVolumeInfo): string[] => bricks.map(({ host, at }) => hosts.named(host, at).id);
+  for (const ids of infos.map(idsOf)) for (const id of ids) sets.join(ids[0] ?? id, id);
+  for (const group of groupBy(infos, (info) => sets.find(idsOf(info)[0] ?? '')).values()) {
+    const pool = addPool(
+      scope,
+      group.flatMap(({ bricks }) => bricks),
+      group[0].at,
+      true,
+    );
+    for (const copies of groupBy(group, ({ name }) => name).values())
+      reportConflicts(draft, addVolume(scope, pool, copies[0]), copies.map(copyOf));
+  }
+  return { brickMounts: scope.brickMounts, mount: (request, clients) => mountVolume(scope, request, clients) };
+}
+
+type PeerName = Pick<GlusterBrick, 'host' | 'at'>;
+
+function addPool(scope: Scope, peers: readonly PeerName[], at: SourceLine, isListed: boolean): ImportedPool {
+  const { draft, hosts, networks } = scope;
+  const ends = peers.map(({ host, at: line }) => ({
+    server: hosts.named(host, line),
+    ip: hosts.addressOf(host),
+    at: line,
+  }));
+  const network = networks.link({ name: 'storage', purpose: 'storage', at }, ends);
+  const imported = {
+    pool: draft.add(Pool, { name: 'GlusterFS pool', at }, { networkId: network.id }),
+    network,
+    volumes: new Map(),
+    isListed,
+  };
+  addPeers(scope, imported, peers);
+  return imported;
+}
+
+function addPeers({ draft, hosts, networks, pools }: Scope, imported: ImportedPool, peers: readonly PeerName[]): void {
+  for (const { host, at } of peers) {
+    const server = hosts.named(host, at);
+    if (pools.has(server)) continue;
+    pools.set(server, imported);
+    const probeName = host === server.hostName ? undefined : host;
+    draft.add(Peer, { name: server.name, at }, { poolId: imported.pool.id, serverId: server.id, probeName });
+    networks.join(imported.network, [{ server, ip: hosts.addressOf(host), at }]);
+  }
+}
+
+function addVolume(scope: Scope, { pool, network, volumes }: ImportedPool, info: GlusterVolumeInfo): GlusterVolume {
+  const { draft, hosts, networks } = scope;
+  const { name, at, thinArbiter } = info;
+  const volume = draft.add(
+    GlusterVolume,
+    { name, at },
+    { ...BLANK_VOLUME, ...layoutOf(info), poolId: pool.id, volumeName: name },
+  );
+  volumes.set(name, volume);
+  applyVolumeOptions(draft, volume, pool, info);
+  if (thinArbiter) {
+    const server = hosts.named(thinArbiter.host, thinArbiter.at);
+    draft.set(volume, 'thinArbiterId', server.id, thinArbiter.at);
+    networks.join(network, [{ server, ip: hosts.addressOf(thinArbiter.host), at: thinArbiter.at }]);
+  }
+  for (const [position, brick] of info.bricks.entries()) addBrick(scope, volume, brick, position);
+  return volume;
+}
+
+function addBrick(
+  { draft, hosts, devices, documents, brickMounts }: Scope,
+  volume: GlusterVolume,
+  { host, path, at }: GlusterBrick,
+  position: number,
+): void {
+  const server = hosts.named(host, at);
+  const entries = documents('fstab').flatMap((document) => (hosts.findOf(document) === server ? document.content : []));
+  const mounted = [
+    ...entries.map((entry) => ({ ...entry, entry })),
+    ...devices
+      .listedOn(server)
+      .flatMap((device) =>
+        device.mountPoints.map((target) => ({ ...device, source: device.path, target, entry: undefined })),
+      ),
+  ];
+  const [under] = mounted
+    .filter(({ target }) => target.startsWith('/') && isBelow(path, target))
+    .sort((a, b) => b.target.length - a.target.length);
+  const shared = under && devices.findShared(server, under.source, under.at);
+  const backing =
+    shared?.storage ?? devices.disk(server, under?.source, under?.at ?? at, under?.target === '/' ? 'os' : 'data');
+  const brick = draft.add(
+    Brick,
+    { name: `${volume.name} on ${server.name}`, at },
+    { volumeId: volume.id, serverId: server.id, backingId: backing.id, position, path },
+  );
+  if (under?.fsType !== undefined && under.fsType !== 'xfs') draft.set(brick, 'format', under.fsType, under.at);
+  if (!under?.entry) return;
+  brickMounts.add(under.entry);
+  const accessTimes = under.entry.options.findLast((option) => /^(?:no|rel|strict)atime$/.test(option)) ?? 'relatime';
+  if (accessTimes !== 'noatime') draft.set(brick, 'accessTimes', accessTimes, under.at);
+}
+
+function mountVolume(
+  scope: Scope,
+  { host, path, options, at }: RemoteMount,
+  clients: readonly Server[],
+): GlusterVolume {
+  const { draft, hosts, networks, pools } = scope;
+  const backups =
+    optionValue(options, 'backup-volfile-servers', 'backupvolfile-server')?.split(':').filter(Boolean) ?? [];
+  const names = [host, ...backups].flatMap((name) =>
+    /^(?:localhost|127\.0\.0\.1)$/.test(name) ? clients.map((client) => client.name) : [name],
+  );
+  const peers = names.map((name) => ({ host: name, at }));
+  const name = path.split('/').find(Boolean) ?? '';
+  const known = names
+    .flatMap((one) => hosts.find(one) ?? [])
+    .map((server) => pools.get(server))
+    .find(Boolean);
+  // The name may be an alias for all peers, such as a round-robin record.
+  const sameName = known
+    ? undefined
+    : [...new Set(pools.values())].find(({ isListed, volumes }) => isListed && volumes.has(name));
+  const imported = known ?? sameName ?? addPool(scope, peers, at, false);
+  if (sameName)
+    draft.report(at, `${quoted(host)} holds no brick. It was assumed to lead to the pool that has the volume ${name}.`);
+  else addPeers(scope, imported, peers);
+  networks.join(
+    imported.network,
+    clients.map((server) => ({ server, at })),
+  );
+  const volume = imported.volumes.get(name) ?? addUnlistedVolume(scope, imported, name, at);
+  if (backups.length === 0 && names[0] === host && !sameName) draft.set(volume, 'backupServers', 'none', at);
+  return volume;
+}
+
+function addUnlistedVolume(
+  { draft }: Scope,
+  { pool, volumes, isListed }: ImportedPool,
+  name: string,
+  at: SourceLine,
+): GlusterVolume {
+  const fields = { ...BLANK_VOLUME, poolId: pool.id, volumeName: name, form: 'distribute' as const };
+  const volume = draft.add(GlusterVolume, { name, at }, fields, ['form', 'serverQuorum', 'pingTimeout', 'quorumType']);
+  if (isListed)
+    draft.mistake(
+      volume,
+      'gluster/mounted-volume-not-listed',
+      at,
+      `The volume ${quoted(name)} is mounted, but it is not among the volumes that the files list for its pool.`,
+    );
+  else draft.report(at, `No given file describes the volume ${quoted(name)}. Add the output of gluster volume info.`);
+  volumes.set(name, volume);
+  return volume;
+}
+
+function copyOf(info: GlusterVolumeInfo): Copy {
+  const bricks = info.bricks.map(({ host, path, at }, index) => ({
+    name: `brick ${index + 1}`,
+    value: `${host}:${path}`,
+    at,
+  }));
+  const { form, setSize } = layoutOf(info);
+  return {
+    at: info.at,
+    facts: [{ name: 'the type', value: `${form} ${setSize}`, at: info.at }, ...bricks, ...info.options],
+  };
+}

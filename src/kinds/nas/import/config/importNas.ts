@@ -1,0 +1,233 @@
+import type { SourceLine } from '../../../../core/model/imported.ts';
+import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
+import type { ExportEntry } from '../../../../formats/exports/parseExports.ts';
+import { quoted } from '../../../../formats/config/source.ts';
+import {
+  candidateServersOf,
+  isBelow,
+  Network,
+  type FloatingAddress,
+  type Mount,
+  type Server,
+} from '../../../common/index.ts';
+import { Export, Filer, type NfsServer } from '../../index.ts';
+import { isA } from '../../../../core/model/element.ts';
+import type { ImportContext } from '../../../common/import/config/context.ts';
+import { shortName, type HostDocument } from '../../../../import/config/documents.ts';
+import { optionValue, type RemoteMount } from '../../../common/import/config/remoteMount.ts';
+
+/** The filers, NFS servers and exports of an import. */
+export interface NasImport {
+  /** Registers an NFS server of a cluster. */
+  addServer(
+    server: NfsServer,
+    place: { readonly mount: Mount; readonly address: FloatingAddress | undefined; readonly at: SourceLine },
+  ): void;
+  addExport(owner: NfsServer, entry: ExportEntry): void;
+  /** Imports the exports files. Call it after the clusters. */
+  importFiles(): void;
+  /** The export that a mount names, added if no file describes it. */
+  mount(request: RemoteMount, clients: readonly Server[]): Export;
+  /** Whether a document comes from a machine that was imported as a filer. */
+  isFiler(document: HostDocument): boolean;
+}
+
+/** A filer or an NFS server. */
+interface Owner {
+  readonly element: Filer | NfsServer;
+  readonly network: Network | undefined;
+  readonly exports: Map<string, Export>;
+}
+
+interface Scope extends ImportContext {
+  /** By id, by name and by address. */
+  readonly owners: Map<string, Owner>;
+  /** The exports that a subnet, a pattern or a netgroup may mount, or whose clients are unknown. */
+  readonly open: Set<Export>;
+  readonly clients: Map<Export, Set<string>>;
+}
+
+const keyOf = (name: string): string => (isIpAddress(name) ? name : shortName(name));
+
+export function createNasImport(context: ImportContext): NasImport {
+  const { draft, documents, hosts } = context;
+  const scope: Scope = { ...context, owners: new Map(), open: new Set(), clients: new Map() };
+  const clustered: { readonly owner: Owner; readonly mount: Mount }[] = [];
+  const filers = new Set<string>();
+  return {
+    addServer: (element, { mount, address }) => {
+      const network = draft.get(address?.networkId);
+      const owner = { element, network: isA(Network, network) ? network : undefined, exports: new Map() };
+      for (const key of [element.id, keyOf(element.hostName), address?.ip ?? '']) scope.owners.set(key, owner);
+      clustered.push({ owner, mount });
+    },
+    addExport: ({ id }, entry) => {
+      const owner = scope.owners.get(id);
+      if (owner) importEntry(scope, owner, entry);
+    },
+    importFiles: () => {
+      for (const document of documents('exports')) {
+        const server = hosts.findOf(document);
+        for (const entry of document.content) {
+          const own =
+            server &&
+            clustered.find(
+              ({ mount }) => candidateServersOf(mount).includes(server.id) && isBelow(entry.path, mount.path),
+            );
+          if (server && !own) {
+            draft.report(
+              entry.at,
+              `In a design, a server exports only mounts that fail over. The export ${quoted(entry.path)} of ${server.name} was not imported.`,
+            );
+            continue;
+          }
+          if (!own) filers.add(document.machine);
+          importEntry(scope, own?.owner ?? filerOf(scope, document.host, document.machine, document.at), entry);
+        }
+      }
+    },
+    mount: (request, clients) => mountExport(scope, request, clients),
+    isFiler: (document) => filers.has(document.machine) && !hosts.findOf(document),
+  };
+}
+
+function filerOf(
+  { draft, hosts, networks, owners }: Scope,
+  name: string | undefined,
+  fallbackKey: string,
+  at: SourceLine,
+): Owner {
+  const ip = name === undefined ? undefined : hosts.addressOf(name);
+  const hostName = name === undefined || isIpAddress(name) ? ip && hosts.nameOf(ip) : name;
+  const keys = [hostName, ip].flatMap((one) => (one ? [keyOf(one)] : []));
+  const known = [...keys, fallbackKey].map((key) => owners.get(key)).find(Boolean);
+  if (known) return known;
+  const network = networks.link({ name: 'storage', purpose: 'storage', ip, at }, []);
+  const fields = { hostName: hostName ?? '', networkId: network.id, ip: ip ?? '', heads: 'single' as const };
+  const unknown = ['heads' as const, ...(hostName ? [] : ['hostName' as const]), ...(ip ? [] : ['ip' as const])];
+  const owner = {
+    element: draft.add(Filer, { name: hostName ?? name ?? 'NFS server', at }, fields, unknown),
+    network,
+    exports: new Map(),
+  };
+  for (const key of [...keys, fallbackKey]) owners.set(key, owner);
+  return owner;
+}
+
+function exportAt({ draft }: Scope, { element, exports }: Owner, path: string, at: SourceLine): Export {
+  const normal = path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path;
+  const fields = {
+    filerId: element.id,
+    path: normal,
+    clientIds: [],
+    commit: 'sync',
+    rootSquash: 'root_squash',
+    fsid: exports.size + 1,
+    version: '4.2',
+    recovery: 'hard',
+  } as const;
+  const found =
+    exports.get(normal) ??
+    draft.add(Export, { name: normal, at }, { ...fields, clientIds: [] }, [
+      'clientIds',
+      'commit',
+      'rootSquash',
+      'fsid',
+      'version',
+      'recovery',
+    ]);
+  exports.set(normal, found);
+  return found;
+}
+
+function allow(
+  { networks, clients }: Scope,
+  { network }: Owner,
+  share: Export,
+  end: { server: Server; ip?: string | undefined; at: SourceLine },
+): void {
+  const ids = clients.get(share) ?? new Set<string>();
+  clients.set(share, ids);
+  if (!ids.has(end.server.id)) share.clientIds.push(end.server.id);
+  ids.add(end.server.id);
+  if (network) networks.join(network, [end]);
+}
+
+/** The options of exports(5) that have a field or are the same in every bundle. */
+const MODELED = /^(?:rw|a?sync|(?:no_)?root_squash|(?:no_)?subtree_check|sec=.*|fsid=.*)$/;
+
+function importEntry(scope: Scope, owner: Owner, { path, clients, at }: ExportEntry): void {
+  const { draft, hosts, open } = scope;
+  const share = exportAt(scope, owner, path, at);
+  const isFirst = draft.isUnknown(share, 'commit');
+  // An export has one set of options in a design, so the least safe of its clients' options count.
+  const options = [...new Set(clients.flatMap((client) => client.options))];
+  if (isFirst || options.includes('async'))
+    draft.set(share, 'commit', options.includes('async') ? 'async' : 'sync', at);
+  if (isFirst || options.includes('no_root_squash'))
+    draft.set(share, 'rootSquash', options.includes('no_root_squash') ? 'no_root_squash' : 'root_squash', at);
+  if (options.includes('subtree_check')) draft.set(share, 'subtreeCheck', 'subtree_check', at);
+  const [fsid, security] = [optionValue(options, 'fsid'), optionValue(options, 'sec')?.split(':', 1)[0]];
+  if (fsid !== undefined) draft.set(share, 'fsid', fsid === 'root' ? 0 : Number(fsid), at);
+  else if (!isA(Filer, owner.element))
+    draft.mistake(
+      share,
+      'nas/failover-export-without-fsid',
+      at,
+      `${share.path} fails over between nodes, but has no fsid.`,
+    );
+  if (security !== undefined && security !== 'sys') draft.set(share, 'security', security, at);
+  const others = options.filter((option) => !MODELED.test(option));
+  if (others.length > 0) draft.report(at, `The export options ${quoted(others.join(','))} were not imported.`);
+  if (isFirst) draft.set(share, 'clientIds', [], at);
+  if (isFirst) scope.clients.delete(share);
+  for (const { name, options: own } of clients) {
+    const host = name.replace(/\/(?:32|128)$|^\[|\]$/g, '');
+    if (!/[*?@/[]/.test(host))
+      allow(scope, owner, share, { server: hosts.named(host, at), ip: hosts.addressOf(host), at });
+    else {
+      open.add(share);
+      draft.markUnknown(share, 'clientIds');
+      draft.report(
+        at,
+        `An export lists servers in a design. Instead of ${quoted(name)}, ${share.path} lists those that mount it.`,
+      );
+    }
+    if (/^(?:\*|0\.0\.0\.0\/0(?:\.0\.0\.0)?)$/.test(name) && own.includes('rw')) {
+      draft.mistake(share, 'nas/export-open-to-all', at, `Any host can mount ${share.path} and write to it.`);
+    }
+  }
+}
+
+function mountExport(scope: Scope, { host, path, options, at }: RemoteMount, clients: readonly Server[]): Export {
+  const { draft, open, networks, owners } = scope;
+  const owner =
+    owners.get(keyOf(host)) ?? unnamedOwnerOf(scope, host, path, at) ?? filerOf(scope, host, keyOf(host), at);
+  const share = exportAt(scope, owner, path, at);
+  for (const server of clients) {
+    if (open.has(share) || draft.isUnknown(share, 'commit')) allow(scope, owner, share, { server, at });
+    else if (owner.network) networks.join(owner.network, [{ server, at }]);
+  }
+  if (!draft.isUnknown(share, 'recovery')) return share;
+  // The first mount sets what an export holds for all of them.
+  draft.set(share, 'recovery', options.findLast((option) => option === 'soft' || option === 'hard') ?? 'hard', at);
+  const [version, security] = [optionValue(options, 'nfsvers', 'vers'), optionValue(options, 'sec')];
+  const transport = optionValue(options, 'proto') ?? options.find((option) => option === 'tcp' || option === 'udp');
+  // Version 4 without a minor number is negotiated.
+  if (version !== undefined && version !== '4') draft.set(share, 'version', version, at);
+  if (security !== undefined && share.security === undefined) draft.set(share, 'security', security, at);
+  if (transport !== undefined) draft.set(share, 'transport', transport, at);
+  return share;
+}
+
+/** An exports file or a cluster without a host name, which exports the path that a mount names. */
+function unnamedOwnerOf({ draft, owners }: Scope, host: string, path: string, at: SourceLine): Owner | undefined {
+  const owner = isIpAddress(host)
+    ? undefined
+    : [...new Set(owners.values())].find(({ element, exports }) => element.hostName === '' && exports.has(path));
+  if (!owner) return undefined;
+  draft.set(owner.element, 'hostName', host, at);
+  draft.report(at, `${quoted(host)} was assumed to be the server that exports ${path}.`);
+  owners.set(keyOf(host), owner);
+  return owner;
+}

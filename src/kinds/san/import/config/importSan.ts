@@ -1,0 +1,184 @@
+import { isA, type ElementBase } from '../../../../core/model/element.ts';
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import type { SourceLine } from '../../../../core/model/imported.ts';
+import type { MultipathMap } from '../../../../formats/multipath/parseMultipath.ts';
+import { quoted, settingOf, type Located, type Setting } from '../../../../formats/config/source.ts';
+import type { Server } from '../../../common/index.ts';
+import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../../index.ts';
+import type { ImportContext } from '../../../common/import/config/context.ts';
+import type { HostDocument } from '../../../../import/config/documents.ts';
+import { reportConflicts } from '../../../../import/config/reportConflicts.ts';
+import { applyMultipathSettings, checkMultipathConf } from './multipathSettings.ts';
+
+/** The LUNs of an import. */
+export interface SanImport {
+  /** Maps the storage to the servers, if it is a LUN. */
+  readonly connect: (storage: ElementBase, servers: readonly Server[], at: SourceLine) => void;
+}
+
+/** A LUN as one file describes it. */
+interface Sighting extends Located {
+  readonly wwid: string;
+  readonly alias: string | undefined;
+  readonly document: HostDocument;
+  readonly map?: MultipathMap;
+  readonly settings?: readonly Setting[];
+}
+
+interface ImportedArray {
+  readonly array: SanArray;
+  readonly switches: SanSwitch[];
+  readonly controllers: SanController[];
+  readonly connected: Set<Server>;
+}
+
+interface Scope extends ImportContext {
+  readonly arrays: Map<string, ImportedArray>;
+  readonly initiators: Map<Server, Initiator>;
+}
+
+/** Imports the LUNs of multipath.conf and `multipath -ll`. Those of one vendor and product are in one array. */
+export function importSan(context: ImportContext): SanImport {
+  const { draft, documents, hosts, devices } = context;
+  const scope: Scope = { ...context, arrays: new Map(), initiators: new Map() };
+  const luns = [...groupBy(sightingsOf(context), ({ wwid }) => wwid).values()];
+  const modelOf = (sightings: readonly Sighting[]): string | undefined => sightings.find(({ map }) => map)?.map?.model;
+  const anyModel = luns.map(modelOf).find(Boolean);
+  for (const [model, group] of groupBy(luns, (sightings) => modelOf(sightings) ?? anyModel)) {
+    const [[{ at }]] = group;
+    const fields = { transport: 'iscsi' as const, targetName: '', failoverSeconds: 0 };
+    const array = draft.add(SanArray, { name: model ?? 'SAN array', at }, fields, [
+      'transport',
+      'targetName',
+      'failoverSeconds',
+    ]);
+    scope.arrays.set(array.id, { array, switches: [], controllers: [], connected: new Set() });
+    const [conf] = documents('multipath-conf');
+    if (conf)
+      applyMultipathSettings(draft, array, conf.content, {
+        model,
+        own: group.flat().find(({ settings }) => settings)?.settings ?? [],
+      });
+    for (const [index, sightings] of group.entries()) {
+      const [{ wwid, at: line }] = sightings;
+      const named = sightings.filter(({ alias }) => alias !== undefined);
+      const alias = named[0]?.alias ?? wwid;
+      const map = sightings.find((one) => one.map)?.map;
+      const lunFields = {
+        arrayId: array.id,
+        number: index,
+        size: map?.size,
+        wwid,
+        alias,
+        volumeGroup: '',
+        initiatorIds: [],
+      };
+      const lun = draft.add(Lun, { name: alias, at: line }, lunFields, ['number', 'volumeGroup', 'initiatorIds']);
+      if (map?.paths[0]) draft.set(lun, 'number', map.paths[0].lun, map.paths[0].at);
+      const names = new Set([wwid, ...named.flatMap((one) => one.alias ?? [])]);
+      const links = ['dm-uuid-mpath-', 'scsi-']
+        .map((prefix) => prefix + wwid)
+        .concat(`wwn-0x${wwid.slice(1)}`, `dm-name-${alias}`);
+      devices.share(lun, [
+        ...[...names].map((name) => `/dev/mapper/${name}`),
+        ...links.map((link) => `/dev/disk/by-id/${link}`),
+      ]);
+      reportConflicts(
+        draft,
+        lun,
+        named.map((one) => ({ at: one.at, facts: [{ name: 'the alias', value: one.alias ?? '', at: one.at }] })),
+      );
+      // The paths that a host reports come before those that would be assumed for it.
+      for (const one of sightings.toSorted((a, b) => Number(!a.map) - Number(!b.map))) {
+        for (const path of one.map?.paths.filter(({ isFailed }) => isFailed) ?? []) {
+          draft.mistake(
+            lun,
+            'san/path-failed',
+            path.at,
+            `The path ${path.at.text.replace(/^\D*(\S+ \S+).*$/, '$1')} from ${hosts.of(one.document).name} to ${alias} has failed.`,
+          );
+        }
+        if (one.map || one.document.host !== undefined) connect(scope, lun, hosts.of(one.document), one);
+      }
+    }
+  }
+  for (const { content, at } of documents('multipath-conf')) {
+    checkMultipathConf(draft, draft.all(SanArray)[0], content);
+    if (luns.length === 0)
+      draft.report(at, 'This multipath.conf names no LUN and was not imported. Add the output of multipath -ll.');
+  }
+  return {
+    connect: (storage, servers, at) => {
+      if (isA(Lun, storage)) for (const server of servers) connect(scope, storage, server, { at });
+    },
+  };
+}
+
+function sightingsOf({ documents, draft }: ImportContext): readonly Sighting[] {
+  return [
+    ...documents('multipath-list').flatMap((document) =>
+      document.content.map((map) => ({
+        wwid: map.wwid,
+        alias: map.alias === map.wwid ? undefined : map.alias,
+        at: map.at,
+        document,
+        map,
+      })),
+    ),
+    ...documents('multipath-conf').flatMap((document) =>
+      document.content.maps.flatMap(({ settings, at }) => {
+        const [wwid, alias] = ['wwid', 'alias'].map((name) => settingOf(settings, name)?.value);
+        if (wwid === undefined)
+          draft.report(at, `The map ${quoted(alias ?? '')} has no WWID, so multipath ignores it.`);
+        return wwid === undefined ? [] : [{ wwid, alias, at, document, settings }];
+      }),
+    ),
+  ];
+}
+
+/** More paths to one LUN than any array offers. */
+const MAX_PATHS = 32;
+
+/** Gives a server an initiator and paths. No file shows switches or controllers: one is assumed for each adapter, and at most two controllers. */
+function connect(scope: Scope, lun: Lun, server: Server, { at, map }: Located & Pick<Sighting, 'map'>): void {
+  const { draft, arrays, initiators, documents, hosts } = scope;
+  const imported = arrays.get(lun.arrayId);
+  if (!imported) return;
+  const { array, switches, controllers, connected } = imported;
+  const initiator =
+    initiators.get(server) ??
+    draft.add(Initiator, { name: 'Initiator', at }, { serverId: server.id, wwn: '' }, ['wwn']);
+  if (!initiators.has(server)) {
+    const own = documents('initiator').find((document) => hosts.findOf(document) === server);
+    draft.take(initiator, 'wwn', own && settingOf(own.content, 'InitiatorName'));
+    initiators.set(server, initiator);
+  }
+  if (!lun.initiatorIds.includes(initiator.id)) lun.initiatorIds.push(initiator.id);
+  if (connected.has(server)) return;
+  connected.add(server);
+  const paths = map?.paths.slice(0, MAX_PATHS) ?? [];
+  const adapters = [...new Set(paths.map(({ adapter }) => adapter))];
+  const ends =
+    paths.length === 0
+      ? [{ at, fabric: 0, controller: 0 }]
+      : paths.map((path, index) => ({ at: path.at, fabric: adapters.indexOf(path.adapter), controller: index % 2 }));
+  for (const end of ends) {
+    const fabric = (switches[end.fabric] ??= draft.add(
+      SanSwitch,
+      { name: `Fabric ${end.fabric + 1}`, at: end.at },
+      {},
+    ));
+    const origin = { name: `Controller ${end.controller + 1}`, at: end.at };
+    const controller = (controllers[end.controller] ??= draft.add(
+      SanController,
+      origin,
+      { arrayId: array.id, port: '' },
+      ['port'],
+    ));
+    const fields = { serverId: server.id, switchId: fabric.id, controllerId: controller.id };
+    draft.add(SanPath, { name: `${server.name} to ${controller.name}`, at: end.at }, fields, [
+      'switchId',
+      'controllerId',
+    ]);
+  }
+}

@@ -10,8 +10,9 @@ export const LAYERS = {
     'formats',
     'diagram',
     ['bundle', 'import'],
+    'compare',
     ['kinds', 'platform'],
-    ['compare', 'configImport', 'templates'],
+    'templates',
     'engine',
     ['api', 'app'],
     'cli',
@@ -23,7 +24,7 @@ export const LAYERS = {
   lab: ['support', 'plan', 'hosts', 'devices', 'stages'],
 };
 
-const PURE = /^src\/(core|formats|diagram|bundle|import|kinds|compare|configImport|templates|engine)\//;
+const PURE = /^src\/(core|formats|diagram|bundle|import|kinds|compare|templates|engine)\//;
 const TEST = /\.test\.tsx?$/;
 
 /** Imports from a file matching `from` to one matching `to` are forbidden, unless `except` allows them. */
@@ -43,8 +44,10 @@ export const RESTRICTIONS = [
     to: /^src\/kinds\/(?!contract\/)\w+\/(?!index\.ts$)/,
     except: (from, to) =>
       from.split('/')[2] === to.split('/')[2] ||
+      // The import of configuration shares its hosts, networks and devices between the kinds.
+      (from.includes('/import/config/') && to.startsWith('src/kinds/common/import/config/')) ||
       (/^src\/kinds\/\w+\.ts$/.test(from) &&
-        /\/((generate|import|resilience|rules)\/index|model\/version)\.ts$/.test(to)),
+        /\/((generate|import|import\/config|resilience|rules)\/index|model\/version)\.ts$/.test(to)),
   },
   {
     reason: 'the platform adapters do not depend on the UI',

@@ -5,15 +5,10 @@ import { fieldValue } from '../core/model/fieldValue.ts';
 import type { SourceLine } from '../core/model/imported.ts';
 import { printSize } from '../core/model/size.ts';
 import { unknownFields } from '../core/model/unknownFields.ts';
-import { clusterComparisons } from '../kinds/cluster/import/config/comparisons.ts';
 import { compareMistakes } from './compareMistakes.ts';
 import { UNKNOWN, type Comparison, type Reader, type Side } from './comparison.ts';
 import { coverageOf, createSide, type Analyzed, type MatchedSide } from './createSide.ts';
-import { drbdComparisons } from '../kinds/drbd/import/config/comparisons.ts';
-import { hostComparisons } from '../kinds/common/import/config/hostComparisons.ts';
 import { matchElements, withKeys, type Keyed } from './matchElements.ts';
-import { storageComparisons } from '../kinds/gluster/import/config/comparisons.ts';
-import { filesystemComparison, workloadComparisons } from '../kinds/common/import/config/workloadComparisons.ts';
 
 /** One way in which the second design differs from the first. */
 export interface Difference {
@@ -40,24 +35,15 @@ export interface Compared {
 
 export const MISTAKE = 'mistake';
 
-const COMPARISONS = [
-  ...hostComparisons,
-  ...drbdComparisons,
-  ...storageComparisons,
-  filesystemComparison,
-  ...clusterComparisons,
-  ...workloadComparisons,
-];
-
 /** Lists the differences. Elements are matched by host name, device, address or resource name, never by id. */
-export function compareDesigns(first: Compared, second: Compared): readonly Difference[] {
+export function compareDesigns(first: Compared, second: Compared, known: readonly Comparison[]): readonly Difference[] {
   const sides = [createSide(first.analysis), createSide(second.analysis)] as const;
   const files = [first, second].flatMap(({ isConfig }, at) => (isConfig ? (sides[at] ?? []) : []));
   const isPartial = files.length > 0;
   const others = [...first.analysis.index.catalog.values()].filter(
-    (type) => !COMPARISONS.some((comparison) => comparison.type === type),
+    (type) => !known.some((comparison) => comparison.type === type),
   );
-  const comparisons = [...COMPARISONS, ...(isPartial ? [] : others.map(byName))];
+  const comparisons = [...known, ...(isPartial ? [] : others.map(byName))];
   const matched = comparisons.map((comparison) => matchType(comparison, sides, isPartial));
   const implied = new Set(
     sides.flatMap((side) =>

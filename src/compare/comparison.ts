@@ -2,7 +2,7 @@ import type { Design } from '../core/model/design.ts';
 import type { DesignIndex } from '../core/model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../core/model/element.ts';
 import type { Option } from '../core/model/optionList.ts';
-import type { ManagedResource } from '../core/resources/managedResource.ts';
+import type { ManagedResource, ResourceManager } from '../core/resources/managedResource.ts';
 import type { PathContext } from '../core/storage/offer.ts';
 import type { Format } from '../import/config/formats.ts';
 
@@ -14,6 +14,7 @@ export interface Side {
   readonly design: Design;
   readonly index: DesignIndex;
   readonly paths: PathContext;
+  readonly managers: readonly ResourceManager[];
   /** What the cluster manager runs for an element. */
   managedFor(id: ElementId): readonly ManagedResource[];
   /** The name that an element and its counterpart share. It is `UNKNOWN` if the element has none. */
@@ -63,6 +64,9 @@ export function defineComparison<T extends ElementBase>(
 
 export const PACEMAKER: readonly Format[] = ['cib', 'crmsh', 'pcs'];
 export const MANAGERS: readonly Format[] = [...PACEMAKER, 'reactor'];
+
+/** A setting that a design leaves to the bundle is not compared with what the files set. */
+export const stated = (value: unknown): unknown => value ?? UNKNOWN;
 
 /** A list in which the order has no meaning. */
 export function sorted(texts: Iterable<string>): readonly string[] {

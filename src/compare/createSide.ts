@@ -4,9 +4,8 @@ import type { ElementId } from '../core/model/element.ts';
 import { fieldValue } from '../core/model/fieldValue.ts';
 import { groupBy } from '../core/model/groupBy.ts';
 import { unknownFields } from '../core/model/unknownFields.ts';
-import type { ManagedResource } from '../core/resources/managedResource.ts';
+import type { ManagedResource, ResourceManager } from '../core/resources/managedResource.ts';
 import type { PathContext } from '../core/storage/offer.ts';
-import { Server } from '../kinds/common/index.ts';
 import { UNKNOWN, type Coverage, type Side } from './comparison.ts';
 
 /** What the comparison needs of a design: `engine.analyze` provides it. */
@@ -15,6 +14,7 @@ export interface Analyzed {
   readonly index: DesignIndex;
   readonly paths: PathContext;
   readonly managed: readonly ManagedResource[];
+  readonly managers: readonly ResourceManager[];
 }
 
 /** A side while its elements are matched. */
@@ -24,7 +24,7 @@ export interface MatchedSide extends Side {
   readonly partners: Map<ElementId, ElementId>;
 }
 
-export function createSide({ design, index, paths, managed }: Analyzed): MatchedSide {
+export function createSide({ design, index, paths, managed, managers }: Analyzed): MatchedSide {
   const names = new Map<ElementId, string>();
   const byElement = groupBy(
     managed.flatMap((resource) => resource.elementIds.map((id) => ({ id, resource }))),
@@ -34,6 +34,7 @@ export function createSide({ design, index, paths, managed }: Analyzed): Matched
     design,
     index,
     paths,
+    managers,
     names,
     partners: new Map(),
     managedFor: (id) => (byElement.get(id) ?? []).map(({ resource }) => resource),
@@ -51,7 +52,9 @@ export function coverageOf(files: MatchedSide, side: MatchedSide): Coverage {
     describes: (formats, serverIds) =>
       formats.some((format) => sources.has(format)) &&
       (serverIds.length === 0 || serverIds.some((id) => side.partners.has(id))),
-    hasFileOf: (format, serverId) =>
-      sources.has(`${format}@${files.index.find(Server, side.partners.get(serverId))?.hostName}`),
+    hasFileOf: (format, serverId) => {
+      const server = files.index.get(side.partners.get(serverId));
+      return server !== undefined && sources.has(`${format}@${String(fieldValue(server, 'hostName'))}`);
+    },
   };
 }

@@ -1,8 +1,14 @@
 import { compareDesigns, MISTAKE, type Difference } from '../compare/compareDesigns.ts';
 import type { Design } from '../core/model/design.ts';
+import { configImporters } from '../kinds/configImporters.ts';
+import { IMPORT_PHASES } from '../kinds/contract/configImporter.ts';
 import { engine } from './editorEngine.ts';
 
 export type { Difference };
+
+const COMPARISONS = IMPORT_PHASES.flatMap((phase) =>
+  configImporters.flatMap(({ comparisons }) => comparisons[phase] ?? []),
+);
 
 /** A design, or the import of configuration files that were just read. */
 export interface DiffInput {
@@ -16,7 +22,7 @@ export function findDifferences(first: DiffInput, second: DiffInput): readonly D
     analysis: engine.analyze(design),
     isConfig: isConfig || (design.imported !== undefined && other.design.imported === undefined),
   });
-  return compareDesigns(side(first, second), side(second, first));
+  return compareDesigns(side(first, second), side(second, first), COMPARISONS);
 }
 
 /** A difference as a sentence. `names` are those of the two inputs. */

@@ -15,8 +15,6 @@ export const MAX_DOT_ATTRIBUTES = 300;
 export const MAX_CONFIG_FILES = 10_000;
 /** The most characters in the configuration files of one import. */
 export const MAX_CONFIG_LENGTH = 16_000_000;
-/** The deepest nesting of sections, XML elements or devices in a configuration file. */
-export const MAX_CONFIG_DEPTH = 64;
 /** The most elements that an import of configuration files creates. */
 export const MAX_IMPORTED_ELEMENTS = 20_000;
 

@@ -8,6 +8,7 @@ import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from '../../src/core/model/nameLengt
 import { MAX_PNG_SIDE } from '../../src/diagram/image/pngSize.ts';
 import { MAX_DOT_DEPTH } from '../../src/formats/dot/parseDot.ts';
 import { MAX_LINK_LENGTH, MAX_LINKED_BYTES, MAX_LINKED_ELEMENTS } from '../../src/formats/link/designLink.ts';
+import { MAX_CONFIG_DEPTH } from '../../src/formats/config/source.ts';
 import * as limits from '../../src/import/limits.ts';
 import { LAYOUT_TIMEOUT_MS } from '../../src/platform/layout/layoutClient.ts';
 import { MAX_VERSIONS } from '../../src/platform/persistence/versions.ts';
@@ -31,7 +32,7 @@ test('the reference page states the limits that the code enforces', () => {
     'Different attribute names in a graph': limits.MAX_DOT_ATTRIBUTES,
     'Files in a folder or a ZIP archive': limits.MAX_CONFIG_FILES,
     'Characters in the configuration files of one import': limits.MAX_CONFIG_LENGTH,
-    'Nesting levels in a configuration file': limits.MAX_CONFIG_DEPTH,
+    'Nesting levels in a configuration file': MAX_CONFIG_DEPTH,
     'Elements from an import of configuration': limits.MAX_IMPORTED_ELEMENTS,
     'Characters in a link': MAX_LINK_LENGTH,
     'Bytes in the design of a link, unpacked': MAX_LINKED_BYTES,

@@ -1,5 +1,4 @@
 import type { SourceLine } from '../../core/model/imported.ts';
-import { MAX_CONFIG_DEPTH } from '../../import/limits.ts';
 
 /** Consecutive lines of a file or a paste that have one format. */
 export interface Section {
@@ -109,6 +108,9 @@ export function placeOf({ file, line }: SourceLine): string {
 export function settingOf<T extends Setting>(settings: readonly T[], ...names: readonly string[]): T | undefined {
   return settings.findLast(({ name }) => names.includes(name));
 }
+
+/** The deepest nesting of sections, XML elements or devices in a configuration file. */
+export const MAX_CONFIG_DEPTH = 64;
 
 /** @throws ConfigError if the nesting is past the limit. */
 export function requireDepth(depth: number, at: SourceLine): void {

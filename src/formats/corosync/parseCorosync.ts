@@ -1,5 +1,13 @@
 import { blocksAt, parseBlocks, type Block } from '../config/blocks.ts';
-import { ConfigError, contentLines, lineAt, quoted, type Located, type Section, type Setting } from '../config/source.ts';
+import {
+  ConfigError,
+  contentLines,
+  lineAt,
+  quoted,
+  type Located,
+  type Section,
+  type Setting,
+} from '../config/source.ts';
 
 export interface CorosyncNode extends Located {
   readonly settings: readonly Setting[];

@@ -1,4 +1,12 @@
-import { ConfigError, lineAt, lineIndexer, quoted, requireDepth, type Located, type Section } from '../config/source.ts';
+import {
+  ConfigError,
+  lineAt,
+  lineIndexer,
+  quoted,
+  requireDepth,
+  type Located,
+  type Section,
+} from '../config/source.ts';
 
 /** The words before a semicolon, or before a block with its statements. */
 export interface Statement extends Located {

@@ -1,4 +1,12 @@
-import { ConfigError, contentLines, quoted, type Located, type Report, type Section, type Setting } from '../config/source.ts';
+import {
+  ConfigError,
+  contentLines,
+  quoted,
+  type Located,
+  type Report,
+  type Section,
+  type Setting,
+} from '../config/source.ts';
 import { splitWords } from '../config/splitWords.ts';
 import { childrenOf, readXml, type XmlNode } from '../config/readXml.ts';
 

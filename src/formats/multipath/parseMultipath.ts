@@ -1,6 +1,14 @@
 import { blocksAt, parseBlocks, type Block } from '../config/blocks.ts';
 import { readBinarySize } from '../config/readBinarySize.ts';
-import { ConfigError, contentLines, quoted, type Located, type Report, type Section, type Setting } from '../config/source.ts';
+import {
+  ConfigError,
+  contentLines,
+  quoted,
+  type Located,
+  type Report,
+  type Section,
+  type Setting,
+} from '../config/source.ts';
 
 export interface MultipathConf {
   readonly defaults: readonly Setting[];

@@ -1,5 +1,13 @@
 import type { SourceLine } from '../../core/model/imported.ts';
-import { ConfigError, contentLines, lineAt, quoted, type Report, type Section, type Setting } from '../config/source.ts';
+import {
+  ConfigError,
+  contentLines,
+  lineAt,
+  quoted,
+  type Report,
+  type Section,
+  type Setting,
+} from '../config/source.ts';
 import { assignmentsIn, splitWords } from '../config/splitWords.ts';
 import {
   emptyConfig,

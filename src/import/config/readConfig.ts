@@ -15,7 +15,15 @@ import { parseLsblk } from '../../formats/host/parseLsblk.ts';
 import { parseMultipathConf, parseMultipathList } from '../../formats/multipath/parseMultipath.ts';
 import { parseReactor } from '../../formats/reactor/parseReactor.ts';
 import { removeSecrets } from './removeSecrets.ts';
-import { ConfigError, lineAt, quoted, type Located, type Remark, type Report, type Section } from '../../formats/config/source.ts';
+import {
+  ConfigError,
+  lineAt,
+  quoted,
+  type Located,
+  type Remark,
+  type Report,
+  type Section,
+} from '../../formats/config/source.ts';
 import { splitSections } from './splitSections.ts';
 
 const PARSERS = {

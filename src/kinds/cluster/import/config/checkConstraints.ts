@@ -6,7 +6,7 @@ import { isBelow, presetOf, workloadOf } from '../../../common/index.ts';
 import { kindOf, parameterOf } from '../../../../formats/pacemaker/agents.ts';
 import { logicalVolumeAt } from '../../../common/import/config/devices.ts';
 import type { ClusterScope } from './clusterScope.ts';
-import { drbdResourceIdOf, type ImportedFilesystem } from './importFilesystem.ts';
+import { type ImportedFilesystem } from './importFilesystem.ts';
 import { softwareOf } from './importServices.ts';
 import { linksFrom, type Family } from './resourceGraph.ts';
 
@@ -14,7 +14,9 @@ import { linksFrom, type Family } from './resourceGraph.ts';
 export function checkFilesystems(scope: ClusterScope, filesystems: readonly ImportedFilesystem[]): void {
   const { graph, drbd } = scope;
   const families = new Map(
-    [...drbd].flatMap(([family, list]) => list.map(({ resource }) => [resource.id, { family, resource }] as const)),
+    [...drbd].flatMap(([family, list]) =>
+      list.flatMap(({ resource, volumes }) => volumes.map(({ id }) => [id, { family, resource }] as const)),
+    ),
   );
   const dlm = graph.families.filter(({ primitives }) => primitives.some((one) => kindOf(one) === 'dlm'));
   const hasLockDaemon = graph.families.some(({ primitives }) =>
@@ -26,7 +28,7 @@ export function checkFilesystems(scope: ClusterScope, filesystems: readonly Impo
       mounts: [mount],
     } = filesystem;
     if (!mount) continue;
-    const data = families.get(drbdResourceIdOf(filesystem) ?? '');
+    const data = families.get(filesystem.device?.storage.id ?? '');
     if (data?.family.clone)
       requireDependency(scope, filesystem, mount, {
         families: [data.family],

@@ -2,8 +2,7 @@ import type { PacemakerConfig } from '../../../../formats/pacemaker/pacemakerCon
 import type { Cluster } from '../../index.ts';
 import type { Server } from '../../../common/index.ts';
 import type { ImportContext } from '../../../common/import/config/context.ts';
-import type { ImportedResource } from '../../../drbd/import/config/importedResource.ts';
-import type { RemoteStorage } from '../../../common/import/config/remoteStorage.ts';
+import type { ReplicatedResource } from '../../../common/import/config/storageProviders.ts';
 import type { Family, ResourceGraph } from './resourceGraph.ts';
 
 /** What the import of one cluster's resources works with. */
@@ -13,6 +12,5 @@ export interface ClusterScope extends ImportContext {
   readonly config: PacemakerConfig;
   readonly graph: ResourceGraph;
   /** The DRBD resources that each family of resources runs. */
-  readonly drbd: Map<Family, ImportedResource[]>;
-  readonly remote: RemoteStorage;
+  readonly drbd: Map<Family, ReplicatedResource[]>;
 }

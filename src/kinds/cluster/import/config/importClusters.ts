@@ -5,8 +5,6 @@ import type { Server } from '../../../common/index.ts';
 import { kindOf, parameterOf, readSeconds } from '../../../../formats/pacemaker/agents.ts';
 import type { ConfigDraft } from '../../../../import/config/configDraft.ts';
 import type { ImportContext } from '../../../common/import/config/context.ts';
-import type { ImportedResource } from '../../../drbd/import/config/importedResource.ts';
-import type { RemoteStorage } from '../../../common/import/config/remoteStorage.ts';
 import { reportConflicts } from '../../../../import/config/reportConflicts.ts';
 import { groupClusterFiles, nodeNameOf, type ClusterFiles } from './clusterFiles.ts';
 import { corosyncCopy, importCorosync, type ImportedNode } from './importCorosync.ts';
@@ -28,21 +26,16 @@ export const BLANK_CLUSTER = {
 const MAX_NODES = 256;
 
 /** Imports the Pacemaker clusters. */
-export function importClusters(context: ImportContext, drbd: readonly ImportedResource[], remote: RemoteStorage): void {
-  for (const files of groupClusterFiles(context)) importCluster(context, files, drbd, remote);
+export function importClusters(context: ImportContext): void {
+  for (const files of groupClusterFiles(context)) importCluster(context, files);
 }
 
-function importCluster(
-  context: ImportContext,
-  files: ClusterFiles,
-  drbd: readonly ImportedResource[],
-  remote: RemoteStorage,
-): void {
+function importCluster(context: ImportContext, files: ClusterFiles): void {
   const { draft, networks } = context;
   const [corosync] = files.corosync;
   const { config, copies } = mergePacemaker(files.pacemaker);
   const at = (corosync ?? config)?.at;
-  const candidates = nodesOf(context, files, config, drbd);
+  const candidates = nodesOf(context, files, config);
   if (!at) return;
   if (candidates.size > MAX_NODES)
     throw new ConfigError(at, `The cluster has more than the limit of ${MAX_NODES} nodes.`);
@@ -93,10 +86,10 @@ function importCluster(
   }
   if (!config) return;
   reportConflicts(draft, cluster, copies);
-  const scope = { ...context, cluster, servers, config, graph: buildGraph(config), drbd: new Map(), remote };
+  const scope = { ...context, cluster, servers, config, graph: buildGraph(config), drbd: new Map() };
   importFencing(scope);
   applyProperties(draft, cluster, config);
-  importResources(scope, drbd);
+  importResources(scope);
 }
 
 /** Adds a node whose id and votes are still unknown. */
@@ -117,10 +110,9 @@ export function addMember(
 
 /** The nodes that the files list, or else those that the fence devices, the DRBD resources and the constraints name. */
 function nodesOf(
-  { hosts }: ImportContext,
+  { hosts, storage }: ImportContext,
   { corosync }: ClusterFiles,
   config: PacemakerConfig | undefined,
-  drbd: readonly ImportedResource[],
 ): ReadonlyMap<Server, Located> {
   const listed = [
     ...(config?.nodes ?? []).map(({ name, at }) => ({ value: name, at })),
@@ -138,7 +130,7 @@ function nodesOf(
     ...fenced.flatMap(({ value, at }) =>
       (value.replace(/[:=][^;\s]*/g, '').match(/[^\s,;]+/g) ?? []).map((node) => hosts.named(node, at)),
     ),
-    ...drbd.flatMap(({ resource, replicas }) =>
+    ...(storage.replication()?.resources ?? []).flatMap(({ resource, replicas }) =>
       names.has(resource.resourceName) ? replicas.map(({ server }) => server) : [],
     ),
     ...config.locations.flatMap(({ match, names: nodes, at }) =>

@@ -2,20 +2,18 @@ import { groupBy } from '../../../../core/model/groupBy.ts';
 import { INFINITY, isPromotedRole, isTrue, type Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { settingOf, type Located } from '../../../../formats/config/source.ts';
 import { kindOf, parameterOf, readSeconds } from '../../../../formats/pacemaker/agents.ts';
-import { addUndefinedResource, type ImportedResource } from '../../../drbd/import/config/importedResource.ts';
+import type { ReplicatedResource } from '../../../common/import/config/storageProviders.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import type { Placement } from './placeFamily.ts';
 import { isPromotable, promotedMax, type Family } from './resourceGraph.ts';
 
 /** Matches the DRBD agents of a cluster with the resources that they run, and adds those that no file defines. */
-export function importDrbdAgents(
-  scope: ClusterScope,
-  defined: readonly ImportedResource[],
-  place: (family: Family) => Placement,
-): void {
+export function importDrbdAgents(scope: ClusterScope, place: (family: Family) => Placement): void {
   const { draft, graph, servers, cluster, config } = scope;
+  const replication = scope.storage.replication();
+  if (!replication) return;
   const members = new Set(servers);
-  const own = defined.filter(({ replicas }) => replicas.some(({ server }) => members.has(server)));
+  const own = replication.resources.filter(({ replicas }) => replicas.some(({ server }) => members.has(server)));
   const byName = new Map(own.map((imported) => [imported.resource.resourceName, imported]));
   const preferences = groupBy(
     config.locations.filter(({ isForPromoted, score }) => isForPromoted && score > 0),
@@ -34,7 +32,7 @@ export function importDrbdAgents(
         continue;
       }
       const imported =
-        byName.get(name) ?? addUndefinedResource(scope, name, place(family).servers.slice(0, MAX_NODES), primitive.at);
+        byName.get(name) ?? replication.addUndefined(name, place(family).servers.slice(0, MAX_NODES), primitive.at);
       const { resource } = imported;
       byName.set(name, imported);
       scope.drbd.set(family, [...(scope.drbd.get(family) ?? []), imported]);
@@ -64,7 +62,7 @@ function checkClone(
   { draft, servers }: ClusterScope,
   primitive: Primitive,
   { clone }: Family,
-  { resource, replicas, isDefined }: ImportedResource,
+  { resource, replicas, isDefined }: ReplicatedResource,
 ): void {
   const wrong = ({ at }: Located, message: string): void =>
     draft.mistake(resource, 'cluster/drbd-clone-misconfigured', at, message);

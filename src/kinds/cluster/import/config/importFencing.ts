@@ -209,7 +209,7 @@ function importTargets(
 }
 
 function importDisks(
-  { draft, devices, servers, remote }: ClusterScope,
+  { draft, devices, servers, storage }: ClusterScope,
   device: FenceDevice,
   paths: Setting | undefined,
   hasDisks: boolean,
@@ -218,7 +218,7 @@ function importDisks(
   const found = (paths?.value.split(/[\s,;]+/) ?? [])
     .filter(Boolean)
     .map((path) => paths && server && devices.findShared(server, path, paths.at)?.storage);
-  for (const storage of new Set(found)) if (storage && paths) remote.connect(storage, servers, paths.at);
+  for (const disk of new Set(found)) if (disk && paths) storage.connect(disk, servers, paths.at);
   if (paths && found.every(Boolean))
     draft.set(device, 'diskIds', [...new Set(found.map((storage) => storage?.id))], paths.at);
   else if (hasDisks) {

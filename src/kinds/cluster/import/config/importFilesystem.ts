@@ -1,11 +1,9 @@
-import { isA } from '../../../../core/model/element.ts';
 import type { Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { quoted } from '../../../../formats/config/source.ts';
 import type { Mount, Server } from '../../../common/index.ts';
-import { Volume } from '../../../drbd/index.ts';
 import { kindOf, parameterOf } from '../../../../formats/pacemaker/agents.ts';
 import { logicalVolumeAt, type Device } from '../../../common/import/config/devices.ts';
-import { addUndefinedVolume, type ImportedResource } from '../../../drbd/import/config/importedResource.ts';
+import type { ReplicatedResource } from '../../../common/import/config/storageProviders.ts';
 import { addMount, isBindMount, type MountRequest } from '../../../common/import/config/addMount.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { metaOf } from './importServices.ts';
@@ -21,7 +19,7 @@ export interface ImportedFilesystem {
 }
 
 /** The DRBD resources that a family is colocated with. */
-export function drbdUnder({ drbd }: ClusterScope, family: Family): readonly ImportedResource[] {
+export function drbdUnder({ drbd }: ClusterScope, family: Family): readonly ReplicatedResource[] {
   return [...new Set(linksFrom(family).flatMap(({ clone }) => drbd.get(clone) ?? []))];
 }
 
@@ -32,7 +30,7 @@ export function importFilesystem(
   family: Family,
   placement: Placement,
 ): ImportedFilesystem | undefined {
-  const { draft, cluster, remote } = scope;
+  const { draft, cluster } = scope;
   const { id, at } = primitive;
   const [source, target, fsType] = ['device', 'directory', 'fstype'].map((name) => parameterOf(primitive, name));
   const missing = ['device', 'directory', 'fstype'].find((name) => parameterOf(primitive, name) === undefined);
@@ -46,10 +44,10 @@ export function importFilesystem(
     return undefined;
   }
   const { servers } = placement;
-  const onNetwork = remote.find(request, servers);
+  const onNetwork = scope.storage.findRemote(request, servers);
   const device = onNetwork ? undefined : findDevice(scope, request, family, servers);
   const storage = onNetwork ?? (device && scope.devices.filesystem(device, request.fsType, at));
-  if (device) remote.connect(device.storage, servers, at);
+  if (device) scope.storage.connect(device.storage, servers, at);
   const mounts = (family.clone ? servers.map((server) => [server]) : [servers]).map((own) =>
     addMount(scope, request, own, storage),
   );
@@ -90,7 +88,7 @@ function findDevice(
       undefinedOnes.find(({ resource }) => source.split('/')[4] === resource.resourceName) ??
       undefinedOnes.find(({ volumes }) => volumes.length === 0) ??
       undefinedOnes[0];
-    return owner && { storage: addUndefinedVolume(scope, owner, source, at) };
+    return owner && { storage: owner.addVolume(source, at) };
   }
   // Without lsblk, a volume group is on the only DRBD volume that it is colocated with.
   const logical = logicalVolumeAt(source);
@@ -106,7 +104,7 @@ function findDevice(
   const isActivated = [family, ...linksFrom(family).map(({ clone }) => clone)].some(({ primitives }) =>
     primitives.some((one) => kindOf(one) === 'volume-group'),
   );
-  const volume = isActivated ? (only.volumes[0] ?? addUndefinedVolume(scope, only, '', at)) : undefined;
+  const volume = isActivated ? (only.volumes[0] ?? only.addVolume('', at)) : undefined;
   if (!volume || volume.volumeGroup !== undefined) return undefined;
   devices.setVolumeGroup(volume, scope.servers, logical.group, at);
   draft.report(
@@ -143,9 +141,4 @@ function explainMissingDevice(
       at,
       `No given file describes ${quoted(source)}, so ${mount.path} has no source. Add the DRBD files or the output of lsblk -J and multipath -ll.`,
     );
-}
-
-/** The id of the DRBD resource under a filesystem. */
-export function drbdResourceIdOf({ device }: ImportedFilesystem): string | undefined {
-  return isA(Volume, device?.storage) ? device.storage.resourceId : undefined;
 }

@@ -13,8 +13,6 @@ import { quoted, settingOf } from '../../../../formats/config/source.ts';
 import { Cluster } from '../../index.ts';
 import type { Server } from '../../../common/index.ts';
 import type { ImportContext } from '../../../common/import/config/context.ts';
-import type { ImportedResource } from '../../../drbd/import/config/importedResource.ts';
-import type { RemoteStorage } from '../../../common/import/config/remoteStorage.ts';
 import { reportConflicts, type Copy } from '../../../../import/config/reportConflicts.ts';
 import { addMember, BLANK_CLUSTER } from './importClusters.ts';
 import { importResources } from './importResources.ts';
@@ -29,12 +27,14 @@ interface Promoted {
 }
 
 /** Imports the promoters of drbd-reactor. Those whose resources share a node form one cluster. */
-export function importReactor(context: ImportContext, drbd: readonly ImportedResource[], remote: RemoteStorage): void {
+export function importReactor(context: ImportContext): void {
   const { documents, hosts, draft } = context;
   const found = documents('reactor').flatMap((document) =>
     document.content.map((promoter) => ({ promoter, document })),
   );
-  const byName = new Map(drbd.map((imported) => [imported.resource.resourceName, imported]));
+  const byName = new Map(
+    context.storage.replication()?.resources.map((imported) => [imported.resource.resourceName, imported]),
+  );
   const sets = createDisjointSets();
   const promoted = [...groupBy(found, ({ promoter }) => promoter.resourceName)].flatMap(
     ([name, [first, ...others]]): Promoted[] => {
@@ -82,7 +82,7 @@ export function importReactor(context: ImportContext, drbd: readonly ImportedRes
           draft.report(setting.at, `${quoted(setting.name)} was not imported.`);
       }
     }
-    importResources({ ...context, cluster, servers, config, graph: buildGraph(config), drbd: new Map(), remote }, drbd);
+    importResources({ ...context, cluster, servers, config, graph: buildGraph(config), drbd: new Map() });
   }
 }
 

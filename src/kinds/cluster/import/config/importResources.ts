@@ -3,13 +3,12 @@ import type { Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts
 import { quoted, settingOf } from '../../../../formats/config/source.ts';
 import { Address, FloatingAddress, type Mount, type Service } from '../../../common/index.ts';
 import { kindOf, parameterOf, virtualAddressOf, type AgentKind } from '../../../../formats/pacemaker/agents.ts';
-import { addUndefinedVolume, setPrimaries, type ImportedResource } from '../../../drbd/import/config/importedResource.ts';
+import type { ReplicatedResource } from '../../../common/import/config/storageProviders.ts';
 import { checkFilesystems, checkServices } from './checkConstraints.ts';
 import { checkManaged, checkReferences } from './checkResources.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { importDrbdAgents } from './importDrbdAgents.ts';
 import { drbdUnder, importFilesystem, type ImportedFilesystem } from './importFilesystem.ts';
-import { importNfsServer } from '../../../nas/import/config/importNfsServer.ts';
 import { importService, metaOf } from './importServices.ts';
 import { createPlacer, type Placement } from './placeFamily.ts';
 import { relateServices } from './relateServices.ts';
@@ -27,12 +26,12 @@ interface Progress {
 }
 
 /** Imports the resources of a cluster, other than its fence devices, as mounts, services, addresses and NFS servers. */
-export function importResources(scope: ClusterScope, defined: readonly ImportedResource[]): void {
+export function importResources(scope: ClusterScope): void {
   const { graph, cluster } = scope;
   const place = createPlacer(scope);
   checkReferences(scope);
   checkManaged(scope);
-  importDrbdAgents(scope, defined, place);
+  importDrbdAgents(scope, place);
   const families = graph.families.filter(({ primitives }) =>
     primitives.some((one) => !/^(?:fence|drbd)$/.test(kindOf(one))),
   );
@@ -78,7 +77,7 @@ export function importResources(scope: ClusterScope, defined: readonly ImportedR
   );
   for (const [family, list] of scope.drbd) {
     for (const imported of list)
-      finishDrbd(scope, imported, family, users.get(imported)?.[0].placement ?? place(family, true));
+      finishDrbd(imported, family, users.get(imported)?.[0].placement ?? place(family, true));
   }
 }
 
@@ -158,7 +157,7 @@ function importFamily(scope: ClusterScope, family: Family, placement: Placement,
       isForNfs: nfs.length > 0,
     }),
   );
-  if (nfs.length > 0) importNfsServer(scope, nfs, own, floating[0]);
+  if (nfs.length > 0) for (const provider of scope.storage.providers) provider.importExports?.(nfs, own, floating[0]);
   importMonitors(scope, placement, floating[0], progress);
 }
 
@@ -227,7 +226,7 @@ function generatedMessage(id: string): string {
 }
 
 /** A design has no element for the resources that a bundle derives from its storage. */
-function reportGenerated({ draft, graph, devices, remote, servers }: ClusterScope): void {
+function reportGenerated({ draft, graph, devices, storage: providers, servers }: ClusterScope): void {
   const [server] = servers;
   for (const family of graph.families) {
     for (const primitive of ofKind(family, 'volume-group', 'dlm', 'lock-daemon', 'nfs-notify', 'remote')) {
@@ -236,7 +235,7 @@ function reportGenerated({ draft, graph, devices, remote, servers }: ClusterScop
       const storage = server && name !== undefined ? devices.findVolumeGroup(server, name, at) : undefined;
       if (storage) {
         draft.set(storage, 'volumeGroup', name, at);
-        remote.connect(storage, servers, at);
+        providers.connect(storage, servers, at);
       } else if (name !== undefined)
         draft.report(
           at,
@@ -250,21 +249,15 @@ function reportGenerated({ draft, graph, devices, remote, servers }: ClusterScop
 }
 
 function finishDrbd(
-  scope: ClusterScope,
-  imported: ImportedResource,
+  imported: ReplicatedResource,
   { clone, primitives: [primitive] }: Family,
   { servers, preference }: Placement,
 ): void {
   if (!primitive) return;
-  if (imported.volumes.length === 0 && !imported.isDefined) addUndefinedVolume(scope, imported, '', primitive.at);
+  if (imported.volumes.length === 0 && !imported.isDefined) imported.addVolume('', primitive.at);
   const diskful = servers.filter((server) =>
     imported.replicas.some((one) => one.server === server && one.replica.role !== 'tie-breaker'),
   );
   const count = clone && promotedMax(clone) > 1 && imported.resource.mode === 'dual-primary' ? 2 : 1;
-  setPrimaries(
-    scope.draft,
-    imported,
-    diskful.slice(0, count),
-    diskful.length <= count ? (clone ?? primitive).at : preference?.at,
-  );
+  imported.setPrimaries(diskful.slice(0, count), diskful.length <= count ? (clone ?? primitive).at : preference?.at);
 }

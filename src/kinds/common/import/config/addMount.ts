@@ -1,7 +1,6 @@
-import { isA, type ElementBase } from '../../../../core/model/element.ts';
+import type { ElementBase } from '../../../../core/model/element.ts';
 import type { FstabEntry } from '../../../../formats/fstab/parseFstab.ts';
-import { Mount, type Server } from '../../index.ts';
-import { Export } from '../../../nas/index.ts';
+import { Mount, type Server } from '../../model/elements/index.ts';
 import type { ImportContext } from './context.ts';
 
 /** A line of fstab, or the parameters of a Filesystem resource. */
@@ -13,7 +12,7 @@ export function isBindMount({ options }: MountRequest): boolean {
 
 /** Adds a mount on the first server, with the others as standby servers. Without storage, its source is unknown. */
 export function addMount(
-  { draft }: ImportContext,
+  { draft, storage: { providers } }: ImportContext,
   request: MountRequest,
   servers: readonly Server[],
   storage: ElementBase | undefined,
@@ -31,7 +30,8 @@ export function addMount(
   draft.set(
     mount,
     'options',
-    isA(Export, storage) ? nfsOptions(options, storage) : options.filter((one) => !isImplied(one, request)),
+    providers.map((one) => storage && one.mountOptions?.(storage, options)).find(Boolean) ??
+      options.filter((one) => !isImplied(one, request)),
     at,
   );
   return mount;
@@ -40,24 +40,4 @@ export function addMount(
 /** The options that the volume of a GlusterFS mount determines. */
 function isImplied(option: string, { fsType }: MountRequest): boolean {
   return fsType.endsWith('glusterfs') && /^(?:_netdev$|backup-volfile-servers=|backupvolfile-server=)/.test(option);
-}
-
-/** A mount of an export gets the settings of the export, and `noatime` and `nosuid` unless it overrides them. */
-function nfsOptions(options: readonly string[], { recovery, version, security, transport }: Export): readonly string[] {
-  const implied = [
-    '_netdev',
-    'noatime',
-    'nosuid',
-    recovery,
-    `nfsvers=${version}`,
-    `vers=${version}`,
-    `sec=${security}`,
-    `proto=${transport}`,
-    transport,
-  ];
-  return [
-    ...options.filter((option) => !implied.includes(option)),
-    ...(options.some((option) => /^(?:no)?atime$/.test(option)) ? [] : ['atime']),
-    ...(options.some((option) => /^(?:no)?suid$/.test(option)) ? [] : ['suid']),
-  ];
 }

@@ -1,5 +1,6 @@
 import type { NewId } from '../../../../core/edits/edit.ts';
 import { DEFAULT_TARGET_OS, type TargetOs } from '../../../../core/model/design.ts';
+import type { ElementBase } from '../../../../core/model/element.ts';
 import type { ConfigDocument } from '../../../../import/config/readConfig.ts';
 import { createConfigDraft, type ConfigDraft } from '../../../../import/config/configDraft.ts';
 import { createDevices, type Devices } from './devices.ts';
@@ -7,6 +8,7 @@ import { assignHosts, type Documents } from '../../../../import/config/documents
 import { createHosts, type Hosts } from './hosts.ts';
 import { createNetworks, type Networks } from './networks.ts';
 import { readTargetOs } from '../../../../import/config/readTargetOs.ts';
+import { createStorage, type Storage } from './storageProviders.ts';
 
 /** What the steps of an import share, so that the facts of different files meet in the same elements. */
 export interface ImportContext {
@@ -15,6 +17,9 @@ export interface ImportContext {
   readonly hosts: Hosts;
   readonly networks: Networks;
   readonly devices: Devices;
+  readonly storage: Storage;
+  /** The clusters that have been imported. */
+  readonly managers: ElementBase[];
   /** The default, if no file specifies one. */
   readonly targetOs: TargetOs;
   readonly isTargetOsKnown: boolean;
@@ -37,5 +42,7 @@ export function createContext(
     hosts,
     networks: createNetworks(draft, documents, hosts),
     devices: createDevices(draft, documents, hosts),
+    storage: createStorage(),
+    managers: [],
   };
 }

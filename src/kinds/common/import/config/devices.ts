@@ -4,7 +4,7 @@ import { groupBy } from '../../../../core/model/groupBy.ts';
 import type { SourceLine } from '../../../../core/model/imported.ts';
 import type { BlockDevice } from '../../../../formats/host/parseLsblk.ts';
 import { quoted } from '../../../../formats/config/source.ts';
-import { Disk, Filesystem, type Server } from '../../index.ts';
+import { Disk, Filesystem, type Server } from '../../model/elements/index.ts';
 import type { ConfigDraft } from '../../../../import/config/configDraft.ts';
 import type { Documents } from '../../../../import/config/documents.ts';
 import type { Hosts } from './hosts.ts';

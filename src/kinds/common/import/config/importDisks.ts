@@ -1,14 +1,10 @@
 import type { BlockDevice } from '../../../../formats/host/parseLsblk.ts';
 import type { ImportContext } from './context.ts';
-import type { HostDocument } from '../../../../import/config/documents.ts';
 
 /** Adds the disks that lsblk lists and that no other file has accounted for. */
-export function importDisks(
-  { draft, documents, hosts, devices }: ImportContext,
-  isTaken: (document: HostDocument) => boolean,
-): void {
+export function importDisks({ draft, documents, hosts, devices, storage }: ImportContext): void {
   for (const document of documents('lsblk')) {
-    if (document.content.length === 0 || isTaken(document)) continue;
+    if (document.content.length === 0 || storage.isTaken(document)) continue;
     const server = hosts.of(document);
     const topOf = (device: BlockDevice): BlockDevice => (device.parent ? topOf(device.parent) : device);
     const used = new Set<string>();

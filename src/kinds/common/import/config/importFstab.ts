@@ -1,36 +1,23 @@
-import { isA } from '../../../../core/model/element.ts';
 import type { FstabEntry } from '../../../../formats/fstab/parseFstab.ts';
 import { quoted } from '../../../../formats/config/source.ts';
-import { candidateServersOf, isClusterFilesystem, Mount, type Server } from '../../index.ts';
-import { Volume } from '../../../drbd/index.ts';
-import { Lun } from '../../../san/index.ts';
+import { candidateServersOf } from '../../model/dataMount.ts';
+import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
+import { Mount, type Server } from '../../model/elements/index.ts';
 import type { ImportContext } from './context.ts';
-import { logicalVolumeAt } from './devices.ts';
 import type { HostDocument } from '../../../../import/config/documents.ts';
-import { setPrimaries, type ImportedResource } from '../../../drbd/import/config/importedResource.ts';
 import { addMount, isBindMount } from './addMount.ts';
-import type { RemoteStorage } from './remoteStorage.ts';
 
 const VIRTUAL =
   /^(?:proc|sysfs|devpts|devtmpfs|tmpfs|ramfs|debugfs|securityfs|configfs|cgroup2?|hugetlbfs|usbfs|swap|efivarfs|mqueue)$/;
 const SYSTEM_PATH = /^\/(?:boot(?:\/.*)?|efi|usr|tmp|var(?:\/(?:log(?:\/audit)?|tmp|crash))?|\.snapshots)\/?$/;
 const LOCAL_TYPES = /^(?:ext[234]|xfs|gfs2|ocfs2|auto)$/;
 
-/** What else the import of fstab entries needs. */
-export interface FstabScope extends ImportContext {
-  readonly remote: RemoteStorage;
-  readonly drbd: readonly ImportedResource[];
-  /** Whether an entry or a machine is already represented by another element. */
-  isTaken(document: HostDocument, entry: FstabEntry): boolean;
-}
-
 /** Imports the entries of each fstab as mounts, with the disks and filesystems under them. */
-export function importFstab(scope: FstabScope): void {
+export function importFstab(scope: ImportContext): void {
   const { draft, documents, hosts } = scope;
   const managed = new Map(
     draft.all(Mount).flatMap((mount) => candidateServersOf(mount).map((id) => [`${id} ${mount.path}`, mount])),
   );
-  const resources = new Map(scope.drbd.map((imported) => [imported.resource.id, imported]));
   const seen = new Set<string>();
   for (const document of documents('fstab')) {
     for (const entry of document.content) {
@@ -38,7 +25,7 @@ export function importFstab(scope: FstabScope): void {
       if (
         VIRTUAL.test(fsType) ||
         (SYSTEM_PATH.test(target) && !fsType.startsWith('nfs')) ||
-        scope.isTaken(document, entry)
+        scope.storage.isTaken(document, entry)
       )
         continue;
       const server = hosts.of(document);
@@ -47,7 +34,7 @@ export function importFstab(scope: FstabScope): void {
       const key = `${server.id} ${entry.source} ${target}`;
       if (seen.has(key)) continue;
       seen.add(key);
-      if (!mount) importEntry(scope, server, entry, { document, resources });
+      if (!mount) importEntry(scope, server, entry, document);
       else if (!options.includes('noauto')) {
         draft.mistake(
           mount,
@@ -60,18 +47,10 @@ export function importFstab(scope: FstabScope): void {
   }
 }
 
-function importEntry(
-  scope: FstabScope,
-  server: Server,
-  entry: FstabEntry,
-  {
-    document,
-    resources,
-  }: { readonly document: HostDocument<'fstab'>; readonly resources: ReadonlyMap<string, ImportedResource> },
-): void {
-  const { draft, devices, remote } = scope;
-  const { source, target, fsType, options, at } = entry;
-  const onNetwork = remote.find(entry, [server]);
+function importEntry(scope: ImportContext, server: Server, entry: FstabEntry, document: HostDocument<'fstab'>): void {
+  const { draft, devices, storage } = scope;
+  const { source, target, fsType, at } = entry;
+  const onNetwork = storage.findRemote(entry, [server]);
   if (onNetwork) {
     addMount(scope, entry, [server], onNetwork);
     return;
@@ -102,33 +81,7 @@ function importEntry(
   const mount = addMount(scope, entry, [server], filesystem);
   // One fstab does not show which other hosts mount it.
   if (isClusterFilesystem(filesystem)) draft.markUnknown(filesystem, 'journals');
-  remote.connect(device.storage, [server], at);
-  const imported = isA(Volume, device.storage) ? resources.get(device.storage.resourceId) : undefined;
-  if (imported?.resource.mode === 'single-primary' && !options.includes('noauto'))
-    setPrimaries(draft, imported, [server], at);
-  if (
-    !options.includes('_netdev') &&
-    !options.includes('noauto') &&
-    mayBeIscsi(scope, document, entry, isA(Lun, device.storage))
-  ) {
-    draft.mistake(
-      mount,
-      'san/mount-without-netdev',
-      at,
-      `${server.name} has an iSCSI initiator and mounts ${source} without _netdev. If that is an iSCSI device, the boot waits for it before the network is up.`,
-    );
-  }
-}
-
-/** A device-mapper device on a host with an initiator, unless it is in the volume group of the root filesystem or lsblk lists it as local. */
-function mayBeIscsi(
-  { documents, devices, hosts }: FstabScope,
-  document: HostDocument<'fstab'>,
-  { source }: FstabEntry,
-  isLun: boolean,
-): boolean {
-  if (!documents('initiator').some(({ machine }) => machine === document.machine)) return false;
-  const root = logicalVolumeAt(document.content.find(({ target }) => target === '/')?.source ?? '');
-  const isUnlisted = devices.listedOn(hosts.of(document)).length === 0;
-  return isLun || (isUnlisted && source.startsWith('/dev/mapper/') && logicalVolumeAt(source)?.group !== root?.group);
+  storage.connect(device.storage, [server], at);
+  for (const provider of storage.providers)
+    provider.mounted?.({ document, entry, server, mount, storage: device.storage });
 }

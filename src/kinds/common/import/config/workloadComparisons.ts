@@ -2,20 +2,13 @@ import { createDisjointSets } from '../../../../core/model/disjointSets.ts';
 import type { ElementBase, ElementId } from '../../../../core/model/element.ts';
 import { groupBy } from '../../../../core/model/groupBy.ts';
 import type { Option } from '../../../../core/model/optionList.ts';
-import {
-  candidateServersOf,
-  Filesystem,
-  FloatingAddress,
-  groupServices,
-  isClusterMount,
-  isFixed,
-  isFloating,
-  logicalDeviceOf,
-  Mount,
-  Network,
-  Service,
-  workloadOf,
-} from '../../index.ts';
+import { isFixed } from '../../generate/config/fstabLines.ts';
+import { candidateServersOf, isClusterMount, isFloating } from '../../model/dataMount.ts';
+import { Filesystem, Mount, Network, Service } from '../../model/elements/index.ts';
+import { FloatingAddress } from '../../model/floatingAddresses.ts';
+import { logicalDeviceOf } from '../../model/logicalVolumes.ts';
+import { groupServices } from '../../model/serviceGroups.ts';
+import { workloadOf } from '../../model/workload.ts';
 import {
   defineComparison,
   MANAGERS,

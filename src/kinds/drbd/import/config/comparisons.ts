@@ -1,5 +1,5 @@
 import type { ElementId } from '../../../../core/model/element.ts';
-import { Member } from '../../../cluster/index.ts';
+import { managerOn } from '../../../../core/resources/managerOn.ts';
 import { Replica, Resource, splitBrainPolicies, Volume } from '../../index.ts';
 import {
   defineComparison,
@@ -35,9 +35,7 @@ export const drbdComparisons: readonly Comparison[] = [
           protocol: true,
           // A bundle has no fencing policy for a resource that is switched manually.
           fencing: ({ id, fencing, mode, imported }, side) =>
-            imported ||
-            mode === 'dual-primary' ||
-            serversOf(id, side).some((one) => side.index.by(Member, 'serverId', one).length > 0)
+            imported || mode === 'dual-primary' || serversOf(id, side).some((one) => managerOn(one, side.managers))
               ? fencing
               : 'dont-care',
           quorum: (resource) => (hasQuorum(resource) ? resource.quorum : 'off'),

@@ -3,6 +3,7 @@ import type { Server } from '../../../common/index.ts';
 import { Replica, Resource, Volume } from '../../index.ts';
 import type { ConfigDraft } from '../../../../import/config/configDraft.ts';
 import type { ImportContext } from '../../../common/import/config/context.ts';
+import type { ReplicatedResource } from '../../../common/import/config/storageProviders.ts';
 
 /** A DRBD resource in the draft. */
 export interface ImportedResource {
@@ -85,12 +86,7 @@ export function addUndefinedResource(
 }
 
 /** Adds a volume to such a resource, with the device that a filesystem on it names. */
-export function addUndefinedVolume(
-  context: ImportContext,
-  imported: ImportedResource,
-  path: string,
-  at: SourceLine,
-): Volume {
+function addUndefinedVolume(context: ImportContext, imported: ImportedResource, path: string, at: SourceLine): Volume {
   const { draft, devices } = context;
   const { resource, volumes, replicas } = imported;
   const number = volumes.length;
@@ -111,4 +107,13 @@ export function addUndefinedVolume(
     shareVolume(context, { resource, volume, server }, [path]);
   }
   return volume;
+}
+
+/** The resource as the import of a cluster manager uses it. */
+export function toReplicated(context: ImportContext, imported: ImportedResource): ReplicatedResource {
+  return {
+    ...imported,
+    addVolume: (path, at) => addUndefinedVolume(context, imported, path, at),
+    setPrimaries: (servers, at) => setPrimaries(context.draft, imported, servers, at),
+  };
 }

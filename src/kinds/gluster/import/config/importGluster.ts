@@ -14,7 +14,7 @@ import { optionValue, type RemoteMount } from '../../../common/import/config/rem
 /** The GlusterFS volumes of an import. */
 export interface GlusterImport {
   /** The volume that a mount names, added if no file describes it. The clients join the network of its pool. */
-  mount(request: RemoteMount, clients: readonly Server[]): GlusterVolume;
+  readonly mount: (request: RemoteMount, clients: readonly Server[]) => GlusterVolume;
   /** The fstab entries that hold bricks. */
   readonly brickMounts: ReadonlySet<FstabEntry>;
 }

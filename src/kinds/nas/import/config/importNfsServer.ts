@@ -3,11 +3,12 @@ import { settingOf } from '../../../../formats/config/source.ts';
 import { isBelow, type FloatingAddress, type Mount } from '../../../common/index.ts';
 import { NfsServer } from '../../index.ts';
 import { kindOf, parameterOf } from '../../../../formats/pacemaker/agents.ts';
-import type { ClusterScope } from '../../../cluster/import/config/clusterScope.ts';
+import type { ImportContext } from '../../../common/import/config/context.ts';
+import type { NasImport } from './importNas.ts';
 
 /** Imports the NFS server and the exportfs resources that fail over with some mounts. */
 export function importNfsServer(
-  { draft, hosts, remote }: ClusterScope,
+  { draft, hosts, nas }: ImportContext & { readonly nas: NasImport },
   primitives: readonly Primitive[],
   mounts: readonly Mount[],
   address: FloatingAddress | undefined,
@@ -33,7 +34,7 @@ export function importNfsServer(
       `In a design, the state directory is on the exported mount. That on ${stateMount.path} was not imported.`,
     );
   } else draft.take(server, 'stateDir', state);
-  remote.nas.addServer(server, { mount, address, at });
+  nas.addServer(server, { mount, address, at });
   for (const primitive of exports) {
     const [path, name, fsid] = ['directory', 'clientspec', 'fsid'].map((one) => parameterOf(primitive, one));
     if (path === undefined || !isBelow(path, mount.path)) {
@@ -44,7 +45,7 @@ export function importNfsServer(
       ...(parameterOf(primitive, 'options') ?? '').split(','),
       ...(fsid === undefined ? [] : [`fsid=${fsid}`]),
     ].filter(Boolean);
-    remote.nas.addExport(server, {
+    nas.addExport(server, {
       path,
       at: primitive.at,
       clients: (name ?? '*').split(/\s+/).map((one) => ({ name: one, options })),

@@ -1,0 +1,21 @@
+import type { ImportContext } from '../../../common/import/config/context.ts';
+import type { ConfigImporter } from '../../../contract/configImporter.ts';
+import { Cluster } from '../../index.ts';
+import { nameClusterNodes } from './clusterFiles.ts';
+import { clusterComparisons } from './comparisons.ts';
+import { importClusters } from './importClusters.ts';
+import { importReactor } from './importReactor.ts';
+
+export const configImporter: ConfigImporter<ImportContext> = {
+  start: (context) => ({
+    hosts: () => nameClusterNodes(context),
+    managers: () => {
+      importClusters(context);
+      importReactor(context);
+      context.managers.push(...context.draft.all(Cluster));
+    },
+  }),
+  comparisons: { managers: clusterComparisons },
+  mainType: Cluster,
+  uniqueFields: [[Cluster, 'clusterName']],
+};

@@ -1,0 +1,89 @@
+import type { ElementBase, ElementId } from '../../../../core/model/element.ts';
+import type { SourceLine } from '../../../../core/model/imported.ts';
+import type { FstabEntry } from '../../../../formats/fstab/parseFstab.ts';
+import type { Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import type { HostDocument } from '../../../../import/config/documents.ts';
+import type { Mount, Server } from '../../model/elements/index.ts';
+import type { FloatingAddress } from '../../model/floatingAddresses.ts';
+import type { SharedStorage } from './devices.ts';
+import type { RemoteMount } from './remoteMount.ts';
+
+/** What a storage kind offers to the steps that import mounts and cluster resources. */
+export interface StorageProvider {
+  /** The storage of a mount of `host:path`, added if no file describes it. Undefined for the filesystem types of other kinds. */
+  findRemote?(fsType: string, request: RemoteMount, clients: readonly Server[]): ElementBase | undefined;
+  /** Gives the servers access to its storage. */
+  connect?(storage: ElementBase, servers: readonly Server[], at: SourceLine): void;
+  /** The options of a mount of its storage, without those that the storage determines. */
+  mountOptions?(storage: ElementBase, options: readonly string[]): readonly string[] | undefined;
+  /** Whether a machine, or one of its fstab entries, is already represented by an element of this kind. */
+  isTaken?(document: HostDocument, entry?: FstabEntry): boolean;
+  /** Called for each block device that an fstab mounts. */
+  mounted?(fact: FstabMount): void;
+  /** Imports the cluster resources that export some mounts. */
+  importExports?(primitives: readonly Primitive[], mounts: readonly Mount[], address?: FloatingAddress): void;
+  readonly replication?: Replication;
+}
+
+/** An fstab entry and what it was imported as. */
+export interface FstabMount {
+  readonly document: HostDocument<'fstab'>;
+  readonly entry: FstabEntry;
+  readonly server: Server;
+  readonly mount: Mount;
+  readonly storage: ElementBase;
+}
+
+/** The replicated storage of an import, which a cluster manager promotes. */
+export interface Replication {
+  readonly resources: readonly ReplicatedResource[];
+  /** Adds a resource that a cluster manager runs but no given file defines. */
+  addUndefined(name: string, servers: readonly Server[], at: SourceLine): ReplicatedResource;
+}
+
+/** A replicated resource in the draft. */
+export interface ReplicatedResource {
+  readonly resource: ElementBase & { readonly resourceName: string; readonly mode: 'single-primary' | 'dual-primary' };
+  readonly volumes: readonly SharedStorage[];
+  readonly replicas: readonly {
+    readonly server: Server;
+    readonly replica: ElementBase & {
+      readonly role: 'primary' | 'secondary' | 'tie-breaker';
+      readonly disks: readonly { readonly backingId?: ElementId | undefined }[];
+    };
+  }[];
+  /** False if only a cluster manager mentions it. */
+  readonly isDefined: boolean;
+  /** Adds a volume to a resource that no file defines, with the device that its user names. */
+  addVolume(path: string, at: SourceLine): SharedStorage;
+  /** Makes the servers primary. Without `at`, no file specifies the roles; without servers, the first ones with a disk are taken. */
+  setPrimaries(servers: readonly Server[], at: SourceLine | undefined): void;
+}
+
+/** The providers of all storage kinds. */
+export interface Storage {
+  readonly providers: StorageProvider[];
+  /** The storage of a network mount. Undefined for a block device. */
+  findRemote(request: FstabEntry, clients: readonly Server[]): ElementBase | undefined;
+  connect(storage: ElementBase, servers: readonly Server[], at: SourceLine): void;
+  isTaken(document: HostDocument, entry?: FstabEntry): boolean;
+  replication(): Replication | undefined;
+}
+
+export function createStorage(): Storage {
+  const providers: StorageProvider[] = [];
+  return {
+    providers,
+    findRemote: ({ source, fsType, options, at }, clients) => {
+      const [, bracketed, plain, path] = /^(?:\[([^\]]+)\]|([^/:]+)):(.+)$/s.exec(source) ?? [];
+      const host = bracketed ?? plain;
+      if (host === undefined || path === undefined) return undefined;
+      return providers.map((one) => one.findRemote?.(fsType, { host, path, options, at }, clients)).find(Boolean);
+    },
+    connect: (storage, servers, at) => {
+      for (const provider of providers) provider.connect?.(storage, servers, at);
+    },
+    isTaken: (document, entry) => providers.some((provider) => provider.isTaken?.(document, entry)),
+    replication: () => providers.find(({ replication }) => replication)?.replication,
+  };
+}

@@ -1,0 +1,55 @@
+import {
+  defineComparison,
+  MANAGERS,
+  namesOf,
+  UNKNOWN,
+  type Comparison,
+  type Side,
+} from '../../../../compare/comparison.ts';
+import { ipText } from '../../../common/import/config/hostComparisons.ts';
+import { floatingAddressesOf, groupOf, Mount } from '../../../common/index.ts';
+import { Export, Filer, NfsServer } from '../../index.ts';
+
+function addressOf({ addressId, mountId }: NfsServer, { index }: Side): string {
+  const group = groupOf(mountId, index);
+  const addresses = group ? floatingAddressesOf(group, index) : [];
+  return ipText((addresses.find(({ id }) => id === addressId) ?? addresses[0])?.ip ?? UNKNOWN);
+}
+
+export const nasComparisons: readonly Comparison[] = [
+  defineComparison({
+    type: Filer,
+    keys: (filer, side) => [side.known(filer, 'hostName').toLowerCase(), ipText(side.known(filer, 'ip'))],
+    facts: [{ in: ['hosts'], fields: { ip: ({ ip }) => ipText(ip) } }],
+  }),
+  defineComparison({
+    type: NfsServer,
+    keys: (server, side) => [side.known(server, 'hostName').toLowerCase(), addressOf(server, side)],
+    isExpected: ({ mountId }, { index }, files) =>
+      files.describes(MANAGERS, [index.find(Mount, mountId)?.serverId ?? '']),
+    facts: [{ in: MANAGERS, fields: { implementation: true, mountId: ({ mountId }, side) => side.nameOf(mountId) } }],
+  }),
+  defineComparison({
+    type: Export,
+    keys: ({ filerId, path }, side) => [`${side.nameOf(filerId)}:${path}`, path],
+    isAssumed: (share, side) => side.known(share, 'commit') === UNKNOWN,
+    isExpected: ({ filerId }, { index }, files) =>
+      files.includes(filerId) &&
+      index.find(NfsServer, filerId)?.implementation !== 'ganesha' &&
+      files.describes(index.find(Filer, filerId) ? ['exports'] : MANAGERS, []),
+    facts: [
+      {
+        in: ['exports', ...MANAGERS],
+        fields: {
+          clientIds: ({ clientIds }, side) => namesOf(clientIds, side),
+          commit: true,
+          rootSquash: true,
+          fsid: true,
+          security: ({ security = 'sys' }) => security,
+          subtreeCheck: ({ subtreeCheck = 'no_subtree_check' }) => subtreeCheck,
+        },
+      },
+      { in: ['fstab'], fields: { version: true, recovery: true } },
+    ],
+  }),
+];

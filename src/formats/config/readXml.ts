@@ -1,4 +1,5 @@
 import { parseXml, XmlElement, XmlError } from '@rgrove/parse-xml';
+import type { Option } from '../../core/model/optionList.ts';
 import { ConfigError, lineAt, lineIndexer, requireDepth, type Located, type Section } from './source.ts';
 
 /** An XML element with its line. */
@@ -6,6 +7,7 @@ export interface XmlNode extends Located {
   readonly name: string;
   readonly children: readonly XmlNode[];
   attribute(name: string): string | undefined;
+  attributes(): readonly Option[];
   text(): string;
 }
 
@@ -27,11 +29,8 @@ export function readXml(section: Section): XmlNode {
     return {
       name: element.name,
       at,
-      // The status of a CIB is most of it, and holds no configuration.
-      children:
-        element.name === 'status'
-          ? []
-          : element.children.flatMap((child) => (child instanceof XmlElement ? [convert(child, level + 1)] : [])),
+      children: element.children.flatMap((child) => (child instanceof XmlElement ? [convert(child, level + 1)] : [])),
+      attributes: () => Object.entries(element.attributes).map(([name, value]) => ({ name, value })),
       attribute: (name) => element.attributes[name],
       text: () => element.text.trim(),
     };

@@ -1,78 +1,58 @@
 import type { SourceLine } from '../../core/model/imported.ts';
 import type { Located, Setting } from '../config/source.ts';
+import {
+  isYes,
+  type Agent,
+  type Cib,
+  type CibCollection,
+  type CibConstraint,
+  type CibLevel,
+  type CibLocation,
+  type CibNode,
+  type CibOperation,
+  type CibPrimitive,
+  type CibStatus,
+  type Expression,
+  type OtherStatement,
+} from './cib.ts';
 
-// What the CIB, crmsh and pcs describe, in one form.
+// What the parsers of the CIB, crmsh and pcs produce: a `Cib` in which every statement and setting has its line.
 
-export interface Agent {
-  /** `ocf`, `systemd`, `lsb`, `stonith` and so on. */
-  readonly standard: string;
-  readonly provider: string | undefined;
-  readonly type: string;
-}
+type Parsed<T, Own = unknown> = Omit<T, 'at' | keyof Own> & Located & Own;
 
-export interface Operation extends Located {
-  readonly name: string;
-  readonly settings: Setting[];
-}
-
-export interface Primitive extends Located {
-  readonly form: 'primitive';
-  readonly id: string;
-  readonly agent: Agent;
-  readonly parameters: Setting[];
-  readonly meta: Setting[];
-  readonly operations: Operation[];
-}
-
-/** A group or a clone. A master of Pacemaker 1.1 is a clone with `promotable=true`. */
-export interface Collection extends Located {
-  readonly form: 'group' | 'clone';
-  readonly id: string;
-  readonly memberIds: string[];
-  readonly meta: Setting[];
-}
-
+export type Operation = Parsed<CibOperation, { readonly settings: Setting[] }>;
+export type Primitive = Parsed<
+  CibPrimitive,
+  { readonly parameters: Setting[]; readonly meta: Setting[]; readonly operations: Operation[] }
+>;
+export type Collection = Parsed<CibCollection, { readonly memberIds: string[]; readonly meta: Setting[] }>;
 export type ClusterResource = Primitive | Collection;
+export type ClusterNode = Parsed<CibNode, { readonly attributes: Setting[]; readonly utilization: Setting[] }>;
+/** The `id` of a constraint is empty if the text does not show it. */
+export type Location = Parsed<CibLocation>;
+export type Constraint = Parsed<CibConstraint>;
+export type FencingLevel = Parsed<CibLevel>;
+export type Other = Parsed<OtherStatement>;
 
-export interface Location extends Located {
-  readonly resourceId: string;
-  readonly score: number;
-  readonly isForPromoted: boolean;
-  /** The nodes that it applies to, or with `except` those that it does not. A rule on node attributes lists those instead. */
-  readonly match: 'nodes' | 'except' | 'attributes';
-  readonly names: readonly string[];
+export interface Status extends CibStatus, Located {
+  readonly running: (CibStatus['running'][number] & Located)[];
+  readonly attributes: (Setting & { readonly node: string })[];
+  /** The nodes that were not online. */
+  readonly offline: (Located & { readonly name: string })[];
 }
 
-/** Resources in a colocation or an order. `qualifier` is the role or the action. */
-export interface ResourceSet {
-  readonly members: readonly { readonly id: string; readonly qualifier: string | undefined }[];
-  readonly isSequential: boolean;
-}
-
-/** A constraint between two resources has one set for each. */
-export interface Constraint extends Located {
-  readonly type: 'colocation' | 'order';
-  score: number;
-  readonly sets: ResourceSet[];
-}
-
-export interface FencingLevel extends Located {
-  readonly target: string;
-  readonly index: number;
-  readonly deviceIds: readonly string[];
-}
-
-export interface PacemakerConfig extends Located {
-  readonly nodes: (Located & { readonly name: string; readonly id: string | undefined })[];
+export interface PacemakerConfig extends Cib, Located {
+  readonly nodes: ClusterNode[];
   readonly properties: Setting[];
   readonly resourceDefaults: Setting[];
+  readonly operationDefaults: Setting[];
   readonly resources: ClusterResource[];
   readonly locations: Location[];
   readonly constraints: Constraint[];
   readonly levels: FencingLevel[];
+  readonly others: Other[];
+  status?: Status | undefined;
 }
-
-export const INFINITY = 1_000_000;
 
 export function emptyConfig(at: SourceLine): PacemakerConfig {
   return {
@@ -80,11 +60,17 @@ export function emptyConfig(at: SourceLine): PacemakerConfig {
     nodes: [],
     properties: [],
     resourceDefaults: [],
+    operationDefaults: [],
     resources: [],
     locations: [],
     constraints: [],
     levels: [],
+    others: [],
   };
+}
+
+export function clusterNode(name: string, at: SourceLine, id?: string): ClusterNode {
+  return { name, id, at, attributes: [], utilization: [] };
 }
 
 /** Reads `ocf:heartbeat:IPaddr2`, `systemd:nginx` or, as crmsh abbreviates it, `IPaddr2`. */
@@ -95,41 +81,68 @@ export function readAgent(text: string): Agent {
   return { standard, provider: rest.length > 1 ? rest[0] : 'heartbeat', type: rest.at(-1) ?? '' };
 }
 
-export function printAgent({ standard, provider, type }: Agent): string {
-  return [standard, provider, type].filter(Boolean).join(':');
-}
-
-/** Reads a score, or the kind of an order. Anything else, such as the name of a node attribute, counts as 0. */
-export function readScore(text: string): number {
-  if (/^(?:[+-]?inf(?:inity)?|mandatory)$/i.test(text)) return text.startsWith('-') ? -INFINITY : INFINITY;
-  return Math.max(-INFINITY, Math.min(INFINITY, Math.trunc(Number(text)) || 0));
-}
-
-export function isPromotedRole(role: string | undefined): boolean {
-  return /^(?:master|promoted)$/i.test(role ?? '');
-}
-
 export function isTrue(setting: Setting | undefined): boolean {
-  return /^(?:true|yes|y|on|1)$/i.test(setting?.value ?? '');
+  return isYes(setting?.value);
 }
 
-export function singleSet(id: string, qualifier: string | undefined): ResourceSet {
-  return { members: [{ id, qualifier }], isSequential: true };
+const COMPARISON = /^(?:(string|integer|number|version):)?(eq|ne|lt|lte|gt|gte)$/;
+
+/** Reads the words of a test of a node attribute, as crmsh and pcs write it. Undefined for any other condition, such as a date. */
+export function readExpression(words: readonly string[]): Expression | undefined {
+  const [first = '', second = '', ...rest] = words;
+  if (/^(?:not_)?defined$/.test(first)) return words.length === 2 ? { attribute: second, operation: first } : undefined;
+  const [, prefix, operation] = COMPARISON.exec(second) ?? [];
+  const type =
+    prefix ??
+    (rest.length === 2 && /^(?:string|integer|number|version)$/.test(rest[0] ?? '') ? rest.shift() : undefined);
+  return operation === undefined || first === 'date' || rest.length !== 1
+    ? undefined
+    : { attribute: first, operation, value: rest[0], type };
 }
 
-/** What a location rule applies to. Each expression is given as its words, such as `#uname eq alice`. */
-export function matchOfRule(
-  expressions: readonly (readonly string[])[],
-  isOr: boolean,
-): Pick<Location, 'match' | 'names'> {
-  const allAre = (operation: string): boolean =>
+/** Reads the words of a rule whose tests are all joined by `and`, or all by `or`. Undefined for any other. */
+export function readRule(words: readonly string[]): Location['rule'] {
+  const isOr = words.includes('or');
+  const parts: string[][] = [[]];
+  for (const word of words) {
+    if (word === (isOr ? 'or' : 'and')) parts.push([]);
+    else parts.at(-1)?.push(word);
+  }
+  const expressions = parts.flatMap((part) => readExpression(part) ?? []);
+  return expressions.length === parts.length ? { isOr, expressions } : undefined;
+}
+
+/** What a location applies to: some nodes, all nodes `except` some, or the nodes whose `attributes` pass a rule. */
+export function matchOf({ node, rule }: Location): {
+  readonly match: 'nodes' | 'except' | 'attributes';
+  readonly names: readonly string[];
+} {
+  if (!rule) return { match: 'nodes', names: [node ?? ''] };
+  const { isOr, expressions } = rule;
+  const allAre = (wanted: string): boolean =>
     expressions.length > 0 &&
-    expressions.every(([name, found]) => name === '#uname' && found?.replace('string:', '') === operation);
-  const names = expressions.map((words) => words.at(-1) ?? '');
+    expressions.every(({ attribute, operation }) => attribute === '#uname' && operation === wanted);
+  const names = expressions.map(({ value = '' }) => value);
   if (allAre('eq') && (isOr || names.length === 1)) return { match: 'nodes', names };
   if (allAre('ne') && (!isOr || names.length === 1)) return { match: 'except', names };
+  return { match: 'attributes', names: expressions.map(({ attribute }) => attribute) };
+}
+
+/** The settings that decide where a resource runs. If they depend on a rule, its placement is uncertain. */
+export const PLACEMENT_SETTING =
+  /^(?:(?:default[-_])?resource[-_]stickiness|target[-_]role|is[-_]managed|maintenance(?:-mode)?|priority|standby|symmetric[-_]cluster|(?:clone|promoted|master)[-_](?:node[-_])?max|no[-_]quorum[-_]policy|placement-strategy|stop-all-resources)$/;
+
+/** The settings of an operation that are attributes of its element. The others are passed to the agent. */
+export const OPERATION_SETTING =
+  /^(?:interval|timeout|role|on-fail|enabled|start-delay|interval-origin|record-pending|requires|description)$/;
+
+/** An operation from all that crmsh or pcs lists after its name. */
+export function operationOf(name: string, settings: readonly Setting[], at: SourceLine): Operation {
+  const given = settings.filter((one) => !/^\$?id$/.test(one.name));
   return {
-    match: 'attributes',
-    names: expressions.map(([first = '', second = '']) => (/^(?:not_)?defined$/.test(first) ? second : first)),
+    name,
+    at,
+    settings: given.filter((one) => OPERATION_SETTING.test(one.name)),
+    parameters: given.filter((one) => !OPERATION_SETTING.test(one.name)),
   };
 }

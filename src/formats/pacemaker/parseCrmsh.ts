@@ -1,25 +1,18 @@
 import type { SourceLine } from '../../core/model/imported.ts';
-import {
-  ConfigError,
-  contentLines,
-  lineAt,
-  quoted,
-  type Report,
-  type Section,
-  type Setting,
-} from '../config/source.ts';
+import { ConfigError, contentLines, lineAt, quoted, type Section, type Setting } from '../config/source.ts';
 import { assignmentsIn, splitWords } from '../config/splitWords.ts';
+import { INFINITY, isNo, readScore, singleSet, valueOf, type ResourceSet } from './cib.ts';
 import {
+  clusterNode,
   emptyConfig,
-  INFINITY,
-  isPromotedRole,
-  matchOfRule,
+  operationOf,
+  PLACEMENT_SETTING,
   readAgent,
-  readScore,
+  readRule,
   type Constraint,
+  type Other,
   type PacemakerConfig,
   type Primitive,
-  type ResourceSet,
 } from './pacemakerConfig.ts';
 
 interface Statement {
@@ -30,15 +23,22 @@ interface Statement {
 
 const CLAUSE = /^(?:params|meta|op|operations|op_params|op_meta|utilization|attributes|rule)$/;
 /** Commands of the interactive shell that define nothing. */
-const IGNORED = /^(?:configure|commit|verify|show|end|exit|quit|bye|up|cd)$/;
-const NOT_IMPORTED = /^(?:bundle|tag|role|acl_target|acl_group|user|alert|rsc_ticket|op_defaults|monitor|xml|schema)$/;
+const IGNORED = /^(?:configure|commit|verify|show|schema|end|exit|quit|bye|up|cd)$/;
+/** The statements that are kept as text, with their section in the CIB. */
+const OTHERS: ReadonlyMap<string, string> = new Map([
+  ...['bundle', 'monitor', 'xml'].map((keyword) => [keyword, 'resources'] as const),
+  ...['role', 'acl_target', 'acl_group', 'user'].map((keyword) => [keyword, 'acls'] as const),
+  ['tag', 'tags'],
+  ['alert', 'alerts'],
+  ['rsc_ticket', 'constraints'],
+]);
 
 /**
  * Reads the output of `crm configure show`.
  *
  * @throws ConfigError
  */
-export function parseCrmsh(section: Section, report: Report): PacemakerConfig {
+export function parseCrmsh(section: Section): PacemakerConfig {
   const config = emptyConfig(lineAt(section, 0));
   const statements = statementsOf(section);
   const bundled = new Set(
@@ -46,32 +46,46 @@ export function parseCrmsh(section: Section, report: Report): PacemakerConfig {
       keyword === 'bundle' && words.includes('primitive') ? [words[words.indexOf('primitive') + 1]] : [],
     ),
   );
+  const tags = new Set(
+    statements.flatMap(({ keyword, words }) =>
+      /^(?:tag|rsc_template)$/.test(keyword) ? [words[0]?.replace(/:$/, '')] : [],
+    ),
+  );
   const templates = new Map<string, Primitive>();
   for (const statement of statements.filter(({ keyword }) => keyword === 'rsc_template')) {
-    const template = readPrimitive(statement, new Map(), report);
+    const template = readPrimitive(statement, new Map(), config);
     templates.set(template.id, template);
   }
   for (const statement of statements) {
     const { keyword, words, at } = statement;
     if (keyword === 'primitive' && bundled.has(words[0])) continue;
-    if (keyword === 'primitive') config.resources.push(readPrimitive(statement, templates, report));
-    else if (keyword === 'node') readNode(statement, config, report);
+    if (keyword === 'primitive') config.resources.push(readPrimitive(statement, templates, config));
+    else if (keyword === 'node') readNode(statement, config);
     else if (/^(?:group|clone|ms|master)$/.test(keyword)) readCollection(statement, config);
-    else if (keyword === 'location') readLocation(statement, config, report);
+    else if (
+      /^(?:location|col+ocation|order)$/.test(keyword) &&
+      words.slice(1).some((word) => tags.has(word.split(':', 1)[0]))
+    )
+      keep(statement, { kind: 'constraint on a tag or template', section: 'constraints', resourceIds: ['*'] }, config);
+    else if (keyword === 'location') readLocation(statement, config);
     else if (/^(?:col+ocation|order)$/.test(keyword)) config.constraints.push(readConstraint(statement));
-    else if (keyword === 'property' || keyword === 'rsc_defaults') {
-      const list = keyword === 'property' ? config.properties : config.resourceDefaults;
-      for (const setting of settingsIn(words, at, report)) list.push(setting);
-    } else if (NOT_IMPORTED.test(keyword)) {
-      report(at, `The ${quoted(keyword)} statement was not imported.`);
-      if (keyword === 'bundle')
-        config.resources.push({ form: 'group', id: words[0] ?? '', at, meta: [], memberIds: [] });
+    else if (/^(?:property|rsc_defaults|op_defaults)$/.test(keyword)) {
+      const list =
+        keyword === 'property'
+          ? config.properties
+          : keyword === 'rsc_defaults'
+            ? config.resourceDefaults
+            : config.operationDefaults;
+      for (const setting of settingsIn(words, at, { section: keyword.replace('property', 'crm_config') }, config))
+        list.push(setting);
+    } else if (OTHERS.has(keyword)) {
+      const kind = keyword === 'rsc_ticket' ? 'ticket constraint' : keyword.replace('_', ' ');
+      keep(statement, { kind, section: OTHERS.get(keyword) ?? '', resourceIds: affectedBy(statement) }, config);
     } else if (!/^(?:rsc_template|fencing_topology)$/.test(keyword) && !IGNORED.test(keyword)) {
       throw new ConfigError(at, `${quoted(keyword)} is not a statement of crm configure.`);
     }
   }
-  for (const statement of statements)
-    if (statement.keyword === 'fencing_topology') readTopology(statement, config, report);
+  for (const statement of statements) if (statement.keyword === 'fencing_topology') readTopology(statement, config);
   return config;
 }
 
@@ -79,7 +93,7 @@ function statementsOf(section: Section): readonly Statement[] {
   const statements: Statement[] = [];
   for (const { text, at } of contentLines(section, { join: true })) {
     const [keyword = '', ...words] = text.startsWith('xml ')
-      ? ['xml']
+      ? ['xml', /\bid="([^"]*)"/.exec(text)?.[1] ?? '', text.slice(4)]
       : splitWords(text.replace(/^crm configure /, ''), at);
     const last = statements.at(-1);
     // Mail and wikis lose the backslashes that continue a line.
@@ -100,31 +114,83 @@ function clausesOf(words: readonly string[]): { readonly head: string[]; readonl
   return { head: parts[0] ?? [], clauses: parts.slice(1) };
 }
 
-function settingsIn(words: readonly string[], at: SourceLine, report: Report): Setting[] {
-  if (!words.includes('rule')) return assignmentsIn(words, at).filter(({ name }) => !name.startsWith('$id'));
-  report(at, 'Settings that depend on a rule were not imported.');
+function affectedBy({ keyword, words }: Statement): readonly string[] {
+  if (keyword === 'rsc_ticket') return words.slice(2).map((word) => word.split(':', 1)[0] ?? '');
+  return keyword === 'xml' ? ['*'] : keyword === 'bundle' ? words.slice(0, 1) : [];
+}
+
+function keep({ keyword, words, at }: Statement, what: Omit<Other, 'id' | 'at'>, config: PacemakerConfig): void {
+  config.others.push({ id: words[0]?.replace(/:$/, '') ?? '', ...what, text: [keyword, ...words].join(' '), at });
+}
+
+function settingsIn(
+  words: readonly string[],
+  at: SourceLine,
+  owner: Pick<Other, 'section' | 'ownerId'>,
+  config: PacemakerConfig,
+): Setting[] {
+  const settings = assignmentsIn(words, at).filter(({ name }) => !name.startsWith('$id'));
+  if (!words.includes('rule')) return settings;
+  const decides = owner.section === 'node' || settings.some(({ name }) => PLACEMENT_SETTING.test(name));
+  const affected = owner.section === 'resource' ? (owner.ownerId ?? '') : '*';
+  config.others.push({
+    id: '',
+    kind: 'set of settings with a rule',
+    ...owner,
+    resourceIds: decides ? [affected] : [],
+    text: words.join(' '),
+    at,
+  });
   return [];
 }
 
-function readNode({ words, at }: Statement, config: PacemakerConfig, report: Report): void {
-  const { head, clauses } = clausesOf(words);
+/** The settings of all clauses with a keyword. The first clause wins, so it comes last. */
+function clauseReader(
+  { words, at }: Statement,
+  owner: Pick<Other, 'section' | 'ownerId'>,
+  config: PacemakerConfig,
+): (keyword: string) => Setting[] {
+  const clauses = clausesOf(words).clauses.toReversed();
+  return (keyword) => clauses.flatMap((clause) => (clause[0] === keyword ? settingsIn(clause, at, owner, config) : []));
+}
+
+function readNode(statement: Statement, config: PacemakerConfig): void {
+  const { words, at } = statement;
+  const { head } = clausesOf(words);
   const [name, type] = (head.find((word) => !word.endsWith(':') && !word.includes('=')) ?? '').split(':');
   if (!name) throw new ConfigError(at, 'The node has no name.');
   const id = /^\$id=(.+)$|^(.+):$/.exec(head[0] ?? '');
-  if (type === 'remote') report(at, 'Pacemaker Remote nodes are not supported. This one was not imported.');
-  else config.nodes.push({ name, id: id?.[1] ?? id?.[2], at });
-  if (clauses.length > 0) report(at, 'Node attributes were not imported.');
+  if (type === 'remote') {
+    keep(statement, { kind: 'Pacemaker Remote node', section: 'nodes', resourceIds: [] }, config);
+    return;
+  }
+  const settings = clauseReader(statement, { section: 'node', ownerId: name }, config);
+  config.nodes.push({
+    ...clusterNode(name, at, id?.[1] ?? id?.[2]),
+    attributes: settings('attributes'),
+    utilization: settings('utilization'),
+  });
 }
 
-function readPrimitive({ words, at }: Statement, templates: ReadonlyMap<string, Primitive>, report: Report): Primitive {
+function readPrimitive(
+  statement: Statement,
+  templates: ReadonlyMap<string, Primitive>,
+  config: PacemakerConfig,
+): Primitive {
+  const { words, at } = statement;
   const { head, clauses } = clausesOf(words);
   const [id, agent, ...implicit] = head;
   if (id === undefined || agent === undefined) throw new ConfigError(at, 'A primitive requires an id and an agent.');
   const template = templates.get(agent.slice(1));
   if (agent.startsWith('@') && !template) throw new ConfigError(at, `The template ${quoted(agent)} is not defined.`);
   const base = agent.startsWith('@') ? template : undefined;
-  const settings = (keyword: string): Setting[] =>
-    clauses.toReversed().flatMap((clause) => (clause[0] === keyword ? settingsIn(clause, at, report) : []));
+  const owner = { section: 'resource', ownerId: id };
+  const settings = clauseReader(statement, owner, config);
+  const operations: string[][] = [];
+  for (const [keyword, ...rest] of clauses) {
+    if (keyword === 'op') operations.push(rest);
+    else if (keyword === 'op_params' || keyword === 'op_meta') for (const word of rest) operations.at(-1)?.push(word);
+  }
   const inherited = <T>(list: readonly T[] = []): T[] => list.slice(0, MAX_INHERITED);
   return {
     form: 'primitive',
@@ -133,15 +199,14 @@ function readPrimitive({ words, at }: Statement, templates: ReadonlyMap<string, 
     agent: base?.agent ?? readAgent(agent),
     parameters: [
       ...inherited(base?.parameters),
-      ...settingsIn(implicit, at, report).filter(({ name }) => name !== 'description'),
+      ...settingsIn(implicit, at, owner, config).filter(({ name }) => name !== 'description'),
       ...settings('params'),
     ],
     meta: [...inherited(base?.meta), ...settings('meta')],
+    utilization: [...inherited(base?.utilization), ...settings('utilization')],
     operations: [
       ...inherited(base?.operations),
-      ...clauses.flatMap(([keyword, name = '', ...rest]) =>
-        keyword === 'op' ? [{ name, at, settings: assignmentsIn(rest, at) }] : [],
-      ),
+      ...operations.map(([name = '', ...rest]) => operationOf(name, assignmentsIn(rest, at), at)),
     ],
   };
 }
@@ -149,84 +214,127 @@ function readPrimitive({ words, at }: Statement, templates: ReadonlyMap<string, 
 /** More than a design can hold. */
 const MAX_INHERITED = 200;
 
-function readCollection({ keyword, words, at }: Statement, config: PacemakerConfig): void {
-  const { head, clauses } = clausesOf(words);
+function readCollection(statement: Statement, config: PacemakerConfig): void {
+  const { keyword, words, at } = statement;
+  const { head } = clausesOf(words);
   const [id, ...memberIds] = head.filter((word) => !word.includes('='));
   if (id === undefined || memberIds.length === 0)
     throw new ConfigError(at, `${quoted(keyword)} requires an id and a resource.`);
-  const meta = clauses.flatMap((clause) => (clause[0] === 'meta' ? assignmentsIn(clause, at) : []));
+  const settings = clauseReader(statement, { section: 'resource', ownerId: id }, config);
   const promotable = keyword === 'ms' || keyword === 'master' ? [{ name: 'promotable', value: 'true', at }] : [];
   config.resources.push({
     form: keyword === 'group' ? 'group' : 'clone',
     id,
     at,
     memberIds,
-    meta: [...promotable, ...meta],
+    meta: [...promotable, ...settings('meta')],
+    parameters: settings('params'),
   });
 }
 
-function readLocation({ words, at }: Statement, config: PacemakerConfig, report: Report): void {
+function readLocation(statement: Statement, config: PacemakerConfig): void {
+  const { words, at } = statement;
   const start = words.findIndex((word, index) => index > 1 && (word === 'rule' || word.endsWith(':')));
   if (start < 0) throw new ConfigError(at, 'A location constraint requires a score and a node, or a rule.');
   const head = words.slice(1, start);
-  if (head[0]?.startsWith('/')) {
-    report(at, 'A location constraint for a pattern of resources was not imported.');
-    return;
-  }
+  const ids = head[0]?.startsWith('/') ? ['*'] : head.filter((word) => !/[={}]/.test(word));
   const rules: string[][] = [];
   for (const word of words.slice(start)) {
     if (word === 'rule' || rules.length === 0) rules.push([]);
     rules.at(-1)?.push(word);
   }
-  for (const rule of rules.slice(0, MAX_INHERITED)) {
+  const found = rules.slice(0, MAX_INHERITED).map((rule) => {
     const scoreAt = rule.findIndex((word) => word.endsWith(':'));
-    const rest = rule.slice(Math.max(scoreAt, 0) + 1).filter((word) => !/^\$?(?:role|id)=/.test(word));
-    const expressions = rest
-      .join('\n')
-      .split(/\n(?:and|or)\n/)
-      .map((expression) => expression.split('\n'));
-    const location = {
+    const score = rule[scoreAt]?.slice(0, -1) ?? 'inf';
+    const rest = rule
+      .slice(Math.max(scoreAt, 0) + 1)
+      .filter((word) => !/^\$?(?:role|id|resource-discovery)=/.test(word));
+    const settings = assignmentsIn([...head, ...rule], at);
+    return {
+      id: words[0] ?? '',
       at,
-      score: scoreAt < 0 ? INFINITY : readScore(rule[scoreAt]?.slice(0, -1) ?? ''),
-      isForPromoted: isPromotedRole([...head, ...rule].findLast((word) => /^\$?role=/.test(word))?.split('=')[1]),
-      ...(rule[0] === 'rule'
-        ? matchOfRule(expressions, rest.includes('or'))
-        : { match: 'nodes' as const, names: rest.slice(0, 1) }),
+      score: readScore(score),
+      scoreAttribute: /^[+-]?(?:\d+|inf(?:inity)?)$/i.test(score) ? undefined : score,
+      role: valueOf(settings, 'role', '$role'),
+      options: settings.filter(({ name }) => name === 'resource-discovery'),
+      ...(rule[0] === 'rule' ? { rule: readRule(rest) } : { node: rest[0] ?? '' }),
     };
-    for (const resourceId of head) if (!/[={}]/.test(resourceId)) config.locations.push({ ...location, resourceId });
-  }
+  });
+  if (ids.includes('*') || rules.length > MAX_INHERITED || found.some((one) => 'rule' in one && !one.rule)) {
+    const kind = ids.includes('*')
+      ? 'location constraint for a pattern'
+      : 'location rule with a date or nested conditions';
+    keep(statement, { kind, section: 'constraints', resourceIds: ids }, config);
+  } else for (const resourceId of ids) for (const one of found) config.locations.push({ ...one, resourceId });
 }
 
 function readConstraint({ keyword, words, at }: Statement): Constraint {
   const type = keyword === 'order' ? 'order' : 'colocation';
   const score = words[1]?.endsWith(':') ? words[1].slice(0, -1) : undefined;
   const tokens = words.slice(score === undefined ? 1 : 2).flatMap((word) => word.split(/([()[\]])/).filter(Boolean));
-  const sets: ResourceSet[] = [];
-  let open: ResourceSet['members'][number][] | undefined;
-  for (const token of tokens.filter((word) => !word.includes('='))) {
-    const [id = '', qualifier] = token.split(':');
-    if (token === '(' || token === '[') sets.push({ members: (open = []), isSequential: false });
-    else if (token === ')' || token === ']') open = undefined;
-    else if (open) open.push({ id, qualifier });
-    else sets.push({ members: [{ id, qualifier }], isSequential: true });
-  }
+  const sets = readSets(tokens, at);
   if (sets.length === 0) throw new ConfigError(at, `The ${type} constraint names no resources.`);
-  // In an order of two, the second resource takes the action of the first.
-  const [first, second] = sets.length === 2 && type === 'order' ? sets.map(({ members }) => members[0]) : [];
-  if (second && sets[1]?.isSequential) {
-    sets[1] = { members: [{ ...second, qualifier: second.qualifier ?? first?.qualifier }], isSequential: true };
-  }
-  return { type, at, sets, score: score === undefined ? INFINITY : readScore(score) };
+  const [first, second, third] = tokens.some((token) => /^[([]$/.test(token))
+    ? []
+    : sets.flatMap(({ members }) => members);
+  return {
+    id: words[0] ?? '',
+    type,
+    at,
+    score: score === undefined ? INFINITY : readScore(score),
+    // In an order of two, the second resource takes the action of the first.
+    sets:
+      first && second && !third
+        ? [
+            singleSet(first.id, first.qualifier),
+            singleSet(second.id, second.qualifier ?? (type === 'order' ? first.qualifier : undefined)),
+          ]
+        : sets,
+    options: [
+      ...assignmentsIn(tokens, at).filter(({ name }) => /^(?:symmetrical|node-attribute|influence)$/.test(name)),
+      ...(score?.toLowerCase() === 'serialize' ? [{ name: 'kind', value: 'Serialize' }] : []),
+    ],
+  };
 }
 
-function readTopology({ words, at }: Statement, config: PacemakerConfig, report: Report): void {
+/** Neighbors with the same role or action form one set. Parentheses make it unordered, and brackets require only one member. */
+function readSets(tokens: readonly string[], at: SourceLine): ResourceSet[] {
+  const runs: {
+    readonly bracket: string;
+    readonly members: ResourceSet['members'][number][];
+    readonly words: string[];
+  }[] = [];
+  let [bracket, isOpen] = ['', false];
+  for (const token of tokens) {
+    const [id = '', qualifier] = token.split(':');
+    if (/^[()[\]]$/.test(token)) [bracket, isOpen] = [/[([]/.test(token) ? token : '', false];
+    else if (token.includes('=')) runs.at(-1)?.words.push(token);
+    else {
+      if (!isOpen || runs.at(-1)?.members[0]?.qualifier !== qualifier) runs.push({ bracket, members: [], words: [] });
+      runs.at(-1)?.members.push({ id, qualifier });
+      isOpen = true;
+    }
+  }
+  return runs.map(({ bracket: opened, members, words }) => {
+    const settings = assignmentsIn(words, at);
+    const requiresAll = !isNo(valueOf(settings, 'require-all') ?? String(opened !== '['));
+    return {
+      members,
+      isSequential: !isNo(valueOf(settings, 'sequential') ?? String(opened === '')),
+      options: requiresAll ? [] : [{ name: 'require-all', value: 'false' }],
+    };
+  });
+}
+
+function readTopology(statement: Statement, config: PacemakerConfig): void {
+  const { words, at } = statement;
   let targets = config.nodes.slice(0, MAX_INHERITED).map(({ name }) => name);
   let index = 0;
+  if (words.some((word) => /^(?:attr|pattern):/.test(word)))
+    keep(statement, { kind: 'fencing level', section: 'fencing-topology', resourceIds: [] }, config);
   for (const word of words) {
-    if (/^(?:attr|pattern):/.test(word)) {
-      report(at, 'Fencing levels for a pattern or a node attribute were not imported.');
-      targets = [];
-    } else if (word.endsWith(':')) [targets, index] = [[word.slice(0, -1)], 0];
+    if (/^(?:attr|pattern):/.test(word)) targets = [];
+    else if (word.endsWith(':')) [targets, index] = [[word.slice(0, -1)], 0];
     else {
       index += 1;
       for (const target of targets) config.levels.push({ target, index, deviceIds: word.split(','), at });

@@ -1,15 +1,7 @@
-import { ConfigError, quoted, type Report } from '../config/source.ts';
+import { ConfigError, quoted } from '../config/source.ts';
+import { INFINITY, readScore, singleSet, type ResourceSet } from './cib.ts';
 import { flatten, type Outline } from './outline.ts';
-import {
-  INFINITY,
-  isPromotedRole,
-  matchOfRule,
-  readScore,
-  singleSet,
-  type Constraint,
-  type PacemakerConfig,
-  type ResourceSet,
-} from './pacemakerConfig.ts';
+import { readExpression, type Constraint, type Other, type PacemakerConfig } from './pacemakerConfig.ts';
 
 // pcs 0.11.6 changed the form of constraints from "A with B (score:INFINITY)" to "resource 'A' with resource 'B'", with
 // the options on the next line. Both are read.
@@ -24,24 +16,74 @@ function wordsOf(text: string): string[] {
   return (text.split(' (', 1)[0] ?? '').replaceAll("'", '').split(/\s+/);
 }
 
+/** The id that `--full` shows. */
+function idIn(text: string): string {
+  return /\(id: ?([^ ()]+)\)/.exec(text)?.[1] ?? '';
+}
+
+function optionsIn(text: string, ...names: readonly string[]): NonNullable<Constraint['options']> {
+  return names.flatMap((name) => {
+    const value = optionIn(text, name);
+    return value === undefined ? [] : [{ name, value }];
+  });
+}
+
+/** Keeps a statement that has no other form. */
+export function keepText(
+  entry: Outline,
+  what: Omit<Other, 'id' | 'at'> & { readonly id?: string },
+  config: PacemakerConfig,
+): void {
+  const text = flatten(entry)
+    .map((line) => line.text)
+    .join(' ');
+  config.others.push({ id: idIn(text), ...what, text, at: entry.at });
+}
+
 /** Reads the location constraints of one resource. */
-export function readPcsLocations(entry: Outline, config: PacemakerConfig, report: Report): void {
+export function readPcsLocations(entry: Outline, config: PacemakerConfig): void {
   const [, role, resourceId] = /^(?:(\w+) )?[Rr]esource:? '?([^\s']+)'?(?: |$)(?<!pattern )/.exec(entry.text) ?? [];
   if (resourceId === undefined || resourceId === 'pattern:') {
-    report(entry.at, 'A location constraint for a pattern or a set of resources was not imported.');
+    keepText(entry, { kind: 'location constraint for a pattern', section: 'constraints', resourceIds: ['*'] }, config);
     return;
   }
-  for (const { text, at, children } of flatten(entry)) {
-    const base = { resourceId, at, isForPromoted: isPromotedRole(optionIn(text, 'role') ?? role) };
+  const read = (line: Outline, outerId: string): void => {
+    const { text, at, children } = line;
+    const isRule = text.startsWith('Rule:');
+    const id = (isRule && outerId) || idIn(text) || (/^Constraint: (\S+)/.exec(text)?.[1] ?? outerId);
     const [, verb, named, amount = ''] = / (prefers|avoids) node '([^']+)' with score (\S+)/.exec(text) ?? [];
     const node = named ?? /^(?:Node|Enabled on|Disabled on): (\S+)/.exec(text)?.[1];
     const score = readScore(optionIn(text, 'score') ?? amount) * (verb === 'avoids' ? -1 : 1);
-    if (node !== undefined) config.locations.push({ ...base, score, match: 'nodes', names: [node] });
-    else if (text.startsWith('Rule:')) {
-      const expressions = children.map((child) => wordsOf(child.text).slice(1));
-      config.locations.push({ ...base, score, ...matchOfRule(expressions, optionIn(text, 'boolean-op') === 'or') });
+    const base = {
+      id,
+      resourceId,
+      at,
+      score,
+      role: optionIn(text, 'role') ?? role,
+      options: optionsIn(text, 'resource-discovery'),
+    };
+    const expressions = isRule
+      ? children.flatMap((child) => readExpression(wordsOf(child.text).slice(1).filter(Boolean)) ?? [])
+      : [];
+    if (node !== undefined) config.locations.push({ ...base, node });
+    else if (!isRule) for (const child of children) read(child, id);
+    else if (expressions.length < children.length)
+      keepText(
+        line,
+        {
+          id,
+          kind: 'location rule with a date or nested conditions',
+          section: 'constraints',
+          resourceIds: [resourceId],
+        },
+        config,
+      );
+    else {
+      const rule = { isOr: optionIn(text, 'boolean-op') === 'or', expressions };
+      config.locations.push({ ...base, scoreAttribute: optionIn(text, 'score-attribute'), rule });
     }
-  }
+  };
+  read(entry, '');
 }
 
 /**
@@ -62,7 +104,17 @@ export function readPcsConstraint(type: Constraint['type'], entry: Outline, conf
   const qualifier = type === 'order' ? 'action' : 'role';
   const sets = /^set |^Set Constraint:/.test(text) ? readSets(all, qualifier) : readPair(type, entry, all);
   if (sets.length === 0) throw new ConfigError(at, `Expected a constraint, but found ${quoted(text)}.`);
-  config.constraints.push({ type, at, sets, score: score === undefined ? INFINITY : readScore(score) });
+  config.constraints.push({
+    id: idIn(text.split(' setoptions ').at(-1) ?? ''),
+    type,
+    at,
+    sets,
+    score: score === undefined ? INFINITY : readScore(score),
+    options: [
+      ...optionsIn(all.replace('(non-symmetrical)', 'symmetrical=false'), 'symmetrical', 'node-attribute', 'influence'),
+      ...(score === 'Serialize' ? [{ name: 'kind', value: score }] : []),
+    ],
+  });
 }
 
 function readPair(type: Constraint['type'], { text }: Outline, all: string): ResourceSet[] {
@@ -85,5 +137,6 @@ function readSets(all: string, qualifier: string): ResourceSet[] {
       .filter((word) => word !== '' && !word.includes('='))
       .map((id) => ({ id, qualifier: optionIn(part, qualifier) })),
     isSequential: !/^(?:false|0)$/.test(optionIn(part, 'sequential') ?? ''),
+    options: optionsIn(part, 'require-all'),
   }));
 }

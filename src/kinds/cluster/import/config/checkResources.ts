@@ -1,5 +1,6 @@
 import { isTrue } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { placeOf, quoted, settingOf, type Located } from '../../../../formats/config/source.ts';
+import { valueOf } from '../../../../formats/pacemaker/cib.ts';
 import type { ClusterScope } from './clusterScope.ts';
 
 const QUALIFIER = {
@@ -11,8 +12,11 @@ const QUALIFIER = {
 export function checkReferences({ draft, cluster, config, graph }: ClusterScope): void {
   const invalid = ({ at }: Located, message: string): void =>
     draft.mistake(cluster, 'cluster/configuration-invalid', at, message);
+  const others = new Set(
+    config.others.flatMap(({ id, xml = [] }) => [id, ...xml.map(({ attributes }) => valueOf(attributes, 'id'))]),
+  );
   const requireResource = (id: string, owner: Located): void => {
-    if (!graph.resource(id))
+    if (!graph.resource(id) && !others.has(id))
       invalid(owner, `The configuration refers to the resource ${quoted(id)}, which is not defined.`);
   };
   for (const resource of config.resources) {

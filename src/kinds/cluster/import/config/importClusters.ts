@@ -1,8 +1,9 @@
-import { isTrue, readScore, type PacemakerConfig } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { isTrue, matchOf, type PacemakerConfig } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { ConfigError, placeOf, quoted, settingOf, type Located } from '../../../../formats/config/source.ts';
 import { Cluster, FenceDevice, Member } from '../../index.ts';
 import type { Server } from '../../../common/index.ts';
 import { kindOf, parameterOf, readSeconds } from '../../../../formats/pacemaker/agents.ts';
+import { readScore } from '../../../../formats/pacemaker/cib.ts';
 import type { ConfigDraft } from '../../../../import/config/configDraft.ts';
 import type { ImportContext } from '../../../common/import/config/context.ts';
 import { reportConflicts } from '../../../../import/config/reportConflicts.ts';
@@ -90,6 +91,7 @@ function importCluster(context: ImportContext, files: ClusterFiles): void {
   importFencing(scope);
   applyProperties(draft, cluster, config);
   importResources(scope);
+  for (const other of config.others) draft.report(other.at, `The ${other.kind} ${other.id} is not simulated.`);
 }
 
 /** Adds a node whose id and votes are still unknown. */
@@ -133,9 +135,10 @@ function nodesOf(
     ...(storage.replication()?.resources ?? []).flatMap(({ resource, replicas }) =>
       names.has(resource.resourceName) ? replicas.map(({ server }) => server) : [],
     ),
-    ...config.locations.flatMap(({ match, names: nodes, at }) =>
-      match === 'attributes' ? [] : nodes.map((node) => hosts.named(node, at)),
-    ),
+    ...config.locations.flatMap((location) => {
+      const { match, names: nodes } = matchOf(location);
+      return match === 'attributes' ? [] : nodes.map((node) => hosts.named(node, location.at));
+    }),
   ];
   return new Map(servers.map((server) => [server, config]));
 }

@@ -1,7 +1,8 @@
 import { groupBy } from '../../../../core/model/groupBy.ts';
-import { INFINITY, isPromotedRole, isTrue, type Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { isTrue, matchOf, type Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { settingOf, type Located } from '../../../../formats/config/source.ts';
 import { kindOf, parameterOf, readSeconds } from '../../../../formats/pacemaker/agents.ts';
+import { INFINITY, isPromotedRole } from '../../../../formats/pacemaker/cib.ts';
 import type { ReplicatedResource } from '../../../common/import/config/storageProviders.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import type { Placement } from './placeFamily.ts';
@@ -16,7 +17,7 @@ export function importDrbdAgents(scope: ClusterScope, place: (family: Family) =>
   const own = replication.resources.filter(({ replicas }) => replicas.some(({ server }) => members.has(server)));
   const byName = new Map(own.map((imported) => [imported.resource.resourceName, imported]));
   const preferences = groupBy(
-    config.locations.filter(({ isForPromoted, score }) => isForPromoted && score > 0),
+    config.locations.filter((one) => isPromotedRole(one.role) && one.score > 0 && matchOf(one).match !== 'attributes'),
     ({ resourceId }) => graph.familyOf(resourceId),
   );
   for (const family of graph.families) {
@@ -41,8 +42,7 @@ export function importDrbdAgents(scope: ClusterScope, place: (family: Family) =>
         draft.assume(resource, 'mode', 'dual-primary');
       if (cluster.manager === 'drbd-reactor') continue;
       checkClone(scope, primitive, family, imported);
-      for (const { at, score, match } of preferences.get(family) ?? []) {
-        if (match === 'attributes') continue;
+      for (const { at, score } of preferences.get(family) ?? []) {
         const amount = score >= INFINITY ? 'INFINITY' : score;
         draft.mistake(
           resource,

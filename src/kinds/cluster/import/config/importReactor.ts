@@ -1,15 +1,9 @@
 import { createDisjointSets } from '../../../../core/model/disjointSets.ts';
 import { groupBy } from '../../../../core/model/groupBy.ts';
-import {
-  emptyConfig,
-  INFINITY,
-  printAgent,
-  readAgent,
-  singleSet,
-  type PacemakerConfig,
-} from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { emptyConfig, readAgent, type PacemakerConfig } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import type { Promoter } from '../../../../formats/reactor/parseReactor.ts';
 import { quoted, settingOf } from '../../../../formats/config/source.ts';
+import { INFINITY, printAgent, singleSet } from '../../../../formats/pacemaker/cib.ts';
 import { Cluster } from '../../index.ts';
 import type { Server } from '../../../common/index.ts';
 import type { ImportContext } from '../../../common/import/config/context.ts';
@@ -108,19 +102,17 @@ function addPromoter(
     used.add(item.id);
   }
   config.constraints.push({
+    id: '',
     type: 'colocation',
     score: INFINITY,
     sets: [singleSet(group, undefined), singleSet(clone, 'Promoted')],
     at,
   });
-  const location = { resourceId: group, isForPromoted: false, match: 'nodes' as const, at };
-  config.locations.push({
-    ...location,
-    score: -INFINITY,
-    names: members.filter((one) => !servers.includes(one)).map(({ name: host }) => host),
-  });
+  const location = { id: '', resourceId: group, at };
+  for (const server of members)
+    if (!servers.includes(server)) config.locations.push({ ...location, score: -INFINITY, node: server.name });
   for (const [rank, node] of preferredNodes.slice(0, 32).entries())
-    config.locations.push({ ...location, score: 100 - rank, names: [node] });
+    config.locations.push({ ...location, score: 100 - rank, node });
 }
 
 function copyOf({ at, resourceName, start, settings, preferredNodes }: Promoter): Copy {

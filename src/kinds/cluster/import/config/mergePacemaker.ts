@@ -1,5 +1,6 @@
-import { isPromotedRole, printAgent, type PacemakerConfig } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { matchOf, type PacemakerConfig } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import type { Setting } from '../../../../formats/config/source.ts';
+import { isPromotedRole, printAgent } from '../../../../formats/pacemaker/cib.ts';
 import type { Copy } from '../../../../import/config/reportConflicts.ts';
 import { pairsOf } from './resourceGraph.ts';
 
@@ -24,10 +25,13 @@ export function mergePacemaker(configs: readonly PacemakerConfig[]): {
     nodes: configs.flatMap(({ nodes }) => nodes),
     properties: parts.flatMap(({ properties }) => properties),
     resourceDefaults: parts.flatMap(({ resourceDefaults }) => resourceDefaults),
+    operationDefaults: parts.flatMap(({ operationDefaults }) => operationDefaults),
     resources: parts.flatMap(({ resources }) => resources),
     locations: parts.flatMap(({ locations }) => locations),
     constraints: parts.flatMap(({ constraints }) => constraints),
     levels: parts.flatMap(({ levels }) => levels),
+    others: parts.flatMap((part) => part.others),
+    status: configs.find(({ status }) => status)?.status,
   };
   return { config, copies: config && others.length > 0 ? [config, ...others].map(pacemakerCopy) : [] };
 }
@@ -46,11 +50,13 @@ export function pacemakerCopy({ at, properties, resources, locations, constraint
         ? resource.parameters.map((one) => ({ ...one, name: `${one.name} of ${resource.id}` }))
         : []),
     ]),
-    ...locations.flatMap(({ resourceId, match, names, score, at: line }) =>
-      match === 'nodes'
+    ...locations.flatMap((location) => {
+      const { resourceId, score, at: line } = location;
+      const { match, names } = matchOf(location);
+      return match === 'nodes'
         ? names.map((name) => ({ name: `the score ${score} of ${resourceId} on ${name}`, value: 'set', at: line }))
-        : [],
-    ),
+        : [];
+    }),
     ...pairsOf(constraints).map(({ type, first, second, score, at: line }) => {
       const sides = [first, second].map(({ id, qualifier }) =>
         isPromotedRole(qualifier) || qualifier === 'promote' ? `${id} (promoted)` : id,

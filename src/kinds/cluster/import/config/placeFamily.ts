@@ -1,7 +1,8 @@
 import { groupBy } from '../../../../core/model/groupBy.ts';
 import type { SourceLine } from '../../../../core/model/imported.ts';
-import { INFINITY, isTrue, type Location } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { isTrue, matchOf, type Location } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { settingOf } from '../../../../formats/config/source.ts';
+import { INFINITY, isPromotedRole } from '../../../../formats/pacemaker/cib.ts';
 import type { Server } from '../../../common/index.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { linksFrom, type Family } from './resourceGraph.ts';
@@ -15,7 +16,7 @@ export interface Placement {
   /** The constraint that prefers the first server, if there is one. */
   readonly preference: { readonly score: number; readonly at: SourceLine } | undefined;
   /** Its location rules on node attributes. */
-  readonly rules: readonly Location[];
+  readonly rules: readonly { readonly names: readonly string[]; readonly at: SourceLine }[];
 }
 
 /** Returns a function that applies the location constraints to a family, or to the promoted role of a clone. */
@@ -37,8 +38,9 @@ export function createPlacer({
   });
   const byFamily = groupBy(permanent, ({ resourceId }) => graph.familyOf(resourceId));
   const locationsOf = (family: Family, isPromoted: boolean): readonly Location[] =>
-    (byFamily.get(family) ?? []).filter(({ isForPromoted }) => isPromoted || !isForPromoted);
-  const serversOf = ({ match, names }: Location): readonly Server[] => {
+    (byFamily.get(family) ?? []).filter(({ role }) => isPromoted || !isPromotedRole(role));
+  const serversOf = (location: Location): readonly Server[] => {
+    const { match, names } = matchOf(location);
     const named = new Set(names.map((name) => hosts.find(name)));
     return match === 'attributes' ? [] : servers.filter((server) => named.has(server) === (match === 'nodes'));
   };
@@ -47,9 +49,7 @@ export function createPlacer({
     const links = linksFrom(family).filter(({ isMandatory }) => isMandatory);
     // A preference for all instances of a clone does not decide where its dependents run.
     const inherited = links.flatMap((link) =>
-      locationsOf(link.clone, link.isPromoted).filter(
-        ({ score, isForPromoted }) => isForPromoted || score <= -INFINITY,
-      ),
+      locationsOf(link.clone, link.isPromoted).filter(({ score, role }) => isPromotedRole(role) || score <= -INFINITY),
     );
     const scores = new Map<Server, { score: number; at: SourceLine }>();
     for (const location of new Set([...own, ...inherited])) {
@@ -74,7 +74,9 @@ export function createPlacer({
       isNowhere: !first,
       preference:
         first && second && scoreOf(first) > scoreOf(second) ? (scores.get(first) ?? scores.get(second)) : undefined,
-      rules: [...own, ...inherited].filter(({ match }) => match === 'attributes'),
+      rules: [...own, ...inherited]
+        .map((one) => ({ ...matchOf(one), at: one.at }))
+        .filter(({ match }) => match === 'attributes'),
     };
   };
 }

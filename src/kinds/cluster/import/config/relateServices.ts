@@ -1,6 +1,7 @@
-import { INFINITY, type Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import type { Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { isBelow, type Mount, type Service } from '../../../common/index.ts';
 import { kindOf } from '../../../../formats/pacemaker/agents.ts';
+import { INFINITY } from '../../../../formats/pacemaker/cib.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import type { Family, Pair } from './resourceGraph.ts';
 

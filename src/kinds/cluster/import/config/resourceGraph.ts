@@ -1,21 +1,17 @@
 import { createDisjointSets } from '../../../../core/model/disjointSets.ts';
 import { groupBy } from '../../../../core/model/groupBy.ts';
 import {
-  INFINITY,
-  isPromotedRole,
   isTrue,
   type ClusterResource,
   type Collection,
   type Constraint,
   type PacemakerConfig,
   type Primitive,
-  type ResourceSet,
 } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { ConfigError, settingOf, type Located } from '../../../../formats/config/source.ts';
+import { INFINITY, isPromotedRole, sidesOf, type Side } from '../../../../formats/pacemaker/cib.ts';
 
-type Side = ResourceSet['members'][number];
-
-/** A constraint between two resources. In an order, `first` starts first. */
+/** A constraint between two resources. In an order `first` starts first, and in a colocation it follows `second`. */
 export interface Pair extends Located {
   readonly type: Constraint['type'];
   readonly score: number;
@@ -177,20 +173,14 @@ const OPPOSITE: ReadonlyMap<string | undefined, string> = new Map([
 /** Expands resource sets. An order of two stops is turned into the order of starts that it implies. */
 export function pairsOf(constraints: readonly Constraint[]): readonly Pair[] {
   const pairs: Pair[] = [];
-  for (const { type, score, sets, at } of constraints) {
-    const steps = sets.flatMap(({ members, isSequential }) =>
-      isSequential ? members.map((member) => [member]) : [members],
-    );
-    for (const [index, step] of steps.entries()) {
-      for (const first of steps[index - 1] ?? []) {
-        for (const second of step) {
-          const [a, b] = [OPPOSITE.get(second.qualifier), OPPOSITE.get(first.qualifier)];
-          const sides =
-            a && b ? { first: { ...second, qualifier: a }, second: { ...first, qualifier: b } } : { first, second };
-          if (pairs.push({ type, score, at, ...sides }) > MAX_PAIRS)
-            throw new ConfigError(at, 'The constraints relate too many resources.');
-        }
-      }
+  for (const constraint of constraints) {
+    const { type, score, at } = constraint;
+    for (const [first, second] of sidesOf(constraint)) {
+      const [a, b] = [OPPOSITE.get(second.qualifier), OPPOSITE.get(first.qualifier)];
+      const sides =
+        a && b ? { first: { ...second, qualifier: a }, second: { ...first, qualifier: b } } : { first, second };
+      if (pairs.push({ type, score, at, ...sides }) > MAX_PAIRS)
+        throw new ConfigError(at, 'The constraints relate too many resources.');
     }
   }
   return pairs;

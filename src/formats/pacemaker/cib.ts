@@ -1,0 +1,205 @@
+import type { Option } from '../../core/model/optionList.ts';
+
+// A Pacemaker configuration as plain data. The parsers produce it, a design stores it, and the scheduler and the printer read it.
+
+export const INFINITY = 1_000_000;
+
+export interface Statement {
+  readonly id: string;
+  /** Where it was imported from. */
+  readonly at?: { readonly file: string; readonly line: number } | undefined;
+  /** The elements that it is generated from. */
+  readonly elementIds?: readonly string[] | undefined;
+}
+
+export interface Agent {
+  /** `ocf`, `systemd`, `lsb`, `stonith` and so on. */
+  readonly standard: string;
+  readonly provider?: string | undefined;
+  readonly type: string;
+}
+
+export interface CibNode extends Omit<Statement, 'id'> {
+  readonly id?: string | undefined;
+  readonly name: string;
+  readonly attributes: readonly Option[];
+  readonly utilization: readonly Option[];
+}
+
+export interface CibOperation {
+  readonly name: string;
+  /** `interval`, `timeout`, `role` and so on. */
+  readonly settings: readonly Option[];
+  /** Parameters for the agent, such as `OCF_CHECK_LEVEL`. */
+  readonly parameters?: readonly Option[] | undefined;
+}
+
+export interface CibPrimitive extends Statement {
+  readonly form: 'primitive';
+  readonly agent: Agent;
+  readonly parameters: readonly Option[];
+  readonly meta: readonly Option[];
+  readonly utilization?: readonly Option[] | undefined;
+  readonly operations: readonly CibOperation[];
+}
+
+/** A group or a clone. A master of Pacemaker 1.1 is a clone with `promotable=true`. */
+export interface CibCollection extends Statement {
+  readonly form: 'group' | 'clone';
+  readonly memberIds: readonly string[];
+  readonly meta: readonly Option[];
+  /** Parameters that its members inherit. */
+  readonly parameters?: readonly Option[] | undefined;
+}
+
+export type CibResource = CibPrimitive | CibCollection;
+
+/** A test of a node attribute, such as `#uname eq alice`. */
+export interface Expression {
+  readonly id?: string | undefined;
+  readonly attribute: string;
+  readonly operation: string;
+  readonly value?: string | undefined;
+  readonly type?: string | undefined;
+}
+
+/** A location constraint for one resource, with either a node or a rule. */
+export interface CibLocation extends Statement {
+  readonly resourceId: string;
+  readonly score: number;
+  /** The node attribute that gives the score instead. */
+  readonly scoreAttribute?: string | undefined;
+  readonly role?: string | undefined;
+  readonly node?: string | undefined;
+  readonly rule?: { readonly isOr: boolean; readonly expressions: readonly Expression[] } | undefined;
+  /** Such as `resource-discovery`. */
+  readonly options?: readonly Option[] | undefined;
+}
+
+/** Resources in a colocation or an order. `qualifier` is the role or the action. */
+export interface ResourceSet {
+  readonly members: readonly { readonly id: string; readonly qualifier?: string | undefined }[];
+  readonly isSequential: boolean;
+  /** Such as `require-all`. */
+  readonly options?: readonly Option[] | undefined;
+}
+
+/** A colocation or an order. One between two resources has a set for each: `rsc` and `with-rsc`, or `first` and `then`. */
+export interface CibConstraint extends Statement {
+  readonly type: 'colocation' | 'order';
+  /** Of an order, any positive score is mandatory. */
+  readonly score: number;
+  readonly sets: readonly ResourceSet[];
+  /** Such as `symmetrical` or `node-attribute`. */
+  readonly options?: readonly Option[] | undefined;
+}
+
+export interface CibLevel extends Omit<Statement, 'id'> {
+  readonly target: string;
+  readonly index: number;
+  readonly deviceIds: readonly string[];
+}
+
+/** An XML element and its descendants in document order. */
+export type FlatXml = readonly {
+  readonly depth: number;
+  readonly tag: string;
+  readonly attributes: readonly Option[];
+}[];
+
+/** A statement that has no form above, such as a bundle, a ticket or a rule with a date. */
+export interface OtherStatement extends Statement {
+  /** What it is, without an article: "bundle", "location rule with a date". */
+  readonly kind: string;
+  /** Its parent in the CIB: a section such as `constraints`, or the `resource` or `node` that `ownerId` names. */
+  readonly section: string;
+  readonly ownerId?: string | undefined;
+  /** The resources whose placement it can change. `*` stands for all. */
+  readonly resourceIds: readonly string[];
+  /** Its XML if it was read from a CIB, and otherwise its words. Only the XML can be written again. */
+  readonly xml?: FlatXml | undefined;
+  readonly text?: string | undefined;
+}
+
+/** The state of the cluster when its files were collected. */
+export interface CibStatus {
+  /** Where each primitive was running. */
+  readonly running: readonly { readonly id: string; readonly node: string; readonly isPromoted: boolean }[];
+  /** The transient node attributes, which include promotion scores and fail counts. */
+  readonly attributes: readonly (Option & { readonly node: string })[];
+}
+
+export interface Cib {
+  readonly nodes: readonly CibNode[];
+  readonly properties: readonly Option[];
+  readonly resourceDefaults: readonly Option[];
+  readonly operationDefaults: readonly Option[];
+  /** The members of a group or a clone are entries of their own. Of equal priorities, earlier ones are placed first. */
+  readonly resources: readonly CibResource[];
+  readonly locations: readonly CibLocation[];
+  readonly constraints: readonly CibConstraint[];
+  readonly levels: readonly CibLevel[];
+  readonly others: readonly OtherStatement[];
+  readonly status?: CibStatus | undefined;
+}
+
+/** The value of the last option with one of the names, which overrides earlier ones. */
+export function valueOf(options: readonly Option[] | undefined, ...names: readonly string[]): string | undefined {
+  return options?.findLast(({ name }) => names.includes(name))?.value;
+}
+
+export function isYes(value: string | undefined): boolean {
+  return /^(?:true|yes|y|on|1)$/i.test(value ?? '');
+}
+
+export function isNo(value: string | undefined): boolean {
+  return /^(?:false|no|n|off|0)$/i.test(value ?? '');
+}
+
+/** Reads a score, or the kind of an order. Anything else counts as 0. */
+export function readScore(text: string): number {
+  if (/^(?:[+-]?inf(?:inity)?|mandatory)$/i.test(text)) return text.startsWith('-') ? -INFINITY : INFINITY;
+  return Math.max(-INFINITY, Math.min(INFINITY, Math.trunc(Number(text)) || 0));
+}
+
+export function printScore(score: number): string {
+  return Math.abs(score) < INFINITY ? String(score) : score < 0 ? '-INFINITY' : 'INFINITY';
+}
+
+export function isPromotedRole(role: string | undefined): boolean {
+  return /^(?:master|promoted)$/i.test(role ?? '');
+}
+
+export function printAgent({ standard, provider, type }: Agent): string {
+  return [standard, provider, type].filter(Boolean).join(':');
+}
+
+export function singleSet(id: string, qualifier?: string): ResourceSet {
+  return { members: [{ id, qualifier }], isSequential: true };
+}
+
+/** True for the form that `singleSet` gives to a constraint between two resources. */
+export function isPair({ sets }: CibConstraint): boolean {
+  return sets.length === 2 && sets.every(({ members, options }) => members.length === 1 && !options?.length);
+}
+
+export type Side = ResourceSet['members'][number];
+
+/**
+ * The pairs that the sets of a constraint stand for: the dependent and the primary resource of a colocation, or the first and the
+ * second of an order. Within a set a colocation points backward, and between sets forward (Pacemaker Explained, Resource Sets).
+ */
+export function* sidesOf({ type, sets }: CibConstraint): Generator<readonly [Side, Side]> {
+  const isOrder = type === 'order';
+  const end = ({ members, isSequential }: ResourceSet, isLast: boolean): readonly Side[] =>
+    isSequential ? members.slice(...(isLast ? [-1] : [0, 1])) : members;
+  for (const [index, set] of sets.entries()) {
+    const before = sets[index - 1];
+    for (const first of before ? end(before, isOrder) : [])
+      for (const second of end(set, !isOrder)) yield [first, second];
+    for (const [at, member] of set.isSequential ? set.members.entries() : []) {
+      const previous = set.members[at - 1];
+      if (previous) yield isOrder ? [previous, member] : [member, previous];
+    }
+  }
+}

@@ -19,6 +19,8 @@ export interface ElementOrigin extends SourceLine {
   readonly fields?: Readonly<Record<string, SourceLine>>;
   /** The fields that the files do not specify, each with the JSON text of its placeholder. */
   readonly unknown?: Readonly<Record<string, string>>;
+  /** No file shows the element. It stands in for something that must exist, such as the path to a shared disk. */
+  readonly isAssumed?: true;
   readonly mistakes?: readonly FileMistake[];
 }
 
@@ -45,6 +47,7 @@ export const elementOriginSchema = z.strictObject({
   ...sourceLine,
   fields: z.record(fieldName, z.strictObject(sourceLine)).exactOptional(),
   unknown: z.record(fieldName, z.string()).exactOptional(),
+  isAssumed: z.literal(true).exactOptional(),
   mistakes: z
     .array(z.strictObject({ ...sourceLine, ruleId: z.string().max(120), message: z.string().max(MAX_MISTAKE_MESSAGE) }))
     .max(MAX_MISTAKES)

@@ -29,3 +29,8 @@ export function incompleteElements(index: DesignIndex): readonly ElementBase[] {
   const { design } = index;
   return design.imported ? index.elements.filter((element) => unknownFields(element, design).length > 0) : [];
 }
+
+/** True for an element that the import assumed, until its values are entered or accepted. */
+export function isAssumed(element: ElementBase, design: Design): boolean {
+  return element.imported?.isAssumed === true && unknownFields(element, design).length > 0;
+}

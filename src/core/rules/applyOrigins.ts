@@ -1,7 +1,7 @@
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
 import type { SourceLine } from '../model/imported.ts';
-import { unknownFields } from '../model/unknownFields.ts';
+import { isAssumed, UNKNOWN_VALUE_RULE, unknownFields } from '../model/unknownFields.ts';
 import { perIndex } from './perIndex.ts';
 import type { Finding, Rule, RuleContext } from './rule.ts';
 
@@ -21,6 +21,7 @@ export function applyOrigins(
   }
   return findings.flatMap((finding) => {
     const named = [finding.elementId, ...finding.related].flatMap((id) => index.get(id) ?? []);
+    if (finding.ruleId !== UNKNOWN_VALUE_RULE && named.some((element) => isAssumed(element, design))) return [];
     const reads = fieldsRead.get(finding.ruleId) ?? [];
     const isUnknown = (path: string): boolean => {
       if (path === 'targetOs') return design.imported?.targetOsUnknown === true;

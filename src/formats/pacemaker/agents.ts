@@ -30,6 +30,11 @@ export function parameterOf({ parameters }: Primitive, ...names: readonly string
   return settingOf(parameters, ...names)?.value;
 }
 
+/** The volume group that a resource activates. */
+export function volumeGroupOf(primitive: Primitive): string | undefined {
+  return kindOf(primitive) === 'volume-group' ? parameterOf(primitive, 'vgname', 'volgrpname') : undefined;
+}
+
 /** The address that a resource manages, if it is a virtual IP address. */
 export function virtualAddressOf(
   primitive: Primitive,

@@ -42,6 +42,8 @@ export interface ConfigDraft {
   /** Sets a field to a placeholder. */
   assume<T extends ElementBase, F extends FieldName<T>>(element: T, field: F, value: Fields<T>[F]): void;
   markUnknown<T extends ElementBase>(element: T, ...fields: readonly FieldName<T>[]): void;
+  /** Records that no file shows the element. While it has unknown fields, no finding names it. */
+  markAssumed(element: ElementBase): void;
   isUnknown<T extends ElementBase>(element: T, field: FieldName<T>): boolean;
   /** Records a mistake for a rule made by `defineFileRule`. */
   mistake(element: ElementBase, ruleId: string, at: SourceLine, message: string): void;
@@ -59,6 +61,7 @@ interface Entry {
   readonly fields: Map<string, SourceLine>;
   readonly unknown: Set<string>;
   readonly mistakes: Map<string, FileMistake>;
+  isAssumed?: true;
 }
 
 /** The length of every list of options in a design. */
@@ -134,6 +137,9 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
     markUnknown: (element, ...fields) => {
       for (const field of fields) entryOf(element).unknown.add(field);
     },
+    markAssumed: (element) => {
+      entryOf(element).isAssumed = true;
+    },
     isUnknown: (element, field) => entryOf(element).unknown.has(field),
     mistake: (element, ruleId, at, text) => {
       const { mistakes } = entryOf(element);
@@ -158,7 +164,7 @@ function labelOf(type: ElementType, field: string): string {
   return (schema && metadataOf(schema)?.label) ?? field;
 }
 
-function withOrigin({ element, at, fields, unknown, mistakes }: Entry): ElementBase {
+function withOrigin({ element, at, fields, unknown, mistakes, isAssumed }: Entry): ElementBase {
   const others = [...fields].filter(([, line]) => line.file !== at.file || line.line !== at.line);
   const placeholders = [...unknown].map((field) => [field, placeholderText(fieldValue(element, field))] as const);
   return {
@@ -167,6 +173,7 @@ function withOrigin({ element, at, fields, unknown, mistakes }: Entry): ElementB
       ...at,
       ...(others.length > 0 && { fields: Object.fromEntries(others) }),
       ...(placeholders.length > 0 && { unknown: Object.fromEntries(placeholders) }),
+      ...(isAssumed && { isAssumed }),
       ...(mistakes.size > 0 && { mistakes: [...mistakes.values()] }),
     },
   };

@@ -1,4 +1,5 @@
 import { isA, type ElementId } from '../../../core/model/element.ts';
+import { placeholderFields } from '../../../core/model/unknownFields.ts';
 import type { ViewContext } from '../../contract/kind.ts';
 import { dataMountOf } from '../model/dataMount.ts';
 import { Service, type Mount } from '../model/elements/index.ts';
@@ -15,7 +16,9 @@ export function hasStorage(
   if (rawIds.some((id) => context.offerOf(id, serverId).access === 'none')) return false;
   const mount = isA(Service, element) ? dataMountOf(element, serverId, context.index) : element;
   if (!mount) return true;
-  return activeHosts(mount, context).includes(serverId) && context.offerOf(mount.sourceId, serverId).access !== 'none';
+  if (!activeHosts(mount, context).includes(serverId)) return false;
+  // An imported mount may have a source that a design cannot express, such as CIFS. That is no reason for it to fail.
+  return placeholderFields(mount).includes('sourceId') || context.offerOf(mount.sourceId, serverId).access !== 'none';
 }
 
 /**

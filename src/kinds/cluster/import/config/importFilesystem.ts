@@ -1,14 +1,22 @@
 import type { Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { quoted } from '../../../../formats/config/source.ts';
-import type { Mount, Server } from '../../../common/index.ts';
-import { kindOf, parameterOf } from '../../../../formats/pacemaker/agents.ts';
-import { logicalVolumeAt, type Device } from '../../../common/import/config/devices.ts';
-import type { ReplicatedResource } from '../../../common/import/config/storageProviders.ts';
+import type { Filesystem, Mount, Server } from '../../../common/index.ts';
+import { parameterOf } from '../../../../formats/pacemaker/agents.ts';
+import type { Device } from '../../../common/import/config/devices.ts';
 import { addMount, isBindMount, type MountRequest } from '../../../common/import/config/addMount.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { metaOf } from './importServices.ts';
 import type { Placement } from './placeFamily.ts';
-import { linksFrom, type Family } from './resourceGraph.ts';
+import {
+  drbdUnder,
+  findDevice,
+  isBackingDisk,
+  isBlockDevice,
+  resolveDevice,
+  uuidOf,
+  type DeviceUser,
+} from './resolveDevices.ts';
+import type { Family } from './resourceGraph.ts';
 
 /** A Filesystem resource in the draft. A clone has one mount on each server. */
 export interface ImportedFilesystem {
@@ -16,11 +24,6 @@ export interface ImportedFilesystem {
   readonly family: Family;
   readonly mounts: readonly Mount[];
   readonly device: Device | undefined;
-}
-
-/** The DRBD resources that a family is colocated with. */
-export function drbdUnder({ drbd }: ClusterScope, family: Family): readonly ReplicatedResource[] {
-  return [...new Set(linksFrom(family).flatMap(({ clone }) => drbd.get(clone) ?? []))];
 }
 
 /** Imports a Filesystem resource as a mount. Undefined if it is incomplete or a bind mount. */
@@ -45,12 +48,24 @@ export function importFilesystem(
   }
   const { servers } = placement;
   const onNetwork = scope.storage.findRemote(request, servers);
-  const device = onNetwork ? undefined : findDevice(scope, request, family, servers);
-  const storage = onNetwork ?? (device && scope.devices.filesystem(device, request.fsType, at));
+  const user = { primitive, family, servers };
+  const isBlock = !onNetwork && isBlockDevice(source);
+  const isLocal = isBlock && isOnLocalDisks(scope, request, user);
+  const device = isBlock && !isLocal ? resolveDevice(scope, source, user) : undefined;
+  const filesystemOn = (below: Device): Filesystem => scope.devices.filesystem(below, request.fsType, at);
+  const storage = onNetwork ?? (device && filesystemOn(device));
   if (device) scope.storage.connect(device.storage, servers, at);
-  const mounts = (family.clone ? servers.map((server) => [server]) : [servers]).map((own) =>
-    addMount(scope, request, own, storage),
-  );
+  if (isLocal) draft.report(at, `${id} is a clone, so ${quoted(source)} was assumed to be a local disk of each node.`);
+  const mounts = family.clone
+    ? servers.map((server) =>
+        addMount(
+          scope,
+          request,
+          [server],
+          isLocal ? filesystemOn({ storage: scope.devices.disk(server, source, at) }) : storage,
+        ),
+      )
+    : [addMount(scope, request, servers, storage)];
   for (const mount of mounts) {
     if (!placement.preference && mount.standbyIds.length > 0) draft.markUnknown(mount, 'serverId');
     draft.setOptions(mount, 'metaOptions', metaOf(scope, primitive));
@@ -60,7 +75,8 @@ export function importFilesystem(
       draft.report(one.at, `The parameter ${quoted(one.name)} of ${id} was not imported.`);
   }
   const [first] = mounts;
-  if (first && !storage) explainMissingDevice(scope, request, { mount: first, family, servers });
+  if (first && device) checkSameDevice(scope, request, first, servers);
+  if (first && !storage && !isLocal) explainMissingDevice(scope, request, first, user);
   if (first && fsType === 'glusterfs' && source.startsWith('/dev/')) {
     draft.mistake(
       first,
@@ -72,73 +88,54 @@ export function importFilesystem(
   return { primitive, family, mounts, device };
 }
 
-function findDevice(
-  scope: ClusterScope,
-  { source, at }: MountRequest,
-  family: Family,
-  servers: readonly Server[],
-): Device | undefined {
-  const { devices, draft } = scope;
-  const known = servers.map((server) => devices.findShared(server, source, at)).find(Boolean);
-  if (known) return known;
-  const linked = drbdUnder(scope, family);
-  const undefinedOnes = linked.filter(({ isDefined }) => !isDefined);
-  if (source.startsWith('/dev/drbd')) {
-    const owner =
-      undefinedOnes.find(({ resource }) => source.split('/')[4] === resource.resourceName) ??
-      undefinedOnes.find(({ volumes }) => volumes.length === 0) ??
-      undefinedOnes[0];
-    return owner && { storage: owner.addVolume(source, at) };
-  }
-  // Without lsblk, a volume group is on the only DRBD volume that it is colocated with.
-  const logical = logicalVolumeAt(source);
-  const [only] = linked;
-  if (
-    !logical ||
-    !only ||
-    linked.length > 1 ||
-    only.volumes.length > 1 ||
-    servers.some((server) => devices.findDisk(server, source))
-  )
-    return undefined;
-  const isActivated = [family, ...linksFrom(family).map(({ clone }) => clone)].some(({ primitives }) =>
-    primitives.some((one) => kindOf(one) === 'volume-group'),
+/** A clone of a filesystem for one server can only work if each server has its own disk. */
+function isOnLocalDisks(scope: ClusterScope, { source, fsType }: MountRequest, user: DeviceUser): boolean {
+  return (
+    user.family.clone !== undefined &&
+    /^(?:ext[234]|xfs|btrfs|reiserfs)$/.test(fsType) &&
+    !source.startsWith('/dev/drbd') &&
+    drbdUnder(scope, user.family).length === 0 &&
+    !findDevice(scope, source, user)
   );
-  const volume = isActivated ? (only.volumes[0] ?? only.addVolume('', at)) : undefined;
-  if (!volume || volume.volumeGroup !== undefined) return undefined;
-  devices.setVolumeGroup(volume, scope.servers, logical.group, at);
-  draft.report(
-    at,
-    `The volume group ${logical.group} was assumed to be on ${volume.name}, with which it is colocated.`,
-  );
-  return { storage: volume, logicalVolume: logical.volume };
 }
 
-function explainMissingDevice(
-  scope: ClusterScope,
+/** Records the mistake if lsblk shows different filesystems under the path. */
+function checkSameDevice(
+  { draft, devices }: ClusterScope,
   { source, at }: MountRequest,
-  { mount, family, servers }: { readonly mount: Mount; readonly family: Family; readonly servers: readonly Server[] },
+  mount: Mount,
+  servers: readonly Server[],
 ): void {
-  const { draft, devices } = scope;
-  const linked = drbdUnder(scope, family);
-  const isBacking = (server: Server): boolean => {
-    const disk = devices.findDisk(server, source);
-    return linked.some(({ replicas }) =>
-      replicas.some(({ replica }) => replica.disks.some(({ backingId }) => backingId === disk?.id)),
-    );
-  };
+  const [first, ...rest] = servers.flatMap((server) => {
+    const listed = devices.findListed(server, source);
+    const uuid = listed && uuidOf(listed);
+    return uuid === undefined ? [] : [{ server, uuid }];
+  });
+  const other = rest.find(({ uuid }) => uuid !== first?.uuid);
+  if (!first || !other) return;
+  draft.mistake(
+    mount,
+    'cluster/filesystem-device-wrong',
+    at,
+    `${source} has different filesystems on ${first.server.name} and ${other.server.name}, so the data of ${mount.path} does not fail over.`,
+  );
+}
+
+function explainMissingDevice(scope: ClusterScope, { source, at }: MountRequest, mount: Mount, user: DeviceUser): void {
+  const { draft } = scope;
+  const linked = drbdUnder(scope, user.family);
   const wrong = (message: string): void => draft.mistake(mount, 'cluster/filesystem-device-wrong', at, message);
-  if (servers.some(isBacking))
+  if (isBackingDisk(scope, source, user))
     wrong(
       `${mount.path} is mounted from ${source}, the backing disk of a DRBD resource, so its writes are not replicated.`,
     );
-  else if (source.startsWith('/dev/drbd') && linked.length > 0) {
+  else if (isBlockDevice(source) && linked.length > 0) {
     wrong(
       `${mount.path} is mounted from ${source}, which is not a device of ${linked.map(({ resource }) => resource.name).join(' or ')}.`,
     );
   } else
     draft.report(
       at,
-      `No given file describes ${quoted(source)}, so ${mount.path} has no source. Add the DRBD files or the output of lsblk -J and multipath -ll.`,
+      `A design has no storage like ${quoted(source)}, so ${mount.path} has no source. The simulation assumes that it is available.`,
     );
 }

@@ -1,17 +1,24 @@
 import { groupBy } from '../../../../core/model/groupBy.ts';
 import type { Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { quoted, settingOf } from '../../../../formats/config/source.ts';
-import { Address, FloatingAddress, type Mount, type Service } from '../../../common/index.ts';
-import { kindOf, parameterOf, virtualAddressOf, type AgentKind } from '../../../../formats/pacemaker/agents.ts';
+import { Address, FloatingAddress, type Mount, type Server, type Service } from '../../../common/index.ts';
+import {
+  kindOf,
+  parameterOf,
+  virtualAddressOf,
+  volumeGroupOf,
+  type AgentKind,
+} from '../../../../formats/pacemaker/agents.ts';
 import type { ReplicatedResource } from '../../../common/import/config/storageProviders.ts';
 import { checkFilesystems, checkServices } from './checkConstraints.ts';
 import { checkManaged, checkReferences } from './checkResources.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { importDrbdAgents } from './importDrbdAgents.ts';
-import { drbdUnder, importFilesystem, type ImportedFilesystem } from './importFilesystem.ts';
+import { importFilesystem, type ImportedFilesystem } from './importFilesystem.ts';
 import { importService, metaOf } from './importServices.ts';
 import { createPlacer, type Placement } from './placeFamily.ts';
 import { relateServices } from './relateServices.ts';
+import { drbdUnder, resolveVolumeGroup } from './resolveDevices.ts';
 import { isPromotable, linksFrom, promotedMax, type Family } from './resourceGraph.ts';
 
 /** What has become of the resources so far. */
@@ -36,6 +43,7 @@ export function importResources(scope: ClusterScope): void {
     primitives.some((one) => !/^(?:fence|drbd)$/.test(kindOf(one))),
   );
   const placements = new Map(families.map((family) => [family, onDisks(scope, family, place(family))]));
+  for (const [family, { servers }] of placements) importVolumeGroups(scope, family, servers);
   const filesystems = [...placements].flatMap(([family, placement]) =>
     ofKind(family, 'filesystem').flatMap((primitive) => importFilesystem(scope, primitive, family, placement) ?? []),
   );
@@ -226,25 +234,22 @@ function generatedMessage(id: string): string {
 }
 
 /** A design has no element for the resources that a bundle derives from its storage. */
-function reportGenerated({ draft, graph, devices, storage: providers, servers }: ClusterScope): void {
-  const [server] = servers;
+function reportGenerated({ draft, graph }: ClusterScope): void {
   for (const family of graph.families) {
     for (const primitive of ofKind(family, 'volume-group', 'dlm', 'lock-daemon', 'nfs-notify', 'remote')) {
       const { id, at } = primitive;
-      const name = parameterOf(primitive, 'vgname', 'volgrpname');
-      const storage = server && name !== undefined ? devices.findVolumeGroup(server, name, at) : undefined;
-      if (storage) {
-        draft.set(storage, 'volumeGroup', name, at);
-        providers.connect(storage, servers, at);
-      } else if (name !== undefined)
-        draft.report(
-          at,
-          `${id} was not imported, because no given file shows the device of the volume group ${quoted(name)}. Add the output of lsblk -J.`,
-        );
-      else if (kindOf(primitive) === 'remote')
+      if (kindOf(primitive) === 'remote')
         draft.report(at, `Pacemaker Remote is not supported. ${id} was not imported.`);
-      else draft.report(at, generatedMessage(id));
+      else if (volumeGroupOf(primitive) === undefined) draft.report(at, generatedMessage(id));
     }
+  }
+}
+
+function importVolumeGroups(scope: ClusterScope, family: Family, servers: readonly Server[]): void {
+  for (const primitive of family.primitives) {
+    const name = volumeGroupOf(primitive);
+    const storage = name === undefined ? undefined : resolveVolumeGroup(scope, name, { primitive, family, servers });
+    if (storage) scope.storage.connect(storage, servers, primitive.at);
   }
 }
 

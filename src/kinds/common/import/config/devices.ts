@@ -32,6 +32,10 @@ export interface Devices {
   disk(server: Server, path: string | undefined, at: SourceLine, purpose?: Disk['purpose']): Disk;
   /** Finds the filesystem on a device or adds it. */
   filesystem(device: Device, fsType: string, at: SourceLine): Filesystem;
+  /** The device that lsblk lists on a server under a path or a tag such as `UUID=`. */
+  findListed(server: Server, path: string): BlockDevice | undefined;
+  /** The devices that lsblk lists below the logical volumes of a group. */
+  physicalVolumes(server: Server, group: string): readonly BlockDevice[];
   /** What lsblk lists on a server. */
   listedOn(server: Server): readonly BlockDevice[];
 }
@@ -78,13 +82,16 @@ export function createDevices(draft: ConfigDraft, documents: Documents, hosts: H
   const diskKey = (server: Server, path: string): string =>
     `${server.id} ${normalPath(listed(server, path)?.path ?? path)}`;
 
+  const physicalVolumes: Devices['physicalVolumes'] = (server, group) =>
+    (listing(server).byGroup.get(group) ?? []).flatMap(({ parent }) => parent ?? []);
+
   const setVolumeGroup: Devices['setVolumeGroup'] = (storage, servers, name, at) => {
     draft.set(storage, 'volumeGroup', name, at);
     for (const { id } of servers) shared.set(`${id} group ${name}`, storage);
   };
   const findVolumeGroup: Devices['findVolumeGroup'] = (server, name, at) => {
     const known = sharedAt(server, `group ${name}`);
-    const parents = known ? [] : (listing(server).byGroup.get(name) ?? []).flatMap(({ parent }) => parent ?? []);
+    const parents = known ? [] : physicalVolumes(server, name);
     const storage = parents
       .map((parent) => sharedAt(server, parent.path) ?? sharedAt(server, parent.parent?.path ?? ''))
       .find(Boolean);
@@ -93,11 +100,11 @@ export function createDevices(draft: ConfigDraft, documents: Documents, hosts: H
   };
   return {
     share: (storage, paths, server) => {
-      for (const path of paths) shared.set(`${server?.id ?? ''} ${path}`, storage);
+      for (const path of paths) shared.set(`${server?.id ?? ''} ${devicePath(path)}`, storage);
     },
     findShared: (server, source, at) => {
       const path = listed(server, source)?.path ?? source;
-      const direct = sharedAt(server, source) ?? sharedAt(server, path);
+      const direct = sharedAt(server, devicePath(source)) ?? sharedAt(server, path);
       const logical = direct ? undefined : logicalVolumeAt(path);
       const storage = direct ?? (logical && findVolumeGroup(server, logical.group, at));
       return storage && { storage, logicalVolume: logical?.volume };
@@ -129,6 +136,8 @@ export function createDevices(draft: ConfigDraft, documents: Documents, hosts: H
       filesystems.set(key, filesystem);
       return filesystem;
     },
+    findListed: listed,
+    physicalVolumes,
     listedOn: (server) => listing(server).devices,
   };
 }

@@ -12,6 +12,8 @@ import type { RemoteMount } from './remoteMount.ts';
 export interface StorageProvider {
   /** The storage of a mount of `host:path`, added if no file describes it. Undefined for the filesystem types of other kinds. */
   findRemote?(fsType: string, request: RemoteMount, clients: readonly Server[]): ElementBase | undefined;
+  /** Adds a block device that several servers reach and that no file describes. */
+  addShared?(device: UnknownDevice): SharedStorage;
   /** Gives the servers access to its storage. */
   connect?(storage: ElementBase, servers: readonly Server[], at: SourceLine): void;
   /** The options of a mount of its storage, without those that the storage determines. */
@@ -23,6 +25,17 @@ export interface StorageProvider {
   /** Imports the cluster resources that export some mounts. */
   importExports?(primitives: readonly Primitive[], mounts: readonly Mount[], address?: FloatingAddress): void;
   readonly replication?: Replication;
+}
+
+/** What is known of a shared block device that no storage kind has imported. */
+export interface UnknownDevice {
+  readonly name: string;
+  /** Its path, if a file names the device itself and not a volume group on it. */
+  readonly path: string | undefined;
+  readonly size: number | undefined;
+  /** The cluster that uses it. */
+  readonly owner: ElementBase;
+  readonly at: SourceLine;
 }
 
 /** An fstab entry and what it was imported as. */
@@ -65,6 +78,7 @@ export interface Storage {
   readonly providers: StorageProvider[];
   /** The storage of a network mount. Undefined for a block device. */
   findRemote(request: FstabEntry, clients: readonly Server[]): ElementBase | undefined;
+  addShared(device: UnknownDevice): SharedStorage | undefined;
   connect(storage: ElementBase, servers: readonly Server[], at: SourceLine): void;
   isTaken(document: HostDocument, entry?: FstabEntry): boolean;
   replication(): Replication | undefined;
@@ -80,6 +94,7 @@ export function createStorage(): Storage {
       if (host === undefined || path === undefined) return undefined;
       return providers.map((one) => one.findRemote?.(fsType, { host, path, options, at }, clients)).find(Boolean);
     },
+    addShared: (device) => providers.find((one) => one.addShared)?.addShared?.(device),
     connect: (storage, servers, at) => {
       for (const provider of providers) provider.connect?.(storage, servers, at);
     },

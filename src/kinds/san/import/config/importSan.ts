@@ -6,12 +6,15 @@ import { quoted, settingOf, type Located, type Setting } from '../../../../forma
 import type { Server } from '../../../common/index.ts';
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../../index.ts';
 import type { ImportContext } from '../../../common/import/config/context.ts';
+import type { UnknownDevice } from '../../../common/import/config/storageProviders.ts';
 import type { HostDocument } from '../../../../import/config/documents.ts';
 import { reportConflicts } from '../../../../import/config/reportConflicts.ts';
 import { applyMultipathSettings, checkMultipathConf } from './multipathSettings.ts';
 
 /** The LUNs of an import. */
 export interface SanImport {
+  /** Adds a LUN with unknown values, on an array that stands in for the storage of its cluster. */
+  readonly addShared: (device: UnknownDevice) => Lun;
   /** Maps the storage to the servers, if it is a LUN. */
   readonly connect: (storage: ElementBase, servers: readonly Server[], at: SourceLine) => void;
 }
@@ -30,6 +33,8 @@ interface ImportedArray {
   readonly switches: SanSwitch[];
   readonly controllers: SanController[];
   readonly connected: Set<Server>;
+  /** No file shows it. */
+  readonly isAssumed: boolean;
 }
 
 interface Scope extends ImportContext {
@@ -46,13 +51,7 @@ export function importSan(context: ImportContext): SanImport {
   const anyModel = luns.map(modelOf).find(Boolean);
   for (const [model, group] of groupBy(luns, (sightings) => modelOf(sightings) ?? anyModel)) {
     const [[{ at }]] = group;
-    const fields = { transport: 'iscsi' as const, targetName: '', failoverSeconds: 0 };
-    const array = draft.add(SanArray, { name: model ?? 'SAN array', at }, fields, [
-      'transport',
-      'targetName',
-      'failoverSeconds',
-    ]);
-    scope.arrays.set(array.id, { array, switches: [], controllers: [], connected: new Set() });
+    const array = addArray(scope, { name: model ?? 'SAN array', at }, false);
     const [conf] = documents('multipath-conf');
     if (conf)
       applyMultipathSettings(draft, array, conf.content, {
@@ -107,11 +106,35 @@ export function importSan(context: ImportContext): SanImport {
     if (luns.length === 0)
       draft.report(at, 'This multipath.conf names no LUN and was not imported. Add the output of multipath -ll.');
   }
+  const assumed = new Map<ElementBase, SanArray>();
   return {
+    addShared: (device) => {
+      const array = assumed.get(device.owner) ?? addArray(scope, { name: 'Shared storage', at: device.at }, true);
+      assumed.set(device.owner, array);
+      return addUnknownLun(scope, array, device);
+    },
     connect: (storage, servers, at) => {
       if (isA(Lun, storage)) for (const server of servers) connect(scope, storage, server, { at });
     },
   };
+}
+
+function addArray({ draft, arrays }: Scope, origin: Located & { readonly name: string }, isAssumed: boolean): SanArray {
+  const fields = { transport: 'iscsi' as const, targetName: '', failoverSeconds: 0 };
+  const array = draft.add(SanArray, origin, fields, ['transport', 'targetName', 'failoverSeconds']);
+  if (isAssumed) draft.markAssumed(array);
+  arrays.set(array.id, { array, switches: [], controllers: [], connected: new Set(), isAssumed });
+  return array;
+}
+
+function addUnknownLun({ draft }: Scope, array: SanArray, { name, path, size, at }: UnknownDevice): Lun {
+  const number = draft.all(Lun).length;
+  const [, mapName] = /^\/dev\/mapper\/([\w.-]{1,100})$/.exec(path ?? '') ?? [];
+  const alias = mapName ?? `shared${number + 1}`;
+  const fields = { arrayId: array.id, number, size, wwid: '', alias, volumeGroup: '', initiatorIds: [] };
+  const lun = draft.add(Lun, { name, at }, fields, ['arrayId', 'number', 'wwid', 'volumeGroup', 'initiatorIds']);
+  if (mapName === undefined) draft.markUnknown(lun, 'alias');
+  return lun;
 }
 
 function sightingsOf({ documents, draft }: ImportContext): readonly Sighting[] {
@@ -144,13 +167,14 @@ function connect(scope: Scope, lun: Lun, server: Server, { at, map }: Located & 
   const { draft, arrays, initiators, documents, hosts } = scope;
   const imported = arrays.get(lun.arrayId);
   if (!imported) return;
-  const { array, switches, controllers, connected } = imported;
+  const { array, switches, controllers, connected, isAssumed } = imported;
   const initiator =
     initiators.get(server) ??
     draft.add(Initiator, { name: 'Initiator', at }, { serverId: server.id, wwn: '' }, ['wwn']);
   if (!initiators.has(server)) {
     const own = documents('initiator').find((document) => hosts.findOf(document) === server);
     draft.take(initiator, 'wwn', own && settingOf(own.content, 'InitiatorName'));
+    if (isAssumed) draft.markAssumed(initiator);
     initiators.set(server, initiator);
   }
   if (!lun.initiatorIds.includes(initiator.id)) lun.initiatorIds.push(initiator.id);
@@ -176,9 +200,12 @@ function connect(scope: Scope, lun: Lun, server: Server, { at, map }: Located & 
       ['port'],
     ));
     const fields = { serverId: server.id, switchId: fabric.id, controllerId: controller.id };
-    draft.add(SanPath, { name: `${server.name} to ${controller.name}`, at: end.at }, fields, [
+    const path = draft.add(SanPath, { name: `${server.name} to ${controller.name}`, at: end.at }, fields, [
       'switchId',
       'controllerId',
     ]);
+    if (!isAssumed) continue;
+    draft.markUnknown(fabric, 'networkId');
+    for (const element of [fabric, controller, path]) draft.markAssumed(element);
   }
 }

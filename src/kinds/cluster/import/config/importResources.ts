@@ -15,6 +15,7 @@ import { checkManaged, checkReferences } from './checkResources.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { importDrbdAgents } from './importDrbdAgents.ts';
 import { importFilesystem, type ImportedFilesystem } from './importFilesystem.ts';
+import { importRawVolumes } from './importRawVolumes.ts';
 import { importService, metaOf } from './importServices.ts';
 import { createPlacer, type Placement } from './placeFamily.ts';
 import { relateServices } from './relateServices.ts';
@@ -137,14 +138,13 @@ function importFamily(scope: ClusterScope, family: Family, placement: Placement,
   const [followed] = family.links.flatMap(({ clone }) => clone.primitives.flatMap((one) => services.get(one) ?? []));
   const isAlone = own.length === 0 && others.length === 0 && !followed;
   for (const primitive of isAlone ? addresses : others) {
-    services.set(
-      primitive,
-      importService(scope, primitive, {
-        placement,
-        mounts: kindOf(primitive) === 'service' ? mountsFor(primitive) : [],
-        isCloned,
-      }),
-    );
+    const service = importService(scope, primitive, {
+      placement,
+      mounts: kindOf(primitive) === 'service' ? mountsFor(primitive) : [],
+      isCloned,
+    });
+    importRawVolumes(scope, service, { primitive, family, servers: placement.servers });
+    services.set(primitive, service);
   }
   const [first] = family.primitives.flatMap((primitive) => services.get(primitive) ?? []);
   if (first && family.clone && isPromotable(family.clone)) {

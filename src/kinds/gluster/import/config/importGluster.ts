@@ -179,16 +179,17 @@ function mountVolume(
     imported.network,
     clients.map((server) => ({ server, at })),
   );
-  const volume = imported.volumes.get(name) ?? addUnlistedVolume(scope, imported, name, at);
+  const volume = imported.volumes.get(name) ?? addUnlistedVolume(scope, imported, name, at, hosts.find(names[0] ?? ''));
   if (backups.length === 0 && names[0] === host && !sameName) draft.set(volume, 'backupServers', 'none', at);
   return volume;
 }
 
 function addUnlistedVolume(
-  { draft }: Scope,
+  { draft, devices }: Scope,
   { pool, volumes, isListed }: ImportedPool,
   name: string,
   at: SourceLine,
+  peer: Server | undefined,
 ): GlusterVolume {
   const fields = { ...BLANK_VOLUME, poolId: pool.id, volumeName: name, form: 'distribute' as const };
   const volume = draft.add(GlusterVolume, { name, at }, fields, ['form', 'serverQuorum', 'pingTimeout', 'quorumType']);
@@ -200,6 +201,13 @@ function addUnlistedVolume(
       `The volume ${quoted(name)} is mounted, but it is not among the volumes that the files list for its pool.`,
     );
   else draft.report(at, `No given file describes the volume ${quoted(name)}. Add the output of gluster volume info.`);
+  // Without a brick, the volume would be simulated as down.
+  if (peer && !isListed) {
+    const backingId = devices.disk(peer, undefined, at).id;
+    const brick = { volumeId: volume.id, serverId: peer.id, backingId, position: 0, path: '/bricks/unknown/brick' };
+    const origin = { name: `${name} on ${peer.name}`, at };
+    draft.markAssumed(draft.add(Brick, origin, brick, ['serverId', 'backingId', 'path']));
+  }
   volumes.set(name, volume);
   return volume;
 }

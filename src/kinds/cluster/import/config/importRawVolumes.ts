@@ -1,0 +1,39 @@
+import { parameterOf } from '../../../../formats/pacemaker/agents.ts';
+import type { Device } from '../../../common/import/config/devices.ts';
+import type { Service } from '../../../common/index.ts';
+import type { ClusterScope } from './clusterScope.ts';
+import { drbdUnder, findDevice, resolveDevice, type DeviceUser } from './resolveDevices.ts';
+
+/** The length of the list in a design. */
+const MAX_RAW_VOLUMES = 50;
+
+/** Makes a service depend on the block devices that its parameters name. */
+export function importRawVolumes(scope: ClusterScope, service: Service, user: DeviceUser): void {
+  const { primitive, family, servers } = user;
+  // A design has no clone with raw volumes.
+  if (family.clone) return;
+  const named = primitive.parameters.flatMap(({ value, at }) =>
+    (value.match(/\/dev\/[^\s,;'"]+/g) ?? []).slice(0, MAX_RAW_VOLUMES).flatMap((path) => {
+      const device = deviceAt(scope, path, user);
+      return device ? [{ ...device, at }] : [];
+    }),
+  );
+  const [first] = named;
+  if (!first) return;
+  const rows = new Map(
+    named.map(({ storage, logicalVolume }) => [
+      `${storage.id} ${logicalVolume}`,
+      { storageId: storage.id, ...(logicalVolume !== undefined && { logicalVolume }) },
+    ]),
+  );
+  scope.draft.set(service, 'rawVolumes', [...rows.values()].slice(0, MAX_RAW_VOLUMES), first.at);
+  for (const { storage, at } of named) scope.storage.connect(storage, servers, at);
+}
+
+/** Any agent may name a terminal or a watchdog, so an unknown path counts only if it must be storage. */
+function deviceAt(scope: ClusterScope, path: string, user: DeviceUser): Device | undefined {
+  const { primitive, family } = user;
+  const isLun = primitive.agent.type === 'iSCSILogicalUnit' && parameterOf(primitive, 'path') === path;
+  const isOnDrbd = path.startsWith('/dev/drbd') && drbdUnder(scope, family).length > 0;
+  return isLun || isOnDrbd ? resolveDevice(scope, path, user) : findDevice(scope, path, user);
+}

@@ -8,6 +8,7 @@ import { unknownFields } from '../core/model/unknownFields.ts';
 import { compareMistakes } from './compareMistakes.ts';
 import { UNKNOWN, type Comparison, type Reader, type Side } from './comparison.ts';
 import { coverageOf, createSide, type Analyzed, type MatchedSide } from './createSide.ts';
+import { isUnidentified } from './isUnidentified.ts';
 import { matchElements, withKeys, type Keyed } from './matchElements.ts';
 
 /** One way in which the second design differs from the first. */
@@ -75,6 +76,7 @@ export function compareDesigns(first: Compared, second: Compared, known: readonl
     ...matched.flatMap(({ comparison, pairs, unmatched }) => [
       ...unmatched.flatMap((list, at) =>
         list
+          .filter(({ element }) => !isUnidentified(element.id, at === 0 ? sides[0] : sides[1]))
           .filter((one) => isReported(comparison, one, at === 0 ? sides : [sides[1], sides[0]]))
           .map(({ element, keys }): Difference => ({
             change: at === 0 ? 'removed' : 'added',

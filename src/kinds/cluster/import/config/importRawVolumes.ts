@@ -1,8 +1,9 @@
-import { parameterOf } from '../../../../formats/pacemaker/agents.ts';
+import { parameterOf, volumeGroupOf } from '../../../../formats/pacemaker/agents.ts';
 import type { Device } from '../../../common/import/config/devices.ts';
 import type { Service } from '../../../common/index.ts';
 import type { ClusterScope } from './clusterScope.ts';
-import { drbdUnder, findDevice, resolveDevice, type DeviceUser } from './resolveDevices.ts';
+import { drbdUnder, findDevice, resolveDevice, resolveVolumeGroup, type DeviceUser } from './resolveDevices.ts';
+import { linksFrom } from './resourceGraph.ts';
 
 /** The length of the list in a design. */
 const MAX_RAW_VOLUMES = 50;
@@ -19,7 +20,10 @@ export function importRawVolumes(scope: ClusterScope, service: Service, user: De
     }),
   );
   const [first] = named;
-  if (!first) return;
+  if (!first) {
+    if (service.role === 'guest' && service.dataPath === '') assumeGuestDisks(scope, service, user);
+    return;
+  }
   const rows = new Map(
     named.map(({ storage, logicalVolume }) => [
       `${storage.id} ${logicalVolume}`,
@@ -36,4 +40,16 @@ function deviceAt(scope: ClusterScope, path: string, user: DeviceUser): Device |
   const isLun = primitive.agent.type === 'iSCSILogicalUnit' && parameterOf(primitive, 'path') === path;
   const isOnDrbd = path.startsWith('/dev/drbd') && drbdUnder(scope, family).length > 0;
   return isLun || isOnDrbd ? resolveDevice(scope, path, user) : findDevice(scope, path, user);
+}
+
+/** Only the domain XML names the disks of a guest. Without a filesystem, they are in the volume groups that it is colocated with. */
+function assumeGuestDisks(scope: ClusterScope, service: Service, user: DeviceUser): void {
+  const groups = [user.family, ...linksFrom(user.family).map(({ clone }) => clone)].flatMap(({ primitives }) =>
+    primitives.flatMap((primitive) => volumeGroupOf(primitive) ?? []),
+  );
+  const rows = [...new Set(groups)].slice(0, MAX_RAW_VOLUMES).flatMap((group) => {
+    const storage = resolveVolumeGroup(scope, group, user);
+    return storage ? [{ storageId: storage.id }] : [];
+  });
+  if (rows.length > 0) scope.draft.assume(service, 'rawVolumes', rows);
 }

@@ -21,6 +21,7 @@ import {
   type Side,
 } from '../../../../compare/comparison.ts';
 import { ipText } from './hostComparisons.ts';
+import { isUnidentified } from '../../../../compare/isUnidentified.ts';
 
 /** The meta attributes that are in effect. A bundle sets a failure timeout on some resources by itself. */
 function metaTexts({
@@ -94,7 +95,8 @@ export const workloadComparisons: readonly Comparison[] = [
         fields: {
           serverId: ({ serverId }, side) => side.nameOf(serverId),
           standbyIds: (mount, side) => namesOf(candidateServersOf(mount), side),
-          sourceId: ({ sourceId }, side) => side.nameOf(sourceId),
+          sourceId: ({ sourceId }, side) =>
+            isUnidentified(side.index.find(Filesystem, sourceId)?.backingId, side) ? UNKNOWN : side.nameOf(sourceId),
           options: (mount, { paths, index }) => {
             const { sourceId, serverId, options } = mount;
             if (sourceId === undefined) return UNKNOWN;

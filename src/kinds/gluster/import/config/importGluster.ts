@@ -179,7 +179,8 @@ function mountVolume(
     imported.network,
     clients.map((server) => ({ server, at })),
   );
-  const volume = imported.volumes.get(name) ?? addUnlistedVolume(scope, imported, name, at, hosts.find(names[0] ?? ''));
+  const volume =
+    imported.volumes.get(name) ?? addUnlistedVolume(scope, imported, { name, at }, hosts.find(names[0] ?? ''));
   if (backups.length === 0 && names[0] === host && !sameName) draft.set(volume, 'backupServers', 'none', at);
   return volume;
 }
@@ -187,8 +188,7 @@ function mountVolume(
 function addUnlistedVolume(
   { draft, devices }: Scope,
   { pool, volumes, isListed }: ImportedPool,
-  name: string,
-  at: SourceLine,
+  { name, at }: { readonly name: string; readonly at: SourceLine },
   peer: Server | undefined,
 ): GlusterVolume {
   const fields = { ...BLANK_VOLUME, poolId: pool.id, volumeName: name, form: 'distribute' as const };

@@ -42,6 +42,7 @@ import { rule as geoReplicationAsFailover } from './geo-replication-as-failover/
 import { rule as geoReplicationBothWays } from './geo-replication-both-ways/rule.ts';
 import { rule as healUnwatched } from './heal-unwatched/rule.ts';
 import { rule as mountBackupNotPeer } from './mount-backup-not-peer/rule.ts';
+import { rule as mountBeforeBricks } from './mount-before-bricks/rule.ts';
 import { rule as mountOfBrick } from './mount-of-brick/rule.ts';
 import { rule as mountOptionUnknown } from './mount-option-unknown/rule.ts';
 import { rule as mountWithoutBackupServer } from './mount-without-backup-server/rule.ts';
@@ -136,6 +137,7 @@ export const rules: readonly Rule[] = [
   geoReplicationBothWays,
   healUnwatched,
   mountBackupNotPeer,
+  mountBeforeBricks,
   mountOfBrick,
   mountOptionUnknown,
   mountWithoutBackupServer,

@@ -20,6 +20,12 @@ const REPLICA_2: GlusterDesign = { form: 'replicate', bricks: 2 };
 const REPLICA_3: GlusterDesign = { form: 'replicate', bricks: 3 };
 const ARBITER: GlusterDesign = { form: 'arbiter', bricks: 3 };
 
+test('the loss of one set makes only its files inaccessible', () => {
+  const { texts, whys } = after({ form: 'replicate', bricks: 4, setSize: 2 }, [fail('brick-1'), fail('brick-2')]);
+  expect(texts).toContain('k1 cannot access some files of gv0: those in 1 of 2 sets.');
+  expect(whys).toContain('In set 1: No data brick is online. The other files remain accessible.');
+});
+
 describe('a data brick is lost right after the other one came back', () => {
   const events = [fail('brick-1'), recover('brick-1'), fail('brick-2')];
 

@@ -1,5 +1,6 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
+import { groupBy } from '../../../core/model/groupBy.ts';
 import type { Status } from '../../../core/simulation/describeChanges.ts';
 import type { StorageContext } from '../../../core/storage/offer.ts';
 import { isConnected } from '../../common/index.ts';
@@ -46,7 +47,22 @@ function clientStatus(volume: GlusterVolume, clientId: ElementId, context: Stora
   const access = sets.map((set) => setAccess(volume, set, clientId, context));
   const client = nameOf(context.index, clientId);
   const standing = { key: `access ${volume.id} ${clientId}`, isUsual: false, elementIds: [clientId, volume.id] };
-  const refusal = whyNotServed(volume, context) ?? access.find((set) => !set.usable)?.why;
+  const notServed = whyNotServed(volume, context);
+  const lost = access.flatMap((set, at) => (set.usable ? [] : [{ number: at + 1, why: set.why }]));
+  if (notServed === undefined && lost.length > 0 && lost.length < sets.length) {
+    const unit = volume.form === 'distribute' ? 'brick' : 'set';
+    const causes = [...groupBy(lost, ({ why }) => why)].map(
+      ([why, alike]) =>
+        `In ${unit}${alike.length > 1 ? 's' : ''} ${alike.map(({ number }) => number).join(', ')}: ${why}`,
+    );
+    return {
+      ...standing,
+      text: `${client} cannot access some files of ${volume.name}: those in ${lost.length} of ${sets.length} ${unit}s.`,
+      why: `${causes.join(' ')} The other files remain accessible.`,
+      mood: 'bad',
+    };
+  }
+  const refusal = notServed ?? lost[0]?.why;
   if (refusal !== undefined) {
     return { ...standing, text: `${client} cannot access ${volume.name}.`, why: refusal, mood: 'bad' };
   }

@@ -1,6 +1,7 @@
 import type { ImportContext } from '../../../common/import/config/context.ts';
 import type { ConfigImporter } from '../../../contract/configImporter.ts';
 import { GlusterVolume } from '../../index.ts';
+import { checkBootOrder } from './checkBootOrder.ts';
 import { glusterComparisons } from './comparisons.ts';
 import { importGluster } from './importGluster.ts';
 
@@ -14,6 +15,7 @@ export const configImporter: ConfigImporter<ImportContext> = {
         isTaken: (_, entry) => entry !== undefined && brickMounts.has(entry),
       });
     },
+    finish: () => checkBootOrder(context),
   }),
   comparisons: { storage: glusterComparisons },
   mainType: GlusterVolume,

@@ -1,6 +1,6 @@
 import { patchElement, type Edit } from '../../../../core/edits/edit.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
-import { formatName, formatNames } from '../../../../core/rules/formatNames.ts';
+import { formatName } from '../../../../core/rules/formatNames.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { brickSetsOf, bricksOf, bricksPerSet } from '../../model/brickSets.ts';
 import { crowdedServers, maxBricksPerServer } from '../../model/crowdedServers.ts';
@@ -35,7 +35,7 @@ export const rule = defineRule({
     const better = isSettled ? undefined : spreadBricks(bricks, size, limit);
     return brickSetsOf(index, volume).flatMap((set, at) =>
       crowdedServers(set.bricks, limit).map((crowd) => ({
-        message: `Set ${at + 1} of ${volume.name} has ${formatNames(crowd)} on ${formatName(index, crowd[0]?.serverId ?? '')}${volume.form === 'disperse' ? `, but tolerates the loss of only ${limit}` : ''}.`,
+        message: `Set ${at + 1} of ${volume.name} has ${crowd.length} bricks on ${formatName(index, crowd[0]?.serverId ?? '')}${volume.form === 'disperse' ? `, but tolerates the loss of only ${limit}` : ''}.`,
         related: crowd.map(({ id }) => id),
         fix: better && { label: `Reorder the bricks of ${volume.name} across servers`, edit: orderBricks(better) },
       })),

@@ -7,6 +7,7 @@ import { fail, succeed, type Result } from '../core/result.ts';
 import { FORMAT_NAMES } from '../import/config/formats.ts';
 import type { ConfigText } from '../import/config/holdsConfig.ts';
 import { readConfig } from '../import/config/readConfig.ts';
+import { selectDocuments } from '../import/config/selectDocuments.ts';
 import { ConfigError, placeOf, type Remark } from '../formats/config/source.ts';
 import type { ImportProblem } from '../import/draft.ts';
 import { formatCount } from '../import/limits.ts';
@@ -30,6 +31,9 @@ export interface ConfigImportOptions {
   readonly targetOs?: TargetOs | undefined;
 }
 
+const NOTHING_DESCRIBED =
+  'The files describe no host or volume. Run the script from quorate import --collect-script on each host, and import its output.';
+
 /** Builds one design from the configuration files of a running system. It fails if one of them is malformed. */
 export function importConfig(
   files: readonly ConfigText[],
@@ -37,14 +41,16 @@ export function importConfig(
 ): Result<ConfigImport, readonly ImportProblem[]> {
   const parsed = readConfig(files);
   if (!parsed.ok) return fail(problemsOf(parsed.error));
-  const { documents, secrets, skipped } = parsed.value;
-  if (documents.length === 0)
+  const { secrets, skipped } = parsed.value;
+  if (parsed.value.documents.length === 0)
     return fail([{ place: '', message: 'No file contains configuration in a format that Quorate reads.' }]);
+  const unused: Remark[] = [];
+  const documents = selectDocuments(parsed.value.documents, (at, message) => void unused.push({ at, message }));
+  if (documents.length === 0) return fail([...problemsOf(unused), ...problemsOf(parsed.value.remarks)]);
   try {
     const { title, elements, remarks: own, ...settings } = mergeConfig(documents, newId, targetOs);
-    const remarks = problemsOf([...parsed.value.remarks, ...own]);
-    if (elements.length === 0)
-      return fail([{ place: '', message: 'The files describe no host or volume.' }, ...remarks]);
+    const remarks = problemsOf([...parsed.value.remarks, ...unused, ...own]);
+    if (elements.length === 0) return fail([{ place: '', message: NOTHING_DESCRIBED }, ...remarks]);
     const design = putElements({ ...blankDesign(title), ...settings }, elements);
     if (printDesign(design).length > MAX_DESIGN_LENGTH) {
       return fail([

@@ -241,6 +241,30 @@ VERSION_ID="9.4"
   sbd: `SBD_DEVICE="/dev/mapper/logs"
 SBD_WATCHDOG_TIMEOUT=20
 `,
+  'sbd-dump': `==Dumping header on disk /dev/mapper/logs
+Header version     : 2.1
+Number of slots    : 255
+Sector size        : 512
+Timeout (watchdog) : 15
+Timeout (allocate) : 2
+Timeout (loop)     : 1
+Timeout (msgwait)  : 30
+==Header on disk /dev/mapper/logs is dumped
+`,
+  'drbd-status': `r0 role:Secondary
+  disk:UpToDate
+  elm role:Primary
+    peer-disk:UpToDate
+`,
+  'proc-drbd': `version: 8.4.11 (api:1/proto:86-101)
+srcversion: 0123456789ABCDEF0123456
+ 0: cs:Connected ro:Secondary/Primary ds:UpToDate/UpToDate C r-----
+    ns:0 nr:8 dw:8 dr:0 al:0 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:f oos:0
+`,
+  mount: `proc on /proc type proc (rw,nosuid,nodev,noexec,relatime)
+/dev/sda1 on / type ext4 (rw,relatime)
+nas:/export/media on /srv/media type nfs4 (rw,relatime,vers=4.1,rsize=1048576,soft,proto=tcp,sec=sys,addr=10.2.0.50)
+`,
   initiator: `InitiatorName=iqn.2024-05.org.example:oak
 `,
 };

@@ -23,11 +23,15 @@ export interface DrbdHost extends Located {
   readonly nodeId: Setting | undefined;
   readonly address: DrbdAddress | undefined;
   readonly volumes: readonly DrbdVolume[];
+  /** True for a peer in the output of drbdsetup, which does not show its disks. */
+  readonly isRemote?: boolean;
 }
 
 /** One end of a path. Without an address, it uses that of the host section. */
 export interface DrbdEndpoint extends Located {
   readonly host: string | undefined;
+  /** True for the end on `_this_host`. */
+  readonly isLocal?: boolean;
   readonly address: DrbdAddress | undefined;
 }
 
@@ -41,6 +45,8 @@ export interface DrbdResource extends Located {
   readonly options: readonly DrbdOption[];
   readonly hosts: readonly DrbdHost[];
   readonly connections: readonly DrbdConnection[];
+  /** True for the output of `drbdsetup show`. Its first host printed it, and only the connections of that host are known. */
+  readonly isRunning: boolean;
 }
 
 export interface DrbdFile {
@@ -82,14 +88,16 @@ function refuse(statement: Statement, place: string): never {
   throw unexpected(statement, place);
 }
 
-const HOST_SECTIONS = new Set(['on', 'floating', 'stacked-on-top-of', '_this_host']);
+const HOST_SECTIONS = new Set(['on', 'floating', 'stacked-on-top-of', '_this_host', '_remote_host']);
 
 function readResource({ values: [name = ''], block = [], at }: Statement, report: Report): DrbdResource {
   const options: (readonly DrbdOption[])[] = [];
   const [hosts, connections, rest]: [Statement[], DrbdConnection[], Statement[]] = [[], [], []];
+  const peers: Statement[] = [];
   for (const statement of block) {
     const found = readOptions(statement, report);
     if (found) options.push(found);
+    else if (isPeerSection(statement)) peers.push(statement);
     else if (HOST_SECTIONS.has(statement.keyword)) hosts.push(statement);
     else if (/^connection(?:-mesh)?$/.test(statement.keyword)) connections.push(readConnection(statement, report));
     else if (statement.keyword === 'template-file')
@@ -97,15 +105,84 @@ function readResource({ values: [name = ''], block = [], at }: Statement, report
     else rest.push(statement);
   }
   const inherited = readVolumes(rest, 'in a resource section', report);
-  if (hosts.length > MAX_HOSTS || hosts.length * inherited.size > MAX_HOST_VOLUMES) {
-    throw new ConfigError(at, `The resource ${quoted(name)} has too many hosts or volumes.`);
-  }
-  return {
+  const tooMany = (): ConfigError => new ConfigError(at, `The resource ${quoted(name)} has too many hosts or volumes.`);
+  if (hosts.length + peers.length > MAX_HOSTS || hosts.length * inherited.size > MAX_HOST_VOLUMES) throw tooMany();
+  const resource = {
     name,
     at,
     options: options.flat(),
     connections,
     hosts: hosts.map((host) => readHost(host, inherited, report)),
+    isRunning: false,
+  };
+  const local = resource.hosts[hosts.findIndex(({ keyword }) => keyword === '_this_host')];
+  if (!local) return resource;
+  if ((hosts.length + peers.length) * local.volumes.length > MAX_HOST_VOLUMES) throw tooMany();
+  return withPeers(resource, local, peers, report);
+}
+
+function isPeerSection({ keyword, block = [] }: Statement): boolean {
+  return keyword === 'connection' && block.some((inner) => inner.keyword === '_peer_node_id');
+}
+
+/** Completes the output of `drbdsetup show`. DRBD 9 prints a connection for each peer, and DRBD 8.4 a `_remote_host` section. */
+function withPeers(
+  resource: DrbdResource,
+  local: DrbdHost,
+  sections: readonly Statement[],
+  report: Report,
+): DrbdResource {
+  const inner = (statements: readonly Statement[], keyword: string): Statement[] =>
+    statements.flatMap(({ block = [] }) => block.filter((one) => one.keyword === keyword));
+  const remote = (host: DrbdHost, isDiskless = false): DrbdHost => ({
+    ...host,
+    isRemote: true,
+    volumes: local.volumes.map(({ number, device }) => ({
+      number,
+      at: host.at,
+      ...(device && { device }),
+      ...(isDiskless && { disk: { name: 'disk', value: 'none', at: host.at } }),
+    })),
+  });
+  const peers = sections.map((section) => {
+    const options = inner([section], 'net').flatMap((net) => readOptions(net, report) ?? []);
+    const name = options.find((option) => option.name === '_name')?.value;
+    const paths = inner([section], 'path').map((path) =>
+      ['_this_host', '_remote_host'].flatMap((keyword, side) =>
+        inner([path], keyword).map((end) => ({
+          host: side === 0 ? undefined : name,
+          address: readAddress(end.values, end),
+          at: end.at,
+          isLocal: side === 0,
+        })),
+      ),
+    );
+    const [nodeId] = inner([section], '_peer_node_id').map(readSetting);
+    // DRBD keeps no bitmap for a peer that is diskless by design.
+    const bitmaps = inner(inner(inner([section], 'volume'), 'disk'), 'bitmap');
+    const address = paths[0]?.find(({ isLocal }) => !isLocal)?.address;
+    const host = { at: section.at, name, lowerResource: undefined, nodeId, address, volumes: [] };
+    return {
+      options,
+      paths,
+      host: remote(
+        host,
+        bitmaps.some(({ values }) => values[0] === 'no'),
+      ),
+    };
+  });
+  const address = local.address ?? peers[0]?.paths[0]?.find(({ isLocal }) => isLocal)?.address;
+  const others = resource.hosts.filter((host) => host !== local);
+  return {
+    ...resource,
+    isRunning: true,
+    options: [...resource.options, ...(peers[0]?.options.filter(({ name }) => !name.startsWith('_')) ?? [])],
+    hosts: [
+      { ...local, address },
+      ...others.map((host) => (host.volumes.length === 0 ? remote(host) : host)),
+      ...peers.flatMap(({ host }) => (host.name === undefined && !host.address ? [] : host)),
+    ],
+    connections: [...resource.connections, ...peers.map(({ host, paths }) => ({ at: host.at, paths }))],
   };
 }
 
@@ -115,7 +192,7 @@ const MAX_HOST_VOLUMES = 4_096;
 
 function readHost(statement: Statement, inherited: ReadonlyMap<number, DrbdVolume>, report: Report): DrbdHost {
   const { keyword, values, block = [], at } = statement;
-  if (keyword !== '_this_host' && values.length === 0) throw new ConfigError(at, `${quoted(keyword)} requires a name.`);
+  if (!keyword.startsWith('_') && values.length === 0) throw new ConfigError(at, `${quoted(keyword)} requires a name.`);
   if (keyword === 'on' && values.length > 1)
     report(at, 'Only the first of the hosts that share this section was imported.');
   let address = keyword === 'floating' ? readAddress(values, statement) : undefined;

@@ -1,6 +1,8 @@
 /** The name of each format, as messages and the manual give it. */
 export const FORMAT_NAMES = {
   drbd: 'DRBD configuration',
+  'drbd-status': 'drbdadm status',
+  'proc-drbd': '/proc/drbd',
   cib: 'Pacemaker CIB',
   crmsh: 'crm configure show',
   pcs: 'pcs config',
@@ -10,6 +12,7 @@ export const FORMAT_NAMES = {
   'gluster-xml': 'gluster volume info --xml',
   'gluster-commands': 'gluster commands',
   fstab: 'fstab',
+  mount: 'mount',
   exports: 'exports',
   'multipath-conf': 'multipath.conf',
   'multipath-list': 'multipath -ll',
@@ -18,9 +21,13 @@ export const FORMAT_NAMES = {
   addresses: 'ip address',
   'os-release': 'os-release',
   sbd: 'SBD settings',
+  'sbd-dump': 'sbd dump',
   initiator: 'initiatorname.iscsi',
 } as const;
 export type Format = keyof typeof FORMAT_NAMES;
+
+/** The formats that configure Pacemaker. */
+export const PACEMAKER_CONFIGURATION = ['cib', 'crmsh', 'pcs'] as const;
 
 /** A line that only one format has outside of any braces. The first match wins. */
 const SIGNATURES: readonly (readonly [Format, RegExp])[] = [
@@ -30,6 +37,10 @@ const SIGNATURES: readonly (readonly [Format, RegExp])[] = [
   ['corosync', /^(?:totem|nodelist|quorum|logging|system|resources|qb|amf|service|aisexec|uidgid|nozzle|event)\s*\{/],
   ['multipath-conf', /^(?:defaults|blacklist|blacklist_exceptions|devices|multipaths|overrides)\s*\{/],
   ['drbd', /^(?:resource\s+(?:"[^"]*"|[^\s{']+)\s*(?:\{|#|$)|(?:global|common|skip)\s*(?:\{|$)|include\s+\S+\s*;)/],
+  ['drbd-status', /^[^\s:]+ (?:node-id:\d+ )?role:(?:Primary|Secondary)(?: [a-z-]+:\S+)*$/],
+  ['proc-drbd', /^(?:version: \d\S* \(api:\d|\d+: cs:[A-Z]\w+ (?:ro|st):)/],
+  ['mount', /^\S+ on \/.* type \S+ \(r[ow]\b/],
+  ['sbd-dump', /^(?:==Dumping header on disk |Header version\s+: \d|Timeout \((?:watchdog|msgwait)\)\s*:)/],
   ['reactor', /^\[\[?(?:promoter|prometheus|umh|debugger|agentx|log)[.\]]|^snippets\s*=/],
   [
     'pcs',

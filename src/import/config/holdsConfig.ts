@@ -1,3 +1,4 @@
+import { removeQuoting } from './removeQuoting.ts';
 import { splitSections, type DetectedSection } from './splitSections.ts';
 
 /** A file or a paste. */
@@ -17,7 +18,7 @@ const DETECTED_LENGTH = 200_000;
 /** Whether a file contains configuration in a known format. */
 export function holdsConfig({ name, text, isFound }: ConfigText): boolean {
   if (isFound && NOT_IN_USE.test(name)) return false;
-  const sections = splitSections(name, text.slice(0, DETECTED_LENGTH).replace(/\r\n?/g, '\n'));
+  const sections = splitSections(name, removeQuoting(text.slice(0, DETECTED_LENGTH).replace(/\r\n?/g, '\n')));
   const isKnown = ({ format }: DetectedSection): boolean => format !== undefined;
   const isScript = text.startsWith('#!');
   if (isScript)

@@ -1,6 +1,7 @@
 import { fail, succeed, type Result } from '../../core/result.ts';
 import { formatCount, MAX_CONFIG_LENGTH } from '../limits.ts';
 import { parseDrbd } from '../../formats/drbd/parseDrbd.ts';
+import { parseDrbdStatus, parseProcDrbd } from '../../formats/drbd/parseDrbdStatus.ts';
 import type { Format } from './formats.ts';
 import { holdsConfig, type ConfigText } from './holdsConfig.ts';
 import { parseCib } from '../../formats/pacemaker/parseCib.ts';
@@ -9,11 +10,14 @@ import { parsePcs } from '../../formats/pacemaker/parsePcs.ts';
 import { parseCorosync } from '../../formats/corosync/parseCorosync.ts';
 import { parseExports } from '../../formats/exports/parseExports.ts';
 import { parseFstab } from '../../formats/fstab/parseFstab.ts';
+import { parseMountList } from '../../formats/fstab/parseMountList.ts';
 import { parseGlusterCommands, parseGlusterText, parseGlusterXml } from '../../formats/gluster/parseGluster.ts';
 import { parseAddresses, parseAssignments, parseHosts } from '../../formats/host/parseHostFiles.ts';
 import { parseLsblk } from '../../formats/host/parseLsblk.ts';
+import { parseSbdDump } from '../../formats/host/parseSbdDump.ts';
 import { parseMultipathConf, parseMultipathList } from '../../formats/multipath/parseMultipath.ts';
 import { parseReactor } from '../../formats/reactor/parseReactor.ts';
+import { removeQuoting } from './removeQuoting.ts';
 import { removeSecrets } from './removeSecrets.ts';
 import {
   ConfigError,
@@ -28,6 +32,8 @@ import { splitSections } from './splitSections.ts';
 
 const PARSERS = {
   drbd: parseDrbd,
+  'drbd-status': parseDrbdStatus,
+  'proc-drbd': parseProcDrbd,
   cib: parseCib,
   crmsh: parseCrmsh,
   pcs: parsePcs,
@@ -37,6 +43,7 @@ const PARSERS = {
   'gluster-xml': parseGlusterXml,
   'gluster-commands': parseGlusterCommands,
   fstab: parseFstab,
+  mount: parseMountList,
   exports: parseExports,
   'multipath-conf': parseMultipathConf,
   'multipath-list': parseMultipathList,
@@ -45,6 +52,7 @@ const PARSERS = {
   addresses: parseAddresses,
   'os-release': parseAssignments,
   sbd: parseAssignments,
+  'sbd-dump': parseSbdDump,
   initiator: parseAssignments,
 } satisfies Record<Format, (section: Section, report: Report) => unknown>;
 
@@ -85,10 +93,11 @@ export function readConfig(files: readonly ConfigText[]): Result<ParsedConfig, r
     if (length > MAX_CONFIG_LENGTH) {
       return fail([{ at, message: `The files exceed the limit of ${formatCount(MAX_CONFIG_LENGTH)} characters.` }]);
     }
-    const { text, secrets: removed } = removeSecrets(whole);
+    const unquoted = removeQuoting(whole);
+    const { text, secrets: removed } = removeSecrets(unquoted.text);
     for (const { name, line } of removed)
       secrets.push({ at: { ...at, line }, message: `The secret ${quoted(name)} was removed.` });
-    for (const section of splitSections(file.name, text)) {
+    for (const section of splitSections(file.name, { ...unquoted, text })) {
       const { format, path, host } = section;
       const start = lineAt(section, 0);
       try {

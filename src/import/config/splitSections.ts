@@ -1,4 +1,6 @@
 import { formatOfLine, formatOfPath, isConfirmed, type Format } from './formats.ts';
+import { isProse, isSentence } from './isProse.ts';
+import type { UnquotedText } from './removeQuoting.ts';
 import type { Section } from '../../formats/config/source.ts';
 
 /** A section and its format. It has none if its text was not recognized. */
@@ -14,7 +16,7 @@ const PROMPTS = [
   /^([\w.-]+):[~/]\S* ?[#$>](.*)$/,
   /^()\$ (.*)$/,
   // Anything else after a hash sign is a comment.
-  /^()# ?((?:sudo )?(?:cat \S+|drbdadm dump.*|crm conf\w* show|pcs (?:config|cluster cib).*|cibadmin -.*|gluster v\w* info.*|lsblk -.*|multipath -l.*))$/,
+  /^()# ?((?:sudo )?(?:cat \S+|drbdadm dump.*|drbd(?:adm|setup) (?:status|show)(?: \S+){0,3}|crm conf\w* show|pcs (?:config|cluster cib).*|cibadmin -.*|gluster v\w* info.*|lsblk -.*|multipath -l.*))$/,
 ];
 const CRMSH_PROMPT = /^\s*crm\([^)]*\)\w*# ?(?:show\s*$)?/;
 const BRACED: ReadonlySet<Format | undefined> = new Set(['drbd', 'corosync', 'multipath-conf', 'lsblk']);
@@ -23,8 +25,8 @@ interface Block extends Omit<Section, 'lines'> {
   readonly lines: string[];
 }
 
-/** Splits a text at prompts, headers and code fences, and wherever its format changes. */
-export function splitSections(file: string, text: string): readonly DetectedSection[] {
+/** Splits a text at prompts, headers and code fences, and wherever its format changes. Other text in a section is left out of it. */
+export function splitSections(file: string, { text, depths }: UnquotedText): readonly DetectedSection[] {
   let block: Block = { file, path: file, host: undefined, firstLine: 1, lines: [] };
   const blocks = [block];
   for (const [index, raw] of text.split('\n').entries()) {
@@ -44,15 +46,35 @@ export function splitSections(file: string, text: string): readonly DetectedSect
   }
   // The name of a file says nothing about the text around its code blocks.
   return blocks.flatMap((one) =>
-    splitByFormat(one, blocks.length === 1 || one.path !== file ? formatOfPath(one.path) : undefined),
+    splitByFormat(one, {
+      expected: blocks.length === 1 || one.path !== file ? formatOfPath(one.path) : undefined,
+      isWholeFile: blocks.length === 1 && formatOfPath(file) !== undefined && !depths.some(Boolean),
+      depths,
+    }),
   );
 }
 
-function splitByFormat(block: Block, expected: Format | undefined): DetectedSection[] {
-  const starts: { index: number; format: Format | undefined }[] = [];
+interface Surroundings {
+  /** The format that the path suggests. */
+  readonly expected: Format | undefined;
+  /** True for a file with the name of a configuration file. Its program would refuse other text in it. */
+  readonly isWholeFile: boolean;
+  readonly depths: UnquotedText['depths'];
+}
+
+interface Start {
+  readonly index: number;
+  readonly format: Format | undefined;
+}
+
+function splitByFormat(block: Block, { expected, isWholeFile, depths }: Surroundings): DetectedSection[] {
+  const starts: Start[] = [];
+  const prose = new Set<number>();
   let depth = 0;
   let closingTag: string | undefined;
   let prologue: number | undefined;
+  let [isContinued, isInString] = [false, false];
+  const quotingAt = (index: number): number => depths[block.firstLine - 1 + index] ?? 0;
   for (const [index, line] of block.lines.entries()) {
     const text = line.trim();
     if (text === '' || text.startsWith('#')) continue;
@@ -62,32 +84,67 @@ function splitByFormat(block: Block, expected: Format | undefined): DetectedSect
       const opening = openingOf(block.lines, index, body);
       if (opening === 'prologue') prologue ??= index;
       if (opening === 'prologue' || (prologue !== undefined && !opening)) continue;
-      const format = opening ?? (current ? undefined : expected);
+      const isOther = (format: Format | undefined): boolean =>
+        format !== undefined && !opening && !isWholeFile && !isContinued && !isInString && isProse(format, text);
+      const format = opening ?? (current || isOther(expected) ? undefined : expected);
       if (!current || (format && startsSection(format, current.format))) {
         starts.push({ index: prologue ?? index, format });
-      }
+      } else if (isOther(current.format) && !isNested(block.lines, current, index)) prose.add(index);
       prologue = undefined;
       if (opening === 'cib' || opening === 'gluster-xml') closingTag = `</${/\w+/.exec(body)?.[0]}>`;
-    }
+    } else if (current && quotingAt(index) < quotingAt(current.index) && isReply(text)) prose.add(index);
+    if (prose.has(index)) continue;
+    isContinued = text.endsWith('\\');
+    if (starts.at(-1)?.format === 'reactor' && text.split(/"""|'''/).length % 2 === 0) isInString = !isInString;
     if (closingTag !== undefined && text.includes(closingTag)) closingTag = undefined;
     if (BRACED.has(starts.at(-1)?.format)) depth = Math.max(0, depth + braceBalance(text));
   }
   if (prologue !== undefined) starts.push({ index: prologue, format: undefined });
-  return starts.map(({ index, format }, at) => {
-    const lines = block.lines.slice(index, starts[at + 1]?.index);
-    return {
+  return starts.flatMap(({ index, format }, at) => {
+    const whole = {
       ...block,
-      lines,
+      lines: block.lines.slice(index, starts[at + 1]?.index),
       firstLine: block.firstLine + index,
-      format: format && isConfirmed(format, block.path, lines) ? format : undefined,
     };
+    const lines = whole.lines.map((line, offset) => (prose.has(index + offset) ? '' : line));
+    if (!format || !isConfirmed(format, block.path, lines)) return { ...whole, format: undefined };
+    return [{ ...whole, lines, format }, ...passagesOf(whole, lines)];
   });
+}
+
+/** The first line of each passage that was left out of a section. */
+function passagesOf(whole: Section, kept: readonly string[]): DetectedSection[] {
+  let isInPassage = false;
+  return whole.lines.flatMap((line, index) => {
+    if (line.trim() === '') return [];
+    const wasInPassage = isInPassage;
+    isInPassage = kept[index] === '';
+    if (!isInPassage || wasInPassage) return [];
+    return { ...whole, lines: [line], firstLine: whole.firstLine + index, format: undefined };
+  });
+}
+
+/** In the output of pcs, whatever is indented belongs to the heading above it. */
+function isNested(lines: readonly string[], start: Start, index: number): boolean {
+  const indentAt = (at: number): number => (lines[at] ?? '').slice(0, 400).search(/\S/);
+  return (
+    start.format === 'pcs' &&
+    indentAt(index) > 0 &&
+    indentAt(index) >= indentAt(start.index) &&
+    !isSentence(lines[index] ?? '')
+  );
+}
+
+/** An answer in the middle of a quoted file. A line that the mail program wrapped also has less quoting. */
+function isReply(text: string): boolean {
+  return isSentence(text) || (!/[;{}<>=:"/]/.test(text) && /^[A-Z]/.test(text));
 }
 
 /** What a line outside any braces opens: a format, or the declarations and comments before the root of an XML document. */
 function openingOf(lines: readonly string[], index: number, text: string): Format | 'prologue' | undefined {
   if (text === '' || text.startsWith('<!')) return 'prologue';
-  return formatOfLine(text === '{' ? (lines[index + 1] ?? '') : text);
+  const format = formatOfLine(text === '{' ? (lines[index + 1] ?? '') : text);
+  return format && !text.startsWith('<') && !text.includes('{') && isSentence(text) ? undefined : format;
 }
 
 function startsSection(format: Format, current: Format | undefined): boolean {

@@ -61,12 +61,13 @@ export function createPlacer({
     const data = [family, ...links.map(({ clone }) => clone)].flatMap((one) => drbd.get(one) ?? []);
     const scoreOf = (server: Server): number =>
       scores.get(server)?.score ?? (isOptIn && own.length > 0 ? -Infinity : 0);
+    const isPrimary = (server: Server): boolean => data.some(({ shownPrimaries }) => shownPrimaries.includes(server));
     const allowed = servers
       .filter(
         (server) =>
           scoreOf(server) > -Infinity && data.every(({ replicas }) => replicas.some((one) => one.server === server)),
       )
-      .sort((a, b) => scoreOf(b) - scoreOf(a));
+      .sort((a, b) => Number(isPrimary(b)) - Number(isPrimary(a)) || scoreOf(b) - scoreOf(a));
     const [first, second] = allowed;
 
     return {

@@ -45,6 +45,45 @@ export function importFstab(scope: ImportContext): void {
       }
     }
   }
+  importMountLists(scope);
+}
+
+/** Imports the network and shared storage that `mount` lists, unless an fstab or a cluster accounts for it. */
+function importMountLists(scope: ImportContext): void {
+  const { draft, documents, hosts, devices, storage } = scope;
+  if (documents('mount').length === 0) return;
+  const known = new Set([
+    ...draft.all(Mount).flatMap((mount) => candidateServersOf(mount).map((id) => `${id} ${mount.path}`)),
+    ...documents('fstab').flatMap((document) =>
+      document.content.map(({ target }) => `${hosts.findOf(document)?.id} ${target.replace(/(?<=.)\/$/, '')}`),
+    ),
+  ]);
+  for (const document of documents('mount')) {
+    const own = hosts.findOf(document);
+    // A bind mount is listed with the source of the mount that it repeats.
+    const sources = new Set(
+      document.content.flatMap(({ source, target }) => (known.has(`${own?.id} ${target}`) ? source : [])),
+    );
+    for (const entry of storage.isTaken(document) ? [] : document.content) {
+      const { source, target, fsType, at } = entry;
+      const shared = own && LOCAL_TYPES.test(fsType) ? devices.findShared(own, source, at) : undefined;
+      const isStorage =
+        shared !== undefined || source.startsWith('/dev/drbd') || /^(?:nfs4?|fuse\.glusterfs)$/.test(fsType);
+      if (!isStorage || sources.has(source) || SYSTEM_PATH.test(target) || target === '/') continue;
+      const server = hosts.of(document);
+      if (known.has(`${server.id} ${target}`)) continue;
+      sources.add(source);
+      known.add(`${server.id} ${target}`);
+      const onNetwork = storage.findRemote({ ...entry, isMounted: true }, [server]);
+      const mount = addMount(scope, entry, [server], onNetwork ?? (shared && devices.filesystem(shared, fsType, at)));
+      if (shared) storage.connect(shared.storage, [server], at);
+      const command = onNetwork || shared ? '/etc/fstab' : '/etc/fstab and the output of drbdadm dump';
+      draft.report(
+        at,
+        `No given file mounts ${mount.path}, so only its current options were imported. Add ${command}.`,
+      );
+    }
+  }
 }
 
 function importEntry(scope: ImportContext, server: Server, entry: FstabEntry, document: HostDocument<'fstab'>): void {

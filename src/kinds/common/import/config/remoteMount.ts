@@ -5,6 +5,8 @@ export interface RemoteMount extends Located {
   readonly host: string;
   readonly path: string;
   readonly options: readonly string[];
+  /** True if it comes from the output of `mount`, which lacks the options that apply only while mounting. */
+  readonly isMounted?: boolean | undefined;
 }
 
 /** The value of the last option with one of the names. */

@@ -67,6 +67,8 @@ export interface ReplicatedResource {
   }[];
   /** False if only a cluster manager mentions it. */
   readonly isDefined: boolean;
+  /** The servers on which status output shows it as primary. */
+  readonly shownPrimaries: readonly Server[];
   /** Adds a volume to a resource that no file defines, with the device that its user names. */
   addVolume(path: string, at: SourceLine): SharedStorage;
   /** Makes the servers primary. Without `at`, no file specifies the roles; without servers, the first ones with a disk are taken. */
@@ -77,7 +79,7 @@ export interface ReplicatedResource {
 export interface Storage {
   readonly providers: StorageProvider[];
   /** The storage of a network mount. Undefined for a block device. */
-  findRemote(request: FstabEntry, clients: readonly Server[]): ElementBase | undefined;
+  findRemote(request: FstabEntry & Pick<RemoteMount, 'isMounted'>, clients: readonly Server[]): ElementBase | undefined;
   addShared(device: UnknownDevice): SharedStorage | undefined;
   connect(storage: ElementBase, servers: readonly Server[], at: SourceLine): void;
   isTaken(document: HostDocument, entry?: FstabEntry): boolean;
@@ -88,11 +90,13 @@ export function createStorage(): Storage {
   const providers: StorageProvider[] = [];
   return {
     providers,
-    findRemote: ({ source, fsType, options, at }, clients) => {
+    findRemote: ({ source, fsType, options, at, isMounted }, clients) => {
       const [, bracketed, plain, path] = /^(?:\[([^\]]+)\]|([^/:]+)):(.+)$/s.exec(source) ?? [];
       const host = bracketed ?? plain;
       if (host === undefined || path === undefined) return undefined;
-      return providers.map((one) => one.findRemote?.(fsType, { host, path, options, at }, clients)).find(Boolean);
+      return providers
+        .map((one) => one.findRemote?.(fsType, { host, path, options, at, isMounted }, clients))
+        .find(Boolean);
     },
     addShared: (device) => providers.find((one) => one.addShared)?.addShared?.(device),
     connect: (storage, servers, at) => {

@@ -28,7 +28,7 @@ export function checkDefinition(draft: ConfigDraft, resource: Resource, definiti
     );
   }
   checkHandlers(definition, record);
-  checkConnections(definition, record);
+  if (!definition.isRunning) checkConnections(definition, record);
   checkVolumes(definition, record);
 }
 

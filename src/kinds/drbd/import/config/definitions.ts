@@ -36,16 +36,23 @@ export function definitionsOf(context: ImportContext): readonly (readonly [Defin
       document.content.resources.map((resource) => ({
         ...resource,
         document,
-        options: [...common, ...resource.options],
+        hosts: resource.hosts.map((host, index) =>
+          resource.isRunning && index === 0 ? { ...host, name: document.host } : host,
+        ),
+        // The kernel has the common section applied.
+        options: resource.isRunning ? resource.options : [...common, ...resource.options],
       })),
     );
   });
   if (definitions.length === 0 && fallback[0])
     context.draft.report(fallback[0].at, 'No resource uses this common section.');
+  // The output of drbdsetup may lack the name of its host.
+  const hasRunning = definitions.some(({ isRunning }) => isRunning);
   // Separate clusters may use the same resource name.
   const copies = new Map<string, [Definition, ...Definition[]]>();
   for (const definition of definitions) {
-    const keys = [...definition.hosts.map(hostKey), ...(definition.hosts.length === 0 ? [''] : [])].map(
+    const addresses = definition.hosts.flatMap(({ address }) => (address && hasRunning ? address.ip : []));
+    const keys = [...definition.hosts.map(hostKey), ...addresses, ...(definition.hosts.length === 0 ? [''] : [])].map(
       (key) => `${definition.name} ${key}`,
     );
     const known = keys.map((key) => copies.get(key)).find(Boolean);
@@ -60,7 +67,34 @@ export function definitionsOf(context: ImportContext): readonly (readonly [Defin
     const list = known ?? [definition];
     for (const key of keys) copies.set(key, list);
   }
-  return [...new Set(copies.values())];
+  return [...new Set(copies.values())].map((list) => withoutRunning(list, context));
+}
+
+/** Files are preferred to the output of drbdsetup. Without a file, the outputs of several hosts complete each other. */
+function withoutRunning(
+  copies: readonly [Definition, ...Definition[]],
+  { draft }: ImportContext,
+): readonly [Definition, ...Definition[]] {
+  const [file, ...files] = copies.filter(({ isRunning }) => !isRunning);
+  if (file) {
+    for (const { at } of copies.filter(({ isRunning }) => isRunning))
+      draft.report(
+        at,
+        `The running configuration of ${quoted(file.name)} was not imported, because ${placeOf(file.at)} defines it.`,
+      );
+    return [file, ...files];
+  }
+  const keyOf = (host: DrbdResource['hosts'][number]): string => host.nodeId?.value ?? hostKey(host);
+  const all = groupBy(
+    copies.flatMap(({ hosts }) => hosts),
+    keyOf,
+  );
+  const hosts = copies[0].hosts.map((host) => {
+    const views = all.get(keyOf(host)) ?? [host];
+    const own = host.isRemote ? (views.find(({ isRemote }) => !isRemote) ?? host) : host;
+    return { ...own, address: host.address, name: host.name ?? views.find(({ name }) => name !== undefined)?.name };
+  });
+  return [{ ...copies[0], hosts }];
 }
 
 /** More options than DRBD has. */

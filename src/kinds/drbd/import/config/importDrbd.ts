@@ -59,7 +59,12 @@ function importResource(
       ? lower.volumes.flatMap(({ id, number }) =>
           [volumes.get(number) ?? []].flat().map((volume) => ({ volumeId: volume.id, backingId: id })),
         )
-      : host.volumes.flatMap((one) => diskEntry(context, server, one, volumes.get(one.number)?.id ?? ''));
+      : host.volumes.flatMap((one) => {
+          const volumeId = volumes.get(one.number)?.id ?? '';
+          if (host.isRemote && !one.disk)
+            return [{ volumeId, backingId: context.devices.disk(server, undefined, one.at).id }];
+          return diskEntry(context, server, one, volumeId);
+        });
     const isDiskless = host.volumes.length > 0 && host.volumes.every(({ disk }) => disk?.value === 'none');
     const role = isDiskless ? ('tie-breaker' as const) : ('secondary' as const);
     const replica = draft.add(
@@ -67,6 +72,11 @@ function importResource(
       { name: `${name} on ${server.name}`, at: host.at },
       { resourceId: resource.id, serverId: server.id, nodeId: index, role, disks },
     );
+    if (host.isRemote && !isDiskless)
+      draft.report(
+        host.at,
+        `drbdsetup show does not list the disks of ${server.name}. Add its output from that host, or that of drbdadm dump.`,
+      );
     if (lower) draft.markUnknown(replica, 'serverId');
     if (host.nodeId) draft.take(replica, 'nodeId', host.nodeId, Number);
     else if (resource.generation === '9') draft.markUnknown(replica, 'nodeId');
@@ -131,10 +141,10 @@ function importPaths(
   const byName = new Map(nodes.map((node) => [node.host.name, node]));
   for (const { paths } of connections) {
     for (const [index, path] of paths.slice(0, MAX_PATHS).entries()) {
-      for (const { host, address } of path) {
+      for (const { host, address, isLocal } of path) {
         const server = host === undefined ? undefined : context.hosts.find(host);
         const node = host === undefined ? nodes.find((one) => one.host.address?.ip === address?.ip) : byName.get(host);
-        add(index, node ?? nodes.find((one) => one.server === server), address);
+        add(index, isLocal ? nodes[0] : (node ?? nodes.find((one) => one.server === server)), address);
       }
     }
   }

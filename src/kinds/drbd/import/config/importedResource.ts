@@ -110,9 +110,14 @@ function addUndefinedVolume(context: ImportContext, imported: ImportedResource, 
 }
 
 /** The resource as the import of a cluster manager uses it. */
-export function toReplicated(context: ImportContext, imported: ImportedResource): ReplicatedResource {
+export function toReplicated(
+  context: ImportContext,
+  imported: ImportedResource,
+  shownPrimaries: readonly Server[],
+): ReplicatedResource {
   return {
     ...imported,
+    shownPrimaries,
     addVolume: (path, at) => addUndefinedVolume(context, imported, path, at),
     setPrimaries: (servers, at) => setPrimaries(context.draft, imported, servers, at),
   };

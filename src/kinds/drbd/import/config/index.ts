@@ -1,18 +1,30 @@
 import { isA } from '../../../../core/model/element.ts';
 import type { ImportContext } from '../../../common/import/config/context.ts';
 import type { ConfigImporter } from '../../../contract/configImporter.ts';
-import type { StorageProvider } from '../../../common/import/config/storageProviders.ts';
+import type { ReplicatedResource, StorageProvider } from '../../../common/import/config/storageProviders.ts';
 import { Filesystem } from '../../../common/index.ts';
 import { Resource, Volume } from '../../index.ts';
 import { drbdComparisons } from './comparisons.ts';
 import { importDrbd } from './importDrbd.ts';
-import { addUndefinedResource, toReplicated } from './importedResource.ts';
+import { addUndefinedResource, toReplicated, type ImportedResource } from './importedResource.ts';
+import { createShownRoles, type ShownRoles } from './shownRoles.ts';
 
 export const configImporter: ConfigImporter<ImportContext> = {
-  start: (context) => ({
-    storage: () => void context.storage.providers.push(provideDrbd(context)),
-    finish: () => finish(context),
-  }),
+  start: (context) => {
+    const imported: ImportedResource[] = [];
+    let roles: ShownRoles | undefined;
+    return {
+      storage: () => {
+        for (const one of importDrbd(context)) imported.push(one);
+        roles = createShownRoles(context);
+        context.storage.providers.push(provideDrbd(context, imported, roles));
+      },
+      finish: () => {
+        roles?.apply(imported);
+        finish(context);
+      },
+    };
+  },
   comparisons: { storage: drbdComparisons },
   mainType: Resource,
   uniqueFields: [
@@ -21,13 +33,26 @@ export const configImporter: ConfigImporter<ImportContext> = {
   ],
 };
 
-function provideDrbd(context: ImportContext): StorageProvider {
-  const resources = importDrbd(context).map((imported) => toReplicated(context, imported));
+/** The resources that a cluster manager adds later are appended to `all`. */
+function provideDrbd(context: ImportContext, all: ImportedResource[], roles: ShownRoles): StorageProvider {
+  const replicated = (imported: ImportedResource): ReplicatedResource => {
+    const shown = [...roles.of(imported)];
+    return toReplicated(
+      context,
+      imported,
+      shown.flatMap(([server, { role }]) => (role === 'primary' ? server : [])),
+    );
+  };
+  const add = (imported: ImportedResource): ReplicatedResource => {
+    all.push(imported);
+    return replicated(imported);
+  };
+  const resources = all.map(replicated);
   const byId = new Map(resources.map((one) => [one.resource.id, one]));
   return {
     replication: {
       resources,
-      addUndefined: (name, servers, at) => toReplicated(context, addUndefinedResource(context, name, servers, at)),
+      addUndefined: (name, servers, at) => add(addUndefinedResource(context, name, servers, at)),
     },
     mounted: ({ storage, server, entry }) => {
       const found = isA(Volume, storage) ? byId.get(storage.resourceId) : undefined;

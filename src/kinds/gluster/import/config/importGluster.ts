@@ -152,7 +152,7 @@ function addBrick(
 
 function mountVolume(
   scope: Scope,
-  { host, path, options, at }: RemoteMount,
+  { host, path, options, at, isMounted }: RemoteMount,
   clients: readonly Server[],
 ): GlusterVolume {
   const { draft, hosts, networks, pools } = scope;
@@ -181,7 +181,8 @@ function mountVolume(
   );
   const volume =
     imported.volumes.get(name) ?? addUnlistedVolume(scope, imported, { name, at }, hosts.find(names[0] ?? ''));
-  if (backups.length === 0 && names[0] === host && !sameName) draft.set(volume, 'backupServers', 'none', at);
+  if (backups.length === 0 && names[0] === host && !sameName && !isMounted)
+    draft.set(volume, 'backupServers', 'none', at);
   return volume;
 }
 

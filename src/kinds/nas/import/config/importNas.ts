@@ -45,13 +45,15 @@ interface Scope extends ImportContext {
   /** The exports that a subnet, a pattern or a netgroup may mount, or whose clients are unknown. */
   readonly open: Set<Export>;
   readonly clients: Map<Export, Set<string>>;
+  /** The export of each owner that is the root of NFSv4. */
+  readonly roots: Map<Owner, Export>;
 }
 
 const keyOf = (name: string): string => (isIpAddress(name) ? name : shortName(name));
 
 export function createNasImport(context: ImportContext): NasImport {
   const { draft, documents, hosts } = context;
-  const scope: Scope = { ...context, owners: new Map(), open: new Set(), clients: new Map() };
+  const scope: Scope = { ...context, owners: new Map(), open: new Set(), clients: new Map(), roots: new Map() };
   const clustered: { readonly owner: Owner; readonly mount: Mount }[] = [];
   const filers = new Set<string>();
   return {
@@ -176,6 +178,7 @@ function importEntry(scope: Scope, owner: Owner, { path, clients, at }: ExportEn
       at,
       `${share.path} fails over between nodes, but has no fsid.`,
     );
+  if (fsid === 'root' || fsid === '0') scope.roots.set(owner, share);
   if (security !== undefined && security !== 'sys') draft.set(share, 'security', security, at);
   const others = options.filter((option) => !MODELED.test(option));
   if (others.length > 0) draft.report(at, `The export options ${quoted(others.join(','))} were not imported.`);
@@ -203,7 +206,7 @@ function mountExport(scope: Scope, { host, path, options, at }: RemoteMount, cli
   const { draft, open, networks, owners } = scope;
   const owner =
     owners.get(keyOf(host)) ?? unnamedOwnerOf(scope, host, path, at) ?? filerOf(scope, host, keyOf(host), at);
-  const share = exportAt(scope, owner, path, at);
+  const share = belowRoot(scope, owner, { host, path, options, at }) ?? exportAt(scope, owner, path, at);
   for (const server of clients) {
     if (open.has(share) || draft.isUnknown(share, 'commit')) allow(scope, owner, share, { server, at });
     else if (owner.network) networks.join(owner.network, [{ server, at }]);
@@ -220,11 +223,32 @@ function mountExport(scope: Scope, { host, path, options, at }: RemoteMount, cli
   return share;
 }
 
+/** In NFSv4, the path of a mount is relative to the export with `fsid=0` (exports(5)). */
+function belowRoot({ draft, roots }: Scope, owner: Owner, { path, options, at }: RemoteMount): Export | undefined {
+  const root = roots.get(owner);
+  if (!root || /^[23]/.test(optionValue(options, 'nfsvers', 'vers') ?? '')) return undefined;
+  const relative = path.endsWith('/') ? path.slice(0, -1) : path;
+  const exact = owner.exports.get(root.path + relative);
+  if (exact || owner.exports.has(relative)) return exact;
+  draft.report(
+    at,
+    `${quoted(path)} is a directory in the export ${root.path}. It was imported as a mount of the whole export.`,
+  );
+  return root;
+}
+
 /** An exports file or a cluster without a host name, which exports the path that a mount names. */
-function unnamedOwnerOf({ draft, owners }: Scope, host: string, path: string, at: SourceLine): Owner | undefined {
+function unnamedOwnerOf(
+  { draft, owners, roots }: Scope,
+  host: string,
+  path: string,
+  at: SourceLine,
+): Owner | undefined {
   const owner = isIpAddress(host)
     ? undefined
-    : [...new Set(owners.values())].find(({ element, exports }) => element.hostName === '' && exports.has(path));
+    : [...new Set(owners.values())].find(
+        (one) => one.element.hostName === '' && (one.exports.has(path) || (path === '/' && roots.has(one))),
+      );
   if (!owner) return undefined;
   draft.set(owner.element, 'hostName', host, at);
   draft.report(at, `${quoted(host)} was assumed to be the server that exports ${path}.`);

@@ -1,0 +1,22 @@
+import { contentLines, type Section } from '../config/source.ts';
+import type { FstabEntry } from './parseFstab.ts';
+
+/** The kernel also lists its defaults and what it negotiated. These are the options that an administrator chooses. */
+const CHOSEN =
+  /^(?:ro|noatime|nodiratime|nosuid|nodev|noexec|sync|discard|soft|hard|vers=.*|proto=(?:udp|rdma)|sec=krb.*)$/;
+
+/** Reads the output of `mount`. */
+export function parseMountList(section: Section): readonly FstabEntry[] {
+  return contentLines(section).flatMap(({ text, at }) => {
+    const [on, type] = [text.indexOf(' on /'), text.lastIndexOf(' type ')];
+    const [, fsType, options = ''] = /^ type (\S+) \(([^)]*)\)/.exec(text.slice(type)) ?? [];
+    if (on <= 0 || type <= on || fsType === undefined) return [];
+    return {
+      source: text.slice(0, on),
+      target: text.slice(on + ' on '.length, type),
+      fsType,
+      options: options.split(',').filter((option) => CHOSEN.test(option)),
+      at,
+    };
+  });
+}

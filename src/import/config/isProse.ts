@@ -1,0 +1,52 @@
+import type { Format } from './formats.ts';
+
+const COMMON_WORD =
+  /(?:^|\s)(?:the|is|are|was|were|i|we|my|our|it|this|that|does|has|have|when|but|you|should|would|seems|looks)[,.:?!]?(?:\s|$)/i;
+
+/** Whether a line reads as an English sentence outside its quotes and its comment. */
+export function isSentence(line: string): boolean {
+  const text = line.slice(0, 400).replace(/"[^"]*"?|=\s*'[^']*'?|(?:^|\s)#.*/g, '');
+  return COMMON_WORD.test(text) && text.trim().split(/\s+/).length >= 4 && !/^\s*\S+\s*=|[{\\]\s*$/.test(text);
+}
+
+const ASSIGNMENT = /^(?:export\s+)?\w+=/;
+const NONE = /(?!)/;
+
+/**
+ * What a line outside any braces must resemble to belong to a format. The patterns are wider than the grammars, so that a
+ * statement with a mistake still reaches its parser and is refused.
+ */
+const STATEMENTS: Readonly<Record<Format, RegExp>> = {
+  drbd: /[{}]|;\s*(?:#.*)?$|^(?:resource|include)\s+\S+\s*(?:#.*)?$|^(?:global|common|skip)\s*(?:#.*)?$/,
+  'drbd-status': /(?:^|\s)[a-z-]+:[\w[/]/,
+  'proc-drbd': /^(?:version|srcversion|GIT-hash|Transports|\d+:|ns:|\[[=>.]+\]|finish:|resync:|act_log:)/,
+  cib: NONE,
+  crmsh:
+    /^(?:(?:node|primitive|group|clone|ms|master|location|col+ocation|order|property|rsc_\w+|op_\w+|fencing_topology|bundle|tag|role|acl_\w+|user|alert|monitor|xml|schema|params|meta|op|operations|utilization|attributes|rule|delete|crm)(?:\s|$)|[a-z$][\w-]*(?:\s.*)?(?:=|\\$|\s(?:ocf|lsb|systemd|stonith|-?inf):))/,
+  pcs: /^[A-Z][\w -]*:|^No \w+ (?:defined|set)$/,
+  corosync: /[{}]|^[a-z_.]+:\s*\S+$/,
+  reactor: /^(?:[[\]{}"']|[\w.-]+\s*=)/,
+  'gluster-text': /^[\w. -]+:/,
+  'gluster-xml': NONE,
+  'gluster-commands': /gluster|^g\s|:\//,
+  fstab: /^(?:\/|[A-Z]+=|\S+:\/|\S+\s+(?:\/|(?:none|swap)\s))/,
+  mount: /\son\s.*\stype\s/,
+  exports: /^["/]|\((?:r[ow]|a?sync|fsid|no_)/,
+  'multipath-conf': /[{}]/,
+  'multipath-list': /dm-\d|size=|policy=|prio=|\d:\d|^[|`\\][ _-]|^\[|\s\|\s/,
+  lsblk: /^(?:[{}[\]]|"\w)/,
+  hosts: /^[\da-f]*[.:][\da-f.:]+(?:%\S+)?(?:\s|$)/i,
+  addresses: /^(?:\d+:\s|inet6?\s|link\/|valid_lft\s|altname\s|[\da-f]*[.:][\da-f.:]+$)/i,
+  'os-release': ASSIGNMENT,
+  sbd: ASSIGNMENT,
+  'sbd-dump': /^(?:==|(?:Header version|UUID|Number of slots|Sector size|Timeout \(\w+\))\s*:)/,
+  initiator: ASSIGNMENT,
+};
+
+/** Whether a line between or after the statements of a format is other text, such as a question or a log message. */
+export function isProse(format: Format, line: string): boolean {
+  const text = line.trim();
+  // The end of a long line can decide, such as a semicolon.
+  const ends = text.length > 400 ? `${text.slice(0, 300)} ${text.slice(-100)}` : text;
+  return !STATEMENTS[format].test(ends) || isSentence(text);
+}

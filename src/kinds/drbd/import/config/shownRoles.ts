@@ -1,0 +1,119 @@
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import { quoted } from '../../../../formats/config/source.ts';
+import type { DrbdNodeState, DrbdState } from '../../../../formats/drbd/parseDrbdStatus.ts';
+import type { HostDocument } from '../../../../import/config/documents.ts';
+import type { ImportContext } from '../../../common/import/config/context.ts';
+import type { Server } from '../../../common/index.ts';
+import type { ImportedResource } from './importedResource.ts';
+
+type Roles = ReadonlyMap<Server, DrbdNodeState>;
+
+/** The roles that status output shows. They replace those that fstab or the constraints of a cluster suggest. */
+export interface ShownRoles {
+  of(imported: ImportedResource): Roles;
+  /** Sets the roles of the replicas, and reports each status that belongs to none of the resources. */
+  apply(resources: readonly ImportedResource[]): void;
+}
+
+interface Sighting {
+  readonly state: DrbdState;
+  readonly document: HostDocument;
+  readonly order: number;
+}
+
+interface Writer {
+  readonly storageId: string;
+  readonly server: Server;
+  readonly state: DrbdNodeState;
+}
+
+export function createShownRoles(context: ImportContext): ShownRoles {
+  const { draft, documents, hosts } = context;
+  const sightings = documents('drbd-status', 'proc-drbd')
+    .flatMap((document) => document.content.map((state) => ({ state, document })))
+    .map((one, order) => ({ ...one, order }));
+  // Separate clusters may use the same name and minor number, so the host decides if it is known.
+  const byKey = groupBy(sightings, ({ state, document }) => {
+    const name = document.host ?? state.peers[0]?.name;
+    return `${name === undefined ? '' : (hosts.find(name)?.id ?? name)} ${state.name ?? state.minor}`;
+  });
+  const findWriters = (): ReadonlyMap<string, readonly Writer[]> =>
+    groupBy(writersIn(context), ({ storageId }) => storageId);
+  let writers = findWriters();
+  const matched = new Set<Sighting>();
+  const of = (imported: ImportedResource): Roles => {
+    const servers = imported.replicas.map(({ server }) => server);
+    const names = [imported.resource.resourceName, ...imported.volumes.map(({ minor }) => minor)];
+    const own = names.flatMap((name) =>
+      ['', ...servers.map(({ id }) => id)].flatMap((id) => byKey.get(`${id} ${name}`) ?? []),
+    );
+    const mounted = imported.volumes.flatMap(({ id }) => writers.get(id) ?? []);
+    const roles = new Map(mounted.map(({ server, state }) => [server, state]));
+    for (const sighting of own.sort((a, b) => a.order - b.order)) {
+      matched.add(sighting);
+      for (const [server, state] of nodesOf(context, sighting, servers))
+        if (server && state.role) roles.set(server, state);
+    }
+    return roles;
+  };
+  return {
+    of,
+    apply: (resources) => {
+      // A cluster manager may have added devices since.
+      writers = findWriters();
+      for (const imported of resources) {
+        const roles = of(imported);
+        if (roles.size > 0) applyRoles(context, imported, roles);
+      }
+      for (const { state } of sightings.filter((one) => !matched.has(one))) {
+        const name = quoted(state.name ?? `/dev/drbd${state.minor}`);
+        draft.report(state.own.at, `No given file defines ${name} on this host. Add the output of drbdadm dump.`);
+      }
+    },
+  };
+}
+
+/** The server of each host in a status. A host without a name is the only one that the others leave. */
+function nodesOf(
+  { draft, hosts }: ImportContext,
+  { state: { own, peers }, document }: Sighting,
+  servers: readonly Server[],
+): readonly (readonly [Server | undefined, DrbdNodeState])[] {
+  const onlyOneBut = (taken: readonly (Server | undefined)[]): Server | undefined => {
+    const left = servers.filter((server) => !taken.includes(server));
+    return left.length === 1 ? left[0] : undefined;
+  };
+  const named = peers.map(({ name }) => (name === undefined ? undefined : hosts.find(name)));
+  const local = hosts.findOf(document) ?? onlyOneBut(named);
+  if (!local) draft.report(own.at, 'The host of this status is unknown. Include the shell prompt with the host name.');
+  const other = onlyOneBut([local]);
+  return [[local, own], ...peers.map((peer, index) => [peer.name === undefined ? other : named[index], peer] as const)];
+}
+
+/** Only a primary can have a device mounted for writing. */
+function writersIn({ documents, hosts, devices }: ImportContext): readonly Writer[] {
+  return documents('mount').flatMap((document) => {
+    const server = hosts.findOf(document);
+    return document.content.flatMap(({ source, options, at }) => {
+      const device = server && !options.includes('ro') ? devices.findShared(server, source, at) : undefined;
+      return server && device
+        ? { storageId: device.storage.id, server, state: { name: undefined, role: 'primary' as const, at } }
+        : [];
+    });
+  });
+}
+
+function applyRoles({ draft }: ImportContext, { resource, replicas }: ImportedResource, roles: Roles): void {
+  const diskful = replicas.filter(({ replica }) => replica.role !== 'tie-breaker');
+  const primaries = [...roles.values()].filter(({ role }) => role === 'primary');
+  const others = diskful.filter(({ server }) => !roles.has(server)).map(({ replica }) => replica);
+  for (const { replica, server } of diskful) {
+    const state = roles.get(server);
+    if (state) draft.set(replica, 'role', state.role, state.at);
+    else if (primaries[0] && resource.mode === 'single-primary')
+      draft.set(replica, 'role', 'secondary', primaries[0].at);
+  }
+  // The primary may be a host that the status does not show.
+  if (others[0] && !diskful.some(({ replica }) => replica.role === 'primary'))
+    draft.assume(others[0], 'role', 'primary');
+}

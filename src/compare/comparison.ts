@@ -4,7 +4,7 @@ import type { ElementBase, ElementId, ElementType } from '../core/model/element.
 import type { Option } from '../core/model/optionList.ts';
 import type { ManagedResource, ResourceManager } from '../core/resources/managedResource.ts';
 import type { PathContext } from '../core/storage/offer.ts';
-import type { Format } from '../import/config/formats.ts';
+import { PACEMAKER_CONFIGURATION, type Format } from '../import/config/formats.ts';
 
 /** Stands for a value that the imported files do not specify. A text that contains it is not compared. */
 export const UNKNOWN = '\0';
@@ -62,7 +62,7 @@ export function defineComparison<T extends ElementBase>(
   return comparison as unknown as Comparison;
 }
 
-export const PACEMAKER: readonly Format[] = ['cib', 'crmsh', 'pcs'];
+export const PACEMAKER: readonly Format[] = PACEMAKER_CONFIGURATION;
 export const MANAGERS: readonly Format[] = [...PACEMAKER, 'reactor'];
 
 /** A setting that a design leaves to the bundle is not compared with what the files set. */

@@ -241,6 +241,72 @@ VERSION_ID="9.4"
   sbd: `SBD_DEVICE="/dev/mapper/logs"
 SBD_WATCHDOG_TIMEOUT=20
 `,
+  'pcs-commands': `pcs cluster setup forest oak elm
+pcs -f new.xml resource create data ocf:linbit:drbd drbd_resource=r0 \\
+  promotable promoted-max=1 clone-max=2 notify=true
+pcs -f new.xml resource create fs Filesystem device=/dev/drbd0 directory=/srv/db fstype=xfs --group g_db
+pcs resource create vip IPaddr2 ip=192.0.2.10 cidr_netmask=24 op monitor interval=10s
+pcs resource group add g_db vip --after fs
+pcs resource create spare ocf:pacemaker:Dummy
+pcs resource delete spare
+pcs resource update vip cidr_netmask=25 meta priority=1
+pcs constraint colocation add g_db with Promoted data-clone INFINITY
+pcs constraint order promote data-clone then start g_db
+pcs constraint location g_db prefers oak=50
+pcs stonith create fence_oak fence_ipmilan ip=10.9.0.1 pcmk_host_list=oak
+pcs stonith level add 1 oak fence_oak
+pcs resource defaults update resource-stickiness=100
+pcs property set stonith-enabled=true
+pcs node standby elm
+`,
+  'crm-commands': `crm configure primitive web systemd:nginx \\
+  op monitor interval=30s
+crm configure primitive spare ocf:pacemaker:Dummy
+crm configure group g_web web spare
+crm configure delete spare
+crm resource move g_web oak
+crm node standby elm
+crm node online oak
+`,
+  'crm-mon': `Cluster name: forest
+Cluster Summary:
+  * Stack: corosync
+  * Current DC: oak (version 2.1.5) - partition with quorum
+
+Node List:
+  * Node oak: standby
+  * Online: [ elm ]
+
+Full List of Resources:
+  * Clone Set: ms_data [data] (promotable):
+    * Promoted: [ elm ]
+    * Stopped: [ oak ]
+  * Resource Group: g_db:
+    * fs\t(ocf:heartbeat:Filesystem):\t Started elm
+
+Node Attributes:
+  * Node: elm:
+    * master-data     \t: 10000
+`,
+  'crm-mon-xml': `<pacemaker-result api-version="2.25" request="crm_mon --output-as=xml">
+  <nodes>
+    <node name="oak" id="1" online="true" standby="true" type="member"/>
+    <node name="elm" id="2" online="true" standby="false" type="member"/>
+  </nodes>
+  <resources>
+    <clone id="ms_data" multi_state="true">
+      <resource id="data" resource_agent="ocf:linbit:drbd" role="Promoted"><node name="elm" id="2"/></resource>
+      <resource id="data" resource_agent="ocf:linbit:drbd" role="Stopped"/>
+    </clone>
+    <group id="g_db">
+      <resource id="fs" resource_agent="ocf:heartbeat:Filesystem" role="Started"><node name="elm" id="2"/></resource>
+    </group>
+  </resources>
+  <node_attributes>
+    <node name="elm"><attribute name="master-data" value="10000"/></node>
+  </node_attributes>
+</pacemaker-result>
+`,
   'sbd-dump': `==Dumping header on disk /dev/mapper/logs
 Header version     : 2.1
 Number of slots    : 255

@@ -88,6 +88,8 @@ describe('text that is not enough', () => {
     ['drbd-status', 'drbdadm dump'],
     ['proc-drbd', 'drbdadm dump'],
     ['sbd-dump', 'cibadmin --query'],
+    ['crm-mon', 'pcs config'],
+    ['crm-mon-xml', 'cibadmin --query'],
     ['os-release', '--collect-script'],
   ] as const)('%s is refused with the command to run', (format, command) => {
     expect(refusalOf(FORMAT_SAMPLES[format])).toContain(command);

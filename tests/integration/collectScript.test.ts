@@ -62,6 +62,22 @@ test('the output of the collection script imports, and has no secrets', () => {
   expect(elementsOf(design, 'disk')[0]).toMatchObject({ device: '/dev/vg0/r0', size: 536_870_912_000 });
 });
 
+test('the script collects the status of the cluster, of DRBD and of each SBD disk', () => {
+  const output = collect(
+    { 'etc/drbd.d/r0.res': FORMAT_SAMPLES.drbd, 'etc/sysconfig/sbd': 'SBD_DEVICE="/dev/sdx;/dev/sdy" # two disks\n' },
+    {
+      cibadmin: FORMAT_SAMPLES.cib,
+      crm_mon: FORMAT_SAMPLES['crm-mon'],
+      drbdsetup: FORMAT_SAMPLES['drbd-status'],
+      sbd: FORMAT_SAMPLES['sbd-dump'],
+    },
+  );
+  expect(output.match(/sbd -d .* dump/g)).toEqual(['sbd -d /dev/sdx dump', 'sbd -d /dev/sdy dump']);
+  const { design, files } = importFiles({ 'oak.txt': output });
+  expect(files[0]?.formats).toEqual(expect.arrayContaining(['pcs status or crm_mon', 'drbdadm status', 'sbd dump']));
+  expect(elementsOf(design, 'drbd-replica').map(({ role }) => role)).toEqual(['secondary', 'primary']);
+});
+
 // Debian has mawk, and RHEL and SLES have gawk.
 describe.skipIf(!hasTools('mawk', 'gawk')).each(['mawk', 'gawk'])('with %s, the script', (awk) => {
   const filtered = (text: string): string => collect({}, { cibadmin: text }, awk).replace(/^.*\n/, '').trimEnd();

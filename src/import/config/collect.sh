@@ -18,6 +18,11 @@ run() {
     printf '==> %s:%s <==\n%s\n' "$host" "$*" "$output"
 }
 
+sbd_disks() {
+  cat /etc/sysconfig/sbd /etc/default/sbd 2>/dev/null |
+    awk '/^SBD_DEVICE=/ { sub(/^SBD_DEVICE=/, ""); sub(/#.*/, ""); gsub(/[";\047]/, " "); print }'
+}
+
 collect() {
   show /etc/os-release /etc/hosts /etc/fstab /etc/exports /etc/exports.d/*.exports
   show /etc/drbd.conf /etc/drbd.d/global_common.conf /etc/drbd.d/*.res /var/lib/linstor.d/*.res
@@ -25,6 +30,9 @@ collect() {
   show /etc/sysconfig/sbd /etc/default/sbd
   show /etc/multipath.conf /etc/multipath/conf.d/*.conf /etc/iscsi/initiatorname.iscsi
   run cibadmin --query --scope configuration
+  run crm_mon --one-shot --inactive --show-node-attributes
+  run drbdsetup status
+  for disk in $(sbd_disks); do run sbd -d "$disk" dump; done
   run gluster --mode=script volume info
   run multipath -ll
   run lsblk --json --bytes --output NAME,TYPE,SIZE,FSTYPE,UUID,LABEL,MOUNTPOINT

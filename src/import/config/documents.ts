@@ -1,4 +1,4 @@
-import type { Format } from './formats.ts';
+import { PACEMAKER_FORMATS, type Format } from './formats.ts';
 import type { ConfigDocument } from './readConfig.ts';
 
 /** A document and the machine that it comes from. */
@@ -51,7 +51,7 @@ function namesIn(documents: Documents): readonly string[] {
         settings.flatMap(({ name, value }) => (name === 'name' || name === 'ring0_addr' ? [value] : [])),
       ),
     ),
-    ...documents('cib', 'crmsh', 'pcs').flatMap(({ content }) => content.nodes.map(({ name }) => name)),
+    ...documents(...PACEMAKER_FORMATS).flatMap(({ content }) => content.nodes.map(({ name }) => name)),
   ].filter((name) => /^[a-z]/i.test(name) && !name.includes(':'));
 }
 

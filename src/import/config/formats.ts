@@ -6,6 +6,10 @@ export const FORMAT_NAMES = {
   cib: 'Pacemaker CIB',
   crmsh: 'crm configure show',
   pcs: 'pcs config',
+  'pcs-commands': 'pcs commands',
+  'crm-commands': 'crm commands',
+  'crm-mon': 'pcs status or crm_mon',
+  'crm-mon-xml': 'crm_mon XML',
   corosync: 'corosync.conf',
   reactor: 'drbd-reactor configuration',
   'gluster-text': 'gluster volume info',
@@ -27,12 +31,19 @@ export const FORMAT_NAMES = {
 export type Format = keyof typeof FORMAT_NAMES;
 
 /** The formats that configure Pacemaker. */
-export const PACEMAKER_CONFIGURATION = ['cib', 'crmsh', 'pcs'] as const;
+export const PACEMAKER_CONFIGURATION = ['cib', 'crmsh', 'pcs', 'pcs-commands', 'crm-commands'] as const;
+/** The same, and those that give only its nodes and its status. */
+export const PACEMAKER_FORMATS = [...PACEMAKER_CONFIGURATION, 'crm-mon', 'crm-mon-xml'] as const;
 
 /** A line that only one format has outside of any braces. The first match wins. */
 const SIGNATURES: readonly (readonly [Format, RegExp])[] = [
   ['cib', /^<(?:cib|configuration|resources|constraints)(?:[\s>]|$)/],
   ['gluster-xml', /^<cliOutput[\s>]/],
+  ['crm-mon-xml', /^<(?:crm_mon[\s>]|pacemaker-result\s.*crm_mon)/],
+  [
+    'crm-mon',
+    /^(?:Cluster name: \S+$|(?:Cluster Summary|Node List|Full [Ll]ist of [Rr]esources):$|(?:\* )?(?:Stack: (?:corosync|openais|cman|classic|[Hh]eartbeat)|Current DC: |Last updated: \w{3} \w{3} |Online: \[ ))/,
+  ],
   ['lsblk', /^\{?\s*"blockdevices"\s*:/],
   ['corosync', /^(?:totem|nodelist|quorum|logging|system|resources|qb|amf|service|aisexec|uidgid|nozzle|event)\s*\{/],
   ['multipath-conf', /^(?:defaults|blacklist|blacklist_exceptions|devices|multipaths|overrides)\s*\{/],

@@ -18,11 +18,11 @@ const DETECTED_LENGTH = 200_000;
 /** Whether a file contains configuration in a known format. */
 export function holdsConfig({ name, text, isFound }: ConfigText): boolean {
   if (isFound && NOT_IN_USE.test(name)) return false;
-  const sections = splitSections(name, removeQuoting(text.slice(0, DETECTED_LENGTH).replace(/\r\n?/g, '\n')));
+  const sections = splitSections(name, removeQuoting(text.slice(0, DETECTED_LENGTH).replace(/\r\n?/g, '\n')), !isFound);
   const isKnown = ({ format }: DetectedSection): boolean => format !== undefined;
   const isScript = text.startsWith('#!');
   if (isScript)
-    return sections.every(({ format }) => !format || format === 'gluster-commands') && sections.some(isKnown);
+    return sections.every(({ format }) => !format || format.endsWith('-commands')) && sections.some(isKnown);
   return sections.some(
     (section, at) =>
       isKnown(section) && (!isFound || at === 0 || section.host !== undefined || section.format === 'multipath-list'),

@@ -22,8 +22,12 @@ const STATEMENTS: Readonly<Record<Format, RegExp>> = {
   'proc-drbd': /^(?:version|srcversion|GIT-hash|Transports|\d+:|ns:|\[[=>.]+\]|finish:|resync:|act_log:)/,
   cib: NONE,
   crmsh:
-    /^(?:(?:node|primitive|group|clone|ms|master|location|col+ocation|order|property|rsc_\w+|op_\w+|fencing_topology|bundle|tag|role|acl_\w+|user|alert|monitor|xml|schema|params|meta|op|operations|utilization|attributes|rule|delete|crm)(?:\s|$)|[a-z$][\w-]*(?:\s.*)?(?:=|\\$|\s(?:ocf|lsb|systemd|stonith|-?inf):))/,
+    /^(?:(?:node|primitive|group|clone|ms|master|location|col+ocation|order|property|rsc_\w+|op_\w+|fencing_topology|bundle|tag|role|acl_\w+|user|alert|monitor|xml|schema|params|meta|op|operations|utilization|attributes|rule|delete|rename|modgroup|crm)(?:\s|$)|[a-z$][\w-]*(?:\s.*)?(?:=|\\$|\s(?:ocf|lsb|systemd|stonith|-?inf):))/,
   pcs: /^[A-Z][\w -]*:|^No \w+ (?:defined|set)$/,
+  'pcs-commands': NONE,
+  'crm-commands': NONE,
+  'crm-mon': /^[*+=]|^[\w /()[\].-]+:(?:\s|$)|\(\w+:|^(?:\d+|No) .*(?:configured|resources)/,
+  'crm-mon-xml': NONE,
   corosync: /[{}]|^[a-z_.]+:\s*\S+$/,
   reactor: /^(?:[[\]{}"']|[\w.-]+\s*=)/,
   'gluster-text': /^[\w. -]+:/,

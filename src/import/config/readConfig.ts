@@ -5,8 +5,10 @@ import { parseDrbdStatus, parseProcDrbd } from '../../formats/drbd/parseDrbdStat
 import type { Format } from './formats.ts';
 import { holdsConfig, type ConfigText } from './holdsConfig.ts';
 import { parseCib } from '../../formats/pacemaker/parseCib.ts';
-import { parseCrmsh } from '../../formats/pacemaker/parseCrmsh.ts';
+import { parseCrmCommands } from '../../formats/pacemaker/parseCrmCommands.ts';
+import { parseCrmMonText, parseCrmMonXml } from '../../formats/pacemaker/parseCrmMon.ts';
 import { parsePcs } from '../../formats/pacemaker/parsePcs.ts';
+import { parsePcsCommands } from '../../formats/pacemaker/parsePcsCommands.ts';
 import { parseCorosync } from '../../formats/corosync/parseCorosync.ts';
 import { parseExports } from '../../formats/exports/parseExports.ts';
 import { parseFstab } from '../../formats/fstab/parseFstab.ts';
@@ -35,8 +37,12 @@ const PARSERS = {
   'drbd-status': parseDrbdStatus,
   'proc-drbd': parseProcDrbd,
   cib: parseCib,
-  crmsh: parseCrmsh,
+  crmsh: parseCrmCommands,
   pcs: parsePcs,
+  'pcs-commands': parsePcsCommands,
+  'crm-commands': parseCrmCommands,
+  'crm-mon': parseCrmMonText,
+  'crm-mon-xml': parseCrmMonXml,
   corosync: parseCorosync,
   reactor: parseReactor,
   'gluster-text': parseGlusterText,
@@ -97,7 +103,7 @@ export function readConfig(files: readonly ConfigText[]): Result<ParsedConfig, r
     const { text, secrets: removed } = removeSecrets(unquoted.text);
     for (const { name, line } of removed)
       secrets.push({ at: { ...at, line }, message: `The secret ${quoted(name)} was removed.` });
-    for (const section of splitSections(file.name, { ...unquoted, text })) {
+    for (const section of splitSections(file.name, { ...unquoted, text }, !file.isFound)) {
       const { format, path, host } = section;
       const start = lineAt(section, 0);
       try {

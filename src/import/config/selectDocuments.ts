@@ -1,8 +1,13 @@
+import type { PacemakerConfig } from '../../formats/pacemaker/pacemakerConfig.ts';
 import type { Report } from '../../formats/config/source.ts';
 import { PACEMAKER_CONFIGURATION, type Format } from './formats.ts';
 import type { ConfigDocument } from './readConfig.ts';
 
 const PACEMAKER_COMMAND = 'Add the output of cibadmin --query, pcs config or crm configure show.';
+const CLUSTER_STATUS = {
+  needs: PACEMAKER_CONFIGURATION,
+  message: `The status of a cluster does not include its parameters and constraints. ${PACEMAKER_COMMAND}`,
+};
 const DRBD_STATUS = {
   needs: ['drbd', 'reactor', ...PACEMAKER_CONFIGURATION],
   message: 'The status of DRBD does not include its configuration. Add the output of drbdadm dump.',
@@ -12,6 +17,8 @@ const DRBD_STATUS = {
 const SUPPLEMENTS: Partial<Record<Format, { readonly needs: readonly Format[]; readonly message: string }>> = {
   'drbd-status': DRBD_STATUS,
   'proc-drbd': DRBD_STATUS,
+  'crm-mon': CLUSTER_STATUS,
+  'crm-mon-xml': CLUSTER_STATUS,
   'sbd-dump': {
     needs: [...PACEMAKER_CONFIGURATION, 'corosync'],
     message: `The header of an SBD disk does not describe its cluster. ${PACEMAKER_COMMAND}`,
@@ -21,10 +28,59 @@ const SUPPLEMENTS: Partial<Record<Format, { readonly needs: readonly Format[]; r
 /** The documents that can be imported. For each of the others, the report names the command that prints what is missing. */
 export function selectDocuments(documents: readonly ConfigDocument[], report: Report): readonly ConfigDocument[] {
   const given = new Set(documents.map(({ format }) => format));
-  return documents.filter(({ format, at }) => {
+  const usable = documents.filter(({ format, at }) => {
     const supplement = SUPPLEMENTS[format];
     if (!supplement || supplement.needs.some((one) => given.has(one))) return true;
     report(at, supplement.message);
     return false;
   });
+  return withMatchedStatus(withoutReplayed(usable, report));
 }
+
+function contentsOf(
+  documents: readonly ConfigDocument[],
+  formats: readonly (typeof PACEMAKER_CONFIGURATION)[number][],
+): readonly PacemakerConfig[] {
+  const isWanted = (document: ConfigDocument): document is ConfigDocument<(typeof formats)[number]> =>
+    formats.some((format) => format === document.format);
+  return documents.filter(isWanted).map(({ content }) => content);
+}
+
+/** A configuration that the cluster printed already has the result of the commands that built it. */
+function withoutReplayed(documents: readonly ConfigDocument[], report: Report): readonly ConfigDocument[] {
+  const printed = contentsOf(documents, ['cib', 'crmsh', 'pcs']);
+  const ids = new Set(printed.flatMap(({ resources }) => resources.map(({ id }) => id)));
+  return documents.filter((document) => {
+    if (document.format !== 'pcs-commands' && document.format !== 'crm-commands') return true;
+    if (!document.content.resources.some(({ id }) => ids.has(id))) return true;
+    report(document.at, 'These commands were not imported, because a given configuration already has their resources.');
+    return false;
+  });
+}
+
+/** A status lacks the configured attributes of its nodes, and its text names a cloned group instead of the members. */
+function withMatchedStatus(documents: readonly ConfigDocument[]): readonly ConfigDocument[] {
+  const configs = contentsOf(documents, PACEMAKER_CONFIGURATION);
+  const groups = new Map(
+    configs.flatMap(({ resources }) =>
+      resources.flatMap((one) => (one.form === 'group' ? [[one.id, one.memberIds]] : [])),
+    ),
+  );
+  const listed = new Map(configs.flatMap(({ nodes }) => nodes.map((node) => [node.name, node])));
+  return documents.map((document) => {
+    if (document.format !== 'crm-mon' && document.format !== 'crm-mon-xml') return document;
+    const { nodes, status } = document.content;
+    const running = (status?.running ?? []).flatMap((one) =>
+      (groups.get(one.id)?.slice(0, MAX_CLONED) ?? [one.id]).map((id) => ({ ...one, id })),
+    );
+    const content = {
+      ...document.content,
+      nodes: nodes.map((node) => listed.get(node.name) ?? node),
+      status: status && { ...status, running },
+    };
+    return { ...document, content };
+  });
+}
+
+/** More members than a cloned group has in practice. */
+const MAX_CLONED = 32;

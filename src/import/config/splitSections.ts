@@ -1,6 +1,7 @@
 import { formatOfLine, formatOfPath, isConfirmed, type Format } from './formats.ts';
 import { isProse, isSentence } from './isProse.ts';
 import type { UnquotedText } from './removeQuoting.ts';
+import { takeCommands } from './takeCommands.ts';
 import type { Section } from '../../formats/config/source.ts';
 
 /** A section and its format. It has none if its text was not recognized. */
@@ -16,23 +17,39 @@ const PROMPTS = [
   /^([\w.-]+):[~/]\S* ?[#$>](.*)$/,
   /^()\$ (.*)$/,
   // Anything else after a hash sign is a comment.
-  /^()# ?((?:sudo )?(?:cat \S+|drbdadm dump.*|drbd(?:adm|setup) (?:status|show)(?: \S+){0,3}|crm conf\w* show|pcs (?:config|cluster cib).*|cibadmin -.*|gluster v\w* info.*|lsblk -.*|multipath -l.*))$/,
+  /^()# ?((?:sudo )?(?:cat \S+|drbdadm dump.*|drbd(?:adm|setup) (?:status|show)(?: \S+){0,3}|crm conf\w* show|pcs (?:config|status|cluster cib).*|crm status.*|crm_mon(?: -.*)?|cibadmin -.*|gluster v\w* info.*|lsblk -.*|multipath -l.*))$/,
 ];
 const CRMSH_PROMPT = /^\s*crm\([^)]*\)\w*# ?(?:show\s*$)?/;
+const XML: ReadonlySet<Format | undefined> = new Set(['cib', 'gluster-xml', 'crm-mon-xml']);
 const BRACED: ReadonlySet<Format | undefined> = new Set(['drbd', 'corosync', 'multipath-conf', 'lsblk']);
 
 interface Block extends Omit<Section, 'lines'> {
   readonly lines: string[];
 }
 
-/** Splits a text at prompts, headers and code fences, and wherever its format changes. Other text in a section is left out of it. */
-export function splitSections(file: string, { text, depths }: UnquotedText): readonly DetectedSection[] {
+/**
+ * Splits a text at prompts, headers and code fences, and wherever its format changes. Other text in a section is left out of it.
+ * With `withCommands`, the commands of pcs and those of crm each become one section.
+ */
+export function splitSections(
+  file: string,
+  { text, depths }: UnquotedText,
+  withCommands: boolean,
+): readonly DetectedSection[] {
+  const all = text.split('\n');
+  const {
+    rest: remaining,
+    breaks,
+    commands,
+  } = withCommands && formatOfPath(file) === undefined
+    ? takeCommands(all, afterPrompt)
+    : { rest: all, breaks: new Set<number>(), commands: [] };
   let block: Block = { file, path: file, host: undefined, firstLine: 1, lines: [] };
   const blocks = [block];
-  for (const [index, raw] of text.split('\n').entries()) {
+  for (const [index, raw] of remaining.entries()) {
     const start = raw.slice(0, 400).trim();
     const [, host, rest] = HEADER.exec(start) ?? PROMPTS.map((prompt) => prompt.exec(start)).find(Boolean) ?? [];
-    if (rest === undefined && !start.startsWith('```')) {
+    if (rest === undefined && !start.startsWith('```') && !breaks.has(index)) {
       block.lines.push(raw.replace(CRMSH_PROMPT, ''));
       continue;
     }
@@ -45,13 +62,22 @@ export function splitSections(file: string, { text, depths }: UnquotedText): rea
     blocks.push(block);
   }
   // The name of a file says nothing about the text around its code blocks.
-  return blocks.flatMap((one) =>
+  const sections = blocks.flatMap((one) =>
     splitByFormat(one, {
       expected: blocks.length === 1 || one.path !== file ? formatOfPath(one.path) : undefined,
       isWholeFile: blocks.length === 1 && formatOfPath(file) !== undefined && !depths.some(Boolean),
       depths,
     }),
   );
+  return [...sections, ...commands.map((one) => ({ file, path: file, host: undefined, ...one }))].sort(
+    (a, b) => a.firstLine - b.firstLine,
+  );
+}
+
+function afterPrompt(line: string): string | undefined {
+  const start = line.slice(0, 400);
+  const rest = PROMPTS.map((prompt) => prompt.exec(start)).find(Boolean)?.[2];
+  return rest === undefined ? undefined : line.slice(start.length - rest.length);
 }
 
 interface Surroundings {
@@ -91,7 +117,7 @@ function splitByFormat(block: Block, { expected, isWholeFile, depths }: Surround
         starts.push({ index: prologue ?? index, format });
       } else if (isOther(current.format) && !isNested(block.lines, current, index)) prose.add(index);
       prologue = undefined;
-      if (opening === 'cib' || opening === 'gluster-xml') closingTag = `</${/\w+/.exec(body)?.[0]}>`;
+      if (XML.has(opening)) closingTag = `</${/[\w-]+/.exec(body)?.[0]}>`;
     } else if (current && quotingAt(index) < quotingAt(current.index) && isReply(text)) prose.add(index);
     if (prose.has(index)) continue;
     isContinued = text.endsWith('\\');
@@ -148,7 +174,7 @@ function openingOf(lines: readonly string[], index: number, text: string): Forma
 }
 
 function startsSection(format: Format, current: Format | undefined): boolean {
-  if (format === 'cib' || format === 'gluster-xml' || format === 'lsblk') return true;
+  if (XML.has(format) || format === 'lsblk') return true;
 
   return format !== current;
 }

@@ -4,6 +4,7 @@ import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
 import type { PacemakerConfig } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import type { CorosyncConfig, CorosyncNode } from '../../../../formats/corosync/parseCorosync.ts';
 import { settingOf, type Setting } from '../../../../formats/config/source.ts';
+import { PACEMAKER_FORMATS } from '../../../../import/config/formats.ts';
 import type { Server } from '../../../common/index.ts';
 import type { ImportContext } from '../../../common/import/config/context.ts';
 
@@ -26,7 +27,7 @@ export function nodeNameOf(node: CorosyncNode): Setting | undefined {
 /** Adds the servers that the clusters name, before any other file can: their names are those of `uname -n`. */
 export function nameClusterNodes({ documents, hosts }: ImportContext): void {
   const byNodeId = new Map<string | undefined, Server>();
-  for (const { name, id, at } of documents('cib', 'crmsh', 'pcs').flatMap(({ content }) => content.nodes)) {
+  for (const { name, id, at } of documents(...PACEMAKER_FORMATS).flatMap(({ content }) => content.nodes)) {
     byNodeId.set(id, hosts.node(name, at));
   }
   for (const node of documents('corosync').flatMap(({ content }) => content.nodes)) {
@@ -51,7 +52,7 @@ export function groupClusterFiles({ documents, hosts }: ImportContext): readonly
       document,
       names: document.content.nodes.flatMap((node) => nodeNameOf(node)?.value ?? []),
     })),
-    ...documents('cib', 'crmsh', 'pcs').map((document) => ({
+    ...documents(...PACEMAKER_FORMATS).map((document) => ({
       document,
       names: document.content.nodes.map(({ name }) => name),
     })),

@@ -7,6 +7,7 @@ import { FloatingAddress } from '../../model/floatingAddresses.ts';
 import type { ConfigDraft } from '../../../../import/config/configDraft.ts';
 import { virtualAddressOf } from '../../../../formats/pacemaker/agents.ts';
 import type { Documents } from '../../../../import/config/documents.ts';
+import { PACEMAKER_FORMATS } from '../../../../import/config/formats.ts';
 import type { Hosts } from './hosts.ts';
 
 /** A server that uses a network, with its address if a file gives it. */
@@ -153,7 +154,7 @@ function knownSubnets(documents: Documents): readonly KnownSubnet[] {
   };
   for (const { ip, prefix, at } of documents('addresses').flatMap(({ content }) => content)) add(ip, prefix, at);
   const resources = [
-    ...documents('cib', 'crmsh', 'pcs').flatMap(({ content }) => content.resources),
+    ...documents(...PACEMAKER_FORMATS).flatMap(({ content }) => content.resources),
     ...documents('reactor').flatMap(({ content }) => content.flatMap(({ start }) => start)),
   ];
   for (const resource of resources) {

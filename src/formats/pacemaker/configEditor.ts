@@ -1,0 +1,169 @@
+import type { SourceLine } from '../../core/model/imported.ts';
+import { ConfigError, quoted, type Report, type Setting } from '../config/source.ts';
+import { INFINITY } from './cib.ts';
+import {
+  clusterNode,
+  emptyConfig,
+  type ClusterNode,
+  type ClusterResource,
+  type Collection,
+  type Constraint,
+  type Location,
+  type PacemakerConfig,
+} from './pacemakerConfig.ts';
+
+/** A configuration that commands change one after the other. Whatever is defined again replaces its earlier definition. */
+export interface ConfigEditor {
+  /** The lists that commands only append to. */
+  readonly lists: Pick<PacemakerConfig, 'properties' | 'resourceDefaults' | 'operationDefaults' | 'levels' | 'others'>;
+  readonly report: Report;
+  /** Finds the node or adds it. */
+  node(name: string, at: SourceLine): ClusterNode;
+  putNode(node: ClusterNode): void;
+  put(resource: ClusterResource): void;
+  find(id: string): ClusterResource | undefined;
+  /** The same, but a resource that no command has created is reported. */
+  require(id: string, at: SourceLine): ClusterResource | undefined;
+  parentOf(id: string): Collection | undefined;
+  /** Moves a resource into a group, which is added if necessary. Without `position` it goes to the end. */
+  addToGroup(groupId: string, id: string, at: SourceLine, position?: number): void;
+  leaveParent(id: string): void;
+  /** The parts of a location constraint share its id and its line. */
+  constrain(constraint: Location | Constraint): void;
+  /** Adds the constraint with which `crm_resource` keeps a resource on a node or off it. */
+  pin(kind: 'prefer' | 'ban', resourceId: string, place: Pick<Location, 'node' | 'role' | 'at'>): void;
+  unpin(resourceId: string): void;
+  /** Removes a resource with its constraints, a constraint or a node. The members of a group or a clone remain. */
+  remove(id: string, at: SourceLine): void;
+  finish(): PacemakerConfig;
+}
+
+/** The most members of a group, and the most settings in a list that commands change. It keeps each change cheap. */
+export const MAX_EDITED = 500;
+
+export function createConfigEditor(start: SourceLine, report: Report): ConfigEditor {
+  const lists = emptyConfig(start);
+  const nodes = new Map<string, ClusterNode>();
+  const resources = new Map<string, ClusterResource>();
+  const parents = new Map<string, Collection>();
+  const constraints = new Map<string, (Location | Constraint)[]>();
+  /** By resource: the constraints that name it, and the ids of those that pin it. */
+  const uses = new Map<string, (Location | Constraint)[]>();
+  const pins = new Map<string, string[]>();
+  const removed = new Set<Location | Constraint>();
+
+  const drop = (id: string): void => {
+    leaveParent(id);
+    const resource = resources.get(id);
+    for (const member of resource && resource.form !== 'primitive' ? resource.memberIds : []) parents.delete(member);
+    resources.delete(id);
+    for (const constraint of uses.get(id) ?? []) removed.add(constraint);
+    uses.delete(id);
+  };
+  const leaveParent = (id: string): void => {
+    const parent = parents.get(id);
+    parents.delete(id);
+    if (!parent?.memberIds.includes(id)) return;
+    parent.memberIds.splice(parent.memberIds.indexOf(id), 1);
+    // Deeper nesting is not valid, and would only make the recursion unbounded.
+    const isNestable = parent.form === 'clone' ? !parents.has(parent.id) : parents.get(parent.id)?.form !== 'group';
+    if (parent.memberIds.length === 0 && isNestable && resources.get(parent.id) === parent) drop(parent.id);
+  };
+  const put: ConfigEditor['put'] = (resource) => {
+    resources.set(resource.id, resource);
+    if (resource.form === 'primitive') return;
+    requireRoom(resource.memberIds, resource.at);
+    for (const id of resource.memberIds) parents.set(id, resource);
+  };
+  const constrain: ConfigEditor['constrain'] = (constraint) => {
+    const known = constraints.get(constraint.id);
+    if (known?.[0]?.at.line === constraint.at.line) known.push(constraint);
+    else constraints.set(constraint.id, [constraint]);
+    const named =
+      'sets' in constraint ? constraint.sets.flatMap(({ members }) => members) : [{ id: constraint.resourceId }];
+    for (const { id } of named) append(uses, id, constraint);
+  };
+  return {
+    lists,
+    report,
+    put,
+    constrain,
+    leaveParent,
+    node: (name, at) => {
+      const node = nodes.get(name) ?? clusterNode(name, at);
+      nodes.set(name, node);
+      return node;
+    },
+    putNode: (node) => void nodes.set(node.name, node),
+    find: (id) => resources.get(id),
+    require: (id, at) => {
+      if (!resources.has(id)) report(at, `No earlier command creates ${quoted(id)}, so this one was not imported.`);
+      return resources.get(id);
+    },
+    parentOf: (id) => parents.get(id),
+    addToGroup: (groupId, id, at, position = MAX_EDITED) => {
+      leaveParent(id);
+      const known = resources.get(groupId);
+      const group: Collection =
+        known?.form === 'group' ? known : { form: 'group', id: groupId, at, memberIds: [], meta: [] };
+      requireRoom(group.memberIds, at);
+      group.memberIds.splice(position, 0, id);
+      resources.set(groupId, group);
+      parents.set(id, group);
+    },
+    pin: (kind, resourceId, place) => {
+      const id = kind === 'ban' ? `cli-ban-${resourceId}-on-${place.node}` : `cli-prefer-${resourceId}`;
+      constrain({ id, resourceId, score: kind === 'ban' ? -INFINITY : INFINITY, ...place });
+      append(pins, resourceId, id);
+    },
+    unpin: (resourceId) => {
+      for (const id of pins.get(resourceId) ?? []) constraints.delete(id);
+      pins.delete(resourceId);
+    },
+    remove: (id, at) => {
+      if (resources.has(id)) drop(id);
+      else if (!constraints.delete(id) && !nodes.delete(id))
+        report(at, `No earlier command creates ${quoted(id)}, so its removal was not imported.`);
+    },
+    finish: () => {
+      const kept = [...constraints.values()].flat().filter((one) => !removed.has(one));
+      return {
+        ...lists,
+        properties: lastOf(lists.properties),
+        resourceDefaults: lastOf(lists.resourceDefaults),
+        operationDefaults: lastOf(lists.operationDefaults),
+        nodes: [...nodes.values()],
+        resources: [...resources.values()],
+        locations: kept.flatMap((one) => ('sets' in one ? [] : one)),
+        constraints: kept.flatMap((one) => ('sets' in one ? one : [])),
+      };
+    },
+  };
+}
+
+/** Changes a list of settings. An empty value removes its setting. */
+export function changeSettings(list: Setting[] | undefined, changes: readonly Setting[]): void {
+  if (!list || !changes[0]) return;
+  const changed = lastOf([...list, ...changes]);
+  requireRoom(changed, changes[0].at);
+  list.splice(0, list.length, ...changed);
+}
+
+/** @throws ConfigError if the list is past the limit. */
+export function requireRoom(list: readonly unknown[], at: SourceLine): void {
+  if (list.length > MAX_EDITED)
+    throw new ConfigError(at, `The limit is ${MAX_EDITED} members or settings for a resource.`);
+}
+
+/** Lists a command that changes the cluster in a way that is not read. */
+export function reportCommand({ report }: ConfigEditor, at: SourceLine): void {
+  report(at, 'This command was not imported. For its result, add the output of cibadmin --query.');
+}
+
+function lastOf(settings: readonly Setting[]): Setting[] {
+  return [...new Map(settings.map((setting) => [setting.name, setting])).values()].filter(({ value }) => value !== '');
+}
+
+function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
+  if (lists.get(key)?.push(item) === undefined) lists.set(key, [item]);
+}

@@ -38,10 +38,15 @@ function describeSets(volume: GlusterVolume, context: ViewContext): readonly str
   return sets.map((set) => {
     const keeps =
       volume.form === 'disperse'
-        ? `${volume.name} disperses ${files} across ${namesOf(set.bricks, context)}, of which ${volume.redundancy} can fail`
+        ? `${volume.name} disperses ${files} across ${describeBricks(set, context)}, of which ${volume.redundancy} can fail`
         : `${volume.name} ${describeCopies(files, set, context)}`;
     return sentence(keeps, ...describeFlaws(set, context));
   });
+}
+
+function describeBricks({ bricks }: BrickSet, context: ViewContext): string {
+  const count = serversOf(bricks).length < bricks.length ? `${bricks.length} bricks on ` : '';
+  return count + namesOf(bricks, context);
 }
 
 /** Only copies that are up and complete count as copies. */
@@ -49,7 +54,7 @@ function describeCopies(files: string, set: BrickSet, context: ViewContext): str
   const good = set.bricks.filter((brick) => replicaProblemsOf(brick, set, context).length === 0);
   const full = good.filter((brick) => brick !== set.arbiter);
   if (full.length === 0) return `has no complete copy of ${files} online`;
-  const on = full.length === 1 ? `${namesOf(full, context)} only` : `each of ${namesOf(full, context)}`;
+  const on = serversOf(full).length === 1 ? `${namesOf(full, context)} only` : `each of ${namesOf(full, context)}`;
   const names = good.length > full.length ? `, and metadata only on ${namesOf(good.slice(full.length), context)}` : '';
   return `stores a copy of ${files} on ${on}${names}`;
 }
@@ -69,8 +74,11 @@ function replicaProblemsOf(brick: Brick, set: BrickSet, { simulation, offerOf }:
 }
 
 function namesOf(bricks: readonly Brick[], { index }: ViewContext): string {
-  const serverIds = bricks.map(({ serverId }) => serverId);
-  return formatEach(index, serverIds);
+  return formatEach(index, serversOf(bricks));
+}
+
+function serversOf(bricks: readonly Brick[]): readonly string[] {
+  return [...new Set(bricks.map(({ serverId }) => serverId))];
 }
 
 function sentence(...clauses: readonly string[]): string {

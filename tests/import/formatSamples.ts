@@ -334,3 +334,23 @@ nas:/export/media on /srv/media type nfs4 (rw,relatime,vers=4.1,rsize=1048576,so
   initiator: `InitiatorName=iqn.2024-05.org.example:oak
 `,
 };
+
+const HOSTS = ['oak', 'elm', 'ash'];
+const connection = (own: number, peer: number): string => `    connection {
+        _peer_node_id ${peer};
+        path {
+            _this_host ipv4 10.1.0.${own + 1}:7001;
+            _remote_host ipv4 10.1.0.${peer + 1}:7001;
+        }
+        net { cram-hmac-alg "sha1"; shared-secret "tiger"; _name "${HOSTS[peer]}"; }
+        ${peer === 2 ? 'volume 0 { disk { bitmap no; } }' : ''}
+    }\n`;
+
+/** The output of `drbdsetup show` on one of three hosts. The third is diskless. */
+export const drbdsetupShow = (own: number): string => `resource "r0" {
+    options { quorum majority; }
+    _this_host {
+        node-id ${own};
+        volume 0 { device minor 1001; disk "/dev/${HOSTS[own]}/r0"; meta-disk internal; }
+    }
+${[0, 1, 2].map((peer) => (peer === own ? '' : connection(own, peer))).join('')}}\n`;

@@ -2,9 +2,8 @@ import { expect, test } from 'vitest';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { findDifferences } from '../../src/engine/findDifferences.ts';
-import type { Format } from '../../src/import/config/formats.ts';
 import { isFull } from '../support/full.ts';
-import { FORMAT_SAMPLES, RUNNING_CLUSTER } from './formatSamples.ts';
+import { drbdsetupShow, FORMAT_SAMPLES, RUNNING_CLUSTER } from './formatSamples.ts';
 import { tryImport } from './runningCluster.ts';
 
 /** For each format. `QUORATE_FUZZ_RUNS` overrides it. */
@@ -56,13 +55,19 @@ function mutate(text: string, random: (below: number) => number): string {
   return parts.join('');
 }
 
-test.each(Object.keys(FORMAT_SAMPLES) as Format[])(
+const INPUTS = {
+  ...FORMAT_SAMPLES,
+  'drbdsetup show': drbdsetupShow(0),
+  'a quoted message': `It is like this:\n${Object.values(RUNNING_CLUSTER).join('').replace(/^/gm, '> ')}\nWhat is wrong here?\n`,
+};
+
+test.each(Object.entries(INPUTS))(
   'mutations of %s give a valid design or an error with a cause',
-  (format) => {
+  (_, sample) => {
     const random = createRandom(20_261_226);
     let imported = 0;
     for (let run = 0; run < RUNS; run += 1) {
-      let input = FORMAT_SAMPLES[format];
+      let input = sample;
       for (let count = 1 + random(4); count > 0; count -= 1) input = mutate(input, random);
       // Some inputs are merged with other files, and their design is checked and compared. That takes far longer.
       const isDeep = run % (run < 5_000 ? 10 : 200) === 0;

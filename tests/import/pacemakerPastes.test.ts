@@ -36,6 +36,11 @@ describe('commands', () => {
     expect(findingsOf(design).filter(({ ruleId }) => /drbd-(?:clone|monitor)|constraint/.test(ruleId))).toEqual([]);
   });
 
+  test('a command for one node does not make it the only node', () => {
+    const design = importedCluster({ 'corosync.conf': null, 'crm.txt': COMMANDS.replace(/^pcs cluster setup.*/, '') });
+    expect(elementsOf(design, 'member')).toHaveLength(2);
+  });
+
   test('the syntax of pcs 0.9 is read', () => {
     const { config } = read(`pcs cluster setup --name forest oak,oak-alt elm,elm-alt
 pcs resource create a ocf:linbit:drbd drbd_resource=r0
@@ -136,6 +141,13 @@ Node Attributes:
       ],
       offline: [],
     });
+  });
+
+  test('of two in one paste, the later is imported', () => {
+    const { remarks } = importFiles(editedFiles({ status: `${OLD}$ pcs status\n${OLD}` }));
+    expect(remarks.filter(({ place }) => place.startsWith('status'))).toEqual([
+      { place: 'status:1', message: expect.stringContaining('a later or more complete one') },
+    ]);
   });
 
   test('alone, it names a DRBD agent without a promotable clone and asks for the configuration', () => {

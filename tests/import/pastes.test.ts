@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { findDifferences } from '../../src/engine/findDifferences.ts';
 import type { Format } from '../../src/import/config/formats.ts';
 import { readConfig, type ParsedConfig } from '../../src/import/config/readConfig.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
-import { FORMAT_SAMPLES, RUNNING_CLUSTER } from './formatSamples.ts';
+import { drbdsetupShow, FORMAT_SAMPLES, RUNNING_CLUSTER } from './formatSamples.ts';
 import { editedFiles, importedCluster, importFiles, tryImport } from './runningCluster.ts';
 
 const R0 = RUNNING_CLUSTER['r0.res']!;
@@ -103,23 +104,7 @@ describe('text that is not enough', () => {
 
 describe('drbdsetup show', () => {
   const HOSTS = ['oak', 'elm', 'ash'];
-  const connection = (own: number, peer: number): string => `    connection {
-        _peer_node_id ${peer};
-        path {
-            _this_host ipv4 10.1.0.${own + 1}:7001;
-            _remote_host ipv4 10.1.0.${peer + 1}:7001;
-        }
-        net { cram-hmac-alg "sha1"; shared-secret "tiger"; _name "${HOSTS[peer]}"; }
-        ${peer === 2 ? 'volume 0 { disk { bitmap no; } }' : ''}
-    }\n`;
-  const show = (own: number): string => `resource "r0" {
-    options { quorum majority; }
-    _this_host {
-        node-id ${own};
-        volume 0 { device minor 1001; disk "/dev/${HOSTS[own]}/r0"; meta-disk internal; }
-    }
-${[0, 1, 2].map((peer) => (peer === own ? '' : connection(own, peer))).join('')}}\n`;
-  const shownOn = (own: number): string => `root@${HOSTS[own]}:~# drbdsetup show\n${show(own)}`;
+  const shownOn = (own: number): string => `root@${HOSTS[own]}:~# drbdsetup show\n${drbdsetupShow(own)}`;
   const valuesOf = (design: Design, type: string, field: string): unknown[] =>
     elementsOf(design, type).map((element) => element[field]);
 
@@ -133,7 +118,7 @@ ${[0, 1, 2].map((peer) => (peer === own ? '' : connection(own, peer))).join('')}
     expect(remarks.map(({ message }) => message)).toContainEqual(expect.stringMatching(/disks of elm.*drbdadm dump/));
   });
 
-  test.each([shownOn(0) + shownOn(1), `${show(0)}$ drbdsetup show\n${show(1)}`])(
+  test.each([shownOn(0) + shownOn(1), `${drbdsetupShow(0)}$ drbdsetup show\n${drbdsetupShow(1)}`])(
     'the outputs of two hosts complete each other (%#)',
     (paste) => {
       const { design } = importFiles({ paste });
@@ -175,6 +160,11 @@ describe('status', () => {
     expect(rolesOf(design)).toEqual(['secondary', 'primary']);
     expect(elementsOf(design, 'mount').map(({ serverId }) => design.elements[serverId]?.name)).toEqual(['elm']);
     expect(findingsOf(design).filter(({ severity }) => severity === 'error')).toEqual([]);
+  });
+
+  test('a failover is not a difference from the design', () => {
+    const design = importedCluster({ status: STATUSES['drbdadm status'] });
+    expect(findDifferences({ design: importedCluster(), isConfig: false }, { design, isConfig: true })).toEqual([]);
   });
 
   test('the role of a peer that is not connected stays unknown', () => {

@@ -52,6 +52,8 @@ export interface PacemakerConfig extends Cib, Located {
   readonly levels: FencingLevel[];
   readonly others: Other[];
   status?: Status | undefined;
+  /** True for commands that name some nodes, such as `pcs node standby`, but do not list all. */
+  mayLackNodes?: boolean;
 }
 
 export function emptyConfig(at: SourceLine): PacemakerConfig {

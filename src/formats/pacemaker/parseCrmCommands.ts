@@ -36,7 +36,7 @@ export function parseCrmCommands(section: Section, report: Report): PacemakerCon
   ];
   for (const { run } of steps.sort((a, b) => a.at.line - b.at.line)) run();
   const { nodes, resources, locations, constraints } = editor.finish();
-  return { ...config, nodes, resources, locations, constraints };
+  return { ...config, nodes, resources, locations, constraints, mayLackNodes: config.nodes.length === 0 };
 }
 
 const NODE_STATES: ReadonlyMap<string, readonly [string, string]> = new Map([

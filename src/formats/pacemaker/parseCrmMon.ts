@@ -1,6 +1,6 @@
 import type { SourceLine } from '../../core/model/imported.ts';
 import { childrenOf, readXml, type XmlNode } from '../config/readXml.ts';
-import { contentLines, lineAt, quoted, type Report, type Section } from '../config/source.ts';
+import { contentLines, lineAt, quoted, type Located, type Report, type Section } from '../config/source.ts';
 import { isPromotedRole } from './cib.ts';
 import { clusterNode, emptyConfig, type PacemakerConfig, type Status } from './pacemakerConfig.ts';
 
@@ -24,8 +24,13 @@ function addNode({ nodes, status }: StatusConfig, name: string, state: NodeState
 }
 
 /** The status shows this mistake even without the configuration. */
-function checkAgent(id: string, agent: string, isPromotable: boolean, at: SourceLine, report: Report): void {
-  if (!isPromotable && /:linbit:drbd$/.test(agent))
+function checkAgent(
+  resource: Located & { readonly id: string; readonly agent: string },
+  isPromotable: boolean,
+  report: Report,
+): void {
+  const { id, agent, at } = resource;
+  if (!isPromotable && agent.endsWith(':linbit:drbd'))
     report(at, `The DRBD resource ${quoted(id)} is not in a promotable clone, so Pacemaker never promotes it.`);
 }
 
@@ -65,7 +70,7 @@ export function parseCrmMonText(section: Section, report: Report): PacemakerConf
       };
     } else if (nodeName !== undefined) {
       node = nodeName;
-      if (state !== '' && !/^Migration/.test(heading)) addNode(config, node, stateOf(state), at);
+      if (state !== '' && !heading.startsWith('Migration')) addNode(config, node, stateOf(state), at);
     } else if (names !== undefined) {
       for (const name of names.trim().split(/\s+/).filter(Boolean)) {
         if (NODE_LIST.test(text)) addNode(config, name, stateOf(list), at);
@@ -80,7 +85,7 @@ export function parseCrmMonText(section: Section, report: Report): PacemakerConf
       // A list by node does not show the clones.
       const isListed = /^(?:Full list of resources|Active Resources)/i.test(heading);
       if (isListed && !/ORPHANED/.test(place))
-        checkAgent(id, agent, clone !== undefined && clone.isPromotable && indent >= clone.indent, at, report);
+        checkAgent({ id, agent, at }, clone !== undefined && clone.isPromotable && indent >= clone.indent, report);
     } else if (heading === 'Node Attributes:') {
       const [, name, value = ''] = /^(\S+)\s+: (\S+)/.exec(text) ?? [];
       if (name !== undefined) attributes.push({ node, name, value, at });
@@ -107,7 +112,7 @@ export function parseCrmMonXml(section: Section, report: Report): PacemakerConfi
     }
     const id = withoutInstance(element.attribute('id') ?? '');
     if (!host && !is(element, 'orphaned'))
-      checkAgent(id, element.attribute('resource_agent') ?? '', isPromotable, at, report);
+      checkAgent({ id, agent: element.attribute('resource_agent') ?? '', at }, isPromotable, report);
     const isPromoted = isPromotedRole(element.attribute('role'));
     for (const node of is(element, 'failed') ? [] : childrenOf(element, 'node'))
       config.status.running.push({ id, node: nameOf(node), isPromoted, at });

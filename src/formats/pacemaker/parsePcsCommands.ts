@@ -14,9 +14,9 @@ import { commandsOf } from './shellCommands.ts';
  */
 export function parsePcsCommands(section: Section, report: Report): PacemakerConfig {
   const editor = createConfigEditor(lineAt(section, 0), report);
-  for (const command of commandsOf(section, 'pcs', report).map(readPcsCommand))
-    if (!apply(editor, command)) reportCommand(editor, command.at);
-  return editor.finish();
+  const commands = commandsOf(section, 'pcs', report).map(readPcsCommand);
+  for (const command of commands) if (!apply(editor, command)) reportCommand(editor, command.at);
+  return { ...editor.finish(), mayLackNodes: !commands.some(({ words }) => words[1] === 'setup') };
 }
 
 function apply(editor: ConfigEditor, command: PcsCommand): boolean {

@@ -34,7 +34,7 @@ export function selectDocuments(documents: readonly ConfigDocument[], report: Re
     report(at, supplement.message);
     return false;
   });
-  return withMatchedStatus(withoutReplayed(usable, report));
+  return withMatchedStatus(withLatestStatus(withoutReplayed(usable, report), report));
 }
 
 function contentsOf(
@@ -56,6 +56,23 @@ function withoutReplayed(documents: readonly ConfigDocument[], report: Report): 
     report(document.at, 'These commands were not imported, because a given configuration already has their resources.');
     return false;
   });
+}
+
+/** A paste may show a cluster before and after an event. A list of resources without nodes counts only if it is all there is. */
+function withLatestStatus(documents: readonly ConfigDocument[], report: Report): readonly ConfigDocument[] {
+  const statuses = documents.filter((one) => one.format === 'crm-mon' || one.format === 'crm-mon-xml');
+  const complete = statuses.filter(({ content }) => content.nodes.length > 0);
+  const latest = new Map(
+    (complete.length > 0 ? complete : statuses).map((one) => {
+      const [node] = one.content.nodes.map(({ name }) => name).sort((a, b) => (a < b ? -1 : 1));
+      return [`${node} ${one.at.file}`, one];
+    }),
+  );
+  const outdated = new Set<ConfigDocument>(statuses);
+  for (const one of latest.values()) outdated.delete(one);
+  for (const { at } of outdated)
+    report(at, 'This status was not imported, because a later or more complete one is given.');
+  return documents.filter((one) => !outdated.has(one));
 }
 
 /** A status lacks the configured attributes of its nodes, and its text names a cloned group instead of the members. */

@@ -13,6 +13,7 @@ const COMMANDS: readonly (readonly [CommandFormat, RegExp])[] = [
     /^(?:sudo )?crm (?:-[\w-]+ ){0,4}(?:conf\w* (?:primitive|group|clone|ms|master|location|col+ocation|order|property|(?:rsc|op)_defaults|rsc_template|fencing_topology|node|monitor|tag|delete|rename|modgroup|load|set) |node (?:standby|online|maintenance|ready|attribute)(?: |$)|resource (?:start|stop|(?:un)?(?:manage|move|migrate|ban)|clear|meta) )/,
   ],
 ];
+const MAX_WARNINGS = 10;
 const HISTORY_NUMBER = /^\d{1,6}\*?\s+(?:[\d/-]{8,10} [\d:]{8}\s+)?/;
 
 /** The lines of a text that are commands of one program. All others are empty, so that the line numbers stay. */
@@ -68,7 +69,8 @@ export function takeCommands(
       if (!last.endsWith('\\')) own[own.length - 1] = `${last} \\`;
       own.push(next);
     }
-    if (/^\s*error: /i.test(lines[end] ?? '')) continue;
+    const answer = lines.slice(end, end + MAX_WARNINGS).find((line) => !/^\s*(?:deprecation )?warning: /i.test(line));
+    if (/^\s*error: /i.test(answer ?? '')) continue;
     const taken = commands.get(format) ?? { format, firstLine: index + 1, lines: [] };
     commands.set(format, taken);
     while (taken.firstLine + taken.lines.length <= index) taken.lines.push('');

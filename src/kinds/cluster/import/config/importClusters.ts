@@ -113,14 +113,15 @@ export function addMember(
 /** The nodes that the files list, or else those that the fence devices, the DRBD resources and the constraints name. */
 function nodesOf(
   { hosts, storage }: ImportContext,
-  { corosync }: ClusterFiles,
+  { corosync, pacemaker }: ClusterFiles,
   config: PacemakerConfig | undefined,
 ): ReadonlyMap<Server, Located> {
   const listed = [
     ...(config?.nodes ?? []).map(({ name, at }) => ({ value: name, at })),
     ...(corosync[0]?.nodes ?? []).flatMap((node) => nodeNameOf(node) ?? []),
   ];
-  if (listed.length > 0 || !config) return new Map(listed.map((node) => [hosts.named(node.value, node.at), node]));
+  const isComplete = corosync[0]?.nodes[0] ?? pacemaker.find(({ nodes, mayLackNodes }) => nodes[0] && !mayLackNodes);
+  if (isComplete || !config) return new Map(listed.map((node) => [hosts.named(node.value, node.at), node]));
   const primitives = config.resources.filter((resource) => resource.form === 'primitive');
   const names = new Set(primitives.map((one) => kindOf(one) === 'drbd' && parameterOf(one, 'drbd_resource')));
   const fenced = primitives.flatMap((one) =>
@@ -129,6 +130,7 @@ function nodesOf(
       : [],
   );
   const servers = [
+    ...listed.map(({ value, at }) => hosts.named(value, at)),
     ...fenced.flatMap(({ value, at }) =>
       (value.replace(/[:=][^;\s]*/g, '').match(/[^\s,;]+/g) ?? []).map((node) => hosts.named(node, at)),
     ),

@@ -17,6 +17,12 @@ function serversOf(resourceId: ElementId, { index }: Side): readonly ElementId[]
   return index.by(Replica, 'resourceId', resourceId).map(({ serverId }) => serverId);
 }
 
+/** The status of a cluster shows the roles of the moment. A failover changes them without a change of the configuration. */
+function configuredRole({ role, serverId }: Replica, { design, managers }: Side): string {
+  const hasStatus = design.imported?.sources.some((source) => /^(?:drbd-status|proc-drbd|mount)$/.test(source));
+  return hasStatus && role !== 'tie-breaker' && managerOn(serverId, managers) ? UNKNOWN : role;
+}
+
 const isDefined = ({ resourceId }: Volume | Replica, _: Side, files: Coverage): boolean =>
   files.includes(resourceId) && files.describes(['drbd'], []);
 const hasQuorum = ({ generation, quorum }: Resource): boolean => generation === '9' && quorum !== 'off';
@@ -87,7 +93,7 @@ export const drbdComparisons: readonly Comparison[] = [
     keys: ({ resourceId, serverId }, side) => [`${side.nameOf(resourceId)} on ${side.nameOf(serverId)}`],
     isExpected: isDefined,
     facts: [
-      { in: ['drbd', ...MANAGERS], fields: { role: true } },
+      { in: ['drbd', ...MANAGERS], fields: { role: configuredRole } },
       {
         in: ['drbd'],
         fields: {

@@ -27,6 +27,9 @@ interface Writer {
   readonly state: DrbdNodeState;
 }
 
+/** For one resource and host. Only the latest ones decide. */
+const MAX_SIGHTINGS = 32;
+
 export function createShownRoles(context: ImportContext): ShownRoles {
   const { draft, documents, hosts } = context;
   const sightings = documents('drbd-status', 'proc-drbd')
@@ -45,7 +48,7 @@ export function createShownRoles(context: ImportContext): ShownRoles {
     const servers = imported.replicas.map(({ server }) => server);
     const names = [imported.resource.resourceName, ...imported.volumes.map(({ minor }) => minor)];
     const own = names.flatMap((name) =>
-      ['', ...servers.map(({ id }) => id)].flatMap((id) => byKey.get(`${id} ${name}`) ?? []),
+      ['', ...servers.map(({ id }) => id)].flatMap((id) => byKey.get(`${id} ${name}`)?.slice(-MAX_SIGHTINGS) ?? []),
     );
     const mounted = imported.volumes.flatMap(({ id }) => writers.get(id) ?? []);
     const roles = new Map(mounted.map(({ server, state }) => [server, state]));

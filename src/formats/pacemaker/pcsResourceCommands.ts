@@ -62,6 +62,8 @@ function create(editor: ConfigEditor, command: PcsCommand): void {
     operations: [],
   };
   editor.put(primitive);
+  // A "meta" after the clone belongs to the clone since pcs 0.12, and to the primitive before. Its settings show which is meant.
+  const isMetaForClone = options.has('--future') || clauses.some(hasCloneSettings);
   let meta = primitive.meta;
   for (const clause of clauses) {
     const [keyword = '', ...own] = clause;
@@ -72,8 +74,7 @@ function create(editor: ConfigEditor, command: PcsCommand): void {
       editor.report(at, 'Bundles are not supported. The resource was imported without its bundle.');
     else {
       const cloneMeta = addClone(editor, id, clause, at);
-      // Before pcs 0.12, a "meta" after the clone still belongs to the primitive. Its clone settings can only be meant for the clone.
-      if (cloneMeta && (options.has('--future') || clauses.some(hasCloneSettings))) meta = cloneMeta;
+      if (cloneMeta && isMetaForClone) meta = cloneMeta;
     }
   }
   if (!options.has('--no-default-ops')) addDefaultMonitors(primitive);

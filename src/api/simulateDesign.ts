@@ -2,6 +2,8 @@ import type { Design } from '../core/model/design.ts';
 import type { ScenarioEvent } from '../core/model/simulationState.ts';
 import { printDescription } from '../engine/describeTopology.ts';
 import { engine } from '../engine/engine.ts';
+import { findCaveats } from '../engine/findCaveats.ts';
+import { activeHosts, Mount, Service } from '../kinds/common/index.ts';
 import { elementsNamed, invalidOption } from './options.ts';
 import type { SimulateOptions, Simulation } from './types.ts';
 
@@ -13,6 +15,12 @@ export function simulateDesign(design: Design, { fail }: SimulateOptions): Simul
     failed: [...failed],
     fenced: [...fenced, ...revoked.keys()],
     events: steps.map(({ elementIds, text, why }) => ({ elementIds: [...elementIds], message: text, reason: why })),
+    placements: [...analysis.index.all(Mount), ...analysis.index.all(Service)].map((element) => ({
+      elementId: element.id,
+      name: element.name,
+      serverIds: [...activeHosts(element, analysis)],
+    })),
+    caveats: findCaveats(analysis).map((caveat) => ({ ...caveat, elementIds: [...caveat.elementIds] })),
     report: printDescription(engine.tell(analysis)),
   };
 }

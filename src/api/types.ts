@@ -53,6 +53,14 @@ export interface SimulateOptions {
 
 /** The state of a design after the failures. */
 export interface Simulation {
+  /** The servers on which each mount and service is active. */
+  readonly placements: { readonly elementId: string; readonly name: string; readonly serverIds: string[] }[];
+  /** The imported statements that the result depends on, but that are not simulated. */
+  readonly caveats: {
+    readonly message: string;
+    readonly elementIds: string[];
+    readonly origin?: { readonly file: string; readonly line: number };
+  }[];
   /** Ids of the elements that are down, including those that depend on a failed one. */
   readonly failed: readonly string[];
   /** Ids of the servers that the cluster fenced. */

@@ -11,7 +11,9 @@ import { selectDocuments } from '../import/config/selectDocuments.ts';
 import { ConfigError, placeOf, type Remark } from '../formats/config/source.ts';
 import type { ImportProblem } from '../import/draft.ts';
 import { formatCount } from '../import/limits.ts';
+import { configImporters } from '../kinds/configImporters.ts';
 import { blankDesign } from './blankDesign.ts';
+import { engine } from './editorEngine.ts';
 
 /** A design from configuration files, and the report on it. */
 export interface ConfigImport {
@@ -51,7 +53,12 @@ export function importConfig(
     const { title, elements, remarks: own, ...settings } = mergeConfig(documents, newId, targetOs);
     const remarks = problemsOf([...parsed.value.remarks, ...unused, ...own]);
     if (elements.length === 0) return fail([{ place: '', message: NOTHING_DESCRIBED }, ...remarks]);
-    const design = putElements({ ...blankDesign(title), ...settings }, elements);
+    const draft = putElements({ ...blankDesign(title), ...settings }, elements);
+    const { index, managed } = engine.analyze(draft);
+    const design = putElements(
+      draft,
+      configImporters.flatMap(({ complete }) => complete?.(index, managed) ?? []),
+    );
     if (printDesign(design).length > MAX_DESIGN_LENGTH) {
       return fail([
         { place: '', message: `The design would exceed the limit of ${formatCount(MAX_DESIGN_LENGTH)} characters.` },

@@ -45,6 +45,10 @@ export function mergeConfig(
     ...draft.finish(),
     title: main && main.name !== 'Cluster' ? main.name : 'Imported configuration',
     targetOs: context.targetOs,
-    imported: { sources: [...new Set(sources)], ...(!context.isTargetOsKnown && { targetOsUnknown: true }) },
+    imported: {
+      sources: [...new Set(sources)],
+      keepsStatements: true,
+      ...(!context.isTargetOsKnown && { targetOsUnknown: true }),
+    },
   };
 }

@@ -1,6 +1,6 @@
 import { simulateDesign } from '../../api/simulateDesign.ts';
-import { importCaveat } from '../../engine/importCaveat.ts';
-import { listOption, readArguments, singleArgument } from '../arguments.ts';
+import { describeCaveat } from '../../core/simulation/caveat.ts';
+import { choose, listOption, readArguments, singleArgument } from '../arguments.ts';
 import { EXIT, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { writeOutput } from '../io/output.ts';
@@ -9,16 +9,17 @@ import { progress } from '../progress.ts';
 export const simulate: Command = {
   name: 'simulate',
   alias: 'tell',
-  usage: 'simulate FILE [--fail NAME[,NAME]]',
+  usage: 'simulate FILE [--fail NAME[,NAME]] [--format text|json]',
   summary:
     'Describe the status of a design: where the data is stored and where each service runs. With --fail, simulate the failure of the specified elements in order. Alias: tell.',
   run: async (args) => {
-    const read = readArguments(args, { fail: { type: 'string' } });
+    const read = readArguments(args, { fail: { type: 'string' }, format: { type: 'string' } });
+    const format = choose(read, 'format', ['text', 'json']);
     const { design } = await readDesignFile(singleArgument(read, 'FILE'));
-    const caveat = importCaveat(design);
-    if (caveat !== undefined) printError(caveat);
     progress.show('Simulating');
-    await writeOutput(undefined, simulateDesign(design, { fail: listOption(read, 'fail') }).report);
+    const simulation = simulateDesign(design, { fail: listOption(read, 'fail') });
+    if (format === 'text') for (const caveat of simulation.caveats) printError(describeCaveat(caveat));
+    await writeOutput(undefined, format === 'json' ? `${JSON.stringify(simulation, null, 2)}\n` : simulation.report);
     return EXIT.fine;
   },
 };

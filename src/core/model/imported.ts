@@ -30,6 +30,8 @@ export interface DesignOrigin {
   readonly sources: readonly string[];
   /** Present until the target OS is chosen. */
   readonly targetOsUnknown?: true;
+  /** Present if the clusters keep their imported statements. */
+  readonly keepsStatements?: true;
 }
 
 export const MAX_SOURCE_TEXT = 300;
@@ -57,4 +59,5 @@ export const elementOriginSchema = z.strictObject({
 export const designOriginSchema = z.strictObject({
   sources: z.array(z.string().max(400)),
   targetOsUnknown: z.literal(true).exactOptional(),
+  keepsStatements: z.literal(true).exactOptional(),
 });

@@ -2,16 +2,18 @@ import type { Assumptions } from '../../core/model/assumptions.ts';
 import { shownTitle } from '../../core/model/design.ts';
 import type { DesignIndex } from '../../core/model/designIndex.ts';
 import { isA, type ElementBase } from '../../core/model/element.ts';
+import { incompleteElements } from '../../core/model/unknownFields.ts';
 import { assumptionsOf } from '../../core/resilience/assumptions.ts';
 import { reliabilityOf } from '../../core/resilience/downtime.ts';
 import type { Capacity, Component, ResilienceReport } from '../../core/resilience/report.ts';
 import { formatName, formatNames, formatQualifiedName } from '../../core/rules/formatNames.ts';
+import { describeCaveat } from '../../core/simulation/caveat.ts';
 import type { PathContext } from '../../core/storage/offer.ts';
 import { Address, Network, subjectsOf } from '../../kinds/common/index.ts';
 import type { Figure } from '../../kinds/contract/kindResilience.ts';
 import { resilienceOfKinds } from '../../kinds/resilience.ts';
 import type { Analysis } from '../analysis.ts';
-import { importCaveat } from '../importCaveat.ts';
+import { findCaveats } from '../findCaveats.ts';
 import { assessServices } from './assessServices.ts';
 import { componentsOf, searchGroup } from './searchGroup.ts';
 
@@ -26,7 +28,10 @@ export function analyzeResilience(
   const assumptions = assumptionsOf(healthy.design);
   const groups = healthy.groups.filter(({ paths }) => subjectsOf(paths).length > 0);
   const components = new Map<string, Component>();
-  const warnings = [importCaveat(healthy.design) ?? []].flat();
+  const warnings = findCaveats(healthy).map(describeCaveat);
+  const incomplete = incompleteElements(healthy.index);
+  if (incomplete.length > 0)
+    warnings.push(`The estimates use placeholders for the unknown values of ${formatNames(incomplete)}.`);
   const services = groups.flatMap((group, at) => {
     const own = componentsOf(group).map((element) => toComponent(element, group.index, assumptions));
     for (const component of own) components.set(component.id, component);

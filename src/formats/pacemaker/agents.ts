@@ -1,6 +1,7 @@
 import { isIpv4 } from '../../core/network/isIpAddress.ts';
 import type { Primitive } from './pacemakerConfig.ts';
 import { settingOf, type Located } from '../config/source.ts';
+import type { Agent } from './cib.ts';
 
 /** The resource agents that have an equivalent in a design, other than a service. */
 const AGENTS = {
@@ -21,7 +22,7 @@ const AGENTS = {
 
 export type AgentKind = keyof typeof AGENTS | 'service';
 
-export function kindOf({ agent }: Primitive): AgentKind {
+export function kindOf({ agent }: { readonly agent: Agent }): AgentKind {
   const name = `${agent.standard}:${agent.type}`;
   return (Object.keys(AGENTS) as (keyof typeof AGENTS)[]).find((kind) => AGENTS[kind].test(name)) ?? 'service';
 }

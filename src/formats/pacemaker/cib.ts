@@ -8,6 +8,8 @@ export interface Statement {
   readonly id: string;
   /** Where it was imported from. */
   readonly at?: { readonly file: string; readonly line: number } | undefined;
+  /** Its position among the generated constraints. */
+  readonly rank?: number | undefined;
   /** The elements that it is generated from. */
   readonly elementIds?: readonly string[] | undefined;
 }

@@ -6,6 +6,7 @@ import { Cluster, FenceDevice, Member, QuorumDevice } from './model/elements.ts'
 import { managers } from './model/managers.ts';
 import { version } from './model/version.ts';
 import { describeState } from './simulation/describeState.ts';
+import { findCaveats } from './simulation/findCaveats.ts';
 import { simulation } from './simulation/index.ts';
 import { managed } from './simulation/managed.ts';
 import { noStorage, storage } from './simulation/storage.ts';
@@ -23,6 +24,7 @@ export const cluster = defineKind({
   diagram,
   cards,
   describeState,
+  caveats: findCaveats,
   managed,
   managers,
   migrations: [],

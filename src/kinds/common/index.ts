@@ -69,7 +69,7 @@ export {
   isFloating,
   mountAround,
 } from './model/dataMount.ts';
-export { currentHost } from './simulation/currentHost.ts';
+export { activeHosts, currentHost } from './simulation/currentHost.ts';
 export { cardAddress, floatingRows, isLayerShown, sizeDetail } from './diagram/cards.ts';
 export { drawAddress } from './diagram/drawNetworks.ts';
 export { mountsOf } from './model/mountsOf.ts';

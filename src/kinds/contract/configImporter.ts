@@ -1,5 +1,7 @@
 import type { Comparison } from '../../compare/comparison.ts';
-import type { ElementType } from '../../core/model/element.ts';
+import type { DesignIndex } from '../../core/model/designIndex.ts';
+import type { ElementBase, ElementType } from '../../core/model/element.ts';
+import type { ManagedResource } from '../../core/resources/managedResource.ts';
 
 /**
  * The phases of an import of configuration, in order. Each can build on the elements of those before it: the hosts, the storage
@@ -14,6 +16,8 @@ export type ImportSteps = Partial<Record<ImportPhase, () => void>>;
 /** The part of a kind that imports configuration files and compares designs. The app loads it only for these. */
 export interface ConfigImporter<Context> {
   start(context: Context): ImportSteps;
+  /** The elements to replace once the design is complete, and what its cluster managers run is known. */
+  readonly complete?: (index: DesignIndex, managed: readonly ManagedResource[]) => readonly ElementBase[];
   /** By the phase that adds the elements, because a key may use the names of earlier elements. */
   readonly comparisons: Partial<Record<ImportPhase, readonly Comparison[]>>;
   /** The first element of this type gives the design its title. */

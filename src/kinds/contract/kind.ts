@@ -6,6 +6,7 @@ import type { ElementBase, ElementId, ElementType } from '../../core/model/eleme
 import type { SimulationState } from '../../core/model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '../../core/resources/managedResource.ts';
 import type { SimulationBehavior } from '../../core/simulation/behavior.ts';
+import type { Caveat } from '../../core/simulation/caveat.ts';
 import type { Offer, PathContext, StorageLayers } from '../../core/storage/offer.ts';
 import type { CardDiagramPart } from '../../diagram/model/cardParts.ts';
 import type { DiagramLayer, DiagramPart } from '../../diagram/model/diagram.ts';
@@ -90,6 +91,8 @@ export interface Kind {
   readonly coloredTypes?: readonly ElementType[];
   /** How its elements stand now, one sentence for each thing: for readers who cannot see the figure. */
   describeState(context: ViewContext): readonly string[];
+  /** The imported statements that this state depends on, but that are not simulated. */
+  caveats?(context: ViewContext): readonly Caveat[];
   managed?(index: DesignIndex, paths: PathContext): readonly ManagedResource[];
   /** Who starts and moves what all kinds name in `managed`. */
   managers?(index: DesignIndex): readonly ResourceManager[];

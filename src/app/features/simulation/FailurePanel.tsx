@@ -1,8 +1,9 @@
 import { RotateCcw, ShieldCheck, Zap } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { ElementBase } from '../../../core/model/element.ts';
+import { describeCaveat } from '../../../core/simulation/caveat.ts';
 import { engine } from '../../../engine/editorEngine.ts';
-import { importCaveat } from '../../../engine/importCaveat.ts';
+import { findCaveats } from '../../../engine/findCaveats.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { setScenario, useEditor } from '../../state/store.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
@@ -36,10 +37,14 @@ export function FailurePanel() {
   // What is let fail most often comes first.
   const targets = [...failable.filter(isServer), ...failable.filter((element) => !isServer(element))];
   const broken = isFailed(events, chosen);
-  const caveat = importCaveat(index.design);
+  const caveats = [...new Set(findCaveats(engine.analyze(index.design)).map(describeCaveat))];
   return (
     <div data-test={testIds.failure} className="flex flex-col gap-3 p-3">
-      {caveat !== undefined && <p className="text-sm text-muted">{caveat}</p>}
+      {caveats.map((caveat) => (
+        <p key={caveat} className="text-sm text-muted">
+          {caveat}
+        </p>
+      ))}
       <div className="flex items-center gap-1.5">
         <TargetSelect
           index={index}

@@ -3,6 +3,7 @@ import { field } from '../../../core/model/field.ts';
 import { EXTRA_OPTIONS_HELP, optionList } from '../../../core/model/optionList.ts';
 import { ref } from '../../../core/model/reference.ts';
 import { z } from '../../../core/schema.ts';
+import { importedCibSchema } from './importedCib.ts';
 
 /** Fields that only Pacemaker and Corosync read. */
 const UNDER_PACEMAKER = { field: 'manager', isNot: ['drbd-reactor'] } as const;
@@ -119,6 +120,7 @@ export const Cluster = defineElement(
       advanced: true,
       when: UNDER_PACEMAKER,
     }),
+    importedCib: importedCibSchema.optional(),
     extraProperties: field(optionList(), {
       label: 'Extra cluster properties',
       help: EXTRA_OPTIONS_HELP,

@@ -3,6 +3,7 @@ import { placementOf, type Placement } from '../../../core/model/simulationState
 import { joinNames } from '../../../core/rules/formatNames.ts';
 import type { EventDescription, SimulationContext } from '../../../core/simulation/behavior.ts';
 import { DLM_ID } from '../../common/index.ts';
+import { importedCibOf } from '../model/effectiveCib.ts';
 import { Member, QuorumDevice, type Cluster } from '../model/elements.ts';
 import { quorumOptions } from '../model/quorumOptions.ts';
 import { arrangeUnits, type Unit } from '../model/units.ts';
@@ -69,6 +70,7 @@ function decideRound(cluster: Cluster, context: SimulationContext): ClusterDecis
   const isFencing = fence.length > 0 || cutOff.length > 0;
   const vote = describeVote(cluster, before, context);
   const units = arrangeUnits(managed, memberIds);
+  const unlinked = new Map(isFencing ? before?.unlinked : []);
   const state: ClusterState = {
     running,
     partitions: partitions.map(serversOf),
@@ -80,11 +82,15 @@ function decideRound(cluster: Cluster, context: SimulationContext): ClusterDecis
     blocked: block.blocked,
     ranBefore: isFencing ? units.filter((unit) => wasUp(unit, cluster, simulation)).map(({ id }) => id) : [],
     lacksVote: vote.lacksVote,
+    ...(importedCibOf(cluster) && { unlinked }),
   };
   const stalled = unclean.length > 0 ? running : partitions.filter((_, at) => !counts[at]?.quorate).flatMap(serversOf);
   const placements = isFencing
     ? keepPlacements(units, running, context)
-    : placeAll({ cluster, units, partitions, quorate, frozen: unclean.length > 0, stalled }, context);
+    : placeAll(
+        { cluster, units, memberIds, unlinked, partitions, quorate, frozen: unclean.length > 0, stalled },
+        context,
+      );
   if (context.isQuiet) return { state, placements, fence, steps: [] };
   const membership = describeMembership({ cluster, before, state, counts, partitions }, context);
   const told = isFencing
@@ -121,6 +127,9 @@ function keepPlacements(
 interface Round {
   readonly cluster: Cluster;
   readonly units: readonly Unit[];
+  readonly memberIds: readonly ElementId[];
+  /** Receives the placements of the imported primitives that no element stands for. */
+  readonly unlinked: Map<string, Placement>;
   readonly partitions: readonly Partition[];
   readonly quorate: readonly Partition[];
   readonly frozen: boolean;
@@ -156,7 +165,19 @@ function placePartition(
   const serverIds = serversOf(partition);
   const { index, simulation } = context;
   if (quorate.includes(partition)) {
-    return placeUnits({ index, simulation, units, serverIds, stickiness: cluster.stickiness, frozen });
+    const isStart = context.event === undefined;
+    const placed = placeUnits({
+      cluster,
+      index,
+      simulation,
+      units,
+      memberIds: round.memberIds,
+      serverIds,
+      frozen,
+      isStart,
+    });
+    for (const [id, placement] of placed.unlinked) round.unlinked.set(id, placement);
+    return placed.managed;
   }
   if (cluster.noQuorumPolicy === 'freeze') return keepPlacements(units, serverIds, context);
   if (cluster.noQuorumPolicy !== 'demote') return new Map();

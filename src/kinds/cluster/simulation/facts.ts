@@ -1,5 +1,5 @@
 import type { ElementId } from '../../../core/model/element.ts';
-import type { SimulationState } from '../../../core/model/simulationState.ts';
+import type { Placement, SimulationState } from '../../../core/model/simulationState.ts';
 
 /** What is remembered of one cluster. */
 export interface ClusterState {
@@ -25,6 +25,8 @@ export interface ClusterState {
   readonly blocked: readonly ElementId[];
   /** While servers go down one after the other: the units that ran before the first. */
   readonly ranBefore: readonly string[];
+  /** Where the imported primitives run that no element stands for. */
+  readonly unlinked?: ReadonlyMap<string, Placement>;
   /** The quorum device is lost. */
   readonly lacksVote: boolean;
 }

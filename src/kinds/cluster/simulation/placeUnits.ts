@@ -1,48 +1,163 @@
+import { memoize } from '../../../core/lazy.ts';
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ElementId } from '../../../core/model/element.ts';
+import { groupBy } from '../../../core/model/groupBy.ts';
 import { placementOf, type Placement, type SimulationState } from '../../../core/model/simulationState.ts';
 import type { ManagedResource } from '../../../core/resources/managedResource.ts';
-import { locationScore, type Unit } from '../model/units.ts';
+import { INFINITY, readScore } from '../../../formats/pacemaker/cib.ts';
+import { effectiveCib, importedCibOf } from '../model/effectiveCib.ts';
+import type { Cluster } from '../model/elements.ts';
+import type { MergedCib } from '../model/mergeCib.ts';
+import type { Unit } from '../model/units.ts';
+import { clusterState } from './facts.ts';
+import { nodesOf } from './scheduler/nodesOf.ts';
+import { NOWHERE, schedule, type Assignment, type SchedulerInput } from './scheduler/schedule.ts';
 
 /** One partition of a cluster, and what it has to place. */
 export interface PlacementTask {
+  readonly cluster: Cluster;
   readonly index: DesignIndex;
-  /** The world as it is; its placements are the previous ones. */
+  /** Its placements are the previous ones. */
   readonly simulation: SimulationState;
   readonly units: readonly Unit[];
+  readonly memberIds: readonly ElementId[];
   /** Servers of the partition. */
   readonly serverIds: readonly ElementId[];
-  readonly stickiness: number;
   /** True while a lost server is not safely off: what runs stays, nothing is started or promoted. */
   readonly frozen: boolean;
+  /** True before the first event. */
+  readonly isStart: boolean;
 }
 
-type Placements = Map<string, Placement>;
+export interface Placements {
+  /** By managed resource. */
+  readonly managed: ReadonlyMap<string, Placement>;
+  /** The imported primitives that no element stands for, by their id. */
+  readonly unlinked: ReadonlyMap<string, Placement>;
+}
 
-/** Places all units on the servers of one partition as Pacemaker's scheduler does; keyed by managed resource. */
-export function placeUnits(task: PlacementTask): ReadonlyMap<string, Placement> {
-  const placed: Placements = new Map();
-  for (const unit of task.units) {
-    const candidates = candidatesFor(unit, placed, task);
-    const placement = PLACERS[unit.type](unit, candidates, placed, task);
-    for (const resource of unit.resources) placed.set(resource.id, placement);
+/** Places the resources of a cluster on the servers of one partition. */
+export function placeUnits(task: PlacementTask): Placements {
+  const { cluster, units, memberIds } = task;
+  const merged = effectiveCib(cluster, units, memberIds);
+  const linked = linkedResources(merged, units);
+  const input = schedulerInput(task, merged, linked);
+  // Unmanaged resources stay where they are. If no status shows that, they are taken to be where Pacemaker would have started them.
+  const assignments = schedule(
+    task.isStart && importedCibOf(cluster) && !merged.cib.status ? asManaged(merged).cib : merged.cib,
+    input,
+  );
+  const toPlacement = ({ started, promoted }: Assignment = NOWHERE): Placement => ({
+    startedOn: started.flatMap((at) => memberIds[at] ?? []),
+    promotedOn: promoted.flatMap((at) => memberIds[at] ?? []),
+  });
+  const managed = new Map<string, Placement>();
+  for (const { resources, serverIds } of units) {
+    const present = resources.filter(({ id }) => merged.primitiveIds.has(id));
+    const inOrder = (ids: readonly ElementId[]): readonly ElementId[] => [
+      ...new Set([...serverIds.filter((id) => ids.includes(id)), ...ids]),
+    ];
+    for (const resource of resources) {
+      // What the imported cluster does without, such as a bind mount, is wherever its element or its group is.
+      const own = present.includes(resource)
+        ? resource
+        : (present.find(({ elementIds }) => elementIds[0] === resource.elementIds[0]) ?? present[0]);
+      const { startedOn, promotedOn } = toPlacement(assignments.get(merged.primitiveIds.get(own?.id ?? '') ?? ''));
+      managed.set(resource.id, { startedOn: inOrder(startedOn), promotedOn: inOrder(promotedOn) });
+    }
   }
-  stopUnordered(placed, task);
-  return placed;
+  return {
+    managed,
+    unlinked: new Map([...assignments].flatMap(([id, one]) => (linked.has(id) ? [] : [[id, toPlacement(one)]]))),
+  };
 }
 
-/** Stops what starts after something that runs nowhere, and what is colocated with that. The other placements stay. */
-function stopUnordered(placed: Placements, { units }: PlacementTask): void {
-  if (!units.some(({ relations }) => relations.some(({ type }) => type === 'after'))) return;
-  const runs = (unitId: string): boolean => serversOf(unitId, 'start', { placed, units }).length > 0;
-  const isBlocked = ({ id, type, needs, relations }: Unit): boolean =>
-    type !== 'promotable' &&
-    runs(id) &&
-    [...needs, ...relations.filter((relation) => relation.type !== 'apart')].some(({ unitId }) => !runs(unitId));
-  for (let unit = units.find(isBlocked); unit; unit = units.find(isBlocked)) {
-    for (const { id } of unit.resources) placed.set(id, { startedOn: [], promotedOn: [] });
+const linksOf = memoize((_merged: MergedCib) => new Map<string, ManagedResource>());
+
+/** The managed resources by the id of their primitive. */
+export function linkedResources(merged: MergedCib, units: readonly Unit[]): ReadonlyMap<string, ManagedResource> {
+  const links = linksOf(merged);
+  for (const resource of links.size > 0 ? [] : units.flatMap(({ resources }) => resources)) {
+    const id = merged.primitiveIds.get(resource.id);
+    if (id !== undefined) links.set(id, resource);
   }
+  return links;
 }
+
+const asManaged = memoize(({ cib }: MergedCib) => {
+  const isKept = ({ name }: { readonly name: string }): boolean =>
+    !/^(?:is[-_]managed|maintenance(?:-mode)?)$/.test(name);
+  return {
+    cib: {
+      ...cib,
+      properties: cib.properties.filter(isKept),
+      resourceDefaults: cib.resourceDefaults.filter(isKept),
+      resources: cib.resources.map((one) => ({ ...one, meta: one.meta.filter(isKept) })),
+    },
+  };
+});
+
+const runningById = memoize(({ cib }: MergedCib) => groupBy(cib.status?.running ?? [], ({ id }) => id));
+
+function schedulerInput(
+  task: PlacementTask,
+  merged: MergedCib,
+  linked: ReadonlyMap<string, ManagedResource>,
+): SchedulerInput {
+  const { cluster, index, simulation, memberIds, serverIds, isStart } = task;
+  const { cib } = merged;
+  const nodes = nodesOf(cib).map((node, at) => ({ ...node, isOnline: serverIds.includes(memberIds[at] ?? '') }));
+  const isImported = importedCibOf(cluster) !== undefined;
+  const positions = (ids: readonly ElementId[]): readonly number[] =>
+    memberIds.flatMap((id, at) => (ids.includes(id) && nodes[at]?.isOnline ? at : []));
+  const current = (id: string): Assignment => {
+    if (isStart && cib.status) {
+      const running = runningById(merged).get(id) ?? [];
+      const on = (list: readonly { readonly node: string }[]): readonly number[] =>
+        nodes.flatMap(({ name }, at) => (list.some(({ node }) => node === name) ? at : []));
+      return { started: on(running), promoted: on(running.filter(({ isPromoted }) => isPromoted)) };
+    }
+    const resource = linked.get(id);
+    const before = resource
+      ? placementOf(simulation, resource.id)
+      : clusterState(simulation, cluster.id)?.unlinked?.get(id);
+    return before ? { started: positions(before.startedOn), promoted: positions(before.promotedOn) } : NOWHERE;
+  };
+  const scoreOf = (resource: ManagedResource | undefined, at: number): number | null | undefined =>
+    resource?.eligible?.(memberIds[at] ?? '', simulation, index).score;
+  return {
+    nodes,
+    isFrozen: task.frozen,
+    current,
+    canRun: (id, at) => linked.get(id)?.form.type === 'promotable' || scoreOf(linked.get(id), at) !== null,
+    canStop: (id, at) => {
+      const resource = linked.get(id);
+      return !resource || whyStuck(resource, memberIds[at] ?? '', simulation) === undefined;
+    },
+    promotionScore: (id, at) => {
+      const resource = linked.get(id);
+      const simulated = resource?.form.type === 'promotable' ? (scoreOf(resource, at) ?? -INFINITY) : undefined;
+      if (!isImported || simulated === -INFINITY) return simulated;
+      const stated = nodes[at]?.attributes.get(`master-${id}`);
+      if (stated !== undefined)
+        return Math.min(readScore(stated), simulated !== undefined && simulated < UP_TO_DATE ? simulated : INFINITY);
+      // An agent that is running and has set no score does not allow a promotion.
+      const isRunning =
+        runningById(merged)
+          .get(id)
+          ?.some(({ node }) => node === nodes[at]?.name) === true;
+      if (isRunning && cib.status?.attributes.some(({ name }) => name === `master-${id}`)) return undefined;
+      // A running cluster is past its first start, so the role in the design only breaks a tie.
+      if (simulated !== undefined)
+        return isStart && simulated >= UP_TO_DATE ? IN_SYNC + Number(simulated > IN_SYNC) : simulated;
+      return cib.status && !isRunning ? undefined : 1;
+    },
+  };
+}
+
+/** The promotion scores of DRBD for up-to-date data, and for that with all peers connected (ocf_linbit_drbd(7)). */
+const UP_TO_DATE = 1_000;
+const IN_SYNC = 10_000;
 
 /** Why something that runs on a server cannot be stopped there; undefined if it can, or runs elsewhere. */
 export function whyStuck(
@@ -53,144 +168,4 @@ export function whyStuck(
   return placementOf(simulation, resource.id).startedOn.includes(serverId)
     ? resource.whyStuck?.(serverId, simulation)
     : undefined;
-}
-
-type Placer = (unit: Unit, candidates: readonly ElementId[], placed: Placements, task: PlacementTask) => Placement;
-
-const placeOne: Placer = (unit, candidates, placed, task) => {
-  const stuckOn = task.serverIds.find((serverId) =>
-    unit.resources.some((one) => whyStuck(one, serverId, task.simulation)),
-  );
-  if (stuckOn !== undefined) return { startedOn: [stuckOn], promotedOn: [] };
-  const load = (serverId: ElementId): number =>
-    [...placed.values()].filter((placement) => placement.startedOn.includes(serverId)).length;
-  const scores = scoresOf(unit, candidates, placed, task);
-  const scored = candidates.map((serverId) => ({
-    serverId,
-    score: scores.get(serverId) ?? 0,
-    load: load(serverId),
-  }));
-  const [best] = scored.sort((a, b) => b.score - a.score || a.load - b.load);
-  return { startedOn: best ? [best.serverId] : [], promotedOn: [] };
-};
-
-const placeClone: Placer = (_unit, candidates) => ({ startedOn: candidates, promotedOn: [] });
-
-const placePromotable: Placer = (unit, candidates, placed, task) => {
-  const { resources, id } = unit;
-  const [resource] = resources;
-  const most = resource.form.type === 'promotable' ? resource.form.promotedMax : 1;
-  const dependents = task.units.filter((other) =>
-    other.needs.some((need) => need.unitId === id && need.action === 'promote'),
-  );
-  const movable = dependents.filter((other) => !candidates.every((id) => lacksAttribute(other, id, task)));
-  const before = placementOf(task.simulation, resource.id).promotedOn;
-  const scored = candidates.flatMap((serverId) => {
-    // A node that cannot stop the resource cannot demote it either.
-    if (before.includes(serverId) && whyStuck(resource, serverId, task.simulation) !== undefined)
-      return [{ serverId, score: Number.MAX_SAFE_INTEGER }];
-    const score = resource.eligible?.(serverId, task.simulation, task.index).score ?? null;
-    if (score === null || (task.frozen && !before.includes(serverId))) return [];
-    if (!meetsRelations(unit.relations, serverId, { placed, units: task.units })) return [];
-    // A ban of a dependent resource leaves the lowest score that still allows promotion.
-    if (movable.some((other) => lacksAttribute(other, serverId, task))) return [{ serverId, score: 1 }];
-    return [{ serverId, score: movable.reduce((sum, other) => sum + ownScore(other, serverId, task), score) }];
-  });
-  const wasPromoted = ({ serverId }: { readonly serverId: ElementId }): number => Number(before.includes(serverId));
-  const best = scored.sort((a, b) => b.score - a.score || wasPromoted(b) - wasPromoted(a)).slice(0, most);
-  return { startedOn: candidates, promotedOn: best.map(({ serverId }) => serverId) };
-};
-
-const PLACERS: Readonly<Record<Unit['type'], Placer>> = {
-  group: placeOne,
-  primitive: placeOne,
-  clone: placeClone,
-  promotable: placePromotable,
-};
-
-/** Servers of the partition that may run the unit and where all that it needs is active. */
-function candidatesFor(unit: Unit, placed: Placements, task: PlacementTask): readonly ElementId[] {
-  const before = placementOf(task.simulation, unit.resources[0].id).startedOn;
-  return unit.serverIds.filter(
-    (serverId) =>
-      task.serverIds.includes(serverId) &&
-      (!task.frozen || before.includes(serverId)) &&
-      unit.needs.every((need) =>
-        serversOf(need.unitId, need.action, { placed, units: task.units }).includes(serverId),
-      ) &&
-      (unit.type === 'promotable' ||
-        (meetsRelations(unit.relations, serverId, { placed, units: task.units }) && isEligible(unit, serverId, task))),
-  );
-}
-
-function isEligible({ resources }: Unit, serverId: ElementId, { simulation, index }: PlacementTask): boolean {
-  return resources.every((resource) => resource.eligible?.(serverId, simulation, index).score !== null);
-}
-
-function lacksAttribute({ resources }: Unit, serverId: ElementId, { simulation, index }: PlacementTask): boolean {
-  return resources.some(
-    (resource) =>
-      resource.requiredAttribute !== undefined && resource.eligible?.(serverId, simulation, index).score === null,
-  );
-}
-
-interface Progress {
-  readonly placed: Placements;
-  readonly units: readonly Unit[];
-}
-
-function serversOf(unitId: string, action: 'start' | 'promote', { placed, units }: Progress): readonly ElementId[] {
-  const unit = units.find(({ id }) => id === unitId);
-  const placement = unit && placed.get(unit.resources[0].id);
-  return (action === 'promote' ? placement?.promotedOn : placement?.startedOn) ?? [];
-}
-
-function meetsRelations(relations: Unit['relations'], serverId: ElementId, progress: Progress): boolean {
-  return relations.every(
-    ({ type, unitId }) =>
-      type === 'after' || serversOf(unitId, 'start', progress).includes(serverId) === (type === 'with'),
-  );
-}
-
-/**
- * Location score and stickiness, with those of the units that are directly placed relative to this one. Pacemaker ignores a
- * dependent unit whose scores would leave none of the `candidates` usable.
- */
-function scoresOf(
-  unit: Unit,
-  candidates: readonly ElementId[],
-  placed: Placements,
-  task: PlacementTask,
-): ReadonlyMap<ElementId, number> {
-  let scores = new Map(candidates.map((id) => [id, ownScore(unit, id, task)]));
-  for (const other of task.units) {
-    const relation = other.relations.find(({ type, unitId }) => unitId === unit.id && type !== 'after');
-    if (!relation || other.type === 'promotable') continue;
-    const decided = other.relations.filter(
-      ({ unitId }) => serversOf(unitId, 'start', { placed, units: task.units }).length > 0,
-    );
-    const added = (id: ElementId): number => {
-      const mayRun =
-        other.serverIds.includes(id) &&
-        isEligible(other, id, task) &&
-        meetsRelations(decided, id, { placed, units: task.units });
-      if (relation.type === 'with') return mayRun ? ownScore(other, id, task) : -Infinity;
-      return mayRun ? -ownScore(other, id, task) : 0;
-    };
-    const merged = new Map([...scores].map(([id, score]) => [id, score + added(id)]));
-    if ([...merged.values()].some((score) => score >= 0)) scores = merged;
-  }
-  return scores;
-}
-
-function ownScore(unit: Unit, serverId: ElementId, task: PlacementTask): number {
-  return locationScore(unit, serverId) + stickinessOf(unit, serverId, task);
-}
-
-function stickinessOf(unit: Unit, serverId: ElementId, { simulation, stickiness }: PlacementTask): number {
-  if (unit.type !== 'group' && unit.type !== 'primitive') return 0;
-  const running = unit.resources.filter((resource) =>
-    placementOf(simulation, resource.id).startedOn.includes(serverId),
-  );
-  return running.filter(({ isAuxiliary }) => !isAuxiliary).length * stickiness;
 }

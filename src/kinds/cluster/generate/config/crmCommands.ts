@@ -5,11 +5,11 @@ import type { ManagedResource } from '../../../../core/resources/managedResource
 import { isCrmshWord, quoteCrmsh } from '../../../../formats/pacemaker/quoteCrmsh.ts';
 import type { Unit } from '../../model/units.ts';
 import { agentName } from './agentName.ts';
-import { cloneOptions } from './cloneOptions.ts';
-import type { OwnedConstraint } from './constraints.ts';
+import { cloneOptions } from '../../model/cloneOptions.ts';
 import { fenceLevels } from './fenceLevels.ts';
-import { metaAttributes } from './metaAttributes.ts';
-import { operationWords } from './operations.ts';
+import { metaAttributes } from '../../model/metaAttributes.ts';
+import { operationWords } from '../../model/operations.ts';
+import type { OwnedConstraint } from '../../model/unitConstraints.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import type { FencePlan } from './planFence.ts';
 import { assignments, propertiesOf, resourceDefaults } from './properties.ts';

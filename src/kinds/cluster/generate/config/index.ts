@@ -1,5 +1,6 @@
 import { linesOf, type ConfigFragment, type ConfigLine } from '../../../../bundle/files/configFragment.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
+import { importedCibOf } from '../../model/effectiveCib.ts';
 import { isReactor } from '../../model/managers.ts';
 import { startLists, type StartList } from '../../model/startLists.ts';
 import { cibXml } from './cibXml.ts';
@@ -74,6 +75,7 @@ function pacemakerFiles(plan: ClusterPlan, folder: string, context: ViewContext)
   const corosync = corosyncConf(plan, context.index);
   const { targetOs } = context.index.design;
   const notes = extraOptionNotes(plan, 'shell');
+  const isImported = importedCibOf(plan.cluster) !== undefined;
   return [
     ...plan.members.map(({ member }) => ({
       hostId: member.serverId,
@@ -83,12 +85,28 @@ function pacemakerFiles(plan: ClusterPlan, folder: string, context: ViewContext)
     ...sbdFiles(plan, folder, targetOs),
     file(`${folder}/cib.xml`, [...extraOptionNotes(plan, 'xml'), ...cibXml(plan, constraints, targetOs)]),
     {
-      ...file(`${folder}/pcs-setup.sh`, pcsScript(plan, constraints, targetOs).toSpliced(1, 0, ...notes)),
+      ...file(
+        `${folder}/pcs-setup.sh`,
+        isImported
+          ? linesOf(PUSH_CIB, plan.cluster.id)
+          : pcsScript(plan, constraints, targetOs).toSpliced(1, 0, ...notes),
+      ),
       executable: true,
     },
-    file(`${folder}/crm-commands.txt`, [...notes, ...crmCommands(plan, constraints)]),
+    file(
+      `${folder}/crm-commands.txt`,
+      isImported ? linesOf(LOAD_CIB, plan.cluster.id) : [...notes, ...crmCommands(plan, constraints)],
+    ),
   ];
 }
+
+const PUSH_CIB = `#!/bin/sh
+# This cluster was imported. Only cib.xml holds all of its configuration, so this script loads that file.
+set -eu
+pcs cluster cib-push "$(dirname "$0")/cib.xml" --config`;
+
+const LOAD_CIB = `# This cluster was imported. Only cib.xml holds all of its configuration. Load it with:
+#   crm configure load xml replace cib.xml`;
 
 function file(path: string, lines: readonly ConfigLine[]): ConfigFragment {
   return { path, lines, exclusive: true };

@@ -64,6 +64,7 @@ export interface ClusterPlan {
   readonly sbd: SbdPlan | undefined;
   /** The hostname of a member. */
   hostOf(serverId: ElementId): string;
+  hasElement(id: ElementId): boolean;
 }
 
 /**
@@ -102,5 +103,6 @@ export function planCluster(cluster: Cluster, context: ViewContext): ClusterPlan
     }),
     sbd,
     hostOf,
+    hasElement: (id) => index.get(id) !== undefined,
   };
 }

@@ -1,6 +1,6 @@
 import { isTrue, matchOf, type PacemakerConfig } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { ConfigError, placeOf, quoted, settingOf, type Located } from '../../../../formats/config/source.ts';
-import { Cluster, FenceDevice, Member } from '../../index.ts';
+import { Cluster, Member } from '../../index.ts';
 import type { Server } from '../../../common/index.ts';
 import { kindOf, parameterOf, readSeconds } from '../../../../formats/pacemaker/agents.ts';
 import { readScore } from '../../../../formats/pacemaker/cib.ts';
@@ -11,6 +11,7 @@ import { groupClusterFiles, nodeNameOf, type ClusterFiles } from './clusterFiles
 import { corosyncCopy, importCorosync, type ImportedNode } from './importCorosync.ts';
 import { importFencing } from './importFencing.ts';
 import { importResources } from './importResources.ts';
+import { keepConfiguration } from './keepConfiguration.ts';
 import { mergePacemaker, STATUS_PROPERTY } from './mergePacemaker.ts';
 import { buildGraph } from './resourceGraph.ts';
 
@@ -91,7 +92,10 @@ function importCluster(context: ImportContext, files: ClusterFiles): void {
   importFencing(scope);
   applyProperties(draft, cluster, config);
   importResources(scope);
-  for (const other of config.others) draft.report(other.at, `The ${other.kind} ${other.id} is not simulated.`);
+  const extras = new Set(cluster.extraProperties?.map((one) => one.name));
+  keepConfiguration(scope, (property) => MODELED.test(property) || extras.has(property));
+  for (const { at: line, kind, id } of config.others)
+    draft.report(line, `The ${[kind, id].join(' ').trim()} is kept, but not simulated.`);
 }
 
 /** Adds a node whose id and votes are still unknown. */
@@ -175,12 +179,16 @@ function checkNodeNames(
 
 /** The properties that have a field, under their names before and since Pacemaker 3. */
 const MODELED =
-  /^(?:(?:stonith|fencing)[-_](?:enabled|watchdog-timeout)|no[-_]quorum[-_]policy|priority-fencing-delay|default-resource-stickiness)$/;
+  /^(?:(?:stonith|fencing)[-_]enabled|no[-_]quorum[-_]policy|priority-fencing-delay|default-resource-stickiness)$/;
+
+/** The properties that stay in the imported configuration, because they are simulated or a bundle would set its own. */
+const KEPT =
+  /^(?:maintenance-mode|symmetric[-_]cluster|placement-strategy|stop-all-resources|(?:stonith|fencing)[-_](?:watchdog-)?timeout)$/;
 
 function applyProperties(
   draft: ConfigDraft,
   cluster: Cluster,
-  { properties, resourceDefaults, resources }: PacemakerConfig,
+  { properties, resourceDefaults }: PacemakerConfig,
 ): void {
   const fencing = settingOf(properties, 'stonith-enabled', 'stonith_enabled', 'fencing-enabled');
   if (fencing) draft.set(cluster, 'fencing', isTrue(fencing) ? 'on' : 'off', fencing.at);
@@ -194,27 +202,9 @@ function applyProperties(
     'default-resource-stickiness',
   );
   draft.take(cluster, 'stickiness', stickiness, readScore);
-  const hasSbd = draft
-    .all(FenceDevice)
-    .some(({ clusterId, agent }) => clusterId === cluster.id && agent === 'fence_sbd');
-  const extras = properties.filter(({ name, value, at }) => {
-    if (MODELED.test(name) || STATUS_PROPERTY.test(name) || (name === 'maintenance-mode' && value === 'false'))
-      return false;
-    // Location constraints are imported as the nodes that they allow, whichever way the cluster counts them.
-    const isLeftOut =
-      name === 'maintenance-mode' || name === 'symmetric-cluster' || (name === 'stonith-timeout' && hasSbd);
-    if (isLeftOut && `${name}=${value}` !== 'symmetric-cluster=true')
-      draft.report(at, `The property ${quoted(name)} was not imported. A bundle sets it as needed.`);
-    return !isLeftOut;
-  });
-  draft.setOptions(cluster, 'extraProperties', extras);
-  for (const { name, at } of resourceDefaults) {
-    if (name !== 'resource-stickiness' && !(name === 'priority' && cluster.priorityDelay !== undefined))
-      draft.report(at, `The resource default ${quoted(name)} was not imported.`);
-  }
-  const [operation] = resources.flatMap((resource) =>
-    resource.form === 'primitive' ? resource.operations.slice(0, 1) : [],
+  draft.setOptions(
+    cluster,
+    'extraProperties',
+    properties.filter(({ name }) => ![MODELED, STATUS_PROPERTY, KEPT].some((known) => known.test(name))),
   );
-  if (operation)
-    draft.report(operation.at, 'The timeouts and intervals of operations were not imported. A bundle sets its own.');
 }

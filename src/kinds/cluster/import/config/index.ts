@@ -5,6 +5,7 @@ import { nameClusterNodes } from './clusterFiles.ts';
 import { clusterComparisons } from './comparisons.ts';
 import { importClusters } from './importClusters.ts';
 import { importReactor } from './importReactor.ts';
+import { linkConfigurations } from './keepConfiguration.ts';
 
 export const configImporter: ConfigImporter<ImportContext> = {
   start: (context) => ({
@@ -15,6 +16,7 @@ export const configImporter: ConfigImporter<ImportContext> = {
       context.managers.push(...context.draft.all(Cluster));
     },
   }),
+  complete: linkConfigurations,
   comparisons: { managers: clusterComparisons },
   mainType: Cluster,
   uniqueFields: [[Cluster, 'clusterName']],

@@ -4,6 +4,7 @@ import { isTrue, matchOf, type Location } from '../../../../formats/pacemaker/pa
 import { settingOf } from '../../../../formats/config/source.ts';
 import { INFINITY, isPromotedRole } from '../../../../formats/pacemaker/cib.ts';
 import type { Server } from '../../../common/index.ts';
+import { isTemporary } from '../../model/mergeCib.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { linksFrom, type Family } from './resourceGraph.ts';
 
@@ -26,16 +27,12 @@ export function createPlacer({
   servers,
   hosts,
   drbd,
-  draft,
 }: ClusterScope): (family: Family, isPromoted?: boolean) => Placement {
   const isOptIn =
     config.properties.some(({ name }) => name === 'symmetric-cluster') &&
     !isTrue(settingOf(config.properties, 'symmetric-cluster'));
-  const permanent = config.locations.filter(({ at }) => {
-    const isTemporary = at.text.includes('drbd-fence-by-handler');
-    if (isTemporary) draft.report(at, 'DRBD set this constraint to fence an outdated peer. It was not imported.');
-    return !isTemporary;
-  });
+  // A leftover constraint does not limit the servers in the design. The simulation applies it.
+  const permanent = config.locations.filter((location) => !isTemporary(location));
   const byFamily = groupBy(permanent, ({ resourceId }) => graph.familyOf(resourceId));
   const locationsOf = (family: Family, isPromoted: boolean): readonly Location[] =>
     (byFamily.get(family) ?? []).filter(({ role }) => isPromoted || !isPromotedRole(role));
@@ -60,7 +57,8 @@ export function createPlacer({
     }
     const data = [family, ...links.map(({ clone }) => clone)].flatMap((one) => drbd.get(one) ?? []);
     const scoreOf = (server: Server): number =>
-      scores.get(server)?.score ?? (isOptIn && own.length > 0 ? -Infinity : 0);
+      scores.get(server)?.score ??
+      (isOptIn && own.length > 0 && own.every((one) => matchOf(one).match !== 'attributes') ? -Infinity : 0);
     const isPrimary = (server: Server): boolean => data.some(({ shownPrimaries }) => shownPrimaries.includes(server));
     const allowed = servers
       .filter(

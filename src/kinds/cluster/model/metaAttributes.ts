@@ -1,6 +1,6 @@
-import { optionsByName } from '../../../../core/model/optionList.ts';
-import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
-import { resourceMeta } from './properties.ts';
+import { optionsByName } from '../../../core/model/optionList.ts';
+import type { ManagedResource } from '../../../core/resources/managedResource.ts';
+import { resourceMeta } from '../generate/config/properties.ts';
 
 /** All meta attributes of a resource. Those that the user entered replace the generated ones. */
 export function metaAttributes(resource: ManagedResource): Readonly<Record<string, string>> {

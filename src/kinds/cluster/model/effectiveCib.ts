@@ -1,0 +1,54 @@
+import { memoize } from '../../../core/lazy.ts';
+import type { ElementId } from '../../../core/model/element.ts';
+import type { Cib } from '../../../formats/pacemaker/cib.ts';
+import { constraintsCib } from './cibStatements.ts';
+import type { Cluster } from './elements.ts';
+import type { ImportedCib } from './importedCib.ts';
+import { mergeCib, type MergedCib } from './mergeCib.ts';
+import { unitConstraints } from './unitConstraints.ts';
+import type { Unit } from './units.ts';
+
+/** The configuration that a cluster was imported with. A copy of the cluster is a new one, and has none. */
+export function importedCibOf({ imported, importedCib, manager }: Cluster): ImportedCib | undefined {
+  return imported && manager !== 'drbd-reactor' ? importedCib : undefined;
+}
+
+const cache = memoize((_units: readonly Unit[]) => new WeakMap<Cluster, MergedCib>());
+
+/** The configuration that the simulation follows. Its nodes are in the order of `memberIds`, for which the units were arranged. */
+export function effectiveCib(cluster: Cluster, units: readonly Unit[], memberIds: readonly ElementId[]): MergedCib {
+  const merged = cache(units).get(cluster) ?? buildCib(cluster, units, memberIds);
+  cache(units).set(cluster, merged);
+  return merged;
+}
+
+function buildCib(cluster: Cluster, units: readonly Unit[], memberIds: readonly ElementId[]): MergedCib {
+  const imported = importedCibOf(cluster);
+  const names = new Map(imported?.nodes.map(({ serverId, name }) => [serverId, name]));
+  const hosts = memberIds.map((serverId) => ({ serverId, host: names.get(serverId) ?? serverId }));
+  const generated = constraintsCib(
+    units,
+    units.flatMap((unit) => unitConstraints(unit, units, hosts)),
+    hosts,
+  );
+  const hostOf = (id: ElementId): string | undefined => hosts.find(({ serverId }) => serverId === id)?.host;
+  const { cib, primitiveIds } = imported
+    ? mergeCib({ imported, generated, units, hostOf, withAbsentUnits: true })
+    : {
+        cib: withoutExtraOptions(generated, units),
+        primitiveIds: new Map(units.flatMap(({ resources }) => resources.map(({ id }) => [id, id]))),
+      };
+  const stickiness =
+    cluster.stickiness === 0 ? [] : [{ name: 'resource-stickiness', value: String(cluster.stickiness) }];
+  return { cib: { ...cib, resourceDefaults: [...cib.resourceDefaults, ...stickiness] }, primitiveIds };
+}
+
+/** The meta attributes that a user enters in a drawn design are not simulated. */
+function withoutExtraOptions(cib: Cib, units: readonly Unit[]): Cib {
+  const extras = new Map(units.flatMap(({ resources }) => resources.map(({ id, metaOptions }) => [id, metaOptions])));
+  const resources = cib.resources.map((one) => ({
+    ...one,
+    meta: one.meta.filter(({ name }) => !extras.get(one.id)?.some((extra) => extra.name === name)),
+  }));
+  return { ...cib, resources };
+}

@@ -1,0 +1,132 @@
+import type { Option } from '../../../core/model/optionList.ts';
+import { z } from '../../../core/schema.ts';
+import type { Agent, Cib, CibCollection, CibNode, CibPrimitive } from '../../../formats/pacemaker/cib.ts';
+
+/** What the design generated for a resource when it was imported. A later difference from this is an edit. */
+export interface Baseline {
+  /** Identifies the managed resource, whatever its name. */
+  readonly key: string;
+  readonly agent: Agent;
+  readonly parameters: readonly Option[];
+  readonly meta: readonly Option[];
+  /** Its servers and its preference, and what it depends on. */
+  readonly locations: string;
+  readonly dependencies: string;
+}
+
+export interface ImportedPrimitive extends CibPrimitive {
+  /** Absent if no element stands for it. */
+  readonly baseline?: Baseline | undefined;
+  /** For a fence device: its element, and that element's fields when it was imported. */
+  readonly fence?: { readonly deviceId: string; readonly fields: string } | undefined;
+}
+
+/** The Pacemaker configuration of an imported cluster, without the properties that have a field. */
+export interface ImportedCib extends Cib {
+  readonly nodes: readonly (CibNode & { readonly serverId: string })[];
+  readonly resources: readonly (ImportedPrimitive | CibCollection)[];
+  /** The keys of the managed resources that the design generated, but the cluster did not have. */
+  readonly absentKeys: readonly string[];
+}
+
+/** The fields of a fence device, to recognize an edit. */
+export function fenceFields(device: object): string {
+  const fields = Object.entries(device).filter(([name]) => !/^(?:name|order|note|imported)$/.test(name));
+  return JSON.stringify(
+    fields.sort(([a], [b]) => (a < b ? -1 : 1)),
+    (_, value: unknown) =>
+      typeof value === 'object' && value !== null && !Array.isArray(value)
+        ? Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))
+        : value,
+  );
+}
+
+const text = z.string();
+const xmlName = z.string().regex(/^[A-Za-z_][\w.:-]*$/);
+const options = z.array(z.strictObject({ name: text, value: text }));
+/** Options that are written as XML attributes. */
+const attributes = z.array(z.strictObject({ name: xmlName, value: text }));
+const at = z.strictObject({ file: text, line: z.int().min(1) }).optional();
+const agent = z.strictObject({ standard: text, provider: text.optional(), type: text });
+const statement = { id: text, at };
+const expression = z.strictObject({ attribute: text, operation: text, value: text.optional(), type: text.optional() });
+const set = z.strictObject({
+  members: z.array(z.strictObject({ id: text, qualifier: text.optional() })),
+  isSequential: z.boolean(),
+  options: attributes.optional(),
+});
+
+const primitive = z.strictObject({
+  ...statement,
+  form: z.literal('primitive'),
+  agent,
+  parameters: options,
+  meta: options,
+  utilization: options.optional(),
+  operations: z.array(z.strictObject({ name: text, settings: attributes, parameters: options.optional() })),
+  baseline: z
+    .strictObject({ key: text, agent, parameters: options, meta: options, locations: text, dependencies: text })
+    .optional(),
+  fence: z.strictObject({ deviceId: text, fields: text }).optional(),
+});
+
+export const importedCibSchema: z.ZodType<ImportedCib> = z.strictObject({
+  nodes: z.array(
+    z.strictObject({ id: text.optional(), at, name: text, serverId: text, attributes: options, utilization: options }),
+  ),
+  properties: options,
+  resourceDefaults: options,
+  operationDefaults: options,
+  resources: z.array(
+    z.union([
+      primitive,
+      z.strictObject({
+        ...statement,
+        form: z.enum(['group', 'clone']),
+        memberIds: z.array(text),
+        meta: options,
+        parameters: options.optional(),
+      }),
+    ]),
+  ),
+  locations: z.array(
+    z.strictObject({
+      ...statement,
+      resourceId: text,
+      score: z.int(),
+      scoreAttribute: text.optional(),
+      role: text.optional(),
+      node: text.optional(),
+      rule: z.strictObject({ isOr: z.boolean(), expressions: z.array(expression) }).optional(),
+      options: attributes.optional(),
+    }),
+  ),
+  constraints: z.array(
+    z.strictObject({
+      ...statement,
+      type: z.enum(['colocation', 'order']),
+      score: z.int(),
+      sets: z.array(set),
+      options: attributes.optional(),
+    }),
+  ),
+  levels: z.array(z.strictObject({ at, target: text, index: z.int(), deviceIds: z.array(text) })),
+  others: z.array(
+    z.strictObject({
+      ...statement,
+      kind: text,
+      section: text,
+      ownerId: text.optional(),
+      resourceIds: z.array(text),
+      xml: z.array(z.strictObject({ depth: z.int().min(0).max(64), tag: xmlName, attributes })).optional(),
+      text: text.optional(),
+    }),
+  ),
+  status: z
+    .strictObject({
+      running: z.array(z.strictObject({ id: text, node: text, isPromoted: z.boolean() })),
+      attributes: z.array(z.strictObject({ node: text, name: text, value: text })),
+    })
+    .optional(),
+  absentKeys: z.array(text),
+});

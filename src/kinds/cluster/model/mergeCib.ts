@@ -1,0 +1,347 @@
+import type { ElementId } from '../../../core/model/element.ts';
+import type { Option } from '../../../core/model/optionList.ts';
+import type { ManagedResource } from '../../../core/resources/managedResource.ts';
+import { kindOf } from '../../../formats/pacemaker/agents.ts';
+import {
+  INFINITY,
+  printAgent,
+  singleSet,
+  valueOf,
+  type Cib,
+  type CibConstraint,
+  type CibLocation,
+  type CibResource,
+} from '../../../formats/pacemaker/cib.ts';
+import { uniqueNames } from '../../common/index.ts';
+import { primitiveOf } from './cibStatements.ts';
+import type { Baseline, ImportedCib, ImportedPrimitive } from './importedCib.ts';
+import type { Unit } from './units.ts';
+
+/** A managed resource with what the design generates for it now. */
+export interface Generated {
+  readonly resource: ManagedResource;
+  readonly unit: Unit;
+  readonly baseline: Baseline;
+}
+
+/** Describes each managed resource by its element and its kind, so that a renamed one stays the same. */
+export function describeUnits(units: readonly Unit[]): readonly Generated[] {
+  const counts = new Map<string, number>();
+  const all = units.flatMap((unit) => unit.resources.map((resource) => ({ unit, resource })));
+  const keys = new Map(
+    all.map(({ resource }) => {
+      const kind = resource.isAuxiliary ? 'auxiliary' : kindOf(resource);
+      const base = /^(?:dlm|lock-daemon)$/.test(kind) ? kind : `${resource.elementIds[0]} ${kind}`;
+      counts.set(base, (counts.get(base) ?? 0) + 1);
+      return [resource.id, `${base} ${counts.get(base)}`];
+    }),
+  );
+  return all.map(({ unit, resource }) => {
+    const { agent, parameters, meta } = primitiveOf(resource);
+    const { needs, relations = [], serverIds, preference, requiredAttribute, form } = resource;
+    const mount =
+      kindOf(resource) === 'service'
+        ? unit.resources.find((one) => kindOf(one) === 'filesystem' && !one.isAuxiliary)
+        : undefined;
+    const dependencies = [
+      form.type === 'promotable'
+        ? `${form.promotedMax} of ${form.cloneMax}`
+        : form.type === 'clone'
+          ? 'clone'
+          : 'single',
+      ...needs.map(({ action, managedId }) => `${action} ${keys.get(managedId)}`),
+      ...relations.map(({ type, managedId }) => `${type} ${keys.get(managedId)}`),
+      ...(mount ? [`on ${keys.get(mount.id)}`] : []),
+    ];
+    const locations = [...serverIds, preference ?? '', requiredAttribute === undefined ? '' : 'monitored'].join(' ');
+    return {
+      unit,
+      resource,
+      baseline: {
+        key: keys.get(resource.id) ?? '',
+        agent,
+        parameters,
+        meta,
+        locations,
+        dependencies: dependencies.join(', '),
+      },
+    };
+  });
+}
+
+/** The configuration that is in effect, and the primitive of each managed resource in it. */
+export interface MergedCib {
+  readonly cib: Cib;
+  readonly primitiveIds: ReadonlyMap<string, string>;
+}
+
+export interface MergeInput {
+  readonly imported: ImportedCib;
+  /** What the design generates for `units`. */
+  readonly generated: Cib;
+  readonly units: readonly Unit[];
+  /** The name that a server has in `generated`. Undefined if it has left the cluster. */
+  hostOf(serverId: ElementId): string | undefined;
+  /** Whether to add the units of which the cluster had nothing, such as DRBD that is started at boot. */
+  readonly withAbsentUnits: boolean;
+  /** The ids of the fence devices whose element has been deleted. */
+  readonly deleted?: ReadonlySet<string>;
+}
+
+/**
+ * Applies the edits since the import to the imported configuration. A resource keeps its id, operations and constraints. It gets the
+ * parameters that have changed, the generated locations if its servers have changed, and the generated colocations and orders if its
+ * dependencies have. Resources of new elements are added, and those of deleted elements removed.
+ */
+export function mergeCib({ imported, generated, units, hostOf, withAbsentUnits, deleted }: MergeInput): MergedCib {
+  const described = describeUnits(units);
+  const byKey = new Map(described.map((one) => [one.baseline.key, one]));
+  const pairs = new Map<Generated, ImportedPrimitive>();
+  const removed = new Set(deleted);
+  const detached = new Set<string>();
+  const resources: CibResource[] = imported.resources.flatMap((resource): CibResource[] => {
+    if (resource.form !== 'primitive' || !resource.baseline) return removed.has(resource.id) ? [] : [resource];
+    const { baseline } = resource;
+    const now = byKey.get(baseline.key);
+    if (!now) {
+      removed.add(resource.id);
+      return [];
+    }
+    pairs.set(now, resource);
+    if (baseline.dependencies !== now.baseline.dependencies) detached.add(resource.id);
+    return [withEdits(resource, baseline, now)];
+  });
+  const absent = new Set(imported.absentKeys);
+  const linkedUnits = new Set([...pairs.keys()].map(({ unit }) => unit));
+  const added = new Set(
+    described.filter(
+      (one) => !pairs.has(one) && (!absent.has(one.baseline.key) || (withAbsentUnits && !linkedUnits.has(one.unit))),
+    ),
+  );
+  const unique = uniqueNames(
+    [...imported.resources, ...imported.locations, ...imported.constraints, ...imported.others].map(({ id }) => id),
+  );
+  const primitiveIds = new Map([...pairs].map(([{ resource }, { id }]) => [resource.id, id]));
+  for (const { resource } of added) {
+    primitiveIds.set(resource.id, unique(resource.id));
+    resources.push({ ...primitiveOf(resource), id: primitiveIds.get(resource.id) ?? '' });
+  }
+  const hasChanged = (one: Generated, part: 'locations' | 'dependencies'): boolean =>
+    added.has(one) || (pairs.has(one) && pairs.get(one)?.baseline?.[part] !== one.baseline[part]);
+  const relinked = described.filter((one) => hasChanged(one, 'dependencies'));
+  const arranged = rearrange(resources, { removed, detached, relinked, primitiveIds, generated, unique });
+  const parents = new Map(
+    arranged.flatMap((one) => (one.form === 'primitive' ? [] : one.memberIds.map((id) => [id, one] as const))),
+  );
+  const topOf = (id: string): string => parents.get(parents.get(id)?.id ?? '')?.id ?? parents.get(id)?.id ?? id;
+  const names = new Map(imported.nodes.map(({ name, serverId }) => [name, hostOf(serverId)]));
+  const translation = { units, primitiveIds, topOf, unique };
+  const relocated = new Set(
+    described
+      .filter((one) => hasChanged(one, 'locations'))
+      .map(({ resource }) => topOf(primitiveIds.get(resource.id) ?? '')),
+  );
+  const gone = new Set(imported.resources.map(({ id }) => id));
+  for (const { id } of arranged) gone.delete(id);
+  const isReplaced = (location: CibLocation): boolean =>
+    relocated.has(topOf(location.resourceId)) && !location.rule && !isTemporary(location);
+  return {
+    primitiveIds,
+    cib: {
+      ...imported,
+      nodes: generated.nodes.map((node) => ({
+        ...node,
+        ...imported.nodes.find(({ name }) => names.get(name) === node.name),
+        id: node.id,
+        name: node.name,
+      })),
+      resources: arranged,
+      locations: [
+        ...imported.locations.flatMap((one) =>
+          gone.has(one.resourceId) || isReplaced(one) ? [] : renameNodes(one, names),
+        ),
+        ...generatedLocations(generated, relocated, translation),
+      ],
+      constraints: [
+        ...imported.constraints.flatMap((one) => withoutResources(one, (id) => gone.has(id) || detached.has(id))),
+        ...generatedConstraints(generated, new Set(relinked.map(({ resource }) => resource.id)), translation),
+      ],
+      levels: imported.levels.map((level) => ({ ...level, target: names.get(level.target) ?? level.target })),
+    },
+  };
+}
+
+/** Whether `crm_resource --move` or the fence handler of DRBD has set a constraint. */
+export function isTemporary({ id }: CibLocation): boolean {
+  return /^(?:cli-(?:prefer|ban|standby)-|drbd-fence-by-)/.test(id);
+}
+
+/** The imported options, with those that the design has added, changed or removed since. */
+function mergeOptions(
+  imported: readonly Option[],
+  before: readonly Option[],
+  now: readonly Option[],
+): readonly Option[] {
+  const changed = new Set(
+    [...before, ...now].flatMap(({ name }) => (valueOf(before, name) === valueOf(now, name) ? [] : name)),
+  );
+  return [...imported.filter(({ name }) => !changed.has(name)), ...now.filter(({ name }) => changed.has(name))];
+}
+
+function withEdits(
+  primitive: ImportedPrimitive,
+  before: Baseline,
+  { resource, baseline: now }: Generated,
+): CibResource {
+  if (printAgent(before.agent) !== printAgent(now.agent)) return { ...primitiveOf(resource), id: primitive.id };
+  return {
+    ...primitive,
+    parameters: mergeOptions(primitive.parameters, before.parameters, now.parameters),
+    meta: mergeOptions(primitive.meta, before.meta, now.meta),
+    elementIds: resource.elementIds,
+  };
+}
+
+interface Rearrangement {
+  readonly removed: ReadonlySet<string>;
+  readonly detached: ReadonlySet<string>;
+  readonly relinked: readonly Generated[];
+  readonly primitiveIds: ReadonlyMap<string, string>;
+  readonly generated: Cib;
+  unique(id: string): string;
+}
+
+/** Takes removed and detached resources out of their groups, and gives the generated clone to those that need one. */
+function rearrange(
+  resources: readonly CibResource[],
+  { removed, detached, relinked, primitiveIds, generated, unique }: Rearrangement,
+): readonly CibResource[] {
+  if (removed.size + relinked.length === 0) return resources;
+  const clones = new Map(
+    relinked.flatMap(({ resource, unit }) => {
+      const clone = generated.resources.find(({ id }) => id === `${unit.id}-clone`);
+      return clone?.form === 'clone' ? [[primitiveIds.get(resource.id) ?? '', clone] as const] : [];
+    }),
+  );
+  const leaving = new Set([...removed, ...detached]);
+  const empty = new Set(
+    resources.flatMap((one) => (one.form === 'group' && one.memberIds.every((id) => leaving.has(id)) ? one.id : [])),
+  );
+  const kept = resources.flatMap((one): CibResource[] => {
+    if (one.form === 'primitive') return [one];
+    const own = one.form === 'clone' ? clones.get(one.memberIds[0] ?? '') : undefined;
+    if (own) return [{ ...one, meta: [...one.meta.filter(({ name }) => !name.startsWith('master-')), ...own.meta] }];
+    const memberIds = one.memberIds.filter((id) => !leaving.has(id) && !empty.has(id));
+    return memberIds.length > 0 ? [{ ...one, memberIds }] : [];
+  });
+  const nested = new Set(kept.flatMap((one) => (one.form === 'primitive' ? [] : one.memberIds)));
+  return [
+    ...kept,
+    ...[...clones].flatMap(([id, clone]) =>
+      nested.has(id) ? [] : { ...clone, id: unique(`${id}-clone`), memberIds: [id] },
+    ),
+  ];
+}
+
+function renameNodes(location: CibLocation, names: ReadonlyMap<string, string | undefined>): readonly CibLocation[] {
+  const { node, rule } = location;
+  if (node !== undefined)
+    return names.has(node) && names.get(node) === undefined ? [] : [{ ...location, node: names.get(node) ?? node }];
+  const expressions = (rule?.expressions ?? []).map((one) =>
+    one.attribute === '#uname' ? { ...one, value: names.get(one.value ?? '') ?? one.value } : one,
+  );
+  return [{ ...location, rule: rule && { ...rule, expressions } }];
+}
+
+function withoutResources(constraint: CibConstraint, isGone: (id: string) => boolean): readonly CibConstraint[] {
+  if (!constraint.sets.some(({ members }) => members.some(({ id }) => isGone(id)))) return [constraint];
+  const sets = constraint.sets
+    .map((set) => ({ ...set, members: set.members.filter(({ id }) => !isGone(id)) }))
+    .filter(({ members }) => members.length > 0);
+  return sets.flatMap(({ members }) => members).length > 1 ? [{ ...constraint, sets }] : [];
+}
+
+interface Translation {
+  readonly units: readonly Unit[];
+  readonly primitiveIds: ReadonlyMap<string, string>;
+  topOf(id: string): string;
+  unique(id: string): string;
+}
+
+/** The managed resources behind an id of the generated configuration that are in the merged one. */
+function membersOf(id: string, { units, primitiveIds }: Translation): readonly string[] {
+  const unit = units.find((one) => one.id === id || `${one.id}-clone` === id);
+  return (unit?.resources ?? []).flatMap((resource) => (primitiveIds.has(resource.id) ? resource.id : []));
+}
+
+function generatedLocations(
+  { locations }: Cib,
+  relocated: ReadonlySet<string>,
+  translation: Translation,
+): readonly CibLocation[] {
+  const { primitiveIds, topOf, unique } = translation;
+  return (relocated.size === 0 ? [] : locations).flatMap((location) => {
+    const tops = [
+      ...new Set(membersOf(location.resourceId, translation).map((id) => topOf(primitiveIds.get(id) ?? ''))),
+    ];
+    // A score counts once for resources that move together. The rule of a link monitor belongs to any of them.
+    return (location.rule ? tops.filter((id) => relocated.has(id)) : tops).slice(0, 1).flatMap((resourceId) => {
+      const rule = location.rule && {
+        ...location.rule,
+        expressions: location.rule.expressions.map((one) => ({ ...one, id: undefined })),
+      };
+      return relocated.has(resourceId)
+        ? { ...location, id: unique(location.id), resourceId, rule, rank: undefined }
+        : [];
+    });
+  });
+}
+
+/** The generated colocations and orders that involve one of the managed resources. A group becomes a chain of them. */
+function generatedConstraints(
+  { constraints }: Cib,
+  relinked: ReadonlySet<string>,
+  translation: Translation,
+): readonly CibConstraint[] {
+  if (relinked.size === 0) return [];
+  const { units, primitiveIds, topOf, unique } = translation;
+  const chains = units.flatMap(({ id }) =>
+    membersOf(id, translation).flatMap((second, at, members) => {
+      const first = members[at - 1];
+      if (first === undefined) return [];
+      // A new resource follows an imported one, never the reverse.
+      const together = relinked.has(second) || at === 1 ? [second, first] : [first, second];
+      return [
+        { type: 'colocation' as const, score: INFINITY, sets: together.map((one) => singleSet(one)) },
+        { type: 'order' as const, score: INFINITY, sets: [singleSet(first), singleSet(second)] },
+      ];
+    }),
+  );
+  const between = constraints.map(({ type, score, sets }) => ({
+    type,
+    score,
+    sets: sets.map(({ members: [side] }, at) => {
+      const members = membersOf(side?.id ?? '', translation);
+      // The dependent side is the member that has the dependency.
+      const isDependent = at === Number(type === 'order');
+      const own = units
+        .flatMap(({ resources }) => resources)
+        .find(({ id, relations }) => relations && members.includes(id) && relinked.has(id));
+      return singleSet((isDependent ? (own?.id ?? members[0]) : members.at(-1)) ?? '', side?.qualifier);
+    }),
+  }));
+  return [...chains, ...between].flatMap(({ type, score, sets }) => {
+    const sides = sets.flatMap(({ members }) => members);
+    if (!sides.some(({ id }) => relinked.has(id)) || !sides.every(({ id }) => primitiveIds.has(id))) return [];
+    const tops = sides.map(({ id }) => topOf(primitiveIds.get(id) ?? ''));
+    if (tops[0] === tops[1]) return [];
+    return [
+      {
+        id: unique(`${type}-${tops.join('-')}`),
+        type,
+        score,
+        sets: tops.map((id, at) => singleSet(id, sides[at]?.qualifier)),
+      },
+    ];
+  });
+}

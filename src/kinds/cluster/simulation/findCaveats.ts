@@ -1,0 +1,149 @@
+import { createDisjointSets } from '../../../core/model/disjointSets.ts';
+import { groupBy } from '../../../core/model/groupBy.ts';
+import type { Caveat } from '../../../core/simulation/caveat.ts';
+import { kindOf } from '../../../formats/pacemaker/agents.ts';
+import {
+  INFINITY,
+  isYes,
+  valueOf,
+  type Cib,
+  type CibLocation,
+  type Statement,
+} from '../../../formats/pacemaker/cib.ts';
+import type { ViewContext } from '../../contract/kind.ts';
+import { effectiveCib, importedCibOf } from '../model/effectiveCib.ts';
+import { Cluster, Member } from '../model/elements.ts';
+import { arrangeUnits } from '../model/units.ts';
+import { linkedResources } from './placeUnits.ts';
+import { compileCib } from './scheduler/compileCib.ts';
+import { nodesOf } from './scheduler/nodesOf.ts';
+import { scoreOn } from './scheduler/scores.ts';
+
+/** Something that the simulation does not know, and the resources whose placement it can change. */
+interface Doubt {
+  readonly message: string;
+  readonly at: Statement['at'];
+  readonly resourceIds: readonly string[];
+}
+
+/** The imported statements that are not simulated, if constraints connect them with a mount, a service or other storage. */
+export function findCaveats({ index, managed }: ViewContext): readonly Caveat[] {
+  return index.all(Cluster).flatMap((cluster) => {
+    if (!importedCibOf(cluster)) return [];
+    const memberIds = index
+      .by(Member, 'clusterId', cluster.id)
+      .toSorted((a, b) => a.nodeId - b.nodeId)
+      .map(({ serverId }) => serverId);
+    const units = arrangeUnits(managed, memberIds);
+    const merged = effectiveCib(cluster, units, memberIds);
+    const { cib } = merged;
+    const sets = createDisjointSets();
+    for (const one of cib.resources)
+      for (const id of one.form === 'primitive' ? [] : one.memberIds) sets.join(one.id, id);
+    for (const constraint of cib.constraints) {
+      const ids = constraint.sets.flatMap(({ members }) => members.map(({ id }) => id));
+      for (const id of constraint.score === 0 ? [] : ids) sets.join(ids[0] ?? id, id);
+    }
+    const linked = [...linkedResources(merged, units)];
+    const connected = groupBy(linked, ([id]) => sets.find(id));
+    return [...otherStatements(cib), ...remoteNodes(cib), ...unknownState(cib), ...unknownAttributes(cib)].flatMap(
+      ({ message, at, resourceIds }) => {
+        const affected = resourceIds.includes('*')
+          ? linked
+          : [...new Set(resourceIds.map((id) => sets.find(id)))].flatMap((id) => connected.get(id) ?? []);
+        const elementIds = [...new Set(affected.flatMap(([, resource]) => resource.elementIds))];
+        return elementIds.length > 0 ? [{ message, elementIds, ...(at && { origin: at }) }] : [];
+      },
+    );
+  });
+}
+
+function otherStatements({ others }: Cib): readonly Doubt[] {
+  return others.map(({ kind, id, at, resourceIds }) => ({
+    message: `The ${[kind, id].join(' ').trim()} is not simulated.`,
+    at,
+    resourceIds,
+  }));
+}
+
+/** Resources can run on a Pacemaker Remote node unless a constraint keeps them away. */
+function remoteNodes(cib: Cib): readonly Doubt[] {
+  const { items, isOptIn } = compileCib(cib);
+  const remotes = cib.resources.flatMap((one) => {
+    const name = one.form === 'primitive' && kindOf(one) === 'remote' ? one.id : valueOf(one.meta, 'remote-node');
+    return name === undefined ? [] : [{ name, at: one.at, kind: name === one.id ? 'remote' : 'container' }];
+  });
+  return remotes.slice(0, MAX_REMOTE_NODES).map(({ name, at, kind }) => {
+    const node = {
+      name,
+      isOnline: true,
+      attributes: new Map([
+        ['#uname', name],
+        ['#kind', kind],
+      ]),
+      capacity: new Map<string, number>(),
+    };
+    const allowed = items.filter(({ locations }) => {
+      const scores = locations.flatMap(({ location }) => scoreOn(node, location) ?? []);
+      return scores.every((score) => score > -INFINITY) && (!isOptIn || scores.length > 0);
+    });
+    return {
+      message: `Resources can run on the Pacemaker Remote node ${name}, which is not simulated.`,
+      at,
+      resourceIds: allowed.map(({ id }) => id),
+    };
+  });
+}
+
+/** More would only repeat the caveat. */
+const MAX_REMOTE_NODES = 10;
+
+/** Only the status shows where an unmanaged resource runs, and which instances an agent other than DRBD would promote. */
+function unknownState(cib: Cib): readonly Doubt[] {
+  const byId = new Map(cib.resources.map((one) => [one.id, one]));
+  const [nodes, { items }] = [nodesOf(cib), compileCib(cib)];
+  const isInMaintenance = isYes(valueOf(cib.properties, 'maintenance-mode'));
+  const unmanaged = cib.status ? [] : items.filter(({ isManaged }) => !isManaged);
+  const guessed = items.filter(
+    ({ clone, primitiveIds, enabled }) =>
+      clone?.isPromotable &&
+      enabled > 0 &&
+      primitiveIds.every((id) => {
+        const primitive = byId.get(id);
+        return (
+          primitive?.form === 'primitive' &&
+          kindOf(primitive) !== 'drbd' &&
+          !nodes.some(({ attributes }) => attributes.has(`master-${id}`))
+        );
+      }),
+  );
+  const doubt = (id: string, message: string): Doubt => ({ message, at: byId.get(id)?.at, resourceIds: [id] });
+  return [
+    ...(isInMaintenance && !cib.status
+      ? [
+          {
+            message: 'The cluster is in maintenance mode, and no status shows where its resources run.',
+            at: undefined,
+            resourceIds: ['*'],
+          },
+        ]
+      : unmanaged.map(({ id }) => doubt(id, `${id} is not managed, and no status shows where it runs.`))),
+    ...guessed.map(({ id }) =>
+      doubt(id, `The agent of ${id} decides which instance is promoted, and is not simulated.`),
+    ),
+  ];
+}
+
+/** An attribute that no node has may be a transient one, which only the status shows. */
+function unknownAttributes(cib: Cib): readonly Doubt[] {
+  const nodes = nodesOf(cib);
+  const attributesOf = ({ rule, scoreAttribute }: CibLocation): readonly string[] => [
+    ...(rule?.expressions ?? []).map(({ attribute }) => attribute),
+    ...(scoreAttribute === undefined ? [] : [scoreAttribute]),
+  ];
+  return (cib.status ? [] : cib.locations).flatMap((location) => {
+    const unknown = attributesOf(location).find((name) => !nodes.some(({ attributes }) => attributes.has(name)));
+    const message = `The location constraint ${location.id} tests the node attribute ${unknown}, which no given file sets.`;
+    return unknown === undefined ? [] : [{ message, at: location.at, resourceIds: [location.resourceId] }];
+  });
+}

@@ -1,0 +1,222 @@
+import { memoize } from '../../../../core/lazy.ts';
+import type { Option } from '../../../../core/model/optionList.ts';
+import {
+  INFINITY,
+  isNo,
+  isPromotedRole,
+  isYes,
+  readScore,
+  sidesOf,
+  valueOf,
+  type Cib,
+  type CibLocation,
+  type CibResource,
+  type Side,
+} from '../../../../formats/pacemaker/cib.ts';
+
+export type Role = 'any' | 'promoted' | 'unpromoted';
+
+/** What is assigned to nodes as one: a primitive, or a clone with all that it contains. */
+export interface Item {
+  readonly id: string;
+  /** The ids of its primitives, in the order in which they start. */
+  readonly primitiveIds: readonly string[];
+  /** How many of them are before the first one that is disabled. */
+  readonly enabled: number;
+  readonly clone?: {
+    readonly max: number;
+    readonly promotedMax: number;
+    readonly isPromotable: boolean;
+    readonly interleave: boolean;
+  };
+  readonly priority: number;
+  readonly isManaged: boolean;
+  readonly stickiness: number;
+  readonly migrationThreshold: number;
+  readonly utilization: readonly Option[];
+  /** Each with the score that it has for this item: that of a group counts for its first member only. */
+  readonly locations: { readonly location: CibLocation; readonly counts: boolean }[];
+  /** The colocations in which it is the dependent, and those in which it is the primary. */
+  readonly follows: Colocation[];
+  readonly followers: Colocation[];
+}
+
+export interface Colocation {
+  readonly dependent: Item;
+  readonly primary: Item;
+  readonly score: number;
+  readonly dependentRole: Role;
+  readonly primaryRole: Role;
+  /** The node attribute whose value the two must share, if it is not the name. */
+  readonly attribute: string | undefined;
+  readonly hasInfluence: boolean;
+}
+
+/** A mandatory order. One of `first` must be active. */
+export interface Order {
+  readonly first: readonly { readonly item: Item; readonly isPromotion: boolean }[];
+  readonly second: Item;
+  readonly isPromotion: boolean;
+  /** False if the second may keep running after the first has stopped. */
+  readonly isSymmetrical: boolean;
+}
+
+/** A configuration in the form that the scheduler works on. */
+export interface Compiled {
+  readonly items: readonly Item[];
+  readonly orders: readonly Order[];
+  readonly isOptIn: boolean;
+  readonly strategy: string;
+}
+
+/** Resolves groups, clones, inherited meta attributes and resource sets (Pacemaker Explained). */
+export const compileCib = memoize((cib: Cib): Compiled => {
+  const byId = new Map(cib.resources.map((resource) => [resource.id, resource]));
+  const nested = new Set(cib.resources.flatMap((one) => (one.form === 'primitive' ? [] : one.memberIds)));
+  const itemsOf = new Map<string, readonly Item[]>();
+  const orders: Order[] = [];
+  const tops = [...byId.values()].filter(({ id }) => !nested.has(id));
+  const items = tops.flatMap((top) => {
+    const paths = pathsIn([top], byId);
+    const own =
+      top.form === 'clone'
+        ? paths.length > 0
+          ? [createItem(top.id, paths, cib)]
+          : []
+        : paths.map((path) => createItem(path.at(-1)?.id ?? '', [path], cib));
+    itemsOf.set(top.id, own);
+    for (const [at, path] of paths.entries())
+      for (const { id } of path.slice(1)) itemsOf.set(id, top.form === 'clone' ? own : own.slice(at, at + 1));
+    for (const [at, second] of own.entries()) {
+      const item = own[at - 1];
+      if (item && !isNo(valueOf(top.meta, 'collocated')))
+        colocate({ ...PLAIN, dependent: second, primary: item, hasInfluence: isCritical(second.id) });
+      if (item && !isNo(valueOf(top.meta, 'ordered')))
+        orders.push({ first: [{ item, isPromotion: false }], second, isPromotion: false, isSymmetrical: true });
+    }
+    return own;
+  });
+  function isCritical(id: string): boolean {
+    return !isNo(valueOf(byId.get(id)?.meta, 'critical') ?? valueOf(cib.resourceDefaults, 'critical'));
+  }
+  for (const location of cib.locations)
+    for (const [at, item] of (itemsOf.get(location.resourceId) ?? []).entries())
+      item.locations.push({ location, counts: at === 0 });
+  for (const constraint of cib.constraints) {
+    const { type, score, options, sets } = constraint;
+    const optional = new Set(
+      sets.flatMap((set) => (!set.isSequential && isNo(valueOf(set.options, 'require-all')) ? set.members : [])),
+    );
+    const alternatives = new Map<Side, Order['first'][number][]>();
+    for (const [a, b] of score === 0 ? [] : sidesOf(constraint)) {
+      const [ofA, ofB] = [itemsOf.get(a.id) ?? [], itemsOf.get(b.id) ?? []];
+      if (type === 'colocation') {
+        // A group must run as a whole for a mandatory colocation with it.
+        const [dependent, primary] = [ofA[0], score >= INFINITY ? ofB.at(-1) : ofB[0]];
+        if (!dependent || !primary || dependent === primary) continue;
+        const influence = valueOf(options, 'influence');
+        const attribute = valueOf(options, 'node-attribute');
+        colocate({
+          dependent,
+          primary,
+          score,
+          dependentRole: roleOf(a),
+          primaryRole: roleOf(b),
+          attribute: attribute === '#uname' ? undefined : attribute,
+          hasInfluence: influence === undefined ? isCritical(a.id) : isYes(influence),
+        });
+        continue;
+      }
+      const isSymmetrical = !isNo(valueOf(options, 'symmetrical'));
+      const isInverse = isStopping(a) && isStopping(b) && isSymmetrical;
+      const [before, after] = isInverse ? [b, a] : [a, b];
+      const [item, second] = isInverse ? [ofB.at(-1), ofA[0]] : [ofA.at(-1), ofB[0]];
+      if (!item || !second || item === second || score < 0 || (!isInverse && (isStopping(a) || isStopping(b))))
+        continue;
+      if (isPromoting(after) && !second.clone?.isPromotable) continue;
+      const first = (optional.has(a) && alternatives.get(b)) || [];
+      if (first.push({ item, isPromotion: isPromoting(before) && item.clone?.isPromotable === true }) === 1)
+        orders.push({ first, second, isPromotion: isPromoting(after), isSymmetrical });
+      if (optional.has(a)) alternatives.set(b, first);
+    }
+  }
+  return {
+    items,
+    orders,
+    isOptIn: isNo(valueOf(cib.properties, 'symmetric-cluster', 'symmetric_cluster')),
+    strategy: valueOf(cib.properties, 'placement-strategy') ?? 'default',
+  };
+});
+
+const PLAIN = { score: INFINITY, dependentRole: 'any', primaryRole: 'any', attribute: undefined } as const;
+
+function colocate(colocation: Colocation): void {
+  colocation.dependent.follows.push(colocation);
+  colocation.primary.followers.push(colocation);
+}
+
+const isStopping = ({ qualifier }: Side): boolean => qualifier === 'stop' || qualifier === 'demote';
+const isPromoting = ({ qualifier }: Side): boolean => qualifier === 'promote' || qualifier === 'demote';
+
+function roleOf({ qualifier }: Side): Role {
+  return isPromotedRole(qualifier)
+    ? 'promoted'
+    : /^(?:slave|unpromoted)$/i.test(qualifier ?? '')
+      ? 'unpromoted'
+      : 'any';
+}
+
+/** A primitive with the clone and the group around it, outermost first. */
+type Path = readonly CibResource[];
+
+function pathsIn(path: Path, byId: ReadonlyMap<string, CibResource>): readonly Path[] {
+  const last = path.at(-1);
+  if (!last || last.form === 'primitive') return [path];
+  return [...new Set(last.memberIds)].flatMap((id) => {
+    const member = byId.get(id);
+    const fits = member?.form === 'primitive' || (member?.form === 'group' && last.form === 'clone');
+    return fits ? pathsIn([...path, member], byId) : [];
+  });
+}
+
+/** The innermost value of a meta attribute. Old versions wrote its name with underscores. */
+function metaOf(path: Path, { resourceDefaults }: Cib, ...names: readonly string[]): string | undefined {
+  const all = names.flatMap((name) => [name, name.replaceAll('-', '_')]);
+  return (
+    path.map(({ meta }) => valueOf(meta, ...all)).findLast((value) => value !== undefined && value !== 'default') ??
+    valueOf(resourceDefaults, ...all)
+  );
+}
+
+function createItem(id: string, paths: readonly Path[], cib: Cib): Item {
+  const [path = []] = paths;
+  const meta = (...names: readonly string[]): string | undefined => metaOf(path, cib, ...names);
+  const isClone = path[0]?.form === 'clone';
+  const stopsAll = isYes(valueOf(cib.properties, 'stop-all-resources'));
+  const disabled = paths.findIndex((one) => stopsAll || /^stopped$/i.test(metaOf(one, cib, 'target-role') ?? ''));
+  const mayBePromoted = isYes(meta('promotable')) && !/^(?:slave|unpromoted)$/i.test(meta('target-role') ?? '');
+  return {
+    id,
+    primitiveIds: paths.map((one) => one.at(-1)?.id ?? ''),
+    enabled: disabled < 0 ? paths.length : disabled,
+    ...(isClone && {
+      clone: {
+        max: Number(meta('clone-max') ?? INFINITY),
+        promotedMax: mayBePromoted ? Number(meta('promoted-max', 'master-max') ?? 1) : 0,
+        isPromotable: isYes(meta('promotable')),
+        interleave: isYes(meta('interleave')),
+      },
+    }),
+    priority: readScore(metaOf(path.slice(0, 1), cib, 'priority') ?? ''),
+    isManaged:
+      !isYes(valueOf(cib.properties, 'maintenance-mode')) && !isYes(meta('maintenance')) && !isNo(meta('is-managed')),
+    stickiness: readScore(meta('resource-stickiness') ?? String(Number(isClone))),
+    migrationThreshold: readScore(meta('migration-threshold') ?? '') || INFINITY,
+    utilization: paths.flatMap((one) =>
+      one.flatMap((resource) => (resource.form === 'primitive' && resource.utilization) || []),
+    ),
+    locations: [],
+    follows: [],
+    followers: [],
+  };
+}

@@ -1,0 +1,31 @@
+import { memoize } from '../../../../core/lazy.ts';
+import { groupBy } from '../../../../core/model/groupBy.ts';
+import { kindOf } from '../../../../formats/pacemaker/agents.ts';
+import { readScore, valueOf, type Cib, type CibPrimitive } from '../../../../formats/pacemaker/cib.ts';
+import { addScores, type SchedulerNode } from './scores.ts';
+
+/** The nodes with their attributes. A link monitor reports a working link, because the simulation decides on its loss by itself. */
+export const nodesOf = memoize((cib: Cib): readonly Omit<SchedulerNode, 'isOnline'>[] => {
+  const monitors = cib.resources.flatMap((one) =>
+    one.form === 'primitive' && kindOf(one) === 'link-monitor' ? [monitorAttribute(one)] : [],
+  );
+  const transient = groupBy(cib.status?.attributes ?? [], ({ node }) => node);
+  return cib.nodes.map(({ name, id = name, attributes: permanent, utilization }) => {
+    const attributes = new Map([['#uname', name], ['#id', id], ['#kind', 'cluster'], ...monitors]);
+    for (const { name: given, value } of [...(transient.get(name) ?? []), ...permanent]) {
+      // Instances of a clone are numbered, and failures are counted for each operation.
+      const key = /^(?:master|fail-count)-/.test(given) ? given.replace(/(?::\d+)?(?:#[^#]*)?$/, '') : given;
+      const isCount = key.startsWith('fail-count-');
+      attributes.set(key, isCount ? String(addScores(readScore(attributes.get(key) ?? ''), readScore(value))) : value);
+    }
+    return { name, attributes, capacity: new Map(utilization.map((one) => [one.name, Number(one.value)])) };
+  });
+});
+
+/** The attribute that ping or ethmonitor sets, and its value while all is reachable. */
+function monitorAttribute({ agent, parameters }: CibPrimitive): readonly [string, string] {
+  const isPing = agent.type !== 'ethmonitor';
+  const hosts = isPing ? (valueOf(parameters, 'host_list')?.match(/\S+/g)?.length ?? 1) : 1;
+  const name = valueOf(parameters, 'name') ?? (isPing ? 'pingd' : `ethmonitor-${valueOf(parameters, 'interface')}`);
+  return [name, String(hosts * (Number(valueOf(parameters, 'multiplier')) || 1))];
+}

@@ -1,0 +1,303 @@
+import { INFINITY, isPromotedRole, isYes, readScore, type Cib } from '../../../../formats/pacemaker/cib.ts';
+import { compileCib, type Colocation, type Compiled, type Item, type Role } from './compileCib.ts';
+import { addScores, scoreOn, type SchedulerNode } from './scores.ts';
+
+/** Where a primitive is active, by the positions of the nodes. */
+export interface Assignment {
+  readonly started: readonly number[];
+  readonly promoted: readonly number[];
+}
+
+/** What the scheduler knows beside the configuration. Resources are named by the id of a primitive, and nodes by their position. */
+export interface SchedulerInput {
+  readonly nodes: readonly SchedulerNode[];
+  /** True while nothing may be started or promoted. */
+  readonly isFrozen: boolean;
+  current(id: string): Assignment;
+  /** False if the resource would fail on the node. */
+  canRun(id: string, node: number): boolean;
+  /** False if it cannot be stopped there. */
+  canStop(id: string, node: number): boolean;
+  /** Undefined if its agent has set none. A location constraint can then still allow a promotion. */
+  promotionScore(id: string, node: number): number | undefined;
+}
+
+export const NOWHERE: Assignment = { started: [], promoted: [] };
+
+/** One score for each node. */
+type Scores = readonly number[];
+
+interface Run extends Compiled {
+  readonly input: SchedulerInput;
+  readonly scores: Map<Item, Scores>;
+  readonly assigned: Map<Item, Assignment>;
+  readonly pending: Set<Item>;
+  /** The number of resources on each node, and its remaining capacity. */
+  readonly load: number[];
+  readonly free: readonly Map<string, number>[];
+}
+
+/** Limits the recursion through chains of colocations, and the work for one item if they branch. */
+const MAX_DEPTH = 200;
+const MAX_MERGES = 2_000;
+
+/**
+ * Places all resources by their scores, as Pacemaker's scheduler does (Pacemaker Explained, Resource Constraints). A resource is
+ * assigned after those that it is colocated with, and takes the preferences of its dependents into account. Orders then keep it from
+ * starting.
+ */
+export function schedule(cib: Cib, input: SchedulerInput): ReadonlyMap<string, Assignment> {
+  const compiled = compileCib(cib);
+  const run: Run = {
+    ...compiled,
+    input,
+    scores: new Map(compiled.items.map((item) => [item, ownScores(item, compiled, input)])),
+    assigned: new Map(),
+    pending: new Set(),
+    load: input.nodes.map(() => 0),
+    free: input.nodes.map(({ capacity }) => new Map(capacity)),
+  };
+  // With limited capacity, what is running keeps its share.
+  const isStopped = (item: Item): number =>
+    Number(run.strategy !== 'default' && currentOf(item, input).started.length === 0);
+  for (const item of run.items.toSorted((a, b) => b.priority - a.priority || isStopped(a) - isStopped(b)))
+    assign(item, run);
+  applyOrders(run);
+  return new Map(
+    run.items.flatMap((item) =>
+      item.primitiveIds.map((id, at) => [
+        id,
+        at < item.enabled || !item.isManaged ? (run.assigned.get(item) ?? NOWHERE) : NOWHERE,
+      ]),
+    ),
+  );
+}
+
+function currentOf({ primitiveIds }: Item, input: SchedulerInput): Assignment {
+  return input.current(primitiveIds[0] ?? '');
+}
+
+function locationScores(item: Item, node: SchedulerNode, isPromoted: boolean): readonly number[] {
+  return item.locations.flatMap(({ location, counts }) => {
+    const score = isPromotedRole(location.role) === isPromoted ? scoreOn(node, location) : undefined;
+    return score === undefined ? [] : counts ? score : 0;
+  });
+}
+
+/** Location scores and stickiness. */
+function ownScores(item: Item, { isOptIn }: Compiled, input: SchedulerInput): Scores {
+  const { started } = currentOf(item, input);
+  return input.nodes.map((node, at) => {
+    const { isOnline, attributes } = node;
+    const isClosed = !isOnline || isYes(attributes.get('standby')) || isYes(attributes.get('maintenance'));
+    if (isClosed || (input.isFrozen && !started.includes(at))) return -INFINITY;
+    const fails = (id: string): boolean =>
+      !input.canRun(id, at) || readScore(attributes.get(`fail-count-${id}`) ?? '') >= item.migrationThreshold;
+    const scores = locationScores(item, node, false);
+    if ((isOptIn && scores.length === 0) || item.primitiveIds.some(fails)) return -INFINITY;
+    return scores.reduce(addScores, started.includes(at) && !item.clone ? item.stickiness : 0);
+  });
+}
+
+/** The nodes on which Pacemaker leaves the item as it is. */
+function fixedNodes(item: Item, { input }: Run): readonly number[] {
+  return currentOf(item, input).started.filter(
+    (at) =>
+      !item.isManaged ||
+      isYes(input.nodes[at]?.attributes.get('maintenance')) ||
+      item.primitiveIds.some((id) => !input.canStop(id, at)),
+  );
+}
+
+function assign(item: Item, run: Run): Assignment | undefined {
+  if (run.assigned.has(item) || run.pending.has(item) || run.pending.size > MAX_DEPTH) return run.assigned.get(item);
+  run.pending.add(item);
+  for (const { primary } of item.follows) assign(primary, run);
+  let scores = run.scores.get(item) ?? [];
+  for (const colocation of item.follows)
+    if (colocation.dependentRole !== 'promoted') scores = follow(scores, colocation, run);
+  const { started: running } = currentOf(item, run.input);
+  const own = scores;
+  for (const colocation of item.followers) {
+    if (colocation.hasInfluence || running.length === 0)
+      scores = withDependent(scores, colocation, run, item.clone !== undefined);
+  }
+  const fixed = fixedNodes(item, run);
+  const most = item.enabled === 0 || !item.isManaged ? 0 : (item.clone?.max ?? 1);
+  const ranked = rankNodes(
+    item,
+    item.clone ? scores.map((score, at) => ((own[at] ?? 0) < 0 ? -INFINITY : score)) : scores,
+    run,
+  );
+  const started = [...new Set([...fixed, ...ranked])].slice(0, Math.max(most, fixed.length)).sort((a, b) => a - b);
+  for (const at of started) {
+    run.load[at] = (run.load[at] ?? 0) + item.primitiveIds.length;
+    for (const { name, value } of item.utilization)
+      run.free[at]?.set(name, (run.free[at].get(name) ?? 0) - Number(value));
+  }
+  const assignment = { started, promoted: item.clone ? promote(item, started, scores, run) : [] };
+  // Once assigned, a resource has no preference for other nodes.
+  run.scores.set(
+    item,
+    scores.map((score, at) => (started.includes(at) ? score : -INFINITY)),
+  );
+  run.pending.delete(item);
+  run.assigned.set(item, assignment);
+  return assignment;
+}
+
+function nodesIn({ started, promoted }: Assignment, role: Role): readonly number[] {
+  return role === 'any' ? started : role === 'promoted' ? promoted : started.filter((at) => !promoted.includes(at));
+}
+
+/** Whether two nodes count as the same for a colocation. */
+function isAlike(a: number, b: number, { attribute }: Colocation, { input: { nodes } }: Run): boolean {
+  return attribute === undefined
+    ? a === b
+    : nodes[a]?.attributes.get(attribute) === nodes[b]?.attributes.get(attribute);
+}
+
+/** Applies a colocation with a resource that has been assigned. An optional one never makes the dependent stop. */
+function follow(scores: Scores, colocation: Colocation, run: Run): Scores {
+  const { primary, primaryRole, score } = colocation;
+  const assignment = run.assigned.get(primary);
+  if (!assignment) return scores;
+  const isPromotable = primary.clone?.isPromotable === true;
+  const nodes = nodesIn(assignment, isPromotable ? primaryRole : 'any');
+  if (!isPromotable && primaryRole === 'promoted' && score < 0) return scores;
+  const changed = scores.map((own, at) => {
+    if (nodes.some((other) => isAlike(at, other, colocation, run))) return addScores(own, score);
+    return score >= INFINITY ? -INFINITY : own;
+  });
+  return Math.abs(score) >= INFINITY || changed.some((one) => one >= 0) ? changed : scores;
+}
+
+/**
+ * Adds the preferences of a dependent resource and of its own dependents, weighted by the colocation's score. They are ignored if they
+ * would leave no node. For a clone they only rank the nodes, and never ban one.
+ */
+function withDependent(start: Scores, first: Colocation, run: Run, isForClone: boolean): Scores {
+  const visiting = new Set([first.primary]);
+  let merges = 0;
+  const merge = (scores: Scores, colocation: Colocation, outer: number): Scores => {
+    const { dependent, score } = colocation;
+    merges += 1;
+    if (visiting.has(dependent) || visiting.size > MAX_DEPTH || merges > MAX_MERGES) return scores;
+    const factor = (outer * score) / INFINITY;
+    const theirs = run.scores.get(dependent) ?? [];
+    const kept = new Set<number>();
+    let merged: Scores = scores.map((own, at) => {
+      const best =
+        colocation.attribute === undefined
+          ? (theirs[at] ?? 0)
+          : Math.max(...theirs.filter((_, other) => isAlike(at, other, colocation, run)));
+      const wish = best < 0 ? -INFINITY : best;
+      if (factor < 0 && wish < 0) return own;
+      const sum = addScores(own, Math.round(factor * wish) || Math.sign(factor * wish));
+      if (!isForClone || sum >= 0 || own < 0) return sum;
+      if (own > 0) kept.add(at);
+      return own > 0 ? -INFINITY : 0;
+    });
+    if (!merged.some((one) => one >= 0)) return scores;
+    visiting.add(dependent);
+    for (const next of dependent.followers) if (next.hasInfluence) merged = merge(merged, next, factor);
+    visiting.delete(dependent);
+    return merged.map((one, at) => (kept.has(at) ? 1 : one));
+  };
+  return merge(start, first, 1);
+}
+
+/** The usable nodes, best first. Of equal ones, that with the most free capacity or the fewest resources wins. */
+function rankNodes(item: Item, scores: Scores, run: Run): readonly number[] {
+  const { strategy, load, free, input } = run;
+  const running = item.clone ? currentOf(item, input).started : [];
+  const usable = scores.flatMap((score, at) => (score >= 0 ? at : []));
+  const capacityOrder = (a: number, b: number): number =>
+    [...(free[a] ?? [])].reduce((sum, [name, amount]) => sum + Math.sign((free[b]?.get(name) ?? 0) - amount), 0);
+  return (strategy === 'default' ? usable : withCapacity(item, usable, run)).toSorted(
+    (a, b) =>
+      Number(running.includes(b)) - Number(running.includes(a)) ||
+      (scores[b] ?? 0) - (scores[a] ?? 0) ||
+      (strategy === 'balanced' ? capacityOrder(a, b) : 0) ||
+      (strategy === 'minimal' ? 0 : (load[a] ?? 0) - (load[b] ?? 0)),
+  );
+}
+
+/** The nodes with room for the item and all that must run with it, or else those with room for the item. */
+function withCapacity(item: Item, nodes: readonly number[], { free, assigned }: Run): readonly number[] {
+  const together = new Set([item]);
+  for (const { follows, followers } of together) {
+    for (const { dependent, primary, score } of [...follows, ...followers])
+      for (const other of [dependent, primary])
+        if (score >= INFINITY && !assigned.has(other) && !other.clone) together.add(other);
+  }
+  const fitting = (items: Iterable<Item>): readonly number[] => {
+    const needs = new Map<string, number>();
+    for (const { utilization } of items)
+      for (const { name, value } of utilization) needs.set(name, (needs.get(name) ?? 0) + Number(value));
+    return nodes.filter((at) => [...needs].every(([name, amount]) => amount <= (free[at]?.get(name) ?? 0)));
+  };
+  const forAll = fitting(together);
+  return forAll.length > 0 ? forAll : fitting([item]);
+}
+
+/** The agent's score decides whether an instance may be promoted. Constraints on the role and the dependents rank the instances. */
+function promote(item: Item, started: readonly number[], scores: Scores, run: Run): readonly number[] {
+  const { input } = run;
+  if (!item.clone?.isPromotable) return [];
+  const before = currentOf(item, input).promoted;
+  const fixed = fixedNodes(item, run);
+  let priorities: Scores = input.nodes.map((node, at) => {
+    if (!started.includes(at) || fixed.includes(at) || (input.isFrozen && !before.includes(at))) return -INFINITY;
+    const own = item.primitiveIds.flatMap((id) => input.promotionScore(id, at) ?? []);
+    return locationScores(item, node, true).reduce(addScores, own.length > 0 ? own.reduce(addScores) : -1);
+  });
+  for (const colocation of item.follows)
+    if (colocation.dependentRole === 'promoted') priorities = follow(priorities, colocation, run);
+  let ranks: Scores = priorities.map((priority, at) =>
+    priority < 0 ? -INFINITY : addScores(priority, scores[at] ?? 0),
+  );
+  for (const colocation of item.followers) {
+    if (colocation.primaryRole === 'promoted' && colocation.hasInfluence)
+      ranks = withDependent(ranks, colocation, run, true);
+  }
+  const best = started
+    .filter((at) => (ranks[at] ?? -1) >= 0)
+    .sort((a, b) => (ranks[b] ?? 0) - (ranks[a] ?? 0) || Number(before.includes(b)) - Number(before.includes(a)));
+  const staying = fixed.filter((at) => before.includes(at));
+  return [...staying, ...best].slice(0, Math.max(item.clone.promotedMax, staying.length));
+}
+
+/** Takes back the starts and promotions whose order cannot be met, and those of the resources that must run with them. */
+function applyOrders(run: Run): void {
+  const { assigned, orders, input, items } = run;
+  const activeOn = (item: Item, role: Role): readonly number[] =>
+    item.enabled < item.primitiveIds.length && item.isManaged ? [] : nodesIn(assigned.get(item) ?? NOWHERE, role);
+  const restrict = (item: Item, isPromotion: boolean, allows: (node: number) => boolean): boolean => {
+    const old = assigned.get(item) ?? NOWHERE;
+    const keeps = (at: number): boolean => allows(at) || fixedNodes(item, run).includes(at);
+    const [started, promoted] = [isPromotion ? old.started : old.started.filter(keeps), old.promoted.filter(keeps)];
+    assigned.set(item, { started, promoted });
+    return started.length + promoted.length < old.started.length + old.promoted.length;
+  };
+  const planned = new Map(assigned);
+  for (let isChanged = true; isChanged;) {
+    isChanged = false;
+    for (const { first, second, isPromotion, isSymmetrical } of orders) {
+      const allows = (at: number): boolean =>
+        (!isSymmetrical && nodesIn(currentOf(second, input), isPromotion ? 'promoted' : 'any').includes(at)) ||
+        first.some((one) => {
+          const nodes = activeOn(one.item, one.isPromotion ? 'promoted' : 'any');
+          return one.item.clone && second.clone?.interleave ? nodes.includes(at) : nodes.length > 0;
+        });
+      if (restrict(second, isPromotion, allows)) isChanged = true;
+    }
+    for (const { dependent, primary, score, primaryRole } of items.flatMap(({ follows }) => follows)) {
+      const blocked = nodesIn(planned.get(primary) ?? NOWHERE, primaryRole).filter(
+        (at) => !nodesIn(assigned.get(primary) ?? NOWHERE, primaryRole).includes(at),
+      );
+      if (score >= INFINITY && blocked.length > 0 && restrict(dependent, false, (at) => !blocked.includes(at)))
+        isChanged = true;
+    }
+  }
+}

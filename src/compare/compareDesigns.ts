@@ -6,6 +6,7 @@ import type { SourceLine } from '../core/model/imported.ts';
 import { printSize } from '../core/model/size.ts';
 import { unknownFields } from '../core/model/unknownFields.ts';
 import { compareMistakes } from './compareMistakes.ts';
+import { compareStatements } from './compareStatements.ts';
 import { UNKNOWN, type Comparison, type Reader, type Side } from './comparison.ts';
 import { coverageOf, createSide, type Analyzed, type MatchedSide } from './createSide.ts';
 import { isUnidentified } from './isUnidentified.ts';
@@ -84,7 +85,10 @@ export function compareDesigns(first: Compared, second: Compared, known: readonl
             ...originOf([element], ''),
           })),
       ),
-      ...pairs.flatMap(([a, b]) => compareFields(comparison, [a.element, b.element], sides, files)),
+      ...pairs.flatMap(([a, b]) => [
+        ...compareFields(comparison, [a.element, b.element], sides, files),
+        ...statementDifferences(comparison, [a.element, b.element], sides, files),
+      ]),
     ]),
   ];
 }
@@ -147,7 +151,7 @@ function originOf(elements: readonly ElementBase[], field: string): Pick<Differe
 }
 
 function compareFields(
-  { type, facts }: Comparison,
+  { type, facts, statements }: Comparison,
   elements: readonly [ElementBase, ElementBase],
   sides: readonly [Side, Side],
   files: readonly Side[],
@@ -157,7 +161,10 @@ function compareFields(
   const readers: readonly (readonly [string, true | Reader<ElementBase> | undefined])[] =
     files.length > 0
       ? facts.flatMap((group) => (isHeld(group.in) ? Object.entries(group.fields) : []))
-      : ['name', ...Object.keys(type.fields)].map((field) => [field, true]);
+      : ['name', ...Object.keys(type.fields).filter((field) => field !== statements?.field)].map((field) => [
+          field,
+          true,
+        ]);
   return readers.flatMap(([field, reader]) => {
     const schema = type.fields[field];
     const metadata = schema && metadataOf(schema);
@@ -185,6 +192,26 @@ function compareFields(
       },
     ];
   });
+}
+
+function statementDifferences(
+  { type, statements }: Comparison,
+  [a, b]: readonly [ElementBase, ElementBase],
+  sides: readonly [Side, Side],
+  files: readonly Side[],
+): readonly Difference[] {
+  if (!statements) return [];
+  const lists = [statements.read(a, sides[0]), statements.read(b, sides[1])];
+  // Files without such statements do not show that there are none.
+  if (sides.some((side, at) => files.includes(side) && !lists[at])) return [];
+  return compareStatements(lists[0], lists[1]).map(({ name, origin, ...values }) => ({
+    change: 'changed',
+    ...describe(type, sides[0].nameOf(a.id)),
+    field: statements.field,
+    fieldLabel: name,
+    ...values,
+    ...(origin && { origin }),
+  }));
 }
 
 /** With `side`, ids are replaced by the names of their elements. */

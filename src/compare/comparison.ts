@@ -1,6 +1,7 @@
 import type { Design } from '../core/model/design.ts';
 import type { DesignIndex } from '../core/model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../core/model/element.ts';
+import type { SourceLine } from '../core/model/imported.ts';
 import type { Option } from '../core/model/optionList.ts';
 import type { ManagedResource, ResourceManager } from '../core/resources/managedResource.ts';
 import type { PathContext } from '../core/storage/offer.ts';
@@ -14,6 +15,7 @@ export interface Side {
   readonly design: Design;
   readonly index: DesignIndex;
   readonly paths: PathContext;
+  readonly managed: readonly ManagedResource[];
   readonly managers: readonly ResourceManager[];
   /** What the cluster manager runs for an element. */
   managedFor(id: ElementId): readonly ManagedResource[];
@@ -48,7 +50,17 @@ export interface Comparison<T extends ElementBase = ElementBase> {
   /** The keys of imported elements that an element accounts for, each with its type. */
   implies?(element: T, side: Side): readonly (readonly [type: string, key: string])[];
   readonly facts: readonly Facts<T>[];
+  /** A field that holds imported statements, and what it contains. `read` gives undefined for an element that was drawn. */
+  readonly statements?: { readonly field: string; read(element: T, side: Side): Statements | undefined };
 }
+
+/** Named values. `isUnusual` marks those that no drawn design has, such as a node in standby. */
+export type Statements = readonly {
+  readonly name: string;
+  readonly value: string;
+  readonly isUnusual: boolean;
+  readonly origin?: SourceLine | undefined;
+}[];
 
 /** Fields that some formats hold. `true` compares the field as it is. */
 export interface Facts<T> {

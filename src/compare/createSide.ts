@@ -34,6 +34,7 @@ export function createSide({ design, index, paths, managed, managers }: Analyzed
     design,
     index,
     paths,
+    managed,
     managers,
     names,
     partners: new Map(),

@@ -23,7 +23,7 @@ export const diff: Command = {
       const { origin } = difference;
       return [
         describeDifference(difference, [a, b]),
-        ...(origin ? [`  ${origin.file}:${origin.line}: ${origin.text}`] : []),
+        ...(origin ? [`  ${origin.file}:${origin.line}${origin.text && `: ${origin.text}`}`] : []),
       ];
     });
     const count = differences.length === 1 ? '1 difference.' : `${differences.length || 'No'} differences.`;

@@ -47,7 +47,7 @@ export function activeNodes(output: string): Map<string, string[]> {
 export interface Outcome {
   readonly event: string;
   readonly verdict: 'agrees' | 'tie' | 'disagrees';
-  readonly hasCaveat: boolean;
+  readonly caveats: string[];
   readonly differences: string[];
 }
 
@@ -160,6 +160,13 @@ export function compareWithPacemaker(cib: string, design: Design): Outcome[] {
       }
     }
     if (!lost) before = ours;
-    return [{ event: lost ? `${lost} lost` : 'all nodes up', verdict, hasCaveat: caveats.length > 0, differences }];
+    return [
+      {
+        event: lost ? `${lost} lost` : 'all nodes up',
+        verdict,
+        caveats: caveats.map(({ message }) => message),
+        differences,
+      },
+    ];
   });
 }

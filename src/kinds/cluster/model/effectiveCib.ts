@@ -5,7 +5,7 @@ import { constraintsCib } from './cibStatements.ts';
 import type { Cluster } from './elements.ts';
 import type { ImportedCib } from './importedCib.ts';
 import { mergeCib, type MergedCib } from './mergeCib.ts';
-import { unitConstraints } from './unitConstraints.ts';
+import { unitConstraints, type Host } from './unitConstraints.ts';
 import type { Unit } from './units.ts';
 
 /** The configuration that a cluster was imported with. A copy of the cluster is a new one, and has none. */
@@ -22,20 +22,39 @@ export function effectiveCib(cluster: Cluster, units: readonly Unit[], memberIds
   return merged;
 }
 
-function buildCib(cluster: Cluster, units: readonly Unit[], memberIds: readonly ElementId[]): MergedCib {
-  const imported = importedCibOf(cluster);
-  const names = new Map(imported?.nodes.map(({ serverId, name }) => [serverId, name]));
-  const hosts = memberIds.map((serverId) => ({ serverId, host: names.get(serverId) ?? serverId }));
-  const generated = constraintsCib(
+function generatedCib(units: readonly Unit[], hosts: readonly Host[]): Cib {
+  return constraintsCib(
     units,
     units.flatMap((unit) => unitConstraints(unit, units, hosts)),
     hosts,
   );
+}
+
+/** The imported resources and constraints with the edits since. The nodes keep their imported names. */
+export function mergedCib(
+  imported: ImportedCib,
+  units: readonly Unit[],
+  memberIds: readonly ElementId[],
+  withAbsentUnits: boolean,
+): MergedCib {
+  const names = new Map(imported.nodes.map(({ serverId, name }) => [serverId, name]));
+  const hosts = memberIds.map((serverId) => ({ serverId, host: names.get(serverId) ?? serverId }));
   const hostOf = (id: ElementId): string | undefined => hosts.find(({ serverId }) => serverId === id)?.host;
+  return mergeCib({ imported, generated: generatedCib(units, hosts), units, hostOf, withAbsentUnits });
+}
+
+function buildCib(cluster: Cluster, units: readonly Unit[], memberIds: readonly ElementId[]): MergedCib {
+  const imported = importedCibOf(cluster);
   const { cib, primitiveIds } = imported
-    ? mergeCib({ imported, generated, units, hostOf, withAbsentUnits: true })
+    ? mergedCib(imported, units, memberIds, true)
     : {
-        cib: withoutExtraOptions(generated, units),
+        cib: withoutExtraOptions(
+          generatedCib(
+            units,
+            memberIds.map((serverId) => ({ serverId, host: serverId })),
+          ),
+          units,
+        ),
         primitiveIds: new Map(units.flatMap(({ resources }) => resources.map(({ id }) => [id, id]))),
       };
   const stickiness =

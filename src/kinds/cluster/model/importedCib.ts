@@ -17,6 +17,8 @@ export interface Baseline {
 export interface ImportedPrimitive extends CibPrimitive {
   /** Absent if no element stands for it. */
   readonly baseline?: Baseline | undefined;
+  /** Its mounts or its service, if a drawn design would start them at boot, such as an NFS mount on every node. */
+  readonly bootIds?: readonly string[] | undefined;
   /** For a fence device: its element, and that element's fields when it was imported. */
   readonly fence?: { readonly deviceId: string; readonly fields: string } | undefined;
 }
@@ -67,6 +69,7 @@ const primitive = z.strictObject({
   baseline: z
     .strictObject({ key: text, agent, parameters: options, meta: options, locations: text, dependencies: text })
     .optional(),
+  bootIds: z.array(text).optional(),
   fence: z.strictObject({ deviceId: text, fields: text }).optional(),
 });
 

@@ -91,12 +91,27 @@ function decideRound(cluster: Cluster, context: SimulationContext): ClusterDecis
         { cluster, units, memberIds, unlinked, partitions, quorate, frozen: unclean.length > 0, stalled },
         context,
       );
-  if (context.isQuiet) return { state, placements, fence, steps: [] };
+  const all = withBootElements(cluster, placements, state);
+  if (context.isQuiet) return { state, placements: all, fence, steps: [] };
   const membership = describeMembership({ cluster, before, state, counts, partitions }, context);
   const told = isFencing
     ? [...resets.map((one) => one.told), ...cutOff.map(([id]) => describeRevoked(id, index))]
     : [...describePlacement({ cluster, units, placements, state }, context), ...describeStall(placements, context)];
-  return { state, placements, fence, steps: [...vote.steps, ...membership, ...steps, ...block.steps, ...told] };
+  return { state, placements: all, fence, steps: [...vote.steps, ...membership, ...steps, ...block.steps, ...told] };
+}
+
+/** Adds the placements of the imported mounts and services that have no managed resource, under the ids of their elements. */
+function withBootElements(
+  cluster: Cluster,
+  placements: ReadonlyMap<string, Placement>,
+  { unlinked, running }: ClusterState,
+): ReadonlyMap<string, Placement> {
+  const own = (importedCibOf(cluster)?.resources ?? []).flatMap((one) =>
+    (one.form === 'primitive' ? (one.bootIds ?? []) : []).map(
+      (id) => [id, within(unlinked?.get(one.id) ?? { startedOn: [], promotedOn: [] }, running)] as const,
+    ),
+  );
+  return own.length === 0 ? placements : new Map([...placements, ...own]);
 }
 
 /** Lost members come first; those that are stuck have their turn when none of them is left to be switched off. */

@@ -26,7 +26,8 @@ export function activeHosts(element: Mount | Service, running: Running): readonl
 /** Where the cluster manager runs an element; undefined if it does not manage it. */
 export function startedOn(elementId: ElementId, { managed, simulation }: Running): readonly ElementId[] | undefined {
   const resource = managerOf(elementId, managed);
-  return resource && placementOf(simulation, resource.id).startedOn;
+  // An imported cluster can also run what a drawn design starts at boot.
+  return resource ? placementOf(simulation, resource.id).startedOn : simulation.placements.get(elementId)?.startedOn;
 }
 
 type Managed = Running['managed'];

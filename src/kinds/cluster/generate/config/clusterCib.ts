@@ -72,6 +72,12 @@ function withImported(plan: ClusterPlan, imported: ImportedCib, generated: Cib):
   const importedIds = new Map<ElementId, string>();
   const deleted = new Set<string>();
   const resources = imported.resources.flatMap((one): CibResource[] => {
+    if (one.form === 'primitive' && one.bootIds) {
+      const elementId = one.bootIds.find((id) => plan.hasElement(id));
+      if (elementId !== undefined)
+        refuse(`Pacemaker runs ${one.id}, but the design starts it at boot. Delete it from the design.`, plan);
+      deleted.add(one.id);
+    }
     if (one.form !== 'primitive' || !one.fence) return [one];
     const fence = fences.get(one.fence.deviceId);
     if (!plan.hasElement(one.fence.deviceId)) deleted.add(one.id);
@@ -141,18 +147,22 @@ function withCurrentRoles(resource: CibResource): CibResource {
 
 const PLACEHOLDER = 'CHANGE_ME';
 
-function requireWritable({ others, resources }: Cib, { cluster }: ClusterPlan): void {
-  const refuse = (cause: string): never => {
-    throw new ConfigProblem(
-      `${cause} Or select "Replace the imported configuration" for ${cluster.name}.`,
-      cluster.id,
-      'importedCib',
-    );
-  };
+function refuse(cause: string, { cluster }: ClusterPlan): never {
+  throw new ConfigProblem(
+    `${cause} Or choose "Discard imported configuration" for ${cluster.name}.`,
+    cluster.id,
+    'importedCib',
+  );
+}
+
+function requireWritable({ others, resources }: Cib, plan: ClusterPlan): void {
   const text = others.find(({ xml, section }) => !xml || section === 'operation');
   if (text) {
     const place = text.at ? ` at ${text.at.file}:${text.at.line}` : '';
-    refuse(`The ${text.kind}${place} cannot be written from the imported text. Import the output of cibadmin -Q.`);
+    refuse(
+      `The ${text.kind}${place} cannot be written from the imported text. Import the output of cibadmin -Q.`,
+      plan,
+    );
   }
   const secret =
     resources.find((one) => !one.elementIds && one.parameters?.some(({ value }) => value.includes(PLACEHOLDER))) ??
@@ -161,6 +171,6 @@ function requireWritable({ others, resources }: Cib, { cluster }: ClusterPlan): 
     );
   if (secret)
     refuse(
-      `The import removed a secret from ${secret.id}, which has no element. Remove it from the files and import them again.`,
+      `The import removed a secret from ${secret.id}, which has no element. Remove it from the files and import them again.`, plan,
     );
 }

@@ -20,6 +20,7 @@ import {
   type Side,
 } from '../../../../compare/comparison.ts';
 import { addressesIn, ipText } from '../../../common/import/config/hostComparisons.ts';
+import { importedStatements } from './importedStatements.ts';
 
 function serversOf(clusterId: ElementId, { index }: Side): readonly ElementId[] {
   return index.by(Member, 'clusterId', clusterId).map(({ serverId }) => serverId);
@@ -33,6 +34,7 @@ const hasLogin = ({ agent }: FenceDevice): boolean => /^(?:fence_(?:ipmilan|apc_
 export const clusterComparisons: readonly Comparison[] = [
   defineComparison({
     type: Cluster,
+    statements: { field: 'importedCib', read: importedStatements },
     keys: (cluster, side) => [
       side.known(cluster, 'clusterName'),
       ...namesOf(serversOf(cluster.id, side), side).map((name) => `with ${name}`),

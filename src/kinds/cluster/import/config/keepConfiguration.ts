@@ -4,7 +4,7 @@ import type { ManagedResource } from '../../../../core/resources/managedResource
 import { kindOf } from '../../../../formats/pacemaker/agents.ts';
 import { valueOf, type CibPrimitive } from '../../../../formats/pacemaker/cib.ts';
 import { REMOVED } from '../../../../import/config/removeSecrets.ts';
-import { Service, uniqueNames } from '../../../common/index.ts';
+import { Mount, Service, uniqueNames } from '../../../common/index.ts';
 import { importedCibOf } from '../../model/effectiveCib.ts';
 import { Cluster, FenceDevice, Member } from '../../model/elements.ts';
 import { fenceFields, type ImportedCib } from '../../model/importedCib.ts';
@@ -77,6 +77,11 @@ function isRequired(owner: Record<string, unknown>, key: string): boolean {
 
 /** The clusters, with each imported primitive linked to the resource that the design generates for it. */
 export function linkConfigurations(index: DesignIndex, managed: readonly ManagedResource[]): readonly Cluster[] {
+  const managedIds = new Set(managed.flatMap(({ elementIds }) => elementIds));
+  const atBoot = groupBy(
+    [...index.all(Mount), ...index.all(Service)].filter(({ id }) => !managedIds.has(id)),
+    ({ name, imported }) => `${imported?.file} ${imported?.line} ${name}`,
+  );
   return index.all(Cluster).flatMap((cluster) => {
     const imported = importedCibOf(cluster);
     if (!imported) return [];
@@ -88,7 +93,11 @@ export function linkConfigurations(index: DesignIndex, managed: readonly Managed
       if (one.form !== 'primitive') return one;
       const [match, device] = [matches.get(one), kindOf(one) === 'fence' ? devices.get(one.id) : undefined];
       if (device) return { ...one, fence: { deviceId: device.id, fields: fenceFields(device) } };
-      return match ? { ...one, baseline: match.baseline } : one;
+      if (match) return { ...one, baseline: match.baseline };
+      const name =
+        kindOf(one) === 'filesystem' ? valueOf(one.parameters, 'directory')?.replace(/(?<=.)\/$/, '') : one.id;
+      const bootIds = atBoot.get(`${one.at?.file} ${one.at?.line} ${name}`)?.map(({ id }) => id);
+      return bootIds ? { ...one, bootIds } : one;
     });
     const linked = new Set(matches.values());
     const absentKeys = described.flatMap((one) => (linked.has(one) ? [] : one.baseline.key));

@@ -1,0 +1,158 @@
+import type { Side, Statements } from '../../../../compare/comparison.ts';
+import type { Option } from '../../../../core/model/optionList.ts';
+import { kindOf, readSeconds } from '../../../../formats/pacemaker/agents.ts';
+import {
+  isYes,
+  printAgent,
+  printScore,
+  sidesOf,
+  valueOf,
+  type Cib,
+  type CibLocation,
+  type CibPrimitive,
+  type Side as ConstraintSide,
+  type Statement,
+} from '../../../../formats/pacemaker/cib.ts';
+import { importedCibOf, mergedCib } from '../../model/effectiveCib.ts';
+import { Member, type Cluster } from '../../model/elements.ts';
+import type { ImportedCib, ImportedPrimitive } from '../../model/importedCib.ts';
+import { isTemporary } from '../../model/mergeCib.ts';
+import { arrangeUnits } from '../../model/units.ts';
+import { STATUS_PROPERTY } from './mergePacemaker.ts';
+
+type Entry = readonly [name: string, value: string, at: Statement['at']];
+
+/** The statements of an imported cluster that no field stands for, in the same words for the CIB, crmsh and pcs. */
+export function importedStatements(cluster: Cluster, { index, managed }: Side): Statements | undefined {
+  const imported = importedCibOf(cluster);
+  if (!imported) return undefined;
+  const memberIds = index.by(Member, 'clusterId', cluster.id).map(({ serverId }) => serverId);
+  const { cib } = mergedCib(imported, arrangeUnits(managed, memberIds), memberIds, false);
+  const statements = (entries: readonly Entry[], isUnusual: boolean): Statements =>
+    entries.map(([name, value, at]) => ({ name, value, isUnusual, origin: at && { ...at, text: '' } }));
+  return [...statements(unusualEntries(cib), true), ...statements(usualEntries(cib, imported), false)];
+}
+
+/** What no drawn design has. */
+function unusualEntries({ nodes, locations, others, status }: Cib): readonly Entry[] {
+  return [
+    ...nodes.flatMap(({ name, attributes, at }) => {
+      const all = [...(status?.attributes.filter(({ node }) => node === name) ?? []), ...attributes];
+      return ['standby', 'maintenance'].flatMap((mode): Entry[] =>
+        isYes(valueOf(all, mode)) ? [[`The ${mode} mode of ${name}`, 'on', at]] : [],
+      );
+    }),
+    ...locations
+      .filter(isTemporary)
+      .map((one): Entry => [`The leftover constraint ${one.id}`, `${printScore(one.score)} ${targetOf(one)}`, one.at]),
+    ...others.map(({ kind, id, at }): Entry => [`The ${kind} ${id}`.trim(), 'set', at]),
+  ];
+}
+
+function usualEntries(cib: Cib, imported: ImportedCib): readonly Entry[] {
+  const settings = (
+    what: string,
+    owner: string,
+    options: readonly Option[] = [],
+    at?: Statement['at'],
+  ): readonly Entry[] =>
+    options.map(({ name, value }) => [
+      `The ${what} ${name.replace(/^master-/, 'promoted-')}${owner && ` of ${owner}`}`,
+      value,
+      at,
+    ]);
+  const originals = new Map(imported.resources.map((one) => [one.id, one]));
+  return [
+    ...settings(
+      'property',
+      '',
+      cib.properties.filter(({ name }) => !STATUS_PROPERTY.test(name)),
+    ),
+    ...settings('resource default', '', cib.resourceDefaults),
+    ...settings('operation default', '', cib.operationDefaults),
+    ...cib.nodes.flatMap(({ name, attributes, utilization, at }) => [
+      ...settings(
+        'attribute',
+        name,
+        attributes.filter((one) => !/^(?:standby|maintenance)$/.test(one.name)),
+        at,
+      ),
+      ...settings('capacity', name, utilization, at),
+    ]),
+    ...cib.resources.flatMap((resource): readonly Entry[] => {
+      const { id, at } = resource;
+      if (resource.form !== 'primitive')
+        return [
+          [`The ${resource.form} ${id}`, resource.memberIds.join(' '), at],
+          ...settings('meta attribute', id, resource.meta, at),
+        ];
+      const original = originals.get(id) as ImportedPrimitive | undefined;
+      const hasElement = resource.elementIds !== undefined || kindOf(resource) === 'fence';
+      const hasField = ({ name }: Option): boolean =>
+        !original || kindOf(resource) === 'fence' || valueOf(original.baseline?.parameters, name) !== undefined;
+      return [
+        [`The resource ${id}`, hasElement ? 'defined' : printAgent(resource.agent), at],
+        ...settings(
+          'parameter',
+          id,
+          resource.parameters.filter((one) => !hasField(one)),
+          at,
+        ),
+        ...settings('meta attribute', id, hasElement ? [] : resource.meta, at),
+        ...settings('utilization', id, resource.utilization, at),
+        ...operationEntries(resource),
+      ];
+    }),
+    ...cib.locations.flatMap((one): Entry[] =>
+      isTemporary(one)
+        ? []
+        : [
+            [
+              `The score of ${sideText({ id: one.resourceId, qualifier: one.role })} ${targetOf(one)}`,
+              one.scoreAttribute ?? printScore(one.score),
+              one.at,
+            ],
+          ],
+    ),
+    ...cib.constraints.flatMap((constraint) =>
+      [...sidesOf(constraint)].map(([a, b]): Entry => {
+        const { type, score, at, options } = constraint;
+        const strength = type === 'colocation' ? printScore(score) : score > 0 ? 'mandatory' : 'optional';
+        const isAsymmetrical = valueOf(options, 'symmetrical') === 'false';
+        return [
+          `The ${type} of ${sideText(a)} ${type === 'order' ? 'before' : 'with'} ${sideText(b)}`,
+          isAsymmetrical ? `${strength}, not symmetrical` : strength,
+          at,
+        ];
+      }),
+    ),
+  ];
+}
+
+function operationEntries({ id, operations, at }: CibPrimitive): readonly Entry[] {
+  return operations.map(({ name, settings }) => {
+    const texts = ['interval', 'timeout'].flatMap((one) => {
+      const seconds = readSeconds(valueOf(settings, one) ?? '0');
+      return seconds === 0 ? [] : `${one} ${seconds} s`;
+    });
+    const onFail = valueOf(settings, 'on-fail');
+    const owner = sideText({ id, qualifier: valueOf(settings, 'role') });
+    return [
+      `The ${name} operation of ${owner}`,
+      [...texts, ...(onFail === undefined ? [] : [`on-fail ${onFail}`])].join(', ') || 'default',
+      at,
+    ];
+  });
+}
+
+function sideText({ id, qualifier = 'start' }: ConstraintSide): string {
+  const standard = qualifier.toLowerCase().replace('master', 'promoted').replace('slave', 'unpromoted');
+  return standard.startsWith('start') ? id : `${id} (${standard})`;
+}
+
+function targetOf({ node, rule }: CibLocation): string {
+  const tests = rule?.expressions.map(({ attribute, operation, value = '' }) =>
+    `${attribute} ${operation} ${value}`.trim(),
+  );
+  return tests ? `where ${tests.join(rule?.isOr ? ' or ' : ' and ')}` : `on ${node}`;
+}

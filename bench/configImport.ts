@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { sequentialIds } from '../src/cli/sequentialIds.ts';
+import { sequentialIds } from '../src/core/edits/sequentialIds.ts';
 import { importConfig } from '../src/engine/importConfig.ts';
 import { measure } from './commands.ts';
 import { CONFIG_TEXTS } from './configTexts.ts';

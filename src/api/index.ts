@@ -1,11 +1,28 @@
 // The package's entry point. It is covered by the compatibility promise: add to it, but do not change or remove.
 import { engine } from '../engine/engine.ts';
+import { findDifferences } from '../engine/findDifferences.ts';
+import { analyzeResilience } from '../engine/resilience/analyzeResilience.ts';
 import { plainFindings } from '../formats/findings/printFindings.ts';
 import { bundleDesign } from './bundleDesign.ts';
+import { importConfigFiles } from './importFiles.ts';
 import { loadInput, validated } from './loadInput.ts';
+import { invalidOption } from './options.ts';
 import { renderDesign } from './renderDesign.ts';
 import { simulateDesign } from './simulateDesign.ts';
-import type { BundleFile, CheckOptions, Design, Finding, RenderOptions, SimulateOptions, Simulation } from './types.ts';
+import type {
+  AnalyzeOptions,
+  BundleFile,
+  CheckOptions,
+  ConfigFile,
+  Design,
+  Difference,
+  Finding,
+  Import,
+  RenderOptions,
+  Resilience,
+  SimulateOptions,
+  Simulation,
+} from './types.ts';
 
 export { QuorateError, type ErrorCode } from './errors.ts';
 export type * from './types.ts';
@@ -43,4 +60,28 @@ export async function render(design: Design, options: RenderOptions = {}): Promi
 /** Generates the configuration bundle. Errors in the design block it. */
 export async function bundle(design: Design): Promise<BundleFile[]> {
   return [...(await bundleDesign(validated(design)))];
+}
+
+/** Finds the cut sets of each service, and estimates downtime, recovery and capacity. */
+export function analyze(design: Design, { order = 2 }: AnalyzeOptions = {}): Resilience {
+  if (![1, 2, 3].includes(order)) throw invalidOption('order', 'expected 1, 2 or 3.');
+  return JSON.parse(JSON.stringify(analyzeResilience(engine.analyze(validated(design)), order))) as Resilience;
+}
+
+/** Builds a design from the configuration files of a running system, or from ZIP archives of them. */
+export function importFiles(files: readonly ConfigFile[]): Import {
+  return importConfigFiles(files);
+}
+
+/** Lists the differences from the first to the second. Each is a design or a list of configuration files. */
+export function diff(first: Design | readonly ConfigFile[], second: Design | readonly ConfigFile[]): Difference[] {
+  const sideOf = (input: typeof first): Parameters<typeof findDifferences>[0] =>
+    isFileList(input)
+      ? { design: validated(importConfigFiles(input).design), isConfig: true }
+      : { design: validated(input), isConfig: false };
+  return [...findDifferences(sideOf(first), sideOf(second))];
+}
+
+function isFileList(input: Design | readonly ConfigFile[]): input is readonly ConfigFile[] {
+  return Array.isArray(input);
 }

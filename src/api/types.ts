@@ -114,3 +114,49 @@ export interface BundleFile {
   readonly content: string | Uint8Array;
   readonly executable: boolean;
 }
+
+export interface AnalyzeOptions {
+  /** The most simultaneous failures in a cut set. Default: 2. */
+  readonly order?: 1 | 2 | 3;
+}
+
+/** The report of `quorate analyze --format json`. The manual describes its other fields. */
+export interface Resilience {
+  readonly title: string;
+  readonly order: number;
+  /** Why the results may be wrong or incomplete. */
+  readonly warnings: string[];
+  readonly services: Readonly<Record<string, unknown>>[];
+  readonly [field: string]: unknown;
+}
+
+/** A configuration file. A folder below `hosts/` in its path names its host. */
+export interface ConfigFile {
+  readonly path: string;
+  readonly content: string | Uint8Array;
+}
+
+/** An imported design, and the report on it. */
+export interface Import {
+  readonly design: Design;
+  readonly mistakes: Problem[];
+  /** What was left out, simplified or assumed. */
+  readonly remarks: Problem[];
+  /** The secrets that were removed. */
+  readonly secrets: Problem[];
+  /** The paths of the files in no known format. */
+  readonly skipped: string[];
+}
+
+/** A difference, with the same fields as in `quorate diff --format json`. */
+export interface Difference {
+  readonly change: 'added' | 'removed' | 'changed';
+  readonly type: string;
+  readonly typeLabel: string;
+  readonly name: string;
+  readonly field?: string;
+  readonly fieldLabel?: string;
+  readonly first?: string;
+  readonly second?: string;
+  readonly origin?: { readonly file: string; readonly line: number; readonly text: string };
+}

@@ -59,6 +59,8 @@ function joinPlacements(managed: readonly ManagedResource[], groups: readonly Gr
   const ids = new Map(managed.flatMap((one) => one.elementIds.map((elementId) => [keyOf(one, elementId), one.id])));
   const placements = new Map<string, Placement>();
   for (const group of groups) {
+    // What an imported cluster runs without a managed resource is listed under the id of its element.
+    for (const [id, placement] of group.simulation.placements) if (group.index.get(id)) placements.set(id, placement);
     for (const resource of group.managed) {
       const id = ids.get(keyOf(resource, resource.elementIds[0]));
       const placement = group.simulation.placements.get(resource.id);

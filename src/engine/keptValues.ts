@@ -1,10 +1,12 @@
 import { putElements } from '../core/edits/edit.ts';
 import type { Design } from '../core/model/design.ts';
-import type { ElementBase } from '../core/model/element.ts';
+import { isA, type ElementBase } from '../core/model/element.ts';
 import type { ElementOrigin, SourceLine } from '../core/model/imported.ts';
 import type { Option } from '../core/model/optionList.ts';
 import { removeSecrets } from '../import/config/removeSecrets.ts';
 import { placeOf } from '../formats/config/source.ts';
+import { Cluster, importedOptions, withoutReplacedValues } from '../kinds/cluster/index.ts';
+import { engine } from './editorEngine.ts';
 
 /** Free text that an import copied into a design. Every export of the design contains it. */
 export interface KeptValue {
@@ -28,7 +30,11 @@ const PLACEHOLDER = /REMOVED|CHANGE_ME/g;
 export function keptValuesOf(design: Design): readonly KeptValue[] {
   const elements = Object.values(design.elements);
   if (!design.imported && !elements.some(({ imported }) => imported)) return [];
-  const values = elements.flatMap((element) => [...fieldValuesOf(element), ...secretLinesOf(element)]);
+  const values = elements.flatMap((element) => [
+    ...fieldValuesOf(element),
+    ...statementValuesOf(element),
+    ...secretLinesOf(element),
+  ]);
   // Several elements can come from one line.
   const keyOf = ({ elementName, place, text, isSourceLine }: KeptValue): string =>
     [isSourceLine ? '' : elementName, place, text].join('\n');
@@ -41,8 +47,10 @@ export function hasSourceText({ elements }: Design): boolean {
   return Object.values(elements).some(({ imported }) => linesOf(imported).some(({ text }) => text !== ''));
 }
 
-/** Removes the text of all source lines, which repeats the imported values. File names and line numbers stay. */
-export function removeSourceText(design: Design): Design {
+/** Removes the text of all source lines, and the imported values that have been replaced. File names and line numbers stay. */
+export function removeSourceText(given: Design): Design {
+  const { index, managed } = engine.analyze(given);
+  const design = putElements(given, withoutReplacedValues(index, managed));
   const blank = <T extends SourceLine>(line: T): T => ({ ...line, text: '' });
   const changed = Object.values(design.elements).flatMap((element) => {
     if (!element.imported) return [];
@@ -75,6 +83,15 @@ function fieldValuesOf(element: ElementBase): readonly KeptValue[] {
       .filter(isOption)
       .filter((option) => option.value.replace(PLACEHOLDER, '') !== '')
       .map((option) => kept(`${option.name}=${option.value}`, isSecretOption(option)));
+  });
+}
+
+function statementValuesOf(element: ElementBase): readonly KeptValue[] {
+  return (isA(Cluster, element) ? importedOptions(element) : []).flatMap(({ owner, option, at, isFreeText }) => {
+    const looksSecret = isSecretOption(option);
+    if (!(isFreeText || looksSecret) || option.value.replace(PLACEHOLDER, '') === '') return [];
+    const place = at ? `${at.file}:${at.line}` : '';
+    return { elementName: owner, text: `${option.name}=${option.value}`, place, isSourceLine: false, looksSecret };
   });
 }
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { designOf } from '../../tests/support/designOf.ts';
-import { sequentialIds } from '../cli/sequentialIds.ts';
+import { sequentialIds } from '../core/edits/sequentialIds.ts';
 import { printDesign } from '../core/model/printDesign.ts';
 import { printAsciidoc, printRest } from '../diagram/dot/printRest.ts';
 import { engine } from '../engine/engine.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { sequentialIds } from '../../src/cli/sequentialIds.ts';
+import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';

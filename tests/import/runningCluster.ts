@@ -1,6 +1,6 @@
 import type { Design } from '../../src/core/model/design.ts';
 import { importConfig, type ConfigImport } from '../../src/engine/importConfig.ts';
-import { sequentialIds } from '../../src/cli/sequentialIds.ts';
+import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
 import { RUNNING_CLUSTER } from './formatSamples.ts';
 
 /** For each file: its new text, replacements in its text, or null to leave it out. */

@@ -17,7 +17,7 @@ import { choose, readArguments, textOption, UsageError, type Arguments } from '.
 import { EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { isSameFile, requireDesignFileName, writeOutput } from '../io/output.ts';
-import { sequentialIds } from '../sequentialIds.ts';
+import { sequentialIds } from '../../core/edits/sequentialIds.ts';
 import { progress } from '../progress.ts';
 
 interface Options {

@@ -16,7 +16,7 @@ import { EXIT, printError, type Command } from '../command.ts';
 import { importGivenFiles, readGivenFiles } from '../io/givenFiles.ts';
 import { decodeText, formatProblem, unreadable } from '../io/input.ts';
 import { refuseToReplaceInput, requireDesignFileName, writeOutput } from '../io/output.ts';
-import { sequentialIds } from '../sequentialIds.ts';
+import { sequentialIds } from '../../core/edits/sequentialIds.ts';
 
 export const importFiles: Command = {
   name: 'import',

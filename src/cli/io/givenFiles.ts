@@ -6,7 +6,7 @@ import { FILES_TOO_LARGE, TOO_MANY_FILES } from '../../import/config/readZip.ts'
 import { MAX_CONFIG_FILES, MAX_FILE_BYTES } from '../../import/limits.ts';
 import { decodeConfigFiles, type GivenFile } from '../../platform/decodeConfigFiles.ts';
 import { Failure } from '../command.ts';
-import { sequentialIds } from '../sequentialIds.ts';
+import { sequentialIds } from '../../core/edits/sequentialIds.ts';
 import { formatProblem, readFileBytes, unreadable } from './input.ts';
 import { reasonOf } from './systemError.ts';
 

@@ -115,7 +115,7 @@ export function readRule(words: readonly string[]): Location['rule'] {
 }
 
 /** What a location applies to: some nodes, all nodes `except` some, or the nodes whose `attributes` pass a rule. */
-export function matchOf({ node, rule }: Location): {
+export function matchOf({ node, rule }: CibLocation): {
   readonly match: 'nodes' | 'except' | 'attributes';
   readonly names: readonly string[];
 } {

@@ -66,7 +66,7 @@ function readEntry(section: string, node: XmlNode, reader: Reader): void {
   if (section === 'resources') readResource(node, reader);
   else if (name === 'node') readNode(node, reader);
   else if (/^rsc_(?:location|colocation|order)$/.test(name) && namesTag(node, reader))
-    keep(node, 'constraint on a tag or template', { section }, resourcesIn(node, reader), reader);
+    keep(node, { kind: 'constraint on a tag or template', section }, resourcesIn(node, reader), reader);
   else if (name === 'rsc_location') readLocations(node, reader);
   else if (name === 'rsc_colocation' || name === 'rsc_order') config.constraints.push(readConstraint(node, reader));
   else if (name === 'fencing-level' && node.attribute('target') !== undefined) {
@@ -74,15 +74,19 @@ function readEntry(section: string, node: XmlNode, reader: Reader): void {
     config.levels.push({ target: required(node, 'target'), index: Number(node.attribute('index')), deviceIds, at });
   } else {
     const kind = Object.hasOwn(KINDS, name) ? (KINDS[name] ?? name) : name.replaceAll('_', ' ');
-    keep(node, kind, { section }, name === 'rsc_ticket' ? resourcesIn(node, reader) : [], reader);
+    keep(node, { kind, section }, name === 'rsc_ticket' ? resourcesIn(node, reader) : [], reader);
   }
 }
 
-function keep(node: XmlNode, kind: string, owner: Owner, resourceIds: readonly string[], { config }: Reader): void {
+function keep(
+  node: XmlNode,
+  what: Owner & Pick<Other, 'kind'>,
+  resourceIds: readonly string[],
+  { config }: Reader,
+): void {
   config.others.push({
     id: node.attribute('id') ?? '',
-    kind,
-    ...owner,
+    ...what,
     resourceIds,
     xml: flatten(node, 0),
     at: node.at,
@@ -121,7 +125,7 @@ function resourcesIn(node: XmlNode, { byId }: Reader): readonly string[] {
 function readNode(node: XmlNode, reader: Reader): void {
   const name = node.attribute('uname') ?? required(node, 'id');
   if (node.attribute('type') === 'remote') {
-    keep(node, 'Pacemaker Remote node', { section: 'nodes' }, [], reader);
+    keep(node, { kind: 'Pacemaker Remote node', section: 'nodes' }, [], reader);
     return;
   }
   const owner = { section: 'node', ownerId: name };
@@ -169,7 +173,7 @@ function pairsOf(reference: XmlNode, owner: Owner, reader: Reader): Setting[] {
   if (childrenOf(set, 'rule').length === 0) return pairs;
   const decides = owner.section === 'node' || pairs.some(({ name }) => PLACEMENT_SETTING.test(name));
   const affected = owner.section === 'resource' ? (owner.ownerId ?? '') : '*';
-  keep(reference, 'set of settings with a rule', owner, decides ? [affected] : [], reader);
+  keep(reference, { kind: 'set of settings with a rule', ...owner }, decides ? [affected] : [], reader);
   return [];
 }
 
@@ -203,7 +207,7 @@ function readResource(node: XmlNode, reader: Reader): string[] {
       memberIds: node.children.flatMap((child) => readResource(child, reader)),
     });
   } else {
-    if (name === 'bundle') keep(node, name, { section: 'resources' }, [required(node, 'id')], reader);
+    if (name === 'bundle') keep(node, { kind: name, section: 'resources' }, [required(node, 'id')], reader);
     // A primitive gets its own copy of its template.
     return [];
   }
@@ -264,7 +268,7 @@ function readLocations(node: XmlNode, reader: Reader): void {
     const kind = ids.includes('*')
       ? 'location constraint for a pattern'
       : 'location rule with a date or nested conditions';
-    keep(node, kind, { section: 'constraints' }, ids, reader);
+    keep(node, { kind, section: 'constraints' }, ids, reader);
     return;
   }
   const common = {

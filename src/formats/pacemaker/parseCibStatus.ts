@@ -5,6 +5,8 @@ import type { Status } from './pacemakerConfig.ts';
 /** The exit codes of a resource agent for a running, a promoted and a failed promoted instance, and their degraded forms. */
 const RUNNING = /^(?:0|190)$/;
 const PROMOTED = /^(?:8|191)$/;
+/** Those that ban the resource from the node until it is cleaned up, such as "not installed" (Pacemaker Administration, OCF Return Codes). */
+const HARD_ERROR = /^[2456]$/;
 
 /** Reads where the resources run from the operation history of a CIB. Undefined if it has none. */
 export function parseCibStatus(status: XmlNode): Status | undefined {
@@ -30,8 +32,11 @@ export function parseCibStatus(status: XmlNode): Status | undefined {
         at: pair.at,
       });
     for (const resource of childrenOf(state, 'lrm', 'lrm_resources', 'lrm_resource')) {
-      const role = roleAfter(childrenOf(resource, 'lrm_rsc_op'));
+      const history = childrenOf(resource, 'lrm_rsc_op');
+      const role = roleAfter(history);
       const id = (resource.attribute('id') ?? '').replace(/:\d+$/, '');
+      if (history.some((op) => HARD_ERROR.test(op.attribute('rc-code') ?? '')))
+        found.attributes.push({ node, name: `fail-count-${id}`, value: 'INFINITY', at: resource.at });
       if (role !== 'stopped') found.running.push({ id, node, isPromoted: role === 'promoted', at: resource.at });
     }
   }

@@ -34,3 +34,4 @@ export * from './model/elements.ts';
 export { fenceAgentName } from './model/fenceMethod.ts';
 export { quorumOptions } from './model/quorumOptions.ts';
 export { COROSYNC_2_TOKEN, DEFAULT_TOKEN } from './model/tokenTimeout.ts';
+export { importedOptions, withoutReplacedValues } from './model/importedValues.ts';

@@ -33,12 +33,21 @@ function clusterActions(cluster: Cluster, context: EditContext): Action[] {
     ...actionOf('add-fence-device', dropNew('fence-device', cluster, context)),
     ...actionOf('add-quorum-device', dropNew('quorum-device', cluster, context)),
     ...actionOf('add-floating-address', dropNew('floating-address', cluster, context), 'Add a virtual IP address'),
+    ...(cluster.importedCib
+      ? actionOf('discard-imported', discardImported(cluster, context), 'Discard imported configuration')
+      : []),
     ...actionOf(
       'change-manager',
       changeManager(cluster, context),
       `Manage with ${isReactor(cluster) ? 'Pacemaker' : 'drbd-reactor'}`,
     ),
   ];
+}
+
+/** The bundle and the simulation then use the generated resources and constraints. */
+function discardImported(cluster: Cluster, { index }: EditContext): Verdict {
+  const edit = buildEdit(index.catalog, (builder) => builder.patch(cluster, { importedCib: undefined }));
+  return allow(`Discard the imported configuration of ${cluster.name}`, edit);
 }
 
 function serverActions(server: Server, context: EditContext): Action[] {

@@ -40,6 +40,7 @@ import { rule as journalSizeOutOfRange } from './journal-size-out-of-range/rule.
 import { rule as journalsDoNotFit } from './journals-do-not-fit/rule.ts';
 import { rule as journalsFewerThanServers } from './journals-fewer-than-servers/rule.ts';
 import { rule as lastManStandingWithoutWaitForAll } from './last-man-standing-without-wait-for-all/rule.ts';
+import { rule as leftoverConstraint } from './leftover-constraint/rule.ts';
 import { rule as lockManagerMissing } from './lock-manager-missing/rule.ts';
 import { rule as lockManagerOnSeveralRings } from './lock-manager-on-several-rings/rule.ts';
 import { rule as managedServerOutsideCluster } from './managed-server-outside-cluster/rule.ts';
@@ -50,6 +51,7 @@ import { rule as messagesInTheClear } from './messages-in-the-clear/rule.ts';
 import { rule as mountAlsoInFstab } from './mount-also-in-fstab/rule.ts';
 import { rule as noRing } from './no-ring/rule.ts';
 import { rule as nodeIdDuplicate } from './node-id-duplicate/rule.ts';
+import { rule as nodeNotAvailable } from './node-not-available/rule.ts';
 import { rule as o2cbBesidePacemaker } from './o2cb-beside-pacemaker/rule.ts';
 import { rule as o2cbCannotHoldCluster } from './o2cb-cannot-hold-cluster/rule.ts';
 import { rule as orderMissing } from './order-missing/rule.ts';
@@ -134,6 +136,7 @@ export const rules: readonly Rule[] = [
   journalsDoNotFit,
   journalsFewerThanServers,
   lastManStandingWithoutWaitForAll,
+  leftoverConstraint,
   lockManagerMissing,
   lockManagerOnSeveralRings,
   managedServerOutsideCluster,
@@ -144,6 +147,7 @@ export const rules: readonly Rule[] = [
   mountAlsoInFstab,
   noRing,
   nodeIdDuplicate,
+  nodeNotAvailable,
   o2cbBesidePacemaker,
   o2cbCannotHoldCluster,
   orderMissing,

@@ -146,7 +146,7 @@ function schedulerInput(
         runningById(merged)
           .get(id)
           ?.some(({ node }) => node === nodes[at]?.name) === true;
-      if (isRunning && cib.status?.attributes.some(({ name }) => name === `master-${id}`)) return undefined;
+      if (isRunning && nodes.some(({ attributes }) => attributes.has(`master-${id}`))) return undefined;
       // A running cluster is past its first start, so the role in the design only breaks a tie.
       if (simulated !== undefined)
         return isStart && simulated >= UP_TO_DATE ? IN_SYNC + Number(simulated > IN_SYNC) : simulated;

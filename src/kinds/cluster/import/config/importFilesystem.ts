@@ -43,7 +43,7 @@ export function importFilesystem(
   const options = (parameterOf(primitive, 'options') ?? '').split(',').filter(Boolean);
   const request: MountRequest = { source, target, fsType: fsType ?? '', options, at };
   if (isBindMount(request)) {
-    draft.report(at, `${id} is a bind mount and was not imported.`);
+    draft.report(at, `${id} is a bind mount. It has no element, and is kept in the imported configuration.`);
     return undefined;
   }
   const { servers } = placement;
@@ -69,10 +69,6 @@ export function importFilesystem(
   for (const mount of mounts) {
     if (!placement.preference && mount.standbyIds.length > 0) draft.markUnknown(mount, 'serverId');
     draft.setOptions(mount, 'metaOptions', metaOf(scope, primitive));
-  }
-  for (const one of primitive.parameters) {
-    if (!/^(?:device|directory|fstype|options)$/.test(one.name))
-      draft.report(one.at, `The parameter ${quoted(one.name)} of ${id} was not imported.`);
   }
   const [first] = mounts;
   if (first && device) checkSameDevice(scope, request, first, servers);

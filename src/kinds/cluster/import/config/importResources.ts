@@ -1,6 +1,6 @@
 import { groupBy } from '../../../../core/model/groupBy.ts';
 import type { Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
-import { quoted, settingOf } from '../../../../formats/config/source.ts';
+import { settingOf } from '../../../../formats/config/source.ts';
 import { Address, FloatingAddress, type Mount, type Server, type Service } from '../../../common/index.ts';
 import {
   kindOf,
@@ -20,7 +20,7 @@ import { importService, metaOf } from './importServices.ts';
 import { createPlacer, type Placement } from './placeFamily.ts';
 import { relateServices } from './relateServices.ts';
 import { drbdUnder, resolveVolumeGroup } from './resolveDevices.ts';
-import { isPromotable, linksFrom, promotedMax, type Family } from './resourceGraph.ts';
+import { linksFrom, promotedMax, type Family } from './resourceGraph.ts';
 
 /** What has become of the resources so far. */
 interface Progress {
@@ -94,8 +94,7 @@ export function importResources(scope: ClusterScope): void {
 function onDisks(scope: ClusterScope, family: Family, placement: Placement): Placement {
   const [primitive] = [...ofKind(family, 'filesystem'), ...family.primitives];
   if (!primitive) return placement;
-  if (placement.isNowhere)
-    scope.draft.report(primitive.at, `The constraints allow ${primitive.id} on no node. It was imported without them.`);
+  if (placement.isNowhere) scope.draft.report(primitive.at, `The constraints allow ${primitive.id} on no node.`);
   const diskless = drbdUnder(scope, family).flatMap(({ replicas }) =>
     replicas.filter(({ replica, server }) => replica.role === 'tie-breaker' && placement.servers.includes(server)),
   );
@@ -147,16 +146,8 @@ function importFamily(scope: ClusterScope, family: Family, placement: Placement,
     services.set(primitive, service);
   }
   const [first] = family.primitives.flatMap((primitive) => services.get(primitive) ?? []);
-  if (first && family.clone && isPromotable(family.clone)) {
-    draft.report(
-      family.clone.at,
-      `Only DRBD is promotable in a design. ${family.clone.id} was imported as a plain clone.`,
-    );
-  }
   const { preference } = placement;
   if (first && !isCloned && preference && preference.score > 0 && preference.score !== 100) {
-    if (preference.score > MAX_PREFERENCE)
-      draft.report(preference.at, `The location score was imported as ${MAX_PREFERENCE}, the highest in a design.`);
     draft.set(first, 'preference', Math.min(preference.score, MAX_PREFERENCE), preference.at);
   }
   const floating = (isAlone ? [] : addresses).flatMap((primitive) =>
@@ -192,10 +183,6 @@ function importAddress(
     { clusterId: cluster.id, networkId: network.id, ip, followsId },
   );
   draft.setOptions(address, 'metaOptions', metaOf(scope, primitive));
-  for (const one of primitive.parameters) {
-    if (!/^(?:ip|ipv6addr|(?:cidr_)?netmask)$/.test(one.name))
-      draft.report(one.at, `The parameter ${quoted(one.name)} of ${primitive.id} was not imported.`);
-  }
   return [address];
 }
 
@@ -213,12 +200,9 @@ function importMonitors(
   address: FloatingAddress | undefined,
   { monitors, monitorsByAttribute }: Progress,
 ): void {
-  for (const { names, at } of rules) {
+  for (const { names } of rules) {
     const monitor = monitorsByAttribute.get(names[0] ?? '');
-    if (!monitor || !address) {
-      draft.report(at, 'A location rule on node attributes was not imported.');
-      continue;
-    }
+    if (!monitor || !address) continue;
     monitors.add(monitor);
     draft.set(address, 'monitor', monitor.agent.type === 'ethmonitor' ? 'ethmonitor' : 'ping', monitor.at);
     const name = settingOf(monitor.parameters, 'interface');
@@ -230,7 +214,7 @@ function importMonitors(
 }
 
 function generatedMessage(id: string): string {
-  return `${id} has no element of its own. A bundle adds it if the storage requires it.`;
+  return `${id} has no element of its own. It is kept in the imported configuration.`;
 }
 
 /** A design has no element for the resources that a bundle derives from its storage. */
@@ -239,7 +223,7 @@ function reportGenerated({ draft, graph }: ClusterScope): void {
     for (const primitive of ofKind(family, 'volume-group', 'dlm', 'lock-daemon', 'nfs-notify', 'remote')) {
       const { id, at } = primitive;
       if (kindOf(primitive) === 'remote')
-        draft.report(at, `Pacemaker Remote is not supported. ${id} was not imported.`);
+        draft.report(at, `The Pacemaker Remote node ${id} is kept, but not simulated.`);
       else if (volumeGroupOf(primitive) === undefined) draft.report(at, generatedMessage(id));
     }
   }

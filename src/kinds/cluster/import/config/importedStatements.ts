@@ -37,7 +37,7 @@ export function importedStatements(cluster: Cluster, { index, managed }: Side): 
 function unusualEntries({ nodes, locations, others, status }: Cib): readonly Entry[] {
   return [
     ...nodes.flatMap(({ name, attributes, at }) => {
-      const all = [...(status?.attributes.filter(({ node }) => node === name) ?? []), ...attributes];
+      const all = [...attributes, ...(status?.attributes.filter(({ node }) => node === name) ?? [])];
       return ['standby', 'maintenance'].flatMap((mode): Entry[] =>
         isYes(valueOf(all, mode)) ? [[`The ${mode} mode of ${name}`, 'on', at]] : [],
       );

@@ -12,7 +12,7 @@ export const nodesOf = memoize((cib: Cib): readonly Omit<SchedulerNode, 'isOnlin
   const transient = groupBy(cib.status?.attributes ?? [], ({ node }) => node);
   return cib.nodes.map(({ name, id = name, attributes: permanent, utilization }) => {
     const attributes = new Map([['#uname', name], ['#id', id], ['#kind', 'cluster'], ...monitors]);
-    for (const { name: given, value } of [...(transient.get(name) ?? []), ...permanent]) {
+    for (const { name: given, value } of [...permanent, ...(transient.get(name) ?? [])]) {
       // Instances of a clone are numbered, and failures are counted for each operation.
       const key = /^(?:master|fail-count)-/.test(given) ? given.replace(/(?::\d+)?(?:#[^#]*)?$/, '') : given;
       const isCount = key.startsWith('fail-count-');

@@ -94,7 +94,7 @@ function ownScores(item: Item, { isOptIn }: Compiled, input: SchedulerInput): Sc
     const fails = (id: string): boolean =>
       !input.canRun(id, at) || readScore(attributes.get(`fail-count-${id}`) ?? '') >= item.migrationThreshold;
     const scores = locationScores(item, node, false);
-    if ((isOptIn && scores.length === 0) || item.primitiveIds.some(fails)) return -INFINITY;
+    if ((isOptIn && scores.length === 0) || item.primitiveIds.slice(0, item.enabled).some(fails)) return -INFINITY;
     return scores.reduce(addScores, started.includes(at) && !item.clone ? item.stickiness : 0);
   });
 }
@@ -166,7 +166,8 @@ function follow(scores: Scores, colocation: Colocation, run: Run): Scores {
   const nodes = nodesIn(assignment, isPromotable ? primaryRole : 'any');
   if (!isPromotable && primaryRole === 'promoted' && score < 0) return scores;
   const changed = scores.map((own, at) => {
-    if (nodes.some((other) => isAlike(at, other, colocation, run))) return addScores(own, score);
+    if (nodes.some((other) => isAlike(at, other, colocation, run)))
+      return score >= INFINITY && primary.clone && primaryRole === 'any' ? own : addScores(own, score);
     return score >= INFINITY ? -INFINITY : own;
   });
   return Math.abs(score) >= INFINITY || changed.some((one) => one >= 0) ? changed : scores;
@@ -226,7 +227,7 @@ function rankNodes(item: Item, scores: Scores, run: Run): readonly number[] {
 /** The nodes with room for the item and all that must run with it, or else those with room for the item. */
 function withCapacity(item: Item, nodes: readonly number[], { free, assigned }: Run): readonly number[] {
   const together = new Set([item]);
-  for (const { follows, followers } of together) {
+  for (const { follows, followers } of item.clone ? [] : together) {
     for (const { dependent, primary, score } of [...follows, ...followers])
       for (const other of [dependent, primary])
         if (score >= INFINITY && !assigned.has(other) && !other.clone) together.add(other);

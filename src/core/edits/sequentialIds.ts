@@ -1,5 +1,5 @@
-import type { NewId } from '../core/edits/edit.ts';
-import type { ElementId } from '../core/model/element.ts';
+import type { NewId } from './edit.ts';
+import type { ElementId } from '../model/element.ts';
 
 /** Makes ids by counting, so that the same input always gives the same file; ids that are `taken` are passed over. */
 export function sequentialIds(taken: Readonly<Record<ElementId, unknown>> = {}): NewId {

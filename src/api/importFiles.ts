@@ -1,0 +1,27 @@
+import { sequentialIds } from '../core/edits/sequentialIds.ts';
+import { printDesign } from '../core/model/printDesign.ts';
+import { importConfig, mistakesIn } from '../engine/importConfig.ts';
+import { decodeConfigFiles } from '../platform/decodeConfigFiles.ts';
+import { QuorateError } from './errors.ts';
+import { loadInput } from './loadInput.ts';
+import type { ConfigFile, Import } from './types.ts';
+
+/** Builds a design from configuration files. */
+export function importConfigFiles(files: readonly ConfigFile[]): Import {
+  const texts = decodeConfigFiles(
+    files.map(({ path, content }) => ({
+      name: path,
+      bytes: typeof content === 'string' ? new TextEncoder().encode(content) : content,
+    })),
+  );
+  const result = texts.ok ? importConfig(texts.value, { newId: sequentialIds() }) : texts;
+  if (!result.ok) throw new QuorateError('invalid-input', result.error);
+  const { design, remarks, secrets, skipped } = result.value;
+  return {
+    design: loadInput(printDesign(design)),
+    mistakes: [...mistakesIn(design)],
+    remarks: [...remarks],
+    secrets: [...secrets],
+    skipped: [...skipped],
+  };
+}

@@ -1,0 +1,60 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { readCorpus } from '../../import/corpus.ts';
+import { importFiles } from '../../import/runningCluster.ts';
+import { hasTools } from '../hasTools.ts';
+import { compareWithPacemaker, type Outcome } from './importedClusters.ts';
+import { randomCib } from './randomCib.ts';
+
+const SEEDS = 60;
+const manual = readFileSync(new URL('../../../docs/reference/import.md', import.meta.url), 'utf8');
+
+const compare = (name: string, cib: string) =>
+  compareWithPacemaker(cib, importFiles({ [name]: cib }).design).map((outcome) => ({ ...outcome, name }));
+
+function rowOf(title: string, clusters: number, outcomes: readonly Outcome[]): string {
+  const count = (verdict: string, withCaveat = false) =>
+    outcomes.filter((one) => one.verdict === verdict && (!withCaveat || one.caveats.length > 0)).length;
+  const cells = [
+    clusters,
+    outcomes.length,
+    count('tie'),
+    count('agrees'),
+    count('agrees', true),
+    count('disagrees'),
+    count('disagrees', true),
+  ];
+  return `| ${title} | ${cells.join(' | ')} |`;
+}
+
+describe.runIf(hasTools('crm_simulate'))('imported clusters against crm_simulate', () => {
+  const all: Outcome[] = [];
+  const rows: string[] = [];
+
+  test('every disagreement on a storage cluster of the corpus has a caveat', { timeout: 600_000 }, () => {
+    const files = readCorpus().filter(
+      ({ kind, verdict, text }) =>
+        kind === 'cib' && verdict === 'yes' && /type="(Filesystem|drbd|LVM|LVM-activate)"/.test(text),
+    );
+    const outcomes = files.flatMap(({ file, text }) => compare(file, text));
+    all.push(...outcomes);
+    rows.push(rowOf('Storage clusters in the corpus', files.length, outcomes));
+    expect(outcomes.length).toBeGreaterThan(100);
+    expect(outcomes.filter(({ verdict, caveats }) => verdict === 'disagrees' && caveats.length === 0)).toEqual([]);
+  });
+
+  test('at least 95 % of the events in random clusters agree', { timeout: 600_000 }, () => {
+    const outcomes = Array.from({ length: SEEDS }, (_, seed) => compare(`seed-${seed}.xml`, randomCib(seed))).flat();
+    all.push(...outcomes);
+    rows.push(rowOf('Seeded random clusters', SEEDS, outcomes));
+    const decided = outcomes.filter(({ verdict }) => verdict !== 'tie');
+    expect(decided.length).toBeGreaterThan(3 * SEEDS);
+    expect(decided.filter(({ verdict }) => verdict === 'agrees').length / decided.length).toBeGreaterThanOrEqual(0.95);
+  });
+
+  test('at most a fifth of the agreeing answers have a caveat, and the manual has the figures', () => {
+    const agreeing = all.filter(({ verdict }) => verdict === 'agrees');
+    expect(agreeing.filter(({ caveats }) => caveats.length > 0).length).toBeLessThanOrEqual(agreeing.length / 5);
+    expect(manual).toContain(rows.join('\n'));
+  });
+});

@@ -12,6 +12,7 @@ export function importConfigFiles(files: readonly ConfigFile[]): Import {
     files.map(({ path, content }) => ({
       name: path,
       bytes: typeof content === 'string' ? new TextEncoder().encode(content) : content,
+      isFound: false,
     })),
   );
   const result = texts.ok ? importConfig(texts.value, { newId: sequentialIds() }) : texts;

@@ -1,6 +1,9 @@
-import type { Design } from '../../src/core/model/design.ts';
+import { patchElement } from '../../src/core/edits/edit.ts';
+import { waiverKey, type Design } from '../../src/core/model/design.ts';
 import { importConfig, type ConfigImport } from '../../src/engine/importConfig.ts';
 import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
+import { UNKNOWN_VALUE_RULE } from '../../src/core/model/unknownFields.ts';
+import { engine } from '../../src/engine/engine.ts';
 import { RUNNING_CLUSTER } from './formatSamples.ts';
 
 /** For each file: its new text, replacements in its text, or null to leave it out. */
@@ -52,3 +55,19 @@ export const WITH_DLM = [
   'property ',
   'primitive dlm ocf:pacemaker:controld\nclone c_dlm dlm meta interleave=true\norder locks Mandatory: c_dlm c_fs\nproperty ',
 ] as const;
+
+/** Enters the values of the running cluster that a bundle needs, and accepts the other placeholders. */
+export function completed(imported: Design): Design {
+  const ofType = (type: string) => Object.values(imported.elements).filter((element) => element.type === type);
+  let design = imported;
+  for (const [at, { id }] of ofType('network').slice(0, 2).entries())
+    design = patchElement(design, id, { cidr: `10.${at + 1}.0.0/24` });
+  for (const [at, { id }] of ofType('address').slice(-2).entries())
+    design = patchElement(design, id, { ip: `192.0.2.${at + 1}` });
+  design = engine.setTargetOs('debian-12')(design, () => 'unused');
+  const waivers = Object.keys(design.elements).map((elementId) => [
+    waiverKey(UNKNOWN_VALUE_RULE, elementId),
+    { ruleId: UNKNOWN_VALUE_RULE, elementId, reason: 'Accepted.' },
+  ]);
+  return { ...design, waivers: Object.fromEntries(waivers) };
+}

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { readCorpus } from '../../import/corpus.ts';
 import { importFiles } from '../../import/runningCluster.ts';
+import { sharedSuite } from '../../support/shared.ts';
 import { hasTools } from '../hasTools.ts';
 import { compareWithPacemaker, type Outcome } from './importedClusters.ts';
 import { randomCib } from './randomCib.ts';
@@ -27,7 +28,9 @@ function rowOf(title: string, clusters: number, outcomes: readonly Outcome[]): s
   return `| ${title} | ${cells.join(' | ')} |`;
 }
 
-describe.runIf(hasTools('crm_simulate'))('imported clusters against crm_simulate', () => {
+const suite = sharedSuite('imported clusters against crm_simulate', ['corpora']);
+
+describe.skipIf(suite.isSkipped || !hasTools('crm_simulate'))(suite.title, () => {
   const all: Outcome[] = [];
   const rows: string[] = [];
 

@@ -4,11 +4,13 @@ import { isHostName } from '../../../../core/network/isHostName.ts';
 import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
 import { Server, uniqueNames } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
+import { importedCibOf } from '../../model/effectiveCib.ts';
 import { FenceDevice, Member, QuorumDevice, type Cluster } from '../../model/elements.ts';
 import { isClusterName } from '../../model/isClusterName.ts';
 import { isReactor } from '../../model/managers.ts';
 import { isDiskless } from '../../model/sbdTimings.ts';
 import { arrangeUnits, type Unit } from '../../model/units.ts';
+import { cibIds, type CibIds } from './cibIds.ts';
 import { planFence, type FencePlan } from './planFence.ts';
 import { planSbd, type SbdPlan } from './planSbd.ts';
 
@@ -59,6 +61,7 @@ export interface ClusterPlan {
   readonly members: readonly { readonly member: Member; readonly host: string }[];
   readonly device: QuorumDevice | undefined;
   readonly units: readonly Unit[];
+  readonly ids: CibIds;
   readonly fences: readonly FencePlan[];
   /** The SBD configuration, if the cluster has an SBD device. */
   readonly sbd: SbdPlan | undefined;
@@ -88,6 +91,9 @@ export function planCluster(cluster: Cluster, context: ViewContext): ClusterPlan
   const sbd = planSbd(devices, memberIds, context);
   const resources = units.flatMap((unit) => unit.resources);
   resources.forEach(requireFilesystem);
+  // Imported ids are written to the runbook.
+  for (const { id } of importedCibOf(cluster)?.resources ?? [])
+    requireGrammar(id, (text) => /^[A-Za-z_][\w.-]*$/.test(text), { elementId: cluster.id, field: 'importedCib' });
   const idOf = fenceIds([...units, ...resources].map(({ id }) => id));
   return {
     cluster,
@@ -95,6 +101,7 @@ export function planCluster(cluster: Cluster, context: ViewContext): ClusterPlan
     members,
     device: index.by(QuorumDevice, 'clusterId', cluster.id)[0],
     units,
+    ids: cibIds(cluster, units, memberIds),
     fences: devices.flatMap((device) => {
       const targets = members
         .filter(({ member }) => device.targetIds.includes(member.serverId))

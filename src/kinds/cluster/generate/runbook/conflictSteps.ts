@@ -21,7 +21,8 @@ const IS_OF_PACKAGE = `[ "$(name_in)" = debian ] && [ -z "$(resources_in)" ]`;
 export function conflictSteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookStep[] {
   const { cluster, name, units, fences } = plan;
   const common = { hostIds: clusterHosts(plan, index).map(({ id }) => id), elementIds: [cluster.id] };
-  const ours = [...units.flatMap(({ resources }) => resources.map(({ id }) => id)), ...fences.map(({ id }) => id)];
+  const generated = units.flatMap(({ resources }) => resources.flatMap(({ id }) => plan.ids.primitiveOf(id) ?? []));
+  const ours = [...new Set([...generated, ...fences.map(({ id }) => id), ...plan.ids.imported])];
   const isOurs = `[ "$(name_in)" = ${name} ]`;
   const away =
     'Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)';

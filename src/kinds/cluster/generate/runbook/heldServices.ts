@@ -7,6 +7,7 @@ import type { ClusterPlan } from '../config/planCluster.ts';
 export interface HeldService {
   /** Pacemaker id. */
   readonly id: string;
+  readonly managedId: string;
   readonly service: Service;
   readonly isMount: boolean;
   /** The user that owns its data, optionally followed by a colon and an additional group. */
@@ -16,16 +17,26 @@ export interface HeldService {
 }
 
 /** The services whose data is copied after their storage is mounted. The cluster keeps them stopped until then. */
-export function heldServices({ units }: ClusterPlan, context: ViewContext): readonly HeldService[] {
+export function heldServices({ units, ids }: ClusterPlan, context: ViewContext): readonly HeldService[] {
   const places = dataPlaces(context).filter(({ mountedBy }) => mountedBy === 'cluster');
   return units.flatMap(({ resources }) =>
-    resources.flatMap(({ id, agent, elementIds }): HeldService[] => {
+    resources.flatMap(({ id: managedId, agent, elementIds }): HeldService[] => {
+      const id = ids.primitiveOf(managedId);
       const own = places.filter(({ service }) => elementIds.includes(service.id));
       const [first] = own;
-      if (!first) return [];
+      if (!first || id === undefined) return [];
       const { service } = first;
       const owner = dataOwner(service, context.index.design.targetOs);
-      return [{ id, service, isMount: agent.type === 'Filesystem', owner, hostIds: own.map(({ hostId }) => hostId) }];
+      return [
+        {
+          id,
+          managedId,
+          service,
+          isMount: agent.type === 'Filesystem',
+          owner,
+          hostIds: own.map(({ hostId }) => hostId),
+        },
+      ];
     }),
   );
 }

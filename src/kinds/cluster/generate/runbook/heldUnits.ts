@@ -7,10 +7,11 @@ const ACTIVATE = 'LVM-activate';
  * The ids of the clones that activate shared volume groups. They stay stopped until the group exists, and creating it
  * needs the lock manager that the cluster runs (vgcreate(8), --shared).
  */
-export function heldUnits({ units }: ClusterPlan): readonly string[] {
-  return units.flatMap(({ type, resources: [first] }) =>
-    type === 'clone' && first.agent.type === ACTIVATE && first.parameters['vg_access_mode'] === 'lvmlockd'
-      ? [first.id]
-      : [],
-  );
+export function heldUnits({ units, ids }: ClusterPlan): readonly { readonly id: string; readonly cloneId: string }[] {
+  return units.flatMap((unit) => {
+    const [{ id: managedId, agent, parameters }] = unit.resources;
+    const id = ids.primitiveOf(managedId);
+    const isShared = unit.type === 'clone' && agent.type === ACTIVATE && parameters['vg_access_mode'] === 'lvmlockd';
+    return isShared && id !== undefined ? [{ id, cloneId: ids.outermostOf(unit) }] : [];
+  });
 }

@@ -45,7 +45,7 @@ export function loadSteps({ plan, folder }: PlacedPlan, context: ViewContext): r
   const source = `"$BUNDLE/${folder}/cib.xml"`;
   const mark = `"$STATE/$DESIGN/${ownName('cib', plan, folder)}.sha256"`;
   const hold = [
-    ...heldUnits(plan).map((unit) => holdLine(unit, `${unit}-clone`)),
+    ...heldUnits(plan).map(({ id, cloneId }) => holdLine(id, cloneId)),
     ...heldServices(plan, context).map(({ id }) => holdLine(id)),
   ];
   return [

@@ -63,10 +63,12 @@ export function placedLines(
   const calls = units.flatMap((unit) =>
     unit.resources
       .filter((resource) => resources.includes(resource))
-      .flatMap(({ id, form }) => {
-        const { startedOn, promotedOn } = placementOf(context.simulation, id);
+      .flatMap(({ id: managedId, form }) => {
+        const id = plan.ids.primitiveOf(managedId);
+        if (id === undefined) return [];
+        const { startedOn, promotedOn } = placementOf(context.simulation, managedId);
         const call = (role: string, homes: readonly ElementId[], allowed: readonly ElementId[]): string =>
-          ['placed', id, role, namesOf(homes), namesOf(allowed), quoteShell(moveOf(unit, units))]
+          ['placed', id, role, namesOf(homes), namesOf(allowed), quoteShell(moveOf(unit, plan))]
             .concat(quoteShell(waits(id)))
             .join(' ');
         const banned = neverPromoted(unit, context.index, context.simulation);
@@ -81,11 +83,12 @@ export function placedLines(
 }
 
 /** The crm_resource(8) arguments that move a unit with its dependents. If a group uses a clone, the group is moved. */
-function moveOf(unit: Unit, units: readonly Unit[]): string {
+function moveOf(unit: Unit, plan: ClusterPlan): string {
+  const { units, ids } = plan;
   const isSingle = ({ type }: Unit): boolean => type === 'group' || type === 'primitive';
   const leader = isSingle(unit)
     ? units.find((other) => isSingle(other) && unit.needs.some(({ unitId }) => unitId === other.id))
     : units.find((other) => isSingle(other) && other.needs.some(({ unitId }) => unitId === unit.id));
-  if (leader) return moveOf(leader, units);
-  return isSingle(unit) ? `${unit.id} --move` : `${unit.id}-clone --move --promoted`;
+  if (leader) return moveOf(leader, plan);
+  return `${ids.outermostOf(unit)} ${isSingle(unit) ? '--move' : '--move --promoted'}`;
 }

@@ -24,7 +24,7 @@ export function resourceSteps(plan: ClusterPlan, context: ViewContext): readonly
   const services = heldServices(plan, context);
   const resources = plan.units
     .flatMap((unit) => unit.resources)
-    .filter(({ id }) => !services.some((service) => service.id === id));
+    .filter(({ id }) => !services.some((service) => service.managedId === id));
   const places = placedLines(plan, resources, hosts, context);
   const elementIds = [plan.cluster.id];
   const proofs = fenceTests(plan, index).map(({ target, by }) =>
@@ -45,12 +45,12 @@ ${proofs.map((line) => `${line}\n`).join('')}crm_attribute --type crm_config --n
 ${SETTLE_COMMAND}`,
       elementIds,
     },
-    ...held.map((unit) => ({
+    ...held.map(({ id, cloneId }) => ({
       ...atTheEnd,
       stage: 'cluster-volume-group' as const,
-      title: `Allow the cluster to activate the volume group of ${unit}`,
-      done: `! crm_resource --resource ${unit}-clone --meta --get-parameter target-role | grep -x Stopped >/dev/null`,
-      run: `crm_resource --resource ${unit}-clone --meta --delete-parameter target-role`,
+      title: `Allow the cluster to activate the volume group of ${id}`,
+      done: `! crm_resource --resource ${cloneId} --meta --get-parameter target-role | grep -x Stopped >/dev/null`,
+      run: `crm_resource --resource ${cloneId} --meta --delete-parameter target-role`,
       elementIds,
     })),
     {

@@ -15,7 +15,9 @@ export function serviceSteps(plan: ClusterPlan, context: ViewContext): readonly 
   const held = heldServices(plan, context);
   const taking = clusterHosts(plan, context.index).filter(({ id }) => held.some(({ hostIds }) => hostIds.includes(id)));
   const last = taking.slice(-1).map(({ id }) => id);
-  const resources = plan.units.flatMap((unit) => unit.resources).filter(({ id }) => held.some((own) => own.id === id));
+  const resources = plan.units
+    .flatMap((unit) => unit.resources)
+    .filter(({ id }) => held.some((own) => own.managedId === id));
   const places = placedLines(plan, resources, taking, context);
   if (held.length === 0) return [];
   const services = held.filter(({ isMount }) => !isMount);

@@ -130,9 +130,9 @@ describe('the bundle of an imported cluster', () => {
     const [{ imported: _, ...service }] = elementsOf(design, 'service');
     const web = { ...service, id: 'web', name: 'web', role: 'custom', unit: 'web', order: 1000 };
     design = { ...design, elements: { ...design.elements, web } };
-    expect(cibOf(design)).toMatch(/<rsc_colocation [^>]*rsc="p_web" with-rsc="g_db" score="INFINITY"/);
-    expect(cibOf(design)).toMatch(/<rsc_order [^>]*first="g_db" then="p_web"/);
-    expect(cibOf(design)).not.toMatch(/<rsc_order [^>]*first="p_web" then="g_db"/);
+    expect(cibOf(design)).toMatch(/<rsc_colocation [^>]*rsc="p_custom_web" with-rsc="g_db" score="INFINITY"/);
+    expect(cibOf(design)).toMatch(/<rsc_order [^>]*first="g_db" then="p_custom_web"/);
+    expect(cibOf(design)).not.toMatch(/<rsc_order [^>]*first="p_custom_web" then="g_db"/);
     const { [service.id]: _deleted, ...elements } = design.elements;
     expect(cibOf({ ...design, elements })).not.toContain('<primitive id="db"');
   });

@@ -199,7 +199,7 @@ function withDependent(start: Scores, first: Colocation, run: Run, isForClone: b
       if (own > 0) kept.add(at);
       return own > 0 ? -INFINITY : 0;
     });
-    if (!merged.some((one) => one >= 0)) return scores;
+    if (kept.size === 0 && !merged.some((one) => one >= 0)) return scores;
     visiting.add(dependent);
     for (const next of dependent.followers) if (next.hasInfluence) merged = merge(merged, next, factor);
     visiting.delete(dependent);

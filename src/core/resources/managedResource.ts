@@ -51,6 +51,8 @@ export interface ResourceManager {
   readonly serverIds: readonly ElementId[];
   /** What decides who may run them: votes of the servers and fencing, or the quorum of the replicated data itself. */
   readonly decidesBy: 'votes' | 'data';
+  /** The ids under which an imported cluster runs replicated resources, by the name of the resource. */
+  readonly importedIds?: ReadonlyMap<string, { readonly id: string; readonly cloneId: string }>;
 }
 
 /** A mandatory constraint: run on the same server as another resource, on a different one, or only once it is running. */

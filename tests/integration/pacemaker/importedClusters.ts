@@ -4,6 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { simulateDesign } from '../../../src/api/simulateDesign.ts';
 import type { Design } from '../../../src/core/model/design.ts';
+import { isA } from '../../../src/core/model/element.ts';
+import type { CibPrimitive } from '../../../src/formats/pacemaker/cib.ts';
+import { Cluster } from '../../../src/kinds/cluster/index.ts';
+import type { ImportedCib } from '../../../src/kinds/cluster/model/importedCib.ts';
+import type { Mount, Service } from '../../../src/kinds/common/index.ts';
 
 /** Runs crm_simulate on a CIB. Returns its output and the CIB after the transition, or undefined if it refuses the file. */
 export function crmSimulate(cib: string, ...args: string[]): { output: string; cib: string } | undefined {
@@ -58,23 +63,20 @@ const attribute = (id: string, name: string, value: number): string =>
  * crm_simulate runs no agents, so this sets what DRBD and the link monitors would: a promotion score where DRBD has not been running,
  * and the attribute of a working link.
  */
-function withAgentAttributes(cib: string, imported: any, favorite?: string): string {
-  const primitives = imported.resources.filter((one: any) => one.form === 'primitive');
-  const parameter = (one: any, name: string) => one.parameters.findLast((option: any) => option.name === name)?.value;
+function withAgentAttributes(cib: string, imported: ImportedCib): string {
+  const primitives = imported.resources.filter((one) => one.form === 'primitive');
+  const parameter = (one: CibPrimitive, name: string) =>
+    one.parameters.findLast((option) => option.name === name)?.value;
   const pairsFor = (node: string, at: number): string =>
     primitives
-      .flatMap((one: any, index: number) => {
+      .flatMap((one, index) => {
         const stated = (name: string, where?: string) =>
-          imported.status?.attributes.some(
-            (a: any) => a.name.replace(/:\d+$/, '') === name && (!where || a.node === where),
-          );
+          imported.status?.attributes.some((a) => a.name.replace(/:\d+$/, '') === name && (!where || a.node === where));
         const id = `set-${at}-${index}`;
         if (one.agent.type === 'drbd' && one.agent.standard === 'ocf') {
           const name = `master-${one.id}`;
-          const isRunning = imported.status?.running.some((r: any) => r.id === one.id && r.node === node);
-          return stated(name, node) || (isRunning && stated(name))
-            ? []
-            : attribute(id, name, node === favorite ? 10_002 : 10_000);
+          const isRunning = imported.status?.running.some((r) => r.id === one.id && r.node === node);
+          return stated(name, node) || (isRunning && stated(name)) ? [] : attribute(id, name, 10_000);
         }
         if (!/^(pingd?|ethmonitor)$/.test(one.agent.type)) return [];
         const name =
@@ -95,26 +97,26 @@ function withAgentAttributes(cib: string, imported: any, favorite?: string): str
 
 /** Compares the simulation of an imported CIB with crm_simulate: with all nodes up, and with each node lost. */
 export function compareWithPacemaker(cib: string, design: Design): Outcome[] {
-  const elements: any[] = Object.values(design.elements);
-  const imported = elements.find(({ type }) => type === 'cluster')?.importedCib;
+  const elements = Object.values(design.elements);
+  const imported = elements.find((element) => isA(Cluster, element))?.importedCib;
   if (!imported) return [];
-  const nodes = new Map<string, string>(imported.nodes.map(({ serverId, name }: any) => [serverId, name]));
+  const nodes = new Map<string, string>(imported.nodes.map(({ serverId, name }) => [serverId, name]));
   const up = [...nodes.values()].flatMap((name) => ['--node-up', name]);
   const healthy = settle(withAgentAttributes(cib, imported), ...up, '--quorum', 'true');
   if (!healthy) return [];
-  const primitivesOf = (element: any): string[] =>
+  const primitivesOf = (element: Mount | Service): string[] =>
     imported.resources
-      .filter(({ form, id, agent, parameters, at }: any) => {
-        if (form !== 'primitive') return false;
+      .filter((one) => one.form === 'primitive')
+      .filter(({ id, agent, parameters, at }) => {
         if (element.type === 'service') return id === element.name;
-        const directory = parameters.findLast(({ name }: any) => name === 'directory')?.value;
+        const directory = parameters.findLast(({ name }) => name === 'directory')?.value;
         return (
           agent.type === 'Filesystem' &&
-          at.line === element.imported.line &&
+          at?.line === element.imported?.line &&
           directory?.replace(/(?<=.)\/$/, '') === element.path
         );
       })
-      .map(({ id }: any) => id);
+      .map(({ id }) => id);
   let before = new Map<string, string[]>();
   let state = healthy;
   return [undefined, ...nodes.keys()].flatMap((lostId): Outcome[] => {
@@ -122,7 +124,7 @@ export function compareWithPacemaker(cib: string, design: Design): Outcome[] {
     const { placements, caveats } = simulateDesign(design, lostId ? { fail: [lostId] } : {});
     const ours = new Map<string, string[]>();
     for (const { elementId, serverIds } of placements)
-      for (const id of primitivesOf(design.elements[elementId]))
+      for (const id of primitivesOf(design.elements[elementId] as Mount | Service))
         ours.set(id, [...(ours.get(id) ?? []), ...serverIds.map((one) => nodes.get(one)!)]);
     const differencesTo = (output: string): string[] => {
       const theirs = activeNodes(output);

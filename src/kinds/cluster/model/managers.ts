@@ -1,6 +1,8 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ResourceManager } from '../../../core/resources/managedResource.ts';
+import { valueOf } from '../../../formats/pacemaker/cib.ts';
 import { Cluster, Member } from './elements.ts';
+import type { ImportedCib } from './importedCib.ts';
 
 /** The clusters as managers of what runs on their members. */
 export function managers(index: DesignIndex): readonly ResourceManager[] {
@@ -8,7 +10,20 @@ export function managers(index: DesignIndex): readonly ResourceManager[] {
     elementId: cluster.id,
     serverIds: index.by(Member, 'clusterId', cluster.id).map(({ serverId }) => serverId),
     decidesBy: isReactor(cluster) ? 'data' : 'votes',
+    ...(cluster.imported && cluster.importedCib && { importedIds: replicatedIds(cluster.importedCib) }),
   }));
+}
+
+function replicatedIds({ resources }: ImportedCib): NonNullable<ResourceManager['importedIds']> {
+  const parents = new Map(
+    resources.flatMap((one) => (one.form === 'primitive' ? [] : one.memberIds.map((id) => [id, one.id] as const))),
+  );
+  return new Map(
+    resources.flatMap(({ id, parameters }) => {
+      const [name, parent = id] = [valueOf(parameters, 'drbd_resource'), parents.get(id)];
+      return name === undefined ? [] : [[name, { id, cloneId: parents.get(parent) ?? parent }]];
+    }),
+  );
 }
 
 /** True if drbd-reactor manages the cluster, false if Pacemaker does. */

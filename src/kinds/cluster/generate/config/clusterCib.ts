@@ -171,6 +171,7 @@ function requireWritable({ others, resources }: Cib, plan: ClusterPlan): void {
     );
   if (secret)
     refuse(
-      `The import removed a secret from ${secret.id}, which has no element. Remove it from the files and import them again.`, plan,
+      `The import removed a secret from ${secret.id}, which has no element. Remove it from the files and import them again.`,
+      plan,
     );
 }

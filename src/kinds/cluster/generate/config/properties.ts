@@ -1,6 +1,5 @@
 import { requireNoProblems } from '../../../../bundle/files/configProblem.ts';
 import { optionsByName } from '../../../../core/model/optionList.ts';
-import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
 import type { Cluster } from '../../model/elements.ts';
 import { propertyProblems } from '../../model/optionSyntax.ts';
 import type { ClusterPlan } from './planCluster.ts';
@@ -30,11 +29,6 @@ export function resourceDefaults(cluster: Cluster): Readonly<Record<string, stri
     ...(cluster.priorityDelay === undefined ? {} : { priority: '1' }),
     'resource-stickiness': String(cluster.stickiness),
   };
-}
-
-/** The meta attributes of a resource (Pacemaker Explained, resource meta-attributes). */
-export function resourceMeta({ failureTimeout }: ManagedResource): Readonly<Record<string, string>> {
-  return failureTimeout === undefined ? {} : { 'failure-timeout': `${failureTimeout}s` };
 }
 
 /** Sorted "name=value" arguments for pcs(8) and crm(8). */

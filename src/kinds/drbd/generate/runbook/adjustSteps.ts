@@ -74,12 +74,12 @@ function arePrimary9(name: string): string {
  * not reconnect and would remain outdated.
  */
 function stepBackFirst({ name }: ResourcePlan, { host, replica }: ReplicaPlan, context: ViewContext): string {
-  const decidesBy = managerOn(replica.serverId, context.managers)?.decidesBy;
-  const out = outOfService(host, name, decidesBy);
+  const manager = managerOn(replica.serverId, context.managers);
+  const out = outOfService(host, name, manager);
   const leave = out
     ? `Run ${out.leave}`
     : `Stop everything that uses ${name}, unmount it, and run drbdadm secondary ${name}`;
-  const settle = decidesBy === 'votes' ? ', then run crm_resource --wait' : '';
+  const settle = manager?.decidesBy === 'votes' ? ', then run crm_resource --wait' : '';
   const back = out ? `run ${out.back} and wait until` : `wait until`;
   const start = out ? ' before you continue' : `, then run drbdadm primary ${name} and start the services that use it`;
   return `${name} is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take ${host} out of service first: 1. ${leave}${settle}. 2. While ${host} is out of service, run this script again on ${host}, then on the other hosts of ${name}. 3. Only then, because ${host} has missed the writes made in the meantime, ${back} its disk is UpToDate again${start}`;

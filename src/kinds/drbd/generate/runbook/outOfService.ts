@@ -15,13 +15,14 @@ export interface OutOfService {
 export function outOfService(
   host: string,
   resourceName: string,
-  decidesBy: ResourceManager['decidesBy'] | undefined,
+  manager: ResourceManager | undefined,
 ): OutOfService | undefined {
-  if (decidesBy === 'votes') {
-    const there = `--resource ${managedIdOf({ resourceName })}-clone --node ${host}`;
+  if (manager?.decidesBy === 'votes') {
+    const cloneId = manager.importedIds?.get(resourceName)?.cloneId ?? `${managedIdOf({ resourceName })}-clone`;
+    const there = `--resource ${cloneId} --node ${host}`;
     return { leave: `crm_resource --ban ${there}`, back: `crm_resource --clear ${there}` };
   }
-  if (decidesBy === 'data') {
+  if (manager?.decidesBy === 'data') {
     return {
       leave: `drbd-reactorctl disable --now ${resourceName}`,
       back: `drbd-reactorctl enable ${resourceName}`,

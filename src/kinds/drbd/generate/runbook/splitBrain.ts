@@ -74,7 +74,7 @@ function steps(plan: ResourcePlan, survivor: ReplicaPlan, victim: ReplicaPlan, c
   const manager = managerOn(victim.replica.serverId, context.managers);
   const peer = withDisk(plan).length > 2 ? `${name}:${survivor.host}` : name;
   const back = withDisk(plan).length > 2 ? `${name}:${victim.host}` : name;
-  const [stop, start] = around(plan, victim, manager?.decidesBy);
+  const [stop, start] = around(plan, victim, manager);
   return `1. ${stop}
 1. On \`${victim.host}\`, discard the changes:
 
@@ -100,18 +100,18 @@ function fencedHint({ name, resource }: ResourcePlan): string {
 function around(
   plan: ResourcePlan,
   { host }: ReplicaPlan,
-  decidesBy: ResourceManager['decidesBy'] | undefined,
+  manager: ResourceManager | undefined,
 ): readonly [string, string] {
-  const out = outOfService(host, plan.name, decidesBy);
+  const out = outOfService(host, plan.name, manager);
   if (!out) {
     return [
       `On \`${host}\`, stop the services that use the resource, and unmount it.`,
       'Start the services again on their usual host.',
     ];
   }
-  if (decidesBy === 'votes') {
+  if (manager?.decidesBy === 'votes') {
     return [
-      `Ban ${escapeMarkdown(plan.name)}, and no other resource, from \`${host}\`: run \`${out.leave}\`, then \`crm_resource --wait\`. Check that \`crm_resource --resource ${managedIdOf(plan.resource)} --locate\` no longer lists that node.${fencedHint(plan)}`,
+      `Ban ${escapeMarkdown(plan.name)}, and no other resource, from \`${host}\`: run \`${out.leave}\`, then \`crm_resource --wait\`. Check that \`crm_resource --resource ${manager.importedIds?.get(plan.name)?.id ?? managedIdOf(plan.resource)} --locate\` no longer lists that node.${fencedHint(plan)}`,
       `Clear the ban on \`${host}\`: run \`${out.back}\`. Any \`drbd-fence-by-handler\` constraint is removed automatically when the resynchronization completes.`,
     ];
   }

@@ -225,7 +225,6 @@ primitive share exportfs params directory=/srv/db clientspec=web1 fsid=1`;
 
   test.each<[string, FileEdits]>([
     ['another protocol on one host', { 'z/r0.res': RUNNING_CLUSTER['r0.res']!.replace('net {', 'net { protocol A;') }],
-    ['no two_node', { 'corosync.conf': [['two_node: 1', '']] }],
     ['no order', { 'crm.txt': [['order after_promotion', '# ']] }],
     ['maintenance mode', { 'crm.txt': [['property ', 'property maintenance-mode=true ']] }],
   ])('%s is drift, and so is its correction', (_, edits) => {
@@ -234,6 +233,17 @@ primitive share exportfs params directory=/srv/db clientspec=web1 fsid=1`;
     expect(drift(importedCluster(), importedCluster(edits))).toMatchObject([{ change: 'added', type: 'mistake' }]);
     expect(drift(importedCluster(edits), importedCluster())).toMatchObject([{ change: 'removed', type: 'mistake' }]);
     expect(drift(importedCluster(edits), importedCluster(edits))).toEqual([]);
+  });
+
+  test('no two_node is drift, and so is its correction', () => {
+    const without = importedCluster({ 'corosync.conf': [['two_node: 1', '']] });
+    const drift = (design: Design, files: Design) =>
+      findDifferences({ design, isConfig: false }, { design: files, isConfig: true });
+    const changes = (second: string) =>
+      ['twoNode', 'waitForAll'].map((field) => ({ change: 'changed', field, second }));
+    expect(drift(importedCluster(), without)).toMatchObject(changes('false'));
+    expect(drift(without, importedCluster())).toMatchObject(changes('true'));
+    expect(drift(without, without)).toEqual([]);
   });
 
   test('unknown agents and options are kept', () => {

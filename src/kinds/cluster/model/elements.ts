@@ -64,6 +64,14 @@ export const Cluster = defineElement(
       advanced: true,
       when: UNDER_PACEMAKER,
     }),
+    twoNode: field(z.enum(['on', 'off']).optional(), {
+      label: 'Two-node mode',
+      help: 'One of two nodes retains quorum (two_node). Applies only to two nodes without a quorum device or tiebreaker. Default: on.',
+      source: 'votequorum(5), two_node',
+      options: { on: 'On', off: 'Off' },
+      advanced: true,
+      when: UNDER_PACEMAKER,
+    }),
     waitForAll: field(z.enum(['on', 'off']).optional(), {
       label: 'Wait for all',
       help: 'After startup, a node has no quorum until it has seen all other nodes. Default: determined by the other quorum options.',
@@ -88,11 +96,11 @@ export const Cluster = defineElement(
       advanced: true,
       when: UNDER_PACEMAKER,
     }),
-    encryption: field(z.enum(['on', 'off']).optional(), {
+    encryption: field(z.enum(['on', 'signed', 'off']).optional(), {
       label: 'Corosync encryption',
       help: 'Default: encrypted with AES-256 and signed with SHA-256.',
       source: 'corosync.conf(5), crypto_cipher, crypto_hash',
-      options: { on: 'Encrypted and signed', off: 'Unencrypted' },
+      options: { on: 'Encrypted and signed', signed: 'Signed only', off: 'Unencrypted' },
       advanced: true,
       when: UNDER_PACEMAKER,
     }),

@@ -10,6 +10,11 @@ export function isFenceAgentName(text: string): boolean {
   return /^fence_\w[\w-]*$/.test(text);
 }
 
+/** True for an imported device with a STONITH plugin of cluster-glue, such as `apcmastersnmp` or `external/libvirt`. */
+export function usesStonithPlugin({ agent, agentName = '', imported }: FenceDevice): boolean {
+  return agent === 'other' && imported !== undefined && /^(?!fence_)\w[\w.-]*(?:\/\w[\w.-]*)?$/.test(agentName);
+}
+
 /** True for a package name that is one word for apt, dnf and zypper. */
 export function isPackageName(text: string): boolean {
   return /^[A-Za-z0-9][\w.+-]*$/.test(text) && !text.endsWith('-');

@@ -14,16 +14,16 @@ export interface QuorumOptions {
 }
 
 /**
- * What Corosync makes of the fields of a cluster, as its file is printed. Two members are `two_node`, unless a quorum
- * device or the tie-breaker decides between them; a quorum device goes with neither tie-breaker nor last_man_standing. What
- * counts on a known number of members waits for all of them at a start, unless the design says otherwise.
+ * What Corosync makes of the fields of a cluster, as its file is printed. Two members are `two_node`, unless it is off or a
+ * quorum device or the tie-breaker decides between them. A quorum device goes with neither tie-breaker nor last_man_standing.
+ * What counts on a known number of members waits for all of them at a start, unless the design says otherwise.
  */
 export function quorumOptions(cluster: Cluster, index: DesignIndex): QuorumOptions {
   const hasDevice = index.by(QuorumDevice, 'clusterId', cluster.id).length > 0;
   const members = index.by(Member, 'clusterId', cluster.id);
   const wanted = cluster.autoTieBreaker ?? 'off';
   const tieBreaker = hasDevice || wanted === 'off' ? undefined : wanted;
-  const twoNode = members.length === 2 && !hasDevice && tieBreaker === undefined;
+  const twoNode = members.length === 2 && !hasDevice && tieBreaker === undefined && cluster.twoNode !== 'off';
   const lastManStanding = !hasDevice && cluster.lastManStanding === 'on';
   const needsAll = twoNode || tieBreaker !== undefined || lastManStanding;
   const waitForAll = cluster.waitForAll === undefined ? needsAll : cluster.waitForAll === 'on';

@@ -1,5 +1,8 @@
 import type { DesignIndex } from '../../../core/model/designIndex.ts';
-import { QuorumDevice, type FenceDevice } from './elements.ts';
+import { optionsByName } from '../../../core/model/optionList.ts';
+import { unknownFields } from '../../../core/model/unknownFields.ts';
+import { readSeconds } from '../../../formats/pacemaker/agents.ts';
+import { Cluster, QuorumDevice, type FenceDevice } from './elements.ts';
 
 /** The timeouts of SBD that hang together, in seconds. */
 export interface SbdTimings {
@@ -12,14 +15,15 @@ export interface SbdTimings {
   readonly wait: number;
   /** What the fence agent may take: more than the wait. */
   readonly agent: number;
-  /** `stonith-timeout`: never less than the 60 seconds that other devices count on. */
+  /** `stonith-timeout`: by default not less than the 60 seconds that other devices count on. */
   readonly fencing: number;
 }
 
 /** Least `stonith-timeout`: its default (Pacemaker Explained, cluster options). */
-const USUAL_FENCING = 60;
+export const USUAL_FENCING = 60;
 /** A server waits so long for the quorum device, when the members change (corosync-qdevice(8), sync_timeout). */
-export const QUORUM_DEVICE_SYNC = 30;
+const QUORUM_DEVICE_SYNC = 30;
+const QUORUM_DEVICE_TIMEOUT = 10;
 
 /** True if the device is SBD without disks: a lost server is trusted to be reset by its own watchdog. */
 export function isDiskless({ agent, diskIds = [] }: FenceDevice): boolean {
@@ -27,14 +31,73 @@ export function isDiskless({ agent, diskIds = [] }: FenceDevice): boolean {
 }
 
 /**
- * The timeouts of an SBD device: the wait is twice the watchdog, and the fencing 1.2 times the wait (sbd(8), -4; SUSE
- * administration guide, storage protection and SBD). Without disks a quorum device may keep a server for 30 seconds.
+ * The timeouts of an SBD device. By default the wait is twice the watchdog, and the fencing 1.2 times the wait (sbd(8), -4;
+ * SUSE administration guide, storage protection and SBD). Without disks a quorum device may keep a server for 30 seconds.
  */
 export function sbdTimings(device: FenceDevice, index: DesignIndex): SbdTimings {
   const asksDevice = index.by(QuorumDevice, 'clusterId', device.clusterId).length > 0;
   const usual = isDiskless(device) ? (asksDevice ? QUORUM_DEVICE_SYNC + 5 : 10) : 15;
   const watchdog = device.watchdogTimeout ?? usual;
-  const wait = 2 * watchdog;
+  const wait = device.sbdWait ?? 2 * watchdog;
   const agent = Math.ceil(1.2 * wait);
-  return { watchdog, wait, agent, fencing: Math.max(USUAL_FENCING, agent) };
+  return { watchdog, wait, agent, fencing: device.fencingTimeout ?? Math.max(USUAL_FENCING, agent) };
+}
+
+/** The fields that set the watchdog timeout. The timeouts that must follow it get their defaults if they would be too short. */
+export function withWatchdog({ sbdWait, fencingTimeout }: FenceDevice, seconds: number): Partial<FenceDevice> {
+  const wait = Math.max(sbdWait ?? 0, 2 * seconds);
+  return {
+    watchdogTimeout: seconds,
+    ...(sbdWait !== undefined && sbdWait < wait && { sbdWait: undefined }),
+    ...(fencingTimeout !== undefined && fencingTimeout < 1.2 * wait && { fencingTimeout: undefined }),
+  };
+}
+
+/** True unless the import left one of the fields unknown. */
+export function isSpecified(
+  device: FenceDevice,
+  { design }: DesignIndex,
+  ...fields: readonly (keyof FenceDevice)[]
+): boolean {
+  return !unknownFields(device, design).some((unknown) => fields.some((field) => field === unknown));
+}
+
+/** The `sync_timeout` of the quorum device of a cluster, in seconds. */
+export function quorumDeviceSync(cluster: Cluster | undefined): number {
+  return deviceSeconds(cluster, 'sync_timeout') ?? QUORUM_DEVICE_SYNC;
+}
+
+/** The `timeout` of the quorum device of a cluster, in seconds. It determines when qnetd detects a lost node. */
+export function quorumDeviceTimeout(cluster: Cluster | undefined): number {
+  return deviceSeconds(cluster, 'timeout') ?? QUORUM_DEVICE_TIMEOUT;
+}
+
+function deviceSeconds(cluster: Cluster | undefined, wanted: string): number | undefined {
+  const option = cluster?.extraCorosyncOptions?.findLast(
+    ({ section, name }) => section === 'quorum.device' && name === wanted,
+  );
+  return option && /^\d{1,10}$/.test(option.value) ? Number(option.value) / 1_000 : undefined;
+}
+
+/** A limit on a fence action, in seconds, that expires before SBD can confirm it. */
+export interface ShortFencingTimeout {
+  readonly option: string;
+  readonly seconds: number;
+  readonly wait: number;
+  /** True if an extra property or an agent parameter sets it. */
+  readonly isExtra: boolean;
+}
+
+/** The timeout of the device for the action replaces `stonith-timeout` (pacemaker-fenced(7), pcmk_reboot_timeout). */
+export function shortFencingTimeout(device: FenceDevice, index: DesignIndex): ShortFencingTimeout | undefined {
+  if (device.agent !== 'fence_sbd' || !isSpecified(device, index, 'sbdWait', 'fencingTimeout')) return undefined;
+  if (device.sbdWait === undefined && !isSpecified(device, index, 'watchdogTimeout')) return undefined;
+  const { wait, fencing } = sbdTimings(device, index);
+  const properties = optionsByName(index.find(Cluster, device.clusterId)?.extraProperties);
+  const parameter = properties['stonith-action'] === 'off' ? 'pcmk_off_timeout' : 'pcmk_reboot_timeout';
+  const own = optionsByName(device.parameters)[parameter];
+  const extra = own ?? properties['stonith-timeout'];
+  const seconds = extra === undefined ? fencing : readSeconds(extra);
+  const option = own === undefined ? 'stonith-timeout' : parameter;
+  return seconds > 0 && seconds <= wait ? { option, seconds, wait, isExtra: extra !== undefined } : undefined;
 }

@@ -26,6 +26,7 @@ import { rule as fenceRace } from './fence-race/rule.ts';
 import { rule as fenceScsiOnMultipath } from './fence-scsi-on-multipath/rule.ts';
 import { rule as fencingNeedsTargetSystem } from './fencing-needs-target-system/rule.ts';
 import { rule as fencingOff } from './fencing-off/rule.ts';
+import { rule as fencingTimeoutTooShort } from './fencing-timeout-too-short/rule.ts';
 import { rule as ffsplitWithOddMembers } from './ffsplit-with-odd-members/rule.ts';
 import { rule as filesystemDeviceWrong } from './filesystem-device-wrong/rule.ts';
 import { rule as floatingAddressCollision } from './floating-address-collision/rule.ts';
@@ -63,6 +64,7 @@ import { rule as quorumDeviceBesideTieBreaker } from './quorum-device-beside-tie
 import { rule as quorumDeviceOnMember } from './quorum-device-on-member/rule.ts';
 import { rule as quorumDeviceOutOfReach } from './quorum-device-out-of-reach/rule.ts';
 import { rule as quorumDeviceSharesFate } from './quorum-device-shares-fate/rule.ts';
+import { rule as quorumDeviceSyncTooShort } from './quorum-device-sync-too-short/rule.ts';
 import { rule as quorumIgnored } from './quorum-ignored/rule.ts';
 import { rule as quorumIgnoredWithFencing } from './quorum-ignored-with-fencing/rule.ts';
 import { rule as reactorCannotStart } from './reactor-cannot-start/rule.ts';
@@ -72,6 +74,7 @@ import { rule as ringNamedTwice } from './ring-named-twice/rule.ts';
 import { rule as ringsShareFate } from './rings-share-fate/rule.ts';
 import { rule as sbdDiskOutOfReach } from './sbd-disk-out-of-reach/rule.ts';
 import { rule as sbdToldTwice } from './sbd-told-twice/rule.ts';
+import { rule as sbdWaitTooShort } from './sbd-wait-too-short/rule.ts';
 import { rule as sbdWithoutDisk } from './sbd-without-disk/rule.ts';
 import { rule as serverInTwoClusters } from './server-in-two-clusters/rule.ts';
 import { rule as serviceWithoutFloatingAddress } from './service-without-floating-address/rule.ts';
@@ -122,6 +125,7 @@ export const rules: readonly Rule[] = [
   fenceScsiOnMultipath,
   fencingNeedsTargetSystem,
   fencingOff,
+  fencingTimeoutTooShort,
   ffsplitWithOddMembers,
   filesystemDeviceWrong,
   floatingAddressCollision,
@@ -159,6 +163,7 @@ export const rules: readonly Rule[] = [
   quorumDeviceOnMember,
   quorumDeviceOutOfReach,
   quorumDeviceSharesFate,
+  quorumDeviceSyncTooShort,
   quorumIgnored,
   quorumIgnoredWithFencing,
   reactorCannotStart,
@@ -168,6 +173,7 @@ export const rules: readonly Rule[] = [
   ringsShareFate,
   sbdDiskOutOfReach,
   sbdToldTwice,
+  sbdWaitTooShort,
   sbdWithoutDisk,
   serverInTwoClusters,
   serviceWithoutFloatingAddress,

@@ -12,6 +12,7 @@ import { fenceAddress } from '../model/fenceAddress.ts';
 import { fenceAlternatives } from '../model/fenceAlternatives.ts';
 import { isInsideTarget, reservedDisks } from '../model/fenceMethod.ts';
 import { NEEDS_TARGET } from '../model/needsTarget.ts';
+import { isDiskless, isSpecified, shortFencingTimeout } from '../model/sbdTimings.ts';
 
 /** How a lost server is switched off, or why it cannot be. */
 export type FencePath =
@@ -75,6 +76,10 @@ function troubleOf(device: FenceDevice, target: ElementId, runner: ElementId, st
   // With one of two disks SBD goes on, and switches nobody off: it takes more than half (sbd(8), number of devices).
   if (lost.length > 0 && lost.length * 2 >= disks.length)
     return `${device.name} has lost access to ${formatEach(index, lost)}.`;
+  const short = shortFencingTimeout(device, index);
+  // Unknown disks are still disks.
+  if (short && !(isDiskless(device) && isSpecified(device, index, 'diskIds')))
+    return `${device.name} times out: msgwait is ${short.wait} seconds, but ${short.option} is ${short.seconds} seconds.`;
   const unseen = reservedDisks(device).filter((id) => isLost(id, runner, state));
   if (unseen.length > 0) return `${device.name} has lost access to ${formatEach(index, unseen)}.`;
   if (NEEDS_TARGET.has(device.agent))

@@ -2,7 +2,10 @@ import type { ElementId } from '../../../core/model/element.ts';
 import { placementOf } from '../../../core/model/simulationState.ts';
 import { formatEach } from '../../../core/rules/formatNames.ts';
 import type { EventDescription, SimulationContext } from '../../../core/simulation/behavior.ts';
+import { Cluster, QuorumDevice } from '../model/elements.ts';
 import { fenceDevicesFor } from '../model/fenceAlternatives.ts';
+import { isDiskless, isSpecified, quorumDeviceSync, sbdTimings } from '../model/sbdTimings.ts';
+import { clusterState } from './facts.ts';
 import { sbdDisks } from './findFence.ts';
 
 /** A server that goes down by its own hand. */
@@ -24,7 +27,10 @@ interface Status {
 /** The running servers that something on them resets. The others do not know it, and have to fence them all the same. */
 export function findResets(standing: Status, context: SimulationContext): readonly Reset[] {
   return standing.running.flatMap((serverId) => {
-    const why = whyByResource(serverId, context) ?? whyBySbd(serverId, standing, context);
+    const why =
+      whyByResource(serverId, context) ??
+      whyBySbd(serverId, standing, context) ??
+      whyByQuorumDevice(serverId, standing, context);
     if (why === undefined) return [];
     const text = `${context.index.get(serverId)?.name ?? serverId} self-fences.`;
     return [{ serverId, told: { elementIds: [serverId], text, why, mood: 'bad' } }];
@@ -38,6 +44,25 @@ function whyByResource(serverId: ElementId, { managed, simulation }: SimulationC
         resource.whyReset !== undefined && placementOf(simulation, resource.id).startedOn.includes(serverId),
     )
     .flatMap((resource) => resource.whyReset?.(serverId, simulation) ?? [])[0];
+}
+
+/** After the loss of a node, Corosync waits for the quorum device, and diskless SBD lets the watchdog run (ClusterLabs/sbd, pull request 76). */
+function whyByQuorumDevice(
+  serverId: ElementId,
+  { clusterId, running }: Status,
+  { index, simulation }: SimulationContext,
+): string | undefined {
+  const [quorumDevice] = index.by(QuorumDevice, 'clusterId', clusterId);
+  if (!quorumDevice) return undefined;
+  const peers = clusterState(simulation, clusterId)?.partitions.find((partition) => partition.includes(serverId)) ?? [];
+  if (peers.every((id) => running.includes(id))) return undefined;
+  const device = fenceDevicesFor(clusterId, serverId, index).find(isDiskless);
+  if (!device || !isSpecified(device, index, 'watchdogTimeout', 'diskIds')) return undefined;
+  const { watchdog } = sbdTimings(device, index);
+  const sync = quorumDeviceSync(index.find(Cluster, clusterId));
+  return sync > watchdog
+    ? `Its watchdog expires after ${watchdog} seconds, while Corosync waits up to ${sync} seconds for ${quorumDevice.name} (sync_timeout).`
+    : undefined;
 }
 
 /** SBD does without most of its disks only while its server has quorum and is healthy (sbd(8), Pacemaker integration). */

@@ -12,8 +12,11 @@ import { quorumOptions } from '../../model/quorumOptions.ts';
 import { DEFAULT_TOKEN } from '../../model/tokenTimeout.ts';
 import type { ClusterPlan } from './planCluster.ts';
 
-const CRYPTO = ['crypto_cipher: aes256', 'crypto_hash: sha256'];
-const NO_CRYPTO = ['crypto_cipher: none', 'crypto_hash: none'];
+const CRYPTO: Readonly<Record<NonNullable<Cluster['encryption']>, readonly string[]>> = {
+  on: ['crypto_cipher: aes256', 'crypto_hash: sha256'],
+  signed: ['crypto_cipher: none', 'crypto_hash: sha256'],
+  off: ['crypto_cipher: none', 'crypto_hash: none'],
+};
 
 /**
  * corosync.conf(5), identical on all nodes. Two nodes without a tiebreaker get `two_node`, as with `pcs cluster setup`.
@@ -26,7 +29,7 @@ export function corosyncConf(plan: ClusterPlan, index: DesignIndex): readonly Co
     'version: 2',
     `cluster_name: ${plan.name}`,
     ...transportLines(cluster.ringNetworkIds.length, index),
-    ...(cluster.encryption === 'off' ? NO_CRYPTO : CRYPTO),
+    ...CRYPTO[cluster.encryption ?? 'on'],
     ...tokenLines(cluster, index),
     ...(cluster.consensus === undefined ? [] : [`consensus: ${cluster.consensus}`]),
   ];

@@ -1,4 +1,4 @@
-import { requireGrammar, requireNoProblems } from '../../../../bundle/files/configProblem.ts';
+import { ConfigProblem, requireGrammar, requireNoProblems } from '../../../../bundle/files/configProblem.ts';
 import type { ElementId } from '../../../../core/model/element.ts';
 import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
 import { optionsByName } from '../../../../core/model/optionList.ts';
@@ -7,7 +7,7 @@ import { isIpAddress } from '../../../../core/network/isIpAddress.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
 import { Member, type Cluster, type FenceDevice } from '../../model/elements.ts';
 import { fenceAgentName, fencesStorage, reservedDisks } from '../../model/fenceMethod.ts';
-import { isLoginName, isPlug, plugsOf, isFenceAgentName } from '../../model/fenceTexts.ts';
+import { isLoginName, isPlug, plugsOf, isFenceAgentName, usesStonithPlugin } from '../../model/fenceTexts.ts';
 import { fenceParameterProblems } from '../../model/optionSyntax.ts';
 import { reservationProblems } from '../../model/reservationProblems.ts';
 import { isDiskless } from '../../model/sbdTimings.ts';
@@ -62,6 +62,10 @@ export function planFence(
   { cluster, sbd, context }: FenceContext,
 ): FencePlan {
   requireNoProblems(fenceParameterProblems(device), { elementId: device.id, field: 'parameters' });
+  if (usesStonithPlugin(device)) {
+    const message = `${device.name} uses the STONITH plugin ${device.agentName}. A bundle requires an agent whose name starts with fence_.`;
+    throw new ConfigProblem(message, device.id, 'agentName');
+  }
   const hosts = targets.map(({ host }) => host);
   const list = { pcmk_host_list: hosts.join(' ') };
   // Only for agents that have outlets. The others ignore them.
@@ -69,7 +73,12 @@ export function planFence(
     pcmk_host_map: targets.map((target) => `${target.host}:${plugText(device, target)}`).join(';'),
   });
   const parameters: Record<FenceDevice['agent'], () => Readonly<Record<string, string>>> = {
-    fence_ipmilan: () => ({ ip: addressOf(device), lanplus: '1', ...loginOf(device), ...list }),
+    fence_ipmilan: () => ({
+      ip: addressOf(device),
+      ...(device.ipmiVersion === '1.5' ? {} : { lanplus: '1' }),
+      ...loginOf(device),
+      ...list,
+    }),
     fence_apc_snmp: () => ({ ip: addressOf(device), ...snmpOf(device), ...map() }),
     fence_virsh: () => ({ ip: addressOf(device), ...loginOf(device), ...map() }),
     fence_sbd: () => (isDiskless(device) ? list : { ...sbdParameters(sbd), ...list }),

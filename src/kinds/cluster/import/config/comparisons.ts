@@ -17,8 +17,10 @@ import {
   sorted,
   UNKNOWN,
   type Comparison,
+  type Reader,
   type Side,
 } from '../../../../compare/comparison.ts';
+import { isSpecified, sbdTimings, type SbdTimings } from '../../model/sbdTimings.ts';
 import { addressesIn, ipText } from '../../../common/import/config/hostComparisons.ts';
 import { importedStatements } from './importedStatements.ts';
 
@@ -30,6 +32,16 @@ function serversOf(clusterId: ElementId, { index }: Side): readonly ElementId[] 
 const FOR_COROSYNC_2 = /^totem\.(?:transport=udpu|rrp_mode=passive)$/;
 
 const hasLogin = ({ agent }: FenceDevice): boolean => /^(?:fence_(?:ipmilan|apc_snmp|virsh)|other)$/.test(agent);
+
+/** Reads a timeout of SBD. That of an imported device is compared only if a file specifies it. */
+function sbdTimeout(timing: keyof SbdTimings, field: keyof FenceDevice): Reader<FenceDevice> {
+  return (device, { index }) =>
+    device.agent !== 'fence_sbd' ||
+    !isSpecified(device, index, field) ||
+    (device.imported && device[field] === undefined)
+      ? UNKNOWN
+      : sbdTimings(device, index)[timing];
+}
 
 export const clusterComparisons: readonly Comparison[] = [
   defineComparison({
@@ -53,6 +65,7 @@ export const clusterComparisons: readonly Comparison[] = [
         fields: {
           ringNetworkIds: ({ id, ringNetworkIds }, side) =>
             ringNetworkIds.map((networkId) => addressesIn(networkId, serversOf(id, side), side)),
+          twoNode: (cluster, { index }) => quorumOptions(cluster, index).twoNode,
           waitForAll: (cluster, { index }) => quorumOptions(cluster, index).waitForAll,
           autoTieBreaker: (cluster, { index }) => quorumOptions(cluster, index).tieBreaker,
           lastManStanding: (cluster, { index }) => quorumOptions(cluster, index).lastManStanding,
@@ -131,6 +144,10 @@ export const clusterComparisons: readonly Comparison[] = [
           randomDelay: ({ randomDelay = 0 }) => randomDelay,
           level: rankOf,
           parameters: ({ parameters }) => optionTexts(parameters),
+          ipmiVersion: ({ agent, ipmiVersion = '2.0' }) => (agent === 'fence_ipmilan' ? ipmiVersion : UNKNOWN),
+          watchdogTimeout: sbdTimeout('watchdog', 'watchdogTimeout'),
+          sbdWait: sbdTimeout('wait', 'sbdWait'),
+          fencingTimeout: sbdTimeout('fencing', 'fencingTimeout'),
         },
       },
     ],

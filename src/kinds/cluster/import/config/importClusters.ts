@@ -8,8 +8,8 @@ import type { ConfigDraft } from '../../../../import/config/configDraft.ts';
 import type { ImportContext } from '../../../common/import/config/context.ts';
 import { reportConflicts } from '../../../../import/config/reportConflicts.ts';
 import { groupClusterFiles, nodeNameOf, type ClusterFiles } from './clusterFiles.ts';
-import { corosyncCopy, importCorosync, type ImportedNode } from './importCorosync.ts';
-import { importFencing } from './importFencing.ts';
+import { corosyncCopy, importCorosync, importNodeIds, type ImportedNode } from './importCorosync.ts';
+import { importFencing, isSbdProperty } from './importFencing.ts';
 import { importResources } from './importResources.ts';
 import { keepConfiguration } from './keepConfiguration.ts';
 import { mergePacemaker, STATUS_PROPERTY } from './mergePacemaker.ts';
@@ -87,13 +87,17 @@ function importCluster(context: ImportContext, files: ClusterFiles): void {
     draft.assume(cluster, 'ringNetworkIds', [ring.id]);
   }
   if (!config) return;
+  importNodeIds(context, members, config.nodes);
   reportConflicts(draft, cluster, copies);
   const scope = { ...context, cluster, servers, config, graph: buildGraph(config), drbd: new Map() };
   importFencing(scope);
   applyProperties(draft, cluster, config);
   importResources(scope);
   const extras = new Set(cluster.extraProperties?.map((one) => one.name));
-  keepConfiguration(scope, (property) => MODELED.test(property) || extras.has(property));
+  keepConfiguration(
+    scope,
+    (property) => MODELED.test(property) || extras.has(property) || isSbdProperty(scope, property),
+  );
   for (const { at: line, kind, id } of config.others)
     draft.report(line, `The ${[kind, id].join(' ').trim()} is kept, but not simulated.`);
 }

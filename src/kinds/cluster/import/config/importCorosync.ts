@@ -1,7 +1,8 @@
 import { groupBy } from '../../../../core/model/groupBy.ts';
 import type { CorosyncConfig, CorosyncNode } from '../../../../formats/corosync/parseCorosync.ts';
+import type { ClusterNode } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { quoted, settingOf, type Setting } from '../../../../formats/config/source.ts';
-import { COROSYNC_2_TOKEN, QuorumDevice, type Cluster, type Member } from '../../index.ts';
+import { COROSYNC_2_TOKEN, Member, QuorumDevice, type Cluster } from '../../index.ts';
 import { TARGET_SYSTEMS, type Network, type Server } from '../../../common/index.ts';
 import type { ConfigDraft } from '../../../../import/config/configDraft.ts';
 import type { ImportContext } from '../../../common/import/config/context.ts';
@@ -42,15 +43,7 @@ export function importCorosync(
   draft.take(cluster, 'autoTieBreaker', tieBreaker, (value) =>
     value === '0' ? 'off' : (get('quorum.auto_tie_breaker_node')?.value ?? 'lowest'),
   );
-  const cipher = get('totem.crypto_cipher') ?? get('totem.secauth');
-  draft.set(
-    cluster,
-    'encryption',
-    /^(?:none|off)$/.test(cipher?.value ?? 'none') ? 'off' : 'on',
-    cipher?.at ?? config.at,
-  );
-  // Corosync 1 and 2 encrypt by default.
-  if (!cipher && get('totem.transport')?.value !== 'knet') draft.markUnknown(cluster, 'encryption');
+  importEncryption(context, cluster, config);
   // As an extra option, the placeholder of the key would override the key file.
   const key = get('totem.key');
   if (key) draft.report(key.at, 'The inline key was not imported. A bundle uses the key file /etc/corosync/authkey.');
@@ -78,6 +71,32 @@ export function importCorosync(
   const rings = importRings(context, cluster, nodes);
   importQuorumDevice(context, cluster, config, { nodes, rings });
   checkVotes(draft, cluster, config, nodes);
+}
+
+/** `crypto_hash` authenticates messages without a cipher. Both settings override `secauth` (corosync.conf(5)). */
+function importEncryption(context: ImportContext, cluster: Cluster, config: CorosyncConfig): void {
+  const { draft } = context;
+  const get = (name: string): Setting | undefined => settingOf(config.settings, `totem.${name}`);
+  const isOn = ({ value }: Setting): boolean => !/^(?:none|off)$/.test(value);
+  const cipher = get('crypto_cipher') ?? get('secauth');
+  const hash = get('crypto_hash') ?? get('secauth');
+  const isSigned = hash ? isOn(hash) : cipher !== undefined && isCorosync2(context, config);
+  const encryption = cipher && isOn(cipher) ? 'on' : isSigned ? 'signed' : 'off';
+  draft.set(cluster, 'encryption', encryption, (cipher ?? hash ?? config).at);
+  // Corosync 1 and 2 encrypt by default.
+  if (!cipher && get('transport')?.value !== 'knet') draft.markUnknown(cluster, 'encryption');
+}
+
+/** Pacemaker identifies a node by its Corosync node ID. Older stacks use names or UUIDs. */
+export function importNodeIds(
+  { draft, hosts }: ImportContext,
+  members: ReadonlyMap<Server, Member>,
+  nodes: readonly ClusterNode[],
+): void {
+  for (const { name, id = '', at } of nodes) {
+    const member = members.get(hosts.named(name, at));
+    if (member && /^\d+$/.test(id) && draft.isUnknown(member, 'nodeId')) draft.set(member, 'nodeId', Number(id), at);
+  }
 }
 
 /** Without a known target OS, `rrp_mode` identifies the version, because Corosync 3 replaced it with `link_mode`. */
@@ -164,19 +183,11 @@ function checkVotes(
     wrong(twoNode, `${cluster.name} sets two_node and has a quorum device, which Corosync does not allow together.`);
   else if (twoNode && nodes.length > 0 && nodes.length !== 2)
     wrong(twoNode, `${cluster.name} sets two_node, but its node list has ${nodes.length} entries.`);
-  else if (
-    provider &&
-    !twoNode &&
-    nodes.length === 2 &&
-    !hasDevice &&
-    !isOn('quorum.auto_tie_breaker') &&
-    nodes.every(({ member }) => member.votes === 1)
-  ) {
-    wrong(
-      provider,
-      `${cluster.name} has two nodes without two_node or a quorum device, so it loses quorum when either node fails.`,
-    );
-  }
+  // Without a node list, the nodes are those of Pacemaker.
+  const size = nodes.length || draft.all(Member).filter(({ clusterId }) => clusterId === cluster.id).length;
+  const quorum = provider ?? settings.find(({ name }) => name.startsWith('quorum.'));
+  if (quorum && !twoNode && size === 2 && !hasDevice && !isOn('quorum.auto_tie_breaker'))
+    draft.set(cluster, 'twoNode', 'off', (settingOf(settings, 'quorum.two_node') ?? quorum).at);
   const expected = settingOf(settings, 'quorum.expected_votes');
   const votes = nodes.reduce((sum, { member }) => sum + member.votes, 0);
   if (expected && nodes.length > 0 && !hasDevice && Number(expected.value) !== votes) {

@@ -2,7 +2,10 @@ import { groupBy } from '../../../../core/model/groupBy.ts';
 import type { Primitive } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { isSecretName } from '../../../../import/config/secretNames.ts';
 import { quoted, settingOf, type Setting } from '../../../../formats/config/source.ts';
-import { FenceDevice } from '../../index.ts';
+import { PACEMAKER_CONFIGURATION } from '../../../../import/config/formats.ts';
+import { FenceDevice, Member } from '../../index.ts';
+import { isDiskless, USUAL_FENCING } from '../../model/sbdTimings.ts';
+import type { ImportContext } from '../../../common/import/config/context.ts';
 import type { Server } from '../../../common/index.ts';
 import { kindOf, readSeconds } from '../../../../formats/pacemaker/agents.ts';
 import type { ClusterScope } from './clusterScope.ts';
@@ -69,28 +72,94 @@ export function importFencing(scope: ClusterScope): void {
   const watchdog =
     devices.find(({ agent }) => agent === 'fence_sbd') ??
     draft.add(FenceDevice, { name: 'watchdog', at: timeout.at }, fields);
-  if (!devices.includes(watchdog)) applySbdSettings(scope, watchdog);
-  draft.report(
-    timeout.at,
-    `${timeout.name} was not imported. A bundle derives it from the watchdog timeout of ${watchdog.name}.`,
-  );
+  if (!devices.includes(watchdog)) applySbdSettings(scope, watchdog, false);
+  // With a negative value, Pacemaker uses twice the watchdog timeout.
+  if (isWatchdogOnly(scope, watchdog) && !timeout.value.startsWith('-'))
+    draft.take(watchdog, 'sbdWait', timeout, readSeconds);
 }
 
-function sbdSetting({ documents, hosts, servers }: ClusterScope, name: string): Setting | undefined {
-  const own = documents('sbd').find(
-    (document) => document.host === undefined || servers.some((server) => hosts.findOf(document) === server),
+function isWatchdogOnly({ draft }: ClusterScope, device: FenceDevice): boolean {
+  return isDiskless(device) && !draft.isUnknown(device, 'diskIds');
+}
+
+/** Whether a field of the SBD device of the cluster stands for a cluster property. */
+export function isSbdProperty(scope: ClusterScope, name: string): boolean {
+  const match = /^(?:stonith|fencing)(-watchdog)?-timeout$/.exec(name);
+  if (!match) return false;
+  const device = scope.draft
+    .all(FenceDevice)
+    .find(({ clusterId, agent }) => clusterId === scope.cluster.id && agent === 'fence_sbd');
+  if (!device) return false;
+  return match[1]
+    ? isWatchdogOnly(scope, device) &&
+        (device.sbdWait !== undefined || settingOf(scope.config.properties, name)?.value.startsWith('-') === true)
+    : !scope.draft.isUnknown(device, 'fencingTimeout');
+}
+
+/** Reports the SBD files that belong to no fence device. */
+export function reportUnusedSbd({ documents, draft, hosts }: ImportContext): void {
+  const clusterIds = new Set(
+    draft.all(FenceDevice).flatMap(({ agent, clusterId }) => (agent === 'fence_sbd' ? [clusterId] : [])),
   );
-  const setting = own && settingOf(own.content, name);
+  const serverIds = new Set(
+    draft.all(Member).flatMap(({ clusterId, serverId }) => (clusterIds.has(clusterId) ? [serverId] : [])),
+  );
+  const hasPacemaker = PACEMAKER_CONFIGURATION.some((format) => documents(format).length > 0);
+  for (const document of [...documents('sbd'), ...documents('sbd-dump')]) {
+    const isUsed = document.host === undefined ? serverIds.size > 0 : serverIds.has(hosts.findOf(document)?.id ?? '');
+    if (isUsed) continue;
+    draft.report(
+      document.at,
+      hasPacemaker
+        ? 'The SBD settings were not imported, because Pacemaker has neither an SBD fence device nor stonith-watchdog-timeout for this host.'
+        : 'The SBD settings were not imported, because they do not show how the cluster fences. Add the output of cibadmin --query, pcs config or crm configure show.',
+    );
+  }
+}
+
+/** The settings in each file of a format that the nodes of the cluster have. */
+function sbdFiles(
+  { documents, hosts, servers }: ClusterScope,
+  format: 'sbd' | 'sbd-dump',
+): readonly (readonly Setting[])[] {
+  return documents(format)
+    .filter((document) => document.host === undefined || servers.some((server) => hosts.findOf(document) === server))
+    .map(({ content }) => content);
+}
+
+function sbdSetting(scope: ClusterScope, name: string): Setting | undefined {
+  const setting = settingOf(sbdFiles(scope, 'sbd')[0] ?? [], name);
   return setting?.value === '' ? undefined : setting;
 }
 
-/** With disks, the timeout in their header applies. The setting usually repeats it. */
-function applySbdSettings(scope: ClusterScope, device: FenceDevice): void {
-  const { draft } = scope;
+/** A timeout in the header of the first disk. */
+function headerSetting(scope: ClusterScope, name: string): Setting | undefined {
+  const [first, ...others] = sbdFiles(scope, 'sbd-dump')
+    .flat()
+    .filter((setting) => setting.name === name);
+  const other = others.find(({ value }) => value !== first?.value);
+  if (other)
+    scope.draft.report(
+      other.at,
+      `The SBD disks have different ${name} timeouts. The first, ${first?.value} seconds, was imported.`,
+    );
+  return first;
+}
+
+/** With disks, the timeouts in their header apply. SBD_WATCHDOG_TIMEOUT usually repeats one of them. */
+function applySbdSettings(scope: ClusterScope, device: FenceDevice, hasDisks: boolean): void {
+  const { draft, config } = scope;
   const path = sbdSetting(scope, 'SBD_WATCHDOG_DEV');
+  const header = (name: string): Setting | undefined => (hasDisks ? headerSetting(scope, name) : undefined);
   draft.markUnknown(device, 'watchdogTimeout');
-  draft.take(device, 'watchdogTimeout', sbdSetting(scope, 'SBD_WATCHDOG_TIMEOUT'), Number);
+  draft.take(device, 'watchdogTimeout', header('watchdog') ?? sbdSetting(scope, 'SBD_WATCHDOG_TIMEOUT'), Number);
+  draft.take(device, 'sbdWait', header('msgwait'), Number);
   if (path?.value !== '/dev/watchdog') draft.take(device, 'watchdogDevice', path);
+  draft.set(device, 'fencingTimeout', USUAL_FENCING, draft.lineOf(device));
+  draft.take(device, 'fencingTimeout', settingOf(config.properties, 'stonith-timeout', 'fencing-timeout'), readSeconds);
+  // The default of twice the watchdog timeout is not assumed where fencing would fail with it.
+  const { sbdWait, watchdogTimeout = 0, fencingTimeout = USUAL_FENCING } = device;
+  if (hasDisks && sbdWait === undefined && 2 * watchdogTimeout >= fencingTimeout) draft.markUnknown(device, 'sbdWait');
 }
 
 /** Leaves out the targets that no other node can fence with the device, so that findings and simulation show it. */
@@ -148,11 +217,17 @@ function importDevice(scope: ClusterScope, primitive: Primitive, levelTargets: r
     importDisks(scope, device, listed, type !== 'fence_watchdog');
     if (agent === 'fence_sbd') {
       consume('power_timeout');
-      applySbdSettings(scope, device);
+      applySbdSettings(scope, device, type !== 'fence_watchdog');
     }
   } else if (agent !== 'fence_kdump') {
     draft.take(device, 'ip', consume('ip', 'ipaddr'));
     draft.take(device, 'userName', consume('username', 'login', 'userid'));
+  }
+  if (agent === 'fence_ipmilan') {
+    // Both agents default to IPMI 1.5. Any value of lanplus is kept as it is.
+    const hasLanplus =
+      type === 'external/ipmi' ? consume('interface')?.value === 'lanplus' : settingOf(parameters, 'lanplus');
+    if (!hasLanplus) draft.set(device, 'ipmiVersion', '1.5', at);
   }
   if (agent === 'fence_apc_snmp') {
     const version = consume('snmp_version');

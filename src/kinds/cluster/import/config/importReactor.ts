@@ -63,7 +63,11 @@ export function importReactor(context: ImportContext): void {
     };
     const cluster = draft.add(Cluster, { name: 'drbd-reactor', at }, fields);
     draft.take(cluster, 'demoteFailure', settingOf(settings, 'on-drbd-demote-failure'));
-    draft.take(cluster, 'preferredNodesPolicy', settingOf(settings, 'preferred-nodes-policy'));
+    importPolicy(
+      context,
+      cluster,
+      group.map(({ copies }) => copies[0]),
+    );
     const servers = [...new Set(group.flatMap(({ nodes }) => nodes))];
     for (const [index, server] of servers.entries()) addMember(draft, cluster, server, { at, nodeId: index + 1 });
     const config = emptyConfig(at);
@@ -77,6 +81,23 @@ export function importReactor(context: ImportContext): void {
       }
     }
     importResources({ ...context, cluster, servers, config, graph: buildGraph(config), drbd: new Map() });
+  }
+}
+
+/** The default of drbd-reactor is `always`, unlike that of a design. It has an effect only with preferred nodes. */
+function importPolicy({ draft }: ImportContext, cluster: Cluster, promoters: readonly Promoter[]): void {
+  const [first, ...others] = promoters.flatMap(
+    ({ settings, preferredNodes, at }) =>
+      settingOf(settings, 'preferred-nodes-policy') ?? (preferredNodes.length > 0 ? [{ value: 'always', at }] : []),
+  );
+  if (!first) return;
+  draft.set(cluster, 'preferredNodesPolicy', first.value, first.at);
+  for (const { value, at } of others) {
+    if (value !== first.value)
+      draft.report(
+        at,
+        `A cluster has one preferred-nodes-policy in a design. This promoter was imported with ${quoted(first.value)}.`,
+      );
   }
 }
 

@@ -4,6 +4,7 @@ import { Cluster } from '../../index.ts';
 import { nameClusterNodes } from './clusterFiles.ts';
 import { clusterComparisons } from './comparisons.ts';
 import { importClusters } from './importClusters.ts';
+import { reportUnusedSbd } from './importFencing.ts';
 import { importReactor } from './importReactor.ts';
 import { linkConfigurations } from './keepConfiguration.ts';
 
@@ -13,6 +14,7 @@ export const configImporter: ConfigImporter<ImportContext> = {
     managers: () => {
       importClusters(context);
       importReactor(context);
+      reportUnusedSbd(context);
       context.managers.push(...context.draft.all(Cluster));
     },
   }),

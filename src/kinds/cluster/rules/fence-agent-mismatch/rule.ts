@@ -1,7 +1,7 @@
 import { optionsByName } from '../../../../core/model/optionList.ts';
 import { FenceDevice } from '../../model/elements.ts';
 import { fenceAgentName, fencesStorage } from '../../model/fenceMethod.ts';
-import { isFenceAgentName } from '../../model/fenceTexts.ts';
+import { isFenceAgentName, usesStonithPlugin } from '../../model/fenceTexts.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { FENCE_AGENTS } from '../fenceAgentMetadata.ts';
 
@@ -20,6 +20,12 @@ export const rule = definePacemakerRule({
   reads: ['fence-device.targetIds'],
   check(device) {
     const agent = fenceAgentName(device);
+    if (usesStonithPlugin(device))
+      return [
+        {
+          message: `${device.name} uses the STONITH plugin ${agent}, which Quorate cannot check or include in a bundle.`,
+        },
+      ];
     if (!isFenceAgentName(agent)) return [];
     const metadata = FENCE_AGENTS.get(agent);
     if (!metadata)

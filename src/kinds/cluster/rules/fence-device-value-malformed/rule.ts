@@ -2,7 +2,7 @@ import { isPlainPath } from '../../../../core/model/isPlainPath.ts';
 import { reportMalformed } from '../../../../core/rules/reportMalformed.ts';
 import { reportOptions } from '../../../../core/rules/reportOptions.ts';
 import { FenceDevice } from '../../model/elements.ts';
-import { isLoginName, isPlug, isFenceAgentName, isPackageName } from '../../model/fenceTexts.ts';
+import { isLoginName, isPlug, isFenceAgentName, isPackageName, usesStonithPlugin } from '../../model/fenceTexts.ts';
 import { fenceParameterProblems } from '../../model/optionSyntax.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
@@ -22,7 +22,7 @@ export const rule = definePacemakerRule({
     const hasPlugs = agent === 'fence_apc_snmp' || agent === 'fence_virsh' || agent === 'other';
     const hasLogin = hasPlugs || agent === 'fence_ipmilan';
     return [
-      ...(agent === 'other'
+      ...(agent === 'other' && !usesStonithPlugin(device)
         ? reportMalformed({
             owner: device,
             index,

@@ -2,7 +2,7 @@ import { patchElement } from '../../../../core/edits/edit.ts';
 import { formatNames } from '../../../../core/rules/formatNames.ts';
 import { FenceDevice } from '../../model/elements.ts';
 import { MAX_WATCHDOG_TIMEOUT } from '../../model/fenceDevice.ts';
-import { sbdTimings } from '../../model/sbdTimings.ts';
+import { sbdTimings, withWatchdog } from '../../model/sbdTimings.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 /** Seconds between the longest stall and the suggested timeout. */
@@ -41,7 +41,7 @@ export const rule = definePacemakerRule({
             ? undefined
             : {
                 label: `Set the watchdog timeout of ${device.name} to ${wanted} seconds`,
-                edit: (design) => patchElement(design, device.id, { watchdogTimeout: wanted }),
+                edit: (design) => patchElement(design, device.id, withWatchdog(device, wanted)),
               },
       },
     ];

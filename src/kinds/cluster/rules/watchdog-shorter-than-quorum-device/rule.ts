@@ -1,14 +1,16 @@
 import { patchElement } from '../../../../core/edits/edit.ts';
 import { formatNames } from '../../../../core/rules/formatNames.ts';
-import { FenceDevice, QuorumDevice } from '../../model/elements.ts';
-import { isDiskless, QUORUM_DEVICE_SYNC } from '../../model/sbdTimings.ts';
+import { Cluster, FenceDevice, QuorumDevice } from '../../model/elements.ts';
+import { MAX_WATCHDOG_TIMEOUT } from '../../model/fenceDevice.ts';
+import { isDiskless, quorumDeviceSync, sbdTimings, withWatchdog } from '../../model/sbdTimings.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/watchdog-shorter-than-quorum-device',
   title: 'Watchdog timeout shorter than the quorum device timeout',
   severity: 'error',
-  remedy: 'Set the watchdog timeout to more than 30 seconds, or leave it empty.',
+  remedy:
+    'Set the watchdog timeout to more than the sync_timeout of the quorum device (30 seconds by default), or lower sync_timeout and timeout in the extra Corosync options.',
   sources: [
     {
       title: 'corosync-qdevice(8), sync_timeout',
@@ -20,21 +22,25 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [FenceDevice],
-  reads: ['fence-device.watchdogTimeout'],
+  reads: ['fence-device.watchdogTimeout', 'fence-device.diskIds'],
   check(device, { index }) {
-    const { watchdogTimeout } = device;
     const quorumDevices = index.by(QuorumDevice, 'clusterId', device.clusterId);
-    if (!isDiskless(device) || quorumDevices.length === 0 || watchdogTimeout === undefined) return [];
-    if (watchdogTimeout > QUORUM_DEVICE_SYNC) return [];
-    const wanted = QUORUM_DEVICE_SYNC + 5;
+    if (!isDiskless(device) || quorumDevices.length === 0) return [];
+    const { watchdog } = sbdTimings(device, index);
+    const sync = quorumDeviceSync(index.find(Cluster, device.clusterId));
+    if (watchdog > sync) return [];
+    const wanted = Math.ceil(sync) + 5;
     return [
       {
-        message: `The watchdog of ${device.name} expires after ${watchdogTimeout} seconds, but ${formatNames(quorumDevices)} can take up to ${QUORUM_DEVICE_SYNC} seconds to respond.`,
+        message: `The watchdog of ${device.name} expires after ${watchdog} seconds, but ${formatNames(quorumDevices)} can take up to ${sync} seconds to respond.`,
         related: quorumDevices.map(({ id }) => id).sort(),
-        fix: {
-          label: `Set the watchdog timeout of ${device.name} to ${wanted} seconds`,
-          edit: (design) => patchElement(design, device.id, { watchdogTimeout: wanted }),
-        },
+        fix:
+          wanted > MAX_WATCHDOG_TIMEOUT
+            ? undefined
+            : {
+                label: `Set the watchdog timeout of ${device.name} to ${wanted} seconds`,
+                edit: (design) => patchElement(design, device.id, withWatchdog(device, wanted)),
+              },
       },
     ];
   },

@@ -1,3 +1,4 @@
+import { unknownFields } from '../../../../core/model/unknownFields.ts';
 import { formatQualifiedName } from '../../../../core/rules/formatNames.ts';
 import { defineRule, type Violation } from '../../../../core/rules/rule.ts';
 import { Mount } from '../../../common/index.ts';
@@ -16,7 +17,9 @@ export const rule = defineRule({
   check(mount, { index }) {
     const served = index.find(Export, mount.sourceId);
     if (!served) return [];
-    const wanted = new Map(exportSettings(served).map((setting) => [setting.what, setting]));
+    const unknown = unknownFields(served, index.design);
+    const specified = exportSettings(served).filter(({ what }) => !unknown.includes(what));
+    const wanted = new Map(specified.map((setting) => [setting.what, setting]));
     const settings = mountSettings(mount.options);
     const name = formatQualifiedName(mount, index);
     return [...new Set(settings.map(({ what }) => what))].flatMap((what): Violation[] => {

@@ -1,0 +1,28 @@
+import { patchElement } from '../../../../core/edits/edit.ts';
+import { FenceDevice } from '../../model/elements.ts';
+import { sbdTimings, withWatchdog } from '../../model/sbdTimings.ts';
+import { definePacemakerRule } from '../definePacemakerRule.ts';
+
+export const rule = definePacemakerRule({
+  id: 'cluster/sbd-wait-too-short',
+  title: 'SBD wait time not longer than the watchdog timeout',
+  severity: 'error',
+  remedy: 'Set the SBD wait time to twice the watchdog timeout, or leave it empty.',
+  sources: [{ title: 'sbd(8), -4' }, { title: 'Pacemaker Explained, stonith-watchdog-timeout' }],
+  appliesTo: [FenceDevice],
+  reads: ['fence-device.sbdWait', 'fence-device.watchdogTimeout'],
+  check(device, { index }) {
+    if (device.agent !== 'fence_sbd') return [];
+    const { watchdog, wait } = sbdTimings(device, index);
+    if (wait > watchdog) return [];
+    return [
+      {
+        message: `${device.name} counts a node as fenced after ${wait} seconds, but its watchdog expires after ${watchdog} seconds. The node can still be running at that time.`,
+        fix: {
+          label: `Set the SBD wait time of ${device.name} to ${2 * watchdog} seconds`,
+          edit: (design) => patchElement(design, device.id, withWatchdog(device, watchdog)),
+        },
+      },
+    ];
+  },
+});

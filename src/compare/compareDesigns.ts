@@ -151,7 +151,7 @@ function originOf(elements: readonly ElementBase[], field: string): Pick<Differe
 }
 
 function compareFields(
-  { type, facts, statements }: Comparison,
+  { type, facts }: Comparison,
   elements: readonly [ElementBase, ElementBase],
   sides: readonly [Side, Side],
   files: readonly Side[],
@@ -161,10 +161,7 @@ function compareFields(
   const readers: readonly (readonly [string, true | Reader<ElementBase> | undefined])[] =
     files.length > 0
       ? facts.flatMap((group) => (isHeld(group.in) ? Object.entries(group.fields) : []))
-      : ['name', ...Object.keys(type.fields).filter((field) => field !== statements?.field)].map((field) => [
-          field,
-          true,
-        ]);
+      : ['name', ...Object.keys(type.fields)].map((field) => [field, true]);
   return readers.flatMap(([field, reader]) => {
     const schema = type.fields[field];
     const metadata = schema && metadataOf(schema);
@@ -201,13 +198,13 @@ function statementDifferences(
   files: readonly Side[],
 ): readonly Difference[] {
   if (!statements) return [];
-  const lists = [statements.read(a, sides[0]), statements.read(b, sides[1])];
+  const lists = [statements(a, sides[0]), statements(b, sides[1])];
   // Files without such statements do not show that there are none.
   if (sides.some((side, at) => files.includes(side) && !lists[at])) return [];
   return compareStatements(lists[0], lists[1]).map(({ name, origin, ...values }) => ({
     change: 'changed',
     ...describe(type, sides[0].nameOf(a.id)),
-    field: statements.field,
+    field: 'statements',
     fieldLabel: name,
     ...values,
     ...(origin && { origin }),

@@ -50,8 +50,8 @@ export interface Comparison<T extends ElementBase = ElementBase> {
   /** The keys of imported elements that an element accounts for, each with its type. */
   implies?(element: T, side: Side): readonly (readonly [type: string, key: string])[];
   readonly facts: readonly Facts<T>[];
-  /** A field that holds imported statements, and what it contains. `read` gives undefined for an element that was drawn. */
-  readonly statements?: { readonly field: string; read(element: T, side: Side): Statements | undefined };
+  /** The imported statements of an element. Undefined if it was drawn. */
+  readonly statements?: (element: T, side: Side) => Statements | undefined;
 }
 
 /** Named values. `isUnusual` marks those that no drawn design has, such as a node in standby. */

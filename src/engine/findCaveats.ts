@@ -12,7 +12,6 @@ const NOT_SIMULATED = new Set([
   'cluster/filesystem-device-wrong',
   'cluster/lock-manager-missing',
   'cluster/mount-also-in-fstab',
-  'cluster/two-node-setting-wrong',
   'common/copies-differ',
   'common/host-name-differs',
   'drbd/address-not-on-host',

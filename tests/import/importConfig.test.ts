@@ -223,15 +223,30 @@ primitive share exportfs params directory=/srv/db clientspec=web1 fsid=1`;
     expect(warnings).toEqual([expect.stringContaining('placeholders')]);
   });
 
-  test.each<[string, FileEdits]>([
-    ['another protocol on one host', { 'z/r0.res': RUNNING_CLUSTER['r0.res']!.replace('net {', 'net { protocol A;') }],
-    ['no order', { 'crm.txt': [['order after_promotion', '# ']] }],
-    ['maintenance mode', { 'crm.txt': [['property ', 'property maintenance-mode=true ']] }],
-  ])('%s is drift, and so is its correction', (_, edits) => {
+  test.each<[string, FileEdits, string[]]>([
+    [
+      'another protocol on one host',
+      { 'z/r0.res': RUNNING_CLUSTER['r0.res']!.replace('net {', 'net { protocol A;') },
+      [],
+    ],
+    ['no order', { 'crm.txt': [['order after_promotion', '# ']] }, ['The order of ms_data (promote) before g_db']],
+    [
+      'maintenance mode',
+      { 'crm.txt': [['property ', 'property maintenance-mode=true ']] },
+      ['The property maintenance-mode'],
+    ],
+  ])('%s is drift, and so is its correction', (_, edits, labels) => {
+    const statements = labels.map((fieldLabel) => ({ change: 'changed', field: 'statements', fieldLabel }));
     const drift = (design: Design, files: Design) =>
       findDifferences({ design, isConfig: false }, { design: files, isConfig: true });
-    expect(drift(importedCluster(), importedCluster(edits))).toMatchObject([{ change: 'added', type: 'mistake' }]);
-    expect(drift(importedCluster(edits), importedCluster())).toMatchObject([{ change: 'removed', type: 'mistake' }]);
+    expect(drift(importedCluster(), importedCluster(edits))).toMatchObject([
+      { change: 'added', type: 'mistake' },
+      ...statements,
+    ]);
+    expect(drift(importedCluster(edits), importedCluster())).toMatchObject([
+      { change: 'removed', type: 'mistake' },
+      ...statements,
+    ]);
     expect(drift(importedCluster(edits), importedCluster(edits))).toEqual([]);
   });
 

@@ -137,6 +137,50 @@ describe('the bundle of an imported cluster', () => {
     expect(cibOf({ ...design, elements })).not.toContain('<primitive id="db"');
   });
 
+  test('fences a renamed host under its new name', () => {
+    const design = completed(importedCluster());
+    const oak = elementsOf(design, 'server').find(({ name }) => name === 'oak');
+    const cib = cibOf(patchElement(design, oak.id, { hostName: 'ash' }));
+    expect(cib).toContain('name="pcmk_host_list" value="ash"');
+    expect(cib).not.toMatch(/(value|node|uname)="oak"/);
+  });
+
+  test('puts a new mount of a data directory into the group, before its service', () => {
+    let design = completed(edited(['directory="/srv/db"', 'directory="/var/lib/mysql"']));
+    design = patchElement(design, elementsOf(design, 'mount')[0].id, { path: '/srv/db' });
+    design = patchElement(design, elementsOf(design, 'service')[0].id, { dataPath: '/srv/db' });
+    const group = /<group id="g_db">[^]*<\/group>/.exec(cibOf(design))![0];
+    expect([...group.matchAll(/<primitive id="\S+" [^>]*type="(\w+)"/g)].map((match) => match[1])).toEqual([
+      'Filesystem',
+      'IPaddr2',
+      'Filesystem',
+      'mariadb',
+    ]);
+    expect(cibOf(design).match(/<rsc_order /g)).toHaveLength(1);
+  });
+
+  test('still allows the standby server of an opt-in cluster after the preference has changed', () => {
+    const allowed = ['g_db 0: elm', 'ms_data 0: oak', 'ms_data 0: elm']
+      .map((words, at) => `location allowed${at} ${words}`)
+      .join('\n');
+    const design = edited(['property ', `${allowed}\nproperty symmetric-cluster=false `]);
+    expect(serversOfDb(patchElement(design, elementsOf(design, 'service')[0].id, { preference: 500 }), 'oak')).toEqual([
+      'elm',
+    ]);
+  });
+
+  test('keeps imported text as text, and refuses an id that is not a name', () => {
+    expect(cibOf(completed(edited(['node 1: oak', `node 1: oak attributes note='"><x $(id)'`])))).toContain(
+      'value="&quot;&gt;&lt;x $(id)"',
+    );
+    expect(() => cibOf(completed(edited(added(`primitive '$(id)' ocf:pacemaker:remote`))))).toThrow(/\$\(id\)/);
+  });
+
+  test('is refused if a removed secret has no field', () => {
+    const design = completed(edited(['node 1: oak', 'node 1: oak attributes ipmi_password=hunter3']));
+    expect(() => cibOf(design)).toThrow(/removed a secret from oak/);
+  });
+
   test('is refused if a statement cannot be written from the imported text', () => {
     expect(() => cibOf(completed(edited(DATED)))).toThrow(/crm.txt:15 cannot be written.*cibadmin -Q/);
   });

@@ -65,6 +65,8 @@ interface ElementWords<Fields> {
   readonly namedAfter?: string;
   readonly canFail?: boolean;
   readonly isShared?: boolean;
+  /** The schema of `imported.statements`. Without it, an element of this type keeps none. */
+  readonly statements?: z.ZodType;
   readonly box?: Box | ((fields: Fields) => Box | undefined);
 }
 
@@ -82,7 +84,10 @@ export function defineElement<const N extends string, S extends Record<string, z
   words: ElementWords<NoInfer<Readonly<z.output<z.ZodObject<S>>>>>,
   fields: S,
 ): ElementType<ElementBase & { readonly type: N } & Readonly<z.output<z.ZodObject<S>>>> {
-  const schema = z.strictObject({ ...baseShape, type: z.literal(type), ...fields });
+  const imported = words.statements
+    ? elementOriginSchema.extend({ statements: words.statements.exactOptional() }).exactOptional()
+    : baseShape.imported;
+  const schema = z.strictObject({ ...baseShape, imported, type: z.literal(type), ...fields });
   return {
     type,
     label: words.label,

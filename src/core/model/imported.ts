@@ -22,6 +22,8 @@ export interface ElementOrigin extends SourceLine {
   /** No file shows the element. It stands in for something that must exist, such as the path to a shared disk. */
   readonly isAssumed?: true;
   readonly mistakes?: readonly FileMistake[];
+  /** The imported statements that the element keeps, in the form that its type declares. */
+  readonly statements?: unknown;
 }
 
 /** What a design was imported from. */

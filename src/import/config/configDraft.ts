@@ -47,6 +47,8 @@ export interface ConfigDraft {
   isUnknown<T extends ElementBase>(element: T, field: FieldName<T>): boolean;
   /** Records a mistake for a rule made by `defineFileRule`. */
   mistake(element: ElementBase, ruleId: string, at: SourceLine, message: string): void;
+  /** Stores imported statements that no field stands for. */
+  keep(element: ElementBase, statements: unknown): void;
   readonly report: Report;
   lineOf(element: ElementBase): SourceLine;
   all<T extends ElementBase>(type: ElementType<T>): readonly T[];
@@ -61,6 +63,7 @@ interface Entry {
   readonly fields: Map<string, SourceLine>;
   readonly unknown: Set<string>;
   readonly mistakes: Map<string, FileMistake>;
+  statements?: unknown;
   isAssumed?: true;
 }
 
@@ -147,6 +150,7 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
       if (mistakes.size < MAX_MISTAKES) mistakes.set(message, mistakes.get(message) ?? { ...at, ruleId, message });
       else report(at, message);
     },
+    keep: (element, statements) => void (entryOf(element).statements = statements),
     report,
     all: <T extends ElementBase>({ type }: ElementType<T>) => (byType.get(type) ?? []) as T[],
     lineOf: (element) => entryOf(element).at,
@@ -164,7 +168,7 @@ function labelOf(type: ElementType, field: string): string {
   return (schema && metadataOf(schema)?.label) ?? field;
 }
 
-function withOrigin({ element, at, fields, unknown, mistakes, isAssumed }: Entry): ElementBase {
+function withOrigin({ statements, element, at, fields, unknown, mistakes, isAssumed }: Entry): ElementBase {
   const others = [...fields].filter(([, line]) => line.file !== at.file || line.line !== at.line);
   const placeholders = [...unknown].map((field) => [field, placeholderText(fieldValue(element, field))] as const);
   return {
@@ -174,6 +178,7 @@ function withOrigin({ element, at, fields, unknown, mistakes, isAssumed }: Entry
       ...(others.length > 0 && { fields: Object.fromEntries(others) }),
       ...(placeholders.length > 0 && { unknown: Object.fromEntries(placeholders) }),
       ...(isAssumed && { isAssumed }),
+      ...(statements !== undefined && { statements }),
       ...(mistakes.size > 0 && { mistakes: [...mistakes.values()] }),
     },
   };

@@ -7,7 +7,7 @@ import type { Design } from '../../../src/core/model/design.ts';
 import { isA } from '../../../src/core/model/element.ts';
 import type { CibPrimitive } from '../../../src/formats/pacemaker/cib.ts';
 import { Cluster } from '../../../src/kinds/cluster/index.ts';
-import type { ImportedCib } from '../../../src/kinds/cluster/model/importedCib.ts';
+import { importedCibOf, type ImportedCib } from '../../../src/kinds/cluster/model/importedCib.ts';
 import type { Mount, Service } from '../../../src/kinds/common/index.ts';
 
 /** Runs crm_simulate on a CIB. Returns its output and the CIB after the transition, or undefined if it refuses the file. */
@@ -98,7 +98,8 @@ function withAgentAttributes(cib: string, imported: ImportedCib): string {
 /** Compares the simulation of an imported CIB with crm_simulate: with all nodes up, and with each node lost. */
 export function compareWithPacemaker(cib: string, design: Design): Outcome[] {
   const elements = Object.values(design.elements);
-  const imported = elements.find((element) => isA(Cluster, element))?.importedCib;
+  const cluster = elements.find((element) => isA(Cluster, element));
+  const imported = cluster && importedCibOf(cluster);
   if (!imported) return [];
   const nodes = new Map<string, string>(imported.nodes.map(({ serverId, name }) => [serverId, name]));
   const up = [...nodes.values()].flatMap((name) => ['--node-up', name]);

@@ -1,9 +1,11 @@
+import { putElements } from '../../../core/edits/edit.ts';
 import { buildEdit } from '../../../core/edits/editBuilder.ts';
 import { allow, refuse, type Action, type Verdict } from '../../../core/edits/verdict.ts';
 import { isA, type ElementBase } from '../../../core/model/element.ts';
 import { actionOf, candidateServersOf, isFloating, MAX_TARGETS, Mount, Server, Service } from '../../common/index.ts';
 import type { EditContext } from '../../contract/kind.ts';
 import { Cluster, Member } from '../model/elements.ts';
+import { importedCibOf, withImportedCib } from '../model/importedCib.ts';
 import { isReactor } from '../model/managers.ts';
 import { memberServers } from '../model/memberServers.ts';
 import { dropMoved, dropNew } from './drop.ts';
@@ -33,8 +35,8 @@ function clusterActions(cluster: Cluster, context: EditContext): Action[] {
     ...actionOf('add-fence-device', dropNew('fence-device', cluster, context)),
     ...actionOf('add-quorum-device', dropNew('quorum-device', cluster, context)),
     ...actionOf('add-floating-address', dropNew('floating-address', cluster, context), 'Add a virtual IP address'),
-    ...(cluster.importedCib
-      ? actionOf('discard-imported', discardImported(cluster, context), 'Discard imported configuration')
+    ...(importedCibOf(cluster)
+      ? actionOf('discard-imported', discardImported(cluster), 'Discard imported configuration')
       : []),
     ...actionOf(
       'change-manager',
@@ -45,9 +47,10 @@ function clusterActions(cluster: Cluster, context: EditContext): Action[] {
 }
 
 /** The bundle and the simulation then use the generated resources and constraints. */
-function discardImported(cluster: Cluster, { index }: EditContext): Verdict {
-  const edit = buildEdit(index.catalog, (builder) => builder.patch(cluster, { importedCib: undefined }));
-  return allow(`Discard the imported configuration of ${cluster.name}`, edit);
+function discardImported(cluster: Cluster): Verdict {
+  return allow(`Discard the imported configuration of ${cluster.name}`, (design) =>
+    putElements(design, [withImportedCib(cluster, undefined)]),
+  );
 }
 
 function serverActions(server: Server, context: EditContext): Action[] {

@@ -3,15 +3,10 @@ import type { ElementId } from '../../../core/model/element.ts';
 import type { Cib } from '../../../formats/pacemaker/cib.ts';
 import { constraintsCib } from './cibStatements.ts';
 import type { Cluster } from './elements.ts';
-import type { ImportedCib } from './importedCib.ts';
+import { importedCibOf, type ImportedCib } from './importedCib.ts';
 import { mergeCib, type MergedCib } from './mergeCib.ts';
 import { unitConstraints, type Host } from './unitConstraints.ts';
 import type { Unit } from './units.ts';
-
-/** The configuration that a cluster was imported with. A copy of the cluster is a new one, and has none. */
-export function importedCibOf({ imported, importedCib, manager }: Cluster): ImportedCib | undefined {
-  return imported && manager !== 'drbd-reactor' ? importedCib : undefined;
-}
 
 const cache = memoize((_units: readonly Unit[]) => new WeakMap<Cluster, MergedCib>());
 

@@ -26,6 +26,7 @@ export const Cluster = defineElement(
     label: 'Cluster',
     summary: 'A group of servers that fail over services, managed by Pacemaker and Corosync or by drbd-reactor.',
     box: { form: 'container', followsMembers: true },
+    statements: importedCibSchema,
   },
   {
     manager: field(z.enum(['pacemaker', 'drbd-reactor']).optional(), {
@@ -128,7 +129,6 @@ export const Cluster = defineElement(
       advanced: true,
       when: UNDER_PACEMAKER,
     }),
-    importedCib: importedCibSchema.optional(),
     extraProperties: field(optionList(), {
       label: 'Extra cluster properties',
       help: EXTRA_OPTIONS_HELP,

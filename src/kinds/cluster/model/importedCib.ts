@@ -1,3 +1,4 @@
+import type { ElementBase } from '../../../core/model/element.ts';
 import type { Option } from '../../../core/model/optionList.ts';
 import { z } from '../../../core/schema.ts';
 import type { Agent, Cib, CibCollection, CibNode, CibPrimitive } from '../../../formats/pacemaker/cib.ts';
@@ -29,6 +30,21 @@ export interface ImportedCib extends Cib {
   readonly resources: readonly (ImportedPrimitive | CibCollection)[];
   /** The keys of the managed resources that the design generated, but the cluster did not have. */
   readonly absentKeys: readonly string[];
+}
+
+/** The configuration that a cluster was imported with. */
+export function importedCibOf({
+  imported,
+  manager,
+}: ElementBase & { readonly manager?: string | undefined }): ImportedCib | undefined {
+  return manager === 'drbd-reactor' ? undefined : (imported?.statements as ImportedCib | undefined);
+}
+
+/** The cluster with another imported configuration, or without one. */
+export function withImportedCib<T extends ElementBase>(cluster: T, statements: ImportedCib | undefined): T {
+  if (!cluster.imported) return cluster;
+  const { statements: _, ...origin } = cluster.imported;
+  return { ...cluster, imported: { ...origin, ...(statements && { statements }) } };
 }
 
 /** The fields of a fence device, to recognize an edit. */

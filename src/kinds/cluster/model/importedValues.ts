@@ -4,7 +4,7 @@ import type { ManagedResource } from '../../../core/resources/managedResource.ts
 import { valueOf, type Statement } from '../../../formats/pacemaker/cib.ts';
 import { mergedCib } from './effectiveCib.ts';
 import { Cluster, FenceDevice, Member } from './elements.ts';
-import { fenceFields } from './importedCib.ts';
+import { fenceFields, importedCibOf, withImportedCib } from './importedCib.ts';
 import { describeUnits } from './mergeCib.ts';
 import { arrangeUnits } from './units.ts';
 
@@ -18,7 +18,8 @@ export interface ImportedOption {
 }
 
 /** The values in which a secret can have passed the filter of the import. */
-export function importedOptions({ name: clusterName, importedCib: cib }: Cluster): readonly ImportedOption[] {
+export function importedOptions(cluster: Cluster): readonly ImportedOption[] {
+  const cib = importedCibOf(cluster);
   if (!cib) return [];
   const own = (
     owner: string,
@@ -27,7 +28,7 @@ export function importedOptions({ name: clusterName, importedCib: cib }: Cluster
     isFreeText = true,
   ): ImportedOption[] => options.map((option) => ({ owner, option, at, isFreeText }));
   return [
-    ...own(clusterName, cib.properties, undefined, false),
+    ...own(cluster.name, cib.properties, undefined, false),
     ...cib.nodes.flatMap(({ name, attributes, at }) => own(name, attributes, at, false)),
     ...cib.resources.flatMap((one) => {
       const hasElement = one.form === 'primitive' && (one.baseline ?? one.fence ?? one.bootIds) !== undefined;
@@ -52,7 +53,7 @@ export function importedOptions({ name: clusterName, importedCib: cib }: Cluster
 /** The clusters without the imported parameters and meta attributes that have been changed in the fields since. */
 export function withoutReplacedValues(index: DesignIndex, managed: readonly ManagedResource[]): readonly Cluster[] {
   return index.all(Cluster).flatMap((cluster) => {
-    const { importedCib: imported } = cluster;
+    const imported = importedCibOf(cluster);
     if (!imported) return [];
     const memberIds = index.by(Member, 'clusterId', cluster.id).map(({ serverId }) => serverId);
     const units = arrangeUnits(managed, memberIds);
@@ -73,6 +74,6 @@ export function withoutReplacedValues(index: DesignIndex, managed: readonly Mana
         baseline: { ...one.baseline, parameters: baseline?.parameters ?? [], meta: baseline?.meta ?? [] },
       };
     });
-    return [{ ...cluster, importedCib: { ...imported, resources } }];
+    return [withImportedCib(cluster, { ...imported, resources })];
   });
 }

@@ -2,7 +2,7 @@ import type { DesignIndex } from '../../../core/model/designIndex.ts';
 import type { ResourceManager } from '../../../core/resources/managedResource.ts';
 import { valueOf } from '../../../formats/pacemaker/cib.ts';
 import { Cluster, Member } from './elements.ts';
-import type { ImportedCib } from './importedCib.ts';
+import { importedCibOf, type ImportedCib } from './importedCib.ts';
 
 /** The clusters as managers of what runs on their members. */
 export function managers(index: DesignIndex): readonly ResourceManager[] {
@@ -10,11 +10,11 @@ export function managers(index: DesignIndex): readonly ResourceManager[] {
     elementId: cluster.id,
     serverIds: index.by(Member, 'clusterId', cluster.id).map(({ serverId }) => serverId),
     decidesBy: isReactor(cluster) ? 'data' : 'votes',
-    ...(cluster.imported && cluster.importedCib && { importedIds: replicatedIds(cluster.importedCib) }),
+    ...(importedCibOf(cluster) && { importedIds: replicatedIds(importedCibOf(cluster)?.resources ?? []) }),
   }));
 }
 
-function replicatedIds({ resources }: ImportedCib): NonNullable<ResourceManager['importedIds']> {
+function replicatedIds(resources: ImportedCib['resources']): NonNullable<ResourceManager['importedIds']> {
   const parents = new Map(
     resources.flatMap((one) => (one.form === 'primitive' ? [] : one.memberIds.map((id) => [id, one.id] as const))),
   );

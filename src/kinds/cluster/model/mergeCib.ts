@@ -4,6 +4,7 @@ import type { ManagedResource } from '../../../core/resources/managedResource.ts
 import { kindOf } from '../../../formats/pacemaker/agents.ts';
 import {
   INFINITY,
+  isNo,
   printAgent,
   singleSet,
   valueOf,
@@ -145,6 +146,19 @@ export function mergeCib({ imported, generated, units, hostOf, withAbsentUnits, 
   for (const { id } of arranged) gone.delete(id);
   const isReplaced = (location: CibLocation): boolean =>
     relocated.has(topOf(location.resourceId)) && !location.rule && !isTemporary(location);
+  // In an opt-in cluster, a resource needs a location constraint for each of its servers.
+  const isOptIn = isNo(valueOf(imported.properties, 'symmetric-cluster', 'symmetric_cluster'));
+  const serversOf = new Map(
+    described.map(({ resource, unit }) => [topOf(primitiveIds.get(resource.id) ?? ''), unit.serverIds]),
+  );
+  const optInLocations = [...(isOptIn ? relocated : [])].flatMap((resourceId) =>
+    (serversOf.get(resourceId) ?? []).map((serverId) => ({
+      id: unique(`location-${resourceId}-allowed`),
+      resourceId,
+      node: hostOf(serverId),
+      score: 0,
+    })),
+  );
   return {
     primitiveIds,
     cib: {
@@ -161,6 +175,7 @@ export function mergeCib({ imported, generated, units, hostOf, withAbsentUnits, 
           gone.has(one.resourceId) || isReplaced(one) ? [] : renameNodes(one, names),
         ),
         ...generatedLocations(generated, relocated, translation),
+        ...optInLocations,
       ],
       constraints: [
         ...imported.constraints.flatMap((one) => withoutResources(one, (id) => gone.has(id) || detached.has(id))),
@@ -235,6 +250,19 @@ function rearrange(
     return memberIds.length > 0 ? [{ ...one, memberIds }] : [];
   });
   const nested = new Set(kept.flatMap((one) => (one.form === 'primitive' ? [] : one.memberIds)));
+  // A resource that starts before a member of a group joins that group. Constraints around the group would form a cycle.
+  for (const { resource, unit } of relinked.toReversed()) {
+    const [id = '', next] = unit.resources
+      .slice(unit.resources.indexOf(resource))
+      .flatMap((one) => primitiveIds.get(one.id) ?? []);
+    const at = nested.has(id)
+      ? -1
+      : kept.findIndex((one) => one.form === 'group' && one.memberIds.includes(next ?? ''));
+    const group = kept[at];
+    if (group?.form !== 'group') continue;
+    kept[at] = { ...group, memberIds: group.memberIds.toSpliced(group.memberIds.indexOf(next ?? ''), 0, id) };
+    nested.add(id);
+  }
   return [
     ...kept,
     ...[...clones].flatMap(([id, clone]) =>

@@ -3,8 +3,8 @@ import { placementOf, type Placement } from '../../../core/model/simulationState
 import { joinNames } from '../../../core/rules/formatNames.ts';
 import type { EventDescription, SimulationContext } from '../../../core/simulation/behavior.ts';
 import { DLM_ID } from '../../common/index.ts';
-import { importedCibOf } from '../model/effectiveCib.ts';
 import { Member, QuorumDevice, type Cluster } from '../model/elements.ts';
+import { importedCibOf } from '../model/importedCib.ts';
 import { quorumOptions } from '../model/quorumOptions.ts';
 import { arrangeUnits, type Unit } from '../model/units.ts';
 import { describeMembership } from './describeMembership.ts';

@@ -11,8 +11,9 @@ import {
   type Statement,
 } from '../../../formats/pacemaker/cib.ts';
 import type { ViewContext } from '../../contract/kind.ts';
-import { effectiveCib, importedCibOf } from '../model/effectiveCib.ts';
+import { effectiveCib } from '../model/effectiveCib.ts';
 import { Cluster, Member } from '../model/elements.ts';
+import { importedCibOf } from '../model/importedCib.ts';
 import { arrangeUnits } from '../model/units.ts';
 import { linkedResources } from './placeUnits.ts';
 import { compileCib } from './scheduler/compileCib.ts';

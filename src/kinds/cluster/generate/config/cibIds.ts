@@ -1,6 +1,7 @@
 import type { ElementId } from '../../../../core/model/element.ts';
-import { importedCibOf, mergedCib } from '../../model/effectiveCib.ts';
+import { mergedCib } from '../../model/effectiveCib.ts';
 import type { Cluster } from '../../model/elements.ts';
+import { importedCibOf } from '../../model/importedCib.ts';
 import { constrainedId } from '../../model/unitConstraints.ts';
 import type { Unit } from '../../model/units.ts';
 

@@ -8,9 +8,9 @@ import {
   type CibResource,
 } from '../../../../formats/pacemaker/cib.ts';
 import { constraintsCib, operationOf, toOptions } from '../../model/cibStatements.ts';
-import { importedCibOf } from '../../model/effectiveCib.ts';
-import { fenceFields, type ImportedCib } from '../../model/importedCib.ts';
+import { fenceFields, importedCibOf, type ImportedCib, type ImportedPrimitive } from '../../model/importedCib.ts';
 import { mergeCib } from '../../model/mergeCib.ts';
+import { isDiskless } from '../../model/sbdTimings.ts';
 import type { OwnedConstraint } from '../../model/unitConstraints.ts';
 import { fenceLevels } from './fenceLevels.ts';
 import type { ClusterPlan } from './planCluster.ts';
@@ -28,6 +28,7 @@ export function clusterCib(plan: ClusterPlan, constraints: readonly OwnedConstra
   if (!imported) return generated;
   const cib = withImported(plan, imported, generated);
   requireWritable(cib, plan);
+  requireCurrent(cib, imported, plan);
   return cib;
 }
 
@@ -71,11 +72,23 @@ function withImported(plan: ClusterPlan, imported: ImportedCib, generated: Cib):
   const fences = new Map(plan.fences.map((fence) => [fence.device.id, fence]));
   const importedIds = new Map<ElementId, string>();
   const deleted = new Set<string>();
+  const oldNames = new Map(imported.nodes.map(({ serverId, name }) => [serverId, name]));
+  const isEdited = ({ fence: link }: ImportedPrimitive): boolean => {
+    const fence = link && fences.get(link.deviceId);
+    return (
+      fence !== undefined &&
+      (link?.fields !== fenceFields(fence.device) ||
+        fence.targets.some(({ serverId, host }) => oldNames.get(serverId) !== host))
+    );
+  };
   const resources = imported.resources.flatMap((one): CibResource[] => {
     if (one.form === 'primitive' && one.bootIds) {
       const elementId = one.bootIds.find((id) => plan.hasElement(id));
       if (elementId !== undefined)
-        refuse(`Pacemaker runs ${one.id}, but the design starts it at boot. Delete it from the design.`, plan);
+        refuse(
+          `The bundle cannot keep ${one.id}: it does not fail over, so the generated files would also start it at boot. Correct its constraints and import the files again.`,
+          plan,
+        );
       deleted.add(one.id);
     }
     if (one.form !== 'primitive' || !one.fence) return [one];
@@ -84,7 +97,7 @@ function withImported(plan: ClusterPlan, imported: ImportedCib, generated: Cib):
     if (!fence) return [one];
     importedIds.set(fence.device.id, one.id);
     const { agent, parameters, elementIds } = fencePrimitive(fence);
-    if (one.fence.fields !== fenceFields(fence.device)) return [{ ...one, agent, parameters, elementIds }];
+    if (isEdited(one)) return [{ ...one, agent, parameters, elementIds }];
     // The import removes passwords. The agent reads them from a file on the host instead.
     const hasSecret = one.parameters.some(({ value }) => value.includes(PLACEHOLDER));
     const secrets = hasSecret
@@ -107,15 +120,13 @@ function withImported(plan: ClusterPlan, imported: ImportedCib, generated: Cib):
     withAbsentUnits: false,
     deleted,
   });
-  const added = plan.fences.filter(({ device }) => !importedIds.has(device.id) && !device.imported);
+  // Diskless SBD works without a resource.
+  const added = plan.fences.filter(
+    ({ device }) => !importedIds.has(device.id) && !(device.imported && isDiskless(device)),
+  );
   const idOf = (id: string): string => importedIds.get(plan.fences.find((one) => one.id === id)?.device.id ?? '') ?? id;
   const isFencingEdited =
-    added.length + deleted.size > 0 ||
-    imported.resources.some((one) => {
-      const link = one.form === 'primitive' ? one.fence : undefined;
-      const fence = link && fences.get(link.deviceId);
-      return fence !== undefined && link?.fields !== fenceFields(fence.device);
-    });
+    added.length + deleted.size > 0 || imported.resources.some((one) => one.form === 'primitive' && isEdited(one));
   return {
     ...cib,
     properties: [...generated.properties, ...cib.properties],
@@ -151,11 +162,30 @@ function refuse(cause: string, { cluster }: ClusterPlan): never {
   throw new ConfigProblem(
     `${cause} Or choose "Discard imported configuration" for ${cluster.name}.`,
     cluster.id,
-    'importedCib',
+    'manager',
   );
 }
 
-function requireWritable({ others, resources }: Cib, plan: ClusterPlan): void {
+/** The statements that are kept as XML do not follow edits. */
+function requireCurrent({ others, resources }: Cib, imported: ImportedCib, plan: ClusterPlan): void {
+  const ids = new Set(resources.map(({ id }) => id));
+  const hosts = new Map(plan.members.map(({ member, host }) => [member.serverId, host]));
+  const stale = new Set([
+    ...imported.resources.flatMap(({ id }) => (ids.has(id) ? [] : id)),
+    ...imported.nodes.flatMap(({ serverId, name }) => (hosts.get(serverId) === name ? [] : name)),
+  ]);
+  for (const { kind, id, section, ownerId = '', xml = [] } of others) {
+    const named = [
+      section === 'node' ? ownerId : '',
+      ...xml.flatMap(({ attributes }) => attributes.flatMap(({ value }) => value.split(','))),
+    ];
+    const name = named.find((one) => stale.has(one));
+    if (name !== undefined)
+      refuse(`The imported ${kind} ${id} refers to ${name}, which was renamed or deleted. Undo that change.`, plan);
+  }
+}
+
+function requireWritable({ others, resources, nodes, properties }: Cib, plan: ClusterPlan): void {
   const text = others.find(({ xml, section }) => !xml || section === 'operation');
   if (text) {
     const place = text.at ? ` at ${text.at.file}:${text.at.line}` : '';
@@ -164,14 +194,20 @@ function requireWritable({ others, resources }: Cib, plan: ClusterPlan): void {
       plan,
     );
   }
-  const secret =
-    resources.find((one) => !one.elementIds && one.parameters?.some(({ value }) => value.includes(PLACEHOLDER))) ??
-    others.find(({ xml }) =>
-      xml?.some(({ attributes }) => attributes.some(({ value }) => value.includes(PLACEHOLDER))),
-    );
-  if (secret)
+  // The parameters of an element can be entered in its fields.
+  const lists = [
+    ...resources.map((one) => {
+      const own = one.form === 'primitive' ? one.operations.flatMap(({ parameters = [] }) => parameters) : [];
+      return [one.id, [...own, ...one.meta, ...(one.elementIds ? [] : (one.parameters ?? []))]] as const;
+    }),
+    ...nodes.map(({ name, attributes }) => [name, attributes] as const),
+    ...others.map(({ id, xml = [] }) => [id, xml.flatMap(({ attributes }) => attributes)] as const),
+    ['the cluster properties', properties] as const,
+  ];
+  const [owner] = lists.find(([, options]) => options.some(({ value }) => value.includes(PLACEHOLDER))) ?? [];
+  if (owner !== undefined)
     refuse(
-      `The import removed a secret from ${secret.id}, which has no element. Remove it from the files and import them again.`,
+      `The import removed a secret from ${owner} that no field can hold. Remove it from the files and import them again.`,
       plan,
     );
 }

@@ -1,6 +1,6 @@
 import { linesOf, type ConfigFragment, type ConfigLine } from '../../../../bundle/files/configFragment.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
-import { importedCibOf } from '../../model/effectiveCib.ts';
+import { importedCibOf } from '../../model/importedCib.ts';
 import { isReactor } from '../../model/managers.ts';
 import { startLists, type StartList } from '../../model/startLists.ts';
 import { cibXml } from './cibXml.ts';

@@ -4,8 +4,8 @@ import { isHostName } from '../../../../core/network/isHostName.ts';
 import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
 import { Server, uniqueNames } from '../../../common/index.ts';
 import type { ViewContext } from '../../../contract/kind.ts';
-import { importedCibOf } from '../../model/effectiveCib.ts';
 import { FenceDevice, Member, QuorumDevice, type Cluster } from '../../model/elements.ts';
+import { importedCibOf } from '../../model/importedCib.ts';
 import { isClusterName } from '../../model/isClusterName.ts';
 import { isReactor } from '../../model/managers.ts';
 import { isDiskless } from '../../model/sbdTimings.ts';
@@ -93,7 +93,7 @@ export function planCluster(cluster: Cluster, context: ViewContext): ClusterPlan
   resources.forEach(requireFilesystem);
   // Imported ids are written to the runbook.
   for (const { id } of importedCibOf(cluster)?.resources ?? [])
-    requireGrammar(id, (text) => /^[A-Za-z_][\w.-]*$/.test(text), { elementId: cluster.id, field: 'importedCib' });
+    requireGrammar(id, (text) => /^[A-Za-z_][\w.-]*$/.test(text), { elementId: cluster.id, field: 'manager' });
   const idOf = fenceIds([...units, ...resources].map(({ id }) => id));
   return {
     cluster,

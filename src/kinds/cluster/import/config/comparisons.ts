@@ -46,7 +46,7 @@ function sbdTimeout(timing: keyof SbdTimings, field: keyof FenceDevice): Reader<
 export const clusterComparisons: readonly Comparison[] = [
   defineComparison({
     type: Cluster,
-    statements: { field: 'importedCib', read: importedStatements },
+    statements: importedStatements,
     keys: (cluster, side) => [
       side.known(cluster, 'clusterName'),
       ...namesOf(serversOf(cluster.id, side), side).map((name) => `with ${name}`),

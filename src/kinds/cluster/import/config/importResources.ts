@@ -16,7 +16,7 @@ import type { ClusterScope } from './clusterScope.ts';
 import { importDrbdAgents } from './importDrbdAgents.ts';
 import { importFilesystem, type ImportedFilesystem } from './importFilesystem.ts';
 import { importRawVolumes } from './importRawVolumes.ts';
-import { importService, metaOf } from './importServices.ts';
+import { importService, metaOf, softwareOf } from './importServices.ts';
 import { createPlacer, type Placement } from './placeFamily.ts';
 import { relateServices } from './relateServices.ts';
 import { drbdUnder, resolveVolumeGroup } from './resolveDevices.ts';
@@ -139,7 +139,7 @@ function importFamily(scope: ClusterScope, family: Family, placement: Placement,
   for (const primitive of isAlone ? addresses : others) {
     const service = importService(scope, primitive, {
       placement,
-      mounts: kindOf(primitive) === 'service' ? mountsFor(primitive) : [],
+      mounts: kindOf(primitive) === 'service' && !startsBeforeStorage(scope, primitive) ? mountsFor(primitive) : [],
       isCloned,
     });
     importRawVolumes(scope, service, { primitive, family, servers: placement.servers });
@@ -160,6 +160,18 @@ function importFamily(scope: ClusterScope, family: Family, placement: Placement,
   importMonitors(scope, placement, floating[0], progress);
 }
 
+/** Unknown software that starts before the filesystems of its group keeps no data on them. */
+function startsBeforeStorage({ graph }: ClusterScope, primitive: Primitive): boolean {
+  const group = graph.parentOf(primitive.id);
+  if (group?.form !== 'group' || softwareOf(primitive) !== undefined) return false;
+  const first = group.memberIds
+    .slice(0, MAX_LEADING)
+    .findIndex((id) => graph.primitivesOf(id).some((one) => kindOf(one) === 'filesystem'));
+  return group.memberIds.slice(0, Math.max(first, 0)).includes(primitive.id);
+}
+
+/** More members than precede the first filesystem of a group. */
+const MAX_LEADING = 50;
 const MAX_PREFERENCE = 5_000;
 
 function importAddress(

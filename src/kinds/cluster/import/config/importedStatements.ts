@@ -1,7 +1,8 @@
-import type { Side, Statements } from '../../../../compare/comparison.ts';
+import { sorted, type Side, type Statements } from '../../../../compare/comparison.ts';
 import type { Option } from '../../../../core/model/optionList.ts';
 import { kindOf, readSeconds } from '../../../../formats/pacemaker/agents.ts';
 import {
+  isNo,
   isYes,
   printAgent,
   printScore,
@@ -13,9 +14,10 @@ import {
   type Side as ConstraintSide,
   type Statement,
 } from '../../../../formats/pacemaker/cib.ts';
-import { importedCibOf, mergedCib } from '../../model/effectiveCib.ts';
+import { matchOf } from '../../../../formats/pacemaker/pacemakerConfig.ts';
+import { mergedCib } from '../../model/effectiveCib.ts';
 import { Member, type Cluster } from '../../model/elements.ts';
-import type { ImportedCib, ImportedPrimitive } from '../../model/importedCib.ts';
+import { importedCibOf, type ImportedCib, type ImportedPrimitive } from '../../model/importedCib.ts';
 import { isTemporary } from '../../model/mergeCib.ts';
 import { arrangeUnits } from '../../model/units.ts';
 import { STATUS_PROPERTY } from './mergePacemaker.ts';
@@ -118,10 +120,12 @@ function usualEntries(cib: Cib, imported: ImportedCib): readonly Entry[] {
       [...sidesOf(constraint)].map(([a, b]): Entry => {
         const { type, score, at, options } = constraint;
         const strength = type === 'colocation' ? printScore(score) : score > 0 ? 'mandatory' : 'optional';
-        const isAsymmetrical = valueOf(options, 'symmetrical') === 'false';
         return [
           `The ${type} of ${sideText(a)} ${type === 'order' ? 'before' : 'with'} ${sideText(b)}`,
-          isAsymmetrical ? `${strength}, not symmetrical` : strength,
+          [
+            strength,
+            ...otherSettings([...(options ?? []), ...constraint.sets.flatMap((set) => set.options ?? [])]),
+          ].join(', '),
           at,
         ];
       }),
@@ -130,19 +134,26 @@ function usualEntries(cib: Cib, imported: ImportedCib): readonly Entry[] {
 }
 
 function operationEntries({ id, operations, at }: CibPrimitive): readonly Entry[] {
-  return operations.map(({ name, settings }) => {
+  return operations.map(({ name, settings, parameters = [] }) => {
     const texts = ['interval', 'timeout'].flatMap((one) => {
       const seconds = readSeconds(valueOf(settings, one) ?? '0');
       return seconds === 0 ? [] : `${one} ${seconds} s`;
     });
-    const onFail = valueOf(settings, 'on-fail');
     const owner = sideText({ id, qualifier: valueOf(settings, 'role') });
     return [
       `The ${name} operation of ${owner}`,
-      [...texts, ...(onFail === undefined ? [] : [`on-fail ${onFail}`])].join(', ') || 'default',
+      [...texts, ...otherSettings([...settings, ...parameters])].join(', ') || 'default',
       at,
     ];
   });
+}
+
+/** The settings of an operation or a constraint that have no place of their own in its description, without defaults. */
+function otherSettings(options: readonly Option[]): readonly string[] {
+  const isShown = ({ name, value }: Option): boolean =>
+    !/^(?:interval|timeout|role|score|kind|description|requires)$/.test(name) &&
+    (!/^(?:symmetrical|enabled|require-all)$/.test(name) || isNo(value));
+  return sorted(options.filter(isShown).map(({ name, value }) => `${name} ${value}`));
 }
 
 function sideText({ id, qualifier = 'start' }: ConstraintSide): string {
@@ -150,9 +161,13 @@ function sideText({ id, qualifier = 'start' }: ConstraintSide): string {
   return standard.startsWith('start') ? id : `${id} (${standard})`;
 }
 
-function targetOf({ node, rule }: CibLocation): string {
+function targetOf(location: CibLocation): string {
+  const { rule } = location;
+  const { match, names } = matchOf(location);
   const tests = rule?.expressions.map(({ attribute, operation, value = '' }) =>
     `${attribute} ${operation} ${value}`.trim(),
   );
-  return tests ? `where ${tests.join(rule?.isOr ? ' or ' : ' and ')}` : `on ${node}`;
+  return tests && match !== 'nodes'
+    ? `where ${tests.join(rule?.isOr ? ' or ' : ' and ')}`
+    : `on ${names.join(' and ')}`;
 }

@@ -1,13 +1,19 @@
 import type { DesignIndex } from '../../../../core/model/designIndex.ts';
 import { groupBy } from '../../../../core/model/groupBy.ts';
 import type { ManagedResource } from '../../../../core/resources/managedResource.ts';
+import { ConfigError } from '../../../../formats/config/source.ts';
 import { kindOf } from '../../../../formats/pacemaker/agents.ts';
 import { valueOf, type CibPrimitive } from '../../../../formats/pacemaker/cib.ts';
 import { REMOVED } from '../../../../import/config/removeSecrets.ts';
 import { Mount, Service, uniqueNames } from '../../../common/index.ts';
-import { importedCibOf } from '../../model/effectiveCib.ts';
 import { Cluster, FenceDevice, Member } from '../../model/elements.ts';
-import { fenceFields, type ImportedCib } from '../../model/importedCib.ts';
+import {
+  fenceFields,
+  importedCibOf,
+  importedCibSchema,
+  withImportedCib,
+  type ImportedCib,
+} from '../../model/importedCib.ts';
 import { describeUnits, type Generated } from '../../model/mergeCib.ts';
 import { arrangeUnits } from '../../model/units.ts';
 import type { ClusterScope } from './clusterScope.ts';
@@ -42,7 +48,7 @@ export function keepConfiguration(
       ...one,
       id: ids(one.id || `${one.type}-${one.sets[0]?.members[0]?.id}`),
     })),
-    levels: config.levels,
+    levels: config.levels.filter(({ index }) => Number.isSafeInteger(index)),
     others: config.others,
     status: status && {
       running: status.running.flatMap(({ id, node, isPromoted }) => (known.has(id) ? { id, node, isPromoted } : [])),
@@ -50,7 +56,13 @@ export function keepConfiguration(
     },
     absentKeys: [],
   };
-  draft.set(cluster, 'importedCib', withoutLineTexts(kept), config.at);
+  const statements = importedCibSchema.safeParse(withoutLineTexts(kept));
+  if (!statements.success)
+    throw new ConfigError(
+      config.at,
+      `The Pacemaker configuration has an invalid value at ${statements.error.issues[0]?.path.join('.')}.`,
+    );
+  draft.keep(cluster, statements.data);
 }
 
 /** A statement keeps its file and line number. A setting or an operation keeps neither. */
@@ -101,7 +113,7 @@ export function linkConfigurations(index: DesignIndex, managed: readonly Managed
     });
     const linked = new Set(matches.values());
     const absentKeys = described.flatMap((one) => (linked.has(one) ? [] : one.baseline.key));
-    return [{ ...cluster, importedCib: { ...imported, resources, absentKeys } }];
+    return [withImportedCib(cluster, { ...imported, resources, absentKeys })];
   });
 }
 

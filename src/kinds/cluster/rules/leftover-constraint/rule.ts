@@ -1,9 +1,9 @@
-import { buildEdit } from '../../../../core/edits/editBuilder.ts';
+import { putElements } from '../../../../core/edits/edit.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { matchOf } from '../../../../formats/pacemaker/pacemakerConfig.ts';
 import { printScore } from '../../../../formats/pacemaker/cib.ts';
-import { importedCibOf } from '../../model/effectiveCib.ts';
 import { Cluster } from '../../model/elements.ts';
+import { importedCibOf, withImportedCib } from '../../model/importedCib.ts';
 import { isTemporary } from '../../model/mergeCib.ts';
 
 export const rule = defineRule({
@@ -16,7 +16,7 @@ export const rule = defineRule({
     { title: "DRBD user's guide, Resource-level fencing using the CIB" },
   ],
   appliesTo: [Cluster],
-  check: (cluster, { index }) => {
+  check: (cluster) => {
     const cib = importedCibOf(cluster);
     return (cib?.locations ?? []).filter(isTemporary).map((location) => {
       const { id, resourceId, score, at } = location;
@@ -32,11 +32,10 @@ export const rule = defineRule({
         alternatives: [
           {
             label: `Remove the constraint ${id}`,
-            edit: buildEdit(index.catalog, (builder) =>
-              builder.patch(cluster, {
-                importedCib: cib && { ...cib, locations: cib.locations.filter((one) => one !== location) },
-              }),
-            ),
+            edit: (design) =>
+              putElements(design, [
+                withImportedCib(cluster, cib && { ...cib, locations: cib.locations.filter((one) => one !== location) }),
+              ]),
           },
         ],
       };

@@ -1,10 +1,9 @@
-import { buildEdit } from '../../../../core/edits/editBuilder.ts';
+import { putElements } from '../../../../core/edits/edit.ts';
 import type { Option } from '../../../../core/model/optionList.ts';
 import { defineRule } from '../../../../core/rules/rule.ts';
 import { isYes, valueOf } from '../../../../formats/pacemaker/cib.ts';
-import { importedCibOf } from '../../model/effectiveCib.ts';
 import { Cluster } from '../../model/elements.ts';
-import type { ImportedCib } from '../../model/importedCib.ts';
+import { importedCibOf, withImportedCib, type ImportedCib } from '../../model/importedCib.ts';
 
 export const rule = defineRule({
   id: 'cluster/node-not-available',
@@ -26,9 +25,7 @@ export const rule = defineRule({
         alternatives: [
           {
             label: `End the ${mode} mode of ${name}`,
-            edit: buildEdit(index.catalog, (builder) =>
-              builder.patch(cluster, { importedCib: withoutAttribute(cib, name, mode) }),
-            ),
+            edit: (design) => putElements(design, [withImportedCib(cluster, withoutAttribute(cib, name, mode))]),
           },
         ],
       }));

@@ -98,6 +98,17 @@ const asManaged = memoize(({ cib }: MergedCib) => {
   };
 });
 
+/** For each resource, the members of its group that need a monitored link. The rule of a link monitor applies to the whole group. */
+const monitoredMembers = memoize(
+  (units: readonly Unit[]) =>
+    new Map(
+      units.flatMap(({ resources }) => {
+        const monitored = resources.filter(({ requiredAttribute }) => requiredAttribute !== undefined);
+        return resources.map((resource) => [resource, monitored] as const);
+      }),
+    ),
+);
+
 const runningById = memoize(({ cib }: MergedCib) => groupBy(cib.status?.running ?? [], ({ id }) => id));
 
 function schedulerInput(
@@ -130,7 +141,13 @@ function schedulerInput(
     nodes,
     isFrozen: task.frozen,
     current,
-    canRun: (id, at) => linked.get(id)?.form.type === 'promotable' || scoreOf(linked.get(id), at) !== null,
+    canRun: (id, at) => {
+      const resource = linked.get(id);
+      if (!resource || resource.form.type === 'promotable') return true;
+      return [resource, ...(monitoredMembers(task.units).get(resource) ?? [])].every(
+        (one) => scoreOf(one, at) !== null,
+      );
+    },
     canStop: (id, at) => {
       const resource = linked.get(id);
       return !resource || whyStuck(resource, memberIds[at] ?? '', simulation) === undefined;

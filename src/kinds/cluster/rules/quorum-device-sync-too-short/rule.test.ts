@@ -4,7 +4,7 @@ import { sbdDisklessDesign, sbdWithQuorumDeviceDesign } from '../../../../../tes
 import { rule } from './rule.ts';
 
 const timed = (options: Record<string, string>) => ({
-  cluster: {
+  'cluster-kolab': {
     extraCorosyncOptions: Object.entries(options).map(([name, value]) => ({ section: 'quorum.device', name, value })),
   },
 });
@@ -13,12 +13,12 @@ ruleCases(rule, {
   bad: {
     'only sync_timeout is lowered': {
       design: change(sbdWithQuorumDeviceDesign, timed({ sync_timeout: '4000' })),
-      reports: ['cluster'],
+      reports: ['cluster-kolab'],
       message: /waits 4 seconds .* 10 seconds or more/,
     },
     'only timeout is raised': {
       design: change(sbdWithQuorumDeviceDesign, timed({ timeout: '30000' })),
-      reports: ['cluster'],
+      reports: ['cluster-kolab'],
     },
   },
   good: {

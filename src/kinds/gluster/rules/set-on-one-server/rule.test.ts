@@ -30,7 +30,7 @@ ruleCases(rule, {
     'both bricks on one server': {
       design: change('glusterfs', { 'brick-2': { serverId: 'server-gluster1', backingId: 'disk-gluster1-os' } }),
       reports: ['gluster-volume-gv0'],
-      message: /^Set 1 of gv0 has 2 bricks on gluster1\.$/,
+      message: /^Set 1 of gv0 has 2 bricks on GlusterFS Node 1\.$/,
       fixable: false,
     },
     'listed server by server': {

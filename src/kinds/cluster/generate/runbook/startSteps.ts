@@ -4,6 +4,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isEnabledCheck } from '#kinds/common/index.ts';
 import type { PlacedPlan } from '../config/clusterPlans.ts';
 import { clusterHosts, clusterScopedName } from './clusterHosts.ts';
+import { dlmFencingSteps } from './dlmFencingSteps.ts';
 import { lockSteps } from './lockSteps.ts';
 import { reloadSteps } from './reloadSteps.ts';
 
@@ -33,6 +34,7 @@ corosync-cmapctl -g totem.cluster_name | grep ' = ${name}$' >/dev/null`,
     },
     ...reloadSteps(plan, index),
     ...lockSteps(plan, index),
+    ...dlmFencingSteps(plan, index),
     {
       ...common,
       phase: 'cluster',

@@ -234,3 +234,9 @@ test('the command follows no link out of a folder, and asks for unknown values b
   });
   expect(folder.sh('quorate import --collect-script').out).toMatch(/^#!\/bin\/sh\n/);
 });
+
+test('quorate diff names the files that it could not compare', ({ folder }) => {
+  writeFiles(folder, 'before', FILES);
+  writeFiles(folder, 'after', { ...FILES, 'dlm.conf': 'enable_fencing=0\n' });
+  expect(folder.sh('quorate diff before after').err).toContain('after/dlm.conf: Not compared');
+});

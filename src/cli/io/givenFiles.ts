@@ -68,11 +68,11 @@ export function importGivenFiles(files: readonly GivenFile[], targetOs?: TargetO
  * Reads a design, or imports a configuration file, folder or ZIP archive.
  * @throws Failure
  */
-export async function readDesignOrConfig(path: string): Promise<DiffInput> {
+export async function readDesignOrConfig(path: string): Promise<DiffInput & { readonly skipped?: readonly string[] }> {
   const files = await readGivenFiles([path]);
   const [file] = files;
   if (file && !areConfigFiles(files, engine.load))
     return { design: parseDesignFile(path, file.bytes).design, isConfig: false };
-  const { design, losses } = importGivenFiles(files);
-  return { design, isConfig: true, losses };
+  const { design, losses, skipped } = importGivenFiles(files);
+  return { design, isConfig: true, losses, skipped };
 }

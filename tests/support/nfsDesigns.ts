@@ -76,7 +76,8 @@ export function kernelNfsOnLun(): Design {
 /** The same on the bare LUN, which Ganesha serves. */
 export function ganeshaOnPlainLun(): Design {
   const bare = patchElement(kernelNfsOnLun(), 'lun-0', { volumeGroup: '' });
-  return patchElement(bare, 'nfs-server', { implementation: 'ganesha' });
+  const served = patchElement(bare, 'nfs-server', { implementation: 'ganesha' });
+  return patchElement(served, 'export-www', { version: '4.1' });
 }
 
 function onDrbd(title: string, implementation: NfsServer['implementation']): Design {
@@ -155,7 +156,7 @@ function serve(
     commit: 'sync',
     rootSquash: 'root_squash',
     fsid: 1,
-    version: '4.2',
+    version: implementation === 'ganesha' ? '4.1' : '4.2',
     recovery: 'hard',
   });
   for (const serverId of clients) {

@@ -35,6 +35,10 @@ export interface TargetSystem {
   readonly ldapModule: string | undefined;
   /** True if postfix.service only runs `/bin/true`, and the daemon is the instance `postfix@-`. */
   readonly hasPostfixInstances: boolean;
+  /** True if Cyrus keeps its pid file among its data by default (imapd.conf(5) of Cyrus 3.10, master_pid_file). */
+  readonly hasCyrusPidInData: boolean;
+  /** True if the system is known to package NFS-Ganesha 6.2 or later, which no longer answers READ_PLUS wrongly. */
+  readonly hasFixedGanesha: boolean;
   /** The default major version of PostgreSQL, where it is part of the unit and the paths. */
   readonly postgresqlVersion: number | undefined;
   /** True if SELinux is enforcing by default. */
@@ -64,6 +68,8 @@ const DEBIAN: TargetSystem = {
   hasBrokenPortblock: false,
   ldapModule: undefined,
   hasPostfixInstances: true,
+  hasCyrusPidInData: false,
+  hasFixedGanesha: false,
   postgresqlVersion: 15,
   hasSelinux: false,
   defaultsFolder: 'etc/default',
@@ -113,6 +119,8 @@ export const TARGET_SYSTEMS: Readonly<Record<TargetOs, TargetSystem>> = {
     fenceAgents: { packages: ['fence-agents'], separate: ['fence_sbd'] },
     hasSlowFenceHandler: true,
     hasPostfixInstances: false,
+    hasCyrusPidInData: true,
+    hasFixedGanesha: true,
     postgresqlVersion: 17,
   },
   'ubuntu-22.04': {

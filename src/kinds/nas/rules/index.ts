@@ -18,6 +18,7 @@ import { rule as filerOnClientNetwork } from './filer-on-client-network/rule.ts'
 import { rule as fsidDuplicate } from './fsid-duplicate/rule.ts';
 import { rule as fsidZero } from './fsid-zero/rule.ts';
 import { rule as ganeshaOptionIgnored } from './ganesha-option-ignored/rule.ts';
+import { rule as ganeshaReadPlus } from './ganesha-read-plus/rule.ts';
 import { rule as ganeshaTimeTooLong } from './ganesha-time-too-long/rule.ts';
 import { rule as graceBelowLease } from './grace-below-lease/rule.ts';
 import { rule as graceLong } from './grace-long/rule.ts';
@@ -77,6 +78,7 @@ export const rules: readonly Rule[] = [
   fsidDuplicate,
   fsidZero,
   ganeshaOptionIgnored,
+  ganeshaReadPlus,
   ganeshaTimeTooLong,
   graceBelowLease,
   graceLong,

@@ -66,15 +66,21 @@ function directoryLines(filerId: ElementId, index: DesignIndex): readonly Config
   );
 }
 
+const OLD_GANESHA =
+  'If the filer runs NFS-Ganesha, check that it is 6.2 or later, or choose NFS 4.1 in the design. With NFS 4.2, older versions return wrong data to Linux 6.6 and later';
+
 function settingLines(filer: Filer, index: DesignIndex): readonly ConfigLine[] {
   const { id, ip, idDomain, leaseSeconds, graceSeconds, heads } = filer;
-  const serves3 = index.by(Export, 'filerId', id).some(({ version }) => version === '3');
-  const ports = serves3 ? 'ports 2049 (NFS) and 111 (rpcbind) and the mountd, lockd and statd ports' : 'TCP port 2049';
+  const versions = index.by(Export, 'filerId', id).map(({ version }) => version);
+  const ports = versions.includes('3')
+    ? 'ports 2049 (NFS) and 111 (rpcbind) and the mountd, lockd and statd ports'
+    : 'TCP port 2049';
   return [
     ...linesOf(`- [ ] Allow the clients listed above to access ${ports} at ${ip}`, id),
     ...(heads === 'pair'
       ? linesOf(`- [ ] Configure ${ip} to fail over to the other controller with the exports`, id)
       : []),
+    ...(versions.includes('4.2') ? linesOf(`- [ ] ${OLD_GANESHA}`, id) : []),
     ...(idDomain === undefined ? [] : linesOf(`- [ ] Set the NFSv4 domain to ${escapeMarkdown(idDomain)}`, id)),
     ...(leaseSeconds === undefined ? [] : linesOf(`- [ ] Set the lease time to ${leaseSeconds} s`, id)),
     ...(graceSeconds === undefined ? [] : linesOf(`- [ ] Set the grace period to ${graceSeconds} s`, id)),

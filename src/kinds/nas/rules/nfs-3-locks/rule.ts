@@ -13,7 +13,7 @@ export const rule = defineRule({
     if (element.version !== '3') return [];
     return [
       {
-        message: `${element.name} is mounted with NFSv3, which uses a separate locking protocol. Locks can be lost in a failover.`,
+        message: `${element.name} is mounted with NFSv3, which uses a separate locking protocol. Locks can be lost in a failover, and those of a dead client never expire.`,
         fix: {
           label: `Use NFS 4.2 for ${element.name}`,
           edit: (design) => patchElement(design, element.id, { version: '4.2' }),

@@ -17,6 +17,9 @@ const MAX_TESTED = 40;
 const PLAN_AGAIN =
   'The plan does not cover this change, so make it by hand. If it affects stored data, back that up first: a plan never formats, shrinks or deletes storage. It is safest to collect the configuration afterward and plan again.';
 
+const NEW_RUNBOOK =
+  'The new system may not fail over until it has the steps of its own runbook, such as the one that lets DLM fence. Generate the bundle of the target, and see "Upgrading" in the manual.';
+
 const KEPT =
   'The plan never deletes storage or takes a host out of a cluster. Do it by hand when nothing uses it any longer, and when its data is no longer needed.';
 
@@ -117,7 +120,7 @@ function hostsOf({ before, after }: ElementChange, context: ChangeContext): read
 function upgradeSteps({ before, after }: ChangeContext): readonly ChangeStep[] {
   const [from, to] = [before, after].map(({ index }) => TARGET_OS[index.design.targetOs]);
   if (from === to) return [];
-  const explanation = `The target OS changes from ${from} to ${to}. ${PLAN_AGAIN}`;
+  const explanation = `The target OS changes from ${from} to ${to}. ${PLAN_AGAIN} ${NEW_RUNBOOK}`;
   return [
     manualStep('first', { title: 'Upgrade the hosts', explanation, hostIds: after.deployment.hostIds, elementIds: [] }),
   ];
@@ -138,7 +141,15 @@ function fileSteps(paths: readonly string[], { before, after }: ChangeContext): 
     const [removed, added] = [only(old, now), only(now, old)];
     const list = (verb: string, lines: typeof old): string =>
       lines.length === 0 ? '' : `${verb} ${lines.map(({ text }) => `“${text.trim()}”`).join(', ')}. `;
-    const explanation = `${list('Remove', removed)}${list('Add', added)}The bundle of the target has the whole file. The plan does not cover this change, which may require a restart of the program that reads the file.`;
+    // Single lines, without their braces and their order, do not describe a script.
+    const edit = after.files.get(bundlePath)?.executable
+      ? 'Copy the file from the bundle of the target.'
+      : `${list('Remove', removed)}${list('Add', added)}The bundle of the target has the whole file.`;
+    const effect =
+      place.path === '/etc/fstab'
+        ? 'takes effect when the filesystem is unmounted and mounted again'
+        : 'may require a restart of the program that reads the file';
+    const explanation = `${edit} The plan does not cover this change, which ${effect}.`;
     return {
       hostId,
       path: place.path,

@@ -3,6 +3,7 @@ import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { ScenarioEvent } from '../../src/core/model/simulationState.ts';
 import { engine } from '../../src/engine/engine.ts';
+import waitForLocks from '../../src/kinds/common/generate/config/waitForLocks.sh?raw';
 import { accessNow, CLIENT, enact, fail, HEALED, recover, succeed, switchCachesOff } from '../lab/glusterEvents.ts';
 import { openLab, type Lab } from '../lab/lab.ts';
 import { addRunbookHost, runbookScripts, runScript } from '../lab/runbookHost.ts';
@@ -63,12 +64,30 @@ describe.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'unshare', 'nsenter'))('the ru
       }
       expect(seen).toEqual(replayed(design, events));
       for (const script of scripts.filter((name) => name >= '70')) await runOn(lab, hosts, script);
+      expect((await runScript(lab, 'k2', '80-verify.sh', '')).output).toContain(`read the file of ${CLIENT}`);
+      await outlastStaleLock(lab, design);
     } finally {
       await lab.close();
       removeFolder(bundle);
     }
   });
 });
+
+/** A client locks a file as a database does, and drops off the network. The other one gets the lock within the modeled time. */
+async function outlastStaleLock(lab: Lab, design: Design): Promise<void> {
+  const { seconds } = engine.analyze(design).view.paths.systemPath('gv0', 'server-k2')!.share!.lease!;
+  expect(await succeed(lab, 'n1', 'gluster volume get gv0 server.tcp-user-timeout')).toContain(` ${seconds} `);
+  const hold = `import fcntl, signal; f = open("${MAIL}/1.", "r+"); fcntl.lockf(f, fcntl.LOCK_EX); print("held"); signal.pause()`;
+  await succeed(
+    lab,
+    CLIENT,
+    `python3 -uc '${hold}' >/run/held 2>&1 & until grep -qs held /run/held; do sleep 0.1; done`,
+  );
+  await succeed(lab, 'k2', `${waitForLocks}is_locked ${MAIL}/1.`);
+  await succeed(lab, CLIENT, 'ip link set eth0 down');
+  const { code, output } = await lab.run('k2', `${waitForLocks}wait_for_locks ${2 * seconds} ${MAIL} -type f`, 300);
+  expect(code, output).toBe(0);
+}
 
 /** Two bricks of the last set fail, and with them the files that it alone has; the one with the newest data returns first. */
 function loseASet(last: number): readonly ScenarioEvent[] {

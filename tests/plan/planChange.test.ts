@@ -353,3 +353,29 @@ describe('safety', () => {
     });
   });
 });
+
+describe('services on NFS', () => {
+  const nas = designOf('nas');
+  const explanationOf = ({ steps }, title) => steps.find((step) => title.test(step.title)).explanation;
+
+  test('another NFS version asks for a new mount on the clients', () => {
+    const plan = planOf(nas, patched(nas, { 'export-kolab': { version: '4.1' } }));
+    expect(explanationOf(plan, /fstab/)).toContain('mounted again');
+  });
+
+  test('another lease asks for the new lock check as a whole', () => {
+    const plan = planOf(nas, patched(nas, { 'filer-nas1': { leaseSeconds: 30 } }));
+    expect(explanationOf(plan, /mariadb.*quorate-locks/)).toMatch(/^Copy the file/);
+  });
+
+  test('an added database gets its lock check', () => {
+    const { id } = elementsOf(nas, 'service').find(({ role }) => role === 'database');
+    const commands = commandsOf(planOf(without(nas, id), nas));
+    for (const suffix of ['conf', 'sh'])
+      expect(commands).toContain(`put_file /etc/systemd/system/mariadb.service.d/quorate-locks.${suffix}`);
+  });
+
+  test('an upgrade of the system refers to its runbook', () => {
+    expect(explanationOf(planOf(nas, { ...nas, targetOs: 'debian-13' }), /Upgrade/)).toContain('its own runbook');
+  });
+});

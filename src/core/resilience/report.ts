@@ -14,6 +14,8 @@ export const PHASE_LABELS = {
   stop: 'Stop',
   promotion: 'Promotion',
   mount: 'Mount',
+  locks: 'Stale locks expire',
+  retry: 'Start is repeated',
   start: 'Service start',
   clients: 'Clients reconnect',
   stall: 'I/O stall',

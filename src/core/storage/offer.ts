@@ -27,6 +27,17 @@ export interface SystemPath {
   readonly scsi?: { readonly device: string; readonly isMultipath: boolean } | undefined;
   /** What happens if the server loses this storage. Set only for storage that one server can lose while another keeps it. */
   readonly loss?: StorageLoss;
+  /** Set for a network filesystem. */
+  readonly share?: NetworkShare;
+}
+
+/** How the server of a network filesystem treats its clients. */
+export interface NetworkShare {
+  /** How many seconds it keeps the locks of a dead client, and the setting that decides this. Absent if they never expire. */
+  readonly lease?: { readonly seconds: number; readonly setting: string };
+  /** The mount options with which locks never reach the server. */
+  readonly localLockOptions?: readonly string[];
+  readonly squashesRoot?: boolean;
 }
 
 /** What happens when a server loses its connection to remote storage. */

@@ -54,10 +54,19 @@ function ownRecoveryTime(
   );
   const [stall, chain] = [
     longest.filter(({ phase }) => phase === 'stall'),
-    longest.filter(({ phase }) => phase !== 'stall'),
+    withRemainingLease(longest.filter(({ phase }) => phase !== 'stall')),
   ];
   const phases = total(stall) > total(chain) ? stall : chain;
   return { phases, seconds: total(phases), isFailover: moves.length > 0 };
+}
+
+/** The lease of a dead host's locks runs from the failure, so only what the earlier phases leave of it is a wait. */
+function withRemainingLease(chain: readonly RecoveryPhase[]): readonly RecoveryPhase[] {
+  return chain.flatMap((one, at) => {
+    if (one.phase !== 'locks') return one;
+    const seconds = roundToMilliseconds(one.seconds - total(chain.slice(0, at)));
+    return seconds > 0 ? { ...one, seconds } : [];
+  });
 }
 
 function movesOf(subject: ReportSubject, before: ViewContext, after: ViewContext): Recovery['moves'] {
@@ -77,6 +86,10 @@ function movesOf(subject: ReportSubject, before: ViewContext, after: ViewContext
 }
 
 function total(phases: readonly RecoveryPhase[]): number {
-  // Round the sum to whole milliseconds, the precision of the timeouts.
-  return Math.round(phases.reduce((sum, { seconds }) => sum + seconds, 0) * 1_000) / 1_000;
+  return roundToMilliseconds(phases.reduce((sum, { seconds }) => sum + seconds, 0));
+}
+
+/** Milliseconds are the precision of the timeouts. */
+function roundToMilliseconds(seconds: number): number {
+  return Math.round(seconds * 1_000) / 1_000;
 }

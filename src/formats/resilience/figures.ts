@@ -23,6 +23,8 @@ const PHASE_COLORS: Readonly<Record<RecoveryPhase['phase'], string>> = {
   stop: '#999933',
   promotion: '#aa3377',
   mount: '#ccbb44',
+  locks: '#332288',
+  retry: '#882255',
   start: '#228833',
   clients: '#888888',
   stall: '#ee7733',

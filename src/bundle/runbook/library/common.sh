@@ -237,8 +237,42 @@ is_mounted() {
   [ "$(findmnt -n -o FSTYPE -M "$1" | tail -n 1)" = "$2" ]
 }
 
+# as_user USER COMMAND...
+as_user() {
+  if [ "$1" = root ]; then "${@:2}"; else runuser -u "$1" -- "${@:2}"; fi
+}
+
+# write_test_file FILE USER: writes the name of this host to the file.
+write_test_file() { (umask 022 && as_user "$2" dd of="$1" conv=fsync status=none <<<"$HOST"); }
+
+# read_test_file FILE USER WRITER: exits unless the storage, not the page cache, returns what that host wrote.
+read_test_file() {
+  as_user "$2" dd if="$1" iflag=nocache count=0 status=none || true
+  [ "$(as_user "$2" cat "$1" | tr -d '\0')" != "$3" ] || return 0
+  fail "$HOST does not read what $3 wrote to $1. Do not use this storage. A known cause is NFS 4.2 with NFS-Ganesha before 6.2: update the server, or use NFS 4.1"
+}
+
 # test_write DIRECTORY: writes a test file to the directory, reads it back and removes it.
 test_write() {
   local file=$1/.quorate-$HOST
-  printf '%s\n' "$HOST" >"$file" && sync "$file" && [ "$(cat "$file")" = "$HOST" ] && rm -f "$file"
+  write_test_file "$file" root && read_test_file "$file" root "$HOST" && rm -f "$file"
+}
+
+# write_for_peers DIRECTORY USER: leaves a file for read_from_peers.
+write_for_peers() {
+  write_test_file "$1/.quorate-from-$HOST" "$2" || caution "$2 cannot write to $1, so the other hosts cannot test their reads"
+}
+
+# read_from_peers DIRECTORY USER HOST...: reads the files that the other hosts have left.
+read_from_peers() {
+  local peer
+  for peer in "${@:3}"; do
+    if on "$peer"; then continue; fi
+    if as_user "$2" test -e "$1/.quorate-from-$peer"; then
+      read_test_file "$1/.quorate-from-$peer" "$2" "$peer"
+      say "  read the file of $peer"
+    else
+      caution "not tested: $peer has left no file in $1. Run 70-clients.sh there, and check that both hosts mount the same storage"
+    fi
+  done
 }

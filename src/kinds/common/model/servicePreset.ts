@@ -80,6 +80,11 @@ export interface ServicePreset {
   readonly configuredDirectories?: PresetValue<string | undefined>;
   /** Shell that creates initial data in the first of `directories` if the package does not, and a marker file that shows it has run. */
   readonly initialize?: PresetValue<{ readonly marker: string; readonly run: string } | undefined>;
+  /**
+   * The names of the data files that the software must lock in order to start, as patterns of find(1). They are at most two levels
+   * below one of its directories. `unknown` assumes that it locks any file.
+   */
+  readonly lockedFiles: readonly string[] | 'unknown';
   /** The subdirectories of the first data directory that hold accepted but undelivered mail. */
   readonly unsent?: readonly string[];
   readonly user: PresetValue<string>;

@@ -6,6 +6,7 @@ import { Address, Disk, FailureDomain, Mount, Network, Server, Service, Site } f
 import { groupOf } from '../model/serviceGroups.ts';
 import { switchesOf } from '../model/switchesOf.ts';
 import { activeHosts } from '../simulation/currentHost.ts';
+import { lockPhases } from './lockPhases.ts';
 import { remedies } from './remedies.ts';
 
 const DOMAIN_CLASSES: Readonly<Record<FailureDomain['sort'], ComponentClass>> = {
@@ -34,7 +35,7 @@ export const resilience: KindResilience = {
     isA(Disk, storage) && simulation.broken.has(storage.id) ? 'data-lost' : undefined,
   isDegraded: ({ serverIds }, { index, simulation: { failed } }) =>
     serverIds.some((id) => failed.has(id) || index.by(Address, 'serverId', id).some((link) => failed.has(link.id))),
-  recoveryPhases,
+  recoveryPhases: (recovery) => [...recoveryPhases(recovery), ...lockPhases(recovery)],
 };
 
 function recoveryPhases({

@@ -4,7 +4,7 @@ import type { ManagedResource } from '#core/resources/managedResource.ts';
 import type { PathContext, StorageLoss } from '#core/storage/offer.ts';
 
 /** The seconds after which a server that lost its storage is tried again. By then an array may have restarted. */
-const TRY_AGAIN = 300;
+export const TRY_AGAIN = 300;
 
 /** For a given server, returns how it can lose the storage. Undefined if the storage is local to that server or not connected to it. */
 export type LossOn = (serverId: ElementId) => StorageLoss | undefined;

@@ -16,6 +16,7 @@ import {
 } from '../model/serviceGroups.ts';
 import { isCloned, relationsOf } from '../model/servicePlacement.ts';
 import { presetOf } from '../model/servicePresets.ts';
+import { staleLocksOf } from '../model/staleLocks.ts';
 import { uniqueNames } from '../model/uniqueNames.ts';
 import { resourceAgentOf, workloadOf } from '../model/workload.ts';
 import { lossOf, requireStorage, resetOnLoss, stopFailsOnStorageLoss } from './lostStorage.ts';
@@ -70,7 +71,7 @@ function manageServices(
       ...(service.preference !== undefined && { preference: service.preference }),
       ...extraOptions(service),
     };
-    const whole = withLiveMigration(withRawVolumes(own, service, paths), service);
+    const whole = withLiveMigration(withRawVolumes(withStaleLocks(own, service, paths), service, paths), service);
     if (!isIscsiTarget(service, index.design.targetOs)) return { own: whole, auxiliary: binds };
     const [target, ...rest] = manageIscsiTarget(whole, service, paths);
     return { own: target, auxiliary: [...binds, ...rest.map((one) => ({ ...one, id: unique(one.id) }))] };
@@ -217,6 +218,22 @@ function manageService(
   };
 }
 
+/** Lets the start outlast the locks of a dead host: it gets the time to wait for them, or is repeated after they have expired. */
+function withStaleLocks(resource: ManagedResource, service: Service, paths: PathContext): ManagedResource {
+  const locks = staleLocksOf(service, paths);
+  if (!locks) return resource;
+  const { wait, retrySeconds } = locks;
+  return {
+    ...resource,
+    ...(retrySeconds !== undefined && { failureTimeout: retrySeconds }),
+    operations: resource.operations.map((operation) =>
+      wait && operation.name === 'start'
+        ? { ...operation, timeout: `${parseInt(operation.timeout, 10) + wait.seconds}s` }
+        : operation,
+    ),
+  };
+}
+
 /**
  * Adds the dependencies of a service's raw volumes. The agent does not monitor them, so the service keeps running on a server that loses a volume,
  * but cannot start there.
@@ -226,7 +243,7 @@ function withRawVolumes(resource: ManagedResource, service: Service, paths: Path
   if (storageIds.length === 0) return resource;
   const checks = storageIds.map((id) => requireStorage(lossOf(id, paths), resource.serverIds, resource.id));
   const needs = [...resource.needs, ...storageIds.flatMap((id) => paths.needs(id))];
-  const failureTimeout = checks.find((check) => check.failureTimeout !== undefined)?.failureTimeout;
+  const failureTimeout = [resource, ...checks].find((check) => check.failureTimeout !== undefined)?.failureTimeout;
   return {
     ...resource,
     ...(failureTimeout !== undefined && { failureTimeout }),

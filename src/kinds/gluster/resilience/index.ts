@@ -17,12 +17,10 @@ import type {
 } from '#kinds/contract/kindResilience.ts';
 import { brickSetsOf, bricksOf, type BrickSet } from '../model/brickSets.ts';
 import { GlusterVolume, Pool } from '../model/elements.ts';
+import { TCP_TIMEOUT } from '../model/timeouts.ts';
 import { usableSize } from '../model/usableSize.ts';
 import { blameIn, isSplitBrain, healSourcesAmong } from '../simulation/blame.ts';
 import { remedies } from './remedies.ts';
-
-/** Seconds until TCP gives up on a silent peer, at most (tcp(7), tcp_retries2). */
-const TCP_TIMEOUT = 1_800;
 
 export const resilience: KindResilience = {
   remedies,

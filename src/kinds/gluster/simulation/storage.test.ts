@@ -93,6 +93,7 @@ test('a client names the volume with servers to fall back to', () => {
   expect(paths.systemPath('gv0', 'server-k1')).toEqual({
     device: 'n1:/gv0',
     fstype: 'glusterfs',
+    share: { lease: { seconds: 42, setting: 'GlusterFS server.tcp-user-timeout' } },
     options: ['_netdev', 'backup-volfile-servers=n2:n3'],
   });
   expect(paths.reaches('gv0')).toEqual(['server-n1', 'server-n2', 'server-n3', 'server-k1', 'server-k2']);

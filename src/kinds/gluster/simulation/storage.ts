@@ -11,6 +11,7 @@ import {
 import { isConnected, Server, wiringOf } from '#kinds/common/index.ts';
 import { brickSetsOf, bricksOf } from '../model/brickSets.ts';
 import { GlusterVolume, Peer, Pool, type Brick } from '../model/elements.ts';
+import { lockLease } from '../model/timeouts.ts';
 import { usableSize } from '../model/usableSize.ts';
 import { stopsBricks } from './serverQuorum.ts';
 import { setAccess, whyNotServed } from './setAccess.ts';
@@ -93,5 +94,10 @@ function nameVolume(element: GlusterVolume, serverId: ElementId, paths: PathCont
   if (first === undefined) return undefined;
   const standIns =
     backups.length > 0 && element.backupServers !== 'none' ? [`backup-volfile-servers=${backups.join(':')}`] : [];
-  return { device: `${first}:/${element.volumeName}`, fstype: 'glusterfs', options: ['_netdev', ...standIns] };
+  return {
+    device: `${first}:/${element.volumeName}`,
+    fstype: 'glusterfs',
+    options: ['_netdev', ...standIns],
+    share: { lease: lockLease(element) },
+  };
 }

@@ -37,6 +37,7 @@ test('an export is mounted hard, after the network, in the version it offers', (
   expect(paths.systemPath('export-kolab', 'server-kolab1')).toEqual({
     device: 'nas1:/export/kolab',
     fstype: 'nfs4',
+    share: { lease: { seconds: 90, setting: 'the NFS lease time' }, squashesRoot: false },
     options: ['hard', '_netdev', 'noatime', 'nosuid', 'nfsvers=4.2'],
   });
 });

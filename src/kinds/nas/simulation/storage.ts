@@ -2,6 +2,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import {
   noOffer,
+  type NetworkShare,
   type Offer,
   type PathContext,
   type StorageContext,
@@ -10,7 +11,7 @@ import {
 } from '#core/storage/offer.ts';
 import { ANY_CLIENT, isConnected, isOnNetwork, Mount, wiringOf, isSeparated } from '#kinds/common/index.ts';
 import { NfsServer, type Export, type Filer } from '../model/elements.ts';
-import { networkIdOf, nfsHostOf } from '../model/nfsHosts.ts';
+import { networkIdOf, nfsHostOf, type NfsHost } from '../model/nfsHosts.ts';
 import { servingNodes } from './serving.ts';
 
 const HEALTHY: ReadonlySet<ElementId> = new Set();
@@ -28,12 +29,24 @@ const nfsExport: StorageLayer<Export> = {
       device: `${host.hostName}:${element.path}`,
       fstype: element.version === '3' ? 'nfs' : 'nfs4',
       options: mountOptions(element),
+      share: shareOf(element, host),
     };
   },
   reaches: (element, paths) => clientsOf(element, paths),
   servesOverNetwork: true,
   size: ({ size }) => size,
 };
+
+/** The default lease time, in seconds (nfs.conf(5), lease-time). */
+const DEFAULT_LEASE = 90;
+
+/** NFSv3 has no leases: its server releases the locks of a client when that reports a reboot (sm-notify(8)). */
+function shareOf({ version, rootSquash }: Export, { leaseSeconds = DEFAULT_LEASE }: NfsHost): NetworkShare {
+  const squashesRoot = rootSquash === 'root_squash';
+  return version === '3'
+    ? { squashesRoot, localLockOptions: ['nolock', 'local_lock=all'] }
+    : { squashesRoot, lease: { seconds: leaseSeconds, setting: 'the NFS lease time' } };
+}
 
 /** The mount that contains an export of a clustered NFS server. */
 function mountBelow(element: Export, index: DesignIndex): Mount | undefined {

@@ -14,6 +14,7 @@ import { serviceTexts } from '../../model/serviceTexts.ts';
 import { workloadOf } from '../../model/workload.ts';
 import { FSTAB_ORDER, fstabLines, isMountedAtBoot } from './fstabLines.ts';
 import { HOSTS_ORDER, hostsLines, LOOPBACK_LINES } from './hostsLines.ts';
+import { lockWaitFiles } from './lockWaitFiles.ts';
 import { lvmGlobals } from './lvmLocalConf.ts';
 
 /** The files of every server: hostnames, addresses, boot-time mounts, and drop-ins that make services wait for those mounts. */
@@ -31,6 +32,7 @@ export function configs({ index, paths }: ViewContext): readonly ConfigFragment[
     ]),
     ...lvmGlobals(paths),
     ...serviceDropIns(index),
+    ...lockWaitFiles(paths),
   ];
 }
 

@@ -15,7 +15,7 @@ import { Address } from '../../model/elements/network.ts';
 import { Service } from '../../model/elements/service.ts';
 import { FloatingAddress } from '../../model/floatingAddresses.ts';
 import { isUnusedDisk } from '../../model/isUnusedDisk.ts';
-import { addServiceSteps, removeServiceSteps, STORAGE_DROP_IN } from './serviceSteps.ts';
+import { addServiceSteps, handlesLockWaitFile, removeServiceSteps, STORAGE_DROP_IN } from './serviceSteps.ts';
 import { fstabEdit, hostsEdit } from './tableSteps.ts';
 
 /** The fields of a service or mount that only its resource in Pacemaker depends on, apart from packages and ports. */
@@ -62,6 +62,7 @@ export function plan(context: ChangeContext): ChangePart {
     handlesFile: (path) =>
       path.endsWith('/addresses') ||
       STORAGE_DROP_IN.test(path) ||
+      handlesLockWaitFile(path, context) ||
       tables.some((table) => table.path === path && table.isCovered),
   };
 }

@@ -9,6 +9,7 @@ import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 import type { Service } from '../../model/elements/service.ts';
 import { dataOwner } from '../../model/serviceData.ts';
 import { serviceUnit } from '../../model/serviceUnits.ts';
+import { LOCK_WAIT_FILE } from '../config/lockWaitFiles.ts';
 import { dataPlaces } from '../runbook/dataPlaces.ts';
 
 /** The stages of the runbook that prepare a host for a service. */
@@ -94,12 +95,13 @@ export function addServiceSteps(service: Service, context: ChangeContext): reado
   const dropIns = [...after.files.values()].flatMap((file) => {
     const hostId = [...after.hostNames].find(([, host]) => file.path.startsWith(`hosts/${host}/`))?.[0];
     const isOwn =
-      STORAGE_DROP_IN.test(file.path) && file.lines.some(({ elementIds }) => elementIds.includes(service.id));
+      (STORAGE_DROP_IN.test(file.path) || LOCK_WAIT_FILE.test(file.path)) &&
+      file.lines.some(({ elementIds }) => elementIds.includes(service.id));
     if (!isOwn || hostId === undefined) return [];
     const step: ChangeStep = {
       phase: 'files',
       stage: 'built-in',
-      title: `Make ${service.name} wait for its mount`,
+      title: dropInTitle(file.path, service),
       impact: 'none',
       hostIds: [hostId],
       commands: [...installCommands(file), 'systemctl daemon-reload'],
@@ -110,6 +112,17 @@ export function addServiceSteps(service: Service, context: ChangeContext): reado
     return step;
   });
   return [...idle, ...dropIns, ...steps, ...(hostIds.length > 1 ? [sameOwner] : [])];
+}
+
+function dropInTitle(path: string, { name }: Service): string {
+  if (STORAGE_DROP_IN.test(path)) return `Make ${name} wait for its mount`;
+  return path.endsWith('.sh') ? `Install the lock check of ${name}` : `Make ${name} wait for the locks of a dead host`;
+}
+
+/** True for the files that wait for locks, if their service is added or removed. Any other change to them is a manual step. */
+export function handlesLockWaitFile(path: string, { before, after }: ChangeContext): boolean {
+  const serviceId = (after.files.get(path) ?? before.files.get(path))?.lines[0]?.elementIds[0];
+  return LOCK_WAIT_FILE.test(path) && !(before.index.get(serviceId) && after.index.get(serviceId));
 }
 
 /** Stops a removed service that no cluster manages. */

@@ -76,6 +76,8 @@ export function fstabEdit(hostId: ElementId, context: ChangeContext): TableEdit 
     from !== undefined &&
     to !== undefined &&
     (sourceOf(from.text) !== sourceOf(to.text) ||
+      // The options that an export gives its mounts, such as the NFS version, are negotiated when they are mounted.
+      / nfs4?$/.test(sourceOf(to.text)) ||
       elementIds.some((id) => changedIds.has(id) && after.index.find(Mount, id)));
   const set = changes.filter((change) => change.after && !needsRemount(change));
   const removed = changes.filter(

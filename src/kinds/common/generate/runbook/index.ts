@@ -1,6 +1,5 @@
 import { linesOf } from '#bundle/files/configFragment.ts';
 import type { DeploymentPart, Drill, RunbookSection } from '#bundle/runbook/deployment.ts';
-import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
 import { FailureDomain, Network, Server, Service, Site } from '../../model/elements/index.ts';
@@ -9,6 +8,7 @@ import { serviceUnit } from '../../model/serviceUnits.ts';
 import { apparmorSteps } from './apparmorSteps.ts';
 import { bindSteps } from './bindSteps.ts';
 import { bindTeardown } from './bindTeardown.ts';
+import { cyrusRuntimeSteps } from './cyrusRuntimeSteps.ts';
 import { cyrusSteps } from './cyrusSteps.ts';
 import { dataSteps } from './dataSteps.ts';
 import { diskSteps } from './diskSteps.ts';
@@ -26,6 +26,8 @@ import { migrationPorts, rawVolumeSteps } from './rawVolumeSteps.ts';
 import { selinuxContentPackages, selinuxContentSteps } from './selinuxContentSteps.ts';
 import { selinuxPackages, selinuxSteps } from './selinuxSteps.ts';
 import { serviceSteps } from './serviceSteps.ts';
+import { sharedReadSteps } from './sharedReadSteps.ts';
+import { staleLockNotes } from './staleLockNotes.ts';
 import { startTimeoutSteps } from './startTimeoutSteps.ts';
 import { systemSteps } from './systemSteps.ts';
 import { workloadSteps } from './workloadSteps.ts';
@@ -36,11 +38,14 @@ const LINK_WATCHED =
   'Pacemaker starts them again after you run `crm_resource --cleanup`.';
 
 /** Failure drills for this kind's elements: servers first, then shared infrastructure. */
-function drills(index: DesignIndex): readonly Drill[] {
+function drills({ index, paths }: ViewContext): readonly Drill[] {
   return [
     ...index.all(Server).map(({ id, hostName }) => ({
       elementId: id,
-      how: `Crash \`${hostName}\`: run \`echo c > /proc/sysrq-trigger\` on it, or disconnect its power.`,
+      how: [
+        `Crash \`${hostName}\`: run \`echo c > /proc/sysrq-trigger\` on it, or disconnect its power.`,
+        ...staleLockNotes(id, paths),
+      ].join('\n\n'),
       back: `Wait until \`${hostName}\` has booted. If it stays off, power it on.`,
     })),
     ...index.all(Network).map(({ id }) => ({
@@ -79,12 +84,14 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...linkSteps(index),
       ...diskSteps(context),
       ...mountSteps(context),
+      ...sharedReadSteps(context),
       ...dataSteps(context),
       ...bindSteps(context),
       ...selinuxSteps(context),
       ...selinuxContentSteps(context),
       ...apparmorSteps(context),
       ...cyrusSteps(index),
+      ...cyrusRuntimeSteps(context.paths),
       ...ldapSteps(context),
       ...workloadSteps(context),
       ...rawVolumeSteps(context),
@@ -95,7 +102,7 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...serviceSteps(context),
     ],
     sections: [...maskSections(context), ...bindTeardown(context), ...teardownSection(context)],
-    drills: drills(index),
+    drills: drills(context),
   };
 }
 

@@ -10,6 +10,7 @@ import { isIscsiTarget, logicalUnitsOf } from '../../model/iscsiTarget.ts';
 import { logicalDeviceOf } from '../../model/logicalVolumes.ts';
 import { groupServices } from '../../model/serviceGroups.ts';
 import { workloadOf } from '../../model/workload.ts';
+import { TRY_AGAIN } from '../../simulation/lostStorage.ts';
 import {
   defineComparison,
   MANAGERS,
@@ -25,10 +26,14 @@ import { ipText } from './hostComparisons.ts';
 import { isUnidentified } from '#compare/isUnidentified.ts';
 
 /** The effective meta attributes. A bundle adds a failure timeout to some resources automatically. */
-function metaTexts({
-  metaOptions = [],
-}: ElementBase & { readonly metaOptions?: readonly Option[] | undefined }): readonly string[] {
-  return optionTexts(metaOptions).filter((text) => text !== 'failure-timeout=300s');
+function metaTexts(
+  { id, metaOptions = [] }: ElementBase & { readonly metaOptions?: readonly Option[] | undefined },
+  side: Side,
+): readonly string[] {
+  const generated = [TRY_AGAIN, ...side.managedFor(id).flatMap(({ failureTimeout }) => failureTimeout ?? [])];
+  return optionTexts(metaOptions).filter(
+    (text) => !generated.some((seconds) => text === `failure-timeout=${seconds}s`),
+  );
 }
 
 const groupNames = new WeakMap<Side, ReadonlyMap<ElementId, string>>();

@@ -36,8 +36,8 @@ test('services wait for the mount, and the mount waits for the network', () => {
   expect(linesOf('hosts/kolab1/etc/fstab')).toContain(
     'nas1:/export/kolab /srv/kolab nfs4 hard,_netdev,noatime,nosuid,nfsvers=4.2 0 0',
   );
-  const dropIns = files.filter(({ path }) => /^hosts\/kolab1\/.*\.service\.d\//.test(path));
-  expect(dropIns.length).toBeGreaterThan(0);
+  const dropIns = files.filter(({ path }) => /^hosts\/kolab1\/.*\.service\.d\/quorate-storage\.conf$/.test(path));
+  expect(dropIns).toHaveLength(5);
   for (const { path } of dropIns) expect(linesOf(path)).toContain('RequiresMountsFor=/srv/kolab');
 });
 

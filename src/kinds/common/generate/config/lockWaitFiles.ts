@@ -1,0 +1,41 @@
+import { linesOf, type ConfigFragment } from '#bundle/files/configFragment.ts';
+import { isPlainPath } from '#core/model/isPlainPath.ts';
+import type { PathContext } from '#core/storage/offer.ts';
+import { quoteShell } from '#formats/shell.ts';
+import { quoteSystemd } from '#formats/systemd.ts';
+import { candidateServersOf } from '../../model/dataMount.ts';
+import { Service } from '../../model/elements/index.ts';
+import { packagedDirectories } from '../../model/serviceData.ts';
+import { staleLocksOf } from '../../model/staleLocks.ts';
+import waitForLocks from './waitForLocks.sh?raw';
+
+/** Matches the paths of the files that `lockWaitFiles` generates. */
+export const LOCK_WAIT_FILE = /\.service\.d\/quorate-locks\.(?:conf|sh)$/;
+
+/**
+ * A drop-in and its script, which delay the start of a service until the locks of a dead host have expired. The script runs as the
+ * user of the unit, because root may be squashed. Its failure is ignored: the service's own locking protects the data.
+ */
+export function lockWaitFiles(paths: PathContext): readonly ConfigFragment[] {
+  const { index } = paths;
+  const files = index.all(Service).flatMap((service) => {
+    const wait = staleLocksOf(service, paths)?.wait;
+    if (!wait || !isPlainPath(service.dataPath)) return [];
+    const base = `etc/systemd/system/${wait.unit}.service.d/quorate-locks`;
+    const directories = new Set([...packagedDirectories(service, index.design.targetOs), service.dataPath]);
+    const names = wait.names.map((name) => `-name ${quoteShell(name)}`).join(' -o ');
+    const script = `#!/bin/bash
+# Runs before the service starts. After a failover, the storage server still holds the locks of the dead host.
+set -euo pipefail
+
+${waitForLocks}
+wait_for_locks ${wait.seconds} ${[...directories].map(quoteShell).join(' ')} -maxdepth 2 -type f '(' ${names} ')'`;
+    const dropIn = `[Service]\nExecStartPre=-/bin/bash ${quoteSystemd(`/${base}.sh`)}`;
+    return candidateServersOf(service).flatMap((hostId): ConfigFragment[] => [
+      { hostId, path: `${base}.conf`, exclusive: true, lines: linesOf(dropIn, service.id) },
+      { hostId, path: `${base}.sh`, exclusive: true, executable: true, lines: linesOf(script, service.id) },
+    ]);
+  });
+  // Two services with the same unit on one host are reported by a rule.
+  return [...new Map(files.map((file) => [`${file.hostId} ${file.path}`, file])).values()];
+}

@@ -1,0 +1,173 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { textOf } from '../../src/bundle/files/configFragment.ts';
+import { patchElement } from '../../src/core/edits/edit.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { generator } from '../../src/engine/generator.ts';
+import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
+import { designOf } from '../support/designOf.ts';
+import { scratchHost } from '../support/scratchHost.ts';
+
+const idsOf = (design, type) => Object.values(design.elements).flatMap((one) => (one.type === type ? one.id : []));
+const withAll = (design, type, fields) =>
+  idsOf(design, type).reduce((all, id) => patchElement(all, id, fields), design);
+
+/** A template whose only service has the given fields. */
+function withService(template, fields) {
+  const design = designOf(template);
+  const others = idsOf(design, 'service').filter((id) => design.elements[id].role !== 'imap');
+  return withAll(engine.remove(design, others), 'service', fields);
+}
+
+const lockFiles = (design) =>
+  generator.configs(engine.analyze(design)).filter(({ path }) => path.includes('quorate-locks'));
+
+function startOf(design) {
+  const [id] = idsOf(design, 'service');
+  const resource = engine.analyze(design).managed.find((one) => one.elementIds[0] === id && !one.isAuxiliary);
+  const { timeout } = resource.operations.find(({ name }) => name === 'start');
+  return { timeout, retry: resource.failureTimeout, files: lockFiles(design).length };
+}
+
+const reportOf = (design) => analyzeResilience(engine.analyze(design), 1).services[0];
+const UNCHANGED = { timeout: '300s', retry: undefined, files: 0 };
+const database = withService('nas', { role: 'database' });
+
+describe.each([
+  ['nas', 90],
+  ['glusterfs', 42],
+])('on %s', (template, lease) => {
+  const timeout = `${300 + 2 * lease}s`;
+
+  test.each(['ldap', 'imap', 'smtp', 'database', 'samba'])('%s waits for stale locks on both hosts', (role) => {
+    expect(startOf(withService(template, { role }))).toEqual({ timeout, retry: undefined, files: 4 });
+  });
+
+  test.each(['web', 'nginx', 'haproxy', 'postgresql', 'dovecot'])('%s needs no lock to start', (role) => {
+    expect(startOf(withService(template, { role }))).toEqual(UNCHANGED);
+  });
+
+  test('an unknown unit waits, and a failed start is repeated', () => {
+    expect(startOf(withService(template, { role: 'custom', unit: 'gitea' }))).toEqual({
+      timeout,
+      retry: lease,
+      files: 4,
+    });
+  });
+
+  test.each([{ role: 'guest' }, { role: 'database', agent: 'ocf:heartbeat:mysql' }])(
+    'the agent of %j is started again after the lease',
+    (fields) => {
+      const design = withService(template, fields);
+      expect(startOf(design)).toEqual({ ...UNCHANGED, retry: lease });
+      expect(reportOf(design).rtoPhases).toContainEqual(expect.objectContaining({ phase: 'retry', seconds: lease }));
+    },
+  );
+
+  test('the RTO counts the lease from the failure, then the start and the clients', () => {
+    expect(reportOf(withService(template, { role: 'database' })).rtoSeconds).toBe(lease + 10 + 3);
+    expect(reportOf(withService(template, { role: 'web' })).rtoSeconds).toBeLessThan(lease);
+  });
+});
+
+test('a lease that ends during the fencing adds nothing to the RTO', () => {
+  const design = withAll(database, 'filer', { leaseSeconds: 10 });
+  expect(reportOf(design).rtoPhases).toEqual(reportOf(withService('nas', { role: 'web' })).rtoPhases);
+});
+
+test('a host that stops the service itself leaves no locks', () => {
+  const { failures } = reportOf(
+    withAll(withAll(database, 'filer', { leaseSeconds: 600 }), 'floating-address', { monitor: 'ethmonitor' }),
+  );
+  expect(failures.map(({ interruptionSeconds }) => interruptionSeconds)).toContain(50 + 10 + 10 + 3);
+});
+
+test('NFSv3 locks do not expire, unless they are local', () => {
+  const design = withAll(database, 'export', { version: '3' });
+  expect(startOf(design)).toEqual({ timeout: '600s', retry: 300, files: 4 });
+  expect(reportOf(design).rtoSeconds).toBe(3_600 + 10 + 3);
+  expect(startOf(withAll(design, 'mount', { options: ['nolock'] }))).toEqual(UNCHANGED);
+});
+
+test('block storage, and a service that does not fail over, have no stale locks', () => {
+  for (const template of ['drbd-single-primary', 'drbd-dual-primary', 'san'])
+    expect(lockFiles(designOf(template))).toEqual([]);
+  expect(lockFiles(withAll(database, 'service', { standbyIds: [] }))).toEqual([]);
+  expect(lockFiles(withAll(database, 'service', { runsOn: 'all' }))).toEqual([]);
+});
+
+describe('the script before the start', () => {
+  /** Runs it while another descriptor locks the file until the given time. Sleeping only advances the clock. */
+  function runWithLock(name, releasedAt, mode = '--exclusive') {
+    const host = scratchHost(database, 'kolab2', '');
+    const script = lockFiles(database).find(({ path }) => path.endsWith('.sh'));
+    host.put('wait.sh', textOf(script.lines).replaceAll(/ \/(var|srv)\//g, ' ./$1/'));
+    host.put(`var/lib/mysql/${name}`, 'data');
+    const result = host.run(`exec 8<var/lib/mysql/${name} && flock ${mode} 8
+unset SECONDS && SECONDS=0
+sleep() { SECONDS=$((SECONDS + $1)) && { [ "$SECONDS" -lt ${releasedAt} ] || flock --unlock 8; }; }
+trap 'echo "after $SECONDS s"' EXIT
+. ./wait.sh`);
+    expect(readFileSync(join(host.root, 'var/lib/mysql', name), 'utf8')).toBe('data');
+    return result;
+  }
+
+  test.each(['--exclusive', '--shared'])('ends when a lock (%s) is released', (mode) => {
+    expect(runWithLock('ibdata1', 100, mode)).toEqual({
+      status: 0,
+      output: expect.stringMatching(/released\nafter 100 s/),
+    });
+  });
+
+  test('gives up after two leases, and names the file', () => {
+    expect(runWithLock('ibdata1', 999).output).toMatch(/ibdata1 is still locked.*\nafter 180 s/);
+  });
+
+  test('does not wait for other files', () => {
+    expect(runWithLock('backup.lock', 999)).toEqual({ status: 0, output: 'after 0 s\n' });
+  });
+});
+
+test.each([
+  ['umask: 077', '/run/cyrus/master.pid'],
+  ['master_pid_file: /run/own.pid\n', '/run/own.pid'],
+])('Cyrus on Debian 13 with %j keeps its runtime files off the share', (before, pidFile) => {
+  const host = scratchHost({ ...designOf('nas'), targetOs: 'debian-13' }, 'kolab2', 'back_up_original() { :; }');
+  host.put('imapd.conf', before);
+  const step = host.steps('15-files.sh', /runtime files/).replaceAll('/etc/imapd.conf', './imapd.conf');
+  expect([host.run(step).status, host.run(step).status]).toEqual([0, 0]);
+  const after = readFileSync(join(host.root, 'imapd.conf'), 'utf8');
+  expect(after.startsWith(before)).toBe(true);
+  expect(after.match(/^master_.*/gm)).toEqual([
+    `master_pid_file: ${pidFile}`,
+    'master_ready_file: /run/cyrus/master.ready',
+  ]);
+});
+
+test.each([
+  ['300', 300],
+  ['20s', 20],
+  ['0', 1_800],
+])('the wait follows server.tcp-user-timeout %s', (value, seconds) => {
+  const extraOptions = [{ name: 'server.tcp-user-timeout', value }];
+  const design = withAll(withService('glusterfs', { role: 'database' }), 'gluster-volume', { extraOptions });
+  expect(startOf(design).timeout).toBe(`${300 + 2 * seconds}s`);
+});
+
+test.each([
+  ['10min', { phase: 'retry', seconds: 600 }],
+  ['60', { phase: 'retry', seconds: 120 }],
+  ['0', { basis: expect.stringContaining('manual recovery') }],
+])('the RTO of a guest follows its own failure-timeout %s', (value, phase) => {
+  const design = withService('nas', { role: 'guest', metaOptions: [{ name: 'failure-timeout', value }] });
+  expect(reportOf(design).rtoPhases).toContainEqual(expect.objectContaining(phase));
+});
+
+test.each([
+  ['4.2', 'expire about 90 s after the crash'],
+  ['3', 'stay until the host has booted'],
+])('the drill for NFS %s announces the delay', (version, text) => {
+  const host = scratchHost(withAll(database, 'export', { version }), 'kolab1', '');
+  expect(host.script('90-failover-drill.md')).toContain(text);
+});

@@ -6,6 +6,7 @@ import { bundleDesign } from '../src/api/bundleDesign.ts';
 import { QuorateError } from '../src/api/errors.ts';
 import type { BundleEntry } from '../src/bundle/files/bundleEntry.ts';
 import { hasCheckpoint } from './checkpoint.ts';
+import { ensureFilerImage } from './devices/filer.ts';
 import { ensureImage, type Image } from './hosts/images.ts';
 import { ensurePackageFiles } from './hosts/packageFiles.ts';
 import { readOptions, USAGE, type Options } from './support/options.ts';
@@ -14,7 +15,7 @@ import { labDesign, SUITES } from './plan/labDesign.ts';
 import { planLab, type LabPlan } from './plan/planLab.ts';
 import { planUpdate } from './plan/updatePlan.ts';
 import { missingPrerequisites } from './prerequisites.ts';
-import { EXIT, runLab } from './runLab.ts';
+import { EXIT, runLab, type LabImages } from './runLab.ts';
 import { LabError } from './support/system.ts';
 import { writeEntries } from './support/writeEntries.ts';
 
@@ -41,9 +42,9 @@ async function main(): Promise<number> {
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => stop.abort());
   const images = await imagesOf(plan, options, stop.signal).catch((error: unknown) =>
-    stop.signal.aborted ? [] : Promise.reject(error),
+    stop.signal.aborted ? undefined : Promise.reject(error),
   );
-  if (stop.signal.aborted) return EXIT.interrupted;
+  if (!images || stop.signal.aborted) return EXIT.interrupted;
   const processId = process.env[INNER];
   if (!processId) return runInNamespaces(options, stop.signal);
   await writeBundle(bundle, options);
@@ -71,7 +72,7 @@ async function imagesOf(
   plan: LabPlan,
   { imageFolder, update, convert }: Options,
   signal: AbortSignal,
-): Promise<readonly Image[]> {
+): Promise<LabImages> {
   const images: Image[] = [];
   const suite = SUITES[plan.analysis.design.targetOs] ?? '';
   const updated = update || convert ? planUpdate(plan) : undefined;
@@ -80,7 +81,7 @@ async function imagesOf(
     if (id === updated?.serverId) await ensurePackageFiles(image, updated.packages);
     images.push(image);
   }
-  return images;
+  return { guests: images, filer: await ensureFilerImage(plan, imageFolder, signal) };
 }
 
 async function runInNamespaces({ runFolder }: Options, signal: AbortSignal): Promise<number> {

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Service } from '../src/kinds/common/index.ts';
-import { Filer } from '../src/kinds/nas/index.ts';
 import { SanArray } from '../src/kinds/san/index.ts';
 import type { Options } from './support/options.ts';
 import type { LabPlan } from './plan/planLab.ts';
@@ -27,7 +26,7 @@ const PROGRAMS: Readonly<Record<string, string>> = {
 export const ISCSI_DRIVER = '/usr/lib/x86_64-linux-gnu/qemu/block-iscsi.so';
 
 const DAEMON_NOTE =
-  'Debian starts the daemons of tgt and nfs-ganesha on this machine, and chrony replaces systemd-timesyncd. The lab runs its own daemons, so you can stop those: systemctl disable --now tgt nfs-ganesha';
+  'Debian starts the daemon of tgt on this machine, and chrony replaces systemd-timesyncd. The lab runs its own daemons, so you can stop tgt: systemctl disable --now tgt';
 
 /** What this machine lacks for a run, as sentences. */
 export function missingPrerequisites(
@@ -39,7 +38,6 @@ export function missingPrerequisites(
   const programs = {
     ...PROGRAMS,
     ...(index.all(SanArray).length > 0 ? { tgtd: 'tgt' } : {}),
-    ...(index.all(Filer).length > 0 ? { 'ganesha.nfsd': 'nfs-ganesha-vfs' } : {}),
     ...(index.all(Service).some(({ role }) => role === 'samba') ? { smbclient: 'smbclient' } : {}),
     ...(ansible ? { 'ansible-playbook': 'ansible-core' } : {}),
   };

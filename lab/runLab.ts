@@ -30,15 +30,16 @@ export interface Control {
   readonly processId: string;
 }
 
+export interface LabImages {
+  /** In the order of the plan's guests. */
+  readonly guests: readonly Image[];
+  readonly filer: Image | undefined;
+}
+
 /** Boots the guests and runs the stages. Must run in namespaces of its own. Returns the exit code. */
-export async function runLab(
-  options: Options,
-  plan: LabPlan,
-  images: readonly Image[],
-  control: Control,
-): Promise<number> {
+export async function runLab(options: Options, plan: LabPlan, images: LabImages, control: Control): Promise<number> {
   const folder = options.runFolder;
-  const guests = plan.guests.map((guest, at) => new Guest(guest, images[at] as Image, folder));
+  const guests = plan.guests.map((guest, at) => new Guest(guest, images.guests[at] as Image, folder));
   const lab: Lab = { plan, guests, folder };
   const manifest = await readFile(join(folder, 'bundle/MANIFEST.sha256'), 'utf8');
   const saved = options.resume ? await restoreCheckpoint(lab) : undefined;
@@ -52,7 +53,7 @@ export async function runLab(
 
   let saving: Promise<StageResult> | undefined;
   const work = async (): Promise<'Passed' | 'Failed' | 'Stopped'> => {
-    const booted = await runStage(lab, { name: 'Boot', run: () => boot(lab, options) });
+    const booted = await runStage(lab, { name: 'Boot', run: () => boot(lab, images, options) });
     if (!hasPassed(booted)) results.push(booted);
     for (const [at, stage] of hasPassed(booted) ? stages.entries() : []) {
       progress(`${stage.name} (${at + 1} of ${stages.length})`);
@@ -93,7 +94,7 @@ export async function runLab(
   return outcome === 'Failed' ? EXIT.failed : EXIT.passed;
 }
 
-async function boot(lab: Lab, { ansible, resume }: Options): Promise<void> {
+async function boot(lab: Lab, images: LabImages, { ansible, resume }: Options): Promise<void> {
   const { plan, guests, folder } = lab;
   const names = guests.map(({ name }) => name).join(', ');
   progress(`${resume ? 'Resuming' : 'Booting'} ${names} (${hasKvm() ? 'KVM' : 'emulation'})`);
@@ -108,7 +109,7 @@ async function boot(lab: Lab, { ansible, resume }: Options): Promise<void> {
       await createDisks(guest);
     }
   }
-  await startDevices(plan, guests, folder);
+  await startDevices(plan, guests, images.filer, folder);
   await Promise.all(guests.map((guest) => guest.start(resume ? 'resumed' : 'first')));
   await Promise.all(guests.map((guest) => guest.monitor('cont')));
   await Promise.all(guests.map((guest) => guest.waitForSsh()));

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { FenceDevice } from '../../src/kinds/cluster/index.ts';
 import type { Guest } from '../hosts/guest.ts';
+import type { Image } from '../hosts/images.ts';
 import type { LabPlan } from '../plan/planLab.ts';
 import { isIpmi } from '../plan/whyUnsupported.ts';
 import { startDaemon } from '../support/system.ts';
@@ -14,7 +15,12 @@ export const DEVICE_PASSWORD = 'QuorateLabDevice';
 const FIRST_BMC_PORT = 9001;
 
 /** Starts what the bundle expects outside its hosts: a time server, fence devices, arrays and filers. */
-export async function startDevices(plan: LabPlan, guests: readonly Guest[], runFolder: string): Promise<void> {
+export async function startDevices(
+  plan: LabPlan,
+  guests: readonly Guest[],
+  filerImage: Image | undefined,
+  runFolder: string,
+): Promise<void> {
   // -x keeps chronyd from adjusting the clock of this machine.
   const settings = ['local stratum 8', 'allow all', 'cmdport 0', 'bindcmdaddress /', 'pidfile /run/chronyd.pid'];
   startDaemon(['chronyd', '-d', '-x', ...settings], join(runFolder, 'chronyd.log'));
@@ -23,5 +29,5 @@ export async function startDevices(plan: LabPlan, guests: readonly Guest[], runF
     if (guest) await startBmc(device, guest, DEVICE_PASSWORD, FIRST_BMC_PORT + at);
   }
   await startIscsiTarget(plan, runFolder, DEVICE_PASSWORD);
-  await startFilers(plan, runFolder);
+  if (filerImage) await startFilers(plan, filerImage, runFolder);
 }

@@ -15,6 +15,7 @@ const PHASE_ENDS: readonly (readonly [Phase, RegExp])[] = [
   ['fencing', /Peer \S+ was terminated/],
   ['promotion', /Result of promote operation for \S+ on \S+: (ok|OK)/],
   ['mount', /Result of start operation for p_fs_\S+ on \S+: (ok|OK)/],
+  ['locks', /The lock on .* was released/],
   ['start', /Result of start operation for p_\S+ on \S+: (ok|OK)/],
 ];
 

@@ -8,6 +8,8 @@ import { planUpdate } from '../plan/updatePlan.ts';
 import type { FaultName } from '../support/faultNames.ts';
 import { progress, type RunResult } from '../support/system.ts';
 import { afterEvent, faultOf, fencedIn, isWritable, outcomesOf, type Fault } from '../plan/faultPlan.ts';
+import { CRM_MON } from './crmMon.ts';
+import { FailedActions } from './failedActions.ts';
 import { measurePhases } from './failoverPhases.ts';
 import { LunWriter } from './lunWriter.ts';
 import { postgresWriters, RowWriter } from './postgres.ts';
@@ -52,8 +54,9 @@ export async function injectFaults(lab: Lab, { update, faults, stored }: FaultOp
   ];
   for (const { writer } of clients) void writer.write();
   let state = lab.plan.analysis;
+  const failedActions = new FailedActions(lab.plan);
   const play = async (event: Event, times: readonly string[] = []): Promise<boolean> => {
-    const result = await observe(lab, clients, state, event);
+    const result = await observe(lab, { clients, failedActions }, state, event);
     const checks = [...result.checks, ...(await checkData(lab, times))];
     report({ title: event.title, checks });
     // An interrupted stage is missing from the report.
@@ -139,7 +142,7 @@ function setLinks({ plan }: Lab, { action, element }: Fault, isUp: boolean): Pro
 /** Causes an event, and polls the hosts until they have settled in a predicted state or the time is up. */
 async function observe(
   lab: Lab,
-  clients: readonly Client[],
+  { clients, failedActions }: { readonly clients: readonly Client[]; readonly failedActions: FailedActions },
   before: Analysis,
   event: Event,
 ): Promise<{ readonly checks: readonly Check[]; readonly state: Analysis }> {
@@ -164,6 +167,8 @@ async function observe(
       before;
     const [wasFenced, isFenced] = [fencedIn(before), fencedIn(state)];
     const toFence = lab.guests.filter(({ plan }) => isFenced.has(plan.id) && !wasFenced.has(plan.id));
+    const status = probed.find(({ command }) => command === CRM_MON)?.output;
+    const actions = failedActions.check(status, before, event.outcomes);
     const checks: Check[] = [
       {
         subject: 'Fenced',
@@ -172,6 +177,7 @@ async function observe(
       },
       ...probed.map(({ subject, predict, observed }) => ({ subject, expected: predict(state.simulation), observed })),
       ...clients.map((client) => writeCheck(client, state)),
+      actions,
     ];
     const differences = checks
       .filter(isFailed)
@@ -182,7 +188,7 @@ async function observe(
     matchingSince = differences === '' ? (matchingSince ?? Date.now()) : undefined;
     const seconds = clients.every(({ writer }) => writer.isWriting) ? STABLE_SECONDS : monitorSeconds(lab);
     const isStable = matchingSince !== undefined && Date.now() - matchingSince >= seconds * 1000;
-    if (!isStable && Date.now() < deadline) continue;
+    if (!isStable && !isFailed(actions) && Date.now() < deadline) continue;
     const stable = { subject: `As simulated for ${seconds} s`, expected: 'yes', observed: isStable ? 'yes' : 'no' };
     const records = await Promise.all(
       clients.map(({ writer }) => recordChecks(writer, started, event.isOutageAllowed)),
@@ -207,6 +213,8 @@ interface Probed {
   readonly subject: string;
   readonly predict: (simulation: SimulationState) => string;
   readonly observed: string;
+  readonly command: string;
+  readonly output: string | undefined;
 }
 
 /** Runs each distinct command once. It prefers a server that has not rebooted, which answers sooner. */
@@ -219,8 +227,15 @@ function runProbes({ plan, guests }: Lab): Promise<readonly Probed[]> {
       const key = `${guest?.name} ${probe.command}`;
       if (guest && !results.has(key)) results.set(key, guest.attempt(probe.command, { seconds: 30 }));
       const result = await results.get(key);
-      const observed = result?.ok ? probe.read(result.stdout) : 'no answer';
-      return { subject: probe.subject, predict: (state: SimulationState) => probe.predict(state), observed };
+      const output = result?.ok ? result.stdout : undefined;
+      const observed = output === undefined ? 'no answer' : probe.read(output);
+      return {
+        subject: probe.subject,
+        command: probe.command,
+        output,
+        predict: (state: SimulationState) => probe.predict(state),
+        observed,
+      };
     }),
   );
 }

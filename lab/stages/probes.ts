@@ -1,4 +1,4 @@
-import { parseXml, XmlElement } from '@rgrove/parse-xml';
+import { parseXml } from '@rgrove/parse-xml';
 import type { ElementId } from '../../src/core/model/element.ts';
 import { placementOf, type SimulationState } from '../../src/core/model/simulationState.ts';
 import { quoteShell } from '../../src/formats/shell.ts';
@@ -9,6 +9,7 @@ import { Lun } from '../../src/kinds/san/index.ts';
 import { initiatorsOf, isAlive, pathsTo } from '../../src/kinds/san/model/sanPaths.ts';
 import { wwidOf } from '../../src/kinds/san/model/wwidOf.ts';
 import type { LabPlan } from '../plan/planLab.ts';
+import { attributesOf, CRM_MON, elementsOf } from './crmMon.ts';
 
 /** One fact about a deployment, as the simulation predicts it and as a real tool reports it. */
 export interface Probe {
@@ -19,8 +20,6 @@ export interface Probe {
   predict(simulation: SimulationState): string;
   read(output: string): string;
 }
-
-const CRM_MON = 'crm_mon -1 --inactive --output-as=xml';
 
 /** The probes for the cluster and the storage of a design. */
 export function probesOf(plan: LabPlan): readonly Probe[] {
@@ -117,13 +116,4 @@ function glusterProbes({ analysis: { index } }: LabPlan): readonly Probe[] {
       read: (output) => String(output.match(/^Online\s*: Y/gm)?.length ?? 0),
     };
   });
-}
-
-function attributesOf(xml: string, name: string): readonly Readonly<Record<string, string>>[] {
-  return elementsOf(parseXml(xml).root, name).map(({ attributes }) => attributes);
-}
-
-function elementsOf(parent: XmlElement | null, name: string): readonly XmlElement[] {
-  const children = (parent?.children ?? []).filter((child) => child instanceof XmlElement);
-  return children.flatMap((child) => (child.name === name ? [child] : elementsOf(child, name)));
 }

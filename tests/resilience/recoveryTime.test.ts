@@ -91,3 +91,10 @@ test('there is no worst RTO if the loss of the active server is an outage', () =
     worstRtoCauseId: null,
   });
 });
+
+test.each(['server-alice', 'server-bob'])('OCFS2 with O2CB waits for the heartbeat of %s to time out', (id) => {
+  const pauseWith = (clusterStack) =>
+    pauseOf(withAll('drbd-dual-primary', 'filesystem', { fsType: 'ocfs2', clusterStack }), id);
+  expect(pauseWith('o2cb')).toBeGreaterThanOrEqual(120);
+  expect(pauseWith('pcmk')).toBeLessThan(120);
+});

@@ -7,6 +7,7 @@ import type { KindResilience } from '#kinds/contract/kindResilience.ts';
 import { Address, isSeparated, Server, wiringOf } from '#kinds/common/index.ts';
 import { Cluster, FenceDevice, Member, QuorumDevice } from '../model/elements.ts';
 import { clusterState } from '../simulation/facts.ts';
+import { o2cbPhases } from './o2cbPhases.ts';
 import { peerLossPhases } from './peerLossPhases.ts';
 import { recoveryPhases } from './recoveryPhases.ts';
 import { remedies } from './remedies.ts';
@@ -23,7 +24,7 @@ export const resilience: KindResilience = {
       const voters = parts.filter((id) => index.find(Server, id));
       return voters.some((a) => voters.some((b) => isSeparated(wiringOf(index, simulation), a, b)));
     }),
-  recoveryPhases,
+  recoveryPhases: (recovery) => [...recoveryPhases(recovery), ...o2cbPhases(recovery)],
   peerLossPhases,
   describeDivision: describePartitions,
 };

@@ -1,7 +1,7 @@
 import { linesOf, type ConfigFragment, type ConfigLine } from '#bundle/files/configFragment.ts';
 import { ConfigProblem, requireGrammar } from '#bundle/files/configProblem.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { HIGHEST_O2CB_NUMBER, isO2cbName, o2cbAddress, o2cbMembers } from '../../model/o2cb.ts';
+import { HIGHEST_O2CB_NUMBER, isO2cbName, o2cbAddress, o2cbMembers, O2CB_DEAD_SECONDS } from '../../model/o2cb.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import { TARGET_SYSTEMS } from '#kinds/common/index.ts';
 
@@ -58,8 +58,7 @@ function startLines(name: string): string {
     'O2CB_ENABLED=true',
     'O2CB_STACK=o2cb',
     `O2CB_BOOTCLUSTER=${name}`,
-    // 120 seconds, so that a server does not reset itself while I/O waits for a fenced peer or for another path.
-    'O2CB_HEARTBEAT_THRESHOLD=61',
+    `O2CB_HEARTBEAT_THRESHOLD=${O2CB_DEAD_SECONDS / 2 + 1}`,
     'O2CB_IDLE_TIMEOUT_MS=30000',
     'O2CB_KEEPALIVE_DELAY_MS=2000',
     'O2CB_RECONNECT_DELAY_MS=2000',

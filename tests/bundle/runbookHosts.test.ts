@@ -39,5 +39,6 @@ test.each(engine.templates.map(({ id }) => id))(
 test('the LDAP instance is created before the drop-in that makes its start depend on a volume that does not exist yet', () => {
   const script = scratchHost(templateDesign('glusterfs'), 'kolab1', '').script('15-files.sh');
   const events = script.match(/dscreate from-file|put_file \S*dirsrv@kolab\.service\.d/g) ?? [];
-  expect(events.map((text) => text.split(' ')[0])).toEqual(['dscreate', 'put_file', 'put_file']);
+  // Each of the two hosts gets the drop-ins for the mount and for stale locks, and the script of the latter.
+  expect(events.map((text) => text.split(' ')[0])).toEqual(['dscreate', ...Array(6).fill('put_file')]);
 });

@@ -99,11 +99,12 @@ test('block storage, and a service that does not fail over, have no stale locks'
 
 describe('the script before the start', () => {
   /** Runs it while another descriptor locks the file until the given time. Sleeping only advances the clock. */
-  function runWithLock(name, releasedAt, mode = '--exclusive') {
-    const host = scratchHost(database, 'kolab2', '');
-    const script = lockFiles(database).find(({ path }) => path.endsWith('.sh'));
+  function runWithLock(name, releasedAt, { mode = '--exclusive', design = database, others = 0 } = {}) {
+    const host = scratchHost(design, 'kolab2', '');
+    const script = lockFiles(design).find(({ path }) => path.endsWith('.sh'));
     host.put('wait.sh', textOf(script.lines).replaceAll(/ \/(var|srv)\//g, ' ./$1/'));
     host.put(`var/lib/mysql/${name}`, 'data');
+    for (let at = 0; at < others; at += 1) host.put(`var/lib/blocks/01/${at}`, '');
     const result = host.run(`exec 8<var/lib/mysql/${name} && flock ${mode} 8
 unset SECONDS && SECONDS=0
 sleep() { SECONDS=$((SECONDS + $1)) && { [ "$SECONDS" -lt ${releasedAt} ] || flock --unlock 8; }; }
@@ -114,7 +115,7 @@ trap 'echo "after $SECONDS s"' EXIT
   }
 
   test.each(['--exclusive', '--shared'])('ends when a lock (%s) is released', (mode) => {
-    expect(runWithLock('ibdata1', 100, mode)).toEqual({
+    expect(runWithLock('ibdata1', 100, { mode })).toEqual({
       status: 0,
       output: expect.stringMatching(/released\nafter 100 s/),
     });
@@ -122,6 +123,15 @@ trap 'echo "after $SECONDS s"' EXIT
 
   test('gives up after two leases, and names the file', () => {
     expect(runWithLock('ibdata1', 999).output).toMatch(/ibdata1 is still locked.*\nafter 180 s/);
+  });
+
+  test('finds the lock of an unknown unit among many deeper files', () => {
+    const design = withService('nas', {
+      role: 'custom',
+      unit: 'metrics',
+      directories: ['/var/lib/blocks', '/var/lib/mysql'],
+    });
+    expect(runWithLock('lock', 10, { design, others: 201 }).output).toContain('lock was released');
   });
 
   test('does not wait for other files', () => {

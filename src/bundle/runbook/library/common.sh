@@ -272,7 +272,7 @@ read_from_peers() {
       read_test_file "$1/.quorate-from-$peer" "$2" "$peer"
       say "  read the file of $peer"
     else
-      caution "not tested: $peer has left no file in $1. Run 70-clients.sh there, and check that both hosts mount the same storage"
+      caution "not tested: $peer has left no file in $1. Complete the runbook there, and check that both hosts mount the same storage"
     fi
   done
 }

@@ -24,12 +24,17 @@ export function lockWaitFiles(paths: PathContext): readonly ConfigFragment[] {
     const base = `etc/systemd/system/${wait.unit}.service.d/quorate-locks`;
     const directories = new Set([...packagedDirectories(service, index.design.targetOs), service.dataPath]);
     const names = wait.names.map((name) => `-name ${quoteShell(name)}`).join(' -o ');
+    // Only a sample of the files is tested. Lock files are usually at the top, so deeper files must not crowd them out.
+    const waits = (wait.names.includes('*') ? [1, 2] : [2]).map(
+      (depth) =>
+        `wait_for_locks ${wait.seconds} ${[...directories].map(quoteShell).join(' ')} -maxdepth ${depth} -type f '(' ${names} ')'`,
+    );
     const script = `#!/bin/bash
 # Runs before the service starts. After a failover, the storage server still holds the locks of the dead host.
 set -euo pipefail
 
 ${waitForLocks}
-wait_for_locks ${wait.seconds} ${[...directories].map(quoteShell).join(' ')} -maxdepth 2 -type f '(' ${names} ')'`;
+${waits.join('\n')}`;
     const dropIn = `[Service]\nExecStartPre=-/bin/bash ${quoteSystemd(`/${base}.sh`)}`;
     return candidateServersOf(service).flatMap((hostId): ConfigFragment[] => [
       { hostId, path: `${base}.conf`, exclusive: true, lines: linesOf(dropIn, service.id) },

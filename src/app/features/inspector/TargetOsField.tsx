@@ -7,7 +7,7 @@ export function TargetOsField({ design }: { readonly design: Design }) {
   return (
     <LabeledSelect
       label="Target OS"
-      help="Determines the packages, paths and service names in the bundle. Only Debian 12 and 13 were tried on booted hosts; the others, including SELinux on RHEL and SLES 16, are checked offline only."
+      help="Determines the packages, paths and service names in the bundle. Failover was tested on booted hosts for single-primary DRBD and a SAN on Debian 12, and for dual-primary DRBD and a NAS on Debian 13. Everything else, including SELinux, is checked offline only."
       value={design.imported?.targetOsUnknown ? 'unknown' : design.targetOs}
       options={
         { ...(design.imported?.targetOsUnknown && { unknown: 'Unknown' }), ...TARGET_OS } as Record<

@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { example, manyPairs } from './examples.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test, type Workbench } from './workbench.ts';
 
 test('the page stays responsive while a worker builds the bundle of a hundred servers @full', async ({
   workbench,
@@ -38,14 +38,14 @@ test('the page stays responsive while a worker builds the bundle of a hundred se
   await expect(workbench.part(testIds.fileHits)).toContainText('hosts/alice49/');
 });
 
-test('a newer design supersedes one whose bundle is being built @full', async ({ workbench, page }) => {
+test('a newer design supersedes one whose bundle is being built @full', async ({ workbench }) => {
   test.slow();
   await workbench.openDesign(manyPairs(50));
   await workbench.openTab('Files');
   await expect(workbench.part(testIds.files).getByRole('progressbar')).toBeVisible();
   await workbench.openDesign(example('nas'));
   await expect(workbench.part(testIds.files).getByRole('progressbar')).toHaveCount(0, { timeout: 120_000 });
-  await expect(page.getByRole('tree', { name: 'Bundle files' })).not.toContainText('alice49');
+  await expectBundleOfNas(workbench);
 });
 
 test('a newer design does not wait for a bundle that is never finished', async ({ workbench, page }) => {
@@ -57,6 +57,12 @@ test('a newer design does not wait for a bundle that is never finished', async (
   await firstWorker;
   await expect(workbench.part(testIds.files).getByRole('progressbar')).toBeVisible();
   await workbench.openDesign(example('nas'));
-  await expect(workbench.bundleRow('hosts/nas1')).toBeVisible();
+  await expectBundleOfNas(workbench);
   await expect(workbench.part(testIds.files).getByRole('progressbar')).toHaveCount(0);
 });
+
+/** Uses the search, because the number of files decides whether the tree shows the hosts. */
+async function expectBundleOfNas(workbench: Workbench): Promise<void> {
+  await workbench.part(testIds.fileSearch).fill('no_subtree_check');
+  await expect(workbench.part(testIds.fileHits)).toContainText('hosts/nas1/');
+}

@@ -94,9 +94,9 @@ for (const { name, folder, read } of releasesWith('backup.json')) {
   });
 }
 
-for (const { name, folder, read } of releasesWith('arranged.svg')) {
-  test(`the arranged image and the imported designs of release ${name} open whole`, async ({ workbench }) => {
-    for (const file of ['imported-collection.quorate.json', 'arranged.svg', 'imported-with-unknowns.quorate.json']) {
+for (const { name, folder, files, read } of releasesWith('analysis.json')) {
+  test(`the image and the imported designs of release ${name} open whole`, async ({ workbench }) => {
+    for (const file of files.filter((path) => /^imported-|\.svg$/.test(path))) {
       await workbench.part(testIds.fileInput).setInputFiles(join(folder, file));
       await expectOpen(workbench, read(file.replace('.svg', '.quorate.json')));
     }

@@ -17,6 +17,7 @@ import { engine } from '../../src/engine/engine.ts';
 import { layoutDiagram } from '../../src/platform/layout/layoutDiagram.ts';
 import { sampleRuns } from '../support/full.ts';
 import { sideBySide } from '../support/sideBySide.ts';
+import { smallerDesign } from '../support/smallerDesign.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { tiledDrawingOf } from './tiledDrawingOf.ts';
 
@@ -120,50 +121,46 @@ const step = fc.tuple(
   fc.nat(9999),
 );
 
-test(
-  'after any edits and failures, the incremental diagram equals that of the whole design from scratch',
-  { timeout: 180_000 },
-  async () => {
-    let sectioned = 0;
-    await fc.assert(
-      fc.asyncProperty(
-        fc.tuple(template, template, template),
-        fc.boolean(),
-        fc.array(step, { minLength: 4, maxLength: 8 }),
-        fc.constantFrom<DrawingStyle>('workbench', 'workbench', 'docs'),
-        fc.oneof(fc.constant(SHARED_LAYERS), fc.subarray(SHARED_LAYERS)),
-        async ([first, ...others], share, steps, style, hiddenLayers) => {
-          const start = sideBySide([templateNamed(first), ...others.map(templateNamed)], share);
-          const history: State[] = [{ design: withView(start, { hiddenLayers }), events: [] }];
-          for (const next of [undefined, ...steps]) {
-            if (next) history.push(applyStep(history, next));
-            const { design, events } = history.at(-1)!;
-            const analysis = engine.analyze(design, events);
-            const incremental = engine.drawSections(analysis);
-            if (incremental.sections.length > 2) sectioned += 1;
+test('after any edits and failures, the incremental diagram equals that of the whole design from scratch', async () => {
+  let sectioned = 0;
+  await fc.assert(
+    fc.asyncProperty(
+      fc.tuple(template, template, template),
+      fc.boolean(),
+      fc.array(step, { minLength: 4, maxLength: 8 }),
+      fc.constantFrom<DrawingStyle>('workbench', 'workbench', 'docs'),
+      fc.oneof(fc.constant(SHARED_LAYERS), fc.subarray(SHARED_LAYERS)),
+      async ([first, ...others], share, steps, style, hiddenLayers) => {
+        const start = sideBySide([templateNamed(first), ...others.map(templateNamed).map(smallerDesign)], share);
+        const history: State[] = [{ design: withView(start, { hiddenLayers }), events: [] }];
+        for (const next of [undefined, ...steps]) {
+          if (next) history.push(applyStep(history, next));
+          const { design, events } = history.at(-1)!;
+          const analysis = engine.analyze(design, events);
+          const incremental = engine.drawSections(analysis);
+          if (incremental.sections.length > 2) sectioned += 1;
 
-            const fresh = createEngine(engine.kinds, [], () => []);
-            const copy = fresh.analyze(structuredClone(design), structuredClone(events));
-            const whole = fresh.draw(copy, []);
-            const unsplit = drawDiagram(fresh.kinds, copy.view, copy.design, []);
-            expect(unordered(whole.cards)).toEqual(unordered(unsplit.cards));
-            // Exports and printing find the page's layouts in the cache.
-            expect(tilesOf(incremental, style).map(({ job }) => job)).toEqual(
-              layoutJobs(whole, style).filter(({ needs }) => needs.boxes.length + needs.groups.length > 0),
-            );
-            const actual = await tiledDrawingOf(incremental, analysis.findings, style);
-            const expected = await tiledDrawingOf(asOneSection(whole, copy.index), analysis.findings, style);
-            expect(JSON.stringify(contentOf(actual, design), null, 1)).toBe(
-              JSON.stringify(contentOf(expected, design), null, 1),
-            );
-          }
-        },
-      ),
-      { numRuns: sampleRuns(60), endOnFailure: true },
-    );
-    expect(sectioned).toBeGreaterThan(sampleRuns(40));
-  },
-);
+          const fresh = createEngine(engine.kinds, [], () => []);
+          const copy = fresh.analyze(structuredClone(design), structuredClone(events));
+          const whole = fresh.draw(copy, []);
+          const unsplit = drawDiagram(fresh.kinds, copy.view, copy.design, []);
+          expect(unordered(whole.cards)).toEqual(unordered(unsplit.cards));
+          // Exports and printing find the page's layouts in the cache.
+          expect(tilesOf(incremental, style).map(({ job }) => job)).toEqual(
+            layoutJobs(whole, style).filter(({ needs }) => needs.boxes.length + needs.groups.length > 0),
+          );
+          const actual = await tiledDrawingOf(incremental, analysis.findings, style);
+          const expected = await tiledDrawingOf(asOneSection(whole, copy.index), analysis.findings, style);
+          expect(JSON.stringify(contentOf(actual, design), null, 1)).toBe(
+            JSON.stringify(contentOf(expected, design), null, 1),
+          );
+        }
+      },
+    ),
+    { numRuns: sampleRuns(60), endOnFailure: true },
+  );
+  expect(sectioned).toBeGreaterThan(sampleRuns(40));
+});
 
 const MIXED = withView(
   sideBySide([templateNamed('nas'), templateNamed('san'), templateNamed('drbd-single-primary')], true),

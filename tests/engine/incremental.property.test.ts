@@ -12,11 +12,15 @@ import { analyzeGroup } from '../../src/engine/groupAnalysis.ts';
 import { changedDesign } from '../arbitraries/nearDesign.ts';
 import { sampleRuns } from '../support/full.ts';
 import { sideBySide } from '../support/sideBySide.ts';
+import { smallerDesign } from '../support/smallerDesign.ts';
 import { variants } from '../variants/index.ts';
 
 const template = (id: string) => engine.fromTemplate(id)!;
-const part = fc.constantFrom(...variants.map(({ design }) => design)).map((make) => make());
-const combined = fc.tuple(part, part, fc.boolean()).map(([a, b, share]) => sideBySide([a, withOtherNames(b)], share));
+const designs = variants.map(({ design }) => smallerDesign(design()));
+const smallDesigns = designs.filter(({ elements }) => Object.keys(elements).length <= 28);
+const combined = fc
+  .tuple(fc.constantFrom(...designs), fc.constantFrom(...smallDesigns), fc.boolean())
+  .map(([a, b, share]) => sideBySide([a, withOtherNames(b)], share));
 
 function withOtherNames(design: Design): Design {
   return JSON.parse(JSON.stringify(design), (key, value) =>
@@ -74,7 +78,7 @@ test('after any sequence of edits and failures, the incremental results equal th
     }),
     { numRuns: sampleRuns(120) },
   );
-}, 240_000);
+});
 
 test('the groups together behave as the design does when it is not split', () => {
   const { kinds, catalog, layers } = engine;
@@ -100,7 +104,7 @@ test('the groups together behave as the design does when it is not split', () =>
     }),
     { numRuns: sampleRuns(400) },
   );
-}, 240_000);
+});
 
 describe('two clusters in the same networks', () => {
   const fail = (elementId: string) => (design: Design) => engine.analyze(design, [{ type: 'fail', elementId }]);

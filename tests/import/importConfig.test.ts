@@ -460,13 +460,9 @@ describe('limits', () => {
       Array.from({ length: MAX_IMPORTED_ELEMENTS }, (_, at) => `/e/${at} a(rw)`).join('\n'),
       /20,000 elements/,
     ],
-  ])(
-    '%s is refused',
-    (_, input, message) => {
-      expect(errorsOf({ input })).toEqual([expect.stringMatching(message)]);
-    },
-    30_000,
-  );
+  ])('%s is refused', (_, input, message) => {
+    expect(errorsOf({ input })).toEqual([expect.stringMatching(message)]);
+  });
 
   test('an archive is read in memory, whatever its paths are', () => {
     expect(zip({ '../../etc/fstab': strToU8('x') })).toEqual({
@@ -483,7 +479,7 @@ describe('limits', () => {
       Array.from({ length: MAX_CONFIG_FILES + 1 }, (_, at) => [`f${at}`, new Uint8Array()]),
     );
     expect(zip(many)).toMatchObject({ error: [{ message: expect.stringContaining('10,000') }] });
-  }, 30_000);
+  });
 
   test('a comment in Latin-1 is accepted', () => {
     const bytes = Buffer.from(`# Gr\u00f6\u00dfe\n${RUNNING_CLUSTER['r0.res']}`, 'latin1');

@@ -5,6 +5,7 @@ import { pacemakerSettingsToCompare } from '../../src/kinds/cluster/import/confi
 import { elementsOf, findingsOf } from './findingsOf.ts';
 import { FORMAT_SAMPLES } from './formatSamples.ts';
 import { editedFiles, importedCluster, importFiles, tryImport } from './runningCluster.ts';
+import { withoutHang } from '../support/withoutHang.ts';
 
 function read(text: string): { readonly config: PacemakerConfig; readonly remarks: string[] } {
   const result = readConfig([{ name: 'paste', text }]);
@@ -99,11 +100,12 @@ pcs cluster standby elm`);
     expect(readConfig([{ name: 'setup.sh', text, isFound: true }])).toMatchObject({ value: { skipped: ['setup.sh'] } });
   });
 
-  test('a long history is read within the time limit of a test', () => {
+  test('a long history does not hang the import', () => {
     const round = (at: number): string =>
       `pcs resource create r${at} Dummy --group g${at % 100}\npcs constraint order r0 then r${at}\npcs resource delete r${at - 1}\n`;
-    expect(read(Array.from({ length: 10_000 }, (_, at) => round(at + 1)).join('')).config.resources).toHaveLength(2);
-  }, 20_000);
+    const history = Array.from({ length: 30_000 }, (_, at) => round(at + 1)).join('');
+    expect(withoutHang(() => read(history)).config.resources).toHaveLength(2);
+  });
 });
 
 describe('status', () => {

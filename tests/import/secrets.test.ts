@@ -10,6 +10,7 @@ import { engine } from '../../src/engine/engine.ts';
 import { hasSourceText, keptValuesOf, removeSourceText } from '../../src/engine/keptValues.ts';
 import { printDesignLink, readDesignLink } from '../../src/formats/link/designLink.ts';
 import { removeSecrets } from '../../src/import/config/removeSecrets.ts';
+import { withoutHang } from '../support/withoutHang.ts';
 import { elementsOf } from './findingsOf.ts';
 import {
   allPlantedParameters,
@@ -42,7 +43,6 @@ describe('the filter', () => {
     ]);
   });
 
-  // In quadratic time, each of these would take far longer than the timeout.
   test.each([
     '"',
     "' ",
@@ -56,9 +56,9 @@ describe('the filter', () => {
     '\\\n',
     ' ',
     '&quot;',
-  ])('reads 400,000 characters of %j', (unit) => {
-    const text = `x="${unit.repeat(400_000 / unit.length)}user=a:b"\npassword=${MARK}`;
-    expect(leaksIn(removeSecrets(text).text)).toEqual([]);
+  ])('does not hang on 1,000,000 characters of %j', (unit) => {
+    const text = `x="${unit.repeat(1_000_000 / unit.length)}user=a:b"\npassword=${MARK}`;
+    expect(withoutHang(() => removeSecrets(text)).text.includes(MARK)).toBe(false);
   });
 });
 
@@ -107,7 +107,6 @@ describe('planted secrets', () => {
         { numRuns: 2, endOnFailure: true },
       );
     },
-    120_000,
   );
 });
 

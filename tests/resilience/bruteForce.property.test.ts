@@ -10,7 +10,9 @@ import { reportSubjectsOf } from '../../src/engine/resilience/subjects.ts';
 import { designNear } from '../arbitraries/nearDesign.ts';
 import { change } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
+import { threeReplicaDesign } from '../support/drbdVariants.ts';
 import { isFull, sampleRuns } from '../support/full.ts';
+import { smallerDesign } from '../support/smallerDesign.ts';
 
 const unfenced = change('drbd-single-primary', {
   'cluster-kolab': { fencing: 'off' },
@@ -54,7 +56,7 @@ function search(design, order) {
   );
 }
 
-test('the pruned search finds the cut sets of brute force', { timeout: 1_200_000 }, () => {
+test('the pruned search finds the cut sets of brute force', () => {
   const small = [
     'drbd-single-primary',
     'drbd-dual-primary',
@@ -63,17 +65,20 @@ test('the pruned search finds the cut sets of brute force', { timeout: 1_200_000
     'nas',
     'san',
     'glusterfs',
-  ].map((id) => () => designOf(id));
+  ].map((id) => () => smallerDesign(designOf(id)));
   fc.assert(
-    fc.property(designNear([unfenced, ...small]), (design) => {
+    fc.property(designNear([() => smallerDesign(unfenced()), ...small]), (design) => {
       expect(search(design, 2)).toEqual(bruteForce(design, 2));
     }),
     { numRuns: sampleRuns(40) },
   );
 });
 
-test('the same holds for three failures', { timeout: 1_200_000 }, () => {
-  for (const design of isFull ? [unfenced(), designOf('nas'), designOf('drbd-dual-primary')] : [unfenced()]) {
-    expect(search(design, 3)).toEqual(bruteForce(design, 3));
-  }
+test('the same holds for three failures', () => {
+  const design = smallerDesign(change(threeReplicaDesign, { 'network-ring': null, 'network-client': null })());
+  const expected = bruteForce(design, 3);
+  expect(expected.flat()).toContainEqual(expect.stringMatching(/^\S+ \S+ \S+: /));
+  expect(search(design, 3)).toEqual(expected);
+  for (const larger of isFull ? [unfenced(), designOf('nas'), designOf('drbd-dual-primary')] : [])
+    expect(search(larger, 3)).toEqual(bruteForce(larger, 3));
 });

@@ -102,32 +102,28 @@ const ADDITIONS: Readonly<Record<string, (design: Design, pick: number) => Desig
   },
 };
 
-test(
-  'a redundant switch, bond or witness never raises the estimate, unless the comparison names why',
-  { timeout: 600_000 },
-  () => {
-    const templates = ['postgresql-drbd', 'drbd-dual-primary', 'drbd-two-sites', 'drbd-tie-breaker', 'nas', 'san'];
-    const steps = fc.array(fc.tuple(fc.constantFrom(...Object.keys(ADDITIONS)), fc.nat()), {
-      minLength: 1,
-      maxLength: 3,
-    });
-    fc.assert(
-      fc.property(fc.constantFrom(...templates), steps, (template, additions) => {
-        let design = designOf(template);
-        for (const [name, pick] of additions) {
-          const next = ADDITIONS[name]!(design, pick) ?? design;
-          const [before, after] = compareResilience([design, next], 2);
-          design = next;
-          if (downtimeOf(after!) <= downtimeOf(before!) * (1 + 1e-9)) continue;
-          // A witness ends two_node, so a single node needs its vote. Switches and bonds have no such cost.
-          expect(name).toBe('witness');
-          expect(explainDifferences(named([before!, after!]))).toEqual([expect.stringMatching(/^B has .*witness/)]);
-        }
-      }),
-      { seed: 20_261_227, numRuns: Math.max(12, sampleRuns(60)) },
-    );
-  },
-);
+test('a redundant switch, bond or witness never raises the estimate, unless the comparison names why', () => {
+  const templates = ['postgresql-drbd', 'drbd-dual-primary', 'drbd-two-sites', 'drbd-tie-breaker', 'nas', 'san'];
+  const steps = fc.array(fc.tuple(fc.constantFrom(...Object.keys(ADDITIONS)), fc.nat()), {
+    minLength: 1,
+    maxLength: 3,
+  });
+  fc.assert(
+    fc.property(fc.constantFrom(...templates), steps, (template, additions) => {
+      let design = designOf(template);
+      for (const [name, pick] of additions) {
+        const next = ADDITIONS[name]!(design, pick) ?? design;
+        const [before, after] = compareResilience([design, next], 2);
+        design = next;
+        if (downtimeOf(after!) <= downtimeOf(before!) * (1 + 1e-9)) continue;
+        // A witness ends two_node, so a single node needs its vote. Switches and bonds have no such cost.
+        expect(name).toBe('witness');
+        expect(explainDifferences(named([before!, after!]))).toEqual([expect.stringMatching(/^B has .*witness/)]);
+      }
+    }),
+    { seed: 20_261_227, numRuns: Math.max(12, sampleRuns(60)) },
+  );
+});
 
 test('a witness beside a fenced pair costs a little availability, and the comparison names it', () => {
   const pair = designOf('postgresql-drbd');

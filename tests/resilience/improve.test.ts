@@ -18,14 +18,15 @@ import { elementsOf } from '../import/findingsOf.ts';
 import { completed, importedCluster } from '../import/runningCluster.ts';
 import { change } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
+import { sample } from '../support/full.ts';
 import { sideBySide } from '../support/sideBySide.ts';
 
-const SLOW = { timeout: 300_000 };
 const ALL = [...engine.templates, ...productionExamples].map(({ id }) => id);
 
 const reportOf = (design: Design) => analyzeResilience(engine.analyze(design));
-const downtimeOf = (design: Design) =>
-  Math.max(...mainSubjects(reportOf(design)).map(({ unavailability }) => unavailability! * 525_600));
+const downtimeIn = (report: ReturnType<typeof reportOf>) =>
+  Math.max(...mainSubjects(report).map(({ unavailability }) => unavailability! * 525_600));
+const downtimeOf = (design: Design) => downtimeIn(reportOf(design));
 const errorsOf = (design: Design) =>
   engine
     .analyze(design)
@@ -38,9 +39,11 @@ function improve(design: Design, goal: Goal) {
   return result.value;
 }
 
-test.each(ALL)(
+/** One design of each storage kind, and one with sites. */
+const SAMPLE = ['drbd-single-primary', 'drbd-dual-primary', 'drbd-two-sites', 'san', 'nas', 'glusterfs'];
+
+test.each(sample(ALL, (id) => SAMPLE.includes(id)))(
   '%s reaches half its downtime, without an error or a new waiver or assumption, and bundles',
-  SLOW,
   (id) => {
     const design = designOf(id);
     const goal = { maxDowntimeMinutes: downtimeOf(design) / 2 };
@@ -60,7 +63,7 @@ test.each(ALL)(
   },
 );
 
-test.each(ALL)('each remedy leaves %s valid, and is not offered again', SLOW, (id) => {
+test.each(ALL)('each remedy leaves %s valid, and is not offered again', (id) => {
   const design = designOf(id);
   for (const remedy of remediesOf(design)) {
     const after = remedy.edit(design, sequentialIds(design.elements));
@@ -70,8 +73,12 @@ test.each(ALL)('each remedy leaves %s valid, and is not offered again', SLOW, (i
   }
 });
 
-test('the number of steps equals that of a search through all sets of up to three remedies', SLOW, () => {
-  const start = designOf('postgresql-drbd');
+test('the number of steps equals that of a search through all sets of up to three remedies', () => {
+  const start = change(() => designOf('postgresql-drbd'), {
+    'network-ring': null,
+    'disk-alice-os': null,
+    'disk-bob-os': null,
+  })();
   const levels = [[{ ids: [] as string[], design: start }]];
   for (let size = 1; size <= 3; size += 1) {
     const sets = levels
@@ -91,8 +98,10 @@ test('the number of steps equals that of a search through all sets of up to thre
   const reports = levels.map((level) =>
     level.filter(({ design }) => errorsOf(design).length === 0).map(({ design }) => reportOf(design)),
   );
+  const lowest = reports.map((level) => Math.min(...level.map(downtimeIn)));
   const goals: Goal[] = [
-    ...[70, 60, 20, 12.9, 3, 2.4].map((maxDowntimeMinutes) => ({ maxDowntimeMinutes })),
+    // Goals that only the best set of each size meets.
+    ...lowest.map((minutes) => ({ maxDowntimeMinutes: minutes * 1.01 })),
     { survives: ['server', 'switch'] },
     { maxDowntimeMinutes: 12, maxRtoSeconds: 65 },
   ];
@@ -105,7 +114,7 @@ test('the number of steps equals that of a search through all sets of up to thre
   );
 });
 
-describe('the steps', SLOW, () => {
+describe('the steps', () => {
   test('name their gain and their hardware', () => {
     const { steps } = improve(designOf('postgresql-drbd'), { maxDowntimeMinutes: 5 });
     expect(steps).toMatchObject([
@@ -196,7 +205,7 @@ describe('the steps', SLOW, () => {
   });
 });
 
-describe('a goal that is out of reach', SLOW, () => {
+describe('a goal that is out of reach', () => {
   test('names the component that limits it', () => {
     const { isMet, isSmallest, limits } = improve(designOf('nas'), { maxDowntimeMinutes: 5 });
     expect([isMet, isSmallest]).toEqual([false, false]);

@@ -29,10 +29,10 @@ function expectSameStates(design: Design, all: readonly (readonly number[])[]): 
   }
 }
 
-test('the cache changes no state of a generated design', { timeout: 600_000 }, () => {
+test('the cache changes no state of a generated design', () => {
   fc.assert(fc.property(nearDesign, sequences, expectSameStates), { numRuns: sampleRuns(100) });
 });
 
-test.each(productionExamples.map(({ id }) => id))('the cache changes no state of %s', { timeout: 600_000 }, (id) => {
+test.each(productionExamples.map(({ id }) => id))('the cache changes no state of %s', (id) => {
   fc.assert(fc.property(fc.constant(designOf(id)), sequences, expectSameStates), { numRuns: sampleRuns(10) });
 });

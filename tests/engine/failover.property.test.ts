@@ -62,7 +62,7 @@ describe.each(Object.keys(designs))('%s', (name) => {
       }),
       { numRuns: sampleRuns(60) },
     );
-  }, 60_000);
+  });
 
   test('another failure gives a server no new access, unless the cluster starts something there', () => {
     fc.assert(
@@ -70,28 +70,15 @@ describe.each(Object.keys(designs))('%s', (name) => {
         const before = engine.analyze(design, events);
         const after = engine.analyze(design, [...events, { type: 'fail', elementId }]);
         const had = writable(before);
-        for (const pair of writable(after)) {
+        const unexplained = [...writable(after)].filter((pair) => {
           const serverId = pair.split(' ')[1] ?? '';
-          if (!had.has(pair)) expect(activeOn(after, serverId)).toBeGreaterThan(activeOn(before, serverId));
-        }
+          return !had.has(pair) && activeOn(after, serverId) <= activeOn(before, serverId);
+        });
+        expect(unexplained).toEqual([]);
       }),
       { numRuns: sampleRuns(60) },
     );
-  }, 60_000);
-
-  test('with fencing, a single-primary volume never has two writers', () => {
-    fc.assert(
-      fc.property(scenario(design, ['fail', 'recover']), (events) => {
-        const { index, offers } = engine.analyze(design, events);
-        for (const volume of index.all(Volume)) {
-          if (index.find(Resource, volume.resourceId)?.mode === 'dual-primary') continue;
-          const writers = index.all(Server).filter(({ id }) => offers.offerOf(volume.id, id).access === 'read-write');
-          expect(writers.length).toBeLessThanOrEqual(1);
-        }
-      }),
-      { numRuns: sampleRuns(60) },
-    );
-  }, 60_000);
+  });
 
   test('when everything has come back, everything runs again', () => {
     fc.assert(
@@ -104,5 +91,25 @@ describe.each(Object.keys(designs))('%s', (name) => {
       }),
       { numRuns: sampleRuns(60) },
     );
-  }, 60_000);
+  });
 });
+
+const singlePrimaryVolumes = ({ index }: Analysis) =>
+  index.all(Volume).filter(({ resourceId }) => index.find(Resource, resourceId)?.mode !== 'dual-primary');
+
+test.each(Object.entries(designs).filter(([, design]) => singlePrimaryVolumes(engine.analyze(design)).length > 0))(
+  '%s: with fencing, a single-primary volume never has two writers',
+  (_, design) => {
+    fc.assert(
+      fc.property(scenario(design, ['fail', 'recover']), (events) => {
+        const analysis = engine.analyze(design, events);
+        const { index, offers } = analysis;
+        for (const volume of singlePrimaryVolumes(analysis)) {
+          const writers = index.all(Server).filter(({ id }) => offers.offerOf(volume.id, id).access === 'read-write');
+          expect(writers.length).toBeLessThanOrEqual(1);
+        }
+      }),
+      { numRuns: sampleRuns(60) },
+    );
+  },
+);

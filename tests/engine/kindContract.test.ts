@@ -82,23 +82,21 @@ describe.each(kinds.map((kind) => [kind.id, kind] as const))('kind %s', (_id, ki
     expect(type.schema.safeParse({ ...example, colour: 'red' }).success).toBe(false);
   });
 
-  test('a clearable reference is optional, so that clearing leaves a valid element', () => {
-    for (const type of kind.elements) {
-      for (const { path, spec } of type.references.filter((reference) => reference.spec.onDelete === 'clear')) {
-        const schema = schemaAt(type.fields, path);
-        expect(schema?.safeParse(undefined).success, `${type.type}.${path.join('.')} (${spec.onDelete})`).toBe(true);
-      }
-    }
-  });
-
   test('versions and migrations agree', () => {
     const targets = kind.migrations.map((migration) => migration.to);
     expect(targets).toEqual(Array.from({ length: kind.version - 1 }, (_unused, at) => at + 2));
   });
+});
 
-  test('hidden layers have labels', () => {
-    for (const layer of kind.layers) expect(layer.label.length).toBeGreaterThan(1);
-  });
+test('a clearable reference is optional, so that clearing leaves a valid element', () => {
+  for (const type of kinds.flatMap(({ elements }) => elements)) {
+    for (const { path } of type.references.filter(({ spec }) => spec.onDelete === 'clear'))
+      expect(schemaAt(type.fields, path)?.safeParse(undefined).success, `${type.type}.${path.join('.')}`).toBe(true);
+  }
+});
+
+test('layers have labels', () => {
+  for (const { id, label } of kinds.flatMap(({ layers }) => layers)) expect(label.length, id).toBeGreaterThan(1);
 });
 
 test('layer names in templates exist', () => {

@@ -38,8 +38,10 @@ export function ruleCases(rule: Rule, { bad, good }: RuleTable): void {
       expect(Object.keys(bad).length).toBeGreaterThan(0);
       expect(Object.keys(good).length).toBeGreaterThan(0);
     });
-    test.each(Object.entries(bad))('reports: %s', (_, example) => expectFindings(rule, example));
-    test.each(Object.entries(bad))('fixes safely: %s', (_, example) => expectSafeFixes(rule, example.design()));
+    test.each(Object.entries(bad))('reports, and any fix is safe: %s', (_, example) => {
+      expectFindings(rule, example);
+      expectSafeFixes(rule, example.design());
+    });
     test.each(Object.entries(good))('accepts: %s', (_, make) => {
       expect(findingsOf(rule, deepFreeze(make())).map(({ message }) => message)).toEqual([]);
     });
@@ -72,9 +74,9 @@ function expectFindings(rule: Rule, { design, reports, message: pattern, fixable
 }
 
 function expectSafeFixes(rule: Rule, design: Design): void {
-  const before = errorsIn(design);
   for (const finding of findingsOf(rule, design)) {
     if (!finding.fix) continue;
+    const before = errorsIn(design);
     const fixed = finding.fix.edit(design, sequentialIds(design));
     expect(findingsOf(rule, fixed).map(keyOf)).not.toContain(keyOf(finding));
     expect([...errorsIn(fixed)].filter((error) => !before.has(error))).toEqual([]);

@@ -12,7 +12,11 @@ function isJson(text: string): boolean {
 }
 
 test('property: valid JSON has no error', () => {
-  fc.assert(fc.property(fc.json(), (text) => findJsonError(text) === undefined));
+  fc.assert(
+    fc.property(fc.json(), (text) => {
+      expect(findJsonError(text)).toBeUndefined();
+    }),
+  );
 });
 
 test('property: it agrees with the engine on every damaged text', () => {

@@ -88,7 +88,11 @@ describe.each(DESIGNS)('the files of %s', (_name, design) => {
 
   test('connect every pair of hosts once', () => {
     for (const { resource, file, replicas } of resources) {
-      if (resource.generation === '8.4') continue;
+      if (resource.generation === '8.4') {
+        // Its two hosts are connected implicitly.
+        expect(file).not.toMatch(/^ *connection/m);
+        continue;
+      }
       const mesh = /connection-mesh \{\s+hosts (.*);/.exec(file)?.[1]?.split(' ') ?? [];
       const pairs = [...file.matchAll(/^ {2}connection \{[\s\S]*?\n {2}\}/gm)].map(([section]) =>
         [...new Set([...section.matchAll(/host (\S+)/g)].map(([, host = '']) => host))].toSorted(compare).join(' '),
@@ -113,14 +117,14 @@ describe.each(DESIGNS)('the files of %s', (_name, design) => {
     }
   });
 
-  test('let the cluster promote nothing on a server without a disk', () => {
+  test('let the cluster promote on every server with a disk, and on no other', () => {
     const cib = text(files.find(({ path }) => path === 'cluster/cib.xml'));
-    for (const replica of index.all(Replica).filter(({ role }) => role === 'tie-breaker')) {
+    for (const replica of index.all(Replica)) {
       const ban = new RegExp(
         `role="Promoted" score="-INFINITY"[^>]*>\\s*<expression [^>]*value="${hostOf(replica)}"|` +
           `score="-INFINITY" role="Promoted"[^>]*>\\s*<expression [^>]*value="${hostOf(replica)}"`,
       );
-      expect(cib).toMatch(ban);
+      expect(ban.test(cib), replica.id).toBe(replica.role === 'tie-breaker');
     }
   });
 });

@@ -1,21 +1,30 @@
 import { defineConfig } from '@playwright/test';
 import { findBrowser } from './scripts/findBrowser.mjs';
-import { isFull } from './tests/support/full.ts';
 
-/** Another one where several checkouts are tested at once. */
+/** Set another port to test several checkouts at once. */
 const PORT = Number(process.env['QUORATE_PORT'] ?? 4173);
+/** Playwright empties its output folder, so each run of `.ci/run` has its own. */
+const RESULTS = process.env['QUORATE_RESULTS'] ?? 'test-results/e2e';
 
-/** `npm test` leaves out the tests with this tag in their title. The second part of `.ci/run` runs only them. */
-const FULL = /@full\b/;
-const isRemaining = process.env['QUORATE_REMAINING'] === 'true';
-/** Playwright empties its output folder, and the screenshots of the first part have to stay. */
-const RESULTS = isRemaining ? 'test-results/e2e-remaining' : 'test-results/e2e';
+/** The files that `npm test` runs. Every test on data loss or compatibility belongs in one of them. */
+const CORE = [
+  // From the empty page to the bundle.
+  'firstDesign oneSurface tutorial',
+  // Data loss.
+  'backup dataLoss designs fileDialogs files persistence safeWrites storage tabs versions',
+  // What earlier releases wrote.
+  'compatibility links',
+]
+  .flatMap((names) => names.split(' '))
+  .map((name) => `**/${name}.spec.ts`);
 
-/** Stories in a real Chromium, against the build that users get. */
+/** Tests of the production build: the web app in Chromium, and the command. */
 export default defineConfig({
   testDir: 'e2e',
-  testMatch: '**/*.spec.ts',
-  ...(isRemaining ? { grep: FULL } : isFull ? {} : { grepInvert: FULL }),
+  projects: [
+    { name: 'core', testMatch: CORE },
+    { name: 'extended', testMatch: '**/*.spec.ts', testIgnore: CORE },
+  ],
   fullyParallel: true,
   workers: 2,
   // These only end tests that hang, so they leave room for a slow or busy machine.
@@ -27,9 +36,9 @@ export default defineConfig({
   use: {
     baseURL: `http://127.0.0.1:${PORT}`,
     viewport: { width: 1440, height: 900 },
-    // Each story would load the whole build anew; those about it allow the worker.
+    // The service worker would fetch the whole build in each test. The tests of offline use allow it.
     serviceWorkers: 'block',
-    // Stories wait for what they see to hold still; the one about motion asks for it.
+    // Tests wait for animations to end. The test of motion turns them on.
     contextOptions: { reducedMotion: 'reduce' },
     screenshot: 'only-on-failure',
     launchOptions: { executablePath: findBrowser() ?? '' },

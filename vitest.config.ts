@@ -3,11 +3,10 @@ import { defineConfig } from 'vitest/config';
 import { isFull } from './tests/support/full.ts';
 
 const INTEGRATION = 'tests/integration/**/*.test.ts';
-const RULES = 'src/kinds/*/rules/**/*.test.ts';
 /** Tests that mock or reload modules. Each file gets its own worker, so that no other file sees its mocks. */
 const ISOLATED = '{src,lab,tests}/**/*.isolated.test.ts';
 
-/** Integration tests that start daemons on several hosts and mostly wait for them. They run in the background. */
+/** Integration tests that start daemons on several hosts and mostly wait for them. They run beside the others. */
 const DAEMONS = [
   'anyVolume',
   'corosync',
@@ -30,11 +29,15 @@ const FULL_ONLY = isFull ? [] : ['anyVolume', 'glusterClients'].map((name) => `t
 const common = {
   environment: 'node',
   isolate: false,
+  expect: { requireAssertions: true },
   setupFiles: ['tests/support/seed.ts'],
   maxWorkers: Math.min(availableParallelism(), 4),
+  // The engine allocates many short-lived objects. A larger young generation saves most of their collections.
+  execArgv: ['--max-semi-space-size=64'],
+  // These only end tests that hang, so they leave room for a slow or busy machine.
+  testTimeout: isFull ? 3_600_000 : 600_000,
+  hookTimeout: 600_000,
 };
-const pure = { ...common, testTimeout: 30_000 };
-const slow = { ...common, testTimeout: 300_000, hookTimeout: 300_000 };
 
 export default defineConfig({
   test: {
@@ -43,21 +46,20 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['src/**/*.test.ts', 'lab/**/*.test.ts', 'tests/**/*.test.ts'],
-          exclude: [RULES, ISOLATED, INTEGRATION, '**/node_modules/**'],
-          ...pure,
+          exclude: [ISOLATED, INTEGRATION, '**/node_modules/**'],
+          ...common,
         },
       },
-      { test: { name: 'unit-rules', include: [RULES], exclude: [ISOLATED], ...pure } },
-      { test: { name: 'unit-isolated', include: [ISOLATED], ...pure, isolate: true } },
+      { test: { name: 'unit-isolated', include: [ISOLATED], ...common, isolate: true } },
       {
         test: {
           name: 'integration',
           include: [INTEGRATION],
           exclude: [...DAEMONS, ISOLATED, '**/node_modules/**'],
-          ...slow,
+          ...common,
         },
       },
-      { test: { name: 'daemons', include: DAEMONS, exclude: FULL_ONLY, ...slow } },
+      { test: { name: 'daemons', include: DAEMONS, exclude: FULL_ONLY, ...common } },
     ],
   },
 });

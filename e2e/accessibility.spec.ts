@@ -29,14 +29,14 @@ test.describe('axe reports no violation in any theme', () => {
   });
 
   for (const title of TEMPLATES) {
-    test(`with the elements of ${title} @full`, async ({ workbench }) => {
+    test(`with the elements of ${title}`, async ({ workbench }) => {
       await workbench.startFrom(title);
       await workbench.expectAccessibleInAllLooks();
     });
   }
 });
 
-test('the editor is accessible on a narrow screen @full', async ({ workbench, page }) => {
+test('the editor is accessible on a narrow screen', async ({ workbench, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await workbench
     .part(testIds.start)
@@ -48,7 +48,7 @@ test('the editor is accessible on a narrow screen @full', async ({ workbench, pa
   }
 });
 
-test('the narrow layout, as at 400% zoom, works by keyboard alone @full', async ({ workbench, page }) => {
+test('the narrow layout, as at 400% zoom, works by keyboard alone', async ({ workbench, page }) => {
   await page.setViewportSize({ width: 360, height: 500 });
   await workbench
     .part(testIds.start)

@@ -70,10 +70,7 @@ test('a top-level box keeps the place it is dragged to, after a reload and in th
   await expect.poll(() => placeOf(workbench)).toBe('above');
 });
 
-test('a server from the palette and its Alt-dragged copy go where they are dropped @full', async ({
-  workbench,
-  page,
-}) => {
+test('a server from the palette and its Alt-dragged copy go where they are dropped', async ({ workbench, page }) => {
   await addCharlie(workbench, 'left');
   const [from, to] = [await titleOf(workbench.box(CHARLIE)), await side(workbench, 'below')];
   await page.keyboard.down('Alt');
@@ -103,7 +100,7 @@ test('the keyboard moves a box by one place or one row', async ({ workbench, pag
 test.describe('with motion', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('after a drop, the other boxes glide to their places @full', async ({ workbench, page }) => {
+  test('after a drop, the other boxes glide to their places', async ({ workbench, page }) => {
     await restOf(workbench.box(CLUSTER));
     await page.evaluate(() => {
       const { animate } = Element.prototype;

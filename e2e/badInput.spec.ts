@@ -1,5 +1,4 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { fullUnless } from '../tests/support/full.ts';
 import { dropFile } from './dropFile.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
@@ -22,6 +21,23 @@ const HOSTILE = String.raw`digraph "<b data-marker=1>" {
   }
   md -> sd [label="One-Way Replication", labelURL="javascript://%0awindow.marker=1"]
 }`;
+
+const REFUSED = [
+  ['S-16: an error with markup in it', 'digraph{ <img src=x onerror=window.marker=1> ->', /./],
+  [
+    'S-19: __proto__ as an element',
+    '{"format":"cluster-design","elements":{"__proto__":{"polluted":1}}}',
+    /not a valid element ID/,
+  ],
+  ['S-22: braces nested 5,000 deep', `digraph{${'subgraph{'.repeat(5_000)}${'}'.repeat(5_001)}`, /nested/],
+  ['S-22: JSON nested 100,000 deep', '['.repeat(100_000), /JSON/],
+  ['S-34: a page in the place of a design', '<html><script>window.marker=1</script></html>', /HTML or XML/],
+  [
+    'S-34: a foreign picture',
+    '<svg xmlns="http://www.w3.org/2000/svg" onload="window.marker=1"/>',
+    /has no embedded design/,
+  ],
+] as const;
 
 const DOORS: Record<'file' | 'paste' | 'Ctrl+V' | 'drop', (workbench: Workbench, text: string) => Promise<void>> = {
   file: (workbench, text) =>
@@ -60,8 +76,8 @@ test('S-17: the page works under its Content Security Policy and contacts no oth
   expect([...hosts].filter((host) => host !== '' && host !== new URL(page.url()).host)).toEqual([]);
 });
 
-for (const [doorAt, [door, bring]] of Object.entries(DOORS).entries()) {
-  test(`S-01 to S-06, S-08, S-09, S-11 to S-15, S-19: a hostile graph by ${door} becomes plain elements and a clean image${fullUnless(doorAt === 0)}`, async ({
+for (const [door, bring] of Object.entries(DOORS)) {
+  test(`S-01 to S-06, S-08, S-09, S-11 to S-15, S-19: a hostile graph by ${door} becomes plain elements and a clean image`, async ({
     workbench,
     page,
     context,
@@ -95,38 +111,21 @@ for (const [doorAt, [door, bring]] of Object.entries(DOORS).entries()) {
     expect(foreign).toEqual([]);
   });
 
-  const refused = [
-    ['S-16: an error with markup in it', 'digraph{ <img src=x onerror=window.marker=1> ->', /./],
-    [
-      'S-19: __proto__ as an element',
-      '{"format":"cluster-design","elements":{"__proto__":{"polluted":1}}}',
-      /not a valid element ID/,
-    ],
-    ['S-22: braces nested 5,000 deep', `digraph{${'subgraph{'.repeat(5_000)}${'}'.repeat(5_001)}`, /nested/],
-    ['S-22: JSON nested 100,000 deep', '['.repeat(100_000), /JSON/],
-    ['S-34: a page in the place of a design', '<html><script>window.marker=1</script></html>', /HTML or XML/],
-    [
-      'S-34: a foreign picture',
-      '<svg xmlns="http://www.w3.org/2000/svg" onload="window.marker=1"/>',
-      /has no embedded design/,
-    ],
-  ] as const;
-  // By default each door gets one of the inputs; the unit tests send every input through every door.
-  for (const [at, [what, text, message]] of refused.entries()) {
-    test(`${what}, by ${door}, is reported as text and has no effect${fullUnless(at === doorAt % refused.length)}`, async ({
-      workbench,
-      page,
-    }) => {
-      await bring(workbench, text);
-      const dialog = page.getByRole('dialog', { name: /^Cannot open/ });
-      await expect(dialog.getByRole('list', { name: 'Problems' })).toContainText(message);
-      expect(await page.evaluate(() => document.querySelector('[data-marker]') !== null || 'marker' in window)).toBe(
-        false,
-      );
-      expect(await page.evaluate(() => Object.keys(Object.prototype))).toEqual([]);
-      await page.keyboard.press('Escape');
-      await workbench.startFrom('NAS');
-      await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
-    });
-  }
+  test(`invalid input by ${door} is reported as text and has no effect`, async ({ workbench, page }) => {
+    for (const [what, text, message] of REFUSED) {
+      await test.step(what, async () => {
+        await bring(workbench, text);
+        const dialog = page.getByRole('dialog', { name: /^Cannot open/ });
+        await expect(dialog.getByRole('list', { name: 'Problems' })).toContainText(message);
+        expect(await page.evaluate(() => document.querySelector('[data-marker]') !== null || 'marker' in window)).toBe(
+          false,
+        );
+        expect(await page.evaluate(() => Object.keys(Object.prototype))).toEqual([]);
+        await page.keyboard.press('Escape');
+        await expect(page.getByRole('dialog')).toHaveCount(0);
+      });
+    }
+    await workbench.startFrom('NAS');
+    await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
+  });
 }

@@ -29,7 +29,7 @@ test('an architect builds master and slave from an empty page by mouse', async (
   await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');
 });
 
-test('a refused drop shows the reason during the drag and on release, and changes nothing @full', async ({
+test('a refused drop shows the reason during the drag and on release, and changes nothing', async ({
   workbench,
   page,
 }) => {
@@ -59,7 +59,7 @@ test('a refused drop shows the reason during the drag and on release, and change
   }
 });
 
-test('an architect builds master and slave by keyboard alone @full', async ({ workbench, page }) => {
+test('an architect builds master and slave by keyboard alone', async ({ workbench, page }) => {
   await tabTo(workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }));
   await page.keyboard.press('Enter');
   for (const item of ['cluster', 'server', 'disk-data', 'server', 'disk-data']) {
@@ -87,10 +87,7 @@ test('an architect builds master and slave by keyboard alone @full', async ({ wo
   await expect(workbench.drawn(/^Data Disk, .*Secondary, in bob/)).toBeVisible();
 });
 
-test('an element added from the menu of a row is the target of the next shortcut @full', async ({
-  workbench,
-  page,
-}) => {
+test('an element added from the menu of a row is the target of the next shortcut', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.filter({ hasText: 'alice' }).first().click();
@@ -140,7 +137,7 @@ test('two disks are linked by clicks; dual-primary with ext4 is an error there, 
   await expect(page.getByRole('status').filter({ hasText: 'GFS2' })).not.toHaveCount(0);
 });
 
-test('menus replicate a server, add a peer and make a volume 2+1, and the diagram shows each change @full', async ({
+test('menus replicate a server, add a peer and make a volume 2+1, and the diagram shows each change', async ({
   workbench,
   page,
 }) => {
@@ -174,7 +171,7 @@ test('menus replicate a server, add a peer and make a volume 2+1, and the diagra
   await expect(workbench.figure()).toContainText('disperse 3 redundancy 1');
 });
 
-test('the outline and the diagram share their selection @full', async ({ workbench, page }) => {
+test('the outline and the diagram share their selection', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.locator(`[data-test="${outlineTestId('filer-nas1')}"]`).click();
   await expect(workbench.drawn(/^NAS/).first()).toHaveAttribute('aria-pressed', 'true');
@@ -190,7 +187,7 @@ test('the outline and the diagram share their selection @full', async ({ workben
   await expect(selected).toContainText('3 elements selected');
 });
 
-test('a client of an export is added by clicks, and joins no cluster @full', async ({ workbench, page }) => {
+test('a client of an export is added by clicks, and joins no cluster', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.keyboard.press('Escape');
   await workbench.palette('server').focus();
@@ -209,7 +206,7 @@ test('a client of an export is added by clicks, and joins no cluster @full', asy
   await expect(workbench.part(testIds.undo)).toHaveAttribute('aria-label', /Mount .* at \/srv\/archive/);
 });
 
-test('a rack is drawn around a server inside its cluster @full', async ({ workbench, page }) => {
+test('a rack is drawn around a server inside its cluster', async ({ workbench, page }) => {
   await dragTwoServers(workbench);
   await workbench.part(testIds.outline).getByRole('treeitem').first().focus();
   await page.keyboard.press('Escape');
@@ -223,13 +220,13 @@ test('a rack is drawn around a server inside its cluster @full', async ({ workbe
   await expect(workbench.box(/^alice, Server in Cluster 1/)).toHaveAccessibleName(/in rack-1/);
 });
 
-test('a cluster without a manager named says that Pacemaker is the default @full', async ({ workbench, page }) => {
+test('a cluster without a manager named says that Pacemaker is the default', async ({ workbench, page }) => {
   await workbench.startEmpty();
   await workbench.palette('cluster').click();
   await expect(page.getByLabel('Cluster manager').locator('option:checked')).toHaveText('Pacemaker (default)');
 });
 
-test('a design grows from element to element with Ctrl and the arrows, in the diagram and the outline @full', async ({
+test('a design grows from element to element with Ctrl and the arrows, in the diagram and the outline', async ({
   workbench,
   page,
 }) => {

@@ -27,7 +27,7 @@ test('several disks get one size as one step, by keyboard; what differs is said,
   await expect(workbench.drawn(/^Data Disk, 500 GiB/)).toHaveCount(2);
 });
 
-test('elements of several types are not edited together @full', async ({ workbench }) => {
+test('elements of several types are not edited together', async ({ workbench }) => {
   await workbench.startFrom('NAS');
   const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.filter({ hasText: 'OS Disk' }).first().press('Space');
@@ -37,7 +37,7 @@ test('elements of several types are not edited together @full', async ({ workben
   );
 });
 
-test('several elements are moved together by keyboard @full', async ({ workbench, page }) => {
+test('several elements are moved together by keyboard', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const rows = workbench.part(testIds.outline);
   for (const name of [/^IMAP, /, /^SMTP, /]) await rows.getByRole('treeitem', { name }).press('Space');

@@ -2,10 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { example, manyPairs } from './examples.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
-test('the page stays responsive while a worker builds the bundle of a hundred servers @full', async ({
-  workbench,
-  page,
-}) => {
+test('the page stays responsive while a worker builds the bundle of a hundred servers', async ({ workbench, page }) => {
   test.slow();
   await workbench.openDesign(manyPairs(50));
   await expect(workbench.figure()).toBeVisible();
@@ -38,7 +35,7 @@ test('the page stays responsive while a worker builds the bundle of a hundred se
   await expect(workbench.part(testIds.fileHits)).toContainText('hosts/alice49/');
 });
 
-test('a newer design supersedes one whose bundle is being built @full', async ({ workbench }) => {
+test('a newer design supersedes one whose bundle is being built', async ({ workbench }) => {
   test.slow();
   await workbench.openDesign(manyPairs(50));
   await workbench.openTab('Files');

@@ -2,7 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { tabTo } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
-test('the keyboard alone leads through the bundle @full', async ({ workbench, page }) => {
+test('the keyboard alone leads through the bundle', async ({ workbench, page }) => {
   await workbench.startFrom('GlusterFS');
   await workbench.openTab('Files');
   const tree = page.getByRole('tree', { name: 'Bundle files' });
@@ -54,10 +54,7 @@ test('the keyboard alone leads through the bundle @full', async ({ workbench, pa
   await expect(workbench.part(testIds.fileSearch)).toBeFocused();
 });
 
-test('the tree opens at its top, and M keeps the focus in the text from file to file @full', async ({
-  workbench,
-  page,
-}) => {
+test('the tree opens at its top, and M keeps the focus in the text from file to file', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.openTab('Files');
   const tree = page.getByRole('tree', { name: 'Bundle files' });

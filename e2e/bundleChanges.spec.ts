@@ -40,7 +40,7 @@ test('after an edit, the changed files are listed with their old and new lines',
   await expect(toggle).toHaveText('0 changed');
 });
 
-test('downloading the bundle is not a save, so the changes stay listed @full', async ({ workbench, page }) => {
+test('downloading the bundle is not a save, so the changes stay listed', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await page.getByRole('textbox', { name: 'Design name' }).fill('Mail');
   await workbench.openTab('Files');
@@ -54,7 +54,7 @@ test('downloading the bundle is not a save, so the changes stay listed @full', a
   await expect(toggle).toHaveText(before);
 });
 
-test('files added and removed by a rename are listed, and a removed file shows its old content @full', async ({
+test('files added and removed by a rename are listed, and a removed file shows its old content', async ({
   workbench,
   page,
 }) => {
@@ -84,10 +84,7 @@ test('files added and removed by a rename are listed, and a removed file shows i
   await expect(page.getByRole('button', { name: 'Download file' })).toHaveCount(0);
 });
 
-test('a design that was opened with errors has no baseline, and a message says so @full', async ({
-  workbench,
-  page,
-}) => {
+test('a design that was opened with errors has no baseline, and a message says so', async ({ workbench, page }) => {
   await workbench.openDesign(example('drbd-single-primary', { 'server-alice': { hostName: 'alice.' } }));
   await workbench.openTab('Files');
   await expect(workbench.part(testIds.files)).toHaveCount(0);

@@ -3,10 +3,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
-test('a name that cannot be written to a file is reported with a link to its field @full', async ({
-  workbench,
-  page,
-}) => {
+test('a name that cannot be written to a file is reported with a link to its field', async ({ workbench, page }) => {
   const design = example('drbd-single-primary', { 'server-alice': { hostName: 'alice.' } });
   await workbench.openDesign({ ...design, waivers: waived('common/host-name-malformed', 'server-alice') });
   await workbench.openTab('Files');

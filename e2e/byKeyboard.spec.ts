@@ -21,7 +21,7 @@ test('a failure is simulated and undone by keyboard alone', async ({ workbench, 
   await expect(workbench.drawn(/failed/)).toHaveCount(0);
 });
 
-test('one server is exported with a title by keyboard alone @full', async ({ workbench, page }) => {
+test('one server is exported with a title by keyboard alone', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.box(/^bob, Server/).focus();
   await page.keyboard.press('Space');
@@ -37,7 +37,7 @@ test('one server is exported with a title by keyboard alone @full', async ({ wor
   await expect(dialog).toHaveCount(0);
 });
 
-test('the page is printed, and everything backed up, by keyboard alone @full', async ({ workbench, page }) => {
+test('the page is printed, and everything backed up, by keyboard alone', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.evaluate(() => {
     window.print = () => document.documentElement.setAttribute('data-printed', '');
@@ -51,7 +51,7 @@ test('the page is printed, and everything backed up, by keyboard alone @full', a
   expect(bytes.toString('utf8')).toContain('Kolab Server 2');
 });
 
-test('holding the key deletes one element, and the next press does not delete one that is only focused @full', async ({
+test('holding the key deletes one element, and the next press does not delete one that is only focused', async ({
   workbench,
   page,
 }) => {
@@ -73,7 +73,7 @@ test('holding the key deletes one element, and the next press does not delete on
   await expect(neighbour).toHaveCount(0);
 });
 
-test('keys act on what is selected, whether it was added, clicked in the diagram or found @full', async ({
+test('keys act on what is selected, whether it was added, clicked in the diagram or found', async ({
   workbench,
   page,
 }) => {
@@ -95,10 +95,7 @@ test('keys act on what is selected, whether it was added, clicked in the diagram
   await expect(workbench.box(/^bob, Server/)).toBeFocused();
 });
 
-test('Enter takes the first target, and the menu of a row opens with a right click @full', async ({
-  workbench,
-  page,
-}) => {
+test('Enter takes the first target, and the menu of a row opens with a right click', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.box(/^alice, Server/).focus();
   await page.keyboard.press('Insert');

@@ -8,7 +8,7 @@ function row(workbench: Workbench, name: RegExp): Locator {
   return workbench.part(testIds.outline).getByRole('treeitem', { name });
 }
 
-test('a server is copied by keyboard: the copy has its own names and addresses, and undo takes it away @full', async ({
+test('a server is copied by keyboard: the copy has its own names and addresses, and undo takes it away', async ({
   workbench,
   page,
 }) => {
@@ -44,7 +44,7 @@ test('Ctrl+D duplicates, Ctrl+X moves to another place, and one undo step takes 
   await expect(workbench.box(/^Data Disk 2, Disk in alice/)).toBeVisible();
 });
 
-test('a pair is pasted into another tab, with what is replicated between its servers @full', async ({
+test('a pair is pasted into another tab, with what is replicated between its servers', async ({
   workbench,
   page,
   context,
@@ -65,7 +65,7 @@ test('a pair is pasted into another tab, with what is replicated between its ser
   await expect(second.drawn(/^DRBD kolab, /)).toBeVisible();
 });
 
-test('Alt+drag puts a copy into the server that it is dropped on @full', async ({ workbench, page }) => {
+test('Alt+drag puts a copy into the server that it is dropped on', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   const disk = await restOf(workbench.box(/^OS Disk, Disk in alice/));
   const bob = await restOf(workbench.box(/^bob, Server/));
@@ -80,7 +80,7 @@ test('Alt+drag puts a copy into the server that it is dropped on @full', async (
   await expect(workbench.box(/^OS Disk, Disk in alice/)).toBeVisible();
 });
 
-test('the menus copy, paste and duplicate without a key @full', async ({ workbench, context }) => {
+test('the menus copy, paste and duplicate without a key', async ({ workbench, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await workbench.startFrom('NAS');
   const menu = workbench.part(testIds.menu);
@@ -95,7 +95,7 @@ test('the menus copy, paste and duplicate without a key @full', async ({ workben
   await expect(workbench.box(/^Kolab Server 4, Server/)).toBeVisible();
 });
 
-test('in a text field, copy and paste act on text; pasted text that is not a design is refused with a reason @full', async ({
+test('in a text field, copy and paste act on text; pasted text that is not a design is refused with a reason', async ({
   workbench,
   page,
 }) => {
@@ -116,11 +116,7 @@ test('in a text field, copy and paste act on text; pasted text that is not a des
   await expect(workbench.box(/^Kolab Server 1, Server/)).toBeVisible();
 });
 
-test('a leftover text selection does not prevent copying the focused box @full', async ({
-  workbench,
-  page,
-  context,
-}) => {
+test('a leftover text selection does not prevent copying the focused box', async ({ workbench, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await workbench.startFrom('NAS');
   const selected = (): Promise<string> => page.evaluate(() => getSelection()?.toString() ?? '');
@@ -140,7 +136,7 @@ test('a leftover text selection does not prevent copying the focused box @full',
   await expect(workbench.part(testIds.status)).toContainText('Copied Kolab Server 2.');
 });
 
-test('DOT from the clipboard is reviewed, hostile parts are refused @full', async ({ workbench, page }) => {
+test('DOT from the clipboard is reviewed, hostile parts are refused', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const paste = (text: string): Promise<void> =>
     page.evaluate((data) => {

@@ -3,7 +3,6 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { fullUnless } from '../tests/support/full.ts';
 
 const TEMPLATES = ['drbd-single-primary', 'drbd-cross-link', 'drbd-dual-primary', 'san', 'nas', 'glusterfs'];
 const GALLERY = [
@@ -54,7 +53,7 @@ test('the command prints its help', () => {
 });
 
 for (const id of TEMPLATES) {
-  test(`${id}: made, checked, drawn and bundled without a file in between${fullUnless(id === 'drbd-cross-link')}`, () => {
+  test(`${id}: made, checked, drawn and bundled without a file in between`, () => {
     const design = quorate(['new', id]).out;
     expect(quorate(['check', '-'], design).status).toBe(0);
     expect(quorate(['render', '-'], design).out).toMatch(/^digraph \w+ \{/);

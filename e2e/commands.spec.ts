@@ -54,10 +54,7 @@ async function delayCommands(page: Page): Promise<() => void> {
   return arrive;
 }
 
-test('what is typed before the list of commands has been fetched is searched for @full', async ({
-  workbench,
-  page,
-}) => {
+test('what is typed before the list of commands has been fetched is searched for', async ({ workbench, page }) => {
   const arrive = await delayCommands(page);
   await workbench.open();
   await page.keyboard.press('Control+k');
@@ -68,7 +65,7 @@ test('what is typed before the list of commands has been fetched is searched for
   await expect(workbench.part(testIds.diagram)).toContainText('LUN');
 });
 
-test('Enter before the list of commands has been fetched takes the first hit @full', async ({ workbench, page }) => {
+test('Enter before the list of commands has been fetched takes the first hit', async ({ workbench, page }) => {
   const arrive = await delayCommands(page);
   await workbench.open();
   await page.keyboard.press('Control+k');
@@ -79,7 +76,7 @@ test('Enter before the list of commands has been fetched takes the first hit @fu
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
-test('shortcuts zoom, fit, search, edit fields and switch the theme, except while typing @full', async ({
+test('shortcuts zoom, fit, search, edit fields and switch the theme, except while typing', async ({
   workbench,
   page,
 }) => {
@@ -111,7 +108,7 @@ test('shortcuts zoom, fit, search, edit fields and switch the theme, except whil
   await expect(page.getByRole('dialog', { name: 'Commands' })).toBeVisible();
 });
 
-test('an element added by a command gets the focus, and no command replaces the design by accident @full', async ({
+test('an element added by a command gets the focus, and no command replaces the design by accident', async ({
   workbench,
   page,
 }) => {
@@ -150,7 +147,7 @@ test('an element added by a command gets the focus, and no command replaces the 
   await expect(workbench.box(/^alice, Server in Cluster 1/)).toBeVisible();
 });
 
-test('commands are found by the words of the menus, and nothing is deleted by part of a word @full', async ({
+test('commands are found by the words of the menus, and nothing is deleted by part of a word', async ({
   workbench,
   page,
 }) => {
@@ -185,7 +182,7 @@ test('commands are found by the words of the menus, and nothing is deleted by pa
 test.describe('on a phone', () => {
   test.use(PHONE);
 
-  test('elements and commands are found by taps @full', async ({ workbench, page }) => {
+  test('elements and commands are found by taps', async ({ workbench, page }) => {
     await startFrom(workbench, 'DRBD, single-primary');
     const find = async (words: string, name: RegExp): Promise<void> => {
       await page.getByRole('button', { name: 'Commands' }).tap();

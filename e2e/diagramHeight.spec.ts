@@ -4,7 +4,7 @@ import { expect, test } from './workbench.ts';
 
 const RESOURCE = 'hosts/alice/etc/drbd.d/kolab.res';
 
-test('an engineer maximizes the panel for a long file, and restores it @full', async ({ workbench, page }) => {
+test('an engineer maximizes the panel for a long file, and restores it', async ({ workbench, page }) => {
   await workbench.openDesign(example('drbd-single-primary'));
   await workbench.openTab('Files');
   await workbench.openBundleFile(RESOURCE);

@@ -48,7 +48,7 @@ test('the line and frame styles are saved with the design and apply to exports',
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
 });
 
-test('a new layout is animated briefly, unless reduced motion is preferred @full', async ({ workbench, page }) => {
+test('a new layout is animated briefly, unless reduced motion is preferred', async ({ workbench, page }) => {
   await workbench.startFrom('SAN');
   const movements = await watchMovements(page);
   const show = async (view: string): Promise<void> => {
@@ -65,7 +65,7 @@ test('a new layout is animated briefly, unless reduced motion is preferred @full
   expect(Math.max(...glides)).toBeLessThanOrEqual(300);
 });
 
-test('an element of the diagram has a menu, by pointer and by key @full', async ({ workbench, page }) => {
+test('an element of the diagram has a menu, by pointer and by key', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const menu = page.getByRole('menu', { name: 'Actions for NFS Mount' });
   await workbench
@@ -82,7 +82,7 @@ test('an element of the diagram has a menu, by pointer and by key @full', async 
   await expect(menu).toBeVisible();
 });
 
-test('a layout that failed can be tried again @full', async ({ workbench, page }) => {
+test('a layout that failed can be tried again', async ({ workbench, page }) => {
   await page.route(/layoutWorker/, (route) => route.abort());
   await page.reload();
   // With all layers, it does not have the stored layout of the template.
@@ -98,7 +98,7 @@ test('a layout that failed can be tried again @full', async ({ workbench, page }
   await expect(again).toHaveCount(0);
 });
 
-test('the wheel pans the diagram, and with Ctrl it zooms at the pointer @full', async ({ workbench, page }) => {
+test('the wheel pans the diagram, and with Ctrl it zooms at the pointer', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const server = workbench.drawn(/^Kolab Server 1/).first();
   const before = await restOf(server);

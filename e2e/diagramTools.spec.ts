@@ -40,7 +40,7 @@ test('a marquee highlights elements during the drag, and selects them on release
   await expect(workbench.part(testIds.inspector)).toContainText('2 elements selected');
 });
 
-test('letters add servers and disks, F enters full screen, and Ctrl+F searches @full', async ({ workbench, page }) => {
+test('letters add servers and disks, F enters full screen, and Ctrl+F searches', async ({ workbench, page }) => {
   await workbench.startEmpty();
   await workbench.part(testIds.drawingArea).click({ position: { x: 5, y: 5 } });
   await page.keyboard.press('s');
@@ -55,11 +55,7 @@ test('letters add servers and disks, F enters full screen, and Ctrl+F searches @
   await expect(page.getByPlaceholder('Search commands and elements')).toBeFocused();
 });
 
-test('the diagram is copied as a PNG, and links are selected, by their keys @full', async ({
-  workbench,
-  page,
-  context,
-}) => {
+test('the diagram is copied as a PNG, and links are selected, by their keys', async ({ workbench, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await workbench.startWithAllLayers('DRBD, single-primary');
   await page.keyboard.press('Control+Shift+E');
@@ -73,10 +69,7 @@ test('the diagram is copied as a PNG, and links are selected, by their keys @ful
   expect(types).toEqual(['image/png']);
 });
 
-test('what is typed after F2 is the name, though its letters are commands elsewhere @full', async ({
-  workbench,
-  page,
-}) => {
+test('what is typed after F2 is the name, though its letters are commands elsewhere', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   await workbench.box(/^Kolab Server 1, Server/).focus();
   await page.keyboard.press('F2');
@@ -86,10 +79,7 @@ test('what is typed after F2 is the name, though its letters are commands elsewh
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Rename Kolab Server 1 to shdf');
 });
 
-test('a double click on a box or a row, or its menu, asks for a new name in its place @full', async ({
-  workbench,
-  page,
-}) => {
+test('a double click on a box or a row, or its menu, asks for a new name in its place', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   const name = page.getByRole('textbox', { name: /^New name for/ });
   const ways = [
@@ -113,10 +103,7 @@ test('a double click on a box or a row, or its menu, asks for a new name in its 
   }
 });
 
-test('letters add nothing outside of the diagram; in the outline they go to names @full', async ({
-  workbench,
-  page,
-}) => {
+test('letters add nothing outside of the diagram; in the outline they go to names', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('DRBD, single-primary');
   const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.first().focus();
@@ -131,7 +118,7 @@ test('letters add nothing outside of the diagram; in the outline they go to name
   await expect(workbench.part(testIds.outline).getByRole('treeitem', { name: /^bob, Server/ })).toBeFocused();
 });
 
-test('a link that is drawn to an empty place offers what could be there @full', async ({ workbench, page }) => {
+test('a link that is drawn to an empty place offers what could be there', async ({ workbench, page }) => {
   await workbench.startEmpty();
   await workbench.part(testIds.drawingArea).click({ position: { x: 20, y: 20 } });
   await page.keyboard.press('s');
@@ -155,7 +142,7 @@ test('a link that is drawn to an empty place offers what could be there @full', 
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
-test('single keys can be switched off @full', async ({ workbench, page }) => {
+test('single keys can be switched off', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   await page.getByRole('button', { name: 'Preferences' }).click();
   await page.getByRole('menuitemradio', { name: 'Disabled' }).click();
@@ -168,7 +155,7 @@ test('single keys can be switched off @full', async ({ workbench, page }) => {
   await expect(page.getByRole('dialog', { name: 'Commands' })).toBeVisible();
 });
 
-test('Shift with arrows extends the selection from the focused element, in the diagram and the outline @full', async ({
+test('Shift with arrows extends the selection from the focused element, in the diagram and the outline', async ({
   workbench,
   page,
 }) => {
@@ -186,7 +173,7 @@ test('Shift with arrows extends the selection from the focused element, in the d
   }
 });
 
-test('what is selected together is dragged together @full', async ({ workbench, page }) => {
+test('what is selected together is dragged together', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   const services = ['IMAP', 'SMTP'].map((name) => workbench.box(new RegExp(`^${name}, `)));
   for (const service of services) await service.click({ modifiers: ['Shift'] });
@@ -208,7 +195,7 @@ test('what is selected together is dragged together @full', async ({ workbench, 
   for (const service of services) await expect(service).toHaveAccessibleName(/ in Kolab Server 2/);
 });
 
-test('clicking a line selects its link, and a right click opens its menu @full', async ({ workbench, page }) => {
+test('clicking a line selects its link, and a right click opens its menu', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('DRBD, single-primary');
   const alice = await restOf(workbench.box(/^Data Disk, Disk in alice/));
   const bob = await restOf(workbench.box(/^Data Disk, Disk in bob/));
@@ -219,7 +206,7 @@ test('clicking a line selects its link, and a right click opens its menu @full',
   await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions for kolab');
 });
 
-test('a double click on the background offers what can be added @full', async ({ workbench, page }) => {
+test('a double click on the background offers what can be added', async ({ workbench, page }) => {
   await workbench.startEmpty();
   const area = await restOf(workbench.part(testIds.drawingArea));
   await page.mouse.dblclick(area.x, area.y);
@@ -227,7 +214,7 @@ test('a double click on the background offers what can be added @full', async ({
   await expect(workbench.box(/^alice, Server/)).toBeVisible();
 });
 
-test('a drop in place adds no undo step, and a copy gets the focus @full', async ({ workbench, page }) => {
+test('a drop in place adds no undo step, and a copy gets the focus', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   const service = await restOf(workbench.box(/^LDAP, /));
   await dragTo(page, service, { x: service.x + 6, y: service.y + 3 });
@@ -239,7 +226,7 @@ test('a drop in place adds no undo step, and a copy gets the focus @full', async
   await expect(workbench.box(/^LDAP 2, /)).toBeFocused();
 });
 
-test('Esc in a field discards the typed text @full', async ({ workbench }) => {
+test('Esc in a field discards the typed text', async ({ workbench }) => {
   await workbench.startWithAllLayers('NAS');
   await workbench.box(/^Kolab Server 2, Server/).click({ position: { x: 30, y: 8 } });
   const name = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });
@@ -251,7 +238,7 @@ test('Esc in a field discards the typed text @full', async ({ workbench }) => {
   await expect(workbench.box(/^Kolab Server 2, Server/)).toBeVisible();
 });
 
-test('Esc cancels the drag of a box, a link or a palette item @full', async ({ workbench, page }) => {
+test('Esc cancels the drag of a box, a link or a palette item', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('DRBD, single-primary');
   const alice = await restOf(workbench.box(/^alice, Server/));
   const disk = workbench.box(/^Data Disk, Disk in bob/);

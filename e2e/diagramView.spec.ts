@@ -3,7 +3,7 @@ import { waitForFrames } from './frames.ts';
 import { dragTo, emptyCorner, restOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
-test('the pan tool moves the view from any point, and the wheel follows the preference @full', async ({
+test('the pan tool moves the view from any point, and the wheel follows the preference', async ({
   workbench,
   page,
 }) => {
@@ -67,7 +67,7 @@ test('the pan tool moves the view from any point, and the wheel follows the pref
   expect(item?.height).toBeGreaterThan(dense + 4);
 });
 
-test('Space or the middle button moves the view, and nothing else @full', async ({ workbench, page }) => {
+test('Space or the middle button moves the view, and nothing else', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   const at = await restOf(workbench.box(/^alice, Server/));
   const grip = { x: at.x, y: at.top + 8 };
@@ -110,7 +110,7 @@ test('the view follows the pane until it is moved, and fits the next design', as
   await expect.poll(async () => (await workbench.view()).zoom).toBeGreaterThan(chosen * 1.05);
 });
 
-test('a frame that begins at the edge does not move the view @full', async ({ workbench, page }) => {
+test('a frame that begins at the edge does not move the view', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await restOf(workbench.box(/^alice, Server/));
   const from = await emptyCorner(page);
@@ -125,7 +125,7 @@ test('a frame that begins at the edge does not move the view @full', async ({ wo
   await page.mouse.up();
 });
 
-test('keys zoom and fit the diagram, also in full screen @full', async ({ workbench, page }) => {
+test('keys zoom and fit the diagram, also in full screen', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   const zoom = async () => (await workbench.view()).zoom;
   await workbench.box(/^Kolab Server 1, Server/).focus();

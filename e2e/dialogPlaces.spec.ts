@@ -4,10 +4,7 @@ for (const [list, keys] of [
   ['commands', 'Control+k'],
   ['what can be added', 'Insert'],
 ] as const) {
-  test(`the search field stays where it is while the list of ${list} gets shorter @full`, async ({
-    workbench,
-    page,
-  }) => {
+  test(`the search field stays where it is while the list of ${list} gets shorter`, async ({ workbench, page }) => {
     await workbench.startFrom('DRBD, single-primary');
     await workbench.box(/^bob, Server/).press('Space');
     await page.keyboard.press(keys);
@@ -22,7 +19,7 @@ for (const [list, keys] of [
   });
 }
 
-test('in a small window, the focus and the title stay visible throughout the wizard dialog @full', async ({
+test('in a small window, the focus and the title stay visible throughout the wizard dialog', async ({
   workbench,
   page,
 }) => {

@@ -35,7 +35,7 @@ test.beforeEach(async ({ workbench }) => {
   await workbench.startWithAllLayers('DRBD, single-primary');
 });
 
-test('a server that is dropped outside the diagram stays in place and in view @full', async ({ workbench, page }) => {
+test('a server that is dropped outside the diagram stays in place and in view', async ({ workbench, page }) => {
   await pickUp(page, workbench.box(BOB));
   const beside = await middleOf(workbench.part(testIds.inspector));
   await page.mouse.move(beside.x, beside.y, { steps: 5 });
@@ -45,7 +45,7 @@ test('a server that is dropped outside the diagram stays in place and in view @f
   await expect(workbench.box(BOB)).toBeInViewport();
 });
 
-test('pressing another button does not end a drag @full', async ({ workbench, page }) => {
+test('pressing another button does not end a drag', async ({ workbench, page }) => {
   await page.getByRole('button', { name: 'Zoom out' }).click();
   const { x } = await pickUp(page, workbench.box(BOB));
   const area = await workbench.part(testIds.drawingArea).boundingBox();
@@ -62,7 +62,7 @@ test('pressing another button does not end a drag @full', async ({ workbench, pa
   await expectNothingDone(workbench);
 });
 
-test('the diagram responds to the pointer after the dragged box is deleted @full', async ({ workbench, page }) => {
+test('the diagram responds to the pointer after the dragged box is deleted', async ({ workbench, page }) => {
   await workbench.box(/^Web/).click();
   const { x, y } = await pickUp(page, workbench.box(/^Web/));
   await page.keyboard.press('Delete');
@@ -73,7 +73,7 @@ test('the diagram responds to the pointer after the dragged box is deleted @full
   await expect(page.getByRole('menu')).toBeVisible();
 });
 
-test('a fast drag picks up the box under the pointer @full', async ({ workbench, page }) => {
+test('a fast drag picks up the box under the pointer', async ({ workbench, page }) => {
   const { x, y } = await restOf(workbench.box(/^LDAP/));
   await page.mouse.move(x, y);
   await page.mouse.down();
@@ -89,7 +89,7 @@ test('a fast drag picks up the box under the pointer @full', async ({ workbench,
   await page.mouse.up();
 });
 
-test('a box stays under a pointer that rests in a corner while the view follows @full', async ({ workbench, page }) => {
+test('a box stays under a pointer that rests in a corner while the view follows', async ({ workbench, page }) => {
   const ldap = workbench.box(/^LDAP/);
   await page.getByRole('button', { name: 'Zoom in' }).click();
   const from = await restOf(ldap);
@@ -106,7 +106,7 @@ test('a box stays under a pointer that rests in a corner while the view follows 
   expect((await restOf(ldap)).x, 'the view has followed').toBeLessThan(from.x - 10);
 });
 
-test('services that are picked up together and put back keep their order @full', async ({ workbench, page }) => {
+test('services that are picked up together and put back keep their order', async ({ workbench, page }) => {
   await workbench.box(/^LDAP/).click();
   await workbench.box(/^Web/).click({ modifiers: ['Shift'] });
   await pickUp(page, workbench.box(/^LDAP/));
@@ -127,7 +127,7 @@ test('Alt turns a move into a copy while the pointer rests', async ({ workbench,
   await page.mouse.up();
 });
 
-test('several services that are dragged above the first one stay together there @full', async ({ workbench, page }) => {
+test('several services that are dragged above the first one stay together there', async ({ workbench, page }) => {
   await workbench.box(/^SMTP/).click();
   await workbench.box(/^Web/).click({ modifiers: ['Shift'] });
   await pickUp(page, workbench.box(/^SMTP/));
@@ -144,10 +144,7 @@ test('several services that are dragged above the first one stay together there 
 test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, viewport: { width: 1024, height: 768 } });
 
-  test('a second finger outside the diagram cancels a drag, and boxes respond again @full', async ({
-    workbench,
-    page,
-  }) => {
+  test('a second finger outside the diagram cancels a drag, and boxes respond again', async ({ workbench, page }) => {
     const fingers = await Fingers.on(page);
     const at = await restOf(workbench.box(/^Web/));
     const to = { x: at.x + 60, y: at.y + 30 };
@@ -160,7 +157,7 @@ test.describe('on a touch screen', () => {
     await expectNothingDone(workbench);
   });
 
-  test('a drag that the system cancels changes nothing @full', async ({ workbench, page }) => {
+  test('a drag that the system cancels changes nothing', async ({ workbench, page }) => {
     const fingers = await Fingers.on(page);
     const bob = await restOf(workbench.box(BOB));
     const at = { x: bob.x, y: bob.top + 8 };

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
-test('every width has a top bar of one or two rows, with room for the name of the design @full', async ({
+test('every width has a top bar of one or two rows, with room for the name of the design', async ({
   workbench,
   page,
 }) => {
@@ -44,7 +44,7 @@ test('at 400% zoom the page scrolls vertically but not horizontally', async ({ w
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
 });
 
-test('with doubled text size, boxes contain their text, and the diagram and icons grow too @full', async ({
+test('with doubled text size, boxes contain their text, and the diagram and icons grow too', async ({
   workbench,
   page,
 }) => {

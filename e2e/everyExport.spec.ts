@@ -35,7 +35,7 @@ const HANDS: Readonly<Record<string, (button: Locator) => Promise<void>>> = {
   'a tap': (button) => button.tap(),
 };
 
-test('every export works by click, by key and by tap @full', async ({ workbench, page }) => {
+test('every export works by click, by key and by tap', async ({ workbench, page }) => {
   test.slow();
   await workbench.startFrom('NAS');
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { everyNth, fullUnless, sample } from '../tests/support/full.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 /** Opens something, from a workbench with a pair. Gives what has the focus again when Esc has closed it. */
@@ -107,8 +107,8 @@ function row(workbench: Workbench, name: RegExp): Locator {
 /** What has opened, for axe. */
 const SELECTORS = { menu: '[role="menu"]', dialog: 'dialog[open], [role="dialog"]', textbox: ':focus' } as const;
 
-for (const [at, [what, openings]] of Object.entries(OPENINGS).entries()) {
-  test(`axe reports no violation in what ${what} opens, in any theme, and Esc gives the focus back${fullUnless(at % 2 === 0)}`, async ({
+for (const [what, openings] of Object.entries(OPENINGS)) {
+  test(`axe reports no violation in what ${what} opens, in any theme, and Esc gives the focus back`, async ({
     workbench,
     page,
   }) => {

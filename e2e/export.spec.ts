@@ -52,7 +52,7 @@ test('an architect exports the diagram as DOT, SVG and PNG', async ({ workbench,
   expect(rest.bytes.toString('utf8')).toContain('.. graphviz::');
 });
 
-test('an engineer exports the bundle, and it holds the files of every host @full', async ({ workbench }) => {
+test('an engineer exports the bundle, and it holds the files of every host', async ({ workbench }) => {
   await workbench.startFrom('DRBD, single-primary');
   const zip = await workbench.exportAs('bundle');
   expect(zip.name).toMatch(/\.zip$/);
@@ -77,7 +77,7 @@ test('an engineer exports the bundle, and it holds the files of every host @full
   expect(names.every((name) => !name.startsWith('/') && !name.includes('..'))).toBe(true);
 });
 
-test('an exported image opens as a design and replaces the open one @full', async ({ workbench, page }) => {
+test('an exported image opens as a design and replaces the open one', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const svg = await workbench.exportAs('SVG');
   await page.keyboard.press('Escape');
@@ -93,7 +93,7 @@ test('an exported image opens as a design and replaces the open one @full', asyn
   await expect(workbench.drawn('Switch A', true)).toHaveCount(0);
 });
 
-test('an exported PNG carries the design, and opens again by a drop @full', async ({ workbench, page }) => {
+test('an exported PNG carries the design, and opens again by a drop', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.getByLabel('Design name').fill('Köln 雪');
   const png = await workbench.exportAs('PNG');

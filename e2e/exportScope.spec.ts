@@ -2,7 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, test } from './workbench.ts';
 
-test('an author exports one server, with or without the failure, with a title and a legend @full', async ({
+test('an author exports one server, with or without the failure, with a title and a legend', async ({
   workbench,
   page,
 }) => {

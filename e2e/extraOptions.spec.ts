@@ -26,7 +26,7 @@ test('an extra DRBD option is entered in the inspector, checked, and written to 
   await expect(page.getByText('al-extents "6007"; # extra option, not simulated')).toBeVisible();
 });
 
-test('a fence device is changed to SCSI reservations, and to an agent by name @full', async ({ workbench, page }) => {
+test('a fence device is changed to SCSI reservations, and to an agent by name', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   const inspector = workbench.part(testIds.inspector);
   await workbench

@@ -28,7 +28,7 @@ test('the master of a cross-link fails: the other server takes its volume, and t
   await expect(workbench.failureSteps()).toHaveCount(0);
 });
 
-test('the slave of a pair fails: the master goes on, and the list says why @full', async ({ workbench }) => {
+test('the slave of a pair fails: the master goes on, and the list says why', async ({ workbench }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.openTab('Simulation');
   const panel = workbench.part(testIds.failure);

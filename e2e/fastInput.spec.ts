@@ -2,7 +2,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { at, expect, test } from './workbench.ts';
 
-test('a shortcut works as soon as the page is shown @full', async ({ workbench, page }) => {
+test('a shortcut works as soon as the page is shown', async ({ workbench, page }) => {
   await page.addInitScript((status) => {
     new MutationObserver((_, observer) => {
       if (!document.querySelector(status)) return;
@@ -16,7 +16,7 @@ test('a shortcut works as soon as the page is shown @full', async ({ workbench, 
   await expect(page.getByRole('dialog', { name: 'Commands' })).toBeVisible();
 });
 
-test('a menu stays open while the element from the previous menu is drawn @full', async ({ workbench, page }) => {
+test('a menu stays open while the element from the previous menu is drawn', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   await page.evaluate(() => {
     const post = Reflect.get(Worker.prototype, 'postMessage');
@@ -36,7 +36,7 @@ test('a menu stays open while the element from the previous menu is drawn @full'
   await expect(workbench.box(/^Data Disk, Disk in Kolab Server 2/)).toBeVisible();
 });
 
-test('a field that gets the focus right after a rename has the new name @full', async ({ workbench, page }) => {
+test('a field that gets the focus right after a rename has the new name', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.clickCard(/^bob,/);
   const field = workbench.part(testIds.inspector).getByLabel('Name', { exact: true });
@@ -55,7 +55,7 @@ test('a field that gets the focus right after a rename has the new name @full', 
   expect(name).toBe('robert');
 });
 
-test('a wizard that is submitted before its preview is updated focuses the wrong field @full', async ({
+test('a wizard that is submitted before its preview is updated focuses the wrong field', async ({
   workbench,
   page,
 }) => {

@@ -43,7 +43,7 @@ test('undo reverts a whole value in a field that stores each keystroke, and keep
   await expect(place).toBeFocused();
 });
 
-test('services follow the new path of a mount, and addresses a new subnet @full', async ({ workbench, page }) => {
+test('services follow the new path of a mount, and addresses a new subnet', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   const findings = await workbench.countFindings();
   const inspector = workbench.part(testIds.inspector);

@@ -66,7 +66,7 @@ test('a finding is waived, the waiver is removed, and so is an unused one', asyn
   await expect(unused).toHaveCount(0);
 });
 
-test('groups have counts and fold; all findings of a rule are fixed as one step @full', async ({ workbench, page }) => {
+test('groups have counts and fold; all findings of a rule are fixed as one step', async ({ workbench, page }) => {
   await openFindings(workbench, SAME_PORT);
   await groupBy(page, 'By rule');
   const ports = group(workbench, PORT);
@@ -84,7 +84,7 @@ test('groups have counts and fold; all findings of a rule are fixed as one step 
   await expect(group(workbench, /^ldap DRBD resource/)).toHaveCount(1);
 });
 
-test('all that can be fixed is shown first and fixed as one step @full', async ({ workbench, page }) => {
+test('all that can be fixed is shown first and fixed as one step', async ({ workbench, page }) => {
   await openFindings(workbench, SAME_PORT);
   const all = page.getByRole('search', { name: 'Findings' }).getByRole('button', { name: /^Fix all \d+…$/ });
   await all.click();
@@ -95,7 +95,7 @@ test('all that can be fixed is shown first and fixed as one step @full', async (
   await expect(workbench.finding(PORT)).toHaveCount(2);
 });
 
-test('waived findings are shown in the status bar, in the inspector and before the export @full', async ({
+test('waived findings are shown in the status bar, in the inspector and before the export', async ({
   workbench,
   page,
 }) => {

@@ -4,7 +4,7 @@ import { BROKEN, dialog, group, groupBy, openFindings, PROTOCOL, SAME_PORT } fro
 import { at, expect, test } from './workbench.ts';
 
 test.describe('axe reports no violation in any theme', () => {
-  test('without design, without findings @full', async ({ workbench }) => {
+  test('without design, without findings', async ({ workbench }) => {
     await workbench.startEmpty();
     await workbench.openTab('Findings');
     await expect(workbench.part(testIds.findings)).toContainText('The design is empty');
@@ -14,7 +14,7 @@ test.describe('axe reports no violation in any theme', () => {
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });
 
-  test('with findings: explained, previewed, waived @full', async ({ workbench, page }) => {
+  test('with findings: explained, previewed, waived', async ({ workbench, page }) => {
     await openFindings(workbench, SAME_PORT);
     await page.keyboard.press('F8');
     await page.keyboard.press('e');
@@ -31,7 +31,7 @@ test.describe('axe reports no violation in any theme', () => {
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });
 
-  test('with findings: grouped, filtered, hidden @full', async ({ workbench, page }) => {
+  test('with findings: grouped, filtered, hidden', async ({ workbench, page }) => {
     await openFindings(workbench, SAME_PORT);
     for (const order of ['By rule', 'By element'] as const) {
       await groupBy(page, order);
@@ -44,12 +44,12 @@ test.describe('axe reports no violation in any theme', () => {
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });
 
-  test('with hundreds @full', async ({ workbench }) => {
+  test('with hundreds', async ({ workbench }) => {
     await openFindings(workbench, manyServers(100));
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });
 
-  test('on a narrow screen, where tapping is enough @full', async ({ workbench, page }) => {
+  test('on a narrow screen, where tapping is enough', async ({ workbench, page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await workbench.openDesign(BROKEN);
     await page.getByRole('tab', { name: 'Details' }).click();

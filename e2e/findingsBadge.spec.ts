@@ -25,7 +25,7 @@ test('a badge leads to the findings of its element', async ({ workbench, page })
   await expect(workbench.part(testIds.findingsShown)).toHaveText(`${total} of ${total} shown`);
 });
 
-test('a folded row of the outline counts what is in it @full', async ({ workbench, page }) => {
+test('a folded row of the outline counts what is in it', async ({ workbench, page }) => {
   await openFindings(
     workbench,
     example('drbd-dual-primary', {
@@ -48,7 +48,7 @@ test('a folded row of the outline counts what is in it @full', async ({ workbenc
   await expect(rows(workbench).getByRole('img', { name: /^(error|warning)$/ })).toHaveCount(folded);
 });
 
-test('a badge distinguishes errors from warnings, and infos have none @full', async ({ workbench, page }) => {
+test('a badge distinguishes errors from warnings, and infos have none', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
   const inOutline = page.locator(`[data-test="${outlineTestId('drbd-data')}"] [data-test="${testIds.findingsBadge}"]`);
   const inFigure = workbench.part(testIds.diagram).locator(`[data-test="${testIds.findingsBadge}"]`).first();

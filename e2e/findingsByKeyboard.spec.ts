@@ -4,7 +4,7 @@ import { BROKEN, dialog, group, groupBy, openFindings, PROTOCOL, rows } from './
 import { tabTo } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
-test('F on a finding without an automatic fix shows a message @full', async ({ workbench, page }) => {
+test('F on a finding without an automatic fix shows a message', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
   const stubborn = rows(workbench)
     .filter({ hasNot: page.getByTitle('Preview the fix before applying it (F)') })
@@ -15,7 +15,7 @@ test('F on a finding without an automatic fix shows a message @full', async ({ w
   await expect(dialog(page)).toHaveCount(0);
 });
 
-test('F8 finds, E explains, F fixes with a preview, W waives and takes back @full', async ({ workbench, page }) => {
+test('F8 finds, E explains, F fixes with a preview, W waives and takes back', async ({ workbench, page }) => {
   await workbench.openDesign(BROKEN);
   await expect(workbench.part(testIds.findingsCount)).toContainText('error');
   await page.keyboard.press('F8');
@@ -59,7 +59,7 @@ test('F8 finds, E explains, F fixes with a preview, W waives and takes back @ful
   await expect(finding.getByRole('button', { name: 'Waive…' })).toHaveCount(1);
 });
 
-test('an unused waiver appears when its cause has gone, and F removes it @full', async ({ workbench, page }) => {
+test('an unused waiver appears when its cause has gone, and F removes it', async ({ workbench, page }) => {
   await openFindings(workbench, {
     ...example('drbd-dual-primary'),
     waivers: { [`${PROTOCOL} drbd-data`]: { ruleId: PROTOCOL, elementId: 'drbd-data', reason: 'once' } },
@@ -77,7 +77,7 @@ test('an unused waiver appears when its cause has gone, and F removes it @full',
   await expect(workbench.part(testIds.findings), 'the focus is not lost').toBeFocused();
 });
 
-test('F8 cycles through the visible findings, expands groups and announces the position @full', async ({
+test('F8 cycles through the visible findings, expands groups and announces the position', async ({
   workbench,
   page,
 }) => {
@@ -101,7 +101,7 @@ test('F8 cycles through the visible findings, expands groups and announces the p
   expect(await key()).toBe(seen.at(-1));
 });
 
-test('Enter goes to the element, F8 comes back to the next finding @full', async ({ workbench, page }) => {
+test('Enter goes to the element, F8 comes back to the next finding', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
   await page.getByRole('searchbox', { name: 'Search findings' }).fill(PROTOCOL);
   await page.keyboard.press('F8');
@@ -116,7 +116,7 @@ test('Enter goes to the element, F8 comes back to the next finding @full', async
   await expect(rows(workbench).first().getByRole('button').first()).toBeFocused();
 });
 
-test('typing is not interrupted by F8 @full', async ({ workbench, page }) => {
+test('typing is not interrupted by F8', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
   const name = page.getByLabel('Design name');
   await name.focus();
@@ -125,7 +125,7 @@ test('typing is not interrupted by F8 @full', async ({ workbench, page }) => {
   await expect(workbench.currentFinding()).toHaveCount(1);
 });
 
-test('the panel is a handful of tab stops, however long the list @full', async ({ workbench, page }) => {
+test('the panel is a handful of tab stops, however long the list', async ({ workbench, page }) => {
   await openFindings(workbench, manyServers(20));
   const stops = await workbench
     .part(testIds.findings)
@@ -140,7 +140,7 @@ test('the panel is a handful of tab stops, however long the list @full', async (
   expect(await page.locator(`[data-test="${testIds.palette}"] [tabindex="0"]`).count()).toBe(1);
 });
 
-test('after Start empty, the focus is in the editor @full', async ({ workbench, page }) => {
+test('after Start empty, the focus is in the editor', async ({ workbench, page }) => {
   await tabTo(workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }));
   await page.keyboard.press('Enter');
   await expect(workbench.part(testIds.palette)).toBeFocused();
@@ -151,7 +151,7 @@ test('after Start empty, the focus is in the editor @full', async ({ workbench, 
   await expect(first).toBeFocused();
 });
 
-test('with hundreds of findings, only rows near the view are rendered, and the keys reach all @full', async ({
+test('with hundreds of findings, only rows near the view are rendered, and the keys reach all', async ({
   workbench,
   page,
 }) => {
@@ -166,7 +166,7 @@ test('with hundreds of findings, only rows near the view are rendered, and the k
   await expect(workbench.currentFinding()).toBeInViewport();
 });
 
-test('F8 shows the finding over the full-screen diagram @full', async ({ workbench, page }) => {
+test('F8 shows the finding over the full-screen diagram', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.box(/^bob, Server/).click({ position: { x: 40, y: 10 } });
   await page.keyboard.press('f');
@@ -187,10 +187,7 @@ test('F8 shows the finding over the full-screen diagram @full', async ({ workben
   await expect(strip).toHaveCount(0);
 });
 
-test('the menu and the rename box of an element open over the full-screen diagram @full', async ({
-  workbench,
-  page,
-}) => {
+test('the menu and the rename box of an element open over the full-screen diagram', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   const isFull = (): Promise<boolean> => page.evaluate(() => document.fullscreenElement !== null);
   await workbench.box(/^bob, Server/).click({ position: { x: 40, y: 10 } });

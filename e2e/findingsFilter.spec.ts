@@ -30,7 +30,7 @@ test('severity, kind and words filter the list, and the filter is cleared', asyn
   await expect(shown).toHaveText(`${total} of ${total} shown`);
 });
 
-test('the search looks into the pages of the rules @full', async ({ workbench, page }) => {
+test('the search looks into the pages of the rules', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
   const total = await workbench.countFindings();
   await page.getByRole('searchbox', { name: 'Search findings' }).fill('each primary could read stale blocks');

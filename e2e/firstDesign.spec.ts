@@ -156,7 +156,7 @@ test('the bundle button is in view on a laptop and on a phone, and a toast does 
   await expect(page.getByRole('dialog').getByRole('button', { name: 'Download' })).toBeInViewport({ ratio: 1 });
 });
 
-test('the wizard on the start page leaves the open design as it is @full', async ({ workbench, page }) => {
+test('the wizard on the start page leaves the open design as it is', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await barButton(page, 'Designs').click();
   await page.getByRole('button', { name: 'Create with the wizard' }).click();

@@ -2,7 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { restOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
-test('the focus stays near a removed finding, box or editor @full', async ({ workbench, page }) => {
+test('the focus stays near a removed finding, box or editor', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.showLayers();
   await workbench.openTab('Findings');
@@ -28,10 +28,7 @@ test('the focus stays near a removed finding, box or editor @full', async ({ wor
   await expect(page.locator('main :focus')).toHaveCount(1);
 });
 
-test('what the arrow keys lead to is in sight, however large the diagram is shown @full', async ({
-  workbench,
-  page,
-}) => {
+test('what the arrow keys lead to is in sight, however large the diagram is shown', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, cross-link');
   await workbench.showLayers();
   const diagram = workbench.part(testIds.diagram);
@@ -45,7 +42,7 @@ test('what the arrow keys lead to is in sight, however large the diagram is show
   }
 });
 
-test('the focus comes back from the full screen @full', async ({ workbench, page }) => {
+test('the focus comes back from the full screen', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const box = workbench.box(/^Kolab Server 2, Server/);
   await box.focus();
@@ -56,7 +53,7 @@ test('the focus comes back from the full screen @full', async ({ workbench, page
   await expect(box).toBeFocused();
 });
 
-test('a dialog that a menu has opened gives the focus back to the button of the menu, each time @full', async ({
+test('a dialog that a menu has opened gives the focus back to the button of the menu, each time', async ({
   workbench,
   page,
 }) => {
@@ -74,7 +71,7 @@ test('a dialog that a menu has opened gives the focus back to the button of the 
   }
 });
 
-test('what is chosen from the menu of an element leaves the focus where the element was @full', async ({
+test('what is chosen from the menu of an element leaves the focus where the element was', async ({
   workbench,
   page,
 }) => {
@@ -101,7 +98,7 @@ test('what is chosen from the menu of an element leaves the focus where the elem
   await expect(workbench.part(testIds.outline).locator(':focus')).toHaveCount(1);
 });
 
-test('the focus stays with the designs of the start page @full', async ({ workbench, page }) => {
+test('the focus stays with the designs of the start page', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.getByRole('button', { name: 'Designs' }).click();
   const designs = workbench.part(testIds.keptDesigns);
@@ -126,10 +123,7 @@ test('the focus stays with the designs of the start page @full', async ({ workbe
   await expect(designs.getByRole('listitem').locator(':focus')).toHaveCount(1);
 });
 
-test('a notice stays while it has the focus or the pointer, and gives the focus back @full', async ({
-  workbench,
-  page,
-}) => {
+test('a notice stays while it has the focus or the pointer, and gives the focus back', async ({ workbench, page }) => {
   await page.clock.install();
   await workbench.startFrom('DRBD, cross-link');
   const row = workbench.part(testIds.outline).getByRole('treeitem').first();
@@ -152,7 +146,7 @@ test('a notice stays while it has the focus or the pointer, and gives the focus 
   await expect(dismiss).toHaveCount(0);
 });
 
-test('a notice undoes its step, and is announced once while a dialog is open @full', async ({ workbench, page }) => {
+test('a notice undoes its step, and is announced once while a dialog is open', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, cross-link');
   const disk = workbench.part(testIds.outline).getByRole('treeitem', { name: /^OS Disk/ });
   const before = await disk.count();
@@ -168,7 +162,7 @@ test('a notice undoes its step, and is announced once while a dialog is open @fu
   await expect(page.getByText('Undone: Delete OS Disk.', { exact: true })).toHaveCount(1);
 });
 
-test('Alt+Enter leads into the inspector from any tab, whatever is selected @full', async ({ workbench, page }) => {
+test('Alt+Enter leads into the inspector from any tab, whatever is selected', async ({ workbench, page }) => {
   await workbench.startFrom('GlusterFS');
   const inspector = workbench.part(testIds.inspector);
   const rows = workbench.part(testIds.outline).getByRole('treeitem');
@@ -185,7 +179,7 @@ test('Alt+Enter leads into the inspector from any tab, whatever is selected @ful
   }
 });
 
-test('leaving the rename box for another field or menu commits the name and keeps the focus there @full', async ({
+test('leaving the rename box for another field or menu commits the name and keeps the focus there', async ({
   workbench,
   page,
 }) => {
@@ -230,7 +224,7 @@ test('leaving the rename box for another field or menu commits the name and keep
   await expect(workbench.box(/^ruth, Server/)).toBeVisible();
 });
 
-test('a notice moves out of the way of the focused element @full', async ({ workbench, page }) => {
+test('a notice moves out of the way of the focused element', async ({ workbench, page }) => {
   await workbench.startFrom('Three nodes');
   const rack = workbench.box(/^Rack 1, /);
   await restOf(rack);
@@ -253,10 +247,7 @@ test('a notice moves out of the way of the focused element @full', async ({ work
   expect((await restOf(notice)).y, 'it moves away from the focus').toBeLessThan((await restOf(count)).top - 100);
 });
 
-test('a cut moves the focus to a neighbor, and the diagram has the same shortcuts @full', async ({
-  workbench,
-  page,
-}) => {
+test('a cut moves the focus to a neighbor, and the diagram has the same shortcuts', async ({ workbench, page }) => {
   await workbench.startFrom('SAN');
   const controller = workbench.box(/^Controller B, /);
   await controller.click();

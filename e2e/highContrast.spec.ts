@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
-test('inaccessible storage is more prominent in high contrast @full', async ({ workbench, page }) => {
+test('inaccessible storage is more prominent in high contrast', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, cross-link');
   await workbench.openTab('Simulation');
   await page.getByLabel('Element to fail').selectOption({ label: 'alice' });
@@ -47,10 +47,7 @@ test('a reader asks for more contrast in the menu or by a command, and gets it a
   await expect(html).toHaveAttribute('data-contrast', 'normal');
 });
 
-test('with forced colors, the selection has a frame and the diagram keeps its colors @full', async ({
-  workbench,
-  page,
-}) => {
+test('with forced colors, the selection has a frame and the diagram keeps its colors', async ({ workbench, page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await workbench.startFrom('NAS');
   const widthOf = (mark: string, selector: string): Promise<string> =>

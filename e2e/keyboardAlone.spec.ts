@@ -62,10 +62,7 @@ test('from the start page to a template, an element in the diagram, and the expo
   expect(bytes.toString('utf8')).toContain('>alice</text>');
 });
 
-test('Backspace deletes, both keys of redo do it again; keys zoom, fit and search @full', async ({
-  workbench,
-  page,
-}) => {
+test('Backspace deletes, both keys of redo do it again; keys zoom, fit and search', async ({ workbench, page }) => {
   const scale = async (): Promise<number> => (await workbench.view()).zoom;
   await startWithLayers(workbench, 'DRBD, single-primary');
   const bob = await goToBox(workbench, /^bob, Server/);
@@ -139,7 +136,7 @@ async function takenKeys(page: Page, onPage = false): Promise<string[]> {
   );
 }
 
-test('browser shortcuts are not intercepted, and single-key shortcuts can be turned off @full', async ({
+test('browser shortcuts are not intercepted, and single-key shortcuts can be turned off', async ({
   workbench,
   page,
 }) => {
@@ -168,7 +165,7 @@ test('browser shortcuts are not intercepted, and single-key shortcuts can be tur
   await expect(page.getByRole('menu', { name: 'Actions for LDAP' })).toBeVisible();
 });
 
-test('a link is followed; servers move out, in and into a new rack, which is then ungrouped @full', async ({
+test('a link is followed; servers move out, in and into a new rack, which is then ungrouped', async ({
   workbench,
   page,
 }) => {
@@ -200,10 +197,7 @@ test('a link is followed; servers move out, in and into a new rack, which is the
   await expect(workbench.box(/^rack-1, /)).toHaveCount(0);
 });
 
-test('wrapping an element asks for the container, even if there is only one choice @full', async ({
-  workbench,
-  page,
-}) => {
+test('wrapping an element asks for the container, even if there is only one choice', async ({ workbench, page }) => {
   await start(workbench, 'SAN');
   await goToBox(workbench, /^LUN 0, /);
   await page.keyboard.press('Control+g');
@@ -212,7 +206,7 @@ test('wrapping an element asks for the container, even if there is only one choi
   await expect(workbench.box(/^LUN 0, /)).toHaveAccessibleName(/in SAN Array/);
 });
 
-test('an invalid name is refused in its text box, with the reason @full', async ({ workbench, page }) => {
+test('an invalid name is refused in its text box, with the reason', async ({ workbench, page }) => {
   await start(workbench, 'DRBD, single-primary');
   await goToBox(workbench, /^bob, Server/);
   await page.keyboard.press('F2');
@@ -228,7 +222,7 @@ test('an invalid name is refused in its text box, with the reason @full', async 
   await expect(workbench.box(/^bob, Server/)).toBeVisible();
 });
 
-test('the next key acts on what has the focus: a server just added, and what undo brings back @full', async ({
+test('the next key acts on what has the focus: a server just added, and what undo brings back', async ({
   workbench,
   page,
 }) => {
@@ -258,7 +252,7 @@ test('the next key acts on what has the focus: a server just added, and what und
   await expect(row(/^fence_bob, /)).toHaveAttribute('aria-selected', 'true');
 });
 
-test('in the diagram, too, the focus goes to what undo brings back @full', async ({ workbench, page }) => {
+test('in the diagram, too, the focus goes to what undo brings back', async ({ workbench, page }) => {
   await start(workbench, 'DRBD, single-primary');
   await tabTo(workbench.figure().getByRole('button'));
   const slave = workbench.drawn(/^bob,/);
@@ -270,7 +264,7 @@ test('in the diagram, too, the focus goes to what undo brings back @full', async
   await expect(slave).toHaveAttribute('aria-pressed', 'true');
 });
 
-test('undoing an addition returns the focus to where it was made @full', async ({ workbench, page }) => {
+test('undoing an addition returns the focus to where it was made', async ({ workbench, page }) => {
   await start(workbench, 'DRBD, single-primary');
   const bob = workbench.part(testIds.outline).getByRole('treeitem', { name: /^bob, Server/ });
   await tabTo(workbench.part(testIds.outline).getByRole('treeitem'));
@@ -285,7 +279,7 @@ test('undoing an addition returns the focus to where it was made @full', async (
   await expect(page.getByRole('dialog', { name: 'Add to bob' })).toBeVisible();
 });
 
-test('the first Down in a list of targets leads to the second of them @full', async ({ workbench, page }) => {
+test('the first Down in a list of targets leads to the second of them', async ({ workbench, page }) => {
   await start(workbench, 'DRBD, single-primary');
   await goToBox(workbench, /^bob, Server/);
   await page.keyboard.press('Insert');
@@ -297,7 +291,7 @@ test('the first Down in a list of targets leads to the second of them @full', as
   await expect(workbench.part(testIds.targets).getByRole('textbox')).toBeFocused();
 });
 
-test('a long text has the focus when it opens, so that keys scroll it @full', async ({ workbench, page }) => {
+test('a long text has the focus when it opens, so that keys scroll it', async ({ workbench, page }) => {
   await start(workbench, 'DRBD, single-primary');
   await goToBox(workbench, /^bob, Server/);
   await page.keyboard.press('?');
@@ -309,10 +303,7 @@ test('a long text has the focus when it opens, so that keys scroll it @full', as
   await expect.poll(() => text.evaluate((element) => element.scrollTop)).toBeGreaterThan(100);
 });
 
-test('Ctrl+F and Ctrl+/ search from a field of the inspector, where / is a letter @full', async ({
-  workbench,
-  page,
-}) => {
+test('Ctrl+F and Ctrl+/ search from a field of the inspector, where / is a letter', async ({ workbench, page }) => {
   await start(workbench, 'DRBD, single-primary');
   await goToBox(workbench, /^bob, Server/);
   await page.keyboard.press('Alt+Enter');
@@ -329,7 +320,7 @@ test('Ctrl+F and Ctrl+/ search from a field of the inspector, where / is a lette
   await expect(field).toHaveValue('bob/');
 });
 
-test('keys that leave the diagram right after an arrow key find the inspector of the new selection @full', async ({
+test('keys that leave the diagram right after an arrow key find the inspector of the new selection', async ({
   workbench,
   page,
 }) => {

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { fullUnless } from '../tests/support/full.ts';
 import { KOLAB_FIGURES, KOLAB_ORIGINALS, readKolabFixture } from '../tests/support/kolabGraphs.ts';
 import { sharedPath, sharedSuite } from '../tests/support/shared.ts';
 import { expect, test, type Workbench } from './workbench.ts';
@@ -24,8 +23,8 @@ async function expectImported(workbench: Workbench, dot: string, template: keyof
 }
 
 test.describe('the fixtures of the Kolab diagrams are imported as designs', () => {
-  for (const [at, { template, fixture }] of KOLAB_FIGURES.entries()) {
-    test(`${fixture}${fullUnless(at === 0)}`, async ({ workbench }) => {
+  for (const { template, fixture } of KOLAB_FIGURES) {
+    test(fixture, async ({ workbench }) => {
       await expectImported(workbench, readKolabFixture(fixture), template);
     });
   }
@@ -35,7 +34,7 @@ const originals = sharedSuite('the DOT graphs of the Kolab documentation become 
 test.describe(originals.title, () => {
   test.skip(originals.isSkipped, 'the Kolab graphs are missing');
   for (const { template, original } of KOLAB_FIGURES) {
-    test(`${original} @full`, async ({ workbench }) => {
+    test(`${original}`, async ({ workbench }) => {
       await expectImported(workbench, readFileSync(sharedPath('seed', original), 'utf8'), template);
     });
   }

@@ -1,5 +1,4 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { fullUnless } from '../tests/support/full.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
 const NAME = 'Design name';
@@ -71,8 +70,8 @@ test.describe('S-25: a link that cannot be opened says why and what to do', () =
     ['newer', 'design=7.00000000.q1YqVrJSqgUA', /newer version of Quorate.*Update/],
     ['markup', 'design=<img src=x onerror="document.title=1">', /damaged/],
   ] as const;
-  for (const [at, [what, fragment, message]] of cases.entries()) {
-    test(`${what}${fullUnless(at % 3 === 0)}`, async ({ workbench, page }) => {
+  for (const [what, fragment, message] of cases) {
+    test(what, async ({ workbench, page }) => {
       await workbench.startFrom('NAS');
       await page.evaluate((text) => location.assign(`#${text}`), fragment);
       const dialog = page.getByRole('dialog', { name: 'Cannot open the link' });

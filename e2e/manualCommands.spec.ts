@@ -1,15 +1,17 @@
-// Runs every shell command of the README and the user guide.
-import { spawn } from 'node:child_process';
+// Runs every shell command of the README, the user guide and the reference of the command.
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect } from '@playwright/test';
 import { RUNNING_CLUSTER } from '../tests/import/formatSamples.ts';
+import { noteSkip } from '../tests/support/skips.ts';
 import { CLI, template, test, type Folder } from './cli.ts';
 
 const PAGES = [
   'README.md',
+  'docs/reference/cli.md',
   ...readdirSync('docs/guide').flatMap((name) => (name.endsWith('.md') ? `docs/guide/${name}` : [])),
 ];
 
@@ -17,7 +19,7 @@ const PAGES = [
 const RUN_ELSEWHERE: readonly (readonly [command: RegExp, file: string, text: string])[] = [
   [/^npm test$/, '.ci/run', 'npm test'],
   [/^npm start$/, 'e2e/manualCommands.spec.ts', 'npm start'],
-  [/^npm install (--save-dev )?\.\/quorate-[\d.]+\.tgz$/, 'e2e/package.spec.ts', 'npm pack'],
+  [/^npm install (--save-dev )?\.\/quorate-\*\.tgz$/, 'e2e/package.spec.ts', 'npm pack'],
   [/^CONFIRM=\w+ runbook\/30-storage\.sh$/, 'tests/integration/glusterRunbook.test.ts', "'30-storage.sh', confirm"],
 ];
 
@@ -69,6 +71,12 @@ async function expectToServe(program: string, args: readonly string[], cwd: stri
 for (const page of PAGES.filter((one) => commandsIn(one).length > 0)) {
   test(`the commands of ${page} work`, async ({ folder }) => {
     test.setTimeout(300_000);
+    const lacksNamespace =
+      commandsIn(page).some((command) => command.startsWith('quorate serve')) &&
+      spawnSync('unshare', ['--map-root-user', '--net', 'ip', 'link']).status !== 0;
+    if (lacksNamespace)
+      noteSkip('The test of `quorate serve` in the manual needs Linux with user namespaces, and `ip`.');
+    test.skip(lacksNamespace);
     prepare(folder);
     for (const command of commandsIn(page)) {
       const [, file, text] = RUN_ELSEWHERE.find(([pattern]) => pattern.test(command)) ?? [];
@@ -90,14 +98,14 @@ for (const page of PAGES.filter((one) => commandsIn(one).length > 0)) {
         const { status, err } = folder.sh(
           `set -o pipefail; ${command.replaceAll('npx quorate', 'quorate').replaceAll(' /etc/', ' etc/')}`,
         );
-        // The README compares two different designs.
+        // The example compares two different designs.
         expect(status, `${command}\n${err}`).toBe(/diff \S+ running/.test(command) ? 1 : 0);
       }
     }
   });
 }
 
-test('npm start installs, builds and serves a fresh clone @full', async ({ folder }) => {
+test('npm start installs, builds and serves a fresh clone', async ({ folder }) => {
   test.setTimeout(900_000);
   expect(folder.sh(`git clone --quiet "${resolve('.')}" .`)).toMatchObject({ status: 0 });
   await expectToServe('npm', ['start', '--', '--port', '0'], folder.root);

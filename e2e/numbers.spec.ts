@@ -21,7 +21,7 @@ test('sizes are entered and shown in the locale of the user, and diagrams keep t
   await expect(workbench.drawn(/^Data Disk, 1\.5 TiB/)).toBeVisible();
 });
 
-test('a wizard adds a deployment with the given sizes and addresses, once the subnets are large enough @full', async ({
+test('a wizard adds a deployment with the given sizes and addresses, once the subnets are large enough', async ({
   workbench,
   page,
 }) => {

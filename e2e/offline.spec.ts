@@ -127,7 +127,7 @@ test('an update can be postponed, and a tab on the old build is notified', async
   await expect(kept.drawn(/^Kolab Server 1/)).toBeVisible();
 });
 
-test('the page can be installed: name, start, and icons of the sizes that they claim @full', async ({ kept, page }) => {
+test('the page can be installed: name, start, and icons of the sizes that they claim', async ({ kept, page }) => {
   const manifest: unknown = await page.evaluate(async () => {
     const link = document.querySelector<HTMLLinkElement>('link[rel="manifest"]');
     return (await fetch(link?.href ?? '')).json();

@@ -28,17 +28,14 @@ test('a server is put before its neighbor by mouse, and the outline follows', as
   await expect.poll(() => shown(workbench)).toEqual(['alice', 'bob']);
 });
 
-test('dragging the last server further down changes nothing and adds no undo step @full', async ({
-  workbench,
-  page,
-}) => {
+test('dragging the last server further down changes nothing and adds no undo step', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('DRBD, single-primary');
   const bob = await restOf(workbench.box(/^bob, Server/));
   await dragTo(page, { x: bob.x, y: bob.top + 8 }, { x: bob.x, y: bob.top + 60 });
   await workbench.expectUnedited();
 });
 
-test('Alt and the arrows change the order, on the diagram and in the outline; at the end it says so @full', async ({
+test('Alt and the arrows change the order, on the diagram and in the outline; at the end it says so', async ({
   workbench,
   page,
 }) => {
@@ -60,7 +57,7 @@ test('Alt and the arrows change the order, on the diagram and in the outline; at
 test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 1180, height: 820 } });
 
-  test('the menu of an element moves it forward and back @full', async ({ workbench, page }) => {
+  test('the menu of an element moves it forward and back', async ({ workbench, page }) => {
     const fingers = await Fingers.on(page);
     await workbench.startWithAllLayers('DRBD, single-primary');
     const menu = workbench.part(testIds.menu);

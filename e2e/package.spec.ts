@@ -5,14 +5,12 @@ import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { fullUnless } from '../tests/support/full.ts';
 import { test, type Folder } from './cli.ts';
 import { Workbench } from './workbench.ts';
 
 const PROJECT = resolve('.');
 const INSTALL = 'npm init -y > /dev/null && npm install --prefer-offline --no-audit --no-fund';
 
-/** The install from git builds twice and takes minutes, so `npm test` leaves it out. */
 const SOURCES = {
   'a tarball': `${INSTALL} "./$(npm pack --silent --ignore-scripts "${PROJECT}")"`,
   'a git URL': `${INSTALL} "git+file://${PROJECT}"`,
@@ -33,10 +31,7 @@ console.log(findings.length > 0, load(png).title === load(svg).title, files.leng
 `;
 
 for (const [source, install] of Object.entries(SOURCES)) {
-  test(`installed from ${source}, the command, the API and the web app work${fullUnless(source === 'a tarball')}`, async ({
-    folder,
-    page,
-  }) => {
+  test(`installed from ${source}, the command, the API and the web app work`, async ({ folder, page }) => {
     test.setTimeout(900_000);
     expect(folder.sh(install)).toMatchObject({ status: 0 });
     expect(folder.list('node_modules/quorate')).toEqual(['LICENSE', 'README.md', 'dist', 'package.json']);

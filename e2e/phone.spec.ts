@@ -7,7 +7,7 @@ import { expect, test, type Workbench } from './workbench.ts';
 
 test.use(PHONE);
 
-test('the tour works by taps, and opens each pane that a phone shows separately @full', async ({ workbench, page }) => {
+test('the tour works by taps, and opens each pane that a phone shows separately', async ({ workbench, page }) => {
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Take the tour' }).tap();
   const card = workbench.part(testIds.tour);
   await expect(card.getByRole('heading')).toHaveText('Build');
@@ -26,7 +26,7 @@ test('the tour works by taps, and opens each pane that a phone shows separately 
   await expect(card).toHaveCount(0);
 });
 
-test('a SAN is added by a wizard and undone, and an element is renamed, by taps @full', async ({ workbench, page }) => {
+test('a SAN is added by a wizard and undone, and an element is renamed, by taps', async ({ workbench, page }) => {
   await startFrom(workbench, 'NAS');
   await page.getByRole('button', { name: 'Templates' }).tap();
   await page.getByRole('menuitem', { name: /^Insert into this design/ }).tap();
@@ -76,7 +76,7 @@ test('a failure is simulated and the image is saved by taps', async ({ workbench
   await exporting.getByRole('button', { name: 'Close' }).tap();
 });
 
-test('a finger pans the diagram, and a tap shows the fields of the element @full', async ({ workbench, page }) => {
+test('a finger pans the diagram, and a tap shows the fields of the element', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   const fingers = await Fingers.on(page);
   await show(workbench, 'Diagram');
@@ -101,7 +101,7 @@ test('a finger pans the diagram, and a tap shows the fields of the element @full
   await expect(workbench.box(/^Mail, Disk/)).toBeVisible();
 });
 
-test('a tap on a badge shows the findings that it counts @full', async ({ workbench, page }) => {
+test('a tap on a badge shows the findings that it counts', async ({ workbench, page }) => {
   await workbench.openDesign(example('drbd-single-primary', { 'drbd-kolab': { protocol: 'A' } }));
   const findings = page.getByRole('tab', { name: /^Findings/ });
   const badgeIn = (part: string): ReturnType<Workbench['part']> =>

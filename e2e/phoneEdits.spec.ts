@@ -19,7 +19,7 @@ async function choose(workbench: Workbench, name: RegExp, entry: string | RegExp
   await workbench.part(testIds.menu).getByRole('menuitem', { name: entry }).tap();
 }
 
-test('a server is renamed, duplicated and deleted from its menu by taps @full', async ({ workbench, page }) => {
+test('a server is renamed, duplicated and deleted from its menu by taps', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   await tapOutline(workbench);
   await choose(workbench, /^alice, Server/, 'Rename');
@@ -34,7 +34,7 @@ test('a server is renamed, duplicated and deleted from its menu by taps @full', 
   await expect(row(workbench, /^bob, Server/)).toBeVisible();
 });
 
-test('a server is replicated to its peer by taps @full', async ({ workbench }) => {
+test('a server is replicated to its peer by taps', async ({ workbench }) => {
   await workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).tap();
   await workbench.palette('cluster').tap();
   await tapOutline(workbench);
@@ -49,7 +49,7 @@ test('a server is replicated to its peer by taps @full', async ({ workbench }) =
   await expect(row(workbench, /DRBD resource/)).toBeVisible();
 });
 
-test('a service is cut here and pasted in another tab by taps @full', async ({ workbench, page, context }) => {
+test('a service is cut here and pasted in another tab by taps', async ({ workbench, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await startFrom(workbench, 'NAS');
   await tapOutline(workbench);
@@ -68,7 +68,7 @@ test('a service is cut here and pasted in another tab by taps @full', async ({ w
   await expect(row(workbench, /^IMAP, /)).toBeVisible();
 });
 
-test('two disks get one size by taps @full', async ({ workbench, page }) => {
+test('two disks get one size by taps', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   const fingers = await Fingers.on(page);
   await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();
@@ -84,7 +84,7 @@ test('two disks get one size by taps @full', async ({ workbench, page }) => {
   await page.getByRole('button', { name: /^Undo: Set Size of 2 elements/ }).tap();
 });
 
-test('an invalid value is refused next to its field on a phone @full', async ({ workbench }) => {
+test('an invalid value is refused next to its field on a phone', async ({ workbench }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   await tapOutline(workbench);
   await row(workbench, /^Data Disk, Disk/)
@@ -96,7 +96,7 @@ test('an invalid value is refused next to its field on a phone @full', async ({ 
   await workbench.expectAccessible(testIds.inspector);
 });
 
-test('a long press on the empty diagram offers what can be added there @full', async ({ workbench, page }) => {
+test('a long press on the empty diagram offers what can be added there', async ({ workbench, page }) => {
   await workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).tap();
   const fingers = await Fingers.on(page);
   await fingers.hold(await restOf(workbench.part(testIds.diagram)));
@@ -104,10 +104,7 @@ test('a long press on the empty diagram offers what can be added there @full', a
   await expect(workbench.box(/^Cluster 1, Cluster/)).toBeVisible();
 });
 
-test('the palette row scrolls sideways, and an item is dragged up to the diagram @full', async ({
-  workbench,
-  page,
-}) => {
+test('the palette row scrolls sideways, and an item is dragged up to the diagram', async ({ workbench, page }) => {
   await workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).tap();
   const fingers = await Fingers.on(page);
   const disk = await restOf(workbench.palette('disk-data'));
@@ -143,7 +140,7 @@ test('a finding is waived with its reason, and an earlier version restored, by t
   await expect(finding).toHaveCount(1);
 });
 
-test('the diagram is rearranged and a preset view is chosen by taps @full', async ({ workbench, page }) => {
+test('the diagram is rearranged and a preset view is chosen by taps', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   await show(workbench, 'Details');
   const settings = workbench.part(testIds.inspector);
@@ -160,7 +157,7 @@ test('the diagram is rearranged and a preset view is chosen by taps @full', asyn
   await expect(workbench.drawn(/192\.0\.2\.10/)).toHaveCount(0);
 });
 
-test('a production example is printed and exported as a page by taps @full', async ({ workbench, page }) => {
+test('a production example is printed and exported as a page by taps', async ({ workbench, page }) => {
   await page.evaluate(() => {
     window.print = () => document.documentElement.setAttribute('data-printed', '');
   });
@@ -179,7 +176,7 @@ test('a production example is printed and exported as a page by taps @full', asy
   expect(bytes.toString('utf8')).toContain('Kolab on all of them');
 });
 
-test('DOT is pasted, previewed and imported by taps @full', async ({ workbench, page }) => {
+test('DOT is pasted, previewed and imported by taps', async ({ workbench, page }) => {
   await startFrom(workbench, 'NAS');
   await page.getByRole('button', { name: 'File', exact: true }).tap();
   await page.getByRole('menuitem', { name: /^Paste text/ }).tap();
@@ -196,7 +193,7 @@ test('DOT is pasted, previewed and imported by taps @full', async ({ workbench, 
   await expect(row(workbench, /^server-1, Server, active/)).toBeVisible();
 });
 
-test('a read-only tab takes over the design by a tap @full', async ({ workbench, page, context }) => {
+test('a read-only tab takes over the design by a tap', async ({ workbench, page, context }) => {
   await startFrom(workbench, 'NAS');
   await workbench.waitUntilSaved();
   const second = new Workbench(await context.newPage());

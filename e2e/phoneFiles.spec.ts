@@ -41,11 +41,7 @@ test('a design is saved by taps', async ({ workbench, page }) => {
   expect(file.name).toBe('nas.quorate.json');
 });
 
-test('a view-only link is looked at on a phone: a server fails by a tap @full', async ({
-  workbench,
-  page,
-  context,
-}) => {
+test('a view-only link is looked at on a phone: a server fails by a tap', async ({ workbench, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await startFrom(workbench, 'DRBD, single-primary');
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).tap();
@@ -60,7 +56,7 @@ test('a view-only link is looked at on a phone: a server fails by a tap @full', 
   await workbench.expectAccessibleInAllLooks();
 });
 
-test('the theme is chosen by taps @full', async ({ page }) => {
+test('the theme is chosen by taps', async ({ page }) => {
   await page.goto('./');
   const choose = async (choice: string): Promise<void> => {
     await page.getByRole('button', { name: 'Preferences' }).tap();

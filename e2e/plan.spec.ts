@@ -164,7 +164,7 @@ test('a design with a new error is refused with that error', async ({ workbench,
 test.describe('on a phone', () => {
   test.use(PHONE);
 
-  test('the review fits the screen, and marks an element of a hidden layer @full', async ({ workbench, page }) => {
+  test('the review fits the screen, and marks an element of a hidden layer', async ({ workbench, page }) => {
     const { elements, ...rest } = example('drbd-single-primary');
     const { 'floating-address-192-0-2-10': _, ...others } = elements;
     await workbench.openDesign({ ...rest, elements });

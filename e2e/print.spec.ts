@@ -33,11 +33,7 @@ test('an architect prints the diagram, the simulated failure and the findings in
   await expect(workbench.part(testIds.printSheet)).toHaveCount(0);
 });
 
-test('an author exports a standalone page, in which no name can run a script @full', async ({
-  workbench,
-  page,
-  context,
-}) => {
+test('an author exports a standalone page, in which no name can run a script', async ({ workbench, page, context }) => {
   await workbench.startFrom('DRBD, single-primary');
   const hostile = '</title><script>document.title = "run"</script><img src=x onerror="document.title=1">';
   await page.getByLabel('Design name').fill(hostile);

@@ -23,10 +23,7 @@ test('the text description opens by keyboard and reflects a simulated failure', 
   await expect(dialog).toContainText('bob is promoted for kolab.');
 });
 
-test('the legend lists the symbols in the diagram, and links to the text description @full', async ({
-  workbench,
-  page,
-}) => {
+test('the legend lists the symbols in the diagram, and links to the text description', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await page.getByRole('button', { name: 'Legend' }).click();
   const legend = page.getByRole('list', { name: 'Legend' });

@@ -47,7 +47,7 @@ test('one finger selects, moves the view, and drags an element to another place'
   await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions for kolab');
 });
 
-test('two fingers zoom the diagram around their position and pan it @full', async ({ workbench, page }) => {
+test('two fingers zoom the diagram around their position and pan it', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
   const shown = workbench.box(/^Kolab Server 1, Server/);
@@ -71,7 +71,7 @@ test('two fingers zoom the diagram around their position and pan it @full', asyn
   await expect(workbench.box(/^IMAP, /)).toHaveAccessibleName(/ in Kolab Server 1/);
 });
 
-test('two fingers on boxes edit nothing, whichever is lifted first, and the next one drags again @full', async ({
+test('two fingers on boxes edit nothing, whichever is lifted first, and the next one drags again', async ({
   workbench,
   page,
 }) => {
@@ -92,10 +92,7 @@ test('two fingers on boxes edit nothing, whichever is lifted first, and the next
   await expect(workbench.box(/^IMAP, /)).toHaveAccessibleName(/ in Kolab Server 2/);
 });
 
-test('two fingers cancel a link being dragged, but keep one that waits for its target @full', async ({
-  workbench,
-  page,
-}) => {
+test('two fingers cancel a link being dragged, but keep one that waits for its target', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
   const hint = workbench.part(testIds.gesture);
@@ -125,7 +122,7 @@ test('two fingers cancel a link being dragged, but keep one that waits for its t
   );
 });
 
-test('a thumb that rests on the diagram zooms nothing while a finger drags from the palette @full', async ({
+test('a thumb that rests on the diagram zooms nothing while a finger drags from the palette', async ({
   workbench,
   page,
 }) => {
@@ -141,7 +138,7 @@ test('a thumb that rests on the diagram zooms nothing while a finger drags from 
   await expect(workbench.box(/^Data Disk, Disk in Kolab Server 2/)).toBeVisible();
 });
 
-test('holding a finger on an element opens its menu, and a tap there acts @full', async ({ workbench, page }) => {
+test('holding a finger on an element opens its menu, and a tap there acts', async ({ workbench, page }) => {
   await page.clock.install();
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
@@ -159,7 +156,7 @@ test('holding a finger on an element opens its menu, and a tap there acts @full'
   await expect(menu, 'a finger that rests and then drags means the drag').toHaveCount(0);
 });
 
-test('a cluster of two servers is built and linked by taps alone @full', async ({ workbench, page }) => {
+test('a cluster of two servers is built and linked by taps alone', async ({ workbench, page }) => {
   await workbench.startEmpty();
   await workbench.palette('cluster').tap();
   for (const host of ['alice', 'bob']) {
@@ -180,10 +177,7 @@ test('a cluster of two servers is built and linked by taps alone @full', async (
   await expect(workbench.drawn(/^DRBD r0, /)).toBeVisible();
 });
 
-test('a finger links from the handle of a box: to another box, and to what it adds @full', async ({
-  workbench,
-  page,
-}) => {
+test('a finger links from the handle of a box: to another box, and to what it adds', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
   const server = await restOf(workbench.box(/^Kolab Server 2, Server/));
@@ -219,7 +213,7 @@ test('a finger links from the handle of a box: to another box, and to what it ad
   await expect(workbench.box(/^\/srv\/.*Mount in Kolab Server 2/)).toBeVisible();
 });
 
-test('a finger scrolls the palette, and drags an item from it onto a server @full', async ({ workbench, page }) => {
+test('a finger scrolls the palette, and drags an item from it onto a server', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
   const server = await restOf(workbench.box(/^Kolab Server 2, Server/));
@@ -238,7 +232,7 @@ test('a finger scrolls the palette, and drags an item from it onto a server @ful
   await expect.poll(async () => (await restOf(workbench.palette('disk-data'))).y).toBeLessThan(item.y - 40);
 });
 
-test('several elements are selected by taps, and by a frame that a finger draws @full', async ({ workbench, page }) => {
+test('several elements are selected by taps, and by a frame that a finger draws', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('DRBD, single-primary');
   await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();
@@ -271,7 +265,7 @@ test('several elements are selected by taps, and by a frame that a finger draws 
   await expect.poll(async () => (await palette.boundingBox())?.width).toBeCloseTo(width + 50, 0);
 });
 
-test('several elements are dragged together with a finger @full', async ({ workbench, page }) => {
+test('several elements are dragged together with a finger', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
   await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();
@@ -290,7 +284,7 @@ test('several elements are dragged together with a finger @full', async ({ workb
   for (const service of services) await expect(service).toBeVisible();
 });
 
-test('a tap on a row brings its element into view in the diagram @full', async ({ workbench, page }) => {
+test('a tap on a row brings its element into view in the diagram', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   const fingers = await Fingers.on(page);
   const place = workbench.box(/^Kolab Server 2, Server/);
@@ -304,7 +298,7 @@ test('a tap on a row brings its element into view in the diagram @full', async (
   await expect(place).toBeInViewport({ ratio: 1 });
 });
 
-test('what is tapped is 44 pixels high and wide: on a tablet and on a phone, in menus and dialogs @full', async ({
+test('what is tapped is 44 pixels high and wide: on a tablet and on a phone, in menus and dialogs', async ({
   workbench,
   page,
 }) => {

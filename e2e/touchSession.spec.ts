@@ -8,7 +8,7 @@ import { expect, test } from './workbench.ts';
 test.describe('on a tablet', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 1180, height: 820 } });
 
-  test('an architect moves, renames, replicates and adds peers with one finger @full', async ({ workbench, page }) => {
+  test('an architect moves, renames, replicates and adds peers with one finger', async ({ workbench, page }) => {
     const fingers = await Fingers.on(page);
     await workbench.startWithAllLayers('GlusterFS');
     const choose = async (name: RegExp, entry: string | RegExp): Promise<void> => {
@@ -50,7 +50,7 @@ test.describe('on a tablet', () => {
 test.describe('on a phone', () => {
   test.use({ ...PHONE, permissions: ['clipboard-read', 'clipboard-write'] });
 
-  test('an author reads the diagram, exports the failed part and shares the design by taps @full', async ({
+  test('an author reads the diagram, exports the failed part and shares the design by taps', async ({
     workbench,
     page,
   }) => {

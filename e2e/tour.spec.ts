@@ -21,10 +21,7 @@ test('a newcomer takes the tour by keyboard; it is offered once', async ({ workb
   await expect(page.getByRole('region', { name: 'Tour' })).toHaveCount(0);
 });
 
-test('the tour can be skipped at any stop, and taken again on the design that is open @full', async ({
-  workbench,
-  page,
-}) => {
+test('the tour can be skipped at any stop, and taken again on the design that is open', async ({ workbench, page }) => {
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Not now' }).click();
   await page.reload();
   await expect(workbench.part(testIds.start)).toBeVisible();

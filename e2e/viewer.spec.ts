@@ -53,7 +53,7 @@ test('a view-only link shows findings and failures, allows no edit and saves not
   await context.close();
 });
 
-test('S-13, S-15: markup in names is text by link, in the viewer and in the embedded diagram @full', async ({
+test('S-13, S-15: markup in names is text by link, in the viewer and in the embedded diagram', async ({
   workbench,
   page,
 }) => {
@@ -75,7 +75,7 @@ test('S-13, S-15: markup in names is text by link, in the viewer and in the embe
   }
 });
 
-test('S-25: the viewer says what is wrong with a link, and shows the next one @full', async ({ workbench, page }) => {
+test('S-25: the viewer says what is wrong with a link, and shows the next one', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const link = await copyFromExport(workbench, 'view-only link');
   await page.goto(link.replace(/#.*/, ''));
@@ -87,7 +87,7 @@ test('S-25: the viewer says what is wrong with a link, and shows the next one @f
   await expect(workbench.figure()).toBeVisible();
 });
 
-test('the viewer can be embedded by another host, and the editor cannot be framed @full', async ({
+test('the viewer can be embedded by another host, and the editor cannot be framed', async ({
   workbench,
   page,
   browser,

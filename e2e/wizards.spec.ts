@@ -30,7 +30,7 @@ test('a wizard adds a GlusterFS volume to an open design by keyboard, as one und
   await expect(workbench.box(/^brick-a, /)).toHaveCount(0);
 });
 
-test('invalid parameters are reported before the wizard runs, and nothing is partly inserted @full', async ({
+test('invalid parameters are reported before the wizard runs, and nothing is partly inserted', async ({
   workbench,
   page,
 }) => {

@@ -65,7 +65,7 @@ function survivorsOf(copy, mutants, cases) {
   if (mutants.length === 0) return [];
   const report = join(copy, 'report.json');
   const folders = mutants.map(({ path }) => `${relative(copy, dirname(path))}/`);
-  const args = ['vitest', 'run', '--project', 'unit-rules', ...folders, '-t', cases, '--reporter', 'json'];
+  const args = ['vitest', 'run', '--project', 'unit', ...folders, '-t', cases, '--reporter', 'json'];
   rmSync(report, { force: true });
   spawnSync('npx', [...args, `--outputFile.json=${report}`], { cwd: copy, stdio: 'ignore', timeout: 600_000 });
   const { testResults } = JSON.parse(readFileSync(report, 'utf8'));

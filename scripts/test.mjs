@@ -1,14 +1,17 @@
-// npm test: installs what is missing, then checks, builds and runs the unit, integration and e2e tests.
+// npm test: checks, builds, and runs the unit tests and the core browser tests. It installs only npm packages and a browser.
 // Usage: node scripts/test.mjs [unit | integration | e2e] [--full] [filters and options for Vitest or Playwright]
-// `remaining` continues `npm test` with the browser tests that it leaves out, and prints the summary of both.
-import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+// `remaining` continues `npm test` with all other tests, and prints the summary of both.
+import { appendFileSync, existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from './build.mjs';
-import { installBrowser, installDependencies, installFirefox, installTools, TOOL_PATH } from './install.mjs';
+import { installDependencies } from './install.mjs';
+import { installBrowser, installFirefox } from './installBrowsers.mjs';
+import { installTools, TOOL_PATH } from './installTools.mjs';
 import { project, run, runTool } from './run.mjs';
 import {
   printSummary,
   readPlaywrightReport,
+  readSkipReasons,
   readVitestReport,
   saveRun,
   takeRun,
@@ -18,10 +21,13 @@ import {
 const isCi = process.env['CI'] === 'true';
 const results = join(project, 'test-results');
 const savedRun = join(results, 'npm-test.json');
+const skipLog = join(results, 'skips.txt');
 const buildStamp = join(project, 'node_modules/.cache/quorate/built');
 
 const [only, ...filters] = process.argv.slice(2).filter((arg) => arg !== '--full');
-if (process.argv.includes('--full')) process.env['QUORATE_FULL'] = 'true';
+const isFull = process.argv.includes('--full');
+if (isFull) process.env['QUORATE_FULL'] = 'true';
+process.env['QUORATE_SKIP_LOG'] = skipLog;
 
 /** @type {import('./testReport.mjs').StageResult[]} */
 const stages = [];
@@ -38,6 +44,7 @@ async function stage(name, work) {
 /** A missing tool or browser is a warning, but a failure with CI=true. */
 function missing(message) {
   console.log(`!!! ${message}`);
+  appendFileSync(skipLog, `${message}\n`);
   return isCi ? [message] : [];
 }
 
@@ -101,63 +108,54 @@ const toolsStage = () =>
   });
 
 let hasChromium = false;
-const browsersStage = () =>
-  stage('install browsers', async () => {
+const chromiumStage = () =>
+  stage('install Chromium', async () => {
     hasChromium = (await installBrowser()) !== undefined;
-    const problems = [
-      ...(hasChromium ? [] : missing('No Chromium was found or could be installed; set CHROMIUM_PATH.')),
-      ...((await installFirefox()) ? [] : missing('No Firefox was found or could be installed; set FIREFOX_PATH.')),
-    ];
-    return { problems };
+    return {
+      problems: hasChromium ? [] : missing('The browser tests need Chromium: install it, or set CHROMIUM_PATH.'),
+    };
   });
 
-const unitStage = () => stage('unit', () => vitest(['unit', 'unit-rules', 'unit-isolated']));
-const integrationStage = () => stage('integration', () => vitest(['integration']));
-const daemonStage = () => stage('integration with daemons', () => vitest(['daemons'], { quiet: true }));
+const firefoxStage = () =>
+  stage('install Firefox', async () => ({
+    problems: (await installFirefox()) ? [] : missing('One test needs Firefox: install it, or set FIREFOX_PATH.'),
+  }));
 
-async function e2eStage({ isRemaining = false } = {}) {
-  if (!hasChromium) return;
-  await stage(isRemaining ? 'remaining e2e' : 'e2e', async () => {
-    const report = join(results, isRemaining ? 'e2e-remaining.json' : 'e2e.json');
+const unitStage = () => stage('unit', () => vitest(['unit', 'unit-isolated']));
+
+/** The daemon tests mostly wait, so they run beside the other integration tests. */
+const integrationStage = together(
+  () => stage('integration', () => vitest(['integration'])),
+  () => stage('integration with daemons', () => vitest(['daemons'], { quiet: true })),
+);
+
+/** `part` is a project of playwright.config.ts. Without it, all browser tests run. */
+const e2eStage = (part) => async () =>
+  !hasChromium ||
+  stage(part ? `e2e, ${part}` : 'e2e', async () => {
+    const name = part ? `e2e-${part}` : 'e2e';
+    const report = join(results, `${name}.json`);
     rmSync(report, { force: true });
-    const { code } = await runTool('playwright', ['test', ...filters], {
-      env: { QUORATE_REMAINING: String(isRemaining) },
+    const { code } = await runTool('playwright', ['test', ...(part ? [`--project=${part}`] : []), ...filters], {
+      env: { QUORATE_RESULTS: join(results, name) },
     });
     return testOutcome('Playwright', code, readPlaywrightReport(report));
   });
+
+function together(...steps) {
+  return async () => (await Promise.all(steps.map((step) => step()))).every(Boolean);
 }
 
+const DEFAULT = [together(checkStage, buildStage, chromiumStage), unitStage, e2eStage('core')];
+const REMAINING = [toolsStage, firefoxStage, integrationStage, e2eStage('extended')];
+
+/** The steps of each command, cheapest first. A run stops at the first step that fails. */
 const PLANS = {
-  async unit() {
-    if (await buildStage()) await unitStage();
-  },
-  async integration() {
-    await toolsStage();
-    await Promise.all([integrationStage(), daemonStage()]);
-  },
-  async e2e() {
-    await browsersStage();
-    if (await buildStage()) await e2eStage();
-  },
-  async remaining() {
-    // `npm test` has installed the browser and built, or has reported why it could not.
-    if (!existsSync(buildStamp)) return;
-    hasChromium = (await import('./findBrowser.mjs')).findBrowser() !== undefined;
-    await e2eStage({ isRemaining: true });
-  },
+  unit: [buildStage, unitStage],
+  integration: [toolsStage, integrationStage],
+  e2e: [chromiumStage, firefoxStage, buildStage, e2eStage()],
+  remaining: [chromiumStage, buildStage, ...REMAINING],
 };
-
-async function runEverything() {
-  rmSync(results, { recursive: true, force: true });
-  const built = checkStage().then(buildStage);
-  const installed = toolsStage().then(browsersStage);
-  // The daemon tests mostly wait, so they run in the background of the other stages. The unit tests need the build.
-  await Promise.all([
-    installed.then(daemonStage),
-    Promise.all([built, installed]).then(unitStage).then(integrationStage),
-  ]);
-  if (await built) await e2eStage();
-}
 
 if (only !== undefined && !Object.hasOwn(PLANS, only)) {
   console.error('To filter tests, use npm run test:unit, test:integration or test:e2e: npm run test:unit -- fencing');
@@ -166,8 +164,18 @@ if (only !== undefined && !Object.hasOwn(PLANS, only)) {
 
 const earlier = only === 'remaining' ? takeRun(savedRun) : { stages: [], seconds: 0 };
 const started = Date.now();
-if (await installDependencies()) await (only === undefined ? runEverything() : PLANS[only]());
-else stages.push({ name: 'npm ci', seconds: 0, files: [], problems: ['npm ci'] });
+if (only !== 'remaining') rmSync(only === undefined ? results : skipLog, { recursive: true, force: true });
+mkdirSync(results, { recursive: true });
+
+const npmStage = () => stage('npm ci', async () => ({ problems: (await installDependencies()) ? [] : ['npm ci'] }));
+for (const step of [npmStage, ...(PLANS[only] ?? [...DEFAULT, ...(isFull ? REMAINING : [])])]) {
+  if (!(await step())) break;
+}
+
 const seconds = earlier.seconds + (Date.now() - started) / 1000;
 if (only === undefined) saveRun(savedRun, stages, seconds);
-process.exitCode = printSummary([...earlier.stages, ...stages], seconds) ? 0 : 1;
+if (only === undefined && !isFull) {
+  console.log('\nFor the other browser tests, use npm run test:e2e.');
+  console.log('For the tests with cluster software, use npm run test:integration, which installs that software.');
+}
+process.exitCode = printSummary([...earlier.stages, ...stages], seconds, readSkipReasons(skipLog)) ? 0 : 1;

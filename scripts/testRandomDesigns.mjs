@@ -1,7 +1,8 @@
 // npm run test:random -- --runs N [--seed S] [--slow-every K]: random designs without errors through all tools that read files of
 // a bundle; the tools that take seconds get every Kth of them.
 import { parseArgs } from 'node:util';
-import { installDependencies, installTools, TOOL_PATH } from './install.mjs';
+import { installDependencies } from './install.mjs';
+import { installTools, TOOL_PATH } from './installTools.mjs';
 import { runTool } from './run.mjs';
 
 const { values } = parseArgs({
@@ -18,7 +19,7 @@ async function validateRandomDesigns() {
   if (!(await installDependencies())) return 1;
   const lack = await installTools();
   if (lack !== '') {
-    console.error(`Some validation tools are missing: ${lack}`);
+    console.error(`The validators cannot run: ${lack}`);
     return 1;
   }
   const env = {

@@ -20,4 +20,5 @@ export function readPlaywrightReport(report: string): FileResult[];
 export function unexpectedSkips(files: readonly FileResult[]): string[];
 export function saveRun(file: string, stages: readonly StageResult[], seconds: number): void;
 export function takeRun(file: string): { stages: StageResult[]; seconds: number };
-export function printSummary(stages: readonly StageResult[], seconds: number): boolean;
+export function printSummary(stages: readonly StageResult[], seconds: number, skipReasons?: readonly string[]): boolean;
+export function readSkipReasons(log: string): string[];

@@ -76,6 +76,11 @@ export function unexpectedSkips(files) {
     .map(({ file, skipped, excused }) => `${file} skipped ${skipped - excused} of its tests`);
 }
 
+/** Why tests were skipped, each reason once; see tests/support/skips.ts. */
+export function readSkipReasons(log) {
+  return existsSync(log) ? [...new Set(readFileSync(log, 'utf8').trim().split('\n'))] : [];
+}
+
 /** Saves the results of `npm test` for the run that continues it. */
 export function saveRun(file, stages, seconds) {
   mkdirSync(dirname(file), { recursive: true });
@@ -105,9 +110,10 @@ function formatDuration(seconds) {
  * Prints the slowest files, the duration and counts of each stage, the first failure in each file, and the totals as the last line.
  * @param {StageResult[]} stages
  * @param {number} seconds the duration of the whole run
+ * @param {readonly string[]} [skipReasons]
  * @returns {boolean} whether tests ran and nothing failed
  */
-export function printSummary(stages, seconds) {
+export function printSummary(stages, seconds, skipReasons = []) {
   const files = stages.flatMap((stage) => stage.files);
   const problems = stages.flatMap((stage) => stage.problems);
   if (problems.length === 0 && files.length === 0) problems.push('no test matched');
@@ -123,6 +129,7 @@ export function printSummary(stages, seconds) {
     console.log(`${formatDuration(stage.seconds)}  ${stage.name}: ${outcome}`);
   }
   console.log(`${formatDuration(seconds)}  total\n`);
+  for (const reason of skipReasons) console.log(`SKIPPED: ${reason}`);
   for (const { file, cause } of files.filter(({ failed }) => failed > 0)) console.log(`FAILED: ${file}: ${cause}`);
   for (const problem of problems) console.log(`FAILED: ${problem}`);
   console.log(formatCounts(files, problems));

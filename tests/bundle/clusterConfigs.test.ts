@@ -156,7 +156,7 @@ describe('names that no configuration can hold', () => {
       }),
       { numRuns: sampleRuns(40) },
     );
-  }, 60_000);
+  });
 });
 
 test.each<[string, string, Record<string, unknown>]>([

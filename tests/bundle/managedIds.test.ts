@@ -72,5 +72,5 @@ describe('managed ids are unique', () => {
       }),
       { numRuns: sampleRuns(300) },
     );
-  }, 60_000);
+  });
 });

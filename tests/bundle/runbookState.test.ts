@@ -1,5 +1,5 @@
 import { byStepOrder } from '../../src/bundle/runbook/order.ts';
-import { spawnSync } from 'node:child_process';
+import { spawnSync } from '../support/hostShell.ts';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

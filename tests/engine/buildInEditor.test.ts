@@ -63,7 +63,7 @@ test('no sequence of drops, links, actions and deletions breaks the grammar of t
     }),
     { numRuns: 120 },
   );
-}, 120_000);
+});
 
 test('edits do not modify their input', () => {
   const design = engine.fromTemplate('drbd-single-primary') ?? engine.newDesign('x');

@@ -1,5 +1,5 @@
 import { byStepOrder } from '../../src/bundle/runbook/order.ts';
-import { spawnSync } from 'node:child_process';
+import { spawnSync } from '../support/hostShell.ts';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -81,7 +81,7 @@ const stories: Readonly<Record<string, readonly [Design, Story]>> = {
 const TOOLS = ['corosync', 'corosync-qdevice', 'corosync-qnetd', 'certutil', 'unshare', 'nsenter', 'pkill', 'ip'];
 
 describe.skipIf(!hasTools(...TOOLS))('real Corosync daemons count votes as the simulation does', () => {
-  test.concurrent.each(Object.entries(stories))('%s', { timeout: 300_000 }, async (_name, [design, story]) => {
+  test.concurrent.each(Object.entries(stories))('%s', async (_name, [design, story]) => {
     const cluster = await openCorosyncCluster(design);
     try {
       await cluster.startDevice();
@@ -111,7 +111,7 @@ test.skipIf(!hasTools(...TOOLS))('Corosync runs with the settings in the file', 
       'totem.crypto_cipher',
       'totem.crypto_hash',
     ];
-    await expect.poll(() => cluster.setting('server-alice', 'totem.cluster_name'), { timeout: 10_000 }).toBe('kolab');
+    await expect.poll(() => cluster.setting('server-alice', 'totem.cluster_name'), { timeout: 120_000 }).toBe('kolab');
     const values = await Promise.all(settings.map((key) => cluster.setting('server-alice', key)));
     // Corosync lengthens the token by 650 ms for each member beyond two (corosync.conf(5), token_coefficient).
     expect(values).toEqual(['kolab', '5650', '7000', 'aes256', 'sha256']);

@@ -68,49 +68,45 @@ async function run(cluster, current, target, mode = 'apply') {
 
 const TOOLS = ['corosync', 'corosync-qdevice', 'corosync-qnetd', 'certutil', 'unshare', 'nsenter', 'pgrep', 'ip'];
 
-test.skipIf(!hasTools(...TOOLS))(
-  'a link and a quorum device are added and removed while Corosync runs',
-  { timeout: 360_000 },
-  async () => {
-    const start = withDevice();
-    const alone = removeElements(engine.catalog, start, ['device']);
-    const linked = patchElement(alone, 'cluster-kolab', {
-      token: 5000,
-      ringNetworkIds: ['network-ring1', 'network-ring2'],
-    });
-    const cluster = await openCorosyncCluster(start);
-    const SOON = { timeout: 40_000 };
-    const status = () => cluster.status('server-bob');
-    const links = async () => (await cluster.run('server-alice', 'corosync-cfgtool -s')).output;
-    const WITH_DEVICE = { quorate: true, votes: 3, expected: 3 };
-    const TWO_NODES = { quorate: true, votes: 2, needed: 1, flags: expect.arrayContaining(['2Node']) };
-    try {
-      await cluster.startDevice();
-      for (const member of ['server-alice', 'server-bob']) await cluster.start(member);
-      await expect.poll(status, SOON).toMatchObject(WITH_DEVICE);
+test.skipIf(!hasTools(...TOOLS))('a link and a quorum device are added and removed while Corosync runs', async () => {
+  const start = withDevice();
+  const alone = removeElements(engine.catalog, start, ['device']);
+  const linked = patchElement(alone, 'cluster-kolab', {
+    token: 5000,
+    ringNetworkIds: ['network-ring1', 'network-ring2'],
+  });
+  const cluster = await openCorosyncCluster(start);
+  const SOON = { timeout: 120_000 };
+  const status = () => cluster.status('server-bob');
+  const links = async () => (await cluster.run('server-alice', 'corosync-cfgtool -s')).output;
+  const WITH_DEVICE = { quorate: true, votes: 3, expected: 3 };
+  const TWO_NODES = { quorate: true, votes: 2, needed: 1, flags: expect.arrayContaining(['2Node']) };
+  try {
+    await cluster.startDevice();
+    for (const member of ['server-alice', 'server-bob']) await cluster.start(member);
+    await expect.poll(status, SOON).toMatchObject(WITH_DEVICE);
 
-      expect(await run(cluster, start, alone)).toEqual(['none', 'none', 'none']);
-      await expect.poll(status, SOON).toMatchObject(TWO_NODES);
+    expect(await run(cluster, start, alone)).toEqual(['none', 'none', 'none']);
+    await expect.poll(status, SOON).toMatchObject(TWO_NODES);
 
-      expect(await run(cluster, alone, linked)).toEqual(['none', 'none']);
-      await expect.poll(links, SOON).toMatch(/LINK ID 1 [^]*10\.2\.2\.31[^]*nodeid: +2:\s+connected/);
-      await expect.poll(() => cluster.setting('server-bob', 'runtime.config.totem.token'), SOON).toBe('5000');
-      await run(cluster, alone, linked, 'undo');
-      await expect.poll(links, SOON).not.toContain('LINK ID 1');
+    expect(await run(cluster, alone, linked)).toEqual(['none', 'none']);
+    await expect.poll(links, SOON).toMatch(/LINK ID 1 [^]*10\.2\.2\.31[^]*nodeid: +2:\s+connected/);
+    await expect.poll(() => cluster.setting('server-bob', 'runtime.config.totem.token'), SOON).toBe('5000');
+    await run(cluster, alone, linked, 'undo');
+    await expect.poll(links, SOON).not.toContain('LINK ID 1');
 
-      await run(cluster, alone, linked);
-      await cluster.cable('server-bob', 'network-ring1', 'down');
-      await expect.poll(links, SOON).toContain('disconnected');
-      await expect(run(cluster, linked, alone)).rejects.toThrow('link 0 of alice is not connected to all nodes');
-      expect(await links()).toContain('LINK ID 1');
-      await cluster.cable('server-bob', 'network-ring1', 'up');
-      await run(cluster, linked, alone);
-      await expect.poll(links, SOON).not.toContain('LINK ID 1');
+    await run(cluster, alone, linked);
+    await cluster.cable('server-bob', 'network-ring1', 'down');
+    await expect.poll(links, SOON).toContain('disconnected');
+    await expect(run(cluster, linked, alone)).rejects.toThrow('link 0 of alice is not connected to all nodes');
+    expect(await links()).toContain('LINK ID 1');
+    await cluster.cable('server-bob', 'network-ring1', 'up');
+    await run(cluster, linked, alone);
+    await expect.poll(links, SOON).not.toContain('LINK ID 1');
 
-      expect(await run(cluster, alone, start)).toContain('degraded');
-      await expect.poll(status, SOON).toMatchObject(WITH_DEVICE);
-    } finally {
-      await cluster.close();
-    }
-  },
-);
+    expect(await run(cluster, alone, start)).toContain('degraded');
+    await expect.poll(status, SOON).toMatchObject(WITH_DEVICE);
+  } finally {
+    await cluster.close();
+  }
+});

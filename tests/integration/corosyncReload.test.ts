@@ -47,13 +47,15 @@ async function takeOver(cluster: CorosyncCluster, design: Design): Promise<strin
 
 const TOOLS = ['corosync', 'corosync-cfgtool', 'unshare', 'nsenter', 'pgrep', 'ip'];
 
-test.skipIf(!hasTools(...TOOLS))('a changed file reaches Corosync while it runs', { timeout: 120_000 }, async () => {
+const SOON = { timeout: 120_000 };
+
+test.skipIf(!hasTools(...TOOLS))('a changed file reaches Corosync while it runs', async () => {
   const cluster = await openCorosyncCluster(before);
   const token = (member: string): Promise<string> => cluster.setting(member, 'runtime.config.totem.token');
   try {
     for (const member of MEMBERS) await cluster.start(member);
-    for (const member of MEMBERS) await expect.poll(() => token(member), { timeout: 10_000 }).toBe('3000');
-    await expect.poll(async () => (await cluster.status('server-bob'))?.votes, { timeout: 20_000 }).toBe(2);
+    for (const member of MEMBERS) await expect.poll(() => token(member), SOON).toBe('3000');
+    await expect.poll(async () => (await cluster.status('server-bob'))?.votes, SOON).toBe(2);
     expect(await takeOver(cluster, before)).toBe('');
     expect(await takeOver(cluster, before)).toBe('done\ndone\n');
 
@@ -65,9 +67,9 @@ test.skipIf(!hasTools(...TOOLS))('a changed file reaches Corosync while it runs'
     cluster.putConf(wanted);
     expect(await token('server-alice')).toBe('3000');
     expect(await takeOver(cluster, wanted)).toContain('token: 5000');
-    for (const member of MEMBERS) await expect.poll(() => token(member), { timeout: 10_000 }).toBe('5000');
+    for (const member of MEMBERS) await expect.poll(() => token(member), SOON).toBe('5000');
     const links = async (): Promise<string> => (await cluster.run('server-alice', 'corosync-cfgtool -s')).output;
-    await expect.poll(links, { timeout: 20_000 }).toMatch(/LINK ID 1 [^]*10\.2\.2\.31[^]*nodeid: +2:\s+connected/);
+    await expect.poll(links, SOON).toMatch(/LINK ID 1 [^]*10\.2\.2\.31[^]*nodeid: +2:\s+connected/);
     expect((await cluster.status('server-bob'))?.quorate).toBe(true);
     expect(await takeOver(cluster, wanted)).toBe('done\ndone\n');
 

@@ -99,7 +99,7 @@ detect_firewall\n${ports.join('\n')}\nclose_ports`,
       }
       await lab.run(name, `${prepare}\n${byHand}`);
     }
-  }, 120_000);
+  });
 
   afterAll(() => lab.close());
 

@@ -1,20 +1,25 @@
 import { spawnSync } from 'node:child_process';
+import { noteSkip } from '../support/skips.ts';
+
+/** These create namespaces or devices, or change the user. */
+const NEED_ROOT = new Set(['unshare', 'nsenter', 'losetup', 'setpriv']);
 
 /**
- * Whether this machine has the tools and the rights (root, for namespaces) that a judge needs. It says aloud what is
- * missing; where nothing may be skipped (CI=true) it answers yes, so that the judge runs and fails.
+ * Whether a test can run these tools here. If not, it records why. With CI=true nothing may be skipped, so the answer is yes
+ * and the test fails.
  */
 export function hasTools(...names: readonly string[]): boolean {
   const missing = names.filter(
     (name) => spawnSync('sh', ['-c', `command -v ${name}`], { env: ENVIRONMENT }).status !== 0,
   );
-  const isRoot = process.getuid?.() === 0;
-  if (missing.length === 0 && isRoot) return true;
-  console.warn(`Skipped: ${isRoot ? `${missing.join(', ')} is not installed` : 'these judges need root'}.`);
+  const lacksRoot = process.getuid?.() !== 0 && names.some((name) => NEED_ROOT.has(name));
+  if (missing.length === 0 && !lacksRoot) return true;
+  for (const name of missing) noteSkip(`Some integration tests need ${name}.`);
+  if (lacksRoot) noteSkip('Integration tests that create namespaces or devices need root.');
   return process.env['CI'] === 'true';
 }
 
-/** Tools of administrators are not in the path of every user. */
+/** The PATH of an ordinary user lacks the administration tools. */
 export const ENVIRONMENT: NodeJS.ProcessEnv = {
   ...process.env,
   PATH: `/usr/sbin:/sbin:${process.env['PATH'] ?? '/usr/bin:/bin'}`,

@@ -78,5 +78,5 @@ describe.skipIf(!hasTools(...tools))('Ganesha', () => {
       await succeed('web1', 'ip neigh flush dev eth0');
       expect(await probe(machines, 'web1')).toEqual(['scope nfs1', 'session 0', 'lookup 0']);
     });
-  }, 120_000);
+  });
 });

@@ -46,7 +46,7 @@ describe.skipIf(!hasTools('pcs', 'crm_mon', 'crm_simulate'))('with the real tool
     file = join(folder, 'cib.xml');
     writeFileSync(file, EMPTY);
     for (const command of COMMANDS) run('pcs', '-f', file, ...command.split(' '));
-  }, 120_000);
+  });
   afterAll(() => rmSync(folder, { recursive: true }));
 
   test('pcs commands give the configuration that pcs writes', () => {
@@ -79,5 +79,5 @@ describe.skipIf(!hasTools('pcs', 'crm_mon', 'crm_simulate'))('with the real tool
         attributes: [{ node: 'ash', name: 'standby' }],
       });
     }
-  }, 30_000);
+  });
 });

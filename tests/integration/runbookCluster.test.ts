@@ -194,7 +194,7 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
       expect(await faults(['alice'], '70-clients.sh')).toBe('');
       expect(await faults(['bob'], '70-clients.sh')).toContain('the ID 901 on alice but 902 on this host');
       expect(await ask('alice', 'crm_resource --resource p_imap --locate 2>&1')).toContain('NOT running');
-    }, 200_000);
+    });
 
     test('it starts when every member finds the data on the volume, and no earlier data is lost', async () => {
       await ask('bob', 'sed -i s/:902:/:901:/ /etc/passwd');

@@ -51,5 +51,4 @@ test.each([...engine.templates, ...productionExamples].map(({ id }) => id))(
     });
     expect(faults).toEqual([]);
   },
-  120_000,
 );

@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { spawnSync } from '../support/hostShell.ts';
 import { describe, expect, test } from 'vitest';
 import { patchElement, putElements, removeElements } from '../../src/core/edits/edit.ts';
 import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';

@@ -44,6 +44,8 @@ const RUNNERS = {
 describe.each(Object.entries(RUNNERS))('a skip in %s', (_, read) => {
   const lackingShared = (): string => {
     silenced('warn');
+    vi.stubEnv('QUORATE_SKIP_LOG', undefined);
+    onTestFinished(() => void vi.unstubAllEnvs());
     return sharedSuite('the corpus', ['no such file']).title;
   };
 

@@ -18,8 +18,3 @@ export function everyNth(step: number, offset = 0): (item: unknown, at: number) 
 export function sampleRuns(count: number): number {
   return isFull ? count : Math.ceil(count / 4);
 }
-
-/** Ends the title of a generated browser test. `npm test` leaves out those with `@full`, and `.ci/run` runs them afterwards. */
-export function fullUnless(isInDefaultRun: boolean): string {
-  return isInDefaultRun ? '' : ' @full';
-}

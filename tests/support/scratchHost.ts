@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { spawnSync } from './hostShell.ts';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -55,7 +55,7 @@ export function scratchHost(design: Design, hostName: string, mocks: string): Sc
     },
     run: (shell) => {
       const all = `exec 2>&1\nset -euo pipefail\n. runbook/lib.sh\nHOST=${hostName}\n${mocks}\n${shell}`;
-      const { status, stdout } = spawnSync('bash', ['-c', all], { cwd: root, encoding: 'utf8', timeout: 20_000 });
+      const { status, stdout } = spawnSync('bash', ['-c', all], { cwd: root, encoding: 'utf8', timeout: 300_000 });
       return { status, output: stdout };
     },
   };

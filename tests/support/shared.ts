@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { WITHOUT_SHARED } from '../../scripts/testReport.mjs';
+import { noteSkip } from './skips.ts';
 
 const project = fileURLToPath(new URL('../..', import.meta.url));
 const root = resolve(project, process.env['QUORATE_SHARED'] ?? '../shared');
@@ -21,6 +22,7 @@ export function sharedSuite(
 ): { readonly title: string; readonly isSkipped: boolean } {
   const missing = paths.map((path) => sharedPath(path)).find((path) => !existsSync(path));
   if (missing === undefined) return { title, isSkipped: false };
-  console.warn(`Skipped: ${missing} is missing. Set QUORATE_SHARED to the folder that holds it.`);
+  const absent = existsSync(root) ? missing : root;
+  noteSkip(`Tests on outside corpora need ${absent}. QUORATE_SHARED names another folder.`);
   return { title: `${title} ${WITHOUT_SHARED}`, isSkipped: true };
 }

@@ -24,7 +24,7 @@ test('the lists of kinds follow the registry', () => {
     expect(readFileSync(join(folder, file), 'utf8'), 'Run npm run kinds.').toBe(text);
 });
 
-describe('a new kind with one folder and one line in the registry', { timeout: 60_000 }, () => {
+describe('a new kind with one folder and one line in the registry', () => {
   let copy = '';
   const read = (path: string) => readFileSync(join(copy, path), 'utf8');
   const quorate = (...args: string[]) =>
@@ -51,7 +51,7 @@ describe('a new kind with one folder and one line in the registry', { timeout: 6
     writeHost('running', '/');
     writeHost('changed', '/data');
     quorate('import', 'running', '--target-os', 'debian-12', '-o', 'design.json');
-  }, 300_000);
+  });
   afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
   test('is imported', () => {

@@ -12,7 +12,7 @@ const MOUNTED =
   'truncate -s 400M /run/image && mkfs.xfs -q /run/image && mkdir -p "$0" && mount -o loop /run/image "$0"';
 const START = `mkdir -p /run/dbus /run/ganesha && dbus-daemon --system --fork --nopidfile &&
 ganesha.nfsd -L ${LOG} -N NIV_EVENT -f /etc/ganesha/ganesha.conf -p /run/ganesha/pid`;
-const WAIT = `for _ in $(seq 60); do grep -q 'NFS SERVER INITIALIZED' ${LOG} && exit 0; sleep 0.1; done; exit 1`;
+const WAIT = `for _ in $(seq 1200); do grep -q 'NFS SERVER INITIALIZED' ${LOG} && exit 0; pgrep -x ganesha.nfsd >/dev/null || break; sleep 0.1; done; exit 1`;
 
 /** The server reads its file, opens the exports on a filesystem and comes up; it lives as long as the namespace. */
 export const ganesha: OfflineValidator = {

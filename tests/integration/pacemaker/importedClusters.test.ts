@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { checkedFigures } from '../../docs/manual.ts';
 import { readCorpus } from '../../import/corpus.ts';
 import { importFiles } from '../../import/runningCluster.ts';
 import { sharedSuite } from '../../support/shared.ts';
@@ -8,15 +8,14 @@ import { compareWithPacemaker, type Outcome } from './importedClusters.ts';
 import { randomCib } from './randomCib.ts';
 
 const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
-const manual = readFileSync(new URL('../../../docs/reference/import.md', import.meta.url), 'utf8');
 
 const compare = (name: string, cib: string) =>
   compareWithPacemaker(cib, importFiles({ [name]: cib }).design).map((outcome) => ({ ...outcome, name }));
 
-function rowOf(title: string, clusters: number, outcomes: readonly Outcome[]): string {
+function rowOf(clusters: number, outcomes: readonly Outcome[]): number[] {
   const count = (verdict: string, withCaveat = false) =>
     outcomes.filter((one) => one.verdict === verdict && (!withCaveat || one.caveats.length > 0)).length;
-  const cells = [
+  return [
     clusters,
     outcomes.length,
     count('tie'),
@@ -25,42 +24,35 @@ function rowOf(title: string, clusters: number, outcomes: readonly Outcome[]): s
     count('disagrees'),
     count('disagrees', true),
   ];
-  return `| ${title} | ${cells.join(' | ')} |`;
 }
 
 const suite = sharedSuite('imported clusters against crm_simulate', ['corpora']);
 
 describe.skipIf(suite.isSkipped || !hasTools('crm_simulate'))(suite.title, () => {
   const all: Outcome[] = [];
-  const rows: string[] = [];
+  const rows: number[][] = [];
 
-  test('every disagreement on a storage cluster of the corpus has a caveat', { timeout: 600_000 }, () => {
+  test('every disagreement on a storage cluster of the corpus has a caveat', () => {
     const files = readCorpus().filter(
       ({ kind, verdict, text }) =>
         kind === 'cib' && verdict === 'yes' && /type="(Filesystem|drbd|LVM|LVM-activate)"/.test(text),
     );
     const outcomes = files.flatMap(({ file, text }) => compare(file, text));
     all.push(...outcomes);
-    rows.push(rowOf('Storage clusters in the corpus', files.length, outcomes));
+    rows.push(rowOf(files.length, outcomes));
     expect(outcomes.length).toBeGreaterThan(100);
     expect(outcomes.filter(({ verdict, caveats }) => verdict === 'disagrees' && caveats.length === 0)).toEqual([]);
   });
 
-  test(
-    'at least 95 % of the events in random clusters agree, and the others have a caveat',
-    { timeout: 600_000 },
-    () => {
-      const outcomes = SEEDS.flatMap((seed) => compare(`seed-${seed}.xml`, randomCib(seed)));
-      all.push(...outcomes);
-      rows.push(rowOf('Seeded random clusters', SEEDS.length, outcomes));
-      const decided = outcomes.filter(({ verdict }) => verdict !== 'tie');
-      expect(decided.length).toBeGreaterThan(3 * SEEDS.length);
-      expect(decided.filter(({ verdict }) => verdict === 'agrees').length / decided.length).toBeGreaterThanOrEqual(
-        0.95,
-      );
-      expect(outcomes.filter(({ verdict, caveats }) => verdict === 'disagrees' && caveats.length === 0)).toEqual([]);
-    },
-  );
+  test('at least 95 % of the events in random clusters agree, and the others have a caveat', () => {
+    const outcomes = SEEDS.flatMap((seed) => compare(`seed-${seed}.xml`, randomCib(seed)));
+    all.push(...outcomes);
+    rows.push(rowOf(SEEDS.length, outcomes));
+    const decided = outcomes.filter(({ verdict }) => verdict !== 'tie');
+    expect(decided.length).toBeGreaterThan(3 * SEEDS.length);
+    expect(decided.filter(({ verdict }) => verdict === 'agrees').length / decided.length).toBeGreaterThanOrEqual(0.95);
+    expect(outcomes.filter(({ verdict, caveats }) => verdict === 'disagrees' && caveats.length === 0)).toEqual([]);
+  });
 
   test('a leftover constraint allows a node in an opt-in cluster', () => {
     expect(randomCib(197)).toMatch(/cli-prefer-g2" rsc="g2" node="ash"/);
@@ -71,6 +63,6 @@ describe.skipIf(suite.isSkipped || !hasTools('crm_simulate'))(suite.title, () =>
     const agreeing = all.filter(({ verdict }) => verdict === 'agrees');
     expect(agreeing.length / all.filter(({ verdict }) => verdict !== 'tie').length).toBeGreaterThanOrEqual(0.95);
     expect(agreeing.filter(({ caveats }) => caveats.length > 0).length).toBeLessThanOrEqual(agreeing.length / 5);
-    expect(manual).toContain(rows.join('\n'));
+    expect(checkedFigures('reference/import.md', 'tests/integration/pacemaker/importedClusters.test.ts')).toEqual(rows);
   });
 });

@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { spawnSync } from '#tests/support/hostShell.ts';
 import { expect, test } from 'vitest';
 import { template } from '#tests/rules/designs.ts';
 import { tieBreakerDesign } from '#tests/support/drbdVariants.ts';

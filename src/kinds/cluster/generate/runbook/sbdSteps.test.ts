@@ -1,5 +1,5 @@
 import { byStepOrder } from '#bundle/runbook/order.ts';
-import { spawnSync } from 'node:child_process';
+import { spawnSync } from '#tests/support/hostShell.ts';
 import { expect, test } from 'vitest';
 import { sbdDisklessDesign, sbdOnLunDesign } from '#tests/support/fencingDesigns.ts';
 import { joinDeployments, type RunbookStep } from '#bundle/runbook/deployment.ts';

@@ -1,5 +1,5 @@
 import { byStepOrder } from '#bundle/runbook/order.ts';
-import { execFileSync } from 'node:child_process';
+import { execFileSync } from '#tests/support/hostShell.ts';
 import { expect, test } from 'vitest';
 import { template } from '#tests/rules/designs.ts';
 import { drbd84Design, tieBreakerDesign } from '#tests/support/drbdVariants.ts';

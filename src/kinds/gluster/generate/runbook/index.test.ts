@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync } from '#tests/support/hostShell.ts';
 import { describe, expect, test } from 'vitest';
 import { glusterDesign, type GlusterDesign } from '#tests/support/glusterDesign.ts';
 import { joinDeployments, type Deployment } from '#bundle/runbook/deployment.ts';

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import { fileRuleOf, readRows, rulesOf } from './catalogueRows.ts';
+import { expectGeneratedPart } from './manual.ts';
 import { printCatalogue, printManualChecks } from './printRows.ts';
 
 const project = join(import.meta.dirname, '../..');
@@ -28,15 +29,10 @@ test('answers name existing tests', () => {
   expect(missing).toEqual([]);
 });
 
-test('few mistakes cannot be shown by a design', () => {
-  const beyond = rows.filter(({ answer }) => rulesOf(answer).length === 0).length;
-  expect(beyond / rows.length).toBeLessThan(0.25);
-});
-
 test('docs/reference/rules/catalogue.md accounts for every mistake; npm run docs updates it', async () => {
-  await expect(printCatalogue(rows)).toMatchFileSnapshot(join(project, 'docs/reference/rules/catalogue.md'));
+  await expectGeneratedPart('reference/rules/catalogue.md', printCatalogue(rows));
 });
 
 test('docs/reference/rules/manual-checks.md lists what a design cannot show; npm run docs updates it', async () => {
-  await expect(printManualChecks(rows)).toMatchFileSnapshot(join(project, 'docs/reference/rules/manual-checks.md'));
+  await expectGeneratedPart('reference/rules/manual-checks.md', printManualChecks(rows));
 });

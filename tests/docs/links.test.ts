@@ -3,9 +3,11 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 
 const project = join(import.meta.dirname, '../..');
-const pages = readdirSync(join(project, 'docs'), { recursive: true, encoding: 'utf8' })
-  .filter((path) => path.endsWith('.md'))
-  .map((path) => join('docs', path));
+const pages = ['docs', 'src'].flatMap((folder) =>
+  readdirSync(join(project, folder), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.md') && !path.startsWith('kinds'))
+    .map((path) => join(folder, path)),
+);
 
 test.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...pages])(
   'the links and source paths in %s exist',

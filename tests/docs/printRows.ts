@@ -11,20 +11,11 @@ const TITLES: Readonly<Record<string, string>> = {
   san: 'SAN',
 };
 
-const WRITTEN = '<!-- Generated from docs/reference/rules/rows by `npm run docs`. -->';
-
 /** The table of known mistakes and the rules that detect them. */
 export function printCatalogue(rows: readonly Row[]): string {
   const answered = rows.filter(({ answer }) => rulesOf(answer).length > 0).length;
-  const head = [
-    '# Known mistakes',
-    '',
-    `This page lists ${rows.length} known mistakes in redundant storage. Rules detect ${answered} of them in a design, and ${rows.filter(({ answer }) => fileRuleOf(answer)).length} more in`,
-    '[imported files](../import.md). For the others, see [Manual checks](manual-checks.md).',
-    '',
-    WRITTEN,
-    '',
-  ];
+  const inFiles = rows.filter(({ answer }) => fileRuleOf(answer)).length;
+  const head = [`${rows.length} mistakes: ${answered} detected in a design, ${inFiles} in imported files.`, ''];
   return [...head, ...chapters(rows).flatMap(([chapter, list]) => tableOf(chapter, list))].join('\n');
 }
 
@@ -48,24 +39,9 @@ export function printManualChecks(rows: readonly Row[]): string {
   const preflight = rows.flatMap(({ id, answer }) =>
     'preflight' in answer ? [`- **${id}**: ${answer.preflight} *Why there is no rule:* ${answer.because}`] : [],
   );
-  return [
-    '# Manual checks',
-    '',
-    WRITTEN,
-    '',
-    '## Check on the hosts',
-    '',
-    'These mistakes are visible only on the real systems. Check for them before each deployment.',
-    '',
-    ...preflight,
-    '',
-    '## Prevented by the generated files',
-    '',
-    'A design cannot contain these mistakes, because the generated files always use the correct setting.',
-    '',
-    ...written,
-    '',
-  ].join('\n');
+  return ['## Check on the hosts', '', ...preflight, '', '## Prevented by the generated files', '', ...written].join(
+    '\n',
+  );
 }
 
 function chapters(rows: readonly Row[]): [string, Row[]][] {

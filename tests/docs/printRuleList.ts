@@ -13,16 +13,7 @@ export interface RuleChapter {
  */
 export function printRuleList(chapters: readonly RuleChapter[], pageOf: (rule: Rule) => string): string {
   const count = chapters.reduce((sum, { rules }) => sum + rules.length, 0);
-  return [
-    '# Rules',
-    '',
-    `Quorate checks a design against ${count} rules. An error blocks the bundle. A warning means that the design fails under a foreseeable fault. An info finding recommends a best practice.`,
-    'If the `lab` profile lowers the severity of a rule, the lab severity is shown in parentheses.',
-    '',
-    '<!-- Written by the program; `npm run docs` renews it. -->',
-    '',
-    ...chapters.flatMap((chapter) => printChapter(chapter, pageOf)),
-  ].join('\n');
+  return [`${count} rules.`, '', ...chapters.flatMap((chapter) => printChapter(chapter, pageOf))].join('\n');
 }
 
 function printChapter({ kindId, title, rules }: RuleChapter, pageOf: (rule: Rule) => string): string[] {

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
 import { beforeAll, expect, test } from 'vitest';
 import { pacemakerSettingsToCompare } from '../../src/kinds/cluster/import/config/mergePacemaker.ts';
@@ -6,6 +5,7 @@ import { describeDifference, findDifferences } from '../../src/engine/findDiffer
 import type { PacemakerConfig } from '../../src/formats/pacemaker/pacemakerConfig.ts';
 import { readConfig, type ConfigDocument } from '../../src/import/config/readConfig.ts';
 import { removeSecrets } from '../../src/import/config/removeSecrets.ts';
+import { checkedFigures } from '../docs/manual.ts';
 import { describeShared } from '../support/describeShared.ts';
 import { CORPUS_KINDS, readCorpus, truthOf, type CorpusFile } from './corpus.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
@@ -66,7 +66,7 @@ describeShared('the corpus', ['corpora/INDEX.tsv'], () => {
       if (result.ok) expect(() => findingsOf(result.value.design), file).not.toThrow();
       else expect(result.error[0]?.message, `${kind} ${file}`).toMatch(/\.$/);
     }
-  }, 120_000);
+  });
 
   test('the filter for secrets changes only lines that name one', () => {
     const changed = ofKind(...CORPUS_KINDS).flatMap(({ text }) => {
@@ -95,11 +95,10 @@ describeShared('the corpus', ['corpora/INDEX.tsv'], () => {
     });
     const total = (at: number): number => counted.reduce((sum, { cells }) => sum + cells[at]!, 0);
     expect(total(2) / total(1)).toBeGreaterThanOrEqual(0.95);
-    const page = readFileSync(new URL('../../docs/reference/import.md', import.meta.url), 'utf8');
-    expect(page.match(/^\| `[\w-]+` \|[\d |]+$/gm)).toEqual(
-      counted.map(({ kind, cells }) => `| \`${kind}\` | ${cells.join(' | ')} |`),
+    expect(checkedFigures('reference/import.md', 'tests/import/corpus.test.ts')).toEqual(
+      counted.map(({ cells }) => cells),
     );
-  }, 60_000);
+  });
 
   test('DRBD resources, hosts, devices and addresses are those that drbdadm reads', () => {
     const files = ofKind('drbd').filter((file) => DESCRIBES['drbd']!.test(file.text));

@@ -38,14 +38,16 @@ export async function benchEdits(browser: Browser, url: string): Promise<Report>
     percentile(valuesOf(samples, title, name, field), 0.5);
   const speedup = (title: string, limit: number): Target[] =>
     EDITS.map((name) => ({
-      what: `${name} at ${title}, speed relative to the baseline`,
+      what: `an edit at ${title}, speed relative to the baseline`,
+      edit: name,
       value: median(title, name, 'baseline') / median(title, name, 'own'),
       bound: 'at least',
       limit,
       unit: '×',
     }));
   const growth = EDITS.map((name): Target => ({
-    what: `${name} at 1,000 servers, time relative to 100 servers`,
+    what: 'an edit at 1,000 servers, time relative to 100 servers',
+    edit: name,
     value: median('1000 servers', name, 'own') / median('100 servers', name, 'own'),
     bound: 'at most',
     limit: 2,
@@ -89,9 +91,9 @@ export async function benchConnected(browser: Browser, url: string): Promise<Rep
   const targets = subjects.flatMap(({ design: { title } }) =>
     EDITS.map((name): Target => {
       const median = (field: 'own' | 'graphviz'): number => percentile(valuesOf(samples, title, name, field), 0.5);
-      const what = `${name} in the ${title}, time less two frames relative to Graphviz`;
       return {
-        what,
+        what: `an edit in the ${title}, time less two frames relative to Graphviz`,
+        edit: name,
         value: Math.max(0, median('own') - 2 * FRAME) / median('graphviz'),
         bound: 'at most',
         limit: 1.3,

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
@@ -35,6 +36,13 @@ async function runComparison([folder, ...rest]: readonly string[]): Promise<void
   );
 }
 
+function currentCommit(): string {
+  const { status, stdout } = spawnSync('git', ['describe', '--always', '--dirty', '--abbrev=8', '--exclude=*'], {
+    encoding: 'utf8',
+  });
+  return status === 0 ? stdout.trim() : 'unknown';
+}
+
 function refuse(message: string): void {
   console.error(message);
   process.exitCode = 2;
@@ -64,10 +72,11 @@ async function runParts(parts: readonly (readonly [name: string, run: Part])[]):
       const started = performance.now();
       const report = await withServer('dist', (url) => run(browser, url));
       reports.push(report);
-      for (const { what, value, unit } of report.targets) console.log(`  ${what}: ${round(value)} ${unit}`);
+      for (const { what, edit, value, unit } of report.targets)
+        console.log(`  ${what}${edit ? `, ${edit}` : ''}: ${round(value)} ${unit}`);
       console.log(`  ${Math.round((performance.now() - started) / 1000)} s`);
     }
-    const text = printReports(machine(browser.version()), reports);
+    const text = printReports(currentCommit(), machine(browser.version()), reports);
     console.log(`\n${text}`);
     return text;
   } finally {

@@ -3,6 +3,8 @@ import { round } from './statistics.ts';
 /** A measured figure and the limit that it has to meet. */
 export interface Target {
   readonly what: string;
+  /** The edit that was measured, if several have this target. */
+  readonly edit?: string;
   readonly value: number;
   readonly bound: 'at least' | 'at most';
   readonly limit: number;
@@ -18,24 +20,44 @@ export interface Report {
   readonly blocks: readonly string[];
 }
 
-/** The results as a Markdown page: a section for each part with its method, then all targets with their verdicts. */
-export function printReports(machine: string, reports: readonly Report[]): string {
+/** The results as a Markdown page: the missed targets, then a section for each part with its method. */
+export function printReports(commit: string, machine: string, reports: readonly Report[]): string {
   const targets = reports.flatMap((report) => report.targets);
   const blocks = [
     '# Performance',
-    'The benchmark measures how long an edit takes to reach the diagram, how fast the app loads, and how the commands scale with the size of a design. Each section gives its method and its figures, and the last one compares them with our targets.',
-    `One run of \`npm run bench\` on ${machine}. Times are in milliseconds; one frame is 16.7 ms.`,
+    'The benchmark measures how long an edit takes to reach the diagram, how fast the app loads, and how the commands scale with the size of a design. Each section gives its method and its figures.',
+    `One run of \`npm run bench\` at commit ${commit}, on ${machine}. Times are in milliseconds; one frame is 16.7 ms.`,
+    ...printMissedTargets(targets),
     ...reports.flatMap(({ title, blocks: own }) => [`## ${title}`, ...own]),
-    ...(targets.length === 0
-      ? []
-      : ['## Targets', table([['what', 'measured', 'target', 'verdict'], ...targets.map(targetRow)])]),
   ];
   return `${blocks.join('\n\n')}\n`;
 }
 
-function targetRow({ what, value, bound, limit, unit }: Target): string[] {
-  const isMet = bound === 'at least' ? value >= limit : value <= limit;
-  return [what, `${round(value)} ${unit}`, `${bound} ${limit} ${unit}`, isMet ? 'met' : '**missed**'];
+function printMissedTargets(targets: readonly Target[]): string[] {
+  if (targets.length === 0) return [];
+  const missed = targets.filter(({ value, bound, limit }) => !(bound === 'at least' ? value >= limit : value <= limit));
+  if (missed.length === 0) return [`All ${targets.length} targets are met.`];
+  const rows = [...new Set(missed.map(({ what }) => what))].map((what) =>
+    missedRow(missed.filter((target) => target.what === what)),
+  );
+  return [
+    '## Missed targets',
+    `${targets.length - missed.length} of ${targets.length} targets are met. These are missed:`,
+    table([['what', 'target', 'measured'], ...rows]),
+  ];
+}
+
+/** One row for the edits that miss the same target. */
+function missedRow(targets: readonly Target[]): string[] {
+  const figures = targets.map(({ edit, value, limit, unit }) => {
+    // Rounding must not make a missed target look met.
+    const figure = Number(round(value)) === limit ? value.toPrecision(4) : round(value);
+    return `${edit === undefined ? '' : `${edit}: `}${figure} ${unit}`;
+  });
+  return [
+    ...targets.slice(0, 1).flatMap(({ what, bound, limit, unit }) => [what, `${bound} ${limit} ${unit}`]),
+    figures.join(', '),
+  ];
 }
 
 /** A Markdown table. The first row is the header. */

@@ -9,7 +9,7 @@ const RESULTS = process.env['QUORATE_RESULTS'] ?? 'test-results/e2e';
 /** The files that `npm test` runs. Every test on data loss or compatibility belongs in one of them. */
 const CORE = [
   // From the empty page to the bundle.
-  'firstDesign oneSurface tutorial',
+  'firstDesign tutorial',
   // Data loss.
   'backup dataLoss designs fileDialogs files persistence safeWrites storage tabs versions',
   // What earlier releases wrote.

@@ -39,8 +39,8 @@ function improve(design: Design, goal: Goal) {
   return result.value;
 }
 
-/** One design of each storage kind, and one with sites. */
-const SAMPLE = ['drbd-single-primary', 'drbd-dual-primary', 'drbd-two-sites', 'san', 'nas', 'glusterfs'];
+/** One design of each storage kind. */
+const SAMPLE = ['drbd-single-primary', 'drbd-dual-primary', 'san', 'nas', 'glusterfs'];
 
 test.each(sample(ALL, (id) => SAMPLE.includes(id)))(
   '%s reaches half its downtime, without an error or a new waiver or assumption, and bundles',

@@ -6,24 +6,24 @@ const PORT = Number(process.env['QUORATE_PORT'] ?? 4173);
 /** Playwright empties its output folder, so each run of `.ci/run` has its own. */
 const RESULTS = process.env['QUORATE_RESULTS'] ?? 'test-results/e2e';
 
-/** The files that `npm test` runs. Every test on data loss or compatibility belongs in one of them. */
-const CORE = [
+/** The files that `npm test` runs. A test on data loss in any other file has `@core` in its title. */
+const CORE_FILES = [
   // From the empty page to the bundle.
   'firstDesign tutorial',
   // Data loss.
   'backup dataLoss designs fileDialogs files persistence safeWrites storage tabs versions',
   // What earlier releases wrote.
   'compatibility links',
-]
-  .flatMap((names) => names.split(' '))
-  .map((name) => `**/${name}.spec.ts`);
+].flatMap((names) => names.split(' '));
+const CORE = new RegExp(` (${CORE_FILES.join('|')})\\.spec\\.ts |@core`);
 
 /** Tests of the production build: the web app in Chromium, and the command. */
 export default defineConfig({
   testDir: 'e2e',
+  testMatch: '**/*.spec.ts',
   projects: [
-    { name: 'core', testMatch: CORE },
-    { name: 'extended', testMatch: '**/*.spec.ts', testIgnore: CORE },
+    { name: 'core', grep: CORE },
+    { name: 'extended', grepInvert: CORE },
   ],
   fullyParallel: true,
   workers: 2,

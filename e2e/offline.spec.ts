@@ -76,7 +76,7 @@ test('everything works with the network cut after the first load', async ({ kept
   expect(bytes.toString()).toContain('<svg');
 });
 
-test('a newer build waits until the user asks for it, and nothing is lost', async ({ kept, site, page }) => {
+test('a newer build waits until the user asks for it, and nothing is lost @core', async ({ kept, site, page }) => {
   await kept.startFrom('NAS');
   site.build = 'newer-';
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
@@ -91,7 +91,7 @@ test('a newer build waits until the user asks for it, and nothing is lost', asyn
   expect(builds).toHaveLength(1);
 });
 
-test('a newer build is not loaded while there are unsaved changes', async ({ kept, site, page }) => {
+test('a newer build is not loaded while there are unsaved changes @core', async ({ kept, site, page }) => {
   await kept.startFrom('NAS');
   await fillStore(page);
   await page.getByLabel('Design name').fill('Precious');

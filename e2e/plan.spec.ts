@@ -110,7 +110,7 @@ test('a step is selected and expanded by keyboard, and axe reports no violation'
   await workbench.expectAccessibleInAllLooks('dialog[open]');
 });
 
-test('the imported state outlasts thirty later versions and a reload', async ({ workbench, page }) => {
+test('the imported state outlasts thirty later versions and a reload @core', async ({ workbench, page }) => {
   await page.clock.install();
   await importFiles(workbench);
   for (let minute = 1; minute <= 31; minute += 1) {

@@ -60,6 +60,11 @@ describe('the filter', () => {
     const text = `x="${unit.repeat(1_000_000 / unit.length)}user=a:b"\npassword=${MARK}`;
     expect(withoutHang(() => removeSecrets(text)).text.includes(MARK)).toBe(false);
   });
+
+  test('does not hang on a string that is never closed', () => {
+    const text = `x="${'\\"'.repeat(500_000)}\npassword=${MARK}`;
+    expect(withoutHang(() => removeSecrets(text)).text.includes(MARK)).toBe(false);
+  });
 });
 
 describe('planted secrets', () => {

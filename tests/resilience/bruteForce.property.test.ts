@@ -19,6 +19,9 @@ const unfenced = change('drbd-single-primary', {
   'drbd-kolab': { fencing: 'dont-care' },
 });
 
+const describeCutSet = ({ elementIds, status, dependsOnOrder }) =>
+  `${elementIds.toSorted().join(' ')}: ${status}${dependsOnOrder ? ', depending on the order' : ''}`;
+
 /** Simulates every sequence of distinct failures as a scenario of the whole design, and keeps the minimal sets. */
 function bruteForce(design, order) {
   const healthy = engine.analyze(design);
@@ -33,26 +36,32 @@ function bruteForce(design, order) {
     const key = sequence.toSorted().join(' ');
     outcomes.set(
       key,
-      subjects.map((subject, at) =>
-        worstOf([statusOf(subject, analysis.groupOf(subject.element.id)), outcomes.get(key)?.[at]]),
-      ),
+      subjects.map((subject, at) => [
+        statusOf(subject, analysis.groupOf(subject.element.id)),
+        ...(outcomes.get(key)?.[at] ?? []),
+      ]),
     );
     if (sequence.length < order) for (const id of ids) if (!sequence.includes(id)) visit([...sequence, id]);
   };
   visit([]);
   return subjects.map((_, at) => {
-    if (isOutage(outcomes.get('')[at])) return [];
-    const cuts = [...outcomes].filter(([, statuses]) => isOutage(statuses[at])).map(([key]) => key.split(' '));
+    if (isOutage(worstOf(outcomes.get('')[at]))) return [];
+    const cuts = [...outcomes].filter(([, statuses]) => isOutage(worstOf(statuses[at]))).map(([key]) => key.split(' '));
     const minimal = cuts.filter(
       (set) => !cuts.some((other) => other.length < set.length && other.every((id) => set.includes(id))),
     );
-    return minimal.map((set) => `${set.join(' ')}: ${outcomes.get(set.join(' '))[at]}`).sort();
+    return minimal
+      .map((elementIds) => {
+        const statuses = outcomes.get(elementIds.join(' '))[at];
+        return describeCutSet({ elementIds, status: worstOf(statuses), dependsOnOrder: new Set(statuses).size > 1 });
+      })
+      .sort();
   });
 }
 
 function search(design, order) {
   return analyzeResilience(engine.analyze(design), order).services.map(({ scenarios }) =>
-    scenarios.map(({ elementIds, status }) => `${elementIds.toSorted().join(' ')}: ${status}`).sort(),
+    scenarios.map(describeCutSet).sort(),
   );
 }
 

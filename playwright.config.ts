@@ -1,8 +1,10 @@
+import { once } from 'node:events';
+import { createServer, type AddressInfo } from 'node:net';
 import { defineConfig } from '@playwright/test';
 import { findBrowser } from './scripts/findBrowser.mjs';
 
-/** Set another port to test several checkouts at once. */
-const PORT = Number(process.env['QUORATE_PORT'] ?? 4173);
+/** Each run has its own server on a free port, so that it never tests another build. The workers inherit the variable. */
+const PORT = (process.env['QUORATE_PORT'] ??= String(await findFreePort()));
 /** Playwright empties its output folder, so each run of `.ci/run` has its own. */
 const RESULTS = process.env['QUORATE_RESULTS'] ?? 'test-results/e2e';
 
@@ -46,7 +48,14 @@ export default defineConfig({
   webServer: {
     command: `"${process.execPath}" dist/cli/quorate.js serve --port ${PORT}`,
     url: `http://127.0.0.1:${PORT}`,
-    reuseExistingServer: process.env['CI'] !== 'true',
     timeout: 60_000,
   },
 });
+
+async function findFreePort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return port;
+}

@@ -51,7 +51,8 @@ async function checkWords() {
   return { code: problems.length > 0 ? 1 : 0, output: problems.join('\n'), summary: `${files.length} files` };
 }
 
-const quiet = { quiet: true, env: { FORCE_COLOR: '0', NO_COLOR: '1' } };
+// The native TypeScript compiler would go on after Ctrl+C.
+const quiet = { quiet: true, killOnSignal: true, env: { FORCE_COLOR: '0', NO_COLOR: '1' } };
 
 // Slowest first, so that both workers finish at about the same time.
 const parts = [
@@ -105,5 +106,6 @@ async function checkAll() {
 const started = Date.now();
 const failed = (await installDependencies()) ? await checkAll() : ['dependencies'];
 const seconds = ((Date.now() - started) / 1000).toFixed(0);
+if (failed.includes('format')) console.log('npm run format corrects the format.');
 console.log(failed.length === 0 ? `All checks passed in ${seconds} s.` : `Checks failed: ${failed.join(', ')}.`);
 process.exitCode = failed.length === 0 ? 0 : 1;

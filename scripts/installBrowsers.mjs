@@ -15,10 +15,12 @@ export async function installBrowser() {
     async () => canInstallPackages() && (await installPackages(['chromium'])),
     async () => {
       console.log('Installing a Chromium (playwright install) ...');
-      await runTool('playwright', ['install', 'chromium'], { quiet: true });
+      const { code, output } = await runTool('playwright', ['install', 'chromium'], { quiet: true });
+      if (code !== 0) console.error(output);
     },
   ];
-  for (const attempt of attempts) {
+  // No other browser is used while the variable is set, so installing one would not help.
+  for (const attempt of process.env['CHROMIUM_PATH'] ? attempts.slice(0, 1) : attempts) {
     await attempt();
     const path = findBrowser();
     if (!path) continue;
@@ -38,6 +40,6 @@ export async function installBrowser() {
  */
 export async function installFirefox() {
   const { findFirefox } = await import('./findBrowser.mjs');
-  if (!findFirefox() && canInstallPackages()) await installPackages(['firefox-esr']);
+  if (!process.env['FIREFOX_PATH'] && !findFirefox() && canInstallPackages()) await installPackages(['firefox-esr']);
   return findFirefox();
 }

@@ -19,22 +19,38 @@ const TOOLS = {
  * Runs a command and waits for it.
  * @param {string} command
  * @param {readonly string[]} args
- * @param {{ env?: Record<string, string>, quiet?: boolean }} [options] quiet: collect the output instead of showing it
+ * @param {{ env?: Record<string, string>, quiet?: boolean, killOnSignal?: boolean }} [options] quiet: collect the output instead
+ *   of showing it. killOnSignal: for a command that ignores Ctrl+C, and has nothing to clean up.
  * @returns {Promise<{ code: number, output: string }>} code 127 if it could not be started
  */
-export function run(command, args, { env = {}, quiet = false } = {}) {
+export function run(command, args, { env = {}, quiet = false, killOnSignal = false } = {}) {
   return new Promise((resolve) => {
+    const detached = killOnSignal && process.platform !== 'win32';
     const child = spawn(command, args, {
       cwd: project,
+      detached,
       env: { ...process.env, ...env },
       stdio: quiet ? ['ignore', 'pipe', 'pipe'] : ['ignore', 'inherit', 'inherit'],
     });
+    if (detached && child.pid !== undefined) killGroupOnSignal(child);
     let output = '';
     child.stdout?.on('data', (data) => (output += data));
     child.stderr?.on('data', (data) => (output += data));
     child.on('error', (error) => resolve({ code: 127, output: `${output}${error.message}\n` }));
     child.on('close', (code, signal) => resolve({ code: code ?? (signal ? 1 : 0), output }));
   });
+}
+
+function killGroupOnSignal(child) {
+  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+  const forget = () => signals.forEach((signal) => process.off(signal, kill));
+  function kill(signal) {
+    forget();
+    process.kill(-child.pid, 'SIGKILL');
+    process.kill(process.pid, signal);
+  }
+  for (const signal of signals) process.on(signal, kill);
+  child.on('exit', forget);
 }
 
 /** Runs a tool of the project's packages; `name` is a key of TOOLS. */

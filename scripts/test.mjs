@@ -107,18 +107,26 @@ const toolsStage = () =>
     return { problems: lack === '' ? [] : missing(`Some integration tests cannot run: ${lack}`) };
   });
 
+/** A variable that names no working browser is a mistake, and always a failure. */
+function missingBrowser(variable, message, isRequired) {
+  const named = process.env[variable];
+  if (named) return [`${variable} is ${named}, which is not a browser that starts here.`];
+  const advice = `${message}: install it, or set ${variable}.`;
+  return isRequired ? [advice] : missing(advice);
+}
+
 let hasChromium = false;
 const chromiumStage = () =>
   stage('install Chromium', async () => {
     hasChromium = (await installBrowser()) !== undefined;
     return {
-      problems: hasChromium ? [] : missing('The browser tests need Chromium: install it, or set CHROMIUM_PATH.'),
+      problems: hasChromium ? [] : missingBrowser('CHROMIUM_PATH', 'The browser tests need Chromium', only === 'e2e'),
     };
   });
 
 const firefoxStage = () =>
   stage('install Firefox', async () => ({
-    problems: (await installFirefox()) ? [] : missing('One test needs Firefox: install it, or set FIREFOX_PATH.'),
+    problems: (await installFirefox()) ? [] : missingBrowser('FIREFOX_PATH', 'One test needs Firefox', false),
   }));
 
 const unitStage = () => stage('unit', () => vitest(['unit', 'unit-isolated']));

@@ -116,7 +116,9 @@ function formatDuration(seconds) {
 export function printSummary(stages, seconds, skipReasons = []) {
   const files = stages.flatMap((stage) => stage.files);
   const problems = stages.flatMap((stage) => stage.problems);
-  if (problems.length === 0 && files.length === 0) problems.push('no test matched');
+  // Vitest counts the tests that a name filter leaves out as skipped.
+  const hasRunNothing = sum(files, 'passed') + sum(files, 'failed') === 0 && skipReasons.length === 0;
+  if (problems.length === 0 && hasRunNothing) problems.push('no test matched');
 
   console.log('\n=== Slowest files (min:s)');
   for (const slow of files.toSorted((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_FILES)) {

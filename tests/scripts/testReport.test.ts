@@ -90,3 +90,9 @@ describe('a run that continues another', () => {
     expect(printed.at(-1)).toEqual(['3 passed, 1 failed']);
   });
 });
+
+test('a run that skips every test fails, unless the platform is the reason', () => {
+  silenced('log');
+  const stages = [{ name: 'unit', seconds: 1, problems: [], files: RUNNERS.Vitest(['left out by a filter']) }];
+  expect([printSummary(stages, 1), printSummary(stages, 1, ['They need root.'])]).toEqual([false, true]);
+});

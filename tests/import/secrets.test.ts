@@ -62,7 +62,7 @@ describe('the filter', () => {
   });
 
   test('does not hang on a string that is never closed', () => {
-    const text = `"${'\\"'.repeat(500_000)}\npassword=${MARK}`;
+    const text = `"${'\\"'.repeat(500_000)} password=${MARK}`;
     expect(withoutHang(() => removeSecrets(text)).text.includes(MARK)).toBe(false);
   });
 });

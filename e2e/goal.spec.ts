@@ -11,7 +11,7 @@ test('a missed goal gives a warning, and its improvements are one undo step', as
   await goal.getByLabel('Most downtime per year').fill('5');
   await goal.getByRole('checkbox', { name: 'switch' }).check();
   await expect(goal).toContainText('The goal is not met.');
-  await expect(workbench.part(testIds.findingsCount)).toContainText('2 warnings', { timeout: 30_000 });
+  await expect(workbench.part(testIds.findingsCount)).toContainText('2 warnings');
 
   await goal.getByRole('button', { name: 'Find improvements…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Improvements' });
@@ -19,21 +19,21 @@ test('a missed goal gives a warning, and its improvements are one undo step', as
   await expect(dialog.getByRole('row', { name: /^1\. Add two redundant switches/ })).toContainText('2 × Switch');
   await workbench.expectAccessible();
   await dialog.getByRole('button', { name: 'Apply 2 steps' }).click();
-  await expect(goal).toContainText('The goal is met.', { timeout: 30_000 });
-  await expect(workbench.part(testIds.findingsCount)).toContainText('0 warnings', { timeout: 30_000 });
+  await expect(goal).toContainText('The goal is met.');
+  await expect(workbench.part(testIds.findingsCount)).toContainText('0 warnings');
 
   await page.getByRole('button', { name: /^Undo/ }).first().click();
-  await expect(goal).toContainText('have an estimated 66 min', { timeout: 30_000 });
+  await expect(goal).toContainText('have an estimated 66 min');
   await expect(goal.getByLabel('Most downtime per year')).toHaveValue('5');
 });
 
 test('a long search shows its progress and can be canceled', async ({ workbench, page }) => {
   await workbench.startFrom('Kolab on all of them');
   await workbench.openTab('Resilience');
-  await page.getByLabel('Most downtime per year').fill('0', { timeout: 30_000 });
+  await page.getByLabel('Most downtime per year').fill('0');
   await page.getByRole('button', { name: 'Find improvements…' }).click();
   const progress = page.getByRole('progressbar', { name: 'Searching' });
-  await expect(progress).not.toHaveAttribute('value', '0', { timeout: 30_000 });
+  await expect(progress).not.toHaveAttribute('value', '0');
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
   await expect.poll(() => page.workers().filter((worker) => /improve/.test(worker.url())).length).toBe(0);
 });

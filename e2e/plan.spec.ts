@@ -22,7 +22,6 @@ const FILES = editedFiles({
     ['    unfence-peer "/usr/lib/drbd/crm-unfence-peer.9.sh";\n', ''],
   ],
 });
-const PLANNED = { timeout: 30_000 };
 
 const review = (page: Page): Locator => page.getByRole('dialog', { name: 'Plan change' });
 const status = (page: Page): Locator => review(page).getByRole('status').first();
@@ -44,7 +43,7 @@ async function fixAndPlan(workbench: Workbench): Promise<void> {
     .getByRole('button', { name: /^Set the fencing policy/ })
     .click();
   await workbench.page.getByRole('button', { name: 'Apply and plan change…' }).click();
-  await expect(status(workbench.page)).toContainText('1 step: 1 without impact.', PLANNED);
+  await expect(status(workbench.page)).toContainText('1 step: 1 without impact.');
 }
 
 async function openFromMenu(page: Page, item = 'Plan change…'): Promise<void> {
@@ -124,7 +123,7 @@ test('the imported state outlasts thirty later versions and a reload @core', asy
   const select = review(page).getByLabel('Current state');
   await expect(select.locator('option:checked')).toContainText('As imported');
   await expect(select.locator('option:not([value="files"])')).toHaveCount(30);
-  await expect(status(page)).toContainText('No changes', PLANNED);
+  await expect(status(page)).toContainText('No changes');
   await expect(downloadButton(page)).toBeDisabled();
 });
 
@@ -145,17 +144,17 @@ test('a drawn design asks for its current state, and is planned from a saved ver
   await openFromMenu(page, 'Version history');
   await page.getByRole('list', { name: 'Versions' }).getByRole('button').last().click();
   await page.getByRole('button', { name: 'Plan change from this version' }).click();
-  await expect(status(page)).toContainText('1 with an outage', PLANNED);
+  await expect(status(page)).toContainText('1 with an outage');
   await expect(steps(page).filter({ hasText: 'Interrupts service' })).toContainText(/Outage.*Web/);
   await expect(review(page)).toContainText(/RemovedWeb/);
   await review(page).getByLabel('Current state').selectOption({ index: 0 });
-  await expect(status(page)).toContainText('No changes', PLANNED);
+  await expect(status(page)).toContainText('No changes');
 });
 
 test('a design with a new error is refused with that error', async ({ workbench, page }) => {
   await workbench.openDesign(example('drbd-single-primary', { 'drbd-kolab': { fencing: 'dont-care' } }));
   await planFrom(page, example('drbd-single-primary'));
-  await expect(status(page)).toContainText('No plan: the open design has errors', PLANNED);
+  await expect(status(page)).toContainText('No plan: the open design has errors');
   await expect(review(page).getByRole('list', { name: 'Problems' })).toContainText('drbd/no-fencing-no-quorum');
   await expect(downloadButton(page)).toBeDisabled();
   await workbench.expectAccessible();
@@ -169,7 +168,7 @@ test.describe('on a phone', () => {
     const { 'floating-address-192-0-2-10': _, ...others } = elements;
     await workbench.openDesign({ ...rest, elements });
     await planFrom(page, { ...rest, elements: others });
-    await expect(marks(workbench, 'added')).toHaveAttribute('data-of', 'floating-address-192-0-2-10', PLANNED);
+    await expect(marks(workbench, 'added')).toHaveAttribute('data-of', 'floating-address-192-0-2-10');
     await steps(page).first().getByText('Commands, check and undo').tap();
     const overflowing = await review(page).evaluate(
       (dialog) =>

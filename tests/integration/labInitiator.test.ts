@@ -27,7 +27,7 @@ async function startTarget(folder: string, file: string): Promise<number> {
   onTestFinished(() => void daemon.kill('SIGKILL'));
   const tgtadm = (mode: string, operation: string, ...args: string[]): number | null =>
     spawnSync('tgtadm', ['--lld', 'iscsi', '--mode', mode, '--op', operation, '--tid', '1', ...args], { env }).status;
-  await vi.waitUntil(() => tgtadm('target', 'new', '--targetname', LUN.iqn) === 0, { timeout: 30_000 });
+  await vi.waitUntil(() => tgtadm('target', 'new', '--targetname', LUN.iqn) === 0, { timeout: 120_000 });
   expect(tgtadm('logicalunit', 'new', '--lun', '1', '--backing-store', file)).toBe(0);
   expect(tgtadm('target', 'bind', '--initiator-name', LUN.initiator)).toBe(0);
   return port;
@@ -42,7 +42,7 @@ test.runIf(hasTools('tgtd', 'qemu-io') && existsSync(ISCSI_DRIVER))(
     writeFileSync(file, Buffer.alloc(4 << 20));
     const writer = new LunWriter('127.0.0.1', LUN, folder, await startTarget(folder, file));
     const writing = writer.write();
-    await vi.waitUntil(() => writer.count >= 4, { timeout: 30_000 }).finally(() => writer.stop());
+    await vi.waitUntil(() => writer.count >= 4, { timeout: 120_000 }).finally(() => writer.stop());
     await writing;
     expect(await writer.countLost()).toBe(0);
     const descriptor = openSync(file, 'r+');

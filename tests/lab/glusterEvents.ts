@@ -50,7 +50,7 @@ export async function enact(lab: Lab, event: ScenarioEvent): Promise<void> {
     await until(async () => {
       await gluster(lab, 'volume heal gv0');
       return !/=0x0*[1-9a-f]/.test(await succeed(lab, 'ta', 'sleep 1; getfattr -d -m afr -e hex /mnt/thin-arbiter/*'));
-    }, 60);
+    });
   } else if (event === THIN_ARBITER_FAILS) {
     await succeed(lab, 'ta', 'pkill -9 -x glusterfsd; while pgrep -x glusterfsd; do sleep 0.1; done');
   } else if (event.type === 'fail') {
@@ -63,18 +63,18 @@ export async function enact(lab: Lab, event: ScenarioEvent): Promise<void> {
 }
 
 function waitUntilHealed(lab: Lab): Promise<void> {
-  return until(async () => /^(?!.*Number of entries: [1-9-])/s.test(await gluster(lab, 'volume heal gv0 info')), 60);
+  return until(async () => /^(?!.*Number of entries: [1-9-])/s.test(await gluster(lab, 'volume heal gv0 info')));
 }
 
 /** Waits until glusterd and the client have both noticed that the brick on the node is online, or offline. */
 async function waitForBrick(lab: Lab, node: string, isOnline: boolean): Promise<void> {
   const online = `gluster --mode=script volume status gv0 detail | grep '^Online' | sed -n ${node.slice(1)}p`;
-  await until(async () => (await lab.run(node, online)).output.includes(isOnline ? ': Y' : ': N'), 60);
+  await until(async () => (await lab.run(node, online)).output.includes(isOnline ? ': Y' : ': N'));
   // On SIGUSR1 the client writes a state dump, in which the bricks are numbered from 0.
   const connection = `cd /run/gluster && rm -f glusterdump.* && pkill -USR1 -x glusterfs
 until grep -qs DUMP-END-TIME glusterdump.*; do sleep 0.1; done
 sed -n '/gv0-client-${Number(node.slice(1)) - 1}.priv]/,$p' glusterdump.* | grep -m 1 ^connected=`;
-  await until(async () => (await succeed(lab, CLIENT, connection)).trim() === `connected=${isOnline ? 1 : 0}`, 60);
+  await until(async () => (await succeed(lab, CLIENT, connection)).trim() === `connected=${isOnline ? 1 : 0}`);
 }
 
 /**

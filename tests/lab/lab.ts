@@ -110,8 +110,8 @@ export function ended(child: ChildProcess): Promise<void> {
   });
 }
 
-/** Waits until the condition holds, for at most `seconds`; a condition that never holds is an error. */
-export async function until(holds: () => boolean | Promise<boolean>, seconds = 30): Promise<void> {
+/** Waits until the condition holds. The limit, in seconds, only ends a hang. */
+export async function until(holds: () => boolean | Promise<boolean>, seconds = 180): Promise<void> {
   const end = Date.now() + seconds * 1000;
   while (!(await holds())) {
     if (Date.now() > end) throw new Error(`Waited ${seconds} s in vain for ${holds}`);

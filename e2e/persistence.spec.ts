@@ -78,3 +78,21 @@ test('hostile names are shown as text everywhere', async ({ workbench, page }) =
   expect(await page.title()).not.toBe('1');
   await workbench.expectAccessibleInAllLooks();
 });
+
+test('the name cannot be edited until the design of the last visit is open', async ({ workbench, page }) => {
+  await workbench.startFrom('NAS');
+  await workbench.waitUntilSaved();
+  let release!: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/\/editor-[^/]+\.js$/, async (route) => {
+    await released;
+    await route.continue();
+  });
+  await page.reload({ waitUntil: 'commit' });
+  const name = page.getByLabel('Design name');
+  await expect(name).toBeDisabled();
+  release();
+  await name.fill('Renamed');
+  await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
+  await expect(name).toHaveValue('Renamed');
+});

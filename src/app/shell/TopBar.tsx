@@ -135,6 +135,8 @@ function UndoButtons() {
 /** The title of the design, edited in place. */
 function DesignName() {
   const title = useEditor((state) => state.history.present.title);
+  // A rename would apply to the empty placeholder, which would then stay open instead of the last visit's design.
+  const isRestoring = useSaving((state) => state.phase === 'restoring');
   const draft = useDraft(title, (text) => {
     if (text.length > MAX_NAME_LENGTH) return fail(`Enter at most ${MAX_NAME_LENGTH} characters.`);
     commit('Rename design', (design) => ({ ...design, title: text }), 'title');
@@ -144,6 +146,7 @@ function DesignName() {
     <input
       aria-label="Design name"
       value={draft.text}
+      disabled={isRestoring}
       placeholder="Untitled design"
       autoComplete="off"
       spellCheck={false}

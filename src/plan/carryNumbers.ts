@@ -84,6 +84,10 @@ export function carryRawVolumes(source: Design, target: Design, { idOf, isPlanne
       if (isPlanned)
         return match.old && service.role === 'iscsi' && lun !== match.old.lun ? { ...kept, lun: match.old.lun } : kept;
       const name = kept.logicalVolume ?? match.now.logicalVolume;
+      if (match.old && (match.old.logicalVolume === undefined) !== (name === undefined))
+        refuse(
+          `${after.get(kept.storageId)?.name ?? ''} holds the data of ${service.name} ${name === undefined ? 'in a logical volume' : 'without LVM'}, so a change to its volume group would lose that data. Add a new volume, and copy the data to it.`,
+        );
       if (
         !match.old &&
         name !== undefined &&

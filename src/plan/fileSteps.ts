@@ -80,8 +80,8 @@ function ownersOf(change: FileChange): readonly string[] {
 }
 
 /** True for a removed file that holds nothing else. Any other one, such as /etc/fstab, only loses the lines of the design. */
-function isDeleted({ path, before, after }: FileChange): boolean {
-  return !after && (before?.executable === true || /\/corosync\.conf$|\.res$/.test(path));
+function isDeleted({ before, after }: FileChange): boolean {
+  return !after && (before?.executable === true || before?.removable === true);
 }
 
 function describeEdit(change: FileChange): string {

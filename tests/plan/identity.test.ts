@@ -10,6 +10,7 @@ import { importedCluster, importFiles } from '../import/runningCluster.ts';
 import { designOf } from '../support/designOf.ts';
 import { startEditor } from '../support/editor.ts';
 import { adding, commandsOf, patched, planOf, refusalOf, reloaded, without } from './planning.ts';
+import { postgresqlInstance } from './postgresqlInstance.ts';
 import { withLuns } from './withLuns.ts';
 import { withSecondResource } from './withSecondResource.ts';
 
@@ -199,15 +200,7 @@ describe('Pacemaker ids', () => {
     expect(cibIds(afterOf(nfs, target))).toEqual(cibIds(nfs));
   });
 
-  const instance = (name) => ({
-    ...pair.elements['service-database'],
-    id: name,
-    name,
-    role: 'postgresql',
-    unit: `postgresql@15-${name}`,
-    dataPath: `/srv/kolab/${name}`,
-  });
-  const twoInstances = adding(pair, instance('one'), instance('two'));
+  const twoInstances = adding(pair, postgresqlInstance('one'), postgresqlInstance('two'));
 
   test('the second of two instances keeps its id when the first is removed', () => {
     const after = afterOf(twoInstances, without(twoInstances, 'one'));
@@ -284,6 +277,12 @@ describe('numbers that name data', () => {
     expect(refusalOf(withLuns([0, 1], [0, 1]), withLuns([0, 1], [1, 0]))).toMatch(
       /^LUN 1 of iSCSI target is another device/,
     );
+  });
+
+  test('a volume group is not put under an exported device, or taken away from it', () => {
+    const withGroup = patched(iscsi, { 'drbd-lun0-volume-0': { volumeGroup: 'luns' } });
+    expect(refusalOf(iscsi, withGroup)).toMatch(/holds the data of iSCSI target without LVM, so a change/);
+    expect(refusalOf(withGroup, iscsi)).toMatch(/holds the data of iSCSI target in a logical volume, so a change/);
   });
 
   test('a new DRBD volume does not get the minor of a removed one', () => {

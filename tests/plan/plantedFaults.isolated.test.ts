@@ -10,6 +10,7 @@ import { designOf } from '../support/designOf.ts';
 import { glusterDesign } from '../support/glusterDesign.ts';
 import { brickOn, collected, emptyDisk, replacing } from './glusterHosts.ts';
 import { adding, patched, refusalOf, without } from './planning.ts';
+import { postgresqlInstance } from './postgresqlInstance.ts';
 import { withLuns } from './withLuns.ts';
 
 const planted = vi.hoisted(() => ({ fault: {} }));
@@ -38,15 +39,6 @@ const [pair, postgres, nfs, iscsi] = ['drbd-single-primary', 'postgresql-drbd', 
 const first = (design, type) => elementsOf(design, type)[0];
 const ifTitle = (pattern, edit) => (step) => (pattern.test(step.title) ? edit(step) : step);
 const rewriting = (from, to) => (step) => ({ ...step, commands: step.commands.map((one) => one.replaceAll(from, to)) });
-
-const instance = (name) => ({
-  ...pair.elements['service-database'],
-  id: name,
-  name,
-  role: 'postgresql',
-  unit: `postgresql@15-${name}`,
-  dataPath: `/srv/kolab/${name}`,
-});
 
 const newMountPoint = () => [
   postgres,
@@ -129,7 +121,10 @@ const FAULTS = [
   },
   {
     title: 'resource ids that follow the position of their element',
-    change: () => [adding(pair, instance('one'), instance('two')), adding(pair, instance('two'))],
+    change: () => [
+      adding(pair, postgresqlInstance('one'), postgresqlInstance('two')),
+      adding(pair, postgresqlInstance('two')),
+    ],
     derivesIds: true,
     message: /The resource id p_postgresql would come to name other data/,
   },

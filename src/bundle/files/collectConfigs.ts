@@ -63,6 +63,7 @@ function joinParts(path: string, parts: readonly ConfigFragment[]): ConfigFile {
   return {
     path,
     executable: parts.some((part) => part.executable === true),
+    ...(parts.every((part) => part.removable) && { removable: true }),
     lines: ([] as ConfigFile['lines']).concat(...sorted.map(({ lines }) => lines)),
   };
 }

@@ -18,12 +18,15 @@ export interface ConfigFragment {
   readonly executable?: boolean;
   /** True if no other fragment may write to this file. */
   readonly exclusive?: boolean;
+  /** True if the file exists only for its elements, so that a host that loses them deletes it. A script always does. */
+  readonly removable?: boolean;
 }
 
 /** A finished text file of the bundle. */
 export interface ConfigFile {
   readonly path: string;
   readonly executable: boolean;
+  readonly removable?: boolean;
   readonly lines: readonly ConfigLine[];
 }
 

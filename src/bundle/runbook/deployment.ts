@@ -71,6 +71,8 @@ export interface RunbookStep extends StepPosition, Dependencies {
   /** For a preflight check: what the administrator must prepare, as plain sentences for the README. Defaults to the title. */
   readonly requires?: string;
   readonly run: string;
+  /** The absolute path of the file that the step writes whole. */
+  readonly writes?: string;
   /** A shell command that must succeed afterward, whether the step ran or was skipped. */
   readonly check?: string;
   /** For a plan that takes the step over: the commands that revert it, or a sentence that says why there are none. */

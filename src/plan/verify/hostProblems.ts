@@ -20,11 +20,16 @@ export interface Moment {
 /** Everything that runs on the hosts and lacks what it needs, as sentences. */
 export function hostProblems(moment: Moment): readonly string[] {
   const own = [...moment.hosts].flatMap(([id, items]) =>
-    [...unitProblems(id, items, moment), ...nfsProblems(id, items, moment), ...corosyncProblems(items)].map(
+    [...unitProblems(id, items, moment), ...nfsProblems(id, items, moment)].map(
       (text) => `On ${moment.nameOf(id)}, ${text}.`,
     ),
   );
   return [...own, ...peerProblems(moment)];
+}
+
+/** The files that their own program would reject, as sentences. */
+export function rejectedFiles(hosts: SystemState, nameOf: Moment['nameOf']): readonly string[] {
+  return [...hosts].flatMap(([id, items]) => corosyncProblems(items).map((text) => `On ${nameOf(id)}, ${text}.`));
 }
 
 function unitProblems(hostId: ElementId, items: HostItems, { cluster, ends }: Moment): readonly string[] {

@@ -8,7 +8,7 @@ import { servicesOf } from './clusterServices.ts';
 import { commandProblem, serverProblem } from './commandProblems.ts';
 import { doByHand } from './doByHand.ts';
 import { endProblems } from './endProblems.ts';
-import { hostProblems } from './hostProblems.ts';
+import { hostProblems, rejectedFiles } from './hostProblems.ts';
 import { runCommands, type Shell } from './runCommands.ts';
 import { deployedState, POOL, type SystemState } from './systemState.ts';
 import { replayClusters } from './replayClusters.ts';
@@ -34,11 +34,14 @@ export function verifyPlan(
   const hosts: SystemState = new Map([...ends[0]].map(([id, items]) => [id, new Map(items)]));
   const clusters = replayClusters(context);
   const virtualIps = new Set([clusters.start, clusters.target].flatMap((one) => [...servicesOf(one).ips]));
-  const problemsIn = (state: SystemState, running: ReadonlyMap<ElementId, RunningCluster>): readonly string[] =>
+  const lacksIn = (state: SystemState, running: ReadonlyMap<ElementId, RunningCluster>): readonly string[] =>
     hostProblems({ hosts: state, cluster: servicesOf(running), ends, virtualIps, context, nameOf });
-  // What either design lacks by itself is not the fault of a step, but no step may write a file that Corosync rejects.
-  const ofTarget = problemsIn(ends[1], clusters.target).filter((problem) => !problem.includes('corosync.conf'));
-  const accepted = new Set([...problemsIn(ends[0], clusters.start), ...ofTarget]);
+  // What either design lacks by itself is not the fault of a step, but no step may write a file that its program rejects.
+  const accepted = new Set([
+    ...lacksIn(ends[0], clusters.start),
+    ...lacksIn(ends[1], clusters.target),
+    ...rejectedFiles(ends[0], nameOf),
+  ]);
   const files = new Map(planFiles.map((file) => [file.path, file]));
   for (const step of steps) {
     const messages = [...clusters.push(step)];
@@ -58,7 +61,7 @@ export function verifyPlan(
       for (const [id, host] of names)
         if (host === name && after.hostNames.has(id)) shellOn(id).notify('use', 'Pacemaker');
     if (step.impact === 'manual') doByHand(step, hosts, ends[1]);
-    for (const problem of problemsIn(hosts, clusters.now))
+    for (const problem of [...lacksIn(hosts, clusters.now), ...rejectedFiles(hosts, nameOf)])
       if (step.impact === 'manual') accepted.add(problem);
       else if (!accepted.has(problem)) messages.push(problem);
     if (messages.length > 0) return problemsAt(step.title, messages);

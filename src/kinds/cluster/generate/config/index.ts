@@ -93,6 +93,7 @@ function pacemakerFiles(plan: ClusterPlan, folder: string, context: ViewContext)
     ...plan.members.map(({ member }) => ({
       hostId: member.serverId,
       ...file('etc/corosync/corosync.conf', corosync),
+      removable: true,
     })),
     ...dlmFiles(plan),
     ...sbdFiles(plan, folder, targetOs),

@@ -19,7 +19,6 @@ import { isIscsiTarget } from '../../model/iscsiTarget.ts';
 import { isUnusedDisk } from '../../model/isUnusedDisk.ts';
 import { servicesIn } from '../../model/servicesOn.ts';
 import { isMountedAtBoot } from '../config/fstabLines.ts';
-import { mountsDropIn } from '../runbook/bindSteps.ts';
 import { dataPlaces } from '../runbook/dataPlaces.ts';
 import { fstabEdit } from './fstabSteps.ts';
 import { hostsSteps, knownHostsFile, knownNames } from './hostsSteps.ts';
@@ -91,7 +90,7 @@ export function plan(context: ChangeContext): ChangePart {
         return !context.blankIds.has(hostId) && before.index.by(Mount, 'serverId', hostId).some(has);
       // The data of a service that stays on a host is in place, or moves with its relocation.
       const isInPlace = ({ id }: Service): boolean =>
-        mountsDropIn(step) === undefined &&
+        step.writes === undefined &&
         !context.manualIds.has(id) &&
         !context.blankIds.has(hostId) &&
         places.some((place) => place.service.id === id && place.hostId === hostId);

@@ -12,7 +12,6 @@ import type { Mount } from '../../model/elements/mount.ts';
 import { Service } from '../../model/elements/service.ts';
 import { pathInside } from '../../model/pathInside.ts';
 import { isStateless } from '../../model/workload.ts';
-import { mountsDropIn } from '../runbook/bindSteps.ts';
 
 /** A service that stays, and whose data gets another path or another filesystem. */
 export interface Relocation {
@@ -75,8 +74,7 @@ export function relocationSteps(relocation: Relocation, context: ChangeContext):
     elementIds: [service.id],
   };
   const dropIns = newSteps.flatMap((step): ChangeStep[] => {
-    const file =
-      step.elementIds.includes(service.id) && to && usesBinds(service, context) ? mountsDropIn(step) : undefined;
+    const file = step.elementIds.includes(service.id) && to && usesBinds(service, context) ? step.writes : undefined;
     if (file === undefined) return [];
     const own = fromRunbook(step, ['restore_files', RELOAD_UNITS]);
     // An imported host has the drop-in only if a bundle has set it up.

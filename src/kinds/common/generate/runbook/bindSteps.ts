@@ -67,13 +67,6 @@ function preflightPart(at: DataPlace, unit: string, context: ViewContext): Part 
   };
 }
 
-/** The drop-in that a step writes, if it is one that makes a unit require its mounts. */
-export function mountsDropIn({ stage, run }: RunbookStep): string | undefined {
-  return stage === 'data-mount-points'
-    ? /\/etc\/systemd\/system\/[^/]+\/quorate-mounts\.conf/.exec(run)?.[0]
-    : undefined;
-}
-
 /**
  * A drop-in that keeps a unit from starting without its data (systemd.unit(5)). An assertion would also fail any package that starts the unit, as
  * Debian's dovecot-core does even when disabled. It is installed after the host's other files, because dscreate starts a new instance through its
@@ -81,7 +74,8 @@ export function mountsDropIn({ stage, run }: RunbookStep): string | undefined {
  */
 function dropInPart(unit: string, mountPoints: readonly string[], mayMount: boolean): Part {
   const folder = `/etc/systemd/system/${unit}.service.d`;
-  const file = quoteShell(`${folder}/quorate-mounts.conf`);
+  const writes = `${folder}/quorate-mounts.conf`;
+  const file = quoteShell(writes);
   const settings = [...(mayMount ? ['RequiresMountsFor'] : []), 'ConditionPathIsMountPoint'];
   const lines = ['[Unit]', ...settings.flatMap((name) => mountPoints.map((path) => `${name}=${quoteSystemd(path)}`))];
   const print = `printf '%s\\n' ${lines.map(quoteShell).join(' ')}`;
@@ -89,6 +83,7 @@ function dropInPart(unit: string, mountPoints: readonly string[], mayMount: bool
     phase: 'files',
     stage: 'data-mount-points',
     title: `Make ${unit} require its mounted data directories`,
+    writes,
     done: `is_ours ${file} && ${print} | cmp -s - ${file}`,
     run: `(umask 022 && mkdir -p ${quoteShell(folder)} && ${print} >${file})
 systemctl daemon-reload

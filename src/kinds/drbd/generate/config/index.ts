@@ -74,7 +74,7 @@ function hostFiles(
   return [
     file('etc/drbd.conf', MAIN_FILE),
     file('etc/drbd.d/global_common.conf', globalCommon(here.map(({ resource }) => resource))),
-    ...here.map((plan) => file(`etc/drbd.d/${plan.name}.res`, resourceFile(plan, common))),
+    ...here.map((plan) => ({ ...file(`etc/drbd.d/${plan.name}.res`, resourceFile(plan, common)), removable: true })),
     ...(here.some(({ needsFenceWrapper }) => needsFenceWrapper)
       ? [{ ...file(FENCE_WRAPPER, FENCE_WRAPPER_LINES), executable: true }]
       : []),

@@ -21,18 +21,24 @@ drbd_set() {
   edit_block "$file" ';' "resource $1/$2" "$3" "${4:-}"
 }
 
-# drbd_adjust RESOURCE: applies changed options to the running resource. If drbdadm would do anything else, the files are restored.
-drbd_adjust() {
+# drbd_apply RESOURCE HARM GREP_ARGUMENT...: applies the staged files to the running resource. If grep selects one of the commands
+# that drbdadm would run, the files are restored instead.
+drbd_apply() {
   local changes
   install_staged
   drbdadm dstate "$1" 2>/dev/null | grep / >/dev/null || return 0
   changes=$(drbdadm -d adjust "$1")
-  if grep -Ev '^(drbdsetup(-84)? (net|disk|peer-device|resource)-options( |$)|$)' <<<"$changes" >/dev/null; then
+  if grep "${@:3}" <<<"$changes" >/dev/null; then
     sed -E 's/(--shared-secret=).*/\1.../' <<<"$changes"
     restore_files
-    fail "drbdadm adjust would disconnect or detach $1, so its configuration was restored"
+    fail "drbdadm adjust would $2 $1, so its configuration was restored"
   fi
   drbdadm adjust "$1"
+}
+
+# drbd_adjust RESOURCE: applies changed options, and nothing else.
+drbd_adjust() {
+  drbd_apply "$1" 'disconnect or detach' -Ev '^(drbdsetup(-84)? (net|disk|peer-device|resource)-options( |$)|$)'
 }
 
 # drbd_rename RESOURCE OLD NEW: replaces a hostname or an address with its port in the statements that name hosts.
@@ -78,17 +84,9 @@ drbd_set_host() {
   edit_block "$file" ';' "$blocks" "$4" "$5"
 }
 
-# drbd_reconnect RESOURCE: applies a changed peer to the running resource. If drbdadm would touch a disk, the files are restored.
+# drbd_reconnect RESOURCE: applies a changed peer, but no change to a disk.
 drbd_reconnect() {
-  local changes
-  install_staged
-  drbdadm dstate "$1" 2>/dev/null | grep / >/dev/null || return 0
-  changes=$(drbdadm -d adjust "$1")
-  if grep -E '^drbdsetup(-84)? (detach|down|del-minor|del-resource|secondary) ' <<<"$changes"; then
-    restore_files
-    fail "drbdadm adjust would detach $1, so its configuration was restored"
-  fi
-  drbdadm adjust "$1"
+  drbd_apply "$1" detach -E '^drbdsetup(-84)? (detach|down|del-minor|del-resource|secondary) '
 }
 
 # drbd_forget RESOURCE NODE_ID: frees the bitmap of a former peer, for a peer with another node ID (drbdsetup(8), forget-peer).

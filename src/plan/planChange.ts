@@ -15,6 +15,7 @@ import { collectSteps } from './collectSteps.ts';
 import { findReplaced } from './findReplaced.ts';
 import { orderSteps } from './orderSteps.ts';
 import { simulateSteps } from './simulateSteps.ts';
+import { createStandInNamer } from './unknownValues.ts';
 import { verifyPlan } from './verify/verifyPlan.ts';
 
 const PARTIAL =
@@ -78,7 +79,7 @@ function planAligned(
   }
   const simulated = simulateSteps(ordered.value, aligned);
   if (!simulated.ok) return fail({ reason: 'unsafe-change', problems: [simulated.error] });
-  const steps = simulated.value;
+  const steps = simulated.value.map(createStandInNamer([context.before.index, context.after.index]));
   const faults = verifyPlan(steps, files, context);
   if (faults.length > 0) return fail({ reason: 'unsafe-change', problems: faults });
   const hostNames = new Map([...context.after.hostNames, ...context.before.hostNames]);

@@ -1,4 +1,5 @@
 import { ConfigProblem } from '#bundle/files/configProblem.ts';
+import type { ChangeStep } from '#bundle/plan/changeStep.ts';
 import { putElements, withFields } from '#core/edits/edit.ts';
 import type { Design } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
@@ -81,4 +82,30 @@ export function requireKnownValues(texts: readonly string[], index: DesignIndex)
       throw new ConfigProblem(message, element.id, field);
     }
   }
+}
+
+/** Returns a function that names the unknown fields in the title and explanation of a step, in place of their stand-ins. */
+export function createStandInNamer(indexes: readonly DesignIndex[]): (step: ChangeStep) => ChangeStep {
+  const names = new Map(indexes.flatMap((index) => index.elements.flatMap((element) => standInsOf(element, index))));
+  if (names.size === 0) return (step) => step;
+  const values = [...names.keys()].toSorted((a, b) => b.length - a.length);
+  const pattern = new RegExp(`(?<![\\w.])(?:${values.map((one) => one.replace(/\W/g, '\\$&')).join('|')})(?!\\w)`, 'g');
+  const named = (text: string): string => text.replace(pattern, (value) => `<${names.get(value) ?? ''}>`);
+  return (step) => {
+    const [title, explanation] = [named(step.title), named(step.explanation ?? '')];
+    if (title === step.title && explanation === (step.explanation ?? '')) return step;
+    const note = 'The imported files do not specify the values in angle brackets.';
+    return { ...step, title, explanation: `${explanation} ${note}`.trim() };
+  };
+}
+
+function standInsOf(element: ElementBase, index: DesignIndex): readonly (readonly [value: string, name: string])[] {
+  return placeholderFields(element).flatMap((field) => {
+    const value = String(fieldValue(element, field));
+    const name = describeUnknown(element, [field], index).replace(/[“”]/g, '');
+    // A mount point can be derived from the directory above an unknown path.
+    const parent = value.replace(/\/[^/]*$/, '');
+    const forms = [[parent, `directory above ${name}`] as const, [value, name] as const];
+    return forms.filter(([text]) => isStandIn(text) && text !== 'unknown');
+  });
 }

@@ -9,7 +9,7 @@ const DESTRUCTIVE = /mkfs|wipefs|create-md|lvreduce|lvremove|primary --force|rem
 const GUARDED = /need_empty|drbd_need_/;
 
 /** The stand-ins for values that an import lacks. */
-const PLACEHOLDER = /\/dev\/unknown\d|\.invalid\b|\b198\.1[89]\.\d+\.\d+/;
+const PLACEHOLDER = /\/unknown|\bunknown\d|\.invalid\b|\b198\.1[89]\.\d+\.\d+|\b30{20}/;
 
 const hostFilesOf = memoize((design) =>
   [...generateSide(design).files.values()]
@@ -45,5 +45,5 @@ export function faultOf(design, target, { outcome, message, plan }) {
     texts.some(([title, explanation]) => title.startsWith('By hand: Create') && explanation.includes('Destroys'))
   )
     return 'asks to destroy data';
-  return PLACEHOLDER.exec(texts.flat().join('\n'))?.[0];
+  return PLACEHOLDER.exec(JSON.stringify(plan?.steps ?? []))?.[0];
 }

@@ -187,3 +187,20 @@ test.each([
 ])('reordering bricks %s is refused', (_, current, target) => {
   expect(refusalOf(current, target)).toMatch(/^GlusterFS cannot change the position of the brick n\d:/);
 });
+
+describe('a volume whose hosts were not collected', () => {
+  const current = importFiles({ 'info.txt': volumeInfo(BRICK).replace('cedar', '10.5.0.3') }).design;
+
+  test('a manual edit names the unknown device instead of its stand-in', () => {
+    const { steps } = planOf(current, patched(current, { [brickOn(current, 'ash').id]: { accessTimes: 'relatime' } }));
+    const { explanation } = steps.find(({ title }) => title === 'Edit /etc/fstab by hand');
+    expect(explanation).toMatch(/Add “<Device of [^>]+> \S+ xfs relatime.*do not specify the values in angle brackets/);
+  });
+
+  test('another name for a peer is refused, because its bricks have the old one', () => {
+    const peer = elementsOf(current, 'gluster-peer').find(({ probeName }) => probeName === '10.5.0.3');
+    expect(refusalOf(current, patched(current, { [peer.id]: { probeName: '10.5.0.4' } }))).toMatch(
+      /^GlusterFS lists the bricks of this peer under 10.5.0.3, .* reset-brick/,
+    );
+  });
+});

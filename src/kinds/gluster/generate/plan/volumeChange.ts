@@ -2,10 +2,10 @@ import { ConfigProblem } from '#bundle/files/configProblem.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { unknownFields } from '#core/model/unknownFields.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
-import { GlusterVolume, Peer } from '../../model/elements.ts';
+import { Brick, GlusterVolume, Peer } from '../../model/elements.ts';
 import { layoutChange, type LayoutChange } from './layoutChange.ts';
 import { requireBrickOrder } from './requireBrickOrder.ts';
-import { volumeState, type VolumeState } from './volumeState.ts';
+import { brickHostOf, volumeState, type VolumeState } from './volumeState.ts';
 
 /** A volume that both sides have. */
 export interface VolumeChange {
@@ -24,6 +24,7 @@ export interface VolumeChange {
 export function volumeChanges(context: ChangeContext): readonly VolumeChange[] {
   const { before, after, current } = context;
   requireKnownPeers(context);
+  requireSameBrickHosts(context);
   return after.index.all(GlusterVolume).flatMap((volume) => {
     const old = before.index.find(GlusterVolume, volume.id);
     if (old?.volumeName !== volume.volumeName || old.poolId !== volume.poolId) return [];
@@ -51,4 +52,17 @@ function requireKnownPeers({ before, blankIds }: ChangeContext): void {
     peer.serverId,
     'hostName',
   );
+}
+
+/** The name under which an imported peer was probed is part of the name of each of its bricks. */
+function requireSameBrickHosts({ before, after }: ChangeContext): void {
+  for (const { id, serverId, probeName } of after.index.all(Peer)) {
+    const keepsBrick = after.index.by(Brick, 'serverId', serverId).some((brick) => before.index.get(brick.id));
+    const old = before.index.find(Peer, id);
+    if (!keepsBrick || old?.serverId !== serverId || old.probeName === probeName) continue;
+    const [from, to] = [brickHostOf(serverId, before), brickHostOf(serverId, after)];
+    if (from === to) continue;
+    const message = `GlusterFS lists the bricks of this peer under ${from}, and a plan cannot rename them to ${to}. Rename each with gluster volume reset-brick, then collect the configuration again.`;
+    throw new ConfigProblem(message, id, 'probeName');
+  }
 }

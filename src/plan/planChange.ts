@@ -15,7 +15,7 @@ import { collectSteps } from './collectSteps.ts';
 import { findReplaced } from './findReplaced.ts';
 import { orderSteps } from './orderSteps.ts';
 import { simulateSteps } from './simulateSteps.ts';
-import { createStandInNamer } from './unknownValues.ts';
+import { createStandInNamer, knownHostNames } from './unknownValues.ts';
 import { verifyPlan } from './verify/verifyPlan.ts';
 
 const PARTIAL =
@@ -82,9 +82,12 @@ function planAligned(
   const steps = simulated.value.map(createStandInNamer([context.before.index, context.after.index]));
   const faults = verifyPlan(steps, files, context);
   if (faults.length > 0) return fail({ reason: 'unsafe-change', problems: faults });
-  const hostNames = new Map([...context.after.hostNames, ...context.before.hostNames]);
+  const hostNames = knownHostNames([context.after, context.before]);
+  // A manual step can concern a server whose hostname is unknown. The script does not log in to it.
+  const nameOf = (id: ElementId): string | undefined =>
+    hostNames.get(id) ?? (context.before.index.get(id) ?? context.after.index.get(id))?.name;
   const shown = {
-    steps: steps.map((step) => toPlanStep({ ...step, elementIds: inTarget(step.elementIds) }, hostNames)),
+    steps: steps.map((step) => toPlanStep({ ...step, elementIds: inTarget(step.elementIds) }, nameOf)),
     caveats: [...caveats, ...parts.flatMap((part) => part.caveats ?? [])],
   };
   // Clusters that no step concerns are not verified.
@@ -119,13 +122,13 @@ function newErrors(current: Design, target: Design, { before, alignedIds }: Alig
     .map(({ ruleId, message, remedy }) => ({ place: ruleId, message: `${message} ${remedy}` }));
 }
 
-function toPlanStep(step: ChangeStep, hostNames: ReadonlyMap<ElementId, string>): PlanStep {
+function toPlanStep(step: ChangeStep, nameOf: (hostId: ElementId) => string | undefined): PlanStep {
   const { title, impact, explanation, hostIds, commands, check, undo, restarts = [], outage, elementIds } = step;
   return {
     title,
     impact,
     ...(explanation !== undefined && { explanation }),
-    hosts: hostIds.flatMap((id) => hostNames.get(id) ?? []),
+    hosts: hostIds.flatMap((id) => nameOf(id) ?? []),
     ...(step.done !== undefined && { skipIf: step.done }),
     commands,
     ...(check !== undefined && { check }),

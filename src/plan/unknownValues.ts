@@ -3,11 +3,12 @@ import type { ChangeStep } from '#bundle/plan/changeStep.ts';
 import { putElements, withFields } from '#core/edits/edit.ts';
 import type { Design } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import type { ElementBase } from '#core/model/element.ts';
+import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { placeholderFields, placeholderText, unknownFields } from '#core/model/unknownFields.ts';
 import { describeUnknown } from '#core/rules/describeUnknown.ts';
 import { Mount } from '#kinds/common/index.ts';
+import type { ChangeSide } from '#kinds/contract/kindPlanner.ts';
 
 // A value that an import lacks blocks a plan only if a step would write it to a host.
 
@@ -82,6 +83,15 @@ export function requireKnownValues(texts: readonly string[], index: DesignIndex)
       throw new ConfigProblem(message, element.id, field);
     }
   }
+}
+
+/** The hostnames that are not stand-ins. A later side takes precedence. */
+export function knownHostNames(sides: readonly ChangeSide[]): ReadonlyMap<ElementId, string> {
+  const isKnown = (server: ElementBase | undefined, host: string): boolean =>
+    !(server && isStandIn(host) && placeholderFields(server).includes('hostName'));
+  return new Map(
+    sides.flatMap(({ hostNames, index }) => [...hostNames].filter(([id, host]) => isKnown(index.get(id), host))),
+  );
 }
 
 /** Returns a function that names the unknown fields in the title and explanation of a step, in place of their stand-ins. */

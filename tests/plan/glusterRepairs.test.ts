@@ -197,10 +197,21 @@ describe('a volume whose hosts were not collected', () => {
     expect(explanation).toMatch(/Add “<Device of [^>]+> \S+ xfs relatime.*do not specify the values in angle brackets/);
   });
 
+  test('a manual step lists a server without a known hostname by its address, and the script does not log in to it', () => {
+    const byAddress = importFiles({ 'info.txt': volumeInfo(BRICK).replace('ash', '10.5.0.1') }).design;
+    const { steps, files } = planOf(
+      byAddress,
+      patched(byAddress, { [elementsOf(byAddress, 'server')[0].id]: { memory: 7 } }),
+    );
+    expect(steps.map(({ hosts }) => hosts)).toEqual([['10.5.0.1']]);
+    expect(files.find(({ path }) => path === 'apply.sh').content).toContain('\nHOSTS=()\n');
+    expect(JSON.stringify(files)).not.toContain('.invalid');
+  });
+
   test('another name for a peer is refused, because its bricks have the old one', () => {
     const peer = elementsOf(current, 'gluster-peer').find(({ probeName }) => probeName === '10.5.0.3');
     expect(refusalOf(current, patched(current, { [peer.id]: { probeName: '10.5.0.4' } }))).toMatch(
-      /^GlusterFS lists the bricks of this peer under 10.5.0.3, .* reset-brick/,
+      /^GlusterFS lists the bricks of this peer under 10.5.0.3, and a plan cannot rename them to 10.5.0.4/,
     );
   });
 });

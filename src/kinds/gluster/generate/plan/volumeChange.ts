@@ -62,7 +62,7 @@ function requireSameBrickHosts({ before, after }: ChangeContext): void {
     if (!keepsBrick || old?.serverId !== serverId || old.probeName === probeName) continue;
     const [from, to] = [brickHostOf(serverId, before), brickHostOf(serverId, after)];
     if (from === to) continue;
-    const message = `GlusterFS lists the bricks of this peer under ${from}, and a plan cannot rename them to ${to}. Rename each with gluster volume reset-brick, then collect the configuration again.`;
+    const message = `GlusterFS lists the bricks of this peer under ${from}, and a plan cannot rename them to ${to}. Make the change by hand, then collect the configuration again.`;
     throw new ConfigProblem(message, id, 'probeName');
   }
 }

@@ -29,7 +29,7 @@ test('the line and frame styles are saved with the design and apply to exports',
     .locator('rect')
     .last();
   // With the networks, some lines have corners.
-  await workbench.part(testIds.inspector).getByLabel('View', { exact: true }).selectOption('Everything');
+  await workbench.part(testIds.inspector).getByLabel('Preset', { exact: true }).selectOption('Everything');
   await expect(frame).not.toHaveAttribute('fill', PAPER);
   await expect.poll(() => workbench.bow()).toBeGreaterThan(2);
   await workbench.part(testIds.inspector).getByLabel('Line style').selectOption('Straight');
@@ -53,7 +53,7 @@ test('a new layout is animated briefly, unless reduced motion is preferred', asy
   const movements = await watchMovements(page);
   const show = async (view: string): Promise<void> => {
     const before = await workbench.drawn(/^LUN 0,/).boundingBox();
-    await workbench.part(testIds.inspector).getByLabel('View', { exact: true }).selectOption(view);
+    await workbench.part(testIds.inspector).getByLabel('Preset', { exact: true }).selectOption(view);
     await expect.poll(() => workbench.drawn(/^LUN 0,/).boundingBox()).not.toEqual(before);
   };
   await show('everything');

@@ -12,7 +12,7 @@ test('the draw.io export opens in mxGraph with containers, attached connectors a
 }, testInfo) => {
   const hostile = '<img src=x onerror=marker=1> & "co"';
   await workbench.startFrom('DRBD, cross-link');
-  await workbench.part(testIds.inspector).getByLabel('View', { exact: true }).selectOption('Everything');
+  await workbench.part(testIds.inspector).getByLabel('Preset', { exact: true }).selectOption('Everything');
   await workbench.drawn(/^OS Disk, .*in bob/).click();
   await page.keyboard.press('F2');
   await page.getByRole('textbox', { name: 'New name for OS Disk' }).fill(hostile);

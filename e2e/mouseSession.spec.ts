@@ -96,7 +96,7 @@ test('a reader resizes panes, chooses the diagram layers and exports the diagram
     ['Storage: data locations and mounts', /^OS Disk/, /^kolab/],
     ['Services and dependencies', /^LDAP, .*running/, /^OS Disk/],
   ] as const) {
-    await settings.getByLabel('View', { exact: true }).selectOption({ label: about });
+    await settings.getByLabel('Preset', { exact: true }).selectOption({ label: about });
     await expect(workbench.drawn(shown).first()).toBeVisible();
     await expect(workbench.drawn(hidden)).toHaveCount(0);
   }

@@ -144,7 +144,7 @@ test('the diagram is rearranged and a preset view is chosen by taps', async ({ w
   await startFrom(workbench, 'DRBD, single-primary');
   await show(workbench, 'Details');
   const settings = workbench.part(testIds.inspector);
-  await settings.getByLabel('View', { exact: true }).selectOption({ label: 'Network: networks and addresses' });
+  await settings.getByLabel('Preset', { exact: true }).selectOption({ label: 'Network: networks and addresses' });
   await settings.getByLabel('Line style').selectOption('Straight');
   await show(workbench, 'Diagram');
   // A pair has only straight lines in the workbench style.

@@ -5,7 +5,7 @@ import { embedDesignInPng } from '#diagram/image/extractDesignFromPng.ts';
 import { printDrawio, printImage, type ImageExtras, type SvgImage } from '#diagram/image/printImage.ts';
 import type { Layout } from '#diagram/layout/layout.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
-import { layersHiddenIn, VIEW_NAMES } from '#diagram/model/namedViews.ts';
+import { layersHiddenIn, PRESET_NAMES } from '#diagram/model/layerPresets.ts';
 import { withHiddenLayers } from '#diagram/model/setLayers.ts';
 import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import { withoutFindings } from '#diagram/model/withoutFindings.ts';
@@ -75,7 +75,7 @@ function isEnabled(option: string, value: unknown): boolean {
 function withView(design: Design, view: string | undefined): Design {
   if (view === undefined) return design;
   const layers = engine.kinds.flatMap((kind) => kind.layers);
-  return withHiddenLayers(design, layersHiddenIn(oneOf('view', view, VIEW_NAMES), layers));
+  return withHiddenLayers(design, layersHiddenIn(oneOf('view', view, PRESET_NAMES), layers));
 }
 
 function diagramOf(design: Design, only: readonly string[] | undefined): Diagram {

@@ -11,7 +11,7 @@ import type { LinkPart } from '#diagram/model/cardParts.ts';
 import type { Diagram, DiagramMark, DiagramPart, DiagramProxy, DiagramStatus } from '#diagram/model/diagram.ts';
 import type { DiagramBox, DiagramGroup } from '#diagram/model/docsParts.ts';
 import { isCardPart } from '#diagram/model/isCardPart.ts';
-import { DETAILS_LAYER } from '#diagram/model/namedViews.ts';
+import { DETAILS_LAYER } from '#diagram/model/layerPresets.ts';
 import { nestParts } from '#diagram/model/nestParts.ts';
 import { placeArrows } from '#diagram/model/placeArrows.ts';
 import { projectDocs, type DocsParts } from '#diagram/model/projectDocs.ts';

@@ -7,7 +7,7 @@ import { nearestShown } from '#core/model/nearestShown.ts';
 import type { CardDiagramPart } from '#diagram/model/cardParts.ts';
 import type { DiagramArrow, DiagramBox, DiagramGroup } from '#diagram/model/docsParts.ts';
 import { isCardPart } from '#diagram/model/isCardPart.ts';
-import { DETAILS_LAYER } from '#diagram/model/namedViews.ts';
+import { DETAILS_LAYER } from '#diagram/model/layerPresets.ts';
 import { projectDocs } from '#diagram/model/projectDocs.ts';
 import { setLayersShown } from '#diagram/model/setLayers.ts';
 import type { DrawingStyle } from '#diagram/model/theme.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
-import { layersHiddenIn, VIEW_NAMES } from '../../src/diagram/model/namedViews.ts';
+import { layersHiddenIn, PRESET_NAMES } from '../../src/diagram/model/layerPresets.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { FenceDevice } from '../../src/kinds/cluster/index.ts';
 import { readDot } from '../../src/platform/layout/readDot.ts';
@@ -82,7 +82,7 @@ describe.each(CASES)('%s in the %s style', (id, style) => {
     expect(addresses(design)).toEqual(expect.arrayContaining(addresses(template)));
   });
 
-  test.each(VIEW_NAMES)('keeps its servers and replication in the view "%s"', async (view) => {
+  test.each(PRESET_NAMES)('keeps its servers and replication in the view "%s"', async (view) => {
     const layers = engine.kinds.flatMap((kind) => kind.layers);
     const { design, problems } = await importedDot(exportDot(hiding(template, layersHiddenIn(view, layers)), style));
     const { servers, drbd, gluster, luns, exports } = topologyOf(template);

@@ -4,7 +4,7 @@ import { renderDesign } from '../../src/api/renderDesign.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { groupBy } from '../../src/core/model/groupBy.ts';
-import { layersHiddenIn, VIEW_NAMES } from '../../src/diagram/model/namedViews.ts';
+import { layersHiddenIn, PRESET_NAMES } from '../../src/diagram/model/layerPresets.ts';
 import { withHiddenLayers } from '../../src/diagram/model/setLayers.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Member } from '../../src/kinds/cluster/index.ts';
@@ -35,7 +35,7 @@ describe('the templates', () => {
   });
 
   test.each(TEMPLATES)('%s has no defect in any view', async (_id, design) => {
-    for (const view of VIEW_NAMES) expect(defects(await pictureOf(design, view)), view).toEqual([]);
+    for (const view of PRESET_NAMES) expect(defects(await pictureOf(design, view)), view).toEqual([]);
   });
 
   test.each(TEMPLATES)('%s has text of at least 6 points on an A4 page with 15 mm margins', async (_id, design) => {
@@ -143,7 +143,7 @@ describe('the docs style', () => {
 
       test.each(['LR', 'TB'] as const)('has no defect in any view in the direction %s', async (direction) => {
         const turned = patchView(design, { direction, autoDirection: undefined });
-        for (const view of VIEW_NAMES)
+        for (const view of PRESET_NAMES)
           expect(await defectsInDocs(withHiddenLayers(turned, layersHiddenIn(view, layers))), view).toEqual([]);
       });
     },

@@ -4,7 +4,7 @@ import type { ElementId } from '#core/model/element.ts';
 import type { CardDiagram } from './cardDiagram.ts';
 import type { CardDiagramPart } from './cardParts.ts';
 import type { DiagramArrow, DiagramBox, DiagramFiller, DiagramGroup, DiagramStack } from './docsParts.ts';
-import type { NamedView } from './namedViews.ts';
+import type { LayerPreset } from './layerPresets.ts';
 import type { Positioned } from './readingOrder.ts';
 
 /**
@@ -52,7 +52,7 @@ export interface DiagramLayer {
   readonly id: string;
   readonly label: string;
   /** The preset views that show the layer, besides the view that shows everything. */
-  readonly views: readonly NamedView[];
+  readonly views: readonly LayerPreset[];
   /** Whether the docs style shows the layer until the author decides. A function is asked for each independent group. Default: true. */
   readonly inDocs?: boolean | ((index: DesignIndex) => boolean);
 }

@@ -1,6 +1,6 @@
 import { Hand, Layers, LayoutGrid, SquareDashedMousePointer, type LucideIcon } from 'lucide-react';
 import { autoArrange } from '../../commands/arrangeBoxes.ts';
-import { LAYERS, showView, toggleLayer, useHiddenLayers } from '../../commands/showView.ts';
+import { LAYERS, showPreset, toggleLayer, useHiddenLayers } from '../../commands/showLayers.ts';
 import { setTool, useTool, type Tool } from '../../state/tool.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -33,7 +33,7 @@ function LayersMenu() {
   );
   return (
     <Menu trigger={trigger}>
-      <MenuItem label="Show all layers" disabled={count === 0} onSelect={() => showView('everything')} />
+      <MenuItem label="Show all layers" disabled={count === 0} onSelect={() => showPreset('everything')} />
       {LAYERS.map((layer) => (
         <MenuToggle
           key={layer.id}

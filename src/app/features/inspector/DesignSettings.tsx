@@ -2,8 +2,8 @@ import { patchView, type ViewPatch } from '#core/edits/patchView.ts';
 import { SEPARATION, type Design, type Profile, type Separation, type ViewSettings } from '#core/model/design.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { fail, succeed } from '#core/result.ts';
-import { describeView, VIEW_NAMES, type NamedView } from '#diagram/model/namedViews.ts';
-import { LAYERS, showView, toggleLayer, useHiddenLayers, viewOf } from '../../commands/showView.ts';
+import { describePreset, PRESET_NAMES, type LayerPreset } from '#diagram/model/layerPresets.ts';
+import { LAYERS, showPreset, toggleLayer, useHiddenLayers, presetOf } from '../../commands/showLayers.ts';
 import { commit } from '../../state/store.ts';
 import { FieldRow } from './FieldRow.tsx';
 import { LabeledSelect } from './LabeledSelect.tsx';
@@ -14,7 +14,7 @@ import { TextBox } from './TextBox.tsx';
 /** The labels of the preset views and of a custom selection of layers. */
 const VIEWS = {
   default: 'Default of the style',
-  ...(Object.fromEntries(VIEW_NAMES.map((view) => [view, describeView(view)])) as Record<NamedView, string>),
+  ...(Object.fromEntries(PRESET_NAMES.map((view) => [view, describePreset(view)])) as Record<LayerPreset, string>),
   own: 'Custom',
 };
 
@@ -106,14 +106,14 @@ export function DesignSettings({ design }: { readonly design: Design }) {
           }
         />
         <LabeledSelect
-          label="View"
+          label="Preset"
           help="Select a preset, or select individual layers below."
-          value={hasDefaultLayers(design) ? 'default' : (viewOf(hidden) ?? 'own')}
+          value={hasDefaultLayers(design) ? 'default' : (presetOf(hidden) ?? 'own')}
           options={VIEWS}
-          onChoose={(view: NamedView | 'default' | 'own') => {
+          onChoose={(view: LayerPreset | 'default' | 'own') => {
             if (view === 'default')
               changeView('Show the default layers in the diagram', { hiddenLayers: [], shownLayers: [] });
-            else if (view !== 'own') showView(view);
+            else if (view !== 'own') showPreset(view);
           }}
         />
         <LayerChoice hidden={hidden} />

@@ -18,7 +18,7 @@ import {
   explainRecovery,
   explainWorstRecovery,
 } from '#formats/resilience/reportSections.ts';
-import { useHiddenLayers } from '../../commands/showView.ts';
+import { useHiddenLayers } from '../../commands/showLayers.ts';
 import { DocumentBlock } from '../../components/DocumentSections.tsx';
 import { applyVerdict, commit, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';

@@ -1,7 +1,7 @@
-import { describeView, NAMED_VIEWS, VIEW_NAMES } from '#diagram/model/namedViews.ts';
+import { describePreset, LAYER_PRESETS, PRESET_NAMES } from '#diagram/model/layerPresets.ts';
 import { autoArrange } from '../../commands/arrangeBoxes.ts';
 import type { Command } from '../../commands/command.ts';
-import { showView } from '../../commands/showView.ts';
+import { showPreset } from '../../commands/showLayers.ts';
 import { stepFinding } from '../../commands/stepFinding.ts';
 import { toggleFullScreen } from '../../features/diagram/fullScreen.ts';
 import { findImprovements } from '../../state/improving.ts';
@@ -138,13 +138,13 @@ export const viewCommands: readonly Command[] = [
     keys: ['V'],
     run: () => setTool('select'),
   },
-  ...VIEW_NAMES.map((view): Command => ({
+  ...PRESET_NAMES.map((view): Command => ({
     id: `view-${view}`,
     group: 'View',
-    label: `Diagram: ${NAMED_VIEWS[view].title}`,
-    words: `show layers ${describeView(view)}`,
+    label: `Diagram: ${LAYER_PRESETS[view].title}`,
+    words: `show layers ${describePreset(view)}`,
     keys: [],
-    run: () => showView(view),
+    run: () => showPreset(view),
   })),
   {
     id: 'toggle-diagram',

@@ -1,5 +1,5 @@
 import type { DiagramLayer } from '#diagram/model/diagram.ts';
-import { DETAILS_LAYER } from '#diagram/model/namedViews.ts';
+import { DETAILS_LAYER } from '#diagram/model/layerPresets.ts';
 import { needsMounts } from './needsMounts.ts';
 
 /** The diagram layers that the author can hide. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { layersHiddenIn } from '#diagram/model/namedViews.ts';
+import { layersHiddenIn } from '#diagram/model/layerPresets.ts';
 import { engine } from '#engine/engine.ts';
 import { groupware } from '#templates/production/groupware.ts';
 

@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/react/shallow';
-import { layersHiddenIn, NAMED_VIEWS, viewForHiddenLayers, type NamedView } from '#diagram/model/namedViews.ts';
+import { layersHiddenIn, LAYER_PRESETS, presetForHiddenLayers, type LayerPreset } from '#diagram/model/layerPresets.ts';
 import { setLayersShown, withHiddenLayers } from '#diagram/model/setLayers.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { useDiagramStyle } from '../state/diagramStyle.ts';
@@ -9,8 +9,8 @@ import { commit, currentDesign, useEditor } from '../state/store.ts';
 export const LAYERS = engine.kinds.flatMap((kind) => kind.layers);
 
 /** Shows the layers of a preset view, as one undo step. */
-export function showView(view: NamedView): void {
-  commit(`Show ${NAMED_VIEWS[view].title.toLowerCase()} in the diagram`, (design) =>
+export function showPreset(view: LayerPreset): void {
+  commit(`Show ${LAYER_PRESETS[view].title.toLowerCase()} in the diagram`, (design) =>
     withHiddenLayers(design, layersHiddenIn(view, LAYERS)),
   );
 }
@@ -23,8 +23,8 @@ export function toggleLayer({ id, label }: (typeof LAYERS)[number]): void {
 }
 
 /** The preset view that matches the visible layers. Undefined for a custom selection. */
-export function viewOf(hiddenLayers: readonly string[]): NamedView | undefined {
-  return viewForHiddenLayers(hiddenLayers, LAYERS);
+export function presetOf(hiddenLayers: readonly string[]): LayerPreset | undefined {
+  return presetForHiddenLayers(hiddenLayers, LAYERS);
 }
 
 /** The layers that the diagram on the screen omits. */

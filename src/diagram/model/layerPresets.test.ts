@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest';
 import { engine } from '#engine/engine.ts';
 import { kinds } from '#kinds/index.ts';
-import { layersHiddenIn, VIEW_NAMES, viewForHiddenLayers } from './namedViews.ts';
+import { layersHiddenIn, PRESET_NAMES, presetForHiddenLayers } from './layerPresets.ts';
 
 const layers = kinds.flatMap((kind) => kind.layers);
 
-test.each(VIEW_NAMES)('%s is known again by what it hides', (view) => {
-  expect(viewForHiddenLayers(layersHiddenIn(view, layers), layers)).toBe(view);
-  expect(viewForHiddenLayers(layersHiddenIn(view, layers).toReversed(), layers)).toBe(view);
+test.each(PRESET_NAMES)('%s is known again by what it hides', (view) => {
+  expect(presetForHiddenLayers(layersHiddenIn(view, layers), layers)).toBe(view);
+  expect(presetForHiddenLayers(layersHiddenIn(view, layers).toReversed(), layers)).toBe(view);
 });
 
 test('a custom selection of layers has no view name, and layers of unknown kinds are ignored', () => {
-  expect(viewForHiddenLayers(['mounts'], layers)).toBeUndefined();
-  expect(viewForHiddenLayers(['of-a-stranger'], layers)).toBe('everything');
+  expect(presetForHiddenLayers(['mounts'], layers)).toBeUndefined();
+  expect(presetForHiddenLayers(['of-a-stranger'], layers)).toBe('everything');
 });
 
 test('the views of a SAN show its switches with their lines or not at all', () => {
   const san = engine.fromTemplate('san') ?? engine.newDesign('');
-  for (const view of VIEW_NAMES) {
+  for (const view of PRESET_NAMES) {
     const design = { ...san, view: { ...san.view, hiddenLayers: layersHiddenIn(view, layers) } };
     const { boxes, arrows } = engine.draw(engine.analyze(design));
     const switches = boxes.filter(({ shape }) => shape === 'switch').map(({ elementId }) => elementId);

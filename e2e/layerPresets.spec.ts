@@ -3,7 +3,7 @@ import { expect, test } from './workbench.ts';
 
 test('a preset view is chosen in the settings or by a command, and undone', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const about = workbench.part(testIds.inspector).getByLabel('View', { exact: true });
+  const about = workbench.part(testIds.inspector).getByLabel('Preset', { exact: true });
   await expect(about.locator('option:checked')).toHaveText('Custom');
   await expect(workbench.drawn(/^192\.0\.2\.10/)).toHaveCount(0);
   await about.focus();

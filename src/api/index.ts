@@ -5,6 +5,7 @@ import { engine } from '#engine/engine.ts';
 import { findComparisonCaveats, findDifferences, type DiffInput } from '#engine/findDifferences.ts';
 import { improveDesign } from '#improve/improveDesign.ts';
 import { analyzeResilience } from '#engine/resilience/analyzeResilience.ts';
+import { findOutdated } from '#figures/printFigures.ts';
 import { plainFindings } from '#formats/findings/printFindings.ts';
 import { planChange } from '#plan/planChange.ts';
 import { bundleDesign } from './bundleDesign.ts';
@@ -14,7 +15,7 @@ import { importDotText } from './importDotText.ts';
 import { importConfigFiles, readConfigFiles } from './importFiles.ts';
 import { loadInput, toEngineDesign } from './loadInput.ts';
 import { invalidOption } from './options.ts';
-import { renderDesign } from './renderDesign.ts';
+import { renderDesign, renderViews as renderAllViews } from './renderDesign.ts';
 import { simulateDesign } from './simulateDesign.ts';
 import type {
   AnalyzeOptions,
@@ -24,13 +25,16 @@ import type {
   Design,
   Diff,
   DotImport,
+  FigureFile,
   Finding,
   Goal,
   Import,
   Improvement,
+  OutdatedFile,
   Plan,
   PlanOptions,
   RenderOptions,
+  RenderViewsOptions,
   Resilience,
   SimulateOptions,
   Simulation,
@@ -67,6 +71,22 @@ export function render(
 export function render(design: Design, options?: RenderOptions): Promise<string | Uint8Array>;
 export async function render(design: Design, options: RenderOptions = {}): Promise<string | Uint8Array> {
   return renderDesign(toEngineDesign(design), options);
+}
+
+/** Draws one file for each view of the design. The same design gives the same names and bytes. */
+export async function renderViews(design: Design, options: RenderViewsOptions = {}): Promise<FigureFile[]> {
+  return renderAllViews(toEngineDesign(design), options);
+}
+
+/** Lists the files of `renderViews` that are missing from `files` or differ there. Other files are ignored. */
+export async function checkViews(
+  design: Design,
+  files: readonly FigureFile[],
+  options: RenderViewsOptions = {},
+): Promise<OutdatedFile[]> {
+  if (!Array.isArray(files)) throw invalidOption('files', 'expected an array of files with a path and content.');
+  const contents = new Map(files.map(({ path, content }: FigureFile) => [path, content]));
+  return findOutdated(await renderViews(design, options), (path) => contents.get(path));
 }
 
 /** Generates the configuration bundle. Errors in the design block it. */

@@ -1,20 +1,33 @@
 import type { Design } from '#core/model/design.ts';
+import { viewName, viewsOf } from '#core/model/views.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
+import { printImage } from '#diagram/image/printImage.ts';
 import { engine } from '#engine/engine.ts';
+import { figureOf } from '#figures/figure.ts';
+import { layOutFigure } from '#figures/layOutFigure.ts';
+import { paragraph, printDocumentHtml, type HtmlFigure } from '#formats/document.ts';
+import { layoutDiagram } from '#platform/layout/layoutDiagram.ts';
 import { reviewOf } from '#review/review.ts';
-import { paragraph, printDocumentHtml } from '#formats/document.ts';
-import { drawSvg } from './renderDesign.ts';
+import { valueOf } from './renderDesign.ts';
 
-/** A design review as a standalone HTML page. */
+/** A design review as a standalone HTML page. The first view follows the verdict, and the others follow the summary. */
 export async function printReview(design: Design, report: ResilienceReport, date: string): Promise<string> {
-  const analysis = engine.analyze(design);
-  const { text } = await drawSvg(engine.draw(analysis), { style: 'workbench', theme: 'light' }, { hasLegend: true });
-  const { subtitle, verdict, summary, details } = reviewOf(engine, analysis, report, date);
+  const figures: HtmlFigure[] = [];
+  for (const view of viewsOf(design)) {
+    const { layout, diagram, style } = valueOf(await layOutFigure(figureOf(engine, design, view), layoutDiagram));
+    const { text } = printImage(layout, diagram, { style, theme: 'light' }, { hasLegend: true });
+    // The ids of elements would repeat from figure to figure.
+    const isFirst = figures.length === 0;
+    const svg = isFirst ? text : text.replace(/^<g id="[^"]*">$/gm, '<g>');
+    figures.push({ svg, heading: isFirst ? undefined : viewName(view), caption: view.caption });
+  }
+  const { subtitle, verdict, summary, details } = reviewOf(engine, engine.analyze(design), report, date);
   return printDocumentHtml(report.title, [
     paragraph(`${subtitle}.`),
     ...verdict,
-    { svg: text },
+    ...figures.slice(0, 1),
     ...summary,
+    ...figures.slice(1),
     ...details,
   ]);
 }

@@ -1,53 +1,107 @@
-import type { Design } from '#core/model/design.ts';
+import type { Design, View } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
+import { viewName, viewsOf, viewStem } from '#core/model/views.ts';
+import { succeed, type Result } from '#core/result.ts';
 import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
 import { embedDesignInPng } from '#diagram/image/extractDesignFromPng.ts';
 import { printDrawio, printImage, type ImageExtras, type SvgImage } from '#diagram/image/printImage.ts';
-import type { Layout } from '#diagram/layout/layout.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import { layersHiddenIn, PRESET_NAMES } from '#diagram/model/layerPresets.ts';
 import { withHiddenLayers } from '#diagram/model/setLayers.ts';
-import type { DiagramAppearance } from '#diagram/model/theme.ts';
-import { withoutFindings } from '#diagram/model/withoutFindings.ts';
+import type { DiagramAppearance, DrawingStyle } from '#diagram/model/theme.ts';
 import { engine } from '#engine/engine.ts';
+import { figureOf, type Figure } from '#figures/figure.ts';
+import { layOutFigure } from '#figures/layOutFigure.ts';
+import { printFigures, type FigureFile } from '#figures/printFigures.ts';
 import { layoutDiagram } from '#platform/layout/layoutDiagram.ts';
 import { QuorateError } from './errors.ts';
 import { elementsNamed, invalidOption, oneOf } from './options.ts';
 import { rasterize } from './rasterize.ts';
-import type { RenderOptions } from './types.ts';
+import { scenarioOf } from './scenarioOf.ts';
+import type { RenderOptions, RenderViewsOptions } from './types.ts';
 
-/** Render options as a caller gives them: the choices are still to be validated. */
-export type UncheckedRenderOptions = Omit<RenderOptions, Choice> &
+/** Options as a caller gives them: the choices are still to be validated. */
+type Unchecked<Options> = Omit<Options, Choice | 'pages'> &
   Partial<Readonly<Record<Choice, string | undefined>>> & { readonly onLayout?: OnLayout };
+export type UncheckedRenderOptions = Unchecked<RenderOptions>;
+export type UncheckedViewsOptions = Unchecked<RenderViewsOptions> & { readonly pages?: readonly string[] | undefined };
 type OnLayout = (done: number) => void;
-type Choice = 'format' | 'style' | 'theme' | 'view' | 'background';
+type Choice = 'format' | 'style' | 'theme' | 'background';
 
-/** Draws a design as DOT, SVG, PNG or draw.io. A partial image does not embed the design, so it reveals only what it shows. */
+const FORMATS = ['svg', 'dot', 'png', 'drawio'] as const;
+type Format = (typeof FORMATS)[number];
+
+/** Draws a design as DOT, SVG, PNG or draw.io. A partial image or a named view does not embed the design, so it reveals only what it shows. */
 export async function renderDesign(source: Design, options: UncheckedRenderOptions): Promise<string | Uint8Array> {
-  const format = oneOf('format', options.format, ['svg', 'dot', 'png', 'drawio']);
-  const look: DiagramAppearance = {
-    style: oneOf('style', options.style, format === 'drawio' ? ['workbench', 'docs'] : ['docs', 'workbench']),
-    theme: oneOf('theme', options.theme, ['light', 'dark']),
-  };
+  const format = oneOf('format', options.format, FORMATS);
+  const named = findView(source, options.view);
+  const design = named ? source : withPreset(source, options.view);
+  const view = named ?? design.view;
+  const only = options.only && elementsNamed(design, 'only', options.only).flatMap((all) => all.map(({ id }) => id));
+  const figure = figureOf(engine, design, view, {
+    style: styleOf(options) ?? view.style ?? (named || format === 'drawio' ? 'workbench' : 'docs'),
+    events: (options.fail ?? options.isolate) === undefined ? undefined : scenarioOf(design, options),
+    only,
+    hasBadges: isEnabled('badges', options.badges, true),
+  });
+  if (options.only && figure.scope === 'nothing') {
+    throw invalidOption('only', `the diagram does not show ${options.only.join(', ') || 'any of these elements'}.`);
+  }
+  const embedsDesign = isEnabled('embed', options.embed, !named && figure.scope === 'whole') && only === undefined;
+  return valueOf(await printFigure(figure, format, options, embedsDesign ? printDesign(design) : undefined));
+}
+
+/** Draws every view of a design, and writes the pages that include them. */
+export async function renderViews(design: Design, options: UncheckedViewsOptions): Promise<FigureFile[]> {
+  const { pages = [] } = options;
+  if (!Array.isArray(pages)) throw invalidOption('pages', 'expected an array of md and rst.');
+  const metadata = isEnabled('embed', options.embed, false) ? printDesign(design) : undefined;
+  const warned = new Set<string>();
+  const files = await printFigures(engine, design, {
+    formats: [oneOf('format', options.format, FORMATS)],
+    pages: pages.map((page) => oneOf('pages', page, ['md', 'rst'])),
+    style: styleOf(options),
+    hasBadges: isEnabled('badges', options.badges, true),
+    print: (figure, format) => {
+      const onWarning = (message: string): void => {
+        const text = `view “${viewName(figure.view)}”: ${message}`;
+        if (!warned.has(text)) options.onWarning?.(text);
+        warned.add(text);
+      };
+      return printFigure(figure, format, { ...options, onWarning }, metadata);
+    },
+  });
+  return valueOf(files);
+}
+
+/** `metadata` is the design to embed in an SVG or PNG. */
+async function printFigure(
+  figure: Figure,
+  format: Format,
+  options: UncheckedViewsOptions,
+  metadata: string | undefined,
+): Promise<Result<string | Uint8Array, string>> {
+  const look: DiagramAppearance = { style: figure.style, theme: oneOf('theme', options.theme, ['light', 'dark']) };
   const extras: ImageExtras = {
     background: oneOf('background', options.background, ['theme', 'transparent']),
     hasTitle: options.title === true,
     hasLegend: options.legend === true,
   };
-  const design = withView(source, options.view);
-  const hasBadges = isEnabled('badges', options.badges);
-  const embedsDesign = isEnabled('embed', options.embed) && options.only === undefined;
-  const drawn = diagramOf(design, options.only);
-  const diagram = hasBadges ? drawn : withoutFindings(drawn);
-  if (format === 'dot') return printDiagramDot(diagram, look);
-  if (format === 'drawio') return printDrawio(await layoutOf(diagram, look, options.onLayout), diagram, look);
-  const metadata = embedsDesign ? printDesign(design) : undefined;
-  if (format === 'svg') {
-    return (await drawSvg(diagram, look, metadata === undefined ? extras : { ...extras, metadata }, options.onLayout))
-      .text;
+  const warn = ({ warnings }: Figure): void => warnings.forEach((warning) => options.onWarning?.(warning));
+  if (format === 'dot') {
+    warn(figure);
+    return succeed(printDiagramDot(figure.diagram, look));
   }
-  const png = await rasterize(await drawSvg(diagram, look, extras, options.onLayout), options);
-  return metadata === undefined ? png : embedDesignInPng(png, metadata);
+  const laidOut = await layOutFigure(figure, (diagram, style) => layoutDiagram(diagram, style, options.onLayout));
+  if (!laidOut.ok) return laidOut;
+  warn(laidOut.value);
+  const { layout, diagram } = laidOut.value;
+  if (format === 'drawio') return succeed(printDrawio(layout, diagram, look));
+  if (format === 'svg') {
+    return succeed(printImage(layout, diagram, look, { ...extras, ...(metadata !== undefined && { metadata }) }).text);
+  }
+  const png = await rasterize(printImage(layout, diagram, look, extras), options);
+  return succeed(metadata === undefined ? png : embedDesignInPng(png, metadata));
 }
 
 /** Lays out a diagram and draws it. */
@@ -57,32 +111,45 @@ export async function drawSvg(
   extras: ImageExtras,
   onLayout?: OnLayout,
 ): Promise<SvgImage> {
-  return printImage(await layoutOf(diagram, look, onLayout), diagram, look, extras);
+  return printImage(valueOf(await layoutDiagram(diagram, look.style, onLayout)), diagram, look, extras);
 }
 
-async function layoutOf(diagram: Diagram, { style }: DiagramAppearance, onLayout?: OnLayout): Promise<Layout> {
-  const layout = await layoutDiagram(diagram, style, onLayout);
-  if (!layout.ok) throw new QuorateError('cannot-generate', [{ place: '', message: layout.error }]);
-  return layout.value;
+export function valueOf<T>(drawn: Result<T, string>): T {
+  if (!drawn.ok) throw new QuorateError('cannot-generate', [{ place: '', message: drawn.error }]);
+  return drawn.value;
 }
 
-/** An option that is on by default. Other types are refused: `embed: 'false'` must not disclose the design. */
-function isEnabled(option: string, value: unknown): boolean {
+/** Other types than booleans are refused: `embed: 'false'` must not disclose the design. */
+function isEnabled(option: string, value: unknown, byDefault: boolean): boolean {
   if (value !== undefined && typeof value !== 'boolean') throw invalidOption(option, 'expected true or false.');
-  return value !== false;
+  return value ?? byDefault;
 }
 
-function withView(design: Design, view: string | undefined): Design {
-  if (view === undefined) return design;
-  const layers = engine.kinds.flatMap((kind) => kind.layers);
-  return withHiddenLayers(design, layersHiddenIn(oneOf('view', view, PRESET_NAMES), layers));
+function styleOf({ style }: UncheckedViewsOptions): DrawingStyle | undefined {
+  return style === undefined ? undefined : oneOf('style', style, ['docs', 'workbench']);
 }
 
-function diagramOf(design: Design, only: readonly string[] | undefined): Diagram {
-  const analysis = engine.analyze(design);
-  if (only === undefined) return engine.draw(analysis);
-  const ids = elementsNamed(design, 'only', only).flatMap((elements) => elements.map(({ id }) => id));
-  const part = engine.drawPart(analysis, ids);
-  if (!part) throw invalidOption('only', `the diagram does not show ${only.join(', ') || 'any of these elements'}.`);
-  return part;
+/** The view with this name or file name. It takes precedence over a preset. */
+function findView(design: Design, name: unknown): View | undefined {
+  return viewsOf(design).find((view) => typeof name === 'string' && viewStem(viewName(view)) === viewStem(name));
+}
+
+/** Gives the first view the layers of a preset. */
+function withPreset(design: Design, name: string | undefined): Design {
+  if (name === undefined) return design;
+  const preset = PRESET_NAMES.find((one) => one === name);
+  if (preset === undefined) {
+    const views = design.views ? viewsOf(design).map((view) => JSON.stringify(viewName(view))) : [];
+    throw invalidOption(
+      'view',
+      `expected one of ${[...views, ...PRESET_NAMES].join(', ')}, not ${JSON.stringify(name)}.`,
+    );
+  }
+  return withHiddenLayers(
+    design,
+    layersHiddenIn(
+      preset,
+      engine.kinds.flatMap((kind) => kind.layers),
+    ),
+  );
 }

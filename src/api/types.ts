@@ -86,16 +86,20 @@ export interface SimulationEvent {
   readonly reason: string;
 }
 
-export interface RenderOptions {
+/** `fail` and `isolate` replace the scenario of the view. */
+export interface RenderOptions extends SimulateOptions {
   /** Default: `svg`. SVG and PNG images of a whole design can be opened again, unless `embed` is false. */
   readonly format?: 'dot' | 'svg' | 'png' | 'drawio' | undefined;
-  /** Default: `docs`, or `workbench` for draw.io. */
+  /** Default: the style of the view. Without one, `workbench` for a named view and for draw.io, and otherwise `docs`. */
   readonly style?: 'docs' | 'workbench' | undefined;
   /** Default: `light`. */
   readonly theme?: 'light' | 'dark' | undefined;
-  /** Default: the layers saved in the design. */
-  readonly view?: 'everything' | 'overview' | 'storage' | 'replication' | 'services' | 'network' | 'power' | undefined;
-  /** Names or ids of the only elements to draw. */
+  /**
+   * The name of a view of the design, or a preset of layers: `everything`, `overview`, `storage`, `replication`, `services`, `network` or `power`.
+   * Default: the first view.
+   */
+  readonly view?: string | undefined;
+  /** Names or ids of the only elements to draw. They replace the selection of the view. */
   readonly only?: readonly string[] | undefined;
   /** SVG and PNG. Default: `theme`. */
   readonly background?: 'theme' | 'transparent' | undefined;
@@ -105,7 +109,7 @@ export interface RenderOptions {
   readonly legend?: boolean | undefined;
   /** SVG and PNG: mark elements that have findings (`workbench` style). Default: true. */
   readonly badges?: boolean | undefined;
-  /** SVG and PNG: embed the whole design, including fence addresses, hidden layers and notes. Default: true. */
+  /** SVG and PNG: embed the whole design, including fence addresses, hidden layers and notes. Default: true, except for a named view or a selection. */
   readonly embed?: boolean | undefined;
   /** PNG: image pixels per diagram pixel, from 0.1 to 8. Default: 2. */
   readonly scale?: number | undefined;
@@ -113,6 +117,25 @@ export interface RenderOptions {
   readonly fonts?: readonly Uint8Array[] | undefined;
   /** Receives a message when the output is usable but incomplete, such as a PNG that lacks a font. */
   readonly onWarning?: ((message: string) => void) | undefined;
+}
+
+/** `style` replaces the style of every view. `embed` is false by default. */
+export interface RenderViewsOptions extends Omit<RenderOptions, 'view' | 'only' | 'fail' | 'isolate'> {
+  /** Adds `figures.md` with the SVG files that it includes, or `figures.rst` with the DOT files. */
+  readonly pages?: readonly ('md' | 'rst')[] | undefined;
+}
+
+/** The figure of a view, or a page that includes the figures. */
+export interface FigureFile {
+  /** A file name without a folder. */
+  readonly path: string;
+  readonly content: string | Uint8Array;
+}
+
+/** A file that does not match the design. */
+export interface OutdatedFile {
+  readonly path: string;
+  readonly problem: 'missing' | 'stale';
 }
 
 /** A file of a configuration bundle. */

@@ -3,7 +3,7 @@ import { progress } from './progress.ts';
 /** Exit codes of all commands. */
 export const EXIT = {
   fine: 0,
-  /** The design has errors, or `diff` found a difference. */
+  /** The design has errors, `diff` found a difference, or a figure is not current. */
   errors: 1,
   /** Something could not be read, or the command was misused. */
   usageError: 2,

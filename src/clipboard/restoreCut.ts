@@ -1,8 +1,9 @@
 import { putElements } from '#core/edits/edit.ts';
-import { patchView } from '#core/edits/patchView.ts';
+import { patchViews } from '#core/edits/patchView.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
+import { viewName, viewsOf } from '#core/model/views.ts';
 import { assignUniqueValues } from './assignUniqueValues.ts';
 
 /** A design before and after elements were cut out of it. */
@@ -30,9 +31,13 @@ export function restoreCut(catalog: ElementCatalog, design: Design, { before, af
   const ofTaken = <T>(record: Readonly<Record<ElementId, T>> = {}): Record<ElementId, T> =>
     Object.fromEntries(Object.entries(record).filter(([id]) => !Object.hasOwn(after.elements, id)));
   return {
-    ...patchView(putElements(design, [...back, ...restored]), {
-      positions: { ...design.view.positions, ...ofTaken(before.view.positions) },
-      memberLayouts: { ...design.view.memberLayouts, ...ofTaken(before.view.memberLayouts) },
+    ...patchViews(putElements(design, [...back, ...restored]), (view) => {
+      const was = viewsOf(before).find((one) => viewName(one) === viewName(view));
+      return {
+        positions: { ...view.positions, ...ofTaken(was?.positions) },
+        memberLayouts: { ...view.memberLayouts, ...ofTaken(was?.memberLayouts) },
+        deleted: Object.fromEntries(Object.entries(view.deleted ?? {}).filter(([id]) => !before.elements[id])),
+      };
     }),
     waivers: { ...design.waivers, ...Object.fromEntries(waivers) },
   };

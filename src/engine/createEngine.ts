@@ -1,17 +1,19 @@
 import { putElements, removeElements, type Edit } from '#core/edits/edit.ts';
 import { PALETTE_SECTIONS, type PaletteItem } from '#core/edits/verdict.ts';
-import { once } from '#core/lazy.ts';
-import { emptyDesign, FIXED_VIEW, waiverKey, type Design, type TargetOs } from '#core/model/design.ts';
+import { memoize, once } from '#core/lazy.ts';
+import { emptyDesign, FIXED_VIEW, waiverKey, type Design, type TargetOs, type View } from '#core/model/design.ts';
 import type { ElementCatalog, ElementId } from '#core/model/element.ts';
 import type { LoadProblem } from '#core/model/integrity.ts';
 import { loadDesign } from '#core/model/loadDesign.ts';
 import type { Nesting } from '#core/model/nesting.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
+import { settingsOf, viewAt } from '#core/model/views.ts';
 import type { Result } from '#core/result.ts';
 import type { Finding, Rule } from '#core/rules/rule.ts';
 import { runSteps, type Steps } from '#core/steps.ts';
 import type { StorageLayers } from '#core/storage/offer.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
+import { layersHiddenIn } from '#diagram/model/layerPresets.ts';
 import type { SectionedDiagram } from '#diagram/model/sections.ts';
 import type { DrawingStyle } from '#diagram/model/theme.ts';
 import type { Draft } from '#import/draft.ts';
@@ -56,20 +58,23 @@ export interface Engine extends Clipboard, Omit<Gestures, 'settle' | 'fitCopies'
   analyze(design: Design, events?: readonly ScenarioEvent[]): Analysis;
   /** Computes the `findings` of the design's analysis in small steps, so that a caller can handle input in between. */
   checkInSteps(design: Design): Steps<readonly Finding[]>;
-  /** The diagram of an analysis; the same arguments give the same object. If `findings` are passed, no rule runs. */
-  draw(analysis: Analysis, findings?: readonly Finding[]): Diagram;
-  /** Like `draw`, but without findings, and in sections that are reused across edits. */
-  drawSections(analysis: Analysis): SectionedDiagram;
+  /**
+   * The whole diagram of an analysis with the settings of a view, by default the first. The same arguments give the same object. If `findings` are
+   * passed, no rule runs.
+   */
+  draw(analysis: Analysis, findings?: readonly Finding[], view?: View): Diagram;
+  /** Like `draw`, but without findings, and in sections that are reused across edits. A given view's selection applies. */
+  drawSections(analysis: Analysis, view?: View): SectionedDiagram;
   /** Draws a thumbnail. It shows no findings, so no rule runs. */
   drawThumbnail(design: Design): Diagram;
-  /** The part of the diagram that shows the given elements. Undefined if none of them is drawn. */
-  drawPart(analysis: Analysis, ids: readonly ElementId[]): Diagram | undefined;
-  /** Unhides the layers that contain these elements. A default of the docs style is overridden only if that style is given. */
-  reveal(design: Design, ids: readonly ElementId[], style?: DrawingStyle): Design;
-  /** The layers that a style omits: those that the author hid, and those that the style hides by default. */
-  hiddenLayers(design: Design, style: DrawingStyle): readonly string[];
+  /** The part of a view's diagram that shows the given elements. Undefined if none of them is drawn. */
+  drawPart(analysis: Analysis, ids: readonly ElementId[], view?: View): Diagram | undefined;
+  /** Unhides the layers that contain these elements, in the view at a position. A default of the docs style is overridden only if that style is given. */
+  reveal(design: Design, ids: readonly ElementId[], style?: DrawingStyle, at?: number): Design;
+  /** The layers that a style omits in the view at a position: those that the author hid, and those that the style hides by default. */
+  hiddenLayers(design: Design, style: DrawingStyle, at?: number): readonly string[];
   /** Describes the design and its simulated state in sentences. */
-  describeState(analysis: Analysis): readonly DescriptionSection[];
+  describeState(analysis: Analysis, view?: View): readonly DescriptionSection[];
   openDraft(draft: Draft): Design;
   /** Deletes elements and what depends on them, without follow-up changes. A user's deletion is `removeVerdict`. */
   remove(design: Design, ids: readonly ElementId[]): Design;
@@ -97,14 +102,11 @@ export function createEngine(
   const analyze = createAnalyzer({ kinds, catalog, layers, behaviors }, (healthy) => runSteps(checker()(healthy)));
   const nesting = createNesting(analyze);
   const drawer = createDrawer(kinds);
-  const diagrams = new WeakMap<Analysis, WeakMap<readonly Finding[], Diagram>>();
-  const draw = (analysis: Analysis, findings = analysis.findings): Diagram => {
-    let perFindings = diagrams.get(analysis);
-    if (!perFindings) diagrams.set(analysis, (perFindings = new WeakMap()));
-    let diagram = perFindings.get(findings);
-    if (!diagram) perFindings.set(findings, (diagram = drawer.draw(analysis, findings)));
-    return diagram;
-  };
+  const diagrams = memoize((analysis: Analysis) =>
+    memoize((view: View) => memoize((findings: readonly Finding[]) => drawer.draw(analysis, findings, view))),
+  );
+  const draw: Engine['draw'] = (analysis, findings = analysis.findings, view = analysis.design.view) =>
+    diagrams(analysis)(view)(findings);
   const { settle, fitCopies, ...gestures } = createGestures({ kinds, catalog, isStorage, analyze, nesting });
   const startFrom = (template: Template): Design => fillTemplate(engine, template);
 
@@ -132,13 +134,15 @@ export function createEngine(
     analyze,
     checkInSteps: (design) => checker()(analyze(design)),
     draw,
-    drawSections: drawer.drawSections,
+    drawSections: (analysis, view = settingsOf(analysis.design.view)) => drawer.drawSections(analysis, view),
     drawThumbnail: (design) => drawDiagram(kinds, analyze(design).view, design, []),
-    drawPart: (analysis, ids) => drawPart(draw(analysis), analysis.index, ids),
-    reveal: (design, ids, style = 'workbench') => reveal(kinds, analyze(design), ids, style),
-    hiddenLayers: (design, style) =>
-      (style === 'docs' ? docsViewOf(kinds, design.view, indexesOf(analyze(design))) : design.view).hiddenLayers,
-    describeState: (analysis) => describeTopology(kinds, analysis, draw(analysis)),
+    drawPart: (analysis, ids, view) => drawPart(draw(analysis, undefined, view), analysis.index, ids),
+    reveal: (design, ids, style = 'workbench', at = 0) => reveal(kinds, analyze(design), ids, { style, at }),
+    hiddenLayers: (design, style, at = 0) => {
+      const view = viewAt(design, at);
+      return (style === 'docs' ? docsViewOf(kinds, view, indexesOf(analyze(design))) : view).hiddenLayers;
+    },
+    describeState: (analysis, view) => describeTopology(kinds, analysis, draw(analysis, undefined, view)),
     openDraft: (draft) => {
       const empty = emptyDesign(draft.title, versions);
       return putElements(
@@ -167,5 +171,12 @@ function fillTemplate(engine: Engine, template: Template): Design {
   const waivers = (template.waivers ?? []).map(
     (waiver) => [waiverKey(waiver.ruleId, waiver.elementId), waiver] as const,
   );
-  return { ...builder.design, view: { ...FIXED_VIEW, ...template.view }, waivers: Object.fromEntries(waivers) };
+  const view = { ...FIXED_VIEW, ...template.view };
+  const layers = engine.kinds.flatMap((kind) => kind.layers);
+  const views = template.views?.map(({ preset, ...own }) => ({
+    ...view,
+    ...(preset && { hiddenLayers: layersHiddenIn(preset, layers) }),
+    ...own,
+  }));
+  return { ...builder.design, view, ...(views && { views }), waivers: Object.fromEntries(waivers) };
 }

@@ -13,7 +13,7 @@ export function drawPart(whole: Diagram, index: DesignIndex, ids: readonly Eleme
   const part = filterDiagram(whole, partsRepresenting(inDocs(whole), index, ids));
   const cards = filterCards(whole.cards, partsRepresenting(elementsIn(whole.cards), index, ids));
   if (!part && cards.cards.length === 0) return undefined;
-  const docs = part ?? { ...whole, groups: [], boxes: [], arrows: [], stacks: [], fillers: [] };
+  const docs = part ?? emptyPart(whole);
   const [keptInDocs, keptInCards] = [inDocs(docs), elementsIn(cards)];
   const notes = whole.notes.flatMap(({ docsAnchorId = '', cardAnchorId = '', ...note }): DiagramNote[] => {
     const anchors = {
@@ -23,4 +23,10 @@ export function drawPart(whole: Diagram, index: DesignIndex, ids: readonly Eleme
     return Object.keys(anchors).length === 0 ? [] : [{ ...note, ...anchors }];
   });
   return { ...docs, cards, notes };
+}
+
+/** The part of a diagram that shows nothing. */
+export function emptyPart(whole: Diagram): Diagram {
+  const cards = { ...whole.cards, cards: [], frames: [], links: [] };
+  return { ...whole, groups: [], boxes: [], arrows: [], stacks: [], fillers: [], cards, notes: [] };
 }

@@ -1,8 +1,9 @@
 import { createKeyedCache } from '#core/keyedCache.ts';
 import { lazyObject, memoize, once } from '#core/lazy.ts';
-import type { ViewSettings } from '#core/model/design.ts';
+import type { View, ViewSettings } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { groupBy } from '#core/model/groupBy.ts';
+import { settingsOf } from '#core/model/views.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { addRelations } from '#diagram/cards/addRelations.ts';
 import { joinCards, withoutShared } from '#diagram/cards/joinCards.ts';
@@ -15,6 +16,7 @@ import { numberNotes } from './collectNotes.ts';
 import { docsViewOf, indexesOf, type DocsView } from './docsView.ts';
 import { drawContent, type DiagramContent } from './drawContent.ts';
 import { drawContext, toDiagram, type DiagramSources } from './drawDiagram.ts';
+import { drawPart, emptyPart } from './drawPart.ts';
 import { coloredTypes, seriesColors, type SeriesColors } from './seriesColors.ts';
 
 type Positions = NonNullable<ViewSettings['positions']>;
@@ -22,9 +24,9 @@ type Positions = NonNullable<ViewSettings['positions']>;
 /** Draws designs from the contents of their independent groups, which are reused across edits. */
 export interface Drawer {
   /** Draws the whole design as one diagram. */
-  draw(analysis: Analysis, findings: readonly Finding[]): Diagram;
-  /** One section per group. Groups that show the same shared element, such as a network or rack, are joined into one section. */
-  drawSections(analysis: Analysis): SectionedDiagram;
+  draw(analysis: Analysis, findings: readonly Finding[], view: View): Diagram;
+  /** One section per group. Groups that show the same shared element, such as a network or rack, are joined into one section. So is a view's selection. */
+  drawSections(analysis: Analysis, view: View): SectionedDiagram;
 }
 
 export function createDrawer(kinds: readonly Kind[]): Drawer {
@@ -33,10 +35,10 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
   const contents = createKeyedCache<GroupAnalysis, DiagramContent>();
   const sections = createKeyedCache<DiagramContent, DiagramSection>();
 
-  const drawGroups = memoize((analysis: Analysis): DrawnGroups => {
+  const drawGroups = perView((analysis, view): DrawnGroups => {
     const { design, groups } = analysis;
-    const { positions, ...settings } = design.view;
-    const docsView = docsViewOf(kinds, design.view, indexesOf(analysis));
+    const { positions, ...settings } = settingsOf(view);
+    const docsView = docsViewOf(kinds, view, indexesOf(analysis));
     const settingsKey = JSON.stringify([settings, docsView]);
     const colors = seriesColors(
       types,
@@ -61,11 +63,11 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
     return { shared, own, colors, docsView, notes, cards };
   });
 
-  const draw: Drawer['draw'] = (analysis, findings) => {
+  const draw: Drawer['draw'] = (analysis, findings, view) => {
     const { design } = analysis;
-    const { shared, colors, docsView, notes, cards } = drawGroups(analysis);
+    const { shared, colors, docsView, notes, cards } = drawGroups(analysis, view);
     // The docs style is drawn without the group cache: its single Graphviz layout takes far longer than drawing the whole design.
-    const whole = once(() => drawContent(kinds, drawContext(analysis.view, design.view, colors), docsView));
+    const whole = once(() => drawContent(kinds, drawContext(analysis.view, view, colors), docsView));
     const content = lazyObject<DiagramSources>({
       context: () => ({ index: analysis.index, settings: shared.context.settings }),
       name: () => whole().name,
@@ -77,11 +79,15 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
     return toDiagram(content, design.title, notes, findings);
   };
 
-  const drawSections = memoize((analysis: Analysis): SectionedDiagram => {
-    const { shared, own, notes } = drawGroups(analysis);
+  const drawSections = perView((analysis, view): SectionedDiagram => {
+    if (view.selection) {
+      const whole = draw(analysis, [], view);
+      return asOneSection(drawPart(whole, analysis.index, view.selection) ?? emptyPart(whole), analysis.index);
+    }
+    const { shared, own, notes } = drawGroups(analysis, view);
     // A row can put boxes of different groups side by side.
-    const hasRows = Object.values(analysis.design.view.positions ?? {}).some(({ row }) => row !== undefined);
-    if (shared.hasVisibleParts || hasRows) return asOneSection(draw(analysis, []), analysis.index);
+    const hasRows = Object.values(view.positions ?? {}).some(({ row }) => row !== undefined);
+    if (shared.hasVisibleParts || hasRows) return asOneSection(draw(analysis, [], view), analysis.index);
     const marked = groupBy(notes, ({ cardAnchorId: id }) => (id === undefined ? undefined : analysis.groupOf(id)));
     const byGroup = new Map(
       analysis.groups.map((group, at) => {
@@ -100,6 +106,12 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
     };
   });
   return { draw, drawSections };
+}
+
+/** Caches a result for each pair of an analysis and a view. */
+function perView<T extends object>(compute: (analysis: Analysis, view: View) => T): typeof compute {
+  const cache = memoize((analysis: Analysis) => memoize((view: View) => compute(analysis, view)));
+  return (analysis, view) => cache(analysis)(view);
 }
 
 interface DrawnGroups {

@@ -4,6 +4,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { nearestShown } from '#core/model/nearestShown.ts';
+import { viewAt } from '#core/model/views.ts';
 import type { CardDiagramPart } from '#diagram/model/cardParts.ts';
 import type { DiagramArrow, DiagramBox, DiagramGroup } from '#diagram/model/docsParts.ts';
 import { isCardPart } from '#diagram/model/isCardPart.ts';
@@ -16,22 +17,23 @@ import type { Analysis } from './analysis.ts';
 import { drawContext } from './drawDiagram.ts';
 
 /**
- * Unhides the layers needed to draw the elements, in either style. For the docs style, it also overrides that style's defaults. Returns the same design
+ * Unhides the layers that the view at a position needs to draw the elements, in either style. For the docs style, it also overrides that style's defaults. Returns the same design
  * if nothing changes.
  */
 export function reveal(
   kinds: readonly Kind[],
   analysis: Analysis,
   ids: readonly ElementId[],
-  style: DrawingStyle,
+  { style, at }: { readonly style: DrawingStyle; readonly at: number },
 ): Design {
   const { design } = analysis;
-  const { hiddenLayers, shownLayers } = design.view;
+  const view = viewAt(design, at);
+  const { hiddenLayers, shownLayers } = view;
   const hasDefaults = style === 'docs' && shownLayers !== undefined;
   if (hiddenLayers.length === 0 && !hasDefaults) return design;
   const needed = new Set(
     [...groupBy(ids, (id) => analysis.groupOf(id))].flatMap(([group, own]) => {
-      const context = drawContext(group.view, { ...design.view, hiddenLayers: [] }, new Map());
+      const context = drawContext(group.view, { ...view, hiddenLayers: [] }, new Map());
       const described = kinds.flatMap((kind) => kind.diagram(context));
       const { groups, boxes, arrows } = projectDocs(described, context.settings, () => 0);
       const styles = [[...groups, ...boxes, ...arrows], described.filter(isCardPart)];
@@ -44,7 +46,7 @@ export function reveal(
       return isDetail ? [...layers, DETAILS_LAYER] : layers;
     }),
   );
-  const unhidden = patchView(design, { hiddenLayers: hiddenLayers.filter((layer) => !needed.has(layer)) });
+  const unhidden = patchView(design, { hiddenLayers: hiddenLayers.filter((layer) => !needed.has(layer)) }, at);
   if (!hasDefaults) return unhidden;
   const optional = kinds
     .flatMap((kind) => kind.layers)
@@ -53,6 +55,7 @@ export function reveal(
     unhidden,
     optional.map(({ id }) => id),
     true,
+    at,
   );
 }
 

@@ -77,18 +77,34 @@ export function printPage(title: string, body: string): string {
 `;
 }
 
-/** A part of an HTML document. `svg` is a diagram that Quorate has drawn. */
-type Part = Section | Block | { readonly svg: string };
+/** `svg` is a diagram that Quorate has drawn. */
+export interface HtmlFigure {
+  readonly svg: string;
+  readonly heading: string | undefined;
+  readonly caption: string | undefined;
+}
+
+/** A part of an HTML document. */
+type Part = Section | Block | HtmlFigure;
 
 export function printDocumentHtml(title: string, parts: readonly Part[]): string {
   return printPage(title, [tag('h1', title), ...parts.map(partAsHtml)].join('\n'));
 }
 
 function partAsHtml(part: Part): string {
-  if ('svg' in part) return part.svg.replace(/^<\?xml[^>]*>/, '');
+  if ('svg' in part) return figureAsHtml(part);
   if ('type' in part) return blockAsHtml(part);
   const start = part.startsPage === true ? '<section class="new-page">' : '<section>';
   return [start, tag('h2', part.title), ...part.blocks.map(blockAsHtml), '</section>'].join('\n');
+}
+
+function figureAsHtml({ svg, heading, caption }: HtmlFigure): string {
+  const parts = [
+    heading && tag('h2', heading),
+    svg.replace(/^<\?xml[^>]*>/, ''),
+    caption && tag('figcaption', caption),
+  ];
+  return `<figure>${parts.join('')}</figure>`;
 }
 
 function blockAsHtml(block: Block): string {

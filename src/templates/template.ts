@@ -1,5 +1,6 @@
-import type { ViewSettings } from '#core/model/design.ts';
+import type { View } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
+import type { LayerPreset } from '#diagram/model/layerPresets.ts';
 import type { Builder } from './builder.ts';
 
 /** A template as the start page lists it. */
@@ -10,9 +11,17 @@ export interface TemplateInfo {
   readonly summary: string;
 }
 
+/** A further view, with the values in which it differs from the first. */
+export interface TemplateView extends Partial<View> {
+  readonly name: string;
+  readonly caption: string;
+  readonly preset?: LayerPreset;
+}
+
 /** A ready-made design to start from. */
 export interface Template extends TemplateInfo {
-  readonly view: Partial<ViewSettings>;
+  readonly view: Partial<View>;
+  readonly views?: readonly TemplateView[];
   readonly waivers?: readonly { readonly ruleId: string; readonly elementId: ElementId; readonly reason: string }[];
   /** Fills an empty design. Ids are fixed, so that the same template always gives the same file. */
   build(builder: Builder): void;

@@ -1,15 +1,15 @@
-import { patchView } from '#core/edits/patchView.ts';
 import { mapEdit, type Verdict } from '#core/edits/verdict.ts';
 import { changedElements } from '#core/model/changedElements.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
-import type { Nesting } from '#core/model/nesting.ts';
+import { containersOf, type Nesting } from '#core/model/nesting.ts';
 import { referencesIn } from '#core/model/reference.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { isDependent } from '#kinds/common/index.ts';
 import { useDiagramStyle } from '../state/diagramStyle.ts';
-import { applyVerdict, currentDesign, select, useEditor } from '../state/store.ts';
+import { patchShownView, shownView } from '../state/shownView.ts';
+import { applyVerdict, currentDesign, select, shownPosition, useEditor } from '../state/store.ts';
 
 /** Applies an edit that adds elements, then reveals and selects the main new one. A mere move keeps the selection. Returns true if applied. */
 export function applyAddition(verdict: Verdict): boolean {
@@ -38,8 +38,8 @@ function withVisibleDependencies(verdict: Verdict): Verdict {
     const hasNew = changedElements(design.elements, next.elements).added.some(
       (one) => countOf(one) > countOf(design.elements[one.id]),
     );
-    const hiddenLayers = next.view.hiddenLayers.filter((layer) => layer !== 'dependencies');
-    return hasNew ? patchView(next, { hiddenLayers }) : next;
+    const hiddenLayers = shownView(next).hiddenLayers.filter((layer) => layer !== 'dependencies');
+    return hasNew ? patchShownView(next, { hiddenLayers }) : next;
   });
 }
 
@@ -49,13 +49,20 @@ export function applyGesture(verdict: Verdict): boolean {
   return applyVerdict(withVisibleAdditions(verdict), isNamed ? undefined : engine.describeDeletions);
 }
 
-/** Extends an edit to unhide the layers of the elements that it adds, in the same undo step. */
+/** Extends an edit to show the elements that it adds in the view on the screen, in the same undo step. */
 export function withVisibleAdditions(verdict: Verdict): Verdict {
   return mapEdit(verdict, (edit) => (design, newId) => {
     const next = edit(design, newId);
     const { style } = useDiagramStyle.getState();
-    const main = engine.hiddenLayers(design, style).length === 0 ? undefined : mainAddition(design, next);
-    return main === undefined ? next : engine.reveal(next, [main], style);
+    const { selection } = shownView(next);
+    const isAllShown = !selection && engine.hiddenLayers(design, style, shownPosition()).length === 0;
+    const main = isAllShown ? undefined : mainAddition(design, next);
+    if (main === undefined) return next;
+    const isOutside =
+      selection &&
+      !containersOf(engine.analyze(next).index, engine.nesting(next), main).some((id) => selection.includes(id));
+    const selected = isOutside ? patchShownView(next, { selection: [...selection, main] }) : next;
+    return engine.reveal(selected, [main], style, shownPosition());
   });
 }
 

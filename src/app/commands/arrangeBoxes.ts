@@ -1,8 +1,8 @@
-import { patchView } from '#core/edits/patchView.ts';
 import { allow } from '#core/edits/verdict.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { selectedElements } from '../state/selection.ts';
 import { shownDrawing } from '../state/shownDrawing.ts';
+import { patchShownView, shownView } from '../state/shownView.ts';
 import { applyVerdict, currentDesign, notify } from '../state/store.ts';
 import { gridOf, isVisibleChange, moveToSlot, rowsOf, storeGrid, type BoxRow, type Slot } from './boxRows.ts';
 import { moveToTier, tierSlotsToward, withoutTiers } from './boxTiers.ts';
@@ -63,6 +63,6 @@ function slotsToward(direction: Direction, rows: readonly BoxRow[], id: ElementI
 
 /** Discards all stored positions. */
 export function autoArrange(): void {
-  if (currentDesign().view.positions === undefined) notify('The diagram is already arranged automatically.');
-  else applyVerdict(allow('Auto-arrange', (design) => patchView(design, { positions: undefined })));
+  if (shownView(currentDesign()).positions === undefined) notify('The diagram is already arranged automatically.');
+  else applyVerdict(allow('Auto-arrange', (design) => patchShownView(design, { positions: undefined })));
 }

@@ -1,10 +1,10 @@
-import { patchView } from '#core/edits/patchView.ts';
 import { MAX_COORDINATE, type Design, type Position } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { Band, Rect } from '#diagram/layout/scene.ts';
 import { connectedBoxes, type Box } from '#diagram/tiles/boxes.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import { engine } from '#engine/editorEngine.ts';
+import { patchShownView, shownView } from '../state/shownView.ts';
 
 /** A row of the diagram, with its top-level elements from left to right. */
 export interface BoxRow {
@@ -127,7 +127,7 @@ export function isVisibleChange(rows: readonly BoxRow[], grid: Grid): boolean {
 /** Stores a grid as `view.positions`. A container without a position inherits the position of an element moved into it. */
 export function storeGrid(design: Design, grid: Grid, choices?: TierChoices): Design {
   const placed = new Set(grid.flat());
-  const stored = new Map(Object.entries(design.view.positions ?? {}));
+  const stored = new Map(Object.entries(shownView(design).positions ?? {}));
   const coordinate = (index: number): number => Math.min(MAX_COORDINATE, index * SPACING);
   const entries = grid.flatMap((ids, row) =>
     ids.flatMap((id, column) => {
@@ -143,7 +143,7 @@ export function storeGrid(design: Design, grid: Grid, choices?: TierChoices): De
     const node = engine.nesting(design).node(id);
     return node !== undefined && node.form !== 'chip' && node.parentId === undefined && !placed.has(id);
   });
-  return patchView(design, { positions: Object.fromEntries([...kept, ...entries]) });
+  return patchShownView(design, { positions: Object.fromEntries([...kept, ...entries]) });
 }
 
 function centerOf({ x, width }: Rect): number {

@@ -48,6 +48,9 @@ const CommandList = lazyWithPreload(() => import('./commands/CommandList.tsx').t
 const DescriptionDialog = lazyWithPreload(() =>
   import('../features/diagram/DescriptionDialog.tsx').then((module) => module.DescriptionDialog),
 );
+const ViewDialog = lazyWithPreload(() =>
+  import('../features/views/ViewDialog.tsx').then((module) => module.ViewDialog),
+);
 const HelpSheet = lazyWithPreload(() => import('./commands/HelpSheet.tsx').then((module) => module.HelpSheet));
 
 /** Preloads the dialogs that shortcuts open, so that they receive the keys typed right afterward. */
@@ -69,6 +72,8 @@ export function Dialogs() {
       return <CommandList typed={dialog.typed} isEntered={dialog.isEntered} onClose={closeDialog} />;
     case 'export':
       return <ExportDialog at={dialog.at} onClose={closeDialog} />;
+    case 'view':
+      return <ViewDialog isNew={dialog.isNew} onClose={closeDialog} />;
     case 'paste':
       return <PasteDialog onClose={closeDialog} />;
     case 'import-config':

@@ -125,7 +125,13 @@ export function FileMenu(menu: MenuOpener) {
         hint="For a running cluster"
         onSelect={() => run('plan')}
       />
-      <MenuItem icon={<Printer size={15} />} label="Print…" hint="Diagram and findings" onSelect={() => run('print')} />
+      <MenuItem
+        icon={<Printer size={15} />}
+        label="Print…"
+        hint="Diagrams and findings"
+        keys="Ctrl+P"
+        onSelect={() => run('print')}
+      />
       <MenuItem
         icon={<History size={15} />}
         label="Version history…"

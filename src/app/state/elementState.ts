@@ -28,10 +28,15 @@ const ACCESS_WORDS = {
 } as const;
 
 /** The simulated state of an element. Only the group that contains the element is simulated. */
-export function stateOf(analysis: Analysis, element: ElementBase, style: DrawingStyle = 'workbench'): ElementState {
+export function stateOf(
+  analysis: Analysis,
+  element: ElementBase,
+  style: DrawingStyle = 'workbench',
+  { titles } = analysis.design.view,
+): ElementState {
   const group = analysis.groupOf(element.id);
   const mark = contentOf(group).status.get(element.id);
-  const hasRoleTitles = style === 'docs' && analysis.design.view.titles === 'roles';
+  const hasRoleTitles = style === 'docs' && titles === 'roles';
   return {
     // A healthy secondary is a standby, and must not look like a failure.
     access: mark?.isSecondary === true ? undefined : mark?.access,

@@ -1,6 +1,7 @@
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
+import { eventsIn } from '#core/model/views.ts';
 
 /** The editor state outside the document: the selection and the scenario. */
 export interface Session {
@@ -21,7 +22,7 @@ export function pruneSession(design: Design, { selection, events }: Session): Se
   const known = (id: ElementId): boolean => Object.hasOwn(design.elements, id);
   return {
     selection: selection.every(known) ? selection : selection.filter(known),
-    events: events.every((event) => known(event.elementId)) ? events : events.filter((event) => known(event.elementId)),
+    events: eventsIn(design, events),
   };
 }
 

@@ -11,8 +11,9 @@ import { blankDesign } from '#engine/blankDesign.ts';
 import { newId } from '#platform/newId.ts';
 import { toPastTense } from '../ui/toPastTense.ts';
 import { rememberFile } from './fileOnDisk.ts';
+import { firstView, followViews, goToView } from './followViews.ts';
 import { rememberSave } from './lastSave.ts';
-import { sessionAfterEdit, sessionAfterUndo, pruneSession } from './sessionHistory.ts';
+import { sessionAfterEdit, sessionAfterUndo, pruneSession, type Session } from './sessionHistory.ts';
 
 /** The document with its undo history, plus the selection and the scenario. Edits are defined elsewhere. */
 export interface EditorState {
@@ -20,6 +21,8 @@ export interface EditorState {
   readonly selection: readonly ElementId[];
   /** The simulated failure scenario. It is not part of the document or the undo history. */
   readonly events: readonly ScenarioEvent[];
+  /** The position of the view on the screen among the design's views. */
+  readonly viewPosition: number;
   /** The id under which the design is saved in this browser. */
   readonly designId: string;
   /** Why the design is read-only: another tab is editing it, or this page is the viewer of a link. */
@@ -46,6 +49,7 @@ export const useEditor = create<EditorState>(() => ({
   readOnly: false,
   selection: NOTHING,
   events: NO_EVENTS,
+  viewPosition: 0,
   notice: undefined,
 }));
 
@@ -87,7 +91,26 @@ function advance(label: string, design: Design, designId: string, coalesceKey?: 
   savedUnder.set(design, designId);
   const next = pushHistory(history, stripBidiControls(label), design, coalesceKey);
   const readOnly = designId === state.designId && state.readOnly;
-  set({ history: next, designId, readOnly, ...sessionAfterEdit(history.present, next.present, state) });
+  const session = sessionAfterEdit(history.present, design, state);
+  set({ history: next, designId, readOnly, ...withShownView(design, designId, session) });
+}
+
+/** Completes the session of the next design with the view to show. */
+function withShownView(next: Design, designId: string, session: Session): Session & Pick<EditorState, 'viewPosition'> {
+  const { viewPosition, events } = followViews(currentDesign(), next, { ...get(), events: session.events });
+  // Another design starts with its first view, if it has a choice.
+  const isOther = designId !== get().designId && next.views !== currentDesign().views;
+  return { selection: session.selection, ...(isOther ? firstView(next) : { viewPosition, events }) };
+}
+
+/** Shows the view at a position, with its scenario. */
+export function showView(position: number): void {
+  set(goToView(currentDesign(), currentDesign(), get(), position));
+}
+
+/** The position of the view on the screen, to which diagram settings and arrangements apply. */
+export function shownPosition(): number {
+  return get().viewPosition;
 }
 
 /** Applies the edit of a verdict, or shows why it was refused. `describe` adds a sentence to the notice. Returns true if it was allowed. */
@@ -126,12 +149,12 @@ export function resetCoalescing(history: History): boolean {
 
 /** Opens a design saved in this browser, with an empty history. */
 export function openDesign(design: Design, designId: string): void {
-  set({ history: startHistory(design), designId, readOnly: false, selection: NOTHING, events: NO_EVENTS });
+  set({ history: startHistory(design), designId, readOnly: false, selection: NOTHING, ...firstView(design) });
 }
 
 /** Shows the design as another tab saved it, and keeps the selection. */
 export function followDesign(design: Design): void {
-  set({ history: startHistory(design), ...pruneSession(design, get()) });
+  set({ history: startHistory(design), ...withShownView(design, get().designId, pruneSession(design, get())) });
 }
 
 /** Shows a read-only design that is not saved anywhere. */
@@ -156,7 +179,7 @@ export function replaceDesign(label: string, design: Design): void {
   if (isFree) rememberFile(designId, undefined);
   advance(label, design, isFree ? designId : newId('design'));
   rememberSave(design, `“${label}”`);
-  set({ selection: NOTHING, events: NO_EVENTS });
+  set({ selection: NOTHING, ...firstView(design) });
 }
 
 /** Continues under a new id, so that the design saved under the current id stays unchanged. */
@@ -198,6 +221,7 @@ function step(
   if (what === undefined || refuseIfReadOnly()) return;
   const next = move(history);
   const nextId = savedUnder.get(next.present) ?? designId;
-  set({ history: next, designId: nextId, ...sessionAfter(history.present, next.present, state) });
+  const session = sessionAfter(history.present, next.present, state);
+  set({ history: next, designId: nextId, ...withShownView(next.present, nextId, session) });
   notify(`${word}: ${what}.`);
 }

@@ -1,10 +1,14 @@
+import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { extname } from 'node:path';
-import { renderDesign } from '#api/renderDesign.ts';
+import { extname, join } from 'node:path';
+import { oneOf } from '#api/options.ts';
+import { renderDesign, renderViews, type UncheckedViewsOptions } from '#api/renderDesign.ts';
+import { findOutdated } from '#figures/printFigures.ts';
 import {
   choiceOption,
   listOption,
   readArguments,
+  repeatedOption,
   singleArgument,
   textOption,
   UsageError,
@@ -12,8 +16,8 @@ import {
 } from '../arguments.ts';
 import { EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
-import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
-import { reasonOf } from '../io/systemError.ts';
+import { isStandardOutput, refuseToReplaceInput, writeOutput } from '../io/output.ts';
+import { codeOf, reasonOf } from '../io/systemError.ts';
 import { progress } from '../progress.ts';
 
 type Format = 'dot' | 'svg' | 'png' | 'drawio';
@@ -24,9 +28,9 @@ const OTHER_IMAGES = /^(?:avif|bmp|emf|eps|gif|jpe?g|pdf|ps|svgz|tiff?|webp)$/;
 export const render: Command = {
   name: 'render',
   usage:
-    'render FILE [--format dot|svg|png|drawio] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view everything|overview|storage|replication|services|network|power] [--background theme|transparent] [--title] [--legend] [--no-badges] [--no-embed] [--scale N] [--font FILE] [-o FILE]',
+    'render FILE [--format dot|svg|png|drawio] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view NAME|everything|overview|storage|replication|services|network|power] [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--all-views] [--page md|rst] [--check] [--background theme|transparent] [--title] [--legend] [--no-badges] [--embed] [--no-embed] [--scale N] [--font FILE] [-o FILE|FOLDER]',
   summary:
-    'Render a diagram of a design or of selected elements. The format is DOT unless the output file ends in .svg, .png or .drawio. The style is docs, or workbench for draw.io. --background, --title, --legend, --no-badges (omit finding badges) and --no-embed (do not embed the design, which includes fence addresses, hidden layers and notes) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
+    'Render a diagram of a design, of one of its views or of selected elements. The format is DOT unless the output file ends in .svg, .png or .drawio. The style is that of the view, or else docs, or workbench for draw.io. --fail and --isolate draw a failure, as in simulate. --all-views writes one file for each view into a folder, as SVG by default; --page adds a Markdown or reST page that includes them, and --check writes nothing and exits with 1 if a file is stale or missing. --background, --title, --legend, --no-badges (omit finding badges), --embed and --no-embed (the design, which includes fence addresses, hidden layers and notes; named views omit it by default) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
   run: async (args) => {
     const read = readArguments(args, {
       format: { type: 'string' },
@@ -34,49 +38,113 @@ export const render: Command = {
       theme: { type: 'string' },
       only: { type: 'string' },
       view: { type: 'string' },
+      fail: { type: 'string' },
+      isolate: { type: 'string' },
+      'all-views': { type: 'boolean' },
+      page: { type: 'string', multiple: true },
+      check: { type: 'boolean' },
       background: { type: 'string' },
       title: { type: 'boolean' },
       legend: { type: 'boolean' },
       'no-badges': { type: 'boolean' },
+      embed: { type: 'boolean' },
       'no-embed': { type: 'boolean' },
       scale: { type: 'string' },
       font: { type: 'string' },
       output: { type: 'string', short: 'o' },
     });
-    const output = textOption(read, 'output');
-    const format = formatOf(read, output);
-    const path = singleArgument(read, 'FILE');
-    const input = await readDesignFile(path);
-    const only = listOption(read, 'only');
-    const embed = read.options['no-embed'] !== true;
-    // An image may overwrite its own input file, as long as the new image still embeds the design.
-    if (input.format !== format) refuseToReplaceInput([path], output, `a diagram in ${format.toUpperCase()} format`);
-    if (only || !embed) refuseToReplaceInput([path], output, 'an image without an embedded design');
-    if (read.options['view'] !== undefined)
-      refuseToReplaceInput([path], output, 'an image whose embedded design has different layers');
-    const font = textOption(read, 'font');
-    if (font !== undefined) refuseToReplaceInput([font], output, 'an image');
-    progress.show('Drawing the diagram');
-    const diagram = await renderDesign(input.design, {
-      format,
-      style: textOption(read, 'style'),
-      theme: textOption(read, 'theme'),
-      view: textOption(read, 'view'),
-      only,
-      background: textOption(read, 'background'),
-      title: read.options['title'] === true,
-      legend: read.options['legend'] === true,
-      badges: read.options['no-badges'] !== true,
-      embed,
-      scale: read.options['scale'] === undefined ? undefined : Number(read.options['scale']),
-      fonts: await readFont(font),
-      onLayout: (done) => progress.show('Laying out the diagram', done),
-      onWarning: (message) => printError(`warning: ${message}`),
-    });
-    await writeOutput(output, diagram);
-    return EXIT.fine;
+    return read.options['all-views'] === true ? renderAll(read) : renderOne(read);
   },
 };
+
+async function renderOne(read: Arguments): Promise<number> {
+  const forAll = firstGiven(read, 'page', 'check');
+  if (forAll !== undefined) throw new UsageError(`--${forAll} needs --all-views.`);
+  const output = textOption(read, 'output');
+  const format = formatOf(read, output);
+  const path = singleArgument(read, 'FILE');
+  const input = await readDesignFile(path);
+  const only = listOption(read, 'only');
+  const options = await commonOptions(read);
+  // An image may overwrite its own input file, as long as the new image still embeds the design.
+  if (input.format !== format) refuseToReplaceInput([path], output, `a diagram in ${format.toUpperCase()} format`);
+  if (only || !(options.embed ?? input.design.view.selection === undefined))
+    refuseToReplaceInput([path], output, 'an image without an embedded design');
+  if (read.options['view'] !== undefined)
+    refuseToReplaceInput([path], output, 'an image whose embedded design has different layers');
+  const font = textOption(read, 'font');
+  if (font !== undefined) refuseToReplaceInput([font], output, 'an image');
+  progress.show('Drawing the diagram');
+  const diagram = await renderDesign(input.design, {
+    ...options,
+    format,
+    view: textOption(read, 'view'),
+    only,
+    fail: listOption(read, 'fail'),
+    isolate: listOption(read, 'isolate'),
+  });
+  await writeOutput(output, diagram);
+  return EXIT.fine;
+}
+
+async function renderAll(read: Arguments): Promise<number> {
+  const forOne = firstGiven(read, 'view', 'only', 'fail', 'isolate');
+  if (forOne !== undefined)
+    throw new UsageError(`--${forOne} cannot be used with --all-views. Save it in a view instead.`);
+  const folder = textOption(read, 'output');
+  if (folder === undefined || isStandardOutput(folder)) throw new UsageError('--all-views needs a folder: -o FOLDER.');
+  const format = formatOf(read, 'view.svg');
+  const pages = repeatedOption(read, 'page').flatMap((list) =>
+    list.split(',').map((page) => oneOf('page', page, ['md', 'rst'])),
+  );
+  const path = singleArgument(read, 'FILE');
+  const { design } = await readDesignFile(path);
+  progress.show('Drawing the views');
+  const files = await renderViews(design, { ...(await commonOptions(read)), format, pages });
+  const outdated = findOutdated(files, (name) => readExisting(join(folder, name)));
+  if (read.options['check'] === true) {
+    await writeOutput(undefined, outdated.map((file) => `${join(folder, file.path)}: ${file.problem}\n`).join(''));
+    if (outdated.length > 0) printError('The figures do not match the design. Run the same command without --check.');
+    return outdated.length > 0 ? EXIT.errors : EXIT.fine;
+  }
+  // A current file keeps its time stamp, so that a documentation build can skip it.
+  const changed = files.filter((file) => outdated.some((one) => one.path === file.path));
+  for (const file of changed) refuseToReplaceInput([path], join(folder, file.path), 'the figure of a view');
+  for (const file of changed) await writeOutput(join(folder, file.path), file.content);
+  return EXIT.fine;
+}
+
+/** The content of a file, or undefined if it does not exist. */
+function readExisting(path: string): Uint8Array | undefined {
+  try {
+    return readFileSync(path);
+  } catch (error) {
+    if (codeOf(error) === 'ENOENT') return undefined;
+    throw new Failure(`${path}: ${reasonOf(error)}`);
+  }
+}
+
+async function commonOptions(read: Arguments): Promise<UncheckedViewsOptions> {
+  const [embeds, omits] = [read.options['embed'] === true, read.options['no-embed'] === true];
+  if (embeds && omits) throw new UsageError('--embed and --no-embed cannot be used together.');
+  return {
+    style: textOption(read, 'style'),
+    theme: textOption(read, 'theme'),
+    background: textOption(read, 'background'),
+    title: read.options['title'] === true,
+    legend: read.options['legend'] === true,
+    badges: read.options['no-badges'] !== true,
+    embed: embeds || omits ? embeds : undefined,
+    scale: read.options['scale'] === undefined ? undefined : Number(read.options['scale']),
+    fonts: await readFont(textOption(read, 'font')),
+    onLayout: (done) => progress.show('Laying out the diagram', done),
+    onWarning: (message) => printError(`warning: ${message}`),
+  };
+}
+
+function firstGiven(read: Arguments, ...options: readonly string[]): string | undefined {
+  return options.find((option) => read.options[option] !== undefined);
+}
 
 /** @throws UsageError for a format that cannot be written, and for options that the format does not have. */
 function formatOf(read: Arguments, output = ''): Format {
@@ -89,10 +157,8 @@ function formatOf(read: Arguments, output = ''): Format {
   }
   const isImage = !isExplicit && (extension === 'svg' || extension === 'png' || extension === 'drawio');
   const format = isImage ? extension : choiceOption(read, 'format', ['dot', 'svg', 'png', 'drawio']);
-  const given = (...options: readonly string[]): string | undefined =>
-    options.find((option) => read.options[option] !== undefined);
-  const forImages = given('background', 'title', 'legend', 'no-badges', 'no-embed');
-  const forPng = given('scale', 'font');
+  const forImages = firstGiven(read, 'background', 'title', 'legend', 'no-badges', 'embed', 'no-embed');
+  const forPng = firstGiven(read, 'scale', 'font');
   if ((format === 'dot' || format === 'drawio') && forImages !== undefined) {
     throw new UsageError(`--${forImages} applies only to SVG and PNG.`);
   }

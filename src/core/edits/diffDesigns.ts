@@ -1,69 +1,12 @@
 import { ASSUMPTION_KEYS } from '../model/assumptions.ts';
-import { memberLayoutOf, SEPARATION, TARGET_OS, type Design, type ViewSettings } from '../model/design.ts';
+import { SEPARATION, TARGET_OS, type Design } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
 import { metadataOf } from '../model/field.ts';
 import { describeGoal } from '../model/goal.ts';
+import { memberLayoutChanges, viewChanges } from './diffViews.ts';
 import type { FieldChange } from './fieldChange.ts';
 import { formatFieldValue } from './formatFieldValue.ts';
-
-const DIRECTIONS = { LR: 'Left to right', TB: 'Top to bottom' } as const;
-const TITLES = { names: 'Names', roles: 'Roles (Master, Slave)' } as const;
-const LINES = { curved: 'Curved', straight: 'Straight', angular: 'Orthogonal' } as const;
-const FRAMES = { filled: 'Filled', outlined: 'Outlined' } as const;
-const CLIENTS = { automatic: 'Automatic', collapsed: 'Collapsed', separate: 'Separate' } as const;
-const MEMBER_LAYOUTS = { automatic: 'Automatic', row: 'Side by side', column: 'Stacked' } as const;
-
-/** The changed view settings, with the labels that the inspector uses. */
-function viewChanges(before: ViewSettings, after: ViewSettings): FieldChange[] {
-  const settingsOf = (view: ViewSettings): readonly (readonly [string, string])[] => [
-    ['Direction', view.autoDirection === true ? 'Automatic' : DIRECTIONS[view.direction]],
-    ['Layers of the docs style', describeDocsLayers(view)],
-    ['Server labels', TITLES[view.titles]],
-    ['Line style', LINES[view.lines ?? 'curved']],
-    ['Frame style', FRAMES[view.frames ?? 'filled']],
-    ['Identical clients', CLIENTS[view.clients ?? 'automatic']],
-  ];
-  const now = new Map(settingsOf(after));
-  return [
-    ...settingsOf(before).map(([label, value]) => ({ label, before: value, after: now.get(label) })),
-    positionChange(before, after),
-    { label: 'Hidden layers', before: undefined, after: addedLayers(before, after) },
-    { label: 'Restored layers', before: undefined, after: addedLayers(after, before) },
-  ].filter((change) => change.before !== change.after);
-}
-
-function describeDocsLayers({ shownLayers }: ViewSettings): string {
-  if (!shownLayers) return 'Same as workbench';
-  return ['Default', ...shownLayers.toSorted().map((layer) => layer.replaceAll('-', ' '))].join(', ');
-}
-
-/** Reports all position changes as one line, because the first manual move stores a position for every top-level box. */
-function positionChange({ positions: before }: ViewSettings, { positions: after }: ViewSettings): FieldChange {
-  const label = 'Diagram layout';
-  if (!before || !after)
-    return { label, before: before ? 'Manual' : 'Automatic', after: after ? 'Manual' : 'Automatic' };
-  const moved = Object.entries(after).filter(([id, { x, y, row }]) => {
-    const old = Object.hasOwn(before, id) ? before[id] : undefined;
-    return old !== undefined && (old.x !== x || old.y !== y || old.row !== row);
-  }).length;
-  return {
-    label,
-    before: undefined,
-    after: moved === 0 ? undefined : `${moved} ${moved === 1 ? 'box' : 'boxes'} moved`,
-  };
-}
-
-function memberLayoutChanges(before: Design, after: Design, id: ElementId): FieldChange[] {
-  const [was, is] = [before, after].map(({ view }) => MEMBER_LAYOUTS[memberLayoutOf(view, id) ?? 'automatic']);
-  return was === is ? [] : [{ label: 'Member layout', before: was, after: is }];
-}
-
-/** Layers that only the second view hides. */
-function addedLayers(one: ViewSettings, other: ViewSettings): string | undefined {
-  const layers = other.hiddenLayers.filter((layer) => !one.hiddenLayers.includes(layer));
-  return layers.length === 0 ? undefined : layers.map((layer) => layer.replaceAll('-', ' ')).join(', ');
-}
 
 /** The change to one element or, without an id, to the settings of the design. */
 export interface ElementChange {
@@ -83,7 +26,7 @@ export function diffDesigns(before: DesignIndex, after: DesignIndex): ElementCha
   const elements = [...after.elements, ...before.elements.filter((element) => !after.get(element.id))].flatMap(
     (element) => elementChange(before, after, element.id, isMoved),
   );
-  const settings = settingChanges(before.design, after.design);
+  const settings = [...settingChanges(before.design, after.design), ...viewChanges(before, after)];
   return [
     ...(settings.length === 0
       ? []
@@ -194,7 +137,7 @@ function settingChanges(before: Design, after: Design): FieldChange[] {
       after: after.assumptions?.[key]?.toString(),
     })),
   ];
-  return [...settings.filter((setting) => setting.before !== setting.after), ...viewChanges(before.view, after.view)];
+  return settings.filter((setting) => setting.before !== setting.after);
 }
 
 /** Compares plain JSON values, ignoring the order of keys. */

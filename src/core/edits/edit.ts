@@ -3,7 +3,7 @@ import type { Design } from '../model/design.ts';
 import { indexDesign, type Referrer } from '../model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../model/element.ts';
 import { referencesIn } from '../model/reference.ts';
-import { withoutArrangement } from './patchView.ts';
+import { releaseFromViews } from './patchView.ts';
 
 /** Generates an id for a new element of the type. It is injected to keep the engine deterministic. */
 export type NewId = (type: string) => ElementId;
@@ -64,7 +64,7 @@ export function removeElements(catalog: ElementCatalog, design: Design, ids: rea
     .filter(({ id }) => !deleted.has(id))
     .map((element) => withoutTargets(element, catalog, deleted));
   return {
-    ...withElements(withoutArrangement(design, deleted), touched, [...deleted]),
+    ...withElements(releaseFromViews(design, deleted), touched, [...deleted]),
     waivers: Object.fromEntries(Object.entries(design.waivers).filter(([, waiver]) => !deleted.has(waiver.elementId))),
   };
 }

@@ -3,6 +3,7 @@ import type { ElementBase, ElementId } from './element.ts';
 import type { Goal } from './goal.ts';
 import type { DesignOrigin } from './imported.ts';
 import { MAX_NAME_LENGTH } from './nameLength.ts';
+import type { ScenarioEvent } from './simulationState.ts';
 
 /** The supported target operating systems. The choice determines packages, paths and service names. */
 export const TARGET_OS = {
@@ -51,6 +52,19 @@ export interface ViewSettings {
   readonly memberLayouts?: Readonly<Record<ElementId, MemberLayout>>;
 }
 
+/** One figure of the design: its diagram settings, and what it shows. */
+export interface View extends ViewSettings {
+  /** The name also gives the figure's file its name. Only the first view can lack one. */
+  readonly name?: string;
+  readonly caption?: string;
+  readonly style?: 'workbench' | 'docs';
+  /** The only elements to show, with their contents. */
+  readonly selection?: readonly ElementId[];
+  readonly scenario?: readonly ScenarioEvent[];
+  /** The last names of the deleted elements that `selection` or `scenario` still refers to. */
+  readonly deleted?: Readonly<Record<ElementId, string>>;
+}
+
 /** How the members of a cluster or pool are drawn: side by side, or stacked. */
 export type MemberLayout = 'row' | 'column';
 
@@ -93,7 +107,10 @@ export interface Design {
   readonly goal?: Goal;
   /** Present if the design was imported from configuration files. */
   readonly imported?: DesignOrigin;
-  readonly view: ViewSettings;
+  /** The first view. */
+  readonly view: View;
+  /** The other views, in order. */
+  readonly views?: readonly View[];
   readonly elements: Readonly<Record<ElementId, ElementBase>>;
   /** The waivers, keyed by `<ruleId> <elementId>`. */
   readonly waivers: Readonly<Record<string, Waiver>>;

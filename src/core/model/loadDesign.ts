@@ -1,7 +1,7 @@
 import { fail, succeed, type Result } from '../result.ts';
 import { z } from '../schema.ts';
 import { ASSUMPTION_KEYS, maximumOf } from './assumptions.ts';
-import { MAX_COORDINATE, SEPARATION, TARGET_OS, type Design, type Separation, type TargetOs } from './design.ts';
+import { SEPARATION, TARGET_OS, type Design, type Separation, type TargetOs } from './design.ts';
 import { goalSchema } from './goal.ts';
 import { designOriginSchema } from './imported.ts';
 import { checkIntegrity, type LoadProblem } from './integrity.ts';
@@ -10,17 +10,10 @@ import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from './nameLength.ts';
 import { parseLeniently } from './parseLeniently.ts';
 import { failAt, formatBadId, MAX_PROBLEMS, problemsOf, readElements, type LoadContext } from './readElements.ts';
 import { ELEMENT_ID } from './reference.ts';
+import { checkViewNames, firstViewSchema, otherViewsSchema } from './viewSchema.ts';
 
 /** The largest design text that is read, in characters. Real designs of 1,000 servers stay under 4 million. */
 export const MAX_DESIGN_LENGTH = 16_000_000;
-
-const coordinate = z.int().min(-MAX_COORDINATE).max(MAX_COORDINATE);
-const position = z.strictObject({
-  x: coordinate,
-  y: coordinate,
-  row: z.int().min(0).max(MAX_COORDINATE).exactOptional(),
-  keepsRow: z.boolean().exactOptional(),
-});
 
 /** The schema of a design file without its elements, which have their own schemas. */
 export const designEnvelope = z.strictObject({
@@ -39,18 +32,8 @@ export const designEnvelope = z.strictObject({
     .exactOptional(),
   goal: goalSchema.exactOptional(),
   imported: designOriginSchema.exactOptional(),
-  view: z.strictObject({
-    hiddenLayers: z.array(z.string().max(80)).max(200),
-    shownLayers: z.array(z.string().max(80)).max(200).exactOptional(),
-    direction: z.enum(['LR', 'TB']),
-    autoDirection: z.boolean().exactOptional(),
-    titles: z.enum(['names', 'roles']),
-    lines: z.enum(['curved', 'straight', 'angular']).exactOptional(),
-    frames: z.enum(['filled', 'outlined']).exactOptional(),
-    clients: z.enum(['collapsed', 'separate']).exactOptional(),
-    positions: z.record(z.string().regex(ELEMENT_ID), position).exactOptional(),
-    memberLayouts: z.record(z.string().regex(ELEMENT_ID), z.enum(['row', 'column'])).exactOptional(),
-  }),
+  view: firstViewSchema,
+  views: otherViewsSchema.exactOptional(),
   elements: z.record(z.string(), z.unknown()),
   waivers: z.record(
     z.string().max(300),
@@ -97,7 +80,7 @@ function loadElements(outer: z.output<typeof designEnvelope>, context: LoadConte
   if (!read.ok) return read;
   const versions = Object.fromEntries(context.kinds.map((kind) => [kind.id, kind.version]));
   const design: Design = { ...outer, versions, elements: read.value };
-  const problems = checkIntegrity(design, context.catalog, context.isStorage);
+  const problems = [...checkIntegrity(design, context.catalog, context.isStorage), ...checkViewNames(design)];
   return problems.length > 0 ? fail(problems.slice(0, MAX_PROBLEMS)) : succeed(design);
 }
 

@@ -20,6 +20,7 @@ export function printDesign(design: Design): string {
     ...(design.goal && { goal: sortKeys(design.goal) }),
     ...(design.imported && { imported: sortKeys(design.imported) }),
     view: sortKeys(view),
+    ...(design.views && { views: sortKeys(design.views) }),
     elements: {},
     waivers: sortKeys(waivers),
   };

@@ -18,7 +18,11 @@ const docsDotStyle: DotStyle = {
   edges: [],
   group: (group, diagram) => [
     ['class', group.shape],
-    ...new Map([...(hasSketchFrames(diagram) ? sketchFrameDot(group) : []), ...docsFrame(group, diagram)]),
+    ...new Map([
+      ...(hasSketchFrames(diagram) ? sketchFrameDot(group) : []),
+      ...docsFrame(group, diagram),
+      ...troubledFrame(diagram.status.get(group.elementId)),
+    ]),
     ['label', dotText(titleOf(group, diagram))],
   ],
   boxesOf: (boxes, { status }) =>
@@ -29,6 +33,7 @@ const docsDotStyle: DotStyle = {
       : [
           ...(box.label === name ? [] : ([['label', dotText(box.label)]] as const)),
           ...docsFill(status, common.length > 0),
+          ...troubledBox(box, status),
           ['class', classOf(box)],
         ],
   arrow: (arrow) => [
@@ -56,6 +61,19 @@ function docsFrame(group: DrawnGroup, { direction, status, groups, frames }: Dia
   return frames === 'outlined'
     ? [...rankdir, ['penwidth', '2']]
     : [...rankdir, ['style', 'filled'], ['color', 'lightgrey']];
+}
+
+/** A frame that has failed is red and dotted, and one that is cut off or unavailable is red and dashed. */
+function troubledFrame({ failed, cutOff, isUnavailable }: DiagramStatus = {}): DotAttributes {
+  if (failed !== true && cutOff === undefined && isUnavailable !== true) return [];
+  return Object.entries({ style: failed === true ? 'dotted' : 'dashed', color: 'red', penwidth: '2' });
+}
+
+/** The same for a box, unless its fill shows the state. A stopped service counts as unavailable. */
+function troubledBox({ shape }: DrawnBox, status: DiagramStatus): DotAttributes {
+  const isStopped = shape === 'service' && status.access === 'none';
+  if (status.fillInDocs === true && status.access !== undefined) return [];
+  return troubledFrame(isStopped ? { ...status, isUnavailable: true } : status);
 }
 
 function docsFill({ fillInDocs, access }: DiagramStatus, isFilled: boolean): DotAttributes {

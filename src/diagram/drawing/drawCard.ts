@@ -119,13 +119,17 @@ export function drawRow(
       ? [drawIcon(row.icon, center, isFact ? 11 : 14, iconColor)]
       : drawBadge(worst, center, palette)),
     ...drawLines(lines, rect, row.isStandby ? palette.softInk : palette.ink, palette),
-    ...(row.state.tone === 'plain' ? [] : [{ ...state, textAnchor: 'end' } as const]),
+    ...(row.state.tone === 'plain' ? [] : [{ ...scaled(state, lines[0]?.scale), textAnchor: 'end' } as const]),
   ];
 }
 
 function drawLines(lines: readonly TextLine[], { x, y }: Rect, ink: string, palette: Palette): Shape[] {
   return lines.map(({ text, font, ...line }, at) => {
     const fill = font === 'state' ? palette.bad.ink : font === 'detail' && at > 0 ? palette.softInk : ink;
-    return drawText(text, [x + line.x, y + line.y], font, fill);
+    return scaled(drawText(text, [x + line.x, y + line.y], font, fill), line.scale);
   });
+}
+
+function scaled(text: Shape & { tag: 'text' }, scale = 1): typeof text {
+  return { ...text, fontSize: roundCoordinate(text.fontSize * scale) };
 }

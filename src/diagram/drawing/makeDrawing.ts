@@ -1,9 +1,8 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 import { arrangeCards } from '../cards/arrangeCards.ts';
-import type { Layout } from '../layout/layout.ts';
 import { placeScene } from '../layout/placeScene.ts';
-import { boundsOf, moveScene, type Rect } from '../layout/scene.ts';
+import { boundsOf, moveScene, type Rect, type SceneLayout } from '../layout/scene.ts';
 import { isRelation, type CardDiagram, type LinkEnd, type Row } from '../model/cardDiagram.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { notesOf } from '../model/notesOf.ts';
@@ -18,7 +17,7 @@ import { drawScene } from './drawScene.ts';
 export const MARGIN: Readonly<Record<DrawingStyle, number>> = { docs: 4, workbench: 16 };
 
 /** Turns a layout into shapes. Parts that are missing from a stale layout are omitted. */
-export function makeDrawing(layout: Layout, diagram: Diagram, appearance: DiagramAppearance): Drawing {
+export function makeDrawing(layout: SceneLayout, diagram: Diagram, appearance: DiagramAppearance): Drawing {
   const { style, theme, contrast } = appearance;
   const palette = paletteOf(style, theme, contrast);
   const margin = MARGIN[style];
@@ -38,11 +37,11 @@ export function makeDrawing(layout: Layout, diagram: Diagram, appearance: Diagra
 }
 
 function drawWorkbench(
-  layout: Layout,
+  layout: SceneLayout,
   { cards, lines = 'curved', frames }: Diagram,
   palette: Palette,
 ): { readonly items: readonly DrawingItem[]; readonly size: Rect } {
-  const scene = placeScene(arrangeCards(cards), layout, lines);
+  const scene = layout.scene ?? placeScene(arrangeCards(cards), layout, lines);
   const size = boundsOf(scene);
   const items = drawScene(moveScene(scene, -size.x, -size.y), {
     palette,

@@ -6,7 +6,9 @@ import { flatten } from '../layout/untangle/obstacles.ts';
 import type { DiagramStatus, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
 import { docsLineOf, docsTint, isJunction } from '../model/docsLook.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
+import { fitText, measureText } from '../model/measureText.ts';
 import type { Palette, Tone } from '../model/theme.ts';
+import { drawRect } from './drawCard.ts';
 import { drawIcon } from './drawIcon.ts';
 import type { Paint, Shape } from './drawing.ts';
 
@@ -21,29 +23,27 @@ export interface RenderContext {
 
 /** The size of Graphviz's own text. */
 const FONT_SIZE = 14;
+const TAG_SIZE = 9;
 /** The corner radius of what the author draws, which sets it apart from machines. */
 const RADIUS = 6;
 
 /** A group as Graphviz draws a cluster subgraph: a frame, filled gray if it is an active server. */
-export function drawPlainGroup(
-  { shape, tint }: DrawnGroup,
-  place: LayoutBox,
-  { palette, status, title, isOutlined }: RenderContext,
-): Shape[] {
+export function drawPlainGroup({ shape, tint }: DrawnGroup, place: LayoutBox, context: RenderContext): Shape[] {
+  const { palette, status, title, isOutlined } = context;
   const isActive = status.role === 'active';
   const tinted = tint === undefined ? palette.group : docsTint(tint, palette, 'frame');
   const own = status.isUnavailable === true ? docsTint(palette.bad.fill, palette, 'frame') : tinted;
   const tone = isOutlined ? { ...own, fill: 'none' } : isActive ? palette.active : own;
   return [
-    {
-      ...rectangleAt(place),
+    drawRect(place, {
       ...((shape === 'frame' || shape === 'tier') && { rx: RADIUS }),
       fill: tone.fill,
       ...(shape === 'tier' && { strokeDasharray: '9 3' }),
       ...(isActive && isOutlined ? { strokeWidth: 2 } : {}),
       ...outline(status, palette, tone),
-    },
+    }),
     ...drawLines(title, place.lines, tone.ink),
+    ...drawStateTag(place, context),
   ];
 }
 
@@ -66,6 +66,7 @@ export function drawPlainBox(box: DrawnBox, place: LayoutBox, context: RenderCon
       ...outline(status, palette, tone),
     },
     ...drawLines(box.label, place.lines, tone.ink),
+    ...drawStateTag(place, context),
   ];
 }
 
@@ -75,25 +76,28 @@ function drawAuthorsBox(box: DrawnBox, place: LayoutBox, { palette, status }: Re
   const tone = status.failed === true || status.isUnavailable === true ? palette.bad : own;
   const { icon, lines } = typesetDocsBox(box);
   return [
-    {
-      ...rectangleAt(place),
-      rx: RADIUS,
-      fill: isJunction(box) ? tone.line : tone.fill,
-      ...outline(status, palette, tone),
-    },
+    drawRect(place, { rx: RADIUS, fill: isJunction(box) ? tone.line : tone.fill, ...outline(status, palette, tone) }),
     ...(icon ? [drawIcon(box.icon ?? 'none', [x + icon[0], y + icon[1]], DOCS_ICON_SIZE, tone.ink)] : []),
     ...lines.map(({ text, size, at }) => drawText(text, [x + at[0], y + at[1]], size, tone.ink)),
   ];
 }
 
-function rectangleAt({ x, y, width, height }: LayoutBox): Extract<Shape, { tag: 'rect' }> {
-  return {
-    tag: 'rect',
-    x: roundCoordinate(x),
-    y: roundCoordinate(y),
-    width: roundCoordinate(width),
-    height: roundCoordinate(height),
-  };
+/** A word on the top border of a frame or box. It takes no room in the layout. */
+function drawTag(word: string, { x, y, width }: LayoutBox, { fill, line, ink }: Tone): Shape[] {
+  const text = fitText(cleanText(word), Math.max(width, 96) - 8, TAG_SIZE);
+  const [own, center] = [measureText(text, TAG_SIZE) + 8, x + width / 2];
+  return [
+    drawRect({ x: center - own / 2, y: y - 3.5, width: own, height: 11 }, { rx: 3, fill, stroke: line }),
+    drawText(text, [center, y + 5], TAG_SIZE, ink),
+  ];
+}
+
+/** Marks what a failure scenario has done to a frame or box. */
+function drawStateTag(place: LayoutBox, { status, palette }: RenderContext): Shape[] {
+  const { failed, fenced, cutOff, movedTo } = status;
+  if (movedTo !== undefined) return drawTag(`now on ${movedTo}`, place, palette.good);
+  const word = fenced === true ? 'fenced' : failed === true ? 'failed' : cutOff;
+  return word === undefined ? [] : drawTag(word, place, palette.bad);
 }
 
 /** An edge as Graphviz draws it. A broken dependency has a cross. */

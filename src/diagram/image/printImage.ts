@@ -1,5 +1,5 @@
 import { makeDrawing } from '../drawing/makeDrawing.ts';
-import type { Layout } from '../layout/layout.ts';
+import type { SceneLayout } from '../layout/scene.ts';
 import { addTitleAndLegend } from '../legend/addTitleAndLegend.ts';
 import { legendOf } from '../legend/legendOf.ts';
 import type { Diagram } from '../model/diagram.ts';
@@ -24,13 +24,13 @@ export interface SvgImage {
 }
 
 /** A diagram that was laid out, as a draw.io file. */
-export function printDrawio(layout: Layout, diagram: Diagram, look: DiagramAppearance): string {
+export function printDrawio(layout: SceneLayout, diagram: Diagram, look: DiagramAppearance): string {
   return writeDrawio(makeDrawing(layout, withoutFindings(diagram), look));
 }
 
 /** A diagram that was laid out, as an SVG file. */
 export function printImage(
-  layout: Layout,
+  layout: SceneLayout,
   diagram: Diagram,
   look: DiagramAppearance,
   { hasTitle = false, hasLegend = false, ...extras }: ImageExtras = {},

@@ -91,7 +91,7 @@ export function docsJob(part: Diagram): LayoutJob {
   };
 }
 
-function wiringOf({ arrows, groups, boxes, lines = 'curved' }: Diagram): Wiring {
+export function wiringOf({ arrows, groups, boxes, lines = 'curved' }: Diagram): Wiring {
   const parents = new Map([...groups, ...boxes].map((part) => [part.elementId, part.parentId]));
   const isInside = (id: string | undefined, groupId: string): boolean =>
     id !== undefined && (id === groupId || isInside(parents.get(id), groupId));

@@ -1,6 +1,6 @@
 import type { Outline } from '../cards/arrangement.ts';
 import type { Card, Link, Row } from '../model/cardDiagram.ts';
-import type { Point } from './layout.ts';
+import type { Layout, Point } from './layout.ts';
 import { widthOf, type TextLine } from './typesetCard.ts';
 
 export interface Rect {
@@ -73,6 +73,11 @@ export interface Scene {
   readonly cards: readonly PlacedCard[];
   readonly buses: readonly PlacedBus[];
   readonly links: readonly PlacedLink[];
+}
+
+/** A layout that can bring its own scene for the workbench style. */
+export interface SceneLayout extends Layout {
+  readonly scene?: Scene;
 }
 
 export function moveScene({ spans, cards, buses, links }: Scene, dx: number, dy: number): Scene {

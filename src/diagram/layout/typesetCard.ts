@@ -16,7 +16,7 @@ export const CARD = { textLeft: 30, padding: 9, minWidth: 132, maxWidth: 264 } a
 /** The dimensions of a box or an empty frame. Without an icon, its text starts at the padding. */
 export const BOX = { padding: 12, minWidth: 84, maxWidth: 204, maxLines: 16 } as const;
 
-const LINE_HEIGHT = 14;
+export const LINE_HEIGHT = 14;
 const MAX_LINES = 4;
 /** A detail moves below its label rather than making a card wider than this. */
 const MAX_INLINE_WIDTH = 240;
@@ -28,6 +28,8 @@ export interface TextLine {
   readonly font: keyof typeof FONTS;
   readonly x: number;
   readonly y: number;
+  /** Below 1 if the text had to shrink to fit. */
+  readonly scale?: number;
 }
 
 export interface TextBlock {

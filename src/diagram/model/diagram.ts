@@ -70,6 +70,8 @@ export interface DiagramStatus {
   readonly fenced?: boolean;
   /** For a server or location behind a network partition: "cut off", or "cut off from South". */
   readonly cutOff?: string;
+  /** The server that now runs an element whose box stays where it was before the failure. */
+  readonly movedTo?: string;
   readonly worst?: 'error' | 'warning';
 }
 

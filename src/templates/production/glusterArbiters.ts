@@ -4,6 +4,7 @@ import { Brick, GlusterVolume, Peer, Pool } from '#kinds/gluster/index.ts';
 import { GIB, TIB } from '../builder.ts';
 import { exampleInfo } from './info.ts';
 import { ALL_BUT_STORAGE } from './layers.ts';
+import { failureOf, NETWORKS } from './views.ts';
 
 /** For each replica set, the servers of its two data bricks and its arbiter. No server has more than one arbiter. */
 const SETS = [
@@ -13,7 +14,13 @@ const SETS = [
 
 export const glusterArbiters: Template = {
   ...exampleInfo.glusterArbiters,
-  view: { hiddenLayers: ALL_BUT_STORAGE, direction: 'TB', titles: 'names' },
+  view: {
+    caption: 'The bricks of the volume, and the servers that mount it.',
+    hiddenLayers: ALL_BUT_STORAGE,
+    direction: 'TB',
+    titles: 'names',
+  },
+  views: [NETWORKS, failureOf('server-gluster1', 'A node fails. Each replica set keeps two of its three bricks.')],
   build: (builder) => {
     const client = builder.network('client', '192.0.2.0/24', 'client');
     const storage = builder.network('storage', '10.10.1.0/24', 'storage');

@@ -8,10 +8,21 @@ import { addServerPair, PAIR_FENCE_IPS } from '../basic/serverPair.ts';
 import { TIB, type Builder } from '../builder.ts';
 import { exampleInfo } from './info.ts';
 import { ALL_BUT_STORAGE } from './layers.ts';
+import { failureOf, NETWORKS, SERVICES } from './views.ts';
 
 export const groupware: Template = {
   ...exampleInfo.groupware,
-  view: { hiddenLayers: ALL_BUT_STORAGE, direction: 'TB', titles: 'names' },
+  view: {
+    caption: 'Where mail, database, attachments and archive are stored.',
+    hiddenLayers: ALL_BUT_STORAGE,
+    direction: 'TB',
+    titles: 'names',
+  },
+  views: [
+    SERVICES,
+    NETWORKS,
+    failureOf('server-alice', 'One server of the pair fails, and the other takes over its volume.'),
+  ],
   build: (builder) => {
     const { client, replication, ring, alice, bob } = addServerPair(builder);
     const storage = builder.network('storage', '10.9.1.0/24', 'storage');

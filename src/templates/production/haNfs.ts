@@ -4,10 +4,17 @@ import { PAIR_FENCE_IPS } from '../basic/serverPair.ts';
 import { TIB } from '../builder.ts';
 import { exampleInfo } from './info.ts';
 import { HIDDEN_LAYERS } from './layers.ts';
+import { failureOf, NETWORKS } from './views.ts';
 
 export const haNfs: Template = {
   ...exampleInfo.haNfs,
-  view: { hiddenLayers: [...HIDDEN_LAYERS, 'floating-addresses', 'os-disks'], direction: 'TB', titles: 'names' },
+  view: {
+    caption: 'The NFS pair and its clients.',
+    hiddenLayers: [...HIDDEN_LAYERS, 'floating-addresses', 'os-disks'],
+    direction: 'TB',
+    titles: 'names',
+  },
+  views: [NETWORKS, failureOf('server-alice', 'The active server fails, and the clients continue with the other one.')],
   build: (builder) => {
     const client = builder.network('client', '192.0.2.0/24', 'client');
     const storage = builder.network('storage', '10.20.1.0/24', 'storage');

@@ -4,10 +4,26 @@ import { addFailoverPair } from './addFailoverPair.ts';
 import { addTier } from './addTier.ts';
 import { exampleInfo } from './info.ts';
 import { OVERVIEW_LAYERS } from './layers.ts';
+import { failureOf, SUMMARY } from './views.ts';
 
 export const kolabTiers: Template = {
   ...exampleInfo.kolabTiers,
-  view: { hiddenLayers: OVERVIEW_LAYERS, direction: 'TB', titles: 'names' },
+  view: {
+    caption: 'The tiers and their dependencies.',
+    hiddenLayers: OVERVIEW_LAYERS,
+    direction: 'TB',
+    titles: 'names',
+  },
+  views: [
+    SUMMARY,
+    {
+      name: 'Mail store',
+      caption: 'The cluster of the mail store, with its disks.',
+      preset: 'everything',
+      selection: ['cluster-mail'],
+    },
+    failureOf('server-mail1', 'The active mail server fails, and the other tiers continue with the second one.'),
+  ],
   build: (builder) => {
     const client = builder.network('client', '192.0.2.0/24', 'client');
     const pair = (tens: number): Record<string, string>[] => [1, 2].map((at) => ({ [client]: `192.0.2.${tens}${at}` }));

@@ -2,10 +2,12 @@ import { addServerPair, PAIR_FENCE_IPS } from '../basic/serverPair.ts';
 import type { Template } from '../template.ts';
 import { exampleInfo } from './info.ts';
 import { HIDDEN_LAYERS } from './layers.ts';
+import { failureOf, NETWORKS } from './views.ts';
 
 export const postgresql: Template = {
   ...exampleInfo.postgresql,
-  view: { hiddenLayers: HIDDEN_LAYERS, titles: 'names' },
+  view: { caption: 'The database and its replicated volume.', hiddenLayers: HIDDEN_LAYERS, titles: 'names' },
+  views: [NETWORKS, failureOf('server-alice', 'The active server fails, and the database starts on the other one.')],
   build: (builder) => {
     const { client, replication, ring, alice, bob } = addServerPair(builder);
     const clusterId = builder.cluster({

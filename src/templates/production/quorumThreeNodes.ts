@@ -5,10 +5,19 @@ import { addServerPair, PAIR_FENCE_IPS } from '../basic/serverPair.ts';
 import { addWatchdog } from './addWatchdog.ts';
 import { exampleInfo } from './info.ts';
 import { HIDDEN_LAYERS } from './layers.ts';
+import { failureOf, NETWORKS } from './views.ts';
 
 export const quorumThreeNodes: Template = {
   ...exampleInfo.quorumThreeNodes,
-  view: { hiddenLayers: HIDDEN_LAYERS, titles: 'names' },
+  view: {
+    caption: 'Two replicas and a diskless third node, each in its own rack.',
+    hiddenLayers: HIDDEN_LAYERS,
+    titles: 'names',
+  },
+  views: [
+    NETWORKS,
+    failureOf('rack-1', 'The rack of the active server fails. The other two nodes keep quorum.', 'Rack failure'),
+  ],
   build: (builder) => {
     const { client, replication, ring, alice, bob } = addServerPair(builder);
     const charlie = builder.server('charlie', {

@@ -6,12 +6,22 @@ import { TIB } from '../builder.ts';
 import { addFabrics } from './addFabrics.ts';
 import { exampleInfo } from './info.ts';
 import { ALL_BUT_STORAGE } from './layers.ts';
+import { failureOf, SERVICES } from './views.ts';
 
 const MIB = 1024 ** 2;
 
 export const sanFabrics: Template = {
   ...exampleInfo.sanFabrics,
-  view: { hiddenLayers: ALL_BUT_STORAGE, direction: 'TB', titles: 'names' },
+  view: {
+    caption: 'The paths from the servers to their LUNs.',
+    hiddenLayers: ALL_BUT_STORAGE,
+    direction: 'TB',
+    titles: 'names',
+  },
+  views: [
+    SERVICES,
+    failureOf('san-switch-a', 'One fabric fails. Every server keeps its paths through the other.', 'Switch failure'),
+  ],
   build: (builder) => {
     const client = builder.network('client', '192.0.2.0/24', 'client');
     const ring = builder.network('ring', '10.2.1.0/24', 'cluster');

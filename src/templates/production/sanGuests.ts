@@ -5,6 +5,7 @@ import { GIB, TIB } from '../builder.ts';
 import type { Template } from '../template.ts';
 import { addFabrics } from './addFabrics.ts';
 import { exampleInfo } from './info.ts';
+import { failureOf, NETWORKS } from './views.ts';
 
 const GUESTS = [
   { name: 'web', size: 50 * GIB },
@@ -14,7 +15,13 @@ const GUESTS = [
 
 export const sanGuests: Template = {
   ...exampleInfo.sanGuests,
-  view: { hiddenLayers: [...DETAIL_LAYERS, 'os-disks'], direction: 'TB', titles: 'names' },
+  view: {
+    caption: 'The hosts, their guests and the shared LUN.',
+    hiddenLayers: [...DETAIL_LAYERS, 'os-disks'],
+    direction: 'TB',
+    titles: 'names',
+  },
+  views: [NETWORKS, failureOf('server-kvm1', 'A host fails, and its guests restart on the others.')],
   build: (builder) => {
     const client = builder.network('client', '192.0.2.0/24', 'client');
     const ring = builder.network('ring', '10.2.1.0/24', 'cluster');

@@ -6,10 +6,28 @@ import { addServerPair, PAIR_FENCE_IPS } from '../basic/serverPair.ts';
 import { addWatchdog } from './addWatchdog.ts';
 import { exampleInfo } from './info.ts';
 import { HIDDEN_LAYERS } from './layers.ts';
+import { failureOf, NETWORKS } from './views.ts';
 
 export const twoSites: Template = {
   ...exampleInfo.twoSites,
-  view: { hiddenLayers: HIDDEN_LAYERS, titles: 'names' },
+  view: {
+    caption: 'One replica at each site, and the quorum device at a third.',
+    hiddenLayers: HIDDEN_LAYERS,
+    titles: 'names',
+  },
+  views: [
+    NETWORKS,
+    failureOf(
+      'site-north',
+      'The active site fails. The other site continues with the vote of the quorum device.',
+      'Site failure',
+    ),
+    {
+      name: 'Network partition',
+      caption: 'The active site keeps running, but loses all its connections.',
+      scenario: [{ type: 'isolate', elementId: 'site-north' }],
+    },
+  ],
   build: (builder) => {
     const { client, replication, ring, alice, bob } = addServerPair(builder);
     const witness = builder.server('witness', { [client]: '192.0.2.40', [ring]: '10.2.1.40' });

@@ -6,10 +6,26 @@ import { addFailoverPair } from './addFailoverPair.ts';
 import { addTier } from './addTier.ts';
 import { exampleInfo } from './info.ts';
 import { OVERVIEW_LAYERS } from './layers.ts';
+import { failureOf, SUMMARY } from './views.ts';
 
 export const webApplication: Template = {
   ...exampleInfo.webApplication,
-  view: { hiddenLayers: OVERVIEW_LAYERS, direction: 'TB', titles: 'names' },
+  view: {
+    caption: 'The tiers, their storage and the backup site.',
+    hiddenLayers: OVERVIEW_LAYERS,
+    direction: 'TB',
+    titles: 'names',
+  },
+  views: [
+    SUMMARY,
+    {
+      name: 'Database',
+      caption: 'The database cluster, with its disks.',
+      preset: 'everything',
+      selection: ['cluster-db'],
+    },
+    failureOf('server-db1', 'The active database server fails, and the web servers continue with the second one.'),
+  ],
   build: (builder) => {
     const client = builder.network('client', '192.0.2.0/24', 'client');
     const storage = builder.network('storage', '10.9.1.0/24', 'storage');

@@ -2,11 +2,12 @@ import { printDescription } from '#engine/describeTopology.ts';
 import { engine } from '#engine/engine.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { CopyButton } from '../../components/ExportRow.tsx';
+import { useShownView } from '../../state/shownView.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
 
 /** A text description of the topology and its simulated state, for screen readers and for quoting. */
 export function DescriptionDialog({ onClose }: { readonly onClose: () => void }) {
-  const sections = engine.describeState(useAnalysis());
+  const sections = engine.describeState(useAnalysis(), useShownView());
   return (
     <Dialog title="Topology description" isText onClose={onClose}>
       <div className="flex flex-col gap-3 text-sm">

@@ -21,6 +21,7 @@ import { reportFirstDiagram } from '../../state/firstDiagram.ts';
 import { toggleSelected } from '../../state/selection.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { setShownDrawing } from '../../state/shownDrawing.ts';
+import { useShownView } from '../../state/shownView.ts';
 import { select, useEditor } from '../../state/store.ts';
 import { activeTool } from '../../state/tool.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -50,6 +51,13 @@ const OutageOverlay = lazyWithPreload(
   () => import('./OutageOverlay.tsx').then((module) => module.OutageOverlay),
   <></>,
 );
+
+const loadTabs = () => import('../views/ViewTabs.tsx');
+const ViewTabs = lazyWithPreload(
+  () => loadTabs().then((module) => module.ViewTabs),
+  <div className="h-9 shrink-0 border-b border-line" />,
+);
+const ViewNotes = lazyWithPreload(() => loadTabs().then((module) => module.ViewNotes), <></>);
 
 export interface EditorProps {
   readonly pane: RefObject<HTMLDivElement | null>;
@@ -110,6 +118,8 @@ export function DiagramPane({
   const { drawing, design, isStale, problem, retry } = useDrawing({ style, theme, contrast }, !isFixed);
   const selection = useEditor((state) => state.selection);
   const isSimulating = useEditor((state) => state.events.length > 0);
+  const hasViews = useEditor((state) => state.history.present.views !== undefined);
+  const { caption, selection: shownIds, scenario } = useShownView();
   const pane = useRef<HTMLDivElement>(null);
   const controls = useViewport(pane, drawing, isFixed ? 0 : ROOM, isStale);
   useSelectionInView(isStale ? undefined : drawing, controls);
@@ -138,12 +148,14 @@ export function DiagramPane({
   const isEmpty = drawing !== undefined && drawing.tiles.length === 0 && !isStale;
   return (
     <div className="flex h-full min-h-0 flex-col" aria-busy={isBusy}>
+      {hasViews && <ViewTabs isEditable={!isFixed} />}
       <DiagramTools
         style={style}
         scale={controls.viewport.scale}
         zoomBy={controls.zoomBy}
         fit={controls.fit}
         extra={editing?.Tools}
+        canAddView={!isFixed && !hasViews}
       />
       <div
         ref={pane}
@@ -169,9 +181,11 @@ export function DiagramPane({
         {isEmpty ? (
           <div className="grid h-full place-items-center">
             <EmptyPanel icon={MousePointerClick}>
-              {isFixed
-                ? 'This design is empty.'
-                : 'Drag a cluster or a server here from the palette, or click one to add it.'}
+              {shownIds
+                ? 'None of the elements selected for this view is shown.'
+                : isFixed
+                  ? 'This design is empty.'
+                  : 'Drag a cluster or a server here from the palette, or click one to add it.'}
             </EmptyPanel>
           </div>
         ) : null}
@@ -186,6 +200,7 @@ export function DiagramPane({
           </div>
         )}
       </div>
+      {(hasViews || (caption ?? shownIds ?? scenario) !== undefined) && <ViewNotes isEditable={!isFixed} />}
       {hasLegend && !isEmpty && <DiagramLegend drawing={drawing} look={{ style, theme, contrast }} />}
     </div>
   );

@@ -1,7 +1,8 @@
-import { Expand, Info, Maximize, Shrink, ZoomIn, ZoomOut } from 'lucide-react';
+import { Expand, Info, Maximize, PanelsTopLeft, Shrink, ZoomIn, ZoomOut } from 'lucide-react';
 import { memo, type ComponentType } from 'react';
 import type { DrawingStyle } from '#diagram/model/theme.ts';
 import { setDiagramStyle, toggleLegend, useDiagramStyle } from '../../state/diagramStyle.ts';
+import { openDialog } from '../../state/shellState.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { useFullScreen } from '../../ui/useFullScreen.ts';
 import { toggleFullScreen } from './fullScreen.ts';
@@ -17,10 +18,12 @@ interface Props extends Pick<ViewportControls, 'zoomBy' | 'fit'> {
   readonly style: DrawingStyle;
   readonly scale: number;
   readonly extra: ComponentType | undefined;
+  /** True while there are no tabs, which have their own button for it. */
+  readonly canAddView: boolean;
 }
 
 /** The toolbar above the diagram: its style, the legend, zoom and full screen. */
-export const DiagramTools = memo(function DiagramTools({ style, scale, zoomBy, fit, extra: Extra }: Props) {
+export const DiagramTools = memo(function DiagramTools({ style, scale, zoomBy, fit, extra: Extra, canAddView }: Props) {
   const isFull = useFullScreen();
   const hasLegend = useDiagramStyle((state) => state.hasLegend);
   return (
@@ -51,6 +54,14 @@ export const DiagramTools = memo(function DiagramTools({ style, scale, zoomBy, f
         onClick={toggleLegend}
       />
       {Extra && <Extra />}
+      {canAddView && (
+        <IconButton
+          icon={PanelsTopLeft}
+          label="Add view…"
+          className="max-sm:hidden"
+          onClick={() => openDialog({ name: 'view', isNew: true })}
+        />
+      )}
       <span className="grow" />
       <IconButton icon={ZoomOut} label="Zoom out" onClick={() => zoomBy(1 / ZOOM_STEP)} />
       <output aria-label="Zoom" className="w-11 text-center text-xs tabular-nums text-muted max-sm:sr-only">

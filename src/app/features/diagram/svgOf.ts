@@ -1,23 +1,36 @@
-import type { ElementId } from '#core/model/element.ts';
+import type { View } from '#core/model/design.ts';
+import { isSameValue } from '#core/model/isSameValue.ts';
 import { printDesign } from '#core/model/printDesign.ts';
+import { eventsIn, settingsOf } from '#core/model/views.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import { printImage, type ImageExtras, type SvgImage } from '#diagram/image/printImage.ts';
-import type { Layout } from '#diagram/layout/layout.ts';
 import { layoutJobs } from '#diagram/layout/layoutJobs.ts';
-import type { Diagram } from '#diagram/model/diagram.ts';
 import type { DiagramAppearance } from '#diagram/model/theme.ts';
-import { withoutFindings } from '#diagram/model/withoutFindings.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/engine.ts';
+import { figureOf, type Figure, type FigureOptions } from '#figures/figure.ts';
+import { layOutFigure, type LaidOutFigure } from '#figures/layOutFigure.ts';
 import { layoutService } from '#platform/layout/layoutService.ts';
 
-export interface ImageOptions extends DiagramAppearance, Pick<ImageExtras, 'background' | 'hasTitle' | 'hasLegend'> {
-  /** Limits the image to these elements. */
-  readonly only?: readonly ElementId[] | undefined;
-  /** Whether to mark elements that have findings. Default: true. */
-  readonly hasBadges?: boolean;
-  /** Whether to embed the design in the image. Default: true. An image limited by `only` never embeds it. */
+/** What a figure shows. */
+export interface FigureChoice extends Pick<DiagramAppearance, 'style'>, Pick<FigureOptions, 'only' | 'hasBadges'> {
+  /** Default: the whole design, with the diagram settings of its first view. */
+  readonly view?: View;
+}
+
+export interface ImageOptions
+  extends FigureChoice, DiagramAppearance, Pick<ImageExtras, 'background' | 'hasTitle' | 'hasLegend'> {
+  /** Whether to embed the design in the image. Default: true. An image of some elements never embeds it. */
   readonly embedsDesign?: boolean;
+}
+
+/** The figure of a view, in the state of an analysis. */
+export function figureIn(
+  { design, events }: Analysis,
+  { view = settingsOf(design.view), ...options }: FigureChoice,
+): Figure {
+  const isSaved = isSameValue(events, eventsIn(design, view.scenario));
+  return figureOf(engine, design, view, { ...options, events: isSaved ? undefined : events });
 }
 
 /**
@@ -26,27 +39,22 @@ export interface ImageOptions extends DiagramAppearance, Pick<ImageExtras, 'back
  */
 export async function svgOf(
   analysis: Analysis,
-  { style, theme, only, hasBadges = true, embedsDesign = true, ...extras }: ImageOptions,
+  options: ImageOptions,
   asker?: string,
 ): Promise<Result<SvgImage, string>> {
-  const laidOut = await layOut(analysis, { style, only }, asker);
+  const figure = figureIn(analysis, options);
+  if (figure.scope === 'nothing') return fail('None of the selected elements is shown in the diagram.');
+  const laidOut = await layOut(figure, asker);
   if (!laidOut.ok) return laidOut;
-  const { diagram, layout } = laidOut.value;
-  const metadata = embedsDesign && only === undefined ? { metadata: printDesign(analysis.design) } : {};
-  const shown = hasBadges ? diagram : withoutFindings(diagram);
-  return succeed(printImage(layout, shown, { style, theme }, { ...extras, ...metadata }));
+  const embedsDesign = options.embedsDesign !== false && figure.scope === 'whole';
+  const metadata = embedsDesign ? { metadata: printDesign(analysis.design) } : {};
+  return succeed(printImage(laidOut.value.layout, laidOut.value.diagram, options, { ...options, ...metadata }));
 }
 
-/** Builds and lays out the diagram, limited to the elements in `only` if given. */
-export async function layOut(
-  analysis: Analysis,
-  { style, only }: Pick<ImageOptions, 'style' | 'only'>,
-  asker?: string,
-): Promise<Result<{ readonly diagram: Diagram; readonly layout: Layout }, string>> {
-  const diagram = only === undefined ? engine.draw(analysis) : engine.drawPart(analysis, only);
-  if (!diagram) return fail('None of the selected elements is shown in the diagram.');
-  const layout = await layoutService.layout(layoutJobs(diagram, style), asker);
-  return layout.ok
-    ? succeed({ diagram, layout: layout.value })
-    : fail(layout.error ?? 'Rendering was superseded by a newer diagram.');
+/** Lays out a figure in the worker. */
+export function layOut(figure: Figure, asker?: string): Promise<Result<LaidOutFigure, string>> {
+  return layOutFigure(figure, async (diagram, style) => {
+    const layout = await layoutService.layout(layoutJobs(diagram, style), asker);
+    return layout.ok ? layout : fail(layout.error ?? 'Rendering was superseded by a newer diagram.');
+  });
 }

@@ -10,6 +10,7 @@ import { tilesOf } from '#diagram/tiles/tilesOf.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { layoutService, saveLayouts } from '#platform/layout/layoutService.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
+import { useShownView } from '../../state/shownView.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
 
 /** The diagram of the design on the screen. */
@@ -48,9 +49,11 @@ export function useDrawing(
   const analysis = useAnalysis();
   const isSlow =
     last?.style === 'docs' && last.diagram.sections.some(({ index }) => index.elements.length > LARGE_SECTION);
-  const deferred = useDeferredValue(isSlow ? analysis : undefined);
-  const drawn = (isSlow ? deferred : undefined) ?? analysis;
-  const diagram = engine.drawSections(drawn);
+  const view = useShownView();
+  const wanted = useMemo(() => ({ analysis, view }), [analysis, view]);
+  const deferred = useDeferredValue(isSlow ? wanted : undefined);
+  const drawn = (isSlow ? deferred : undefined) ?? wanted;
+  const diagram = engine.drawSections(drawn.analysis, drawn.view);
   const findings = useFindings();
   const tiles = useMemo(() => tilesOf(diagram, style), [diagram, style]);
   const jobs = useMemo(() => tiles.map((tile) => tile.job), [tiles]);
@@ -78,7 +81,7 @@ export function useDrawing(
     return () => clearTimeout(timer);
   }, [savesLayouts, style, jobs, layouts]);
 
-  const { design } = drawn;
+  const { design } = drawn.analysis;
   const current = useMemo(
     () => layouts && { diagram, tiles, layouts, style, design },
     [diagram, tiles, layouts, style, design],
@@ -91,7 +94,7 @@ export function useDrawing(
       [shown, findings, theme, contrast],
     ),
     design: shown?.design,
-    isStale: current === undefined || drawn !== analysis,
+    isStale: current === undefined || drawn !== wanted,
     problem: isAnswered && !answer.layouts.ok ? answer.layouts.error : undefined,
     retry: useCallback(() => setAnswer(undefined), []),
   };

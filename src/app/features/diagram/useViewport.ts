@@ -42,7 +42,7 @@ export interface ViewportControls {
 
 /**
  * Keeps the diagram fitted at a readable scale until the user pans or zooms. Fitting resumes after an explicit fit, or when
- * another design is opened. `room` is the margin in pixels around a fitted diagram. `isStale` is true while the drawing is outdated.
+ * another design or view is opened. `room` is the margin in pixels around a fitted diagram. `isStale` is true while the drawing is outdated.
  */
 export function useViewport(
   paneRef: RefObject<HTMLDivElement | null>,
@@ -74,7 +74,7 @@ export function useViewport(
   useEffect(
     () =>
       useEditor.subscribe((now, before) => {
-        if (now.designId === before.designId) return;
+        if (now.designId === before.designId && now.viewPosition === before.viewPosition) return;
         setOwn(undefined);
         setWasWhole(false);
       }),

@@ -20,6 +20,7 @@ import { isLinkedIn, moveToTier, tierSlotAt, tiersFor, withoutTiers } from '../.
 import { moveTogether } from '../../commands/moveTogether.ts';
 import { deletedBy, addDeletionsToLabel } from '../../commands/addDeletionsToLabel.ts';
 import { peersOf } from '../../state/peersOf.ts';
+import { shownView } from '../../state/shownView.ts';
 import { distanceFrom, edgeOf, hitArrow, hitBoxes, insertionAt } from './hitBoxes.ts';
 import { planDrop, planLink, type DropPlan } from './planDrop.ts';
 
@@ -158,7 +159,7 @@ function planMemberFrame(pointer: Pointer, box: Box, parent: Box): GesturePlan |
 export function withPlacement(pointer: Pointer, verdict: Verdict, targetId: ElementId | undefined): Verdict {
   return mapEdit(verdict, (edit) => (design, newId) => {
     const next = edit(design, newId);
-    if (next === design || (targetId !== undefined && design.view.positions === undefined)) return next;
+    if (next === design || (targetId !== undefined && shownView(design).positions === undefined)) return next;
     const before = new Set(engine.nesting(design).roots.map(({ id }) => id));
     const { roots } = engine.nesting(next);
     const added = roots.filter(({ id }) => !before.has(id));

@@ -1,6 +1,7 @@
 import { Copy, Download, FileCode2 } from 'lucide-react';
 import { useMemo } from 'react';
 import { slugOf } from '#core/model/slug.ts';
+import { viewAt } from '#core/model/views.ts';
 import { engine } from '#engine/engine.ts';
 import { downloadFile } from '#platform/files.ts';
 import { copyAndNotify } from '../../commands/copyAndNotify.ts';
@@ -21,12 +22,17 @@ export function DotPanel() {
   const design = useCheckedAnalysis(({ analysis }) => analysis?.design);
   const events = useEditor((state) => state.events);
   const choice = useDiagramOptions();
-  const dot = useMemo(() => design && dotOf(engine.analyze(design, events), choice), [design, events, choice]);
+  const position = useEditor((state) => state.viewPosition);
+  const dot = useMemo(
+    () => design && dotOf(engine.analyze(design, events), { ...choice, view: viewAt(design, position) }),
+    [design, events, choice, position],
+  );
   if (!design) return <Skeleton label="Checking the design" />;
   if (elementCount(design) === 0) {
     return <EmptyPanel icon={FileCode2}>The DOT source of the diagram appears here.</EmptyPanel>;
   }
-  const currentDot = (): string => dotOf(engine.analyze(currentDesign(), events), choice);
+  const currentDot = (): string =>
+    dotOf(engine.analyze(currentDesign(), events), { ...choice, view: viewAt(currentDesign(), position) });
   return (
     <div className="flex h-full min-h-0 flex-col">
       <div className="flex flex-wrap items-center gap-1.5 border-b border-line px-3 py-2">

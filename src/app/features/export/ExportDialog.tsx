@@ -1,20 +1,16 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import type { ElementId } from '#core/model/element.ts';
 import { printAsciidoc, printMarkdownImage, printRestructuredText } from '#diagram/dot/printRestructuredText.ts';
 import type { DrawingStyle } from '#diagram/model/theme.ts';
-import { withoutFindings } from '#diagram/model/withoutFindings.ts';
-import type { Analysis } from '#engine/createEngine.ts';
-import { engine } from '#engine/engine.ts';
 import { downloadFile } from '#platform/files.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx';
 import { notify } from '../../state/store.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
-import { svgOf } from '../diagram/svgOf.ts';
+import { layOutAll, sheetFigures } from '../print/sheetFigures.ts';
 import { knownReport, requestReport } from '../resilience/service/requestReport.ts';
 import { DesignRows } from './DesignRows.tsx';
 import { useDiagramOptions } from './diagramOptions.ts';
-import { ScopeChoice, useDiagramScope } from './diagramScope.tsx';
+import { ScopeChoice, useDiagramScope, type DiagramScope } from './diagramScope.tsx';
 import { dotOf } from './dotOf.ts';
 import { fileStem } from './fileStem.ts';
 import { useImageContent } from './imageContent.ts';
@@ -27,11 +23,12 @@ export function ExportDialog({ at, onClose }: { readonly at: 'link' | undefined;
   const shown = useAnalysis();
   const choice = useDiagramOptions();
   const scope = useDiagramScope(shown);
-  const { analysis, only } = scope;
-  const name = fileStem(analysis.design, only);
-  const dot = dotOf(analysis, choice, only);
-  const rest = printRestructuredText(dot, analysis.design.title);
-  const markdown = printMarkdownImage(`${name}.svg`, analysis.design.title);
+  const { analysis, view, only } = scope;
+  const caption = view.caption ?? analysis.design.title;
+  const name = fileStem(analysis.design, only, view);
+  const dot = dotOf(analysis, { ...choice, view, only });
+  const rest = printRestructuredText(dot, caption);
+  const markdown = printMarkdownImage(`${name}.svg`, caption);
   const diagramSection = (
     <Section key="figure" title="Diagram">
       <div className="flex flex-wrap gap-1.5 pb-2">
@@ -41,8 +38,8 @@ export function ExportDialog({ at, onClose }: { readonly at: 'link' | undefined;
       {analysis.events.length > 0 && (
         <p className="pb-2 text-sm text-warn">The diagram shows the current failure scenario.</p>
       )}
-      <ImageRows analysis={analysis} choice={choice} only={only} />
-      <PageRow analysis={analysis} style={choice.style} only={only} />
+      <ImageRows scope={scope} choice={choice} />
+      <PageRow scope={scope} style={choice.style} />
       <Row label="DOT" hint="For Graphviz">
         <CopyButton name="DOT" text={dot} />
         <DownloadButton name="DOT" onClick={() => downloadFile(`${name}.dot`, dot, 'text/vnd.graphviz')} />
@@ -55,7 +52,7 @@ export function ExportDialog({ at, onClose }: { readonly at: 'link' | undefined;
         <CopyButton name="Markdown image" text={markdown} />
       </Row>
       <Row label="AsciiDoc block" hint="For Asciidoctor Diagram">
-        <CopyButton name="AsciiDoc block" text={printAsciidoc(dot, name, analysis.design.title)} />
+        <CopyButton name="AsciiDoc block" text={printAsciidoc(dot, name, caption)} />
       </Row>
     </Section>
   );
@@ -84,13 +81,11 @@ function Section({ title, children }: { readonly title: string; readonly childre
 
 /** The design review as a standalone page. Closing the dialog cancels its analysis. */
 function PageRow({
-  analysis,
+  scope: { analysis, view, only },
   style,
-  only,
 }: {
-  readonly analysis: Analysis;
+  readonly scope: DiagramScope;
   readonly style: DrawingStyle;
-  readonly only: readonly ElementId[] | undefined;
 }) {
   const [progress, setProgress] = useState<number>();
   const closing = useRef(new AbortController());
@@ -99,12 +94,10 @@ function PageRow({
     return () => controller.abort();
   }, []);
   const save = async (): Promise<void> => {
-    const diagram = only === undefined ? engine.draw(analysis) : engine.drawPart(analysis, only);
-    // The page uses the same layout as an exported image.
-    const drawn = await svgOf(analysis, { style, theme: 'light', only });
-    if (!diagram || !drawn.ok) return notify(drawn.ok ? 'There is no diagram.' : drawn.error, 'bad');
+    const { hasBadges } = useImageContent.getState();
+    const figures = await layOutAll(sheetFigures(analysis, { view, style, only, hasBadges }));
+    if (!figures.ok) return notify(figures.error, 'bad');
     const { pageOf } = await import('../print/pageOf.tsx');
-    const shown = useImageContent.getState().hasBadges ? diagram : withoutFindings(diagram);
     const { design } = analysis;
     const order = knownReport(design)?.order === 3 ? 3 : 2;
     const onProgress = (done: number): void => setProgress(done);
@@ -114,7 +107,7 @@ function PageRow({
         : undefined;
     setProgress(undefined);
     if (analyzed?.ok === false) return notify(analyzed.error, 'bad');
-    const page = pageOf({ analysis, diagram: shown, isPart: only !== undefined, style, report: analyzed?.value });
+    const page = pageOf({ analysis, figures: figures.value, isPart: only !== undefined, report: analyzed?.value });
     downloadFile(`${fileStem(analysis.design, only)}.html`, page, 'text/html');
   };
   return (
@@ -122,7 +115,7 @@ function PageRow({
       label="HTML page"
       hint={
         only === undefined
-          ? 'A design review: diagram, hosts, resilience, and all findings and notes, including those of hidden layers'
+          ? 'A design review: diagrams, hosts, resilience, and all findings and notes, including those of hidden layers'
           : 'Diagram only'
       }
     >

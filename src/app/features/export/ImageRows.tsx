@@ -1,6 +1,5 @@
-import { Copy } from 'lucide-react';
+import { Copy, Download } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import type { ElementId } from '#core/model/element.ts';
 import type { Result } from '#core/result.ts';
 import { printDrawio, type SvgImage } from '#diagram/image/printImage.ts';
 import type { DiagramAppearance } from '#diagram/model/theme.ts';
@@ -10,9 +9,11 @@ import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx'
 import { notify } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { PNG_SCALES, pngOf } from '../diagram/pngOf.ts';
-import { layOut, svgOf, type ImageOptions } from '../diagram/svgOf.ts';
+import { figureIn, layOut, svgOf, type ImageOptions } from '../diagram/svgOf.ts';
 import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
 import { copyAsPng } from './copyDiagram.ts';
+import type { DiagramScope } from './diagramScope.tsx';
+import { downloadFigures } from './downloadFigures.ts';
 import { fileStem } from './fileStem.ts';
 import { useImageContent } from './imageContent.ts';
 
@@ -58,13 +59,11 @@ function ImagePreview({
 }
 
 export function ImageRows({
-  analysis,
+  scope: { analysis, view, only },
   choice,
-  only,
 }: {
-  readonly analysis: Analysis;
+  readonly scope: DiagramScope;
   readonly choice: DiagramAppearance;
-  readonly only: readonly ElementId[] | undefined;
 }) {
   const [scale, setScale] = useState(2);
   const [isTransparent, setTransparent] = useState(false);
@@ -72,21 +71,31 @@ export function ImageRows({
   const [hasLegend, setLegend] = useState(false);
   const { hasBadges, embedsDesign } = useImageContent();
   const background = isTransparent ? 'transparent' : 'theme';
-  const latest = useSvgImage(analysis, { ...choice, background, only, hasTitle, hasLegend, hasBadges, embedsDesign });
+  const latest = useSvgImage(analysis, {
+    ...choice,
+    view,
+    background,
+    only,
+    hasTitle,
+    hasLegend,
+    hasBadges,
+    embedsDesign,
+  });
   if (!latest) return <p className="pb-2 text-sm text-muted">Rendering the image…</p>;
   const { drawn, isOld } = latest;
   if (!drawn.ok) return <p className="pb-2 text-sm text-bad">{drawn.error}</p>;
   const svgImage = drawn.value;
-  const name = fileStem(analysis.design, only);
+  const name = fileStem(analysis.design, only, view);
+  const isWhole = (only ?? view.selection) === undefined;
   // An image of part of the diagram does not embed the design, so it discloses only what it shows.
-  const held = embedsDesign && only === undefined ? analysis.design : undefined;
+  const held = embedsDesign && isWhole ? analysis.design : undefined;
   const savePng = async (): Promise<void> => {
     const png = await pngOf(svgImage, held, scale);
     if (!png.ok) return notify(png.error, 'bad');
     downloadFile(`${name}.png`, png.value, 'image/png');
   };
   const saveDrawio = async (): Promise<void> => {
-    const laidOut = await layOut(analysis, { style: choice.style, only });
+    const laidOut = await layOut(figureIn(analysis, { style: choice.style, view, only }));
     if (!laidOut.ok) return notify(laidOut.error, 'bad');
     const { layout, diagram } = laidOut.value;
     downloadFile(`${name}.drawio`, printDrawio(layout, diagram, choice), 'application/vnd.jgraph.mxfile');
@@ -103,7 +112,7 @@ export function ImageRows({
           checked={hasBadges}
           onChange={(checked) => useImageContent.setState({ hasBadges: checked })}
         />
-        {only === undefined && (
+        {isWhole && (
           <Tick
             label="Embed design"
             checked={embedsDesign}
@@ -153,6 +162,14 @@ export function ImageRows({
       <Row label="draw.io" hint="Editable shapes and connectors; the design is not embedded">
         <DownloadButton name="draw.io file" onClick={() => void saveDrawio()} />
       </Row>
+      <Row
+        label="All figures"
+        hint="A zip with SVG and DOT for each saved view, and pages in Markdown and reST; the design is not embedded"
+      >
+        <Button onClick={() => void downloadFigures({ background, hasTitle, hasLegend })}>
+          <Download aria-hidden="true" size={14} /> Export all figures
+        </Button>
+      </Row>
     </>
   );
 }
@@ -185,8 +202,8 @@ function useSvgImage(
   analysis: Analysis,
   wish: ImageOptions,
 ): { readonly drawn: Result<SvgImage, string>; readonly isOld: boolean } | undefined {
-  const { style, theme, background, only, hasTitle, hasLegend, hasBadges, embedsDesign } = wish;
-  const asked = [analysis, style, theme, background, only, hasTitle, hasLegend, hasBadges, embedsDesign];
+  const { view, style, theme, background, only, hasTitle, hasLegend, hasBadges, embedsDesign } = wish;
+  const asked = [analysis, view, style, theme, background, only, hasTitle, hasLegend, hasBadges, embedsDesign];
   const [svgImage, setImage] = useState<{
     readonly drawn: Result<SvgImage, string>;
     readonly asked: readonly unknown[];

@@ -2,6 +2,7 @@ import type { Result } from '#core/result.ts';
 import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { copyPng } from '#platform/clipboard.ts';
+import { shownView } from '../../state/shownView.ts';
 import { notify } from '../../state/store.ts';
 import { pngOf } from '../diagram/pngOf.ts';
 import { svgOf } from '../diagram/svgOf.ts';
@@ -10,11 +11,13 @@ import { useImageContent } from './imageContent.ts';
 /** The scale of a copied image: twice the size on the screen, as in the export dialog. */
 const SCALE = 2;
 
-/** Copies the whole diagram as an image without the embedded design, which browsers would strip when they re-encode the PNG. */
+/** Copies the view on the screen as an image without the embedded design, which browsers would strip when they re-encode the PNG. */
 export async function copyDiagram(analysis: Analysis, look: DiagramAppearance): Promise<void> {
   const { hasBadges } = useImageContent.getState();
   await copyAsPng(
-    svgOf(analysis, { ...look, hasBadges }).then((svg) => (svg.ok ? pngOf(svg.value, undefined, SCALE) : svg)),
+    svgOf(analysis, { ...look, hasBadges, view: shownView(analysis.design) }).then((svg) =>
+      svg.ok ? pngOf(svg.value, undefined, SCALE) : svg,
+    ),
   );
 }
 

@@ -1,15 +1,18 @@
 import { useState } from 'react';
+import type { View } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { NO_EVENTS } from '#core/model/simulationState.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/engine.ts';
+import { useShownView } from '../../state/shownView.ts';
 import { useEditor } from '../../state/store.ts';
 import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
 
 /** The part of the design and the simulated state that a downloaded diagram shows. */
 export interface DiagramScope {
   readonly analysis: Analysis;
-  /** The elements to show. Undefined means all. */
+  readonly view: View;
+  /** The elements to show. Undefined means all those of the view. */
   readonly only: readonly ElementId[] | undefined;
   /** The number of selected elements that can be drawn as a partial diagram. 0 if none of them is drawn. */
   readonly selected: number;
@@ -28,9 +31,11 @@ export function useDiagramScope(shown: Analysis): DiagramScope {
   const [state, chooseState] = useState<State>('shown');
   const selection = useEditor((editor) => editor.selection);
   const analysis = state === 'healthy' ? engine.analyze(shown.design, NO_EVENTS) : shown;
-  const isDrawn = selection.length > 0 && engine.drawPart(analysis, selection) !== undefined;
+  const view = useShownView();
+  const isDrawn = selection.length > 0 && engine.drawPart(analysis, selection, view) !== undefined;
   return {
     analysis,
+    view,
     only: part === 'selection' && isDrawn ? selection : undefined,
     selected: isDrawn ? selection.length : 0,
     hasFailure: shown.events.length > 0,
@@ -51,7 +56,7 @@ export function ScopeChoice({ scope }: { readonly scope: DiagramScope }) {
           value={only === undefined ? 'whole' : 'selection'}
           onChange={(event) => choosePart(event.target.value === 'selection' ? 'selection' : 'whole')}
         >
-          <option value="whole">Entire design</option>
+          <option value="whole">{scope.view.selection ? 'Entire view' : 'Entire design'}</option>
           <option value="selection">{selected === 1 ? 'Selected element' : `${selected} selected elements`}</option>
         </select>
       )}

@@ -6,7 +6,7 @@ import { engine } from '#engine/editorEngine.ts';
 import { improvementBlocks } from '#formats/resilience/improvementBlocks.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DocumentBlock } from '../../components/DocumentSections.tsx';
-import { applyVerdict, useEditor } from '../../state/store.ts';
+import { applyVerdict, shownPosition, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import type { ImproveMessage, ImproveRequest } from './improveWorker.ts';
@@ -36,7 +36,7 @@ export function ImproveDialog({
     if (found) {
       const addedIds = Object.keys(found.design.elements).filter((id) => !Object.hasOwn(request.design.elements, id));
       const label = count === 1 ? 'Apply 1 improvement' : `Apply ${count} improvements`;
-      applyVerdict(allow(label, () => engine.reveal(found.design, addedIds)));
+      applyVerdict(allow(label, () => engine.reveal(found.design, addedIds, 'workbench', shownPosition())));
     }
     onClose();
   };

@@ -1,10 +1,14 @@
-import { patchView, type ViewPatch } from '#core/edits/patchView.ts';
+import type { ViewPatch } from '#core/edits/patchView.ts';
 import { SEPARATION, type Design, type Profile, type Separation, type ViewSettings } from '#core/model/design.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
+import { viewName } from '#core/model/views.ts';
 import { fail, succeed } from '#core/result.ts';
 import { describePreset, PRESET_NAMES, type LayerPreset } from '#diagram/model/layerPresets.ts';
 import { LAYERS, showPreset, toggleLayer, useHiddenLayers, presetOf } from '../../commands/showLayers.ts';
+import { openDialog } from '../../state/shellState.ts';
+import { patchShownView, useShownView } from '../../state/shownView.ts';
 import { commit } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
 import { FieldRow } from './FieldRow.tsx';
 import { LabeledSelect } from './LabeledSelect.tsx';
 import { NoteField } from './NoteField.tsx';
@@ -22,8 +26,10 @@ const VIEWS = {
 export function DesignSettings({ design }: { readonly design: Design }) {
   const change = (label: string, part: Partial<Design>, key?: string): void =>
     commit(label, (present) => ({ ...present, ...part }), key);
-  const changeView = (label: string, part: ViewPatch): void => commit(label, (present) => patchView(present, part));
+  const changeView = (label: string, part: ViewPatch): void =>
+    commit(label, (present) => patchShownView(present, part));
   const hidden = useHiddenLayers();
+  const view = useShownView();
   return (
     <div className="flex flex-col gap-4">
       <header>
@@ -62,11 +68,23 @@ export function DesignSettings({ design }: { readonly design: Design }) {
         <NoteField note={design.note} />
       </div>
       <section className="flex flex-col gap-2.5 border-t border-line pt-3">
-        <h3 className="text-xs font-semibold text-muted">Diagram</h3>
+        <div className="flex items-center justify-between gap-2">
+          <h3 className="min-w-0 truncate text-xs font-semibold text-muted">
+            Diagram{design.views && `: ${viewName(view)}`}
+          </h3>
+          <Button
+            look="word"
+            size="small"
+            className="shrink-0"
+            onClick={() => openDialog({ name: 'view', isNew: false })}
+          >
+            Name and caption…
+          </Button>
+        </div>
         <LabeledSelect
           label="Direction"
           help="Applies to the docs style."
-          value={design.view.autoDirection === true ? 'automatic' : design.view.direction}
+          value={view.autoDirection === true ? 'automatic' : view.direction}
           options={{ automatic: 'Automatic', LR: 'Left to right', TB: 'Top to bottom' }}
           onChoose={(choice: ViewSettings['direction'] | 'automatic') =>
             changeView(
@@ -78,19 +96,19 @@ export function DesignSettings({ design }: { readonly design: Design }) {
         <LabeledSelect
           label="Server labels"
           help="Applies to the docs style."
-          value={design.view.titles}
+          value={view.titles}
           options={{ names: 'Names', roles: 'Roles' }}
           onChoose={(titles: ViewSettings['titles']) => changeView(`Label servers with ${titles}`, { titles })}
         />
         <LabeledSelect
           label="Line style"
-          value={design.view.lines ?? 'curved'}
+          value={view.lines ?? 'curved'}
           options={{ curved: 'Curved', straight: 'Straight', angular: 'Orthogonal' }}
           onChoose={(lines: NonNullable<ViewSettings['lines']>) => changeView(`Set line style to ${lines}`, { lines })}
         />
         <LabeledSelect
           label="Frame style"
-          value={design.view.frames ?? 'filled'}
+          value={view.frames ?? 'filled'}
           options={{ filled: 'Filled', outlined: 'Outlined' }}
           onChoose={(frames: NonNullable<ViewSettings['frames']>) =>
             changeView(`Set frame style to ${frames}`, { frames })
@@ -99,7 +117,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
         <LabeledSelect
           label="Identical clients"
           help="Collapsed clients share one card. Automatic collapses more than four."
-          value={design.view.clients ?? 'automatic'}
+          value={view.clients ?? 'automatic'}
           options={{ automatic: 'Automatic', collapsed: 'Collapsed', separate: 'Separate' }}
           onChoose={(choice: NonNullable<ViewSettings['clients']> | 'automatic') =>
             changeView(`Set identical clients to ${choice}`, { clients: choice === 'automatic' ? undefined : choice })
@@ -108,12 +126,12 @@ export function DesignSettings({ design }: { readonly design: Design }) {
         <LabeledSelect
           label="Preset"
           help="Select a preset, or select individual layers below."
-          value={hasDefaultLayers(design) ? 'default' : (presetOf(hidden) ?? 'own')}
+          value={hasDefaultLayers(view) ? 'default' : (presetOf(hidden) ?? 'own')}
           options={VIEWS}
-          onChoose={(view: LayerPreset | 'default' | 'own') => {
-            if (view === 'default')
+          onChoose={(preset: LayerPreset | 'default' | 'own') => {
+            if (preset === 'default')
               changeView('Show the default layers in the diagram', { hiddenLayers: [], shownLayers: [] });
-            else if (view !== 'own') showPreset(view);
+            else if (preset !== 'own') showPreset(preset);
           }}
         />
         <LayerChoice hidden={hidden} />
@@ -122,7 +140,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
   );
 }
 
-function hasDefaultLayers({ view }: Design): boolean {
+function hasDefaultLayers(view: ViewSettings): boolean {
   return view.hiddenLayers.length === 0 && view.shownLayers?.length === 0;
 }
 

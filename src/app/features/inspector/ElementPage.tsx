@@ -1,6 +1,5 @@
 import { HeartPulse, Trash2, Zap } from 'lucide-react';
 import { useMemo, type ReactNode } from 'react';
-import { patchView } from '#core/edits/patchView.ts';
 import type { Action } from '#core/edits/verdict.ts';
 import { memberLayoutOf, type Design, type MemberLayout } from '#core/model/design.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
@@ -12,6 +11,7 @@ import { openTargets } from '../../state/elementUi.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { showTab } from '../../state/shellState.ts';
+import { patchShownView, shownView, useShownView } from '../../state/shownView.ts';
 import { commit, currentDesign, useEditor } from '../../state/store.ts';
 import { useShownState } from '../../state/useShownState.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -27,12 +27,13 @@ const OPTIONS = { row: 'Side by side', column: 'Stacked' } as const;
 
 /** How the members of a cluster or pool are arranged in the diagram; nothing for other elements. */
 function MemberLayoutField({ design, element }: { readonly design: Design; readonly element: ElementBase }) {
+  const view = useShownView();
   if (engine.nesting(design).node(element.id)?.hasMembers !== true) return null;
-  const layout = memberLayoutOf(design.view, element.id) ?? 'row';
+  const layout = memberLayoutOf(view, element.id) ?? 'row';
   const choose = (choice: MemberLayout): void =>
     commit(`Set member layout of ${element.name} to ${OPTIONS[choice].toLowerCase()}`, (current) => {
-      const { [element.id]: _previous, ...others } = current.view.memberLayouts ?? {};
-      return patchView(current, {
+      const { [element.id]: _previous, ...others } = shownView(current).memberLayouts ?? {};
+      return patchShownView(current, {
         memberLayouts: choice === 'row' ? others : { ...others, [element.id]: choice },
       });
     });

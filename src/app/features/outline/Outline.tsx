@@ -5,6 +5,7 @@ import { engine } from '#engine/editorEngine.ts';
 import { rowElement } from '../../commands/focusRow.ts';
 import { ancestorRowsOf, outlineRows, type OutlineRow } from '../../commands/outlineRows.ts';
 import { useDiagramStyle } from '../../state/diagramStyle.ts';
+import { useShownView } from '../../state/shownView.ts';
 import { stateOf } from '../../state/elementState.ts';
 import { openMenu } from '../../state/elementUi.ts';
 import { select, useEditor } from '../../state/store.ts';
@@ -47,6 +48,7 @@ export function Outline() {
 const OutlineTree = memo(function OutlineTree({ analysis, selection }: ShownState) {
   const { isOpen, setOpen } = useOpenRows(analysis.index.elements.length);
   const style = useDiagramStyle((state) => state.style);
+  const view = useShownView();
   const [selectedId] = selection;
   const toReveal = selectedId === undefined ? [] : ancestorRowsOf(analysis.index, selectedId);
   const rows = outlineRows(analysis, isOpen);
@@ -84,7 +86,7 @@ const OutlineTree = memo(function OutlineTree({ analysis, selection }: ShownStat
                 row && (
                   <OutlineRowView
                     row={row}
-                    state={stateOf(analysis, row.element, style)}
+                    state={stateOf(analysis, row.element, style, view)}
                     icon={tree.node(row.element.id)?.icon ?? row.element.type}
                     isSelected={selection.includes(row.element.id)}
                     isTabStop={row.element.id === stopId}

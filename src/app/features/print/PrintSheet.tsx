@@ -1,11 +1,11 @@
 import { createPortal } from 'react-dom';
 import { engine } from '#engine/engine.ts';
 import { analyzeResilience } from '#engine/resilience/analyzeResilience.ts';
-import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
 import { knownReport } from '../resilience/service/requestReport.ts';
 import { Sheet } from './Sheet.tsx';
+import { figuresToPrint } from './sheetFigures.ts';
 import './print.css';
 
 /** The most elements for which printing runs the resilience analysis. With more, it would block the page for several seconds. */
@@ -14,7 +14,6 @@ const MAX_ANALYZED = 100;
 /** The design for printing or PDF, with the diagram in the style that the screen shows. */
 export function PrintSheet() {
   const analysis = useAnalysis();
-  const { style } = useDiagramStyle();
   const { design, index } = analysis;
   // Analyze synchronously, because the browser does not wait for a worker before it prints.
   const report =
@@ -22,7 +21,7 @@ export function PrintSheet() {
     (index.elements.length <= MAX_ANALYZED ? analyzeResilience(engine.analyze(design)) : undefined);
   return createPortal(
     <div data-test={testIds.printSheet} className="sheet print-sheet">
-      <Sheet analysis={analysis} diagram={engine.draw(analysis)} style={style} report={report} />
+      <Sheet analysis={analysis} figures={figuresToPrint()} report={report} />
     </div>,
     document.body,
   );

@@ -1,33 +1,32 @@
+import { titleOfEvent } from '#core/model/describeScenario.ts';
 import { shownTitle } from '#core/model/design.ts';
+import { viewName } from '#core/model/views.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { FONT_FAMILY } from '#diagram/drawing/drawing.ts';
 import { makeDrawing } from '#diagram/drawing/makeDrawing.ts';
-import { layoutJobs } from '#diagram/layout/layoutJobs.ts';
 import { addTitleAndLegend } from '#diagram/legend/addTitleAndLegend.ts';
 import { legendOf } from '#diagram/legend/legendOf.ts';
-import type { Diagram } from '#diagram/model/diagram.ts';
-import type { DrawingStyle } from '#diagram/model/theme.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/editorEngine.ts';
+import type { Figure } from '#figures/figure.ts';
+import type { LaidOutFigure } from '#figures/layOutFigure.ts';
 import { reviewOf } from '#review/review.ts';
-import { layoutService } from '#platform/layout/layoutService.ts';
 import { today } from '#platform/today.ts';
 import { DocumentSections } from '../../components/DocumentSections.tsx';
 import { Shapes } from '../diagram/Shapes.tsx';
-import { titleOfEvent } from '../simulation/titleOfEvent.ts';
 
 /** The sheet depends only on these props, so that it can be rendered outside the app. */
 export interface SheetProps {
   readonly analysis: Analysis;
-  /** The diagram to print. If it shows only some elements (`isPart`), the sheet omits the rest of the design. */
-  readonly diagram: Diagram;
+  /** The figure of the analysis, and then those of the other views. */
+  readonly figures: readonly (Figure | LaidOutFigure)[];
+  /** If the figure shows only selected elements, the sheet omits the rest of the design. */
   readonly isPart?: boolean;
-  readonly style: DrawingStyle;
   readonly report: ResilienceReport | undefined;
 }
 
 /** The printed design review, with the notes and the current scenario. For a partial diagram, only the diagram is printed. */
-export function Sheet({ analysis, diagram, isPart = false, style, report }: SheetProps) {
+export function Sheet({ analysis, figures: [first, ...others], isPart = false, report }: SheetProps) {
   const { design, events } = analysis;
   const review = isPart ? undefined : reviewOf(engine, analysis, report, today());
   const scenario = isPart ? ', during a failure scenario' : '; the diagram shows the failures listed below';
@@ -39,11 +38,14 @@ export function Sheet({ analysis, diagram, isPart = false, style, report }: Shee
         {events.length > 0 && scenario}.
       </p>
       <DocumentSections sections={review?.verdict ?? []} />
-      <SheetDiagram diagram={diagram} style={style} />
+      {first && <SheetFigure figure={first} />}
       {review && (
         <>
           <DocumentSections sections={review.summary} />
           {events.length > 0 && <SheetScenario analysis={analysis} />}
+          {others.map((figure) => (
+            <SheetFigure key={viewName(figure.view)} figure={figure} heading={viewName(figure.view)} />
+          ))}
           <DocumentSections sections={review.details} />
         </>
       )}
@@ -51,11 +53,23 @@ export function Sheet({ analysis, diagram, isPart = false, style, report }: Shee
   );
 }
 
+function SheetFigure({ figure, heading }: { readonly figure: Figure | LaidOutFigure; readonly heading?: string }) {
+  return (
+    <figure>
+      {heading !== undefined && <h2>{heading}</h2>}
+      {'layout' in figure ? (
+        <SheetDiagram figure={figure} />
+      ) : (
+        <p>The diagram is not ready. Print again with Print… in the File menu.</p>
+      )}
+      {figure.view.caption !== undefined && <figcaption>{figure.view.caption}</figcaption>}
+    </figure>
+  );
+}
+
 /** The diagram and its legend on a light background. */
-function SheetDiagram({ diagram, style }: { readonly diagram: Diagram; readonly style: DrawingStyle }) {
+function SheetDiagram({ figure: { diagram, style, layout } }: { readonly figure: LaidOutFigure }) {
   const look = { style, theme: 'light' } as const;
-  const layout = layoutService.known(layoutJobs(diagram, style));
-  if (!layout) return <p>The diagram is not ready. Open the diagram, wait until it appears, and print again.</p>;
   const around = { title: '', legend: legendOf(diagram, style) };
   const drawing = addTitleAndLegend(makeDrawing(layout, diagram, look), around, look);
   const { x, y, width, height } = drawing.view;

@@ -1,5 +1,6 @@
 import { X } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { titleOfEvent } from '#core/model/describeScenario.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
@@ -12,7 +13,6 @@ import { select, setScenario, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { focusLocation, returnFocus } from '../../ui/focusLocation.ts';
-import { titleOfEvent } from '../simulation/titleOfEvent.ts';
 
 /** Failures in order, and the service whose status is shown. */
 export interface Scenario {

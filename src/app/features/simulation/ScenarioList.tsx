@@ -1,12 +1,12 @@
 import { CircleAlert, CircleCheck, CircleDot, X } from 'lucide-react';
 import { useLayoutEffect, useRef } from 'react';
+import { titleOfEvent } from '#core/model/describeScenario.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ScenarioEvent, SimulationState, SimulationStep } from '#core/model/simulationState.ts';
 import { removeEvent } from '../../state/scenario.ts';
 import { select } from '../../state/store.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { testIds } from '../../ui/testIds.ts';
-import { titleOfEvent } from './titleOfEvent.ts';
 
 const MOODS = {
   good: { icon: CircleCheck, word: 'good', text: 'text-good' },

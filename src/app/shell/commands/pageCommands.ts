@@ -6,7 +6,7 @@ import { startFromExample, startFromTemplate, startNew } from '../../commands/st
 import { openFilePicker } from '../../features/import/filePicker.ts';
 import { startTour } from '../../features/tour/tour.ts';
 import { openDialog, showStart } from '../../state/shellState.ts';
-import { currentDesign, redoStep, undoStep } from '../../state/store.ts';
+import { currentDesign, redoStep, undoStep, useEditor } from '../../state/store.ts';
 import { chooseContrast, chooseDensity, chooseTheme, toggleTheme } from '../../state/theme.ts';
 import { chooseSingleKeys } from '../../ui/singleKeys.ts';
 import { testIds } from '../../ui/testIds.ts';
@@ -86,6 +86,14 @@ const FILE: readonly Command[] = [
     run: () => openDialog({ name: 'export' }),
   },
   {
+    id: 'export-figures',
+    group: 'File',
+    label: 'Export all figures',
+    words: 'download views zip Markdown reST Sphinx',
+    keys: [],
+    run: () => void import('../../features/export/downloadFigures.ts').then(({ downloadFigures }) => downloadFigures()),
+  },
+  {
     id: 'bundle',
     group: 'File',
     label: 'Download bundle…',
@@ -106,8 +114,9 @@ const FILE: readonly Command[] = [
     group: 'File',
     label: 'Print…',
     words: 'PDF paper diagram findings',
-    keys: [],
-    run: () => print(),
+    keys: ['Ctrl+P'],
+    whileTyping: true,
+    run: () => void printWithFigures(),
   },
   {
     id: 'designs',
@@ -227,6 +236,14 @@ const HELP: readonly Command[] = [
 ];
 
 /** The commands that are available everywhere, including the start page. */
+/** Lays out the figures first, because the browser does not wait once it prints. */
+async function printWithFigures(): Promise<void> {
+  const { history, events } = useEditor.getState();
+  if (history.present.views || events.length > 0)
+    await (await import('../../features/print/sheetFigures.ts')).prepareToPrint();
+  print();
+}
+
 export const pageCommands: readonly Command[] = [...UNDO, ...FILE, ...START, ...LOOK, ...PREFERENCES, ...HELP];
 
 function startCommand({ id, title, summary }: TemplateInfo, start: (id: string) => Promise<void>): Command {

@@ -107,6 +107,22 @@ export const viewCommands: readonly Command[] = [
     run: () => activeView()?.fit(useEditor.getState().selection),
   },
   {
+    id: 'add-view',
+    group: 'View',
+    label: 'Add view…',
+    words: 'new save named figure tab duplicate',
+    keys: [],
+    run: () => openDialog({ name: 'view', isNew: true }),
+  },
+  {
+    id: 'edit-view',
+    group: 'View',
+    label: 'Edit view…',
+    words: 'caption figure tab',
+    keys: [],
+    run: () => openDialog({ name: 'view', isNew: false }),
+  },
+  {
     id: 'auto-arrange',
     group: 'View',
     label: 'Auto-arrange',

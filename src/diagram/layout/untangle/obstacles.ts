@@ -89,3 +89,15 @@ export function flatten(curve: readonly Point[]): Point[] {
 }
 
 const SHARES = [1, 2, 3, 4, 5, 6, 7, 8].map((step) => step / 8);
+
+/** The border of a rectangle as a closed path. */
+export function borderOf({ x, y, width, height }: Rect): Point[] {
+  const [right, bottom] = [x + width, y + height];
+  return [
+    [x, y],
+    [right, y],
+    [right, bottom],
+    [x, bottom],
+    [x, y],
+  ];
+}

@@ -4,7 +4,17 @@ import { moveLayout } from '../packLayouts.ts';
 import type { Rect } from '../scene.ts';
 import { findRoute, type RouteTask } from './findRoute.ts';
 import { innerRoute, loopRoute } from './innerRoute.ts';
-import { boundsAround, contains, flatten, grow, overlaps, pathHits, textArea, type Obstacle } from './obstacles.ts';
+import {
+  borderOf,
+  boundsAround,
+  contains,
+  flatten,
+  grow,
+  overlaps,
+  pathHits,
+  textArea,
+  type Obstacle,
+} from './obstacles.ts';
 import { placeLabel, slideTitle } from './placeTexts.ts';
 import { shapeRoute } from './shapeRoute.ts';
 
@@ -132,17 +142,6 @@ function isDetour({ isDirect, path }: Line): boolean {
 function outermost(obstacles: readonly Obstacle[], ends: readonly Obstacle[]): Obstacle[] {
   const frames = [...obstacles, ...ends].filter((area) => area.isRound !== true);
   return obstacles.filter((area) => !frames.some((frame) => frame.width > area.width && contains(frame, area)));
-}
-
-function borderOf({ x, y, width, height }: Rect): Point[] {
-  const [right, bottom] = [x + width, y + height];
-  return [
-    [x, y],
-    [right, y],
-    [right, bottom],
-    [x, bottom],
-    [x, y],
-  ];
 }
 
 function placeLabels(lines: readonly Line[], fixed: readonly Rect[], frames: readonly LayoutBox[]): void {

@@ -1,6 +1,6 @@
 import { inSequence, type Edit } from '#core/edits/edit.ts';
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
-import { withArrangementOf } from '#core/edits/patchView.ts';
+import { withSuccessor } from '#core/edits/patchView.ts';
 import { allFieldTexts, firstFree, unusedName } from '#core/edits/unused.ts';
 import { allow, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
@@ -39,7 +39,7 @@ export function turnIntoServer(box: Box, index: DesignIndex): Edit {
     });
     return inSequence([
       replace,
-      (current) => withArrangementOf(current, serverId, box.id),
+      (current) => withSuccessor(current, serverId, box.id),
       buildEdit(index.catalog, (builder) => builder.remove([box.id])),
     ])(design, newId);
   };

@@ -1,6 +1,5 @@
-import type { DesignIndex } from '#core/model/designIndex.ts';
-import type { ScenarioEvent } from '#core/model/simulationState.ts';
-import { qualifiedName } from '../../state/referenceTargets.ts';
+import type { DesignIndex } from './designIndex.ts';
+import type { ScenarioEvent } from './simulationState.ts';
 
 const WORDS = {
   fail: 'fails',
@@ -14,8 +13,15 @@ const WORDS = {
 export function titleOfEvent(event: ScenarioEvent, index: DesignIndex): string {
   const nameOf = (id: string): string => {
     const element = index.get(id);
-    return element ? qualifiedName(index, element) : id;
+    if (!element) return 'a deleted element';
+    const [name, parent] = [element.name || 'unnamed', index.parentOf(element)];
+    return parent ? `${name} (${parent.name || 'unnamed'})` : name;
   };
   const other = 'fromId' in event ? ` ${event.type === 'isolate' ? 'from' : 'to'} ${nameOf(event.fromId)}` : '';
   return `${nameOf(event.elementId)} ${WORDS[event.type]}${other}`;
+}
+
+/** A scenario in words: "alice fails, then bob is cut off". */
+export function describeScenario(events: readonly ScenarioEvent[], index: DesignIndex): string {
+  return events.map((event) => titleOfEvent(event, index)).join(', then ');
 }

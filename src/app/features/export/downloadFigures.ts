@@ -1,0 +1,42 @@
+import { zipBundle } from '#bundle/zipBundle.ts';
+import { slugOf } from '#core/model/slug.ts';
+import { viewName } from '#core/model/views.ts';
+import { succeed } from '#core/result.ts';
+import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
+import { printImage, type ImageExtras } from '#diagram/image/printImage.ts';
+import { engine } from '#engine/engine.ts';
+import { printFigures } from '#figures/printFigures.ts';
+import { downloadFile } from '#platform/files.ts';
+import { currentDesign, notify } from '../../state/store.ts';
+import { layOut } from '../diagram/svgOf.ts';
+import { useDiagramOptions } from './diagramOptions.ts';
+import { useImageContent } from './imageContent.ts';
+
+/** Downloads the figures of all views, with the pages that include them. They are the files of `quorate render --all-views --page md,rst`. */
+export async function downloadFigures(
+  extras: Pick<ImageExtras, 'background' | 'hasTitle' | 'hasLegend'> = {},
+): Promise<void> {
+  const design = currentDesign();
+  const { style, theme } = useDiagramOptions.getState();
+  const warnings = new Set<string>();
+  const files = await printFigures(engine, design, {
+    formats: [],
+    pages: ['md', 'rst'],
+    // The only view of a design need not have a style.
+    style: design.views ? undefined : (design.view.style ?? style),
+    hasBadges: useImageContent.getState().hasBadges,
+    print: async (figure, format) => {
+      const look = { style: figure.style, theme };
+      if (format === 'dot') return succeed(printDiagramDot(figure.diagram, look));
+      const laidOut = await layOut(figure);
+      if (!laidOut.ok) return laidOut;
+      for (const warning of laidOut.value.warnings) warnings.add(`${viewName(figure.view)}: ${warning}`);
+      return succeed(printImage(laidOut.value.layout, laidOut.value.diagram, look, extras).text);
+    },
+  });
+  if (!files.ok) return notify(files.error, 'bad');
+  const folder = `${slugOf(design.title)}-figures`;
+  const entries = files.value.map((file) => ({ ...file, executable: false }));
+  downloadFile(`${folder}.zip`, zipBundle(folder, entries), 'application/zip');
+  if (warnings.size > 0) notify([...warnings].slice(0, 3).join(' '), 'bad');
+}

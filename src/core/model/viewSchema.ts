@@ -1,0 +1,74 @@
+import { z } from '../schema.ts';
+import { MAX_COORDINATE, type Design } from './design.ts';
+import type { LoadProblem } from './integrity.ts';
+import { MAX_NAME_LENGTH } from './nameLength.ts';
+import { ELEMENT_ID } from './reference.ts';
+import {
+  MAX_CAPTION_LENGTH,
+  MAX_SCENARIO_LENGTH,
+  MAX_VIEW_NAME_LENGTH,
+  MAX_VIEWS,
+  viewName,
+  viewsOf,
+  whyNotViewName,
+} from './views.ts';
+
+const id = z.string().regex(ELEMENT_ID);
+const name = z.string().max(MAX_VIEW_NAME_LENGTH);
+const coordinate = z.int().min(-MAX_COORDINATE).max(MAX_COORDINATE);
+const position = z.strictObject({
+  x: coordinate,
+  y: coordinate,
+  row: z.int().min(0).max(MAX_COORDINATE).exactOptional(),
+  keepsRow: z.boolean().exactOptional(),
+});
+
+const event = z.discriminatedUnion('type', [
+  z.strictObject({ type: z.enum(['fail', 'recover']), elementId: id }),
+  z.strictObject({ type: z.enum(['isolate', 'reconnect']), elementId: id, fromId: id.exactOptional() }),
+  z.strictObject({ type: z.literal('promote'), elementId: id, serverId: id }),
+]);
+
+const layers = z.array(z.string().max(80)).max(200);
+
+const fields = {
+  name: name.exactOptional(),
+  caption: z.string().max(MAX_CAPTION_LENGTH).exactOptional(),
+  style: z.enum(['workbench', 'docs']).exactOptional(),
+  selection: z.array(id).exactOptional(),
+  scenario: z.array(event).max(MAX_SCENARIO_LENGTH).exactOptional(),
+  deleted: z.record(id, z.string().max(MAX_NAME_LENGTH)).exactOptional(),
+  hiddenLayers: layers,
+  shownLayers: layers.exactOptional(),
+  direction: z.enum(['LR', 'TB']),
+  autoDirection: z.boolean().exactOptional(),
+  titles: z.enum(['names', 'roles']),
+  lines: z.enum(['curved', 'straight', 'angular']).exactOptional(),
+  frames: z.enum(['filled', 'outlined']).exactOptional(),
+  clients: z.enum(['collapsed', 'separate']).exactOptional(),
+  positions: z.record(id, position).exactOptional(),
+  memberLayouts: z.record(id, z.enum(['row', 'column'])).exactOptional(),
+};
+
+export const firstViewSchema = z.strictObject(fields);
+
+/** Only the name is required, so that a view is short to write in a text editor. */
+export const otherViewsSchema = z
+  .array(
+    z.strictObject({
+      ...fields,
+      name,
+      hiddenLayers: layers.default([]),
+      direction: fields.direction.default('TB'),
+      titles: fields.titles.default('names'),
+    }),
+  )
+  .max(MAX_VIEWS - 1);
+
+/** Each view needs a name that gives it a file of its own. */
+export function checkViewNames(design: Design): LoadProblem[] {
+  return viewsOf(design).flatMap((view, at, all) => {
+    const message = whyNotViewName(viewName(view), all.slice(0, at));
+    return message === undefined ? [] : [{ place: at === 0 ? '/view/name' : `/views/${at - 1}/name`, message }];
+  });
+}

@@ -44,6 +44,7 @@ const COMMANDS = {
   sbd: 'sbd',
   scram: 'scram',
   shellcheck: 'shellcheck',
+  'sphinx-build': 'python3-sphinx',
   'systemd-analyze': 'systemd',
   targetcli: 'targetcli-fb',
   tgtd: 'tgt',

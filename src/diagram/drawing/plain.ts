@@ -82,10 +82,12 @@ function drawAuthorsBox(box: DrawnBox, place: LayoutBox, { palette, status }: Re
   ];
 }
 
-/** A word on the top border of a frame or box. It takes no room in the layout. */
+/** A word at the top left of a frame or box. It takes no room in the layout. */
 function drawTag(word: string, { x, y, width }: LayoutBox, { fill, line, ink }: Tone): Shape[] {
   const text = fitText(cleanText(word), Math.max(width, 96) - 8, TAG_SIZE);
-  const [own, center] = [measureText(text, TAG_SIZE) + 8, x + width / 2];
+  const own = measureText(text, TAG_SIZE) + 8;
+  // Titles and arrowheads are usually in the middle.
+  const center = x + own / 2 - 2;
   return [
     drawRect({ x: center - own / 2, y: y - 3.5, width: own, height: 11 }, { rx: 3, fill, stroke: line }),
     drawText(text, [center, y + 5], TAG_SIZE, ink),

@@ -24,8 +24,8 @@ export const twoSites: Template = {
     ),
     {
       name: 'Network partition',
-      caption: 'The active site keeps running, but loses all its connections.',
-      scenario: [{ type: 'isolate', elementId: 'site-north' }],
+      caption: 'The two sites lose contact with each other. The quorum device decides which one continues.',
+      scenario: [{ type: 'isolate', elementId: 'site-north', fromId: 'site-south' }],
     },
   ],
   build: (builder) => {

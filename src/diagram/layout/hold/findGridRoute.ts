@@ -20,7 +20,7 @@ const MARGIN = 90;
 /** A larger area gets a coarser grid. */
 const MAX_CELLS = 60_000;
 /** Costs in steps of the grid. */
-const COST = { bend: 6, along: 12, label: 12 };
+const COST = { bend: 6, along: 12, near: 1, label: 12 };
 const DIRECTIONS: readonly Point[] = [
   [1, 0],
   [0, 1],
@@ -65,7 +65,9 @@ export function findGridRoute(
   add([...solids.map((solid) => grow(solid, 3)), ...ends.map((end) => grow(end, STUB - 0.01))], Infinity);
   add(labels, COST.label);
   for (const segment of paths.flatMap((path) => path.slice(1).map((to, at) => boundsAround([path[at] ?? to, to])))) {
-    add([grow(segment, PITCH - 1)], COST.along, [segment.width > segment.height ? 0 : 1]);
+    const axis = segment.width > segment.height ? 0 : 1;
+    add([grow(segment, PITCH - 1)], COST.along, [axis]);
+    add([grow(segment, 2 * PITCH + 1)], COST.near, [axis]);
   }
   const [starts = [], goals = []] = ends.map((end) => portsOf(end, grid));
   return search(grid, costs, starts, goals);

@@ -1,8 +1,10 @@
-import type { Diagram, DrawnArrow } from '../../model/diagram.ts';
+import type { Diagram } from '../../model/diagram.ts';
 import { titleOf } from '../../model/titleOf.ts';
+import { distance } from '../geometry.ts';
 import type { Layout, LayoutArrow, LayoutBox, Point } from '../layout.ts';
 import { wiringOf } from '../layoutJobs.ts';
-import { untangle } from '../untangle/untangle.ts';
+import { shapeRoute } from '../untangle/shapeRoute.ts';
+import { pathOf, untangle, type LineEnds } from '../untangle/untangle.ts';
 import { hasSamePlaces } from './hasSamePlaces.ts';
 
 export interface LaidOutDiagram {
@@ -36,26 +38,35 @@ export function holdDocsLayout(own: LaidOutDiagram, healthy: LaidOutDiagram): La
   return { diagram: { ...diagram, status }, layout: untangle(layout, wiringOf(diagram)) };
 }
 
-/** Reuses the curves of unchanged arrows. Any other arrow runs through the centers of its ends, which makes `untangle` route it. */
+/** Reuses the curves of arrows with the same ends. Any other arrow runs through the centers of its ends, which makes `untangle` route it. */
 function arrowsBetween(own: LaidOutDiagram, healthy: LaidOutDiagram): Layout['arrows'] {
-  const linesOf = (diagram: Diagram): { arrow: DrawnArrow; key: string; ends: readonly string[] }[] =>
-    wiringOf(diagram).lines.flatMap(({ ends, heads }, at) => {
-      const arrow = diagram.arrows[at];
-      return arrow
-        ? [{ arrow, ends, key: JSON.stringify([ends, heads, arrow.label, arrow.meaning === 'plain' && arrow.id]) }]
-        : [];
+  const linesOf = (diagram: Diagram): (LineEnds & { readonly key: string })[] =>
+    wiringOf(diagram).lines.map((line, at) => {
+      const { label, meaning } = diagram.arrows[at] ?? {};
+      return { ...line, key: JSON.stringify([line.ends, label, meaning === 'plain' && line.id]) };
     });
-  const unused = new Map(linesOf(healthy.diagram).map(({ arrow, key }) => [key, healthy.layout.arrows[arrow.id]]));
+  const unused = new Map(linesOf(healthy.diagram).map((line) => [line.key, line]));
   const centerOf = (id: string): Point => {
     const { x = 0, y = 0, width = 0, height = 0 } = healthy.layout.boxes[id] ?? healthy.layout.groups[id] ?? {};
     return [x + width / 2, y + height / 2];
   };
   return Object.fromEntries(
-    linesOf(own.diagram).map(({ arrow, key, ends }): [string, LayoutArrow] => {
-      const known = unused.get(key);
+    linesOf(own.diagram).map(({ id, key, ends, heads }): [string, LayoutArrow] => {
+      const before = unused.get(key);
+      const known = before && healthy.layout.arrows[before.id];
       unused.delete(key);
+      if (known) return [id, before.heads.join() === heads.join() ? known : withHeads(known, heads)];
       const curve = ends.map(centerOf).flatMap((point) => [point, point]);
-      return [arrow.id, known ?? { curve, heads: [], lines: own.layout.arrows[arrow.id]?.lines ?? [] }];
+      return [id, { curve, heads: [], lines: own.layout.arrows[id]?.lines ?? [] }];
     }),
   );
+}
+
+/** The same line with other arrowheads, as when replication changes its direction. */
+function withHeads(arrow: LayoutArrow, heads: LineEnds['heads']): LayoutArrow {
+  const path = pathOf(arrow);
+  const tips = [...path.slice(0, 1), ...path.slice(-1)];
+  // An arrowhead needs a straight stretch.
+  const inner = path.filter((point) => tips.every((tip) => distance(tip, point) > 14));
+  return { ...arrow, ...shapeRoute(tips.toSpliced(1, 0, ...inner), { heads, obstacles: [] }, true) };
 }

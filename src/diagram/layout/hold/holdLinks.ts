@@ -3,7 +3,7 @@ import type { LinkEnd } from '../../model/cardDiagram.ts';
 import { distance, interpolatePoint } from '../geometry.ts';
 import type { Point } from '../layout.ts';
 import { FRAME } from '../layoutBlock.ts';
-import type { Anchor, PlacedLink, Rect, Scene } from '../scene.ts';
+import type { Anchor, PlacedLink, PlacedSpan, Rect, Scene } from '../scene.ts';
 import { LABEL_LINE_HEIGHT } from '../tierGraph.ts';
 import { widthOf } from '../typesetCard.ts';
 import { borderOf, boundsAround, contains, grow, overlaps, pathHits } from '../untangle/obstacles.ts';
@@ -22,10 +22,12 @@ export function holdLinks(
 ): PlacedLink[] | undefined {
   const rectOf = createRectFinder(boxes);
   const endsOf = ({ ends, link }: PlacedLink): [Rect, Rect] => [rectOf(ends[0], link.from), rectOf(ends[1], link.to)];
-  const unused = new Set(known);
+  // The title of a failed frame is longer, and can be in the way of a known route.
+  const titles = boxes.spans.filter(({ span }) => spanTitle(span) !== span.title).map(titleOf);
+  const unused = new Set(known.filter(({ points }) => !titles.some((title) => pathHits(points, grow(title, 3)))));
   const held = new Map<PlacedLink, PlacedLink>();
   const unlabeled: PlacedLink[] = [];
-  const byId = new Map(known.map((one) => [one.link.id, one]));
+  const byId = new Map([...unused].map((one) => [one.link.id, one]));
   // Each link has the first choice of its own route.
   for (const isOwn of [true, false]) {
     for (const one of own.filter((link) => !held.has(link))) {
@@ -83,11 +85,13 @@ function pointsBetween([from, to]: readonly [Rect, Rect], { points }: PlacedLink
   return [points, points.toReversed()].find((own) => touches(from, own[0]) && touches(to, own.at(-1)));
 }
 
+function titleOf({ span, rect, titleShift = 0 }: PlacedSpan): Rect {
+  const width = Math.min(rect.width - 2 * FRAME.padding, widthOf(spanTitle(span), 'title'));
+  return { x: rect.x + FRAME.padding, y: rect.y + titleShift + 8, width, height: 16 };
+}
+
 function surroundingsOf({ spans, cards, buses }: Boxes, links: readonly PlacedLink[]): Surroundings {
-  const titles = spans.flatMap(({ span, rect, titleShift = 0 }): Rect[] => {
-    const width = Math.min(rect.width - 2 * FRAME.padding, widthOf(spanTitle(span), 'title'));
-    return span.title === '' ? [] : [{ x: rect.x + FRAME.padding, y: rect.y + titleShift + 8, width, height: 16 }];
-  });
+  const titles = spans.filter(({ span }) => span.title !== '').map(titleOf);
   return {
     solids: [...cards.map(({ rect }) => rect), ...buses.map(({ label }) => label), ...titles],
     labels: links.flatMap(({ link, label }) => labelAreas(link.label, label)),
@@ -128,7 +132,19 @@ function placesAt(label: readonly string[], [x, y]: Point, isHorizontal: boolean
     label.map((line, at) => [left(widthOf(line, 'detail')), baseline(at)]);
   if (isHorizontal) {
     const above = (count: number) => (at: number) => y + (at - count + 1) * LABEL_LINE_HEIGHT - (at < count ? 6 : 0);
-    return [1, label.length, 0].map((count) => place((width) => x - width / 2, above(count)));
+    const near = [1, label.length, 0].map((count) => place((width) => x - width / 2, above(count)));
+    // Farther away, a label can clear the border of a frame that runs beside its line.
+    const far = [6, 12, 18].flatMap((gap) => [
+      place(
+        (width) => x - width / 2,
+        (at) => above(label.length)(at) - gap,
+      ),
+      place(
+        (width) => x - width / 2,
+        (at) => above(0)(at) + gap,
+      ),
+    ]);
+    return [...near, ...far];
   }
   const middle = (at: number): number => y + (at - (label.length - 1) / 2) * LABEL_LINE_HEIGHT + 4;
   return [place(() => x + 9, middle), place((width) => x - 9 - width, middle)];

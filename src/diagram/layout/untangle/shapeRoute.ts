@@ -11,7 +11,7 @@ const RADII = [60, 36, 20, 10, 5];
 /** Turns a route into a curve with arrowheads. A rounded corner gets the largest radius that keeps it clear of the obstacles. */
 export function shapeRoute(
   route: readonly Point[],
-  { heads, obstacles }: RouteTask,
+  { heads, obstacles }: Pick<RouteTask, 'heads' | 'obstacles'>,
   isRounded: boolean,
 ): Pick<LayoutArrow, 'curve' | 'heads'> {
   const points = [...route];

@@ -117,12 +117,17 @@ export function untangle(layout: Layout, { lines: wired, isRounded, rectangles }
 }
 
 /** The line of an arrow as a polyline, including its heads. */
-function measured(arrow: LayoutArrow): Pick<Line, 'arrow' | 'path' | 'bounds'> {
+export function pathOf(arrow: LayoutArrow): Point[] {
   const path = flatten(arrow.curve);
   for (const [, tip] of arrow.heads) {
     const gapTo = (end: Point | undefined): number => (tip && end ? Math.hypot(tip[0] - end[0], tip[1] - end[1]) : 0);
     if (tip) path.splice(gapTo(path[0]) < gapTo(path.at(-1)) ? 0 : path.length, 0, tip);
   }
+  return path;
+}
+
+function measured(arrow: LayoutArrow): Pick<Line, 'arrow' | 'path' | 'bounds'> {
+  const path = pathOf(arrow);
   return { arrow, path, bounds: boundsAround(path) };
 }
 

@@ -1,0 +1,133 @@
+import { describe, expect, test } from 'vitest';
+import { renderDesign } from '../../src/api/renderDesign.ts';
+import type { Design } from '../../src/core/model/design.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { templateNamed, TEMPLATES } from './drawingOf.ts';
+import { generatedDesigns, withGlusterClients } from './generatedDesigns.ts';
+import { withRandomSketch } from './generatedSketches.ts';
+import { defects, readPicture, type Picture, type Rect } from './svgGeometry.ts';
+
+async function render(design: Design, options: object) {
+  const warnings: string[] = [];
+  const svg = await renderDesign(design, {
+    format: 'svg',
+    badges: false,
+    embed: false,
+    onWarning: (message) => warnings.push(message),
+    ...options,
+  });
+  return { svg: svg as string, picture: readPicture(svg as string), warnings };
+}
+
+/** The places of all frames, cards and boxes, relative to the first. A row is left out, because its id follows its element to another card. */
+function placesOf({ boxes, ellipses }: Picture, ids: readonly string[]): Record<string, number[]> {
+  const rectOf = (id: string): Rect | undefined => ellipses.get(id) ?? boxes.get(id);
+  const origin = rectOf(ids[0]!)!;
+  const round = (value: number) => Math.round(value * 10) / 10 + 0;
+  return Object.fromEntries(
+    ids.map((id) => {
+      const { x, y, width, height } = rectOf(id)!;
+      return [id, [x - origin.x, y - origin.y, width, height].map(round)];
+    }),
+  );
+}
+
+function expectSamePlaces(failure: Picture, healthy: Picture, ids: readonly string[], what: string): void {
+  const [own, wanted] = [placesOf(failure, ids), placesOf(healthy, ids)];
+  const moved = ids.filter((id) => own[id]!.some((value, at) => Math.abs(value - wanted[id]![at]!) > 0.25));
+  expect(moved, what).toEqual([]);
+}
+
+/** The servers and boxes, and one element of each other type that can fail. */
+function failuresOf(design: Design, most: number): string[] {
+  const all = Object.values(design.elements).filter(({ type }) => engine.catalog.get(type)!.canFail);
+  const main = all.filter(({ type }) => type === 'server' || type === 'box').slice(0, most);
+  const others = all.filter((one) => all.find(({ type }) => type === one.type) === one && !main.includes(one));
+  return [...main, ...others.slice(0, most)].map(({ id }) => id);
+}
+
+/** A new line gets no room of its own, so it can cross a frame, and so can its label. It stays out of cards and texts. */
+function collisions(picture: Picture): string[] {
+  return defects(picture).filter(
+    (defect) =>
+      !/ long, not | crosses the border of /.test(defect) && !picture.frames.has(/^arrow-\S+ passes through (\S+)$/.exec(defect)?.[1] ?? ''),
+  );
+}
+
+async function expectHeld(design: Design, style: string, view: string | undefined, most: number): Promise<void> {
+  const healthy = await render(design, { style, view });
+  const { cards, boxes } = engine.draw(engine.analyze(design), []);
+  const rows = new Set(cards.cards.flatMap((card) => card.rows.flatMap((row) => [row.id, row.elementId])));
+  for (const elementId of failuresOf(design, most)) {
+    const failure = await render(design, { style, view, fail: [elementId] });
+    expect(failure.warnings, elementId).toEqual([]);
+    const isLeftOut = (id: string): boolean => {
+      const element = design.elements[id.replace(/^(box|group)-/, '')];
+      if (!element) return true;
+      if (style === 'workbench')
+        return (
+          rows.has(element.id) ||
+          ['service', 'mount', 'network', 'floating-address'].includes(element.type) ||
+          (id.startsWith('box-') && !['box', 'tier'].includes(element.type))
+        );
+      // A box that has failed over either stays and names its server, or moves into room that the server has left for it.
+      const now = engine.draw(engine.analyze(design, [{ type: 'fail', elementId }]), []).boxes;
+      const parentIn = (all: typeof boxes) => all.find((box) => box.elementId === element.id)?.parentId;
+      return !failure.svg.includes('now on') && parentIn(now) !== parentIn(boxes);
+    };
+    const ids = [...healthy.picture.boxes.keys(), ...healthy.picture.ellipses.keys()].filter((id) => !isLeftOut(id));
+    expectSamePlaces(failure.picture, healthy.picture, ids, elementId);
+    if (style === 'workbench') expect(collisions(failure.picture), elementId).toEqual(collisions(healthy.picture));
+  }
+}
+
+describe('boxes stay where they are in the healthy figure', () => {
+  test.each(TEMPLATES)(
+    '%s',
+    async (_id, design) => {
+      for (const view of [undefined, 'everything', 'overview']) await expectHeld(design, 'workbench', view, 3);
+      await expectHeld(design, 'docs', undefined, 4);
+    },
+    60_000,
+  );
+
+  const seed = Number(process.env['QUORATE_DIAGRAM_SEED'] ?? 1);
+  test.each(generatedDesigns(10, seed).map((design, at) => [at, design] as const))(
+    'generated design %i with a sketch around it',
+    async (at, base) => {
+      const sketched = withRandomSketch(base, { boxes: 4, frames: 2, arrows: 4, dependencies: 4 }, seed + at);
+      const design = { ...sketched, view: { ...sketched.view, clients: 'separate' as const } };
+      for (const style of ['workbench', 'docs']) await expectHeld(design, style, undefined, 3);
+    },
+    60_000,
+  );
+});
+
+test('a dependency ends at the server that has taken the service over', async () => {
+  const { svg } = await render(templateNamed('kolab-tiers'), { style: 'workbench', fail: ['mail1'] });
+  expect(svg).toContain('Webmail depends on mail2');
+  expect(svg).not.toContain('depends on mail1');
+  expect(svg).toContain('Scenario: mail1 fails.');
+});
+
+test('in the docs style, a box that stays names its new server, and servers say what happened to them', async () => {
+  const failed = await render(templateNamed('groupware'), { fail: ['alice'] });
+  expect(failed.svg).toMatch(/>\/srv\/mail<\/text>\n<rect[^>]*>\n<text[^>]*>now on bob</);
+  expect(failed.svg).toMatch(/>alice<\/text>\n<rect[^>]*>\n<text[^>]*>(failed|fenced)</);
+  const isolated = await render(templateNamed('drbd-two-sites'), { isolate: ['North'] });
+  expect(isolated.svg).toMatch(/>North<\/text>\n<rect[^>]*>\n<text[^>]*>cut off</);
+});
+
+test('DOT marks a failed server in both styles', async () => {
+  const dot = (style: string) => renderDesign(templateNamed('groupware'), { format: 'dot', style, fail: ['alice'] });
+  expect(await dot('docs')).toMatch(/style\s*=\s*"?dotted[^}]*label\s*=\s*"?alice/);
+  expect(await dot('workbench')).toMatch(/alice[^\n]*(failed|fenced)/);
+});
+
+test('a failure that splits a card of identical clients is drawn anew, with a warning', async () => {
+  const design = withGlusterClients(templateNamed('glusterfs'), 8);
+  const client = Object.values(design.elements).findLast(({ type }) => type === 'server')!;
+  const { svg, warnings } = await render(design, { style: 'workbench', fail: [client.id] });
+  expect(warnings).toEqual([expect.stringContaining('not where they are in the healthy figure')]);
+  expect(svg).toContain(`id="group-${client.id}"`);
+});

@@ -9,6 +9,7 @@ import { table, type Report, type Target } from './report.ts';
 import { benchResilience } from './resilience.ts';
 import { benchStart, type Bytes } from './start.ts';
 import { round } from './statistics.ts';
+import { benchViews } from './views.ts';
 
 /** `url` is that of the built app. */
 export type Part = (browser: Browser, url: string) => Promise<Report>;
@@ -17,6 +18,7 @@ export type Part = (browser: Browser, url: string) => Promise<Report>;
 export const PAGE_PARTS: Readonly<Record<string, Part>> = {
   edits: benchEdits,
   connected: benchConnected,
+  views: (browser, url) => benchViews(browser, url, resolve('dist/cli/quorate.js')),
   start: reportStart,
   gestures: reportGestures,
   commands: () => Promise.resolve(reportCommands()),

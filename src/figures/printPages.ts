@@ -10,11 +10,21 @@ const MAX_NAMES = 12;
 /** A Markdown page that includes the SVG file of each figure. */
 export function printMarkdownPage(title: string, figures: readonly Figure[]): string {
   const sections = figures.flatMap((figure) => {
-    const [name, caption] = [viewName(figure.view), escapeMarkdownLines(figure.view.caption ?? '')];
+    const [name, caption] = [
+      viewName(figure.view),
+      escapeMarkdownLines((figure.view.caption ?? '').replace(/\s+/g, ' ')),
+    ];
     const image = printMarkdownImage(`${viewStem(name)}.svg`, altTextOf(figure)).trimEnd();
     return [`## ${escapeMarkdown(name).trim()}`, image, ...(caption === '' ? [] : [caption])];
   });
-  return `${[`# ${escapeMarkdown(title)}`, `<!-- ${GENERATED} -->`, ...sections].join('\n\n')}\n`;
+  return withEntities(`${[`# ${escapeMarkdown(title)}`, `<!-- ${GENERATED} -->`, ...sections].join('\n\n')}\n`);
+}
+
+/** Python-Markdown, which MkDocs uses, ignores a backslash before these characters. Its extensions read braces as attributes. */
+function withEntities(markdown: string): string {
+  return markdown.replace(/\\.|[{}]/g, (found) =>
+    /^(?:\\[<&~|=:]|[{}])$/.test(found) ? `&#${found.charCodeAt(found.length - 1)};` : found,
+  );
 }
 
 /** A page for Sphinx that includes the DOT file of each figure. It needs the extension `sphinx.ext.graphviz`. */

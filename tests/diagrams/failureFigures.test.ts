@@ -50,7 +50,8 @@ function failuresOf(design: Design, most: number): string[] {
 function collisions(picture: Picture): string[] {
   return defects(picture).filter(
     (defect) =>
-      !/ long, not | crosses the border of /.test(defect) && !picture.frames.has(/^arrow-\S+ passes through (\S+)$/.exec(defect)?.[1] ?? ''),
+      !/ long, not | crosses the border of /.test(defect) &&
+      !picture.frames.has(/^arrow-\S+ passes through (\S+)$/.exec(defect)?.[1] ?? ''),
   );
 }
 

@@ -1,12 +1,18 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { renderDesign } from '../../src/api/renderDesign.ts';
+import { renderViews } from '../../src/api/renderDesign.ts';
+import { findOutdated } from '../../src/figures/printFigures.ts';
 import { TEMPLATES } from '../diagrams/drawingOf.ts';
 
-const page = readFileSync(new URL('../../docs/guide/gallery.md', import.meta.url), 'utf8');
+const page = readFileSync('docs/guide/gallery.md', 'utf8');
 
-test.each(TEMPLATES)('the gallery shows %s as it is drawn now', async (id, design) => {
-  const options = { format: 'svg', style: 'workbench', view: 'everything', badges: false, embed: false };
-  await expect(await renderDesign(design, options)).toMatchFileSnapshot(`../../docs/guide/images/gallery/${id}.svg`);
-  expect(page).toContain(`(images/gallery/${id}.svg)`);
+test.each(TEMPLATES)('the gallery shows %s as it is drawn now; `npm run gallery` redraws it', async (id, design) => {
+  const warnings: string[] = [];
+  const files = await renderViews(design, { pages: ['md'], badges: false, onWarning: (text) => warnings.push(text) });
+  const folder = `docs/guide/images/gallery/${id}`;
+  expect(readdirSync(folder).toSorted()).toEqual(files.map(({ path }) => path).toSorted());
+  expect(findOutdated(files, (path) => readFileSync(`${folder}/${path}`))).toEqual([]);
+  expect(warnings).toEqual([]);
+  expect(page).toContain(`(images/gallery/${id}/main.svg)`);
+  expect(page.includes(`(images/gallery/${id}/figures.md)`)).toBe(design.views !== undefined);
 });

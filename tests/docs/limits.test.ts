@@ -4,6 +4,12 @@ import { MAX_JSON_DEPTH } from '../../src/core/model/jsonError.ts';
 import { MAX_COORDINATE } from '../../src/core/model/design.ts';
 import { MAX_DESIGN_LENGTH } from '../../src/core/model/loadDesign.ts';
 import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from '../../src/core/model/nameLength.ts';
+import {
+  MAX_CAPTION_LENGTH,
+  MAX_SCENARIO_LENGTH,
+  MAX_VIEW_NAME_LENGTH,
+  MAX_VIEWS,
+} from '../../src/core/model/views.ts';
 import { MAX_PNG_SIDE } from '../../src/diagram/image/pngSize.ts';
 import { MAX_DOT_DEPTH } from '../../src/formats/dot/parseDot.ts';
 import { MAX_LINK_LENGTH, MAX_LINKED_BYTES, MAX_LINKED_ELEMENTS } from '../../src/formats/link/designLink.ts';
@@ -21,6 +27,10 @@ test('the reference page states the limits that the code enforces', () => {
     MAX_NAME_LENGTH,
     MAX_NOTE_LENGTH,
     MAX_COORDINATE,
+    MAX_VIEWS,
+    MAX_VIEW_NAME_LENGTH,
+    MAX_CAPTION_LENGTH,
+    MAX_SCENARIO_LENGTH,
     limits.MAX_GRAPHS,
     limits.MAX_DOT_LENGTH,
     MAX_DOT_DEPTH,

@@ -200,7 +200,7 @@ export function DiagramPane({
           </div>
         )}
       </div>
-      {(hasViews || (caption ?? shownIds ?? scenario) !== undefined) && <ViewNotes isEditable={!isFixed} />}
+      {(caption ?? shownIds ?? scenario) !== undefined && <ViewNotes isEditable={!isFixed} />}
       {hasLegend && !isEmpty && <DiagramLegend drawing={drawing} look={{ style, theme, contrast }} />}
     </div>
   );

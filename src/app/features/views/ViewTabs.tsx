@@ -74,28 +74,49 @@ export function ViewTabs({ isEditable }: Props) {
         <>
           <IconButton icon={Plus} label="Add view…" onClick={() => openDialog({ name: 'view', isNew: true })} />
           <IconButton icon={Pencil} label="Edit view…" onClick={edit} />
+          <UnsavedScenario />
         </>
       )}
     </div>
   );
 }
 
-/** Below the diagram: the caption of the view, and where the diagram differs from what the view was saved with. */
-export function ViewNotes({ isEditable }: Props) {
-  const { caption } = useShownView();
-  const deleted = useEditor(useShallow(({ history: { present } }) => deletedNames(present, shownView(present))));
-  const isUnsaved = useEditor(
-    ({ history, viewPosition, events }) => !isSameValue(events, savedScenario(history.present, viewPosition)),
+/** Shown while the simulation differs from the view's scenario. It is beside the tabs, so that it does not resize the diagram. */
+function UnsavedScenario() {
+  const isSaved = useEditor(({ history, viewPosition, events }) =>
+    isSameValue(events, savedScenario(history.present, viewPosition)),
   );
-  const isDifferent = isUnsaved && isEditable;
-  if (caption === undefined && deleted.length === 0 && !isDifferent) return null;
-  const forget = (): void =>
-    commit('Remove deleted elements from the view', (design) =>
-      patchShownView(design, withoutDeleted(design, shownView(design))),
-    );
+  if (isSaved) return null;
   const save = (): void =>
     commit('Save the scenario in the view', (design) =>
       patchShownView(design, { scenario: useEditor.getState().events }),
+    );
+  return (
+    <p className="ml-auto flex shrink-0 items-center pl-2 text-xs text-muted">
+      <span className="max-xl:sr-only">Unsaved scenario:</span>
+      <Button look="word" size="small" onClick={save}>
+        Save in view
+      </Button>
+      <Button
+        look="word"
+        size="small"
+        className="max-sm:hidden"
+        onClick={() => setScenario(savedScenario(currentDesign(), shownPosition()))}
+      >
+        Revert
+      </Button>
+    </p>
+  );
+}
+
+/** Below the diagram: the caption of the view, and the deleted elements that it refers to. */
+export function ViewNotes({ isEditable }: Props) {
+  const { caption } = useShownView();
+  const deleted = useEditor(useShallow(({ history: { present } }) => deletedNames(present, shownView(present))));
+  if (caption === undefined && deleted.length === 0) return null;
+  const forget = (): void =>
+    commit('Remove deleted elements from the view', (design) =>
+      patchShownView(design, withoutDeleted(design, shownView(design))),
     );
   return (
     <div className="shrink-0 border-t border-line bg-surface px-3 py-1 text-xs">
@@ -112,17 +133,6 @@ export function ViewNotes({ isEditable }: Props) {
               Remove from view
             </Button>
           )}
-        </p>
-      )}
-      {isDifferent && (
-        <p className="text-muted">
-          The simulation differs from this view.{' '}
-          <Button look="word" size="small" onClick={save}>
-            Save in view
-          </Button>
-          <Button look="word" size="small" onClick={() => setScenario(savedScenario(currentDesign(), shownPosition()))}>
-            Revert
-          </Button>
         </p>
       )}
     </div>

@@ -1,0 +1,182 @@
+import { unzipSync } from 'fflate';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { template, withFolder, type Folder } from './cli.ts';
+import { expect, test as base, Workbench } from './workbench.ts';
+
+const test = base.extend<{ folder: Folder }>(withFolder);
+
+const tabsOf = ({ page }: Workbench) => page.getByRole('tablist', { name: 'Views' }).getByRole('tab');
+const tab = (workbench: Workbench, name: string) => tabsOf(workbench).filter({ hasText: name });
+
+async function addView({ page }: Workbench, name: string, fields: Record<string, string> = {}): Promise<void> {
+  await page.getByRole('button', { name: 'Add view…' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Add view' });
+  await dialog.getByLabel('Name').fill(name);
+  await dialog.getByLabel('Caption').fill(`Caption of ${name}`);
+  for (const [label, value] of Object.entries(fields)) await dialog.getByLabel(label).selectOption(value);
+  await dialog.getByRole('button', { name: 'Add view' }).click();
+  await expect(page.getByRole('tab', { name, selected: true })).toBeVisible();
+}
+
+async function failAlice(workbench: Workbench): Promise<void> {
+  await workbench.openTab('Simulation');
+  await workbench.page.getByLabel('Element to fail').selectOption({ label: 'alice' });
+  await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).click();
+}
+
+/** Saves the design into the folder, and returns the files of "Export all figures". */
+async function exportAll(workbench: Workbench, folder: Folder): Promise<Record<string, string>> {
+  const { page } = workbench;
+  folder.write('design.json', (await workbench.exportAs('design file')).bytes);
+  const { bytes } = await workbench.download(() => page.getByRole('button', { name: 'Export all figures' }).click());
+  await page.keyboard.press('Escape');
+  const entries = Object.entries(unzipSync(bytes));
+  return Object.fromEntries(entries.map(([path, content]) => [path.split('/')[1], Buffer.from(content).toString()]));
+}
+
+test('three views follow a rename, and --check fails until they are exported again', async ({
+  workbench,
+  page,
+  folder,
+}) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await expect(tabsOf(workbench)).toHaveCount(0);
+  await addView(workbench, 'Network', { Style: 'docs' });
+  await workbench.part(testIds.inspector).getByLabel('Preset', { exact: true }).selectOption('network');
+  await workbench.part(testIds.inspector).getByLabel('Server labels').selectOption('names');
+  await expect(workbench.figure()).toContainText('192.0.2.31');
+  await tab(workbench, 'Main').click();
+  await expect(page.getByRole('radio', { name: 'Workbench' })).toBeChecked();
+  await expect(workbench.figure()).not.toContainText('192.0.2.31');
+  await failAlice(workbench);
+  await addView(workbench, 'Failover');
+  await expect(workbench.drawn(/^Data Disk, .*Primary, in bob/)).toBeVisible();
+  await workbench.expectAccessible();
+  await tab(workbench, 'Main').click();
+  await expect(workbench.drawn(/^Data Disk, .*Primary, in alice/)).toBeVisible();
+
+  const store = (files: Record<string, string>) =>
+    Object.entries(files).forEach(([name, text]) => folder.write(name, text));
+  const check = () => folder.sh('quorate render design.json --all-views --page md,rst -o . --check');
+  const first = await exportAll(workbench, folder);
+  expect(Object.keys(first).join(' ')).toBe(
+    'failover.dot failover.svg figures.md figures.rst main.dot main.svg network.dot network.svg',
+  );
+  store(first);
+  expect(check()).toEqual({ status: 0, out: '', err: '' });
+
+  await workbench.clickCard(/^alice/);
+  await page.keyboard.press('F2');
+  await page.getByRole('textbox', { name: 'New name for alice' }).fill('anna');
+  await page.keyboard.press('Enter');
+  await expect(workbench.figure()).toContainText('anna');
+  const second = await exportAll(workbench, folder);
+  for (const name of ['main', 'network', 'failover']) {
+    expect(second[`${name}.svg`]).toContain('>anna<');
+    expect(second[`${name}.svg`]).not.toMatch(/alice[ <,]|<metadata>/);
+  }
+  expect(second['figures.md']).toContain('Scenario: anna fails.](failover.svg)\n\nCaption of Failover');
+  expect(check()).toMatchObject({
+    status: 1,
+    out: expect.stringMatching(/main.svg: stale[^]*network.svg: stale[^]*failover.svg: stale/),
+  });
+  store(second);
+  expect(check()).toEqual({ status: 0, out: '', err: '' });
+});
+
+test('a view keeps its selection, reports a deletion, and is edited with undo', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await workbench.clickCard(/^bob/);
+  await addView(workbench, 'Standby', { Elements: 'current' });
+  await expect(workbench.drawn(/^alice/)).toHaveCount(0);
+  await tab(workbench, 'Standby').press('ArrowLeft');
+  await expect(tab(workbench, 'Main')).toBeFocused();
+  await workbench.clickCard(/^bob/);
+  await page.keyboard.press('Delete');
+  await tab(workbench, 'Standby').getByRole('img', { name: 'incomplete' }).click();
+  await expect(page.getByText('bob was deleted, so the view is incomplete.')).toBeVisible();
+  await workbench.part(testIds.undo).click();
+  await expect(workbench.drawn(/^bob/)).toBeVisible();
+
+  await page.getByRole('button', { name: 'Edit view…' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Edit view' });
+  await dialog.getByLabel('Name').fill('../MAIN');
+  await expect(dialog).toContainText('has the same file name');
+  await expect(dialog.getByRole('button', { name: 'Save' })).toBeDisabled();
+  await workbench.expectAccessible();
+  await dialog.getByLabel('Name').fill('Second node');
+  await dialog.getByLabel('Position').selectOption('First');
+  await dialog.getByRole('button', { name: 'Save' }).click();
+  await expect(tabsOf(workbench)).toHaveText(['Second node', 'Main']);
+  await failAlice(workbench);
+  await page.getByRole('button', { name: 'Save in view' }).click();
+  await workbench.waitUntilSaved();
+  await page.reload();
+  await expect(workbench.drawn(/^Data Disk, .*Primary, in bob/)).toBeVisible();
+  await workbench.editorLoaded();
+  await page.getByRole('button', { name: 'Edit view…' }).click();
+  await dialog.getByRole('button', { name: 'Delete view' }).click();
+  await expect(tabsOf(workbench)).toHaveCount(0);
+  await expect(workbench.drawn(/^Data Disk, .*Primary, in alice/)).toBeVisible();
+  await workbench.part(testIds.undo).click();
+  await expect(page.getByRole('tab', { name: 'Second node', selected: true })).toBeVisible();
+});
+
+test('the review, the printed sheet and the viewer show the views of an example', async ({
+  workbench,
+  page,
+  context,
+}) => {
+  await workbench.openDesign(JSON.parse(template('groupware')));
+  const review = (await workbench.exportAs('HTML page')).bytes.toString();
+  expect(review.match(/<figcaption>/g)).toHaveLength(4);
+  expect(review).toContain('Scenario: alice fails.');
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.getByRole('button', { name: 'Copy view-only link' }).click();
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+
+  await workbench.waitUntilSaved();
+  await page.reload();
+  await workbench.editorLoaded();
+  await page.evaluate(() => {
+    window.print = () => void dispatchEvent(new Event('beforeprint'));
+  });
+  await page.keyboard.press('Control+p');
+  await expect(workbench.part(testIds.printSheet).locator('figure svg')).toHaveCount(4);
+
+  const viewer = new Workbench(await context.newPage());
+  await viewer.page.goto(link);
+  await tab(viewer, 'Server failure').click();
+  await expect(viewer.drawn(/^alice, (failed|fenced)/)).toBeVisible();
+  await expect(viewer.page.getByText('One server of the pair fails')).toBeVisible();
+  await expect(viewer.page.getByRole('button', { name: /view…$/ })).toHaveCount(0);
+});
+
+test('--all-views stays in its folder, touches no other file, and --check writes nothing', ({ folder }) => {
+  const design = { ...JSON.parse(template('nas')), views: [{ name: '../up' }, { name: '/tmp/x.svg' }] };
+  folder.write('design.json', JSON.stringify(design));
+  const run = (options = '') => folder.sh(`quorate render design.json --all-views -o out ${options}`);
+  expect(run('--check')).toMatchObject({
+    status: 1,
+    out: 'out/main.svg: missing\nout/up.svg: missing\nout/tmp-x-svg.svg: missing\n',
+  });
+  expect(folder.list()).toEqual(['design.json']);
+  folder.sh('mkdir out && echo mine > out/old.svg && echo mine > out/figures.md');
+  expect(run().status).toBe(0);
+  expect(folder.list()).toEqual(['design.json', 'out']);
+  expect(folder.list('out')).toEqual(['figures.md', 'main.svg', 'old.svg', 'tmp-x-svg.svg', 'up.svg']);
+  const state = () => folder.sh('stat -c "%n %i %y" out/*; cat out/old.svg out/figures.md').out;
+  const before = state();
+  expect(before).toMatch(/mine\nmine\n$/);
+  expect([run().status, run('--check').status, run('--check --legend').status]).toEqual([0, 0, 1]);
+  expect(state()).toBe(before);
+  for (const options of ['--fail x', '--view up', '--page pdf', '-o design.json'])
+    expect(run(options).status, options).toBe(2);
+
+  folder.sh('quorate render design.json -o out/main.svg');
+  expect(folder.sh('quorate render out/main.svg --all-views -o out')).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('refusing to replace the input file'),
+  });
+});

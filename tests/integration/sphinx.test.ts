@@ -1,0 +1,91 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { renderViews } from '../../src/api/renderDesign.ts';
+import { patchElement } from '../../src/core/edits/edit.ts';
+import { withViews } from '../../src/core/edits/patchView.ts';
+import type { Design } from '../../src/core/model/design.ts';
+import { viewsOf } from '../../src/core/model/views.ts';
+import { templateNamed, TEMPLATES } from '../diagrams/drawingOf.ts';
+import { ENVIRONMENT, hasTools } from './hasTools.ts';
+
+/** Builds the exported page of each design with Sphinx, with warnings as errors, and returns the HTML of their bodies. */
+async function build(designs: readonly Design[]): Promise<string[]> {
+  const root = mkdtempSync(join(tmpdir(), 'quorate-sphinx-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  writeFileSync(
+    join(root, 'conf.py'),
+    "extensions = ['sphinx.ext.graphviz']\ngraphviz_output_format = 'svg'\nsmartquotes = False\n",
+  );
+  writeFileSync(join(root, 'index.rst'), 'Design\n======\n\n.. toctree::\n   :glob:\n\n   */figures\n');
+  for (const [at, design] of designs.entries()) {
+    mkdirSync(join(root, `${at}`));
+    for (const { path, content } of await renderViews(design, { format: 'dot', pages: ['rst'] })) {
+      writeFileSync(join(root, `${at}`, path), content);
+    }
+  }
+  const run = spawnSync('sphinx-build', ['-W', '--keep-going', '-n', '-q', '.', '_out'], {
+    cwd: root,
+    env: ENVIRONMENT,
+    encoding: 'utf8',
+  });
+  expect({ status: run.status, warnings: run.stderr }).toEqual({ status: 0, warnings: '' });
+  return designs.map((_design, at) => {
+    const page = readFileSync(join(root, '_out', `${at}`, 'figures.html'), 'utf8');
+    return page.slice(page.indexOf('role="main"'), page.indexOf('class="sphinxsidebar"'));
+  });
+}
+
+const ENTITIES: Record<string, string> = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&#64;': '@', '&amp;': '&' };
+
+/** The texts that a pattern captures. Any markup in them stays visible as «tag». */
+function textsIn(html: string, pattern: RegExp): string[] {
+  return [...html.matchAll(pattern)].map(([, text]) =>
+    text!.replace(/<([^>]*)>/g, '«$1»').replace(/&[#\w]+;/g, (entity) => ENTITIES[entity] ?? entity),
+  );
+}
+const captionsIn = (html: string) => textsIn(html, /<span class="caption-text">([^]*?)<\/span><a class="headerlink"/g);
+const headingsIn = (html: string) => textsIn(html, /<h[12]>([^]*?)<a class="headerlink"/g);
+
+describe.skipIf(!hasTools('sphinx-build', 'dot'))('Sphinx with its Graphviz extension', () => {
+  test('builds the figures of every template without a warning', async () => {
+    const designs = TEMPLATES.map(([, design]) => design);
+    for (const [at, html] of (await build(designs)).entries()) {
+      const views = viewsOf(designs[at]!);
+      expect(html.match(/<object data="[^"]*\.svg"/g)).toHaveLength(views.length);
+      expect(html.match(/<p class="warning">Diagram of /g)).toHaveLength(views.length);
+      expect(captionsIn(html)).toEqual(views.flatMap(({ caption }) => caption ?? []));
+    }
+  }, 180_000);
+
+  test('keeps names and captions as text', async () => {
+    const texts = [
+      '*a* **b** ``c`` `d`_ e_ |f| [1]_ :ref:`g`',
+      '.. include:: /etc/passwd',
+      '1. first',
+      'A) second',
+      '(i) third',
+      '#. fourth',
+      '- item',
+      '• bullet',
+      ':field: value',
+      '>>> doctest',
+      '====',
+      '\\ back \\',
+      'http://example.com and me@example.com',
+      '"><script>x</script> &amp;',
+      'ends with::',
+      '存储与网络的概览图',
+      '🙂 Ünïcödé',
+    ];
+    const base = patchElement(templateNamed('drbd-single-primary'), 'server-bob', { name: '"><script>y</script>' });
+    const views = texts.map((text) => ({ ...base.view, name: text, caption: text, style: 'docs' as const }));
+    const lines = { ...base.view, name: 'Lines', caption: 'one\n\n.. note:: two\u2028three\u0085four' };
+    const [html] = await build([withViews({ ...base, title: '---- `x' }, [...views, lines])]);
+    expect(captionsIn(html!)).toEqual([...texts, 'one .. note:: two three four']);
+    expect(headingsIn(html!)).toEqual(['---- `x', ...texts, 'Lines']);
+    expect(html).not.toContain('<script');
+  }, 180_000);
+});

@@ -151,7 +151,7 @@ describe('export', () => {
       .slice(-3);
     for (const token of [heading, caption] as { tokens: { type: string; text: string }[] }[]) {
       expect(token.tokens.filter(({ type }) => type !== 'text' && type !== 'escape')).toEqual([]);
-      const shown = token.tokens.map((one) => one.text).join('');
+      const shown = token.tokens.map((one) => one.raw.replace(/^\\(.)$/, '$1')).join('');
       expect(shown.replace(/&#(\d+);/g, (_all, code) => String.fromCharCode(code))).toBe(
         text.replace(/\s+/g, ' ').trim(),
       );

@@ -2,20 +2,25 @@ import { useEffect, useState, type ComponentType } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { afterFirstDiagram } from '../../state/firstDiagram.ts';
 
+let loaded: typeof import('./PrintSheet.tsx') | undefined;
+
+async function loadSheet(): Promise<typeof loaded> {
+  return (loaded = await import('./PrintSheet.tsx').catch(() => undefined));
+}
+
+/** Prints once the sheet and the layouts of its figures are ready, because the browser does not wait. */
+export async function printWhenReady(): Promise<void> {
+  await (await loadSheet())?.prepareToPrint();
+  print();
+}
+
 /** Replaces the editor in print. The sheet is mounted only while the browser prints. */
 export function LazyPrintSheet() {
   const [Sheet, setSheet] = useState<ComponentType>();
   useEffect(() => {
-    // Preloaded, because the browser prints right after `beforeprint` and does not wait.
-    const sheet = afterFirstDiagram()
-      .then(() => import('./PrintSheet.tsx'))
-      .then(({ PrintSheet }) => PrintSheet);
-    let ready: ComponentType = NotReady;
-    sheet.then(
-      (component) => (ready = component),
-      () => undefined,
-    );
-    const begin = (): void => flushSync(() => setSheet(() => ready));
+    // Preloaded for the browser's own print command.
+    void afterFirstDiagram().then(loadSheet);
+    const begin = (): void => flushSync(() => setSheet(() => loaded?.PrintSheet ?? NotReady));
     const end = (): void => setSheet(undefined);
     addEventListener('beforeprint', begin);
     addEventListener('afterprint', end);

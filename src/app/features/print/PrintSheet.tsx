@@ -5,7 +5,7 @@ import { testIds } from '../../ui/testIds.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
 import { knownReport } from '../resilience/service/requestReport.ts';
 import { Sheet } from './Sheet.tsx';
-import { figuresToPrint } from './sheetFigures.ts';
+import { figuresToPrint, layOutAll } from './sheetFigures.ts';
 import './print.css';
 
 /** The most elements for which printing runs the resilience analysis. With more, it would block the page for several seconds. */
@@ -25,4 +25,9 @@ export function PrintSheet() {
     </div>,
     document.body,
   );
+}
+
+/** Computes the layouts that the sheet needs. The sheet itself reports a figure that has none. */
+export async function prepareToPrint(): Promise<void> {
+  await layOutAll(figuresToPrint());
 }

@@ -45,8 +45,3 @@ export function figuresToPrint(): (Figure | LaidOutFigure)[] {
     },
   );
 }
-
-/** Computes the layouts that `figuresToPrint` needs. The sheet itself reports a figure that fails. */
-export async function prepareToPrint(): Promise<void> {
-  await layOutAll(figuresToPrint());
-}

@@ -4,9 +4,10 @@ import { productionExampleList } from '#templates/production/info.ts';
 import type { Command } from '../../commands/command.ts';
 import { startFromExample, startFromTemplate, startNew } from '../../commands/startFrom.ts';
 import { openFilePicker } from '../../features/import/filePicker.ts';
+import { printWhenReady } from '../../features/print/LazyPrintSheet.tsx';
 import { startTour } from '../../features/tour/tour.ts';
 import { openDialog, showStart } from '../../state/shellState.ts';
-import { currentDesign, redoStep, undoStep, useEditor } from '../../state/store.ts';
+import { currentDesign, redoStep, undoStep } from '../../state/store.ts';
 import { chooseContrast, chooseDensity, chooseTheme, toggleTheme } from '../../state/theme.ts';
 import { chooseSingleKeys } from '../../ui/singleKeys.ts';
 import { testIds } from '../../ui/testIds.ts';
@@ -116,7 +117,7 @@ const FILE: readonly Command[] = [
     words: 'PDF paper diagram findings',
     keys: ['Ctrl+P'],
     whileTyping: true,
-    run: () => void printWithFigures(),
+    run: () => void printWhenReady(),
   },
   {
     id: 'designs',
@@ -236,14 +237,6 @@ const HELP: readonly Command[] = [
 ];
 
 /** The commands that are available everywhere, including the start page. */
-/** Lays out the figures first, because the browser does not wait once it prints. */
-async function printWithFigures(): Promise<void> {
-  const { history, events } = useEditor.getState();
-  if (history.present.views || events.length > 0)
-    await (await import('../../features/print/sheetFigures.ts')).prepareToPrint();
-  print();
-}
-
 export const pageCommands: readonly Command[] = [...UNDO, ...FILE, ...START, ...LOOK, ...PREFERENCES, ...HELP];
 
 function startCommand({ id, title, summary }: TemplateInfo, start: (id: string) => Promise<void>): Command {

@@ -38,10 +38,10 @@ export function printRestPage(title: string, figures: readonly Figure[]): string
 }
 
 /** Names what a figure shows, without its details. The SVG has a full description. */
-function altTextOf({ diagram, scenario, style }: Figure): string {
+function altTextOf({ view, diagram, scenario, style }: Figure): string {
   const all =
     style === 'workbench'
-      ? diagram.cards.cards.map(({ name }) => name)
+      ? diagram.cards.cards.map(({ title }) => title)
       : [...diagram.groups, ...diagram.boxes.filter(({ parentId }) => parentId === undefined)].map(
           ({ label }) => label,
         );
@@ -49,5 +49,5 @@ function altTextOf({ diagram, scenario, style }: Figure): string {
   const listed =
     names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES - 1), `${names.length - MAX_NAMES + 1} more`] : names;
   const subject = names.length === 0 ? 'Empty diagram.' : `Diagram of ${joinNames(listed)}.`;
-  return scenario === '' ? subject : `${subject} Scenario: ${scenario}.`;
+  return [view.name && `${view.name}.`, subject, scenario && `Scenario: ${scenario}.`].filter(Boolean).join(' ');
 }

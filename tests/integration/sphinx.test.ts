@@ -55,7 +55,7 @@ describe.skipIf(!hasTools('sphinx-build', 'dot'))('Sphinx with its Graphviz exte
     for (const [at, html] of (await build(designs)).entries()) {
       const views = viewsOf(designs[at]!);
       expect(html.match(/<object data="[^"]*\.svg"/g)).toHaveLength(views.length);
-      expect(html.match(/<p class="warning">Diagram of /g)).toHaveLength(views.length);
+      expect(html.match(/<p class="warning">[^<]*Diagram of /g)).toHaveLength(views.length);
       expect(captionsIn(html)).toEqual(views.flatMap(({ caption }) => caption ?? []));
     }
   }, 180_000);

@@ -2,11 +2,11 @@ import { buildEdit } from '#core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
-import { Disk, fittingDisk, freeDataDisks, nameWithServer, Server, whyDiskIsTaken } from '#kinds/common/index.ts';
+import { Disk, fittingDisk, freeDataDisks, nameWithServer, Server } from '#kinds/common/index.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
 import { mountVolume } from './mountVolume.ts';
-import { replicateToServer } from './replicate.ts';
+import { replicateToServer, whyNotSource } from './replicate.ts';
 import { addResource, resourceOn } from './resources.ts';
 
 /** Decides what dropping a new palette item on `target` does: the resulting edit, or the reason why it is refused. */
@@ -60,7 +60,7 @@ function serversIn(target: ElementBase | undefined, index: DesignIndex): readonl
 }
 
 function replicateSomewhere(disk: Disk, index: DesignIndex): Verdict {
-  const why = whyDiskIsTaken(index, disk);
+  const why = whyNotSource(disk, index);
   if (why !== undefined) return refuse(why);
   const others = index.all(Server).filter((server) => server.id !== disk.serverId);
   const ready = others.find((server) => fittingDisk(index, disk, server.id)) ?? others[0];

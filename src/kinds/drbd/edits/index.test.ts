@@ -21,6 +21,21 @@ function replicated(): TestEditor {
 const roles = (editor: TestEditor): string[] =>
   editor.all<{ role: string }>('drbd-replica').map(({ name, role }) => `${name}: ${role}`);
 
+test.each([
+  ['a link from it', (editor: TestEditor) => editor.link('vdb on bob', 'vdb on alice')],
+  ['a link to it', (editor: TestEditor) => editor.link('vdb on alice', 'vdb on bob')],
+  ['a resource dropped on it', (editor: TestEditor) => editor.drop('drbd-resource', 'vdb on bob')],
+])('%s replicates a disk that holds a mount, which can then fail over', (_gesture, act) => {
+  const editor = disks();
+  editor.act('vdb on bob', 'mount');
+  act(editor);
+  expect(roles(editor)).toEqual(['r0 on bob: primary', 'r0 on alice: secondary']);
+  expect(editor.all('filesystem')).toMatchObject([{ backingId: editor.find('r0/0').id }]);
+  expect(editor.all('mount')).toMatchObject([
+    { serverId: editor.find('bob').id, standbyIds: [editor.find('alice').id] },
+  ]);
+});
+
 test('linking two disks makes a complete resource over a network of its own', () => {
   const editor = replicated();
   expect(editor.find('r0')).toMatchObject({ type: 'drbd-resource', port: 7788, mode: 'single-primary', protocol: 'C' });

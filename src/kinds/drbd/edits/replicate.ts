@@ -4,9 +4,12 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import {
+  addMountStandby,
   Disk,
+  Filesystem,
   findOrAddMatchingDisk,
   fittingDisk,
+  mountsOf,
   nameWithServer,
   Server,
   whyDiskIsTaken,
@@ -28,17 +31,37 @@ export function replicate(from: Disk, to: Disk, index: DesignIndex): Verdict {
   }
   const [known, free] = ours ? [volumeStoredOn(from, index), to] : [volumeStoredOn(to, index), from];
   if (known && !(ours && theirs)) return addDiskTo(known, free, index);
-  const why = whyDiskIsTaken(index, from) ?? whyDiskIsTaken(index, to);
+  // The disk with the data is the source, whichever way the link is drawn.
+  const [source, target] = filesystemOn(to, index) && !filesystemOn(from, index) ? [to, from] : [from, to];
+  const why = whyNotSource(source, index) ?? whyDiskIsTaken(index, target);
   if (why !== undefined) return refuse(why);
   return (
-    repairWith(from, to, index) ??
+    (filesystemOn(source, index) ? undefined : repairWith(from, to, index)) ??
     allow(
-      `Replicate ${nameWithServer(index, from)} to ${nameWithServer(index, to)}`,
-      buildEdit(index.catalog, (builder) => {
-        addResource(builder, [from, to]);
-      }),
+      `Replicate ${nameWithServer(index, source)} to ${nameWithServer(index, target)}`,
+      buildEdit(index.catalog, (builder) => addResourceUnder(builder, source, target)),
     )
   );
+}
+
+function filesystemOn(disk: Disk, index: DesignIndex): Filesystem | undefined {
+  return disk.purpose === 'os' ? undefined : index.by(Filesystem, 'backingId', disk.id)[0];
+}
+
+/** Why a disk cannot be the primary's disk of a new resource. It can have a filesystem. */
+export function whyNotSource(disk: Disk, index: DesignIndex): string | undefined {
+  return filesystemOn(disk, index) ? undefined : whyDiskIsTaken(index, disk);
+}
+
+/** Creates a resource from two disks. A filesystem on the source moves onto the volume, and its mount can then fail over. */
+function addResourceUnder(builder: EditBuilder, source: Disk, target: Disk): void {
+  const filesystem = filesystemOn(source, builder.index);
+  const mounts = mountsOf(builder.index, source.id);
+  const resource = addResource(builder, [source, target]);
+  const [volume] = builder.index.by(Volume, 'resourceId', resource.id);
+  if (!filesystem || !volume) return;
+  builder.patch(filesystem, { backingId: volume.id });
+  for (const mount of mounts) addMountStandby(builder, mount, target.serverId);
 }
 
 /** Stores a volume on one more disk: as the missing disk of the server's replica, or as a new replica. */
@@ -109,17 +132,17 @@ export function whyNoMoreReplicas(resource: Resource, index: DesignIndex): strin
   return undefined;
 }
 
-/** Replicates a free disk to the server: to a free data disk there that is large enough, or to a new one. */
+/** Replicates a disk to the server: to a free data disk there that is large enough, or to a new one. */
 export function replicateToServer(disk: Disk, server: Server, index: DesignIndex): Verdict {
   const fitting = fittingDisk(index, disk, server.id);
   if (fitting) return replicate(disk, fitting, index);
-  const why = whyDiskIsTaken(index, disk);
+  const why = whyNotSource(disk, index);
   if (why !== undefined) return refuse(why);
   if (server.id === disk.serverId) return refuse(`${disk.name} is already in ${server.name}.`);
   return allow(
     `Replicate ${disk.name} to a new disk on ${server.name}`,
     buildEdit(index.catalog, (builder) => {
-      addResource(builder, [disk, findOrAddMatchingDisk(builder, disk, server.id)]);
+      addResourceUnder(builder, disk, findOrAddMatchingDisk(builder, disk, server.id));
     }),
   );
 }

@@ -8,7 +8,7 @@ test('an author exports one server, with or without the failure, with a title an
 }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.clickCard(/^alice,/);
-  // Exports take the style of the screen; the docs style writes no states into the figure, only into its legend.
+  // Exports take the style of the screen; the docs style names only the failure in the figure, and the other states in its legend.
   await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').click();
   await workbench.openTab('Simulation');
   await page.getByLabel('Element to fail').selectOption({ label: 'alice' });
@@ -16,7 +16,8 @@ test('an author exports one server, with or without the failure, with a title an
   const text = async (name: string): Promise<string> => (await workbench.exportAs(name)).bytes.toString('utf8');
 
   const failing = await text('SVG');
-  expect(failing).not.toMatch(/>(failed|active server)<\/text>/);
+  expect(failing).toMatch(/>failed<\/text>[^]*>Scenario: alice fails\.</);
+  expect(failing).not.toContain('>active server</text>');
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.getByLabel('Title', { exact: true }).check();
   await dialog.getByLabel('Legend').check();

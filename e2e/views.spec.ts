@@ -138,7 +138,7 @@ test('the review, the printed sheet and the viewer show the views of an example'
 
   await workbench.waitUntilSaved();
   await page.reload();
-  await workbench.editorLoaded();
+  await expect(tabsOf(workbench)).toHaveCount(4);
   await page.evaluate(() => {
     window.print = () => void dispatchEvent(new Event('beforeprint'));
   });

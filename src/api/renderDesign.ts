@@ -12,7 +12,7 @@ import type { DiagramAppearance, DrawingStyle } from '#diagram/model/theme.ts';
 import { engine } from '#engine/engine.ts';
 import { figureOf, type Figure } from '#figures/figure.ts';
 import { layOutFigure } from '#figures/layOutFigure.ts';
-import { printFigures, type FigureFile } from '#figures/printFigures.ts';
+import { PAGE_FORMATS, printFigures, type FigureFile } from '#figures/printFigures.ts';
 import { layoutDiagram } from '#platform/layout/layoutDiagram.ts';
 import { QuorateError } from './errors.ts';
 import { elementsNamed, invalidOption, oneOf } from './options.ts';
@@ -54,12 +54,12 @@ export async function renderDesign(source: Design, options: UncheckedRenderOptio
 /** Draws every view of a design, and writes the pages that include them. */
 export async function renderViews(design: Design, options: UncheckedViewsOptions): Promise<FigureFile[]> {
   const { pages = [] } = options;
-  if (!Array.isArray(pages)) throw invalidOption('pages', 'expected an array of md and rst.');
+  if (!Array.isArray(pages)) throw invalidOption('pages', 'expected an array of page formats.');
   const metadata = isEnabled('embed', options.embed, false) ? printDesign(design) : undefined;
   const warned = new Set<string>();
   const files = await printFigures(engine, design, {
     formats: [oneOf('format', options.format, FORMATS)],
-    pages: pages.map((page) => oneOf('pages', page, ['md', 'rst'])),
+    pages: pages.map((page) => oneOf('pages', page, PAGE_FORMATS)),
     style: styleOf(options),
     hasBadges: isEnabled('badges', options.badges, true),
     print: (figure, format) => {

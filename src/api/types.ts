@@ -121,8 +121,8 @@ export interface RenderOptions extends SimulateOptions {
 
 /** `style` replaces the style of every view. `embed` is false by default. */
 export interface RenderViewsOptions extends Omit<RenderOptions, 'view' | 'only' | 'fail' | 'isolate'> {
-  /** Adds `figures.md` with the SVG files that it includes, or `figures.rst` with the DOT files. */
-  readonly pages?: readonly ('md' | 'rst')[] | undefined;
+  /** Adds `figures.md` with the SVG files that it includes, `figures.rst` with the DOT files, or `figures-svg.rst` with the SVG files. */
+  readonly pages?: readonly ('md' | 'rst' | 'rst-svg')[] | undefined;
 }
 
 /** The figure of a view, or a page that includes the figures. */

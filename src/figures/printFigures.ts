@@ -4,9 +4,10 @@ import { viewName, viewsOf, viewStem } from '#core/model/views.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import type { Engine } from '#engine/createEngine.ts';
 import { figureOf, type Figure, type FigureOptions } from './figure.ts';
-import { printMarkdownPage, printRestPage } from './printPages.ts';
+import { printGraphvizPage, printMarkdownPage, printRestPage } from './printPages.ts';
 
-export type PageFormat = 'md' | 'rst';
+export const PAGE_FORMATS = ['md', 'rst', 'rst-svg'] as const;
+type PageFormat = (typeof PAGE_FORMATS)[number];
 
 export interface FigureFile {
   /** A plain file name. */
@@ -24,8 +25,9 @@ export interface FigureSet<Format extends string> extends Pick<FigureOptions, 's
 }
 
 const PAGES = {
-  md: { format: 'svg', print: printMarkdownPage },
-  rst: { format: 'dot', print: printRestPage },
+  md: { path: 'figures.md', format: 'svg', print: printMarkdownPage },
+  rst: { path: 'figures.rst', format: 'dot', print: printGraphvizPage },
+  'rst-svg': { path: 'figures-svg.rst', format: 'svg', print: printRestPage },
 } as const;
 
 /** The files of all views of a design. The same design gives the same names and bytes. */
@@ -49,7 +51,7 @@ export async function printFigures<Format extends string>(
   const title = shownTitle(design);
   return succeed([
     ...files,
-    ...pages.map((page) => ({ path: `figures.${page}`, content: PAGES[page].print(title, figures) })),
+    ...pages.map((page) => ({ path: PAGES[page].path, content: PAGES[page].print(title, figures) })),
   ]);
 }
 

@@ -1,6 +1,11 @@
 import { viewName, viewStem } from '#core/model/views.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
-import { printGraphvizDirective, printMarkdownImage, printRestHeading } from '#diagram/dot/printRestructuredText.ts';
+import {
+  printFigureDirective,
+  printGraphvizDirective,
+  printMarkdownImage,
+  printRestHeading,
+} from '#diagram/dot/printRestructuredText.ts';
 import { escapeMarkdown, escapeMarkdownLines } from '#formats/markdown.ts';
 import type { Figure } from './figure.ts';
 
@@ -28,11 +33,29 @@ function withEntities(markdown: string): string {
 }
 
 /** A page for Sphinx that includes the DOT file of each figure. It needs the extension `sphinx.ext.graphviz`. */
+export function printGraphvizPage(title: string, figures: readonly Figure[]): string {
+  return printSections(title, figures, 'dot', printGraphvizDirective);
+}
+
+/** A reST page that includes the SVG file of each figure. */
 export function printRestPage(title: string, figures: readonly Figure[]): string {
+  return printSections(title, figures, 'svg', printFigureDirective);
+}
+
+function printSections(
+  title: string,
+  figures: readonly Figure[],
+  extension: string,
+  include: typeof printFigureDirective,
+): string {
   const sections = figures.flatMap((figure) => {
     const name = viewName(figure.view);
-    const options = { file: `${viewStem(name)}.dot`, alt: altTextOf(figure), caption: figure.view.caption ?? '' };
-    return [printRestHeading(name, '-'), printGraphvizDirective(options)];
+    const options = {
+      file: `${viewStem(name)}.${extension}`,
+      alt: altTextOf(figure),
+      caption: figure.view.caption ?? '',
+    };
+    return [printRestHeading(name, '-'), include(options)];
   });
   return `${[`.. ${GENERATED}`, printRestHeading(title, '='), ...sections].join('\n\n')}\n`;
 }

@@ -119,6 +119,24 @@ test('in the docs style, a box that stays names its new server, and servers say 
   expect(isolated.svg).toMatch(/>North<\/text>\n<rect[^>]*>\n<text[^>]*>cut off</);
 });
 
+test('in the docs style, a frame that fails over names its new server, and interrupted replication is dotted', async () => {
+  const design = templateNamed('ha-nfs');
+  const { svg } = await render(design, { fail: ['alice'] });
+  expect(svg).toMatch(/>NFS<\/text>\n<rect[^>]*>\n<text[^>]*>now on bob</);
+  const dotted = /One-Way Replication[^<]*<\/title>\n<path[^>]*stroke-dasharray/;
+  expect(svg).toMatch(dotted);
+  expect((await render(design, {})).svg).not.toMatch(dotted);
+  expect(await renderDesign(design, { format: 'dot', fail: ['alice'] })).toMatch(/One-Way Replication[^\n]*dotted/);
+});
+
+test.each(['workbench', 'docs'])('a selection in the %s style leaves out what it depends on', async (style) => {
+  const options = { style, only: ['Web tier', 'NAS'], fail: ['db1'] };
+  const { svg, warnings } = await render(templateNamed('web-application'), options);
+  expect(svg).toContain('group-server-web1');
+  expect(svg).not.toContain('server-db');
+  expect(warnings).toEqual([]);
+});
+
 test('DOT marks a failed server in both styles', async () => {
   const dot = (style: string) => renderDesign(templateNamed('groupware'), { format: 'dot', style, fail: ['alice'] });
   expect(await dot('docs')).toMatch(/style\s*=\s*"?dotted[^}]*label\s*=\s*"?alice/);

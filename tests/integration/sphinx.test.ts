@@ -12,17 +12,17 @@ import { templateNamed, TEMPLATES } from '../diagrams/drawingOf.ts';
 import { ENVIRONMENT, hasTools } from './hasTools.ts';
 
 /** Builds the exported page of each design with Sphinx, with warnings as errors, and returns the HTML of their bodies. */
-async function build(designs: readonly Design[]): Promise<string[]> {
+async function build(designs: readonly Design[], page = 'rst'): Promise<string[]> {
   const root = mkdtempSync(join(tmpdir(), 'quorate-sphinx-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   writeFileSync(
     join(root, 'conf.py'),
     "extensions = ['sphinx.ext.graphviz']\ngraphviz_output_format = 'svg'\nsmartquotes = False\n",
   );
-  writeFileSync(join(root, 'index.rst'), 'Design\n======\n\n.. toctree::\n   :glob:\n\n   */figures\n');
+  writeFileSync(join(root, 'index.rst'), 'Design\n======\n\n.. toctree::\n   :glob:\n\n   */figures*\n');
   for (const [at, design] of designs.entries()) {
     mkdirSync(join(root, `${at}`));
-    for (const { path, content } of await renderViews(design, { format: 'dot', pages: ['rst'] })) {
+    for (const { path, content } of await renderViews(design, { format: 'dot', pages: [page] })) {
       writeFileSync(join(root, `${at}`, path), content);
     }
   }
@@ -33,8 +33,11 @@ async function build(designs: readonly Design[]): Promise<string[]> {
   });
   expect({ status: run.status, warnings: run.stderr }).toEqual({ status: 0, warnings: '' });
   return designs.map((_design, at) => {
-    const page = readFileSync(join(root, '_out', `${at}`, 'figures.html'), 'utf8');
-    return page.slice(page.indexOf('role="main"'), page.indexOf('class="sphinxsidebar"'));
+    const html = readFileSync(
+      join(root, '_out', `${at}`, page === 'rst' ? 'figures.html' : 'figures-svg.html'),
+      'utf8',
+    );
+    return html.slice(html.indexOf('role="main"'), html.indexOf('class="sphinxsidebar"'));
   });
 }
 
@@ -60,32 +63,38 @@ describe.skipIf(!hasTools('sphinx-build', 'dot'))('Sphinx with its Graphviz exte
     }
   }, 180_000);
 
-  test('keeps names and captions as text', async () => {
-    const texts = [
-      '*a* **b** ``c`` `d`_ e_ |f| [1]_ :ref:`g`',
-      '.. include:: /etc/passwd',
-      '1. first',
-      'A) second',
-      '(i) third',
-      '#. fourth',
-      '- item',
-      '• bullet',
-      ':field: value',
-      '>>> doctest',
-      '====',
-      '\\ back \\',
-      'http://example.com and me@example.com',
-      '"><script>x</script> &amp;',
-      'ends with::',
-      '存储与网络的概览图',
-      '🙂 Ünïcödé',
-    ];
-    const base = patchElement(templateNamed('drbd-single-primary'), 'server-bob', { name: '"><script>y</script>' });
-    const views = texts.map((text) => ({ ...base.view, name: text, caption: text, style: 'docs' as const }));
-    const lines = { ...base.view, name: 'Lines', caption: 'one\n\n.. note:: two\u2028three\u0085four' };
-    const [html] = await build([withViews({ ...base, title: '---- `x' }, [...views, lines])]);
-    expect(captionsIn(html!)).toEqual([...texts, 'one .. note:: two three four']);
-    expect(headingsIn(html!)).toEqual(['---- `x', ...texts, 'Lines']);
-    expect(html).not.toContain('<script');
-  }, 180_000);
+  test.each(['rst', 'rst-svg'])(
+    'keeps names and captions as text with --page %s',
+    async (page) => {
+      const texts = [
+        '*a* **b** ``c`` `d`_ e_ |f| [1]_ :ref:`g`',
+        '.. include:: /etc/passwd',
+        '1. first',
+        'A) second',
+        '(i) third',
+        '#. fourth',
+        '- item',
+        '• bullet',
+        ':field: value',
+        '>>> doctest',
+        '====',
+        '\\\\x',
+        'Plain words',
+        '\\ back \\',
+        'http://example.com and me@example.com',
+        '"><script>x</script> &amp;',
+        'ends with::',
+        '存储与网络的概览图',
+        '🙂 Ünïcödé',
+      ];
+      const base = patchElement(templateNamed('drbd-single-primary'), 'server-bob', { name: '"><script>y</script>' });
+      const views = texts.map((text) => ({ ...base.view, name: text, caption: text, style: 'docs' as const }));
+      const lines = { ...base.view, name: 'Lines', caption: 'one\n\n.. note:: two\u2028three\u0085four' };
+      const [html] = await build([withViews({ ...base, title: '---- `x' }, [...views, lines])], page);
+      expect(captionsIn(html!)).toEqual([...texts, 'one .. note:: two three four']);
+      expect(headingsIn(html!)).toEqual(['---- `x', ...texts, 'Lines']);
+      expect(html).not.toContain('<script');
+    },
+    180_000,
+  );
 });

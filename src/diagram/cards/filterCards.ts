@@ -5,7 +5,10 @@ import type { Card, CardDiagram, LinkEnd } from '../model/cardDiagram.ts';
 export function filterCards(diagram: CardDiagram, wanted: ReadonlySet<ElementId>): CardDiagram {
   const isWanted = (part: { readonly elementId: ElementId; readonly alsoIds: readonly ElementId[] }): boolean =>
     [part.elementId, ...part.alsoIds].some((id) => wanted.has(id));
-  const ends = diagram.links.filter(isWanted).flatMap((link) => [link.from, link.to]);
+  // What an element depends on is not a part of it.
+  const ends = diagram.links
+    .filter((link) => isWanted(link) && link.meaning !== 'dependency')
+    .flatMap((link) => [link.from, link.to]);
   const [endCards, endRows] = [new Set(ends.map((end) => end.cardId)), new Set(ends.map((end) => end.rowId))];
   // A link that ends at a frame needs the cards in it.
   const framed = new Set([...wanted, ...endCards]);

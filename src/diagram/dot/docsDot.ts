@@ -1,6 +1,7 @@
 import type { DotAst, DotAttributes } from '#formats/dot/dotAst.ts';
 import { dotText } from '#formats/dot/dotText.ts';
 import type { Diagram, DiagramStatus, DrawnBox, DrawnGroup } from '../model/diagram.ts';
+import { dottedArrowsOf } from '../model/findInterrupted.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
 import { positionOf, splitDiagram } from '../model/splitDiagram.ts';
 import { titleOf } from '../model/titleOf.ts';
@@ -38,7 +39,7 @@ const docsDotStyle: DotStyle = {
         ],
   arrow: (arrow) => [
     ...(arrow.label === undefined ? [] : [['label', dotText(arrow.label)] as const]),
-    ...(isSketchArrow(arrow) ? sketchArrowDot(arrow) : []),
+    ...(isSketchArrow(arrow) ? sketchArrowDot(arrow) : arrow.line ? [['style', arrow.line] as const] : []),
   ],
   steady: false,
   columns: false,
@@ -86,5 +87,5 @@ function docsFill({ fillInDocs, access }: DiagramStatus, isFilled: boolean): Dot
 export function docsDot(diagram: Diagram): DotAst {
   const parts = positionOf(diagram) ? splitDiagram(diagram) : [diagram];
   const [groups, boxes] = [parts.flatMap((part) => part.groups), parts.flatMap((part) => part.boxes)];
-  return writeDot({ ...diagram, groups, boxes }, docsDotStyle, false);
+  return writeDot({ ...diagram, arrows: dottedArrowsOf(diagram), groups, boxes }, docsDotStyle, false);
 }

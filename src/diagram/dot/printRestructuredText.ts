@@ -27,15 +27,27 @@ export function printGraphvizDirective(options: {
 
 const LOOKALIKES: Readonly<Record<string, string>> = { '"': '”', '<': '‹', '>': '›', '&': '& ' };
 
-/** A section title. A backslash keeps its first character from starting a list, a table or a directive. */
+/** An image with its caption. `file` must be a plain file name. */
+export function printFigureDirective({
+  file,
+  alt,
+  caption,
+}: Readonly<Record<'file' | 'alt' | 'caption', string>>): string {
+  const paragraph = oneLine(caption) === '' ? '' : `\n\n   ${escapeRestLine(caption)}`;
+  return `.. figure:: ${file}\n   :alt: ${oneLine(alt)}${paragraph}`;
+}
+
 export function printRestHeading(text: string, mark: '=' | '-'): string {
-  const title = escapeRest(oneLine(text))
-    .replace(/^[^\p{L}\p{N}\\]/u, '\\$&')
-    .replace(/^(\w+)([.)])/, '$1\\$2');
+  const title = escapeRestLine(text);
   // The line must be as wide as the title, in which some characters take two columns.
   const width = [...title].reduce((sum, one) => sum + (one < '\u1100' ? 1 : 2), 0);
-  // A title of backslashes alone would be taken for a line.
-  return `${/^\\*$/.test(title) ? `\\ ${title}` : title}\n${mark.repeat(Math.max(4, width + (title.startsWith('\\') ? 2 : 0)))}`;
+  return `${title}\n${mark.repeat(Math.max(4, width))}`;
+}
+
+/** Escapes a whole line. An escaped space, which is not shown, keeps it from starting a list, a table or a directive. */
+function escapeRestLine(text: string): string {
+  const line = escapeRest(oneLine(text));
+  return /^[\p{L}\p{N}]+(?: |$)/u.test(line) ? line : `\\ ${line}`;
 }
 
 /** A Markdown image reference (CommonMark 6.4). `file` must be a plain file name. */

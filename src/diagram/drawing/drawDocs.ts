@@ -1,6 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { Layout, LayoutBox } from '../layout/layout.ts';
 import type { Diagram, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
+import { dottedArrowsOf } from '../model/findInterrupted.ts';
 import { isReversedInLayout } from '../model/isReversedInLayout.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
 import { accessLabel, roleLabel } from '../model/statusLabels.ts';
@@ -34,7 +35,7 @@ export function drawDocs(layout: Layout, diagram: Diagram, palette: Palette): Dr
     const context = look(group.elementId, titleOf(group, diagram));
     return place ? [{ ...placeOf(group, place), shapes: drawPlainGroup(group, place, context) }] : [];
   });
-  const arrows = diagram.arrows.flatMap((arrow): DrawingItem[] => {
+  const arrows = dottedArrowsOf(diagram).flatMap((arrow): DrawingItem[] => {
     const place = placeIn(layout.arrows, arrow.id);
     if (!place) return [];
     const { elementId, from, to, toBorderOf, heads } = arrow;

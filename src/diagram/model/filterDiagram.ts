@@ -14,7 +14,10 @@ export function filterDiagram(diagram: Diagram, wanted: ReadonlySet<ElementId>):
     const parent = parents.get(id);
     return parent === undefined ? [] : [parent, ...around(parent)];
   };
-  const ends = diagram.arrows.flatMap(({ elementId, from, to }) => (wanted.has(elementId) ? [from, to] : []));
+  // What an element depends on is not a part of it.
+  const ends = diagram.arrows.flatMap(({ elementId, meaning, from, to }) =>
+    wanted.has(elementId) && meaning !== 'dependency' ? [from, to] : [],
+  );
   const chosen = [...parents.keys()].filter((id) => [id, ...around(id)].some((part) => wanted.has(part)));
   const kept = new Set([...chosen, ...ends].flatMap((id) => [id, ...around(id)]));
   if (kept.size === 0) return undefined;

@@ -1,5 +1,11 @@
 import type { Diagram, DrawnArrow } from './diagram.ts';
 
+/** The arrows of the docs style, with interrupted replication dotted. */
+export function dottedArrowsOf(diagram: Diagram): readonly DrawnArrow[] {
+  const interrupted = new Set([...findInterrupted(diagram)].filter(({ meaning }) => meaning === 'replication'));
+  return diagram.arrows.map((arrow) => (interrupted.has(arrow) ? { ...arrow, line: 'dotted' } : arrow));
+}
+
 /** The interrupted arrows: all their elements have failed, an end or its server has failed, or the storage user has no access. */
 export function findInterrupted({ arrows, boxes, status }: Diagram): ReadonlySet<DrawnArrow> {
   const homes = new Map(boxes.map((box) => [box.elementId, box.parentId]));

@@ -1,8 +1,9 @@
 import { useEffect, useState, type ComponentType } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { afterFirstDiagram } from '../../state/firstDiagram.ts';
+import type * as SheetModule from './PrintSheet.tsx';
 
-let loaded: typeof import('./PrintSheet.tsx') | undefined;
+let loaded: typeof SheetModule | undefined;
 
 async function loadSheet(): Promise<typeof loaded> {
   return (loaded = await import('./PrintSheet.tsx').catch(() => undefined));

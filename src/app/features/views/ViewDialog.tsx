@@ -44,7 +44,11 @@ export function ViewDialog({ isNew, onClose }: { readonly isNew: boolean; readon
   const [name, setName] = useState(isNew ? freeName(others) : viewName(shown));
   const [caption, setCaption] = useState(isNew ? '' : (shown.caption ?? ''));
   const [style, setStyle] = useState<DrawingStyle>(shownStyle);
-  const [elements, setElements] = useState<Source>(shown.selection ? 'saved' : 'none');
+  const [elements, setElements] = useState<Source>(() => {
+    // A single element is usually selected for another reason, such as to fail it.
+    if (isNew && selection.length > 1) return 'current';
+    return shown.selection ? 'saved' : 'none';
+  });
   const [scenario, setScenarioSource] = useState<Source>(() => {
     if (isNew && !isSimulationSaved) return events.length > 0 ? 'current' : 'none';
     return shown.scenario ? 'saved' : 'none';
@@ -127,7 +131,9 @@ export function ViewDialog({ isNew, onClose }: { readonly isNew: boolean; readon
         />
         <LabeledSelect
           label="Elements"
-          help="To limit the view to some elements, select them before you open this dialog."
+          {...(selection.length === 0 && {
+            help: 'To limit the view to some elements, select them before you open this dialog.',
+          })}
           value={elements}
           options={sources(
             'All',
@@ -138,7 +144,7 @@ export function ViewDialog({ isNew, onClose }: { readonly isNew: boolean; readon
         />
         <LabeledSelect
           label="Scenario"
-          help="To show a failure, simulate it before you open this dialog."
+          {...(events.length === 0 && { help: 'To show a failure, simulate it before you open this dialog.' })}
           value={scenario}
           options={sources(
             'Normal operation',

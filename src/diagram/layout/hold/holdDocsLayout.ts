@@ -13,7 +13,7 @@ export interface LaidOutDiagram {
 }
 
 /**
- * Puts the frames and boxes of a docs diagram where they are in the healthy one, and routes the lines that have changed. A box that has failed over
+ * Puts the frames and boxes of a docs diagram where they are in the healthy one, and routes the lines that have changed. A box or frame that has failed over
  * stays too, and names its new server. Undefined if the two diagrams have different boxes.
  */
 export function holdDocsLayout(own: LaidOutDiagram, healthy: LaidOutDiagram): LaidOutDiagram | undefined {
@@ -23,8 +23,10 @@ export function holdDocsLayout(own: LaidOutDiagram, healthy: LaidOutDiagram): La
   );
   const parts = [...diagram.groups, ...diagram.boxes];
   if (parts.length !== parents.size || parts.some(({ elementId }) => !parents.has(elementId))) return undefined;
-  const moved = diagram.boxes.filter(({ elementId, parentId }) => parents.get(elementId) !== parentId);
+  const moved = parts.filter(({ elementId, parentId }) => parents.get(elementId) !== parentId);
   const movedIds = new Set(moved.map(({ elementId }) => elementId));
+  // Each part comes after the frame around it.
+  for (const { elementId, parentId = '' } of parts) if (movedIds.has(parentId)) movedIds.add(elementId);
   const staying = ({ groups, boxes }: Layout): ReadonlyMap<string, LayoutBox> =>
     new Map(Object.entries({ ...groups, ...boxes }).filter(([id]) => !movedIds.has(id)));
   if (hasSamePlaces(staying(own.layout), staying(healthy.layout))) return own;

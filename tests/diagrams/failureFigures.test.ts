@@ -143,7 +143,7 @@ test('DOT marks a failed server in both styles', async () => {
   expect(await dot('workbench')).toMatch(/alice[^\n]*(failed|fenced)/);
 });
 
-test('a failure that splits a card of identical clients is drawn anew, with a warning', async () => {
+test('a failure that splits a card of identical clients gets its own layout, with a warning', async () => {
   const design = withGlusterClients(templateNamed('glusterfs'), 8);
   const client = Object.values(design.elements).findLast(({ type }) => type === 'server')!;
   const { svg, warnings } = await render(design, { style: 'workbench', fail: [client.id] });

@@ -1,5 +1,5 @@
 import type { Design } from '#core/model/design.ts';
-import type { FileMistake } from '#core/model/imported.ts';
+import { configurationMistakes, type FileMistake } from '#core/model/imported.ts';
 
 /** A configuration mistake that occurs in only one of the two compared designs. */
 export interface MistakeChange extends FileMistake {
@@ -23,7 +23,7 @@ export function compareMistakes(first: Design, second: Design): readonly Mistake
 
 /** The design's mistakes, keyed by rule and by message with its file locations removed. */
 function mistakesOf({ elements }: Design): ReadonlyMap<string, FileMistake> {
-  const mistakes = Object.values(elements).flatMap(({ imported }) => imported?.mistakes ?? []);
+  const mistakes = Object.values(elements).flatMap(({ imported }) => configurationMistakes(imported));
   return new Map(
     mistakes.map((mistake) => [`${mistake.ruleId} ${mistake.message.replace(/ (?:in|at|but) \S+:\d+/g, '')}`, mistake]),
   );

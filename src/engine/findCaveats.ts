@@ -16,9 +16,9 @@ export function findCaveats({ design, groups, index }: Analysis): readonly Cavea
 
 /** A design from Quorate 0.2.0 has no imported statements, so none of its mistakes are simulated. */
 function mistakesOf({ id, imported }: ElementBase, keepsStatements: boolean): readonly Caveat[] {
-  return (imported?.mistakes ?? []).flatMap(({ ruleId, message, file, line }) =>
-    keepsStatements && !NOT_SIMULATED.has(ruleId)
-      ? []
-      : { message: `This mistake is simulated as corrected: ${message}`, elementIds: [id], origin: { file, line } },
-  );
+  return (imported?.mistakes ?? []).flatMap(({ ruleId, message, file, line, isStatus }) => {
+    if (keepsStatements && !NOT_SIMULATED.has(ruleId)) return [];
+    const lead = isStatus ? 'The simulation starts without this fault' : 'This mistake is simulated as corrected';
+    return { message: `${lead}: ${message}`, elementIds: [id], origin: { file, line } };
+  });
 }

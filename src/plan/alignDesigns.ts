@@ -5,6 +5,7 @@ import type { Design } from '#core/model/design.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
+import { configurationMistakes } from '#core/model/imported.ts';
 import { placeholderFields, unknownFields } from '#core/model/unknownFields.ts';
 import { engine } from '#engine/engine.ts';
 import { compareInputs, describeAmbiguity } from '#engine/findDifferences.ts';
@@ -128,7 +129,7 @@ function reportedChanges(
     for (const one of owned) if (!before.elements[one] && !changes.has(one)) change(one, []);
   }
   for (const { id, imported } of target.imported ? [] : Object.values(before.elements)) {
-    const corrected = (imported?.mistakes ?? []).map(({ ruleId }) => ruleId);
+    const corrected = configurationMistakes(imported).map(({ ruleId }) => ruleId);
     if (corrected.length > 0 && (changes.get(id)?.after || !changes.has(id)))
       change(id, corrected, target.elements[id] ?? before.elements[id]);
   }
@@ -166,5 +167,5 @@ function changesBetween(first: Design, second: Design): readonly ElementChange[]
 const SOURCE_KEYS = ['at', 'status'];
 
 function mistakesOf({ imported }: ElementBase): readonly string[] {
-  return (imported?.mistakes ?? []).map(({ ruleId }) => ruleId);
+  return configurationMistakes(imported).map(({ ruleId }) => ruleId);
 }

@@ -11,6 +11,8 @@ export interface SourceLine {
 export interface FileMistake extends SourceLine {
   readonly ruleId: string;
   readonly message: string;
+  /** Present for a fault in status output. It is not configuration, so comparisons and plans ignore it. */
+  readonly isStatus?: true;
 }
 
 /** The line that an element was imported from, and what else the import recorded about it. */
@@ -46,6 +48,11 @@ export interface DesignOrigin {
   readonly keepsStatements?: true;
 }
 
+/** The mistakes in the configuration of an element, without the faults in status output. */
+export function configurationMistakes(origin: ElementOrigin | undefined): readonly FileMistake[] {
+  return (origin?.mistakes ?? []).filter(({ isStatus }) => !isStatus);
+}
+
 export const MAX_SOURCE_TEXT = 300;
 export const MAX_MISTAKES = 100;
 export const MAX_MISTAKE_MESSAGE = 1_000;
@@ -64,7 +71,14 @@ export const elementOriginSchema = z.strictObject({
   isAssumed: z.literal(true).exactOptional(),
   inherited: z.array(z.string().max(MAX_SOURCE_TEXT)).exactOptional(),
   mistakes: z
-    .array(z.strictObject({ ...sourceLine, ruleId: z.string().max(120), message: z.string().max(MAX_MISTAKE_MESSAGE) }))
+    .array(
+      z.strictObject({
+        ...sourceLine,
+        ruleId: z.string().max(120),
+        message: z.string().max(MAX_MISTAKE_MESSAGE),
+        isStatus: z.literal(true).exactOptional(),
+      }),
+    )
     .max(MAX_MISTAKES)
     .exactOptional(),
 });

@@ -15,7 +15,8 @@ export function defineFileRule({ correct, ...rule }: FileRule): Rule {
     appliesTo: 'all',
     check: (element, context) =>
       (element.imported?.mistakes ?? []).flatMap((mistake) => {
-        const { ruleId, message, ...origin } = mistake;
+        const { ruleId, message, file, line, text } = mistake;
+        const origin = { file, line, text };
         if (ruleId !== rule.id) return [];
         const fix = correct?.(element, mistake, context);
         if (!fix) return { message, origin };

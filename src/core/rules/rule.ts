@@ -73,6 +73,8 @@ export interface Rule<T extends ElementBase = ElementBase> {
   readonly severity: Severity;
   /** Severity in the `lab` profile, where it differs. */
   readonly labSeverity?: Severity;
+  /** Set if imported files show the problem directly, as a fault in status output or as a contradiction. Such findings are listed first. */
+  readonly isObserved?: true;
   /** How to resolve a finding of this rule, as an instruction that ends with a full stop. */
   readonly remedy: string;
   readonly sources: readonly Source[];
@@ -107,6 +109,7 @@ export interface Finding {
   readonly ruleId: string;
   readonly title: string;
   readonly severity: Severity;
+  readonly isObserved?: true;
   readonly elementId: ElementId;
   readonly elementName: string;
   readonly message: string;

@@ -19,6 +19,7 @@ export function toFinding(rule: Rule, element: ElementBase, violation: Violation
     ruleId: rule.id,
     title: rule.title,
     severity: (design.profile === 'lab' && rule.labSeverity) || rule.severity,
+    ...(rule.isObserved && { isObserved: true }),
     elementId: element.id,
     elementName: element.name,
     message: stripBidiControls(violation.message),
@@ -33,7 +34,7 @@ export function toFinding(rule: Rule, element: ElementBase, violation: Violation
   };
 }
 
-/** Applies the waivers, reports those that are unused, and sorts by severity, rule, element and message. */
+/** Applies the waivers, reports those that are unused, and sorts: observed problems first, then by severity, rule, element and message. */
 export function completeFindings(findings: readonly Finding[], index: DesignIndex): Finding[] {
   return sortFindings([...applyWaivers(findings, index.design), ...unusedWaivers(findings, index)]);
 }
@@ -108,6 +109,7 @@ function unusedWaiverFinding(key: string, { ruleId, elementId }: Waiver, element
 function sortFindings(findings: readonly Finding[]): Finding[] {
   return [...findings].sort(
     (a, b) =>
+      Number(!a.isObserved) - Number(!b.isObserved) ||
       RANK[a.severity] - RANK[b.severity] ||
       compare(a.ruleId, b.ruleId) ||
       compare(a.elementId, b.elementId) ||

@@ -41,14 +41,15 @@ export function plainFindings(findings: readonly Finding[]): PlainFinding[] {
   }));
 }
 
-/** The findings for a terminal: worst first, each with its remedy, then the to-do list and the waived findings with their reasons. */
+/** The findings for a terminal: observed problems, then the others by severity, each with its remedy, then the to-do list and the waived findings with their reasons. */
 export function findingsAsText(findings: readonly Finding[], { fileName }: Pick<FindingsReport, 'fileName'>): string {
   const open = findings.filter((finding) => finding.waived === undefined && !isToDo(finding));
   const toDo = findings.filter(isToDo);
   const waived = findings.filter((finding) => finding.waived !== undefined);
   const blocks = [
+    ...open.filter(({ isObserved }) => isObserved).map(printOpen),
     ...(['error', 'warning', 'info'] as const).flatMap((severity) =>
-      open.filter((finding) => finding.severity === severity).map(printOpen),
+      open.filter((finding) => !finding.isObserved && finding.severity === severity).map(printOpen),
     ),
     ...printToDo(toDo),
     ...waived.map(

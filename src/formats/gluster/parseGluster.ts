@@ -9,6 +9,7 @@ import {
 } from '../config/source.ts';
 import { splitWords } from '../config/splitWords.ts';
 import { childrenOf, readXml, type XmlNode } from '../config/readXml.ts';
+import { parseGlusterStatus, type GlusterStatus } from './parseGlusterStatus.ts';
 
 export interface GlusterBrick extends Located {
   readonly host: string;
@@ -53,13 +54,17 @@ function readBrick(text: string, { at }: Located): GlusterBrick {
 }
 
 /**
- * Reads the text of `gluster volume info`.
+ * Reads the text of `gluster volume info`, and of the commands that show the status of bricks, peers and heals.
  *
  * @throws ConfigError
  */
-export function parseGlusterText(section: Section, report: Report): readonly GlusterVolumeInfo[] {
+export function parseGlusterText(
+  section: Section,
+  report: Report,
+): { readonly volumes: readonly GlusterVolumeInfo[]; readonly status: GlusterStatus } {
+  const { status, rest } = parseGlusterStatus(contentLines(section));
   const volumes: { readonly volume: GlusterVolumeInfo; type: string; count: Setting | undefined }[] = [];
-  for (const line of contentLines(section)) {
+  for (const line of rest) {
     const { text, at } = line;
     const colon = text.indexOf(':');
     const [name, value] = [text.slice(0, Math.max(colon, 0)).trim(), text.slice(colon + 1).trim()];
@@ -76,7 +81,7 @@ export function parseGlusterText(section: Section, report: Report): readonly Glu
     else if (/^[a-z][\w.-]*$/.test(name)) volume.options.push({ name, value, at });
     else report(at, 'This line is not part of gluster volume info and was not imported.');
   }
-  return volumes.map(({ volume, type, count }) => withLayout(volume, type, count));
+  return { volumes: volumes.map(({ volume, type, count }) => withLayout(volume, type, count)), status };
 }
 
 /** Reads the size of the replica or disperse sets from a brick count such as `2 x (2 + 1) = 6`. */

@@ -52,6 +52,8 @@ export interface ConfigDraft {
   isUnknown<T extends ElementBase>(element: T, field: FieldName<T>): boolean;
   /** Records a mistake for a rule made by `defineFileRule`. */
   mistake(element: ElementBase, ruleId: string, at: SourceLine, message: string): void;
+  /** Like `mistake`, for a fault that status output shows. */
+  fault(element: ElementBase, ruleId: string, at: SourceLine, message: string): void;
   /** Records the options that the element inherits from a shared section. */
   inherit(element: ElementBase, names: readonly string[]): void;
   /** Stores the imported statements that no field represents. */
@@ -103,6 +105,13 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
       );
     }
   };
+  const record = (element: ElementBase, at: SourceLine, found: Omit<FileMistake, keyof SourceLine>): void => {
+    const { mistakes } = entryOf(element);
+    const text = found.message;
+    const message = text.length > MAX_MISTAKE_MESSAGE ? `${text.slice(0, MAX_MISTAKE_MESSAGE - 2)}….` : text;
+    if (mistakes.size < MAX_MISTAKES) mistakes.set(message, mistakes.get(message) ?? { ...at, ...found, message });
+    else report(at, message);
+  };
   return {
     add: <T extends ElementBase>(
       type: ElementType<T>,
@@ -152,12 +161,8 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
       entryOf(element).isAssumed = true;
     },
     isUnknown: (element, field) => entryOf(element).unknown.has(field),
-    mistake: (element, ruleId, at, text) => {
-      const { mistakes } = entryOf(element);
-      const message = text.length > MAX_MISTAKE_MESSAGE ? `${text.slice(0, MAX_MISTAKE_MESSAGE - 2)}….` : text;
-      if (mistakes.size < MAX_MISTAKES) mistakes.set(message, mistakes.get(message) ?? { ...at, ruleId, message });
-      else report(at, message);
-    },
+    mistake: (element, ruleId, at, message) => record(element, at, { ruleId, message }),
+    fault: (element, ruleId, at, message) => record(element, at, { ruleId, message, isStatus: true }),
     inherit: (element, names) =>
       void (entryOf(element).inherited = names.map((name) => name.slice(0, MAX_SOURCE_TEXT))),
     keep: (element, statements) => void (entryOf(element).statements = statements),

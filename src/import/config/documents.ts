@@ -40,7 +40,7 @@ function namesIn(documents: Documents): readonly string[] {
   return [
     ...documents('hosts').flatMap(({ content }) => content.map(({ name }) => name)),
     ...documents('gluster-text', 'gluster-xml', 'gluster-commands').flatMap(({ content }) =>
-      content.flatMap(({ bricks }) => bricks.map(({ host }) => host)),
+      ('volumes' in content ? content.volumes : content).flatMap(({ bricks }) => bricks.map(({ host }) => host)),
     ),
     ...documents('drbd').flatMap(({ content }) =>
       content.resources.flatMap(({ hosts }) => hosts.flatMap(({ name }) => name ?? [])),

@@ -43,6 +43,10 @@ const SIGNATURES: readonly (readonly [Format, RegExp])[] = [
     'crm-mon',
     /^(?:Cluster name: \S+$|Status of pacemakerd: |(?:Cluster Summary|Node List|Full [Ll]ist of [Rr]esources):$|(?:\* )?(?:Stack: (?:corosync|openais|cman|classic|[Hh]eartbeat)|Current DC: |Last updated: \w{3} \w{3} |Online: \[ |(?:Clone|Master\/Slave) Set: |\S+\s+\((?:ocf|stonith|systemd|lsb):\S+\):\s))/,
   ],
+  [
+    'crm-mon',
+    /^(?:Failed (?:Resource |Fencing )?[Aa]ctions:$|(?:\* )?(?:OFFLINE: \[ |Node \S+(?: \(\S+\))?: (?:UNCLEAN|OFFLINE)|\S+_\d+ (?:on \S+ '[^']+' \(-?\d+\): call=|\(node=\S+ call=)))|^\* \S+ (?:\S+-interval )?\w+ on \S+ (?:returned '|could not be executed \()/,
+  ],
   ['lsblk', /^\{?\s*"blockdevices"\s*:/],
   ['corosync', /^(?:totem|nodelist|quorum|logging|system|resources|qb|amf|service|aisexec|uidgid|nozzle|event)\s*\{/],
   ['multipath-conf', /^(?:defaults|blacklist|blacklist_exceptions|devices|multipaths|overrides)\s*\{/],
@@ -60,7 +64,10 @@ const SIGNATURES: readonly (readonly [Format, RegExp])[] = [
     'crmsh',
     /^(?:primitive\s+\S+\s+[\w@]|node\s+(?:\$id=\S+\s|\w+:\s)?\s*[\w."-]+(?::\w+)?\s*(?:\\|$|attributes|utilization)|(?:property|rsc_defaults|op_defaults)\s.*[=\\]|(?:col+ocation|order|location)\s+\S+\s.*[:\\]|fencing_topology\s|rsc_template\s)/,
   ],
-  ['gluster-text', /^Volume Name\s*:/],
+  [
+    'gluster-text',
+    /^(?:Volume Name\s*:|Status of volume: \S|Gluster process\s+(?:TCP )?Port|Number of Peers: \d|UUID\s+Hostname\s+State$|Brick [^\s/]+:\/\S*(?:$|\s+(?:N\/A|\d+)\s))/,
+  ],
   ['gluster-commands', /^(?:sudo\s+)?(?:gluster|g)\s+(?:--\S+\s+)*vol(?:ume)?\s+create\s/],
   ['multipath-list', /^(?:\w+: )?\S+\s+(?:\(\S+\)\s+)?dm-\d+\s+[^,]*,/],
   ['sbd', /^SBD_[A-Z_]+=/],

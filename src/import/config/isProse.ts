@@ -3,8 +3,13 @@ import type { Format } from './formats.ts';
 const COMMON_WORD =
   /(?:^|\s)(?:the|is|are|was|were|i|we|my|our|it|this|that|does|has|have|when|but|you|should|would|seems|looks)[,.:?!]?(?:\s|$)/i;
 
+/** Status output that contains a sentence, such as the exit reason of a failed action. */
+const STATUS_MESSAGE =
+  /^\s*(?:Status: (?:Transport endpoint|Brick|Socket) is not |There are no active volume tasks|\S.* - Is in split-brain\s*$|(?:\* )?\S+ (?:\S+-interval )?\w+ on \S+ (?:returned '|could not be executed \()|(?:\* )?\S+_\d+ on \S+ '|(?:\* )?Stack: \w+ \()/;
+
 /** Whether a line reads as an English sentence outside its quotes and its comment. */
 export function isSentence(line: string): boolean {
+  if (STATUS_MESSAGE.test(line.slice(0, 400))) return false;
   const text = line.slice(0, 400).replace(/"[^"]*"?|[=:]\s*'[^']*'?|(?:^|\s)#.*/g, '');
   return COMMON_WORD.test(text) && text.trim().split(/\s+/).length >= 4 && !/^\s*\S+\s*=|[{\\]\s*$/.test(text);
 }
@@ -26,11 +31,13 @@ const STATEMENTS: Readonly<Record<Format, RegExp>> = {
   pcs: /^[A-Z][\w -]*:|^No \w+ (?:defined|set)$/,
   'pcs-commands': NONE,
   'crm-commands': NONE,
-  'crm-mon': /^[*+=]|^[\w /()[\].-]+:(?:\s|$)|\(\w+:|^(?:\d+|No) .*(?:configured|resources)/,
+  'crm-mon':
+    /^[*+=]|^[\w /()[\].-]+:(?:\s|$)|\(\w+:|^(?:\d+|No) .*(?:configured|resources)|\b(?:call|rc|status|exitreason|last-\w+(?:-change)?|queued|exec)=| on \S+ (?:returned '|could not be executed )|^\w+ of \S+ failed/,
   'crm-mon-xml': NONE,
   corosync: /[{}]|^[a-z_.]+:\s*\S+$/,
   reactor: /^(?:[[\]{}"']|[\w.-]+\s*=)/,
-  'gluster-text': /^[\w. -]+:/,
+  'gluster-text':
+    /^[\w. -]+:|^(?:Gluster process|Task Status|There are no active|UUID\s|Brick |\/|<gfid:|-{10})|(?:Daemon|Server) on |\s[YN]\s+(?:N\/A|\d+)$|^\S{40,43}$|\s(?:Connected|Disconnected)$/,
   'gluster-xml': NONE,
   'gluster-commands': /gluster|^g\s|:\//,
   fstab: /^(?:\/|[A-Z]+=|\S+:\/|\S+\s+(?:\/|(?:none|swap)\s))/,

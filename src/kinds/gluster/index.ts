@@ -26,6 +26,12 @@ export const gluster = defineKind({
   describeState,
   managed,
   connections,
+  unsimulatedMistakes: [
+    'gluster/brick-offline',
+    'gluster/heal-incomplete',
+    'gluster/peer-disconnected',
+    'gluster/split-brain',
+  ],
   migrations: [],
 });
 

@@ -66,7 +66,7 @@ export function isEmptyFilter(filter: FindingsFilter): boolean {
   );
 }
 
-/** Filters and groups findings. They stay sorted by severity, and each group is ordered by its most severe finding. */
+/** Filters and groups findings. They keep their order, and the groups follow the order of their first findings. */
 export function arrangeFindings(
   findings: readonly Finding[],
   index: DesignIndex,

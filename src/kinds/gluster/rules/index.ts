@@ -12,6 +12,7 @@ import { rule as brickInodesShort } from './brick-inodes-short/rule.ts';
 import { rule as brickMountTaken } from './brick-mount-taken/rule.ts';
 import { rule as brickNested } from './brick-nested/rule.ts';
 import { rule as brickNotXfs } from './brick-not-xfs/rule.ts';
+import { rule as brickOffline } from './brick-offline/rule.ts';
 import { rule as brickOnFiles } from './brick-on-files/rule.ts';
 import { rule as brickOnKeptData } from './brick-on-kept-data/rule.ts';
 import { rule as brickOnManagedStorage } from './brick-on-managed-storage/rule.ts';
@@ -41,6 +42,7 @@ import { rule as favoriteChildPolicy } from './favorite-child-policy/rule.ts';
 import { rule as fixedQuorumOfAll } from './fixed-quorum-of-all/rule.ts';
 import { rule as geoReplicationAsFailover } from './geo-replication-as-failover/rule.ts';
 import { rule as geoReplicationBothWays } from './geo-replication-both-ways/rule.ts';
+import { rule as healIncomplete } from './heal-incomplete/rule.ts';
 import { rule as healUnwatched } from './heal-unwatched/rule.ts';
 import { rule as mountBackupNotPeer } from './mount-backup-not-peer/rule.ts';
 import { rule as mountBeforeBricks } from './mount-before-bricks/rule.ts';
@@ -51,6 +53,7 @@ import { rule as mountedVolumeNotListed } from './mounted-volume-not-listed/rule
 import { rule as noCopies } from './no-copies/rule.ts';
 import { rule as notOnTarget } from './not-on-target/rule.ts';
 import { rule as openToAll } from './open-to-all/rule.ts';
+import { rule as peerDisconnected } from './peer-disconnected/rule.ts';
 import { rule as peerNamesFromHostsFile } from './peer-names-from-hosts-file/rule.ts';
 import { rule as peerProbeMalformed } from './peer-probe-malformed/rule.ts';
 import { rule as peerProbedByOtherName } from './peer-probed-by-other-name/rule.ts';
@@ -78,6 +81,7 @@ import { rule as setOnOneArray } from './set-on-one-array/rule.ts';
 import { rule as setOnOneServer } from './set-on-one-server/rule.ts';
 import { rule as setSharesAFailureDomain } from './set-shares-a-failure-domain/rule.ts';
 import { rule as shardingUnderMail } from './sharding-under-mail/rule.ts';
+import { rule as splitBrain } from './split-brain/rule.ts';
 import { rule as staleMountCache } from './stale-mount-cache/rule.ts';
 import { rule as takenForGfs2 } from './taken-for-gfs2/rule.ts';
 import { rule as tcpUserTimeout } from './tcp-user-timeout/rule.ts';
@@ -109,6 +113,7 @@ export const rules: readonly Rule[] = [
   brickMountTaken,
   brickNested,
   brickNotXfs,
+  brickOffline,
   brickOnFiles,
   brickOnKeptData,
   brickOnManagedStorage,
@@ -138,6 +143,7 @@ export const rules: readonly Rule[] = [
   fixedQuorumOfAll,
   geoReplicationAsFailover,
   geoReplicationBothWays,
+  healIncomplete,
   healUnwatched,
   mountBackupNotPeer,
   mountBeforeBricks,
@@ -148,6 +154,7 @@ export const rules: readonly Rule[] = [
   noCopies,
   notOnTarget,
   openToAll,
+  peerDisconnected,
   peerNamesFromHostsFile,
   peerProbeMalformed,
   peerProbedByOtherName,
@@ -175,6 +182,7 @@ export const rules: readonly Rule[] = [
   setOnOneServer,
   setSharesAFailureDomain,
   shardingUnderMail,
+  splitBrain,
   staleMountCache,
   takenForGfs2,
   tcpUserTimeout,

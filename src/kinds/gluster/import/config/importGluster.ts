@@ -45,7 +45,7 @@ export function importGluster(context: ImportContext): GlusterImport {
   const { documents, hosts, draft } = context;
   const scope: Scope = { ...context, pools: new Map(), brickMounts: new Set() };
   const infos = documents('gluster-text', 'gluster-xml', 'gluster-commands')
-    .flatMap(({ content }) => content)
+    .flatMap(({ content }) => ('volumes' in content ? content.volumes : content))
     .filter(({ bricks, name, at }) => {
       if (bricks.length === 0) draft.report(at, `The volume ${quoted(name)} has no bricks and was not imported.`);
       return bricks.length > 0;

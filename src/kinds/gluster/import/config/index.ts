@@ -3,6 +3,7 @@ import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { ConfigImporter } from '#kinds/contract/configImporter.ts';
 import { GlusterVolume } from '../../index.ts';
 import { checkBootOrder } from './checkBootOrder.ts';
+import { checkStatus } from './checkStatus.ts';
 import { glusterComparisons } from './comparisons.ts';
 import { importGluster } from './importGluster.ts';
 
@@ -21,7 +22,10 @@ export const configImporter: ConfigImporter<ImportContext> = {
         isTaken: (_, entry) => entry !== undefined && brickMounts.has(entry),
       });
     },
-    finish: () => checkBootOrder(context),
+    finish: () => {
+      checkBootOrder(context);
+      checkStatus(context);
+    },
   }),
   comparisons: { storage: glusterComparisons },
   mainType: GlusterVolume,

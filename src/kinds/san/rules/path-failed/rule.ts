@@ -4,6 +4,7 @@ export const rule = defineFileRule({
   id: 'san/path-failed',
   title: 'Multipath reports a failed path',
   severity: 'warning',
+  isObserved: true,
   remedy: 'Repair the path, and check it with multipath -ll. Then import the files again, or waive this finding.',
   sources: [{ title: 'multipath(8)' }],
 });

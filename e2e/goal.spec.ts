@@ -15,10 +15,10 @@ test('a missed goal gives a warning, and its improvements are one undo step', as
 
   await page.getByRole('button', { name: 'Find improvements…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Improvements' });
-  await expect(dialog).toContainText('The goal is met after 2 steps. No fewer steps meet it.', { timeout: 60_000 });
+  await expect(dialog).toContainText('The goal is met after 1 step. No fewer steps meet it.', { timeout: 60_000 });
   await expect(dialog.getByRole('row', { name: /^1\. Add two redundant switches/ })).toContainText('2 × Switch');
   await workbench.expectAccessible();
-  await dialog.getByRole('button', { name: 'Apply 2 steps' }).click();
+  await dialog.getByRole('button', { name: 'Apply 1 step' }).click();
   await expect(goal).toContainText('The goal is met.');
   await expect(workbench.part(testIds.findingsCount)).toContainText('0 warnings');
 
@@ -68,7 +68,9 @@ test('quorate improve writes the design with its goal, and exits with 1 if the g
   folder.sh('quorate new postgresql-drbd -o a.json');
   expect(folder.sh('quorate improve a.json --max-downtime 30 -o b.json')).toMatchObject({
     status: 0,
-    out: expect.stringMatching(/1\. Add two redundant switches to the client network +2 × Switch +53 min +13 min/),
+    out: expect.stringMatching(
+      /1\. Add two redundant switches and bonds to the client network +2 × Network port, 2 × Switch +63 min/,
+    ),
   });
   expect(JSON.parse(folder.read('b.json')).goal).toEqual({ maxDowntimeMinutes: 30 });
   expect(JSON.parse(folder.sh('quorate improve b.json --format json').out)).toMatchObject({ isMet: true, steps: [] });

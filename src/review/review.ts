@@ -1,13 +1,13 @@
-import { TARGET_OS, type Design } from '#core/model/design.ts';
+import { TARGET_OS } from '#core/model/design.ts';
 import { describeGoal } from '#core/model/goal.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { listNotes } from '#core/model/listNotes.ts';
 import { isToDo } from '#core/model/unknownFields.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
-import { mainSubjects } from '#core/resilience/reportRows.ts';
+import { mainSubjects, reportRows } from '#core/resilience/reportRows.ts';
 import { largestRisks } from '#core/resilience/risks.ts';
 import { findShortfalls } from '#core/resilience/shortfalls.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
+import { formatNames, joinNames } from '#core/rules/formatNames.ts';
 import { goalNotMet } from '#core/rules/goalNotMet.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
@@ -21,9 +21,7 @@ import type { Engine } from '#engine/createEngine.ts';
 import { listConnections } from '#engine/listConnections.ts';
 import { billOfMaterials } from '#engine/resilience/billOfMaterials.ts';
 import { dependencyWarnings } from '#engine/resilience/dependencyWarnings.ts';
-import { hostTable } from '#hosts/hostTable.ts';
-import { ROW_TITLE_COLUMN } from '#hosts/printHostTable.ts';
-import { locationsOf } from '#kinds/common/index.ts';
+import { hostSections } from './hostSections.ts';
 
 /** The text of a design review. The app and the CLI insert the diagram between the first two parts. */
 export interface Review {
@@ -66,7 +64,11 @@ export function reviewOf(
     verdict: [
       {
         title: 'Verdict',
-        blocks: [...(report ? verdictBlocks(analysis, report) : [NOT_ANALYZED]), countBlock(analysis)],
+        blocks: [
+          ...(report ? verdictBlocks(analysis, report) : [NOT_ANALYZED]),
+          countBlock(analysis),
+          ...(report ? exclusionBlocks(report) : []),
+        ],
       },
     ],
     summary: report && report.services.length > 0 ? summarySections(report, analysis) : [],
@@ -103,6 +105,37 @@ function verdictBlocks({ design: { goal }, findings }: Analysis, report: Resilie
     { type: 'heading', text: `The goal is ${verdict}: ${describeGoal(goal)}.` },
     paragraph([...missed.slice(0, MAX_SHORTFALLS), ...more, `${estimate}${remarks}`].join(' ')),
   ];
+}
+
+/** States what the verdict does not cover, with the figures of the clients and tier members that the details list. */
+function exclusionBlocks(report: ResilienceReport): readonly Block[] {
+  const main = mainSubjects(report);
+  if (main.length === 0) return [];
+  const others = reportRows(report).slice(main.length);
+  const worstOf = (role: string, what: string): readonly string[] => {
+    const [worst] = others
+      .filter((one) => one.role === role)
+      .toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1));
+    if (!worst) return [];
+    const figures = `${formatAvailability(worst.availability)} and ${formatDowntime(worst.unavailability)} per year`;
+    return [`${what} The lowest is ${worst.name}, with ${figures}.`];
+  };
+  const uncounted = report.components.filter(
+    ({ id, remark }) => remark !== undefined && main.some((one) => one.singlePointsOfFailure.includes(id)),
+  );
+  const omitted = [
+    'planned maintenance',
+    'software faults',
+    'operator errors',
+    ...(uncounted.length > 0 ? ['faults of a whole bond or switched network'] : []),
+    ...(siteNotes(report).length > 0 ? ['the loss of the site'] : []),
+  ];
+  const sentences = [
+    `The verdict leaves out ${joinNames(omitted)}.`,
+    ...worstOf('client', 'It does not cover single clients, which also fail with their own server.'),
+    ...worstOf('member', 'It covers tiers, but not their single members.'),
+  ];
+  return [paragraph(sentences.join(' '))];
 }
 
 function countBlock({ design, findings }: Analysis): Block {
@@ -181,24 +214,4 @@ function findingSection(findings: readonly Finding[]): Section {
     title: 'Findings',
     blocks: rows.length > 0 ? table(['Severity', 'Finding', 'Details', 'Remedy'], rows) : [paragraph('None.')],
   };
-}
-
-/** Lists each host with its location and values, because the host table is too wide to print. Empty if there are no hosts. */
-function hostSections(engine: Engine, design: Design): Section[] {
-  const { index } = engine.analyze(design);
-  const rows = [...groupBy(hostTable(engine, design).cells, ({ rowIndex }) => rowIndex).values()].map((cells) => {
-    const { key, title } = cells[0].row;
-    const element = index.get(key);
-    const canBePlaced = element !== undefined && Object.hasOwn(index.catalog.get(element.type)?.fields ?? {}, 'siteId');
-    const location = canBePlaced
-      ? locationsOf(element, index)
-          .map(({ name }) => name)
-          .join(', ') || 'not specified'
-      : '';
-    const values = cells.flatMap(({ column, value }) => (value === '' ? [] : `${column.title}: ${value}`));
-    return [title, location, values.join('; ')];
-  });
-  return rows.length === 0
-    ? []
-    : [{ title: 'Hosts', blocks: table([ROW_TITLE_COLUMN, 'Site', 'Names and addresses'], rows) }];
 }

@@ -119,14 +119,9 @@ describe('the steps', () => {
     const { steps } = improve(designOf('postgresql-drbd'), { maxDowntimeMinutes: 5 });
     expect(steps).toMatchObject([
       {
-        label: 'Add two redundant switches to the client network',
-        hardware: ['2 × Switch'],
-        savedMinutes: expect.closeTo(52.6, 0),
-      },
-      {
-        label: 'Bond the links of all servers to the client network',
-        hardware: ['2 × Network port'],
-        savedMinutes: expect.closeTo(10.5, 0),
+        label: 'Add two redundant switches and bonds to the client network',
+        hardware: ['2 × Network port', '2 × Switch'],
+        savedMinutes: expect.closeTo(63.1, 0),
       },
     ]);
   });

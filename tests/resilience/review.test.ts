@@ -27,7 +27,11 @@ test('the first page has the verdict, the figures and three risks with their rem
   );
   expect(rowsOf(summary, 'Availability and recovery')).toHaveLength(1);
   expect(rowsOf(summary, 'Largest risks')).toEqual([
-    ['client network (single point of failure)', '53 min', 'Connect the network through two switches.'],
+    [
+      'client network (single point of failure)',
+      '53 min',
+      'Connect the network through two switches, and each server to both with a bond.',
+    ],
     ['client link of alice (single point of failure)', '11 min', 'Connect the server with a bond of two ports.'],
     ['alice', expect.any(String), expect.stringContaining('failover')],
   ]);

@@ -56,6 +56,8 @@ export interface Component {
   readonly isStated?: true;
   /** Present for a server or storage system that is in no site. */
   readonly lacksSite?: true;
+  /** Present for a bond, or a network with specified switches: what its failure stands for. It has no probability. */
+  readonly remark?: string;
 }
 
 /** The effect of one failure on a service. */

@@ -89,6 +89,8 @@ export interface Rule<T extends ElementBase = ElementBase> {
   readonly scope?: 'design';
   /** The rules that report a more specific cause. This rule's finding is dropped if one of their findings names the same element. */
   readonly yieldsTo?: readonly string[];
+  /** The elements of a finding for which other rules yield to it. Default: all that it names. */
+  explains?(finding: Finding): readonly ElementId[];
   /**
    * The fields that the finding depends on and that an import may leave unknown, as `type.field` or `targetOs`. The finding is withheld while any
    * is unknown. The first field set by a file supplies its source line.

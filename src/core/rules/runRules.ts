@@ -1,6 +1,6 @@
 import { waiverKey, type Design, type Waiver } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
-import type { ElementBase } from '../model/element.ts';
+import type { ElementBase, ElementId } from '../model/element.ts';
 import { stripBidiControls } from '../model/stripBidiControls.ts';
 import { applyOrigins } from './applyOrigins.ts';
 import type { Finding, Rule, RuleContext, Severity, Violation } from './rule.ts';
@@ -41,10 +41,13 @@ export function completeFindings(findings: readonly Finding[], index: DesignInde
 
 /** Drops a finding if a rule in its rule's `yieldsTo` list has a finding that names the same element. */
 export function withoutSuperseded(findings: readonly Finding[], rules: readonly Rule[]): readonly Finding[] {
+  const byId = new Map(rules.map((rule) => [rule.id, rule]));
+  const explainedBy = (finding: Finding): readonly ElementId[] =>
+    byId.get(finding.ruleId)?.explains?.(finding) ?? [finding.elementId, ...finding.related];
   return rules.reduce((kept, { id, yieldsTo }) => {
     if (!yieldsTo) return kept;
     const specific = findings.filter(({ ruleId }) => yieldsTo.includes(ruleId));
-    const named = new Set(specific.flatMap(({ elementId, related }) => [elementId, ...related]));
+    const named = new Set(specific.flatMap(explainedBy));
     return kept.filter(({ ruleId, elementId }) => ruleId !== id || !named.has(elementId));
   }, findings);
 }

@@ -1,8 +1,8 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { isA, type ElementBase } from '#core/model/element.ts';
+import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { COMPONENTS } from '#core/resilience/assumptions.ts';
-import { Address, Disk, formatBytes } from '#kinds/common/index.ts';
+import { Address, Disk, FailureDomain, formatBytes, physicalLinkOf, switchesOf } from '#kinds/common/index.ts';
 import { classOf, isPlaceholderHardware } from './components.ts';
 
 /** One line of a bill of materials. */
@@ -19,7 +19,7 @@ const RAID_DISKS = { none: 1, 'raid-0': 2, 'raid-1': 2, 'raid-5': 3, 'raid-6': 4
 /** The hardware and the locations of a design. */
 export function billOfMaterials(index: DesignIndex): readonly Material[] {
   const parts = index.elements.flatMap((element) =>
-    isPlaceholderHardware(element, index) ? [] : materialOf(element, index),
+    isPlaceholderHardware(element, index) ? [] : [...materialOf(element, index), ...powerSuppliesOf(element, index)],
   );
   return [...groupBy(parts, ({ item }) => item)].map(([item, alike]) => ({
     item,
@@ -40,8 +40,8 @@ export function addedMaterials(before: DesignIndex, after: DesignIndex): readonl
 function materialOf(element: ElementBase, index: DesignIndex): readonly Material[] {
   const users = [index.parentOf(element) ?? element];
   if (isA(Address, element)) {
-    const quantity = element.linkType === 'bond' ? 2 : 1;
-    return element.sharesLinkWithId === undefined ? [{ item: 'Network port', quantity, users }] : [];
+    const quantity = element.linkType === 'bond' ? Math.max(2, switchesOf(element, index).length) : 1;
+    return physicalLinkOf(element, index) === element ? [{ item: 'Network port', quantity, users }] : [];
   }
   if (isA(Disk, element)) {
     const { purpose, raid = 'none', raidDisks = RAID_DISKS[raid], size } = element;
@@ -53,4 +53,13 @@ function materialOf(element: ElementBase, index: DesignIndex): readonly Material
   }
   const componentClass = classOf(element, index);
   return componentClass ? [{ item: COMPONENTS[componentClass].label, quantity: 1, users: [element] }] : [];
+}
+
+/** A device needs another power supply for each feed after its first. */
+function powerSuppliesOf(
+  element: ElementBase & { readonly domainIds?: readonly ElementId[] },
+  index: DesignIndex,
+): readonly Material[] {
+  const feeds = [...new Set(element.domainIds)].filter((id) => index.find(FailureDomain, id)?.sort === 'power-feed');
+  return feeds.length > 1 ? [{ item: 'Redundant power supply', quantity: feeds.length - 1, users: [element] }] : [];
 }

@@ -7,7 +7,17 @@ import { reliabilityOf } from '#core/resilience/downtime.ts';
 import type { Component } from '#core/resilience/report.ts';
 import { formatName, formatQualifiedName } from '#core/rules/formatNames.ts';
 import { isolationId } from '#core/simulation/isolations.ts';
-import { Address, Box, isEntryPoint, Network, locationsOf, Site } from '#kinds/common/index.ts';
+import {
+  Address,
+  Box,
+  hasRedundantSwitches,
+  isBonded,
+  isEntryPoint,
+  Network,
+  locationsOf,
+  Site,
+  switchesOf,
+} from '#kinds/common/index.ts';
 import { resilienceOfKinds } from '#kinds/resilience.ts';
 import type { GroupAnalysis } from '../groupAnalysis.ts';
 import { isolationsOf } from './isolationsOf.ts';
@@ -65,6 +75,7 @@ function toComponent(element: ElementBase, index: DesignIndex, assumptions: Assu
   const type = index.catalog.get(element.type);
   const isMachine = type?.isShared === false && !type.isDescriptive && Object.hasOwn(type.fields, 'siteId');
   const lacksSite = isMachine && !locationsOf(element, index).some(({ scale }) => scale === 'site');
+  const remark = remarkOn(element, index);
   return {
     id: element.id,
     name: componentName(element, index),
@@ -72,7 +83,16 @@ function toComponent(element: ElementBase, index: DesignIndex, assumptions: Assu
     unavailability,
     ...(stated !== undefined && { unavailability: (100 - stated) / 100, isStated: true }),
     ...(lacksSite && { lacksSite }),
+    ...(remark !== undefined && { remark }),
   };
+}
+
+/** Why a network or link can be a single point of failure without adding downtime. */
+function remarkOn(element: ElementBase, index: DesignIndex): string | undefined {
+  if (isA(Address, element))
+    return isBonded(element, index) ? 'only a fault of the whole bond; its ports are redundant' : undefined;
+  if (!isA(Network, element) || switchesOf(element, index).length === 0) return undefined;
+  return `only a fault of the whole network; its switches are ${hasRedundantSwitches(element, index) ? 'redundant' : 'counted separately'}`;
 }
 
 function componentName(element: ElementBase, index: DesignIndex): string {

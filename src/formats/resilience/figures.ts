@@ -97,6 +97,12 @@ export function createNameLookup({ components, services }: ResilienceReport): Na
   return (id) => names.get(id) ?? id;
 }
 
+/** Returns the remark that qualifies a component as a single point of failure, if it has one. */
+export function createRemarkLookup({ components }: ResilienceReport): (id: string) => string | undefined {
+  const remarks = new Map(components.map(({ id, remark }) => [id, remark]));
+  return (id) => remarks.get(id);
+}
+
 export function formatCutSet({ elementIds, dependsOnOrder }: CutSet, nameOf: NameOf): string {
   return elementIds.map(nameOf).join(dependsOnOrder ? ', then ' : ' + ');
 }

@@ -15,6 +15,7 @@ import {
   formatOutcome,
   formatWorstRto,
   createNameLookup,
+  createRemarkLookup,
   rtoBar,
   type NameOf,
 } from './figures.ts';
@@ -38,8 +39,10 @@ export function resilienceSections(report: ResilienceReport): Section[] {
     ];
   }
   const rows = reportRows(report);
+  const remarkOf = createRemarkLookup(report);
+  const describePoint: NameOf = (id) => (remarkOf(id) === undefined ? nameOf(id) : `${nameOf(id)} (${remarkOf(id)})`);
   // Services of one resource group have the same results.
-  const alike = groupBy(rows, (service) => JSON.stringify(serviceBlocks(service, nameOf)));
+  const alike = groupBy(rows, (service) => JSON.stringify(serviceBlocks(service, nameOf, describePoint)));
   return [
     {
       title: 'Resilience',
@@ -49,7 +52,7 @@ export function resilienceSections(report: ResilienceReport): Section[] {
         ...siteNotes(report).map(paragraph),
         ...[...alike.values()].flatMap((services): Block[] => [
           { type: 'heading', text: services.map(({ name }) => name).join(', ') },
-          ...serviceBlocks(services[0], nameOf),
+          ...serviceBlocks(services[0], nameOf, describePoint),
         ]),
       ],
     },
@@ -139,12 +142,12 @@ export function explainWorstRecovery(service: ServiceResilience, nameOf: NameOf)
   return `Worst single failure that it survives: ${nameOf(worstRtoCauseId)}, RTO ${formatDuration(worstRtoSeconds)}.`;
 }
 
-function serviceBlocks(service: ServiceResilience, nameOf: NameOf): Block[] {
+function serviceBlocks(service: ServiceResilience, nameOf: NameOf, describePoint: NameOf): Block[] {
   const ranked = service.contributions
     .slice(0, MAX_RANKED)
     .map(({ elementId, unavailability }) => [nameOf(elementId), formatDowntime(unavailability)]);
   const points =
-    service.singlePointsOfFailure.map(nameOf).join(', ') || (service.availability === null ? 'unknown' : 'none');
+    service.singlePointsOfFailure.map(describePoint).join(', ') || (service.availability === null ? 'unknown' : 'none');
   const worst = explainWorstRecovery(service, nameOf);
   return [
     paragraph(explainDowntime(service)),

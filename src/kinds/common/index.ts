@@ -197,3 +197,6 @@ export { formatStorageName } from './model/formatStorageName.ts';
 export * from './model/dependencies.ts';
 export { drawArrow } from './edits/arrows.ts';
 export { spreadOutages } from './simulation/spreadOutages.ts';
+export { connectNewServers } from './edits/connectNewServers.ts';
+export { isBonded, physicalLinkOf } from './model/links.ts';
+export { hasRedundantSwitches, switchesOf } from './model/switchesOf.ts';

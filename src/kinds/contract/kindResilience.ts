@@ -72,6 +72,8 @@ export interface KindResilience {
   whyWritesAreLost?(storage: ElementBase, lostServerId: ElementId, view: ViewContext): string | undefined;
   /** The design changes that the search for a resilience goal may combine. */
   remedies?(context: RemedyContext): readonly Remedy[];
+  /** The elements for which a second power feed is no remedy. */
+  singleFeedIds?(index: DesignIndex): readonly ElementId[];
   capacity?(element: ElementBase, paths: PathContext, assumptions: Assumptions): CapacityFigures | undefined;
   /** Describes the partitions, and the data each side of a split brain would lose if discarded. Empty without a partition or split brain. */
   describeDivision?(view: ViewContext): readonly string[];

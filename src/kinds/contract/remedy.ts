@@ -14,6 +14,8 @@ export interface Remedy {
 }
 
 export interface RemedyContext extends EditState {
+  /** The elements that must stay on one power feed, according to all kinds. */
+  readonly singleFeedIds: ReadonlySet<ElementId>;
   /** Adds a new server as a node of a cluster, as the editor does. */
   addNodeTo(clusterId: ElementId): Edit;
   /** The action of an element's menu, if it is offered. */

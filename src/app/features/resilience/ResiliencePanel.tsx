@@ -5,7 +5,7 @@ import type { ResilienceReport } from '#core/resilience/report.ts';
 import { mainSubjects, reportRows } from '#core/resilience/reportRows.ts';
 import { findShortfalls } from '#core/resilience/shortfalls.ts';
 import type { Order } from '#engine/resilience/analyzeResilience.ts';
-import { createNameLookup } from '#formats/resilience/figures.ts';
+import { createNameLookup, createRemarkLookup } from '#formats/resilience/figures.ts';
 import { capacitySections, ESTIMATE_NOTE, siteNotes } from '#formats/resilience/reportSections.ts';
 import { DocumentSections } from '../../components/DocumentSections.tsx';
 import { findImprovements, stopImproving, useImprovementsWanted } from '../../state/improving.ts';
@@ -104,6 +104,7 @@ function Results({ report, isCurrent }: { readonly report: ResilienceReport; rea
         services={services}
         service={service}
         nameOf={nameOf}
+        remarkOf={createRemarkLookup(report)}
         onChoose={setChosenId}
         onPlay={setScenario}
       />

@@ -40,12 +40,13 @@ interface Props {
   readonly services: readonly ServiceResilience[];
   readonly service: ServiceResilience;
   readonly nameOf: NameOf;
+  readonly remarkOf: (id: ElementId) => string | undefined;
   readonly onChoose: (id: ElementId) => void;
   readonly onPlay: (scenario: Scenario) => void;
 }
 
 /** The downtime of one service, its single points of failure, what to fix first, and its recovery time. */
-export function ServiceSummary({ services, service, nameOf, onChoose, onPlay }: Props) {
+export function ServiceSummary({ services, service, nameOf, remarkOf, onChoose, onPlay }: Props) {
   const { singlePointsOfFailure, contributions, outagesPerYear, rtoPhases } = service;
   const worst = explainWorstRecovery(service, nameOf);
   const ranked = contributions
@@ -85,6 +86,7 @@ export function ServiceSummary({ services, service, nameOf, onChoose, onPlay }: 
             key={id}
             id={id}
             name={nameOf(id)}
+            remark={remarkOf(id)}
             onPlay={() => onPlay({ serviceId: service.id, elementIds: [id] })}
           />
         ))}
@@ -110,10 +112,12 @@ export function ServiceSummary({ services, service, nameOf, onChoose, onPlay }: 
 function SinglePoint({
   id,
   name,
+  remark,
   onPlay,
 }: {
   readonly id: ElementId;
   readonly name: string;
+  readonly remark: string | undefined;
   readonly onPlay: () => void;
 }) {
   const design = useEditor((state) => state.history.present);
@@ -126,9 +130,7 @@ function SinglePoint({
   return (
     <li className="flex flex-wrap items-center gap-x-1">
       <span className="font-medium text-bad">{name}</span>
-      {type === 'network' && !fix && (
-        <span className="text-xs text-muted">(only a fault of the whole network; its switches are redundant)</span>
-      )}
+      {remark !== undefined && <span className="text-xs text-muted">({remark})</span>}
       <Button look="word" size="small" aria-label={`Play the failure of ${name}`} onClick={onPlay}>
         Play
       </Button>

@@ -14,6 +14,11 @@ import { remedies } from './remedies.ts';
 
 export const resilience: KindResilience = {
   remedies,
+  // A PDU switches one feed, so it cannot fence a server that has a second.
+  singleFeedIds: (index) =>
+    index
+      .all(FenceDevice)
+      .flatMap(({ id, agent, targetIds }) => (agent === 'fence_apc_snmp' ? [id, ...targetIds] : [])),
   // SBD and storage fencing have no hardware of their own.
   componentClass: (element) => (isA(FenceDevice, element) && element.ip !== '' ? 'fenceDevice' : undefined),
   isDegraded: ({ serverIds: [serverId = ''] }, { index, simulation }) =>

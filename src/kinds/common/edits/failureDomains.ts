@@ -7,6 +7,7 @@ import type { EditContext } from '#kinds/contract/kind.ts';
 import { FailureDomain, Network, Server, Site } from '../model/elements/index.ts';
 import { locationsOf } from '../model/failureDomains.ts';
 import { switchesOf } from '../model/switchesOf.ts';
+import { bondLinks, unbondedLinks } from './bondLinks.ts';
 
 type Sort = FailureDomain['sort'];
 
@@ -102,15 +103,18 @@ export function domainActions(element: ElementBase, context: EditContext, most: 
   ];
 }
 
-/** The menu actions that make a network's switches redundant. */
+/** The menu actions that make a network's switches redundant. A second switch helps only a server with a second port, so they include bonds. */
 export function switchActions(network: ElementBase, index: DesignIndex): Action[] {
-  const missing = isA(Network, network) ? 2 - switchesOf(network, index).length : 0;
-  if (!isA(Network, network) || missing <= 0) return [];
+  if (!isA(Network, network)) return [];
+  const [first, second] = switchesOf(network, index);
+  if (second) return [];
   const edit = buildEdit(index.catalog, (builder) => {
-    const added = Array.from({ length: missing }, () => addDomain(builder, 'switch').id);
+    const added = Array.from({ length: first ? 1 : 2 }, () => addDomain(builder, 'switch', first?.siteId).id);
     builder.patch(network, { domainIds: [...(network.domainIds ?? []), ...added] });
+    bondLinks(builder, network);
   });
-  return [{ id: 'add-switches', label: missing === 1 ? 'Add a second switch' : 'Add two redundant switches', edit }];
+  const bonds = unbondedLinks(network, index).length > 0 ? ' and bonds' : '';
+  return [{ id: 'add-switches', label: `Add ${first ? 'a second switch' : 'two redundant switches'}${bonds}`, edit }];
 }
 
 /** Adds a domain of the same type in the same location, and attaches the elements to it. */
@@ -151,7 +155,7 @@ function settleIn(
   return buildEdit(index.catalog, (builder) => builder.patch<FailureDomain>(domain, { siteId }));
 }
 
-function addDomain(builder: EditBuilder, sort: Sort, siteId?: ElementId): FailureDomain {
+export function addDomain(builder: EditBuilder, sort: Sort, siteId?: ElementId): FailureDomain {
   const taken = new Set(builder.index.all(FailureDomain).map(({ name }) => name));
   let at = 0;
   while (taken.has(NEW_NAMES[sort].name(at))) at += 1;

@@ -25,6 +25,17 @@ export function sharersOfLink(address: Address, index: DesignIndex): readonly Ad
     .filter(({ id, sharesLinkWithId }) => id === address.sharesLinkWithId || sharesLinkWithId === address.id);
 }
 
+/** The address that represents the port or bond of a link: the one whose link it shares, or else itself. */
+export function physicalLinkOf(address: Address, index: DesignIndex): Address {
+  const other = index.find(Address, address.sharesLinkWithId);
+  return other?.serverId === address.serverId ? other : address;
+}
+
+/** True if the address is on a bond, directly or as a VLAN. */
+export function isBonded(address: Address, index: DesignIndex): boolean {
+  return physicalLinkOf(address, index).linkType === 'bond';
+}
+
 /** The servers that can host the virtual IP address. */
 export function serversOfAddress({ followsId }: FloatingAddress, index: DesignIndex): readonly ElementId[] {
   return (followsId === undefined ? undefined : groupOf(followsId, index))?.serverIds ?? [];

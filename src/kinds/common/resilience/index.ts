@@ -3,6 +3,7 @@ import { isA } from '#core/model/element.ts';
 import type { RecoveryPhase } from '#core/resilience/report.ts';
 import type { KindResilience, Recovery } from '#kinds/contract/kindResilience.ts';
 import { Address, Disk, FailureDomain, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
+import { isBonded } from '../model/links.ts';
 import { groupOf } from '../model/serviceGroups.ts';
 import { switchesOf } from '../model/switchesOf.ts';
 import { activeHosts } from '../simulation/currentHost.ts';
@@ -21,7 +22,7 @@ export const resilience: KindResilience = {
   componentClass: (element, index) => {
     if (isA(Server, element)) return 'server';
     // A bond is treated as never failing, because both ports are rarely down at once.
-    if (isA(Address, element)) return element.linkType === 'bond' ? undefined : 'link';
+    if (isA(Address, element)) return isBonded(element, index) ? undefined : 'link';
     if (isA(Site, element)) return element.scale;
     if (isA(FailureDomain, element)) return DOMAIN_CLASSES[element.sort];
     // If the design lists a network's switches, their failures are counted instead of the network's.

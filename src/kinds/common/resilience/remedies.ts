@@ -1,11 +1,11 @@
 import { inSequence, type Edit } from '#core/edits/edit.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
-import { firstFree } from '#core/edits/unused.ts';
 import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA } from '#core/model/element.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import type { Remedy, RemedyContext } from '#kinds/contract/remedy.ts';
+import { bondLinks, freeBondName, unbondedLinks } from '../edits/bondLinks.ts';
 import { addRedundantDomain, switchActions } from '../edits/failureDomains.ts';
 import { addSite } from '../edits/sites.ts';
 import { directUsersOf, membersOf, tiersOf } from '../model/dependencies.ts';
@@ -21,12 +21,12 @@ export function remedies(context: RemedyContext): readonly Remedy[] {
   return [
     ...networks.flatMap((network) => [
       ...addSwitches(network, index),
-      ...bondLinks(network, index),
+      ...addBonds(network, index),
       ...monitorLinks(network, index),
     ]),
     ...mirrorDisks('os', index),
     ...mirrorDisks('data', index),
-    ...index.all(FailureDomain).flatMap((domain) => duplicateFeed(domain, index)),
+    ...index.all(FailureDomain).flatMap((domain) => duplicateFeed(domain, context)),
     ...growTiers(context),
   ];
 }
@@ -81,29 +81,22 @@ function canRunSideBySide(service: Service): boolean {
 function addSwitches(network: Network, index: DesignIndex): readonly Remedy[] {
   return switchActions(network, index).map(({ label, edit }) => ({
     id: `switches ${network.id}`,
-    label: `${label} to the ${network.name} network`,
+    label: `${label} to the ${network.name} network${describeBondName(network, index)}`,
     edit,
   }));
 }
 
-function bondLinks(network: Network, index: DesignIndex): readonly Remedy[] {
-  const links = index.by(Address, 'networkId', network.id).filter(({ linkType }) => linkType !== 'bond');
-  if (links.length === 0) return [];
-  // A bond does not keep the interface name of the single port that it replaces.
-  const names = links.flatMap(({ serverId }) =>
-    index.by(Address, 'serverId', serverId).map(({ interfaceName = '' }) => interfaceName.replace(/\..*/, '')),
-  );
-  const bond = firstFree(names, (at) => `bond${at}`);
-  const edit = buildEdit(index.catalog, (builder) => {
-    for (const link of links) {
-      const interfaceName = link.interfaceName && (link.vlanId === undefined ? bond : `${bond}.${link.vlanId}`);
-      builder.patch(link, { linkType: 'bond', interfaceName });
-    }
-  });
-  const naming = links.some(({ interfaceName }) => interfaceName) ? `, as ${bond}` : '';
+function addBonds(network: Network, index: DesignIndex): readonly Remedy[] {
+  if (unbondedLinks(network, index).length === 0) return [];
+  const label = `Bond the links of all servers to the ${network.name} network${describeBondName(network, index)}`;
   return [
-    { id: `bond ${network.id}`, label: `Bond the links of all servers to the ${network.name} network${naming}`, edit },
+    { id: `bond ${network.id}`, label, edit: buildEdit(index.catalog, (builder) => bondLinks(builder, network)) },
   ];
+}
+
+function describeBondName(network: Network, index: DesignIndex): string {
+  const links = unbondedLinks(network, index);
+  return links.some(({ interfaceName }) => interfaceName) ? `, as ${freeBondName(links, index)}` : '';
 }
 
 /** The interface name to use if the design has none. A guess is safe, because the preflight checks stop if a host has no such interface. */
@@ -139,8 +132,10 @@ function mirrorDisks(purpose: Disk['purpose'], index: DesignIndex): readonly Rem
   return [{ id: `mirror ${purpose}`, label: `Mirror the ${purpose === 'os' ? 'OS' : 'data'} disks with RAID 1`, edit }];
 }
 
-function duplicateFeed(feed: FailureDomain, index: DesignIndex): readonly Remedy[] {
-  const dependents = dependentsOf(feed, index).filter((element) => nonRedundantDomains(element, index).includes(feed));
+function duplicateFeed(feed: FailureDomain, { index, singleFeedIds }: RemedyContext): readonly Remedy[] {
+  const dependents = dependentsOf(feed, index).filter(
+    (element) => !singleFeedIds.has(element.id) && nonRedundantDomains(element, index).includes(feed),
+  );
   if (feed.sort !== 'power-feed' || dependents.length === 0) return [];
   const edit = buildEdit(index.catalog, (builder) => addRedundantDomain(builder, feed, dependents));
   return [{ id: `feed ${feed.id}`, label: `Add a second power feed beside ${feed.name}`, edit }];

@@ -20,6 +20,7 @@ import {
   Mount,
   Service,
 } from '../model/elements/index.ts';
+import { isBonded } from '../model/links.ts';
 import { switchesOf } from '../model/switchesOf.ts';
 import { isAvailable, runsInSeveralPartitions, subjectsOf, type ServiceSubject } from '../simulation/availability.ts';
 import { failedWith } from '../simulation/failedWith.ts';
@@ -165,7 +166,7 @@ function isExamined(element: ElementBase, index: DesignIndex): boolean {
   if (isA(Network, element)) return switchesOf(element, index).length === 0;
   // common/link-not-monitored covers the links to clients.
   if (isA(Address, element))
-    return element.linkType !== 'bond' && index.find(Network, element.networkId)?.purpose === 'storage';
+    return !isBonded(element, index) && index.find(Network, element.networkId)?.purpose === 'storage';
   const type = index.catalog.get(element.type);
   return type?.canFail === true && (isStatedDependency(element) || Object.hasOwn(type.fields, 'siteId'));
 }

@@ -3,8 +3,9 @@ import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { formatName, joinNames } from '#core/rules/formatNames.ts';
 import type { EventDescription, Reaction, SimulationBehavior, SimulationContext } from '#core/simulation/behavior.ts';
-import { Address, Disk, FailureDomain, Service, Site } from '../model/elements/index.ts';
+import { Address, Disk, FailureDomain, Network, Service, Site } from '../model/elements/index.ts';
 import { sharersOfLink } from '../model/links.ts';
+import { cabledSwitches, switchesOf } from '../model/switchesOf.ts';
 import { currentHost } from './currentHost.ts';
 import { describeDependencies } from './describeDependencies.ts';
 import { describeReachability } from './describeReachability.ts';
@@ -19,7 +20,8 @@ export const simulation: SimulationBehavior = {
     if (isA(Site, element)) return insideOf(element, index).map(({ id }) => id);
     if (isA(Disk, element)) return isLastSystemDisk(element, index, failed) ? [element.serverId] : [];
     if (isA(Address, element)) return sharersOfLink(element, index).map(({ id }) => id);
-    return isA(FailureDomain, element) ? dependentsOf(element, index, failed) : [];
+    if (!isA(FailureDomain, element)) return [];
+    return [...dependentsOf(element, index, failed), ...disconnectedLinks(element, index, failed)];
   },
   conclude: (before, context) => {
     const known = (before as Known | undefined) ?? { closed: [], waiting: [], dependencies: [] };
@@ -71,6 +73,22 @@ function dependentsOf(part: FailureDomain, index: DesignIndex, failed: ReadonlyS
     .filter(({ domainIds }) =>
       domainIds.every((id) => index.find(FailureDomain, id)?.sort !== part.sort || failed.has(id)),
     )
+    .map(({ id }) => id);
+}
+
+/** The links whose last cable ends in a failed switch. A network with one switch fails as a whole instead. */
+function disconnectedLinks(part: FailureDomain, index: DesignIndex, failed: ReadonlySet<ElementId>): ElementId[] {
+  if (part.sort !== 'switch') return [];
+  const areDown = (switches: readonly FailureDomain[]): boolean => switches.every(({ id }) => failed.has(id));
+  const networks = index.by(Network, 'domainIds', part.id).filter((one) => switchesOf(one, index).length > 1);
+  return [
+    ...index.by(Address, 'domainIds', part.id),
+    ...networks.flatMap(({ id }) => index.by(Address, 'networkId', id)),
+  ]
+    .filter((link) => {
+      const switches = cabledSwitches(link, index);
+      return switches.includes(part) && areDown(switches);
+    })
     .map(({ id }) => id);
 }
 

@@ -33,7 +33,7 @@ export const Network = defineElement(
     }),
     domainIds: field(domainRefs(), {
       label: 'Depends on',
-      help: 'The switches of this network. With two switches, either one is sufficient.',
+      help: 'The switches of this network. A server survives the loss of one only if its link is a bond.',
     }),
     speed: field(z.int().min(1).optional(), { label: 'Speed', fact: true, unit: 'Mbit/s', advanced: true }),
     roundTrip: field(z.int().min(0).max(10_000).optional(), {
@@ -89,7 +89,7 @@ export const Address = defineElement(
     }),
     domainIds: field(domainRefs(), {
       label: 'Depends on',
-      help: 'The switches of this link. A bond works while one of them does.',
+      help: 'The switch of a single port, or the switches of a bond. Default: those of the network, of which a single port uses the first.',
       advanced: true,
     }),
   },

@@ -2,7 +2,7 @@ import { formatName } from '#core/rules/formatNames.ts';
 import { reportMalformed } from '#core/rules/reportMalformed.ts';
 import { defineRule, type Violation } from '#core/rules/rule.ts';
 import { Address, FailureDomain } from '../../model/elements/index.ts';
-import { isInterfaceName } from '../../model/links.ts';
+import { isBonded, isInterfaceName } from '../../model/links.ts';
 
 export const rule = defineRule({
   id: 'common/link-setting-invalid',
@@ -12,7 +12,7 @@ export const rule = defineRule({
   sources: [{ title: 'ip-link(8)' }],
   appliesTo: [Address],
   check(address, { index }) {
-    const { interfaceName, linkType, domainIds = [] } = address;
+    const { interfaceName, domainIds = [] } = address;
     const problems: Violation[] = [];
     if (interfaceName !== undefined) {
       const grammar = 'at most 15 letters, digits and _ . -';
@@ -20,8 +20,9 @@ export const rule = defineRule({
       problems.push(...reportMalformed({ ...text, owner: address, index }));
     }
     const switches = [...new Set(domainIds)].filter((id) => index.find(FailureDomain, id)?.sort === 'switch');
-    if (switches.length > 1 && linkType !== 'bond') {
-      const message = `${address.name} is a single port, but is simulated as connected to ${switches.length} redundant switches.`;
+    const [first = ''] = switches;
+    if (switches.length > 1 && !isBonded(address, index)) {
+      const message = `${address.name} is a single port, but depends on ${switches.length} switches. It is simulated as connected to ${formatName(index, first)} only.`;
       problems.push({ message, related: switches });
     }
     const other = index.find(Address, address.sharesLinkWithId);

@@ -6,7 +6,7 @@ export const rule = defineRule({
   title: 'Single point of failure unless it is redundant internally',
   severity: 'info',
   remedy:
-    'Connect a network through two switches, and a server with a bond. For a storage system, replicate its data to a second one, or waive the finding if its internal redundancy is sufficient.',
+    'Connect a network through two switches, and each server to both with a bond. For a storage system, replicate its data to a second one, or waive the finding if its internal redundancy is sufficient.',
   sources: [{ title: 'Clusters from Scratch, introduction' }],
   appliesTo: 'all',
   scope: 'design',

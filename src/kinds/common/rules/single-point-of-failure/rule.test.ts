@@ -18,6 +18,7 @@ const inOne = (scale) =>
 ruleCases(rule, {
   bad: {
     'one switch for the clients': { design: clientSwitches(1), reports: ['switch-0'], message: /IMAP/ },
+    'two switches, but single ports': { design: clientSwitches(2), reports: ['switch-0'] },
     'both servers in one rack': { design: inOne('rack'), reports: ['place'] },
     'a standby that cannot fence': {
       design: change('drbd-single-primary', { 'fence-alice': null }),
@@ -25,7 +26,10 @@ ruleCases(rule, {
     },
   },
   good: {
-    'two switches': clientSwitches(2),
+    'bonds to two switches': change(clientSwitches(2), {
+      'address-alice-client': { linkType: 'bond' },
+      'address-bob-client': { linkType: 'bond' },
+    }),
     'a template': template('drbd-single-primary'),
     'one room, where the design asks only for separate racks': inOne('room'),
   },

@@ -20,9 +20,16 @@ ruleCases(rule, {
     },
     'DRBD 8.4 uses the first of two': { design: on84, reports: ['drbd-data'] },
     'one network on one switch': { design: withSwitches('switch-1'), reports: ['drbd-data'] },
+    'single ports in a network with two switches': {
+      design: withSwitches('switch-1', 'switch-2'),
+      reports: ['drbd-data'],
+    },
   },
   good: {
-    'DRBD 8.4 over two switches': withSwitches('switch-1', 'switch-2'),
+    'DRBD 8.4 with bonds to two switches': change(withSwitches('switch-1', 'switch-2'), {
+      'address-alice-replication': { linkType: 'bond' },
+      'address-bob-replication': { linkType: 'bond' },
+    }),
     'two networks': template('drbd-dual-primary'),
     'one network for a single primary': template('drbd-single-primary'),
   },

@@ -1,6 +1,7 @@
 import { defineRule } from '#core/rules/rule.ts';
+import { switchesOf } from '#kinds/common/index.ts';
 import { Resource } from '../../model/elements.ts';
-import { isBonded } from '../../model/isBonded.ts';
+import { hasBondedLinks } from '../../model/hasBondedLinks.ts';
 import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
 export const rule = defineRule({
@@ -23,7 +24,8 @@ export const rule = defineRule({
   reads: ['drbd-resource.networkIds'],
   check(resource, { index }) {
     const [network, ...others] = replicationNetworks(resource, index);
-    if (resource.mode !== 'dual-primary' || !network || others.length > 0 || isBonded(network, index)) return [];
+    if (resource.mode !== 'dual-primary' || !network || others.length > 0) return [];
+    if (switchesOf(network, index).length > 1 && hasBondedLinks(resource, network, index)) return [];
     return [
       {
         message: `${resource.name} is dual-primary and has one replication link. Any interruption causes a server to be fenced.`,

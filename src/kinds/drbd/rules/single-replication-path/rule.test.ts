@@ -21,6 +21,10 @@ ruleCases(rule, {
       fixable: false,
     },
     'one network on one switch': { design: withSwitches('switch-1', 'feed'), reports: ['drbd-kolab'] },
+    'single ports in a network with two switches': {
+      design: withSwitches('switch-1', 'switch-2'),
+      reports: ['drbd-kolab'],
+    },
     'a bond on one server only': {
       design: change('drbd-single-primary', { 'address-alice-replication': { linkType: 'bond' } }),
       reports: ['drbd-kolab'],
@@ -33,7 +37,6 @@ ruleCases(rule, {
     },
   },
   good: {
-    'one network over two switches': withSwitches('switch-1', 'switch-2'),
     'a bond on both servers': change('drbd-single-primary', {
       'address-alice-replication': { linkType: 'bond' },
       'address-bob-replication': { linkType: 'bond' },

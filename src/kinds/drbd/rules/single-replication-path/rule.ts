@@ -1,7 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
-import { Address } from '#kinds/common/index.ts';
-import { Replica, Resource } from '../../model/elements.ts';
-import { isBonded } from '../../model/isBonded.ts';
+import { Resource } from '../../model/elements.ts';
+import { hasBondedLinks } from '../../model/hasBondedLinks.ts';
 import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
 export const rule = defineRule({
@@ -19,11 +18,8 @@ export const rule = defineRule({
   reads: ['drbd-resource.networkIds'],
   check(resource, { index }) {
     const [network, ...others] = replicationNetworks(resource, index);
-    if (resource.mode !== 'single-primary' || !network || others.length > 0 || isBonded(network, index)) return [];
-    const links = index
-      .by(Replica, 'resourceId', resource.id)
-      .map(({ serverId }) => index.by(Address, 'serverId', serverId).find(({ networkId }) => networkId === network.id));
-    if (links.length > 0 && links.every((link) => link?.linkType === 'bond')) return [];
+    if (resource.mode !== 'single-primary' || !network || others.length > 0) return [];
+    if (hasBondedLinks(resource, network, index)) return [];
     return [
       {
         message: `${resource.name} has one replication link (${network.name}). If it fails, the secondary becomes outdated.`,

@@ -16,6 +16,8 @@ export const rule = defineRule({
   ],
   appliesTo: [Server],
   reads: ['san-path.switchId'],
+  // The array is a single point of failure of its own.
+  explains: ({ elementId, related: [, ...shared] }) => [elementId, ...shared],
   check(server, { index }) {
     return arraysUsedBy(index, server.id).flatMap((array) => {
       const paths = pathsTo(index, array.id, server.id);

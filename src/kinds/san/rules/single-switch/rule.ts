@@ -11,6 +11,8 @@ export const rule = defineRule({
   sources: [{ title: 'NetApp ONTAP SAN configuration: two fabrics' }, { title: 'Cyrus IMAP, storage considerations' }],
   appliesTo: [SanArray],
   reads: ['san-path.switchId'],
+  // The array is a single point of failure of its own.
+  explains: ({ related }) => related,
   check(array, { index }) {
     const paths = index
       .by(SanController, 'arrayId', array.id)

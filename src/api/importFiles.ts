@@ -8,13 +8,14 @@ import type { ConfigFile, Import } from './types.ts';
 
 /** Builds a design from configuration files. */
 export function importConfigFiles(files: readonly ConfigFile[]): Import {
-  const { design, remarks, secrets, skipped } = readConfigFiles(files);
+  const { design, remarks, secrets, skipped, lines } = readConfigFiles(files);
   return {
     design: loadInput(printDesign(design)),
     mistakes: [...mistakesIn(design)],
     remarks: [...remarks],
     secrets: [...secrets],
-    skipped: [...skipped],
+    skipped: skipped.map(({ place }) => place),
+    lines: [...lines],
   };
 }
 

@@ -196,8 +196,20 @@ export interface Import {
   readonly remarks: Problem[];
   /** The secrets that were removed. */
   readonly secrets: Problem[];
-  /** The paths of the files in no known format. */
+  /** The paths of the files that were not read. */
   readonly skipped: string[];
+  /** Every line of the other files that is not blank. */
+  readonly lines: ImportedLine[];
+}
+
+/** A line of an imported file, without its secrets, and what became of it. */
+export interface ImportedLine {
+  readonly file: string;
+  readonly line: number;
+  readonly text: string;
+  readonly mark: 'used' | 'prose' | 'left-out';
+  /** Why it was left out, or what the import assumed or simplified in a line that it used. */
+  readonly reason?: string;
 }
 
 /** A design imported from DOT graphs, and what was left out, simplified or assumed. */

@@ -6,9 +6,10 @@ import { printDesign } from '#core/model/printDesign.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import { FORMAT_NAMES } from '#import/config/formats.ts';
 import type { ConfigText } from '#import/config/holdsConfig.ts';
+import { markLines, type MarkedLine } from '#import/config/markLines.ts';
 import { readConfig } from '#import/config/readConfig.ts';
 import { selectDocuments } from '#import/config/selectDocuments.ts';
-import { ConfigError, formatSourceLocation, type Remark } from '#formats/config/source.ts';
+import { ConfigError, formatSourceLocation, reportTo, type Remark } from '#formats/config/source.ts';
 import type { ImportProblem } from '#import/draft.ts';
 import { formatCount } from '#import/limits.ts';
 import { configImporters } from '#kinds/configImporters.ts';
@@ -25,8 +26,10 @@ export interface ConfigImport {
   readonly remarks: readonly ImportProblem[];
   /** The remarks about statements that were dropped or changed by the import. */
   readonly losses: readonly ImportProblem[];
-  /** The files in no known format. */
-  readonly skipped: readonly string[];
+  /** The files that were not read. Each has its name as the place, and the reason as the message. */
+  readonly skipped: readonly ImportProblem[];
+  /** Every line of the other files that is not blank, with what became of it. */
+  readonly lines: readonly MarkedLine[];
 }
 
 export interface ConfigImportOptions {
@@ -45,15 +48,22 @@ export function importConfig(
 ): Result<ConfigImport, readonly ImportProblem[]> {
   const parsed = readConfig(files);
   if (!parsed.ok) return fail(problemsOf(parsed.error));
-  const { secrets, skipped } = parsed.value;
-  if (parsed.value.documents.length === 0)
-    return fail([{ place: '', message: 'No file contains configuration in a format that Quorate reads.' }]);
+  const { secrets, files: read, citations } = parsed.value;
+  const skipped = parsed.value.skipped.map(({ name, reason }) => ({ place: name, message: reason }));
+  if (parsed.value.documents.length === 0) {
+    const message =
+      read.length > 0 ? NOTHING_DESCRIBED : 'No file contains configuration in a format that Quorate reads.';
+    const readable = skipped.filter((file) => file.message.includes('separately'));
+    return fail([{ place: '', message }, ...problemsOf(parsed.value.remarks), ...readable]);
+  }
   const unused: Remark[] = [];
-  const documents = selectDocuments(parsed.value.documents, (at, message) => void unused.push({ at, message }));
+  const documents = selectDocuments(parsed.value.documents, reportTo(unused));
   if (documents.length === 0) return fail([...problemsOf(unused), ...problemsOf(parsed.value.remarks)]);
   try {
     const { title, elements, remarks: own, ...settings } = mergeConfig(documents, newId, targetOs);
-    const all = [...parsed.value.remarks, ...unused, ...own];
+    const reported = [...parsed.value.remarks, ...unused, ...own];
+    const { lines, unread } = markLines(read, citations, reported);
+    const all = [...reported, ...unread];
     const remarks = problemsOf(all);
     if (elements.length === 0) return fail([{ place: '', message: NOTHING_DESCRIBED }, ...remarks]);
     const draft = putElements({ ...blankDesign(title), ...settings }, elements);
@@ -77,6 +87,7 @@ export function importConfig(
       remarks,
       losses: problemsOf(all.filter(({ kind }) => kind !== 'note')),
       skipped,
+      lines,
     });
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
@@ -93,11 +104,11 @@ export function mistakesIn({ elements }: Design): readonly ImportProblem[] {
   );
 }
 
-/** Sorted by file and line, without repeats. */
+/** Sorted by file and line, without repeats and details. */
 function problemsOf(remarks: readonly Remark[]): readonly ImportProblem[] {
-  const sorted = remarks.toSorted((a, b) =>
-    a.at.file === b.at.file ? a.at.line - b.at.line : a.at.file < b.at.file ? -1 : 1,
-  );
+  const sorted = remarks
+    .filter(({ kind }) => kind !== 'detail')
+    .sort((a, b) => (a.at.file === b.at.file ? a.at.line - b.at.line : a.at.file < b.at.file ? -1 : 1));
   return [
     ...new Map(
       sorted.map(({ at, message }) => [

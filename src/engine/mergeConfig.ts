@@ -3,7 +3,7 @@ import type { TargetOs } from '#core/model/design.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import type { DesignOrigin } from '#core/model/imported.ts';
 import { FORMAT_NAMES, type Format } from '#import/config/formats.ts';
-import type { ConfigDocument } from '#import/config/readConfig.ts';
+import type { ConfigDocument } from '#import/config/parsers.ts';
 import type { Remark } from '#formats/config/source.ts';
 import { makeNamesUnique } from '#import/config/makeNamesUnique.ts';
 import { configImporters, createContext } from '#kinds/configImporters.ts';

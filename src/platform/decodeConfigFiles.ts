@@ -26,7 +26,7 @@ export function decodeConfigFiles(
 ): Result<readonly ConfigText[], readonly ImportProblem[]> {
   const texts: ConfigText[] = [];
   let size = 0;
-  for (const file of files) {
+  for (const [position, file] of files.entries()) {
     const isArchive = !file.isFound && isZip(file.bytes);
     const entries = isArchive ? readZip(file.bytes) : succeed([file]);
     if (!entries.ok) return fail([{ place: file.name, message: entries.error }]);
@@ -38,6 +38,7 @@ export function decodeConfigFiles(
         name: isArchive ? `${file.name}/${name}` : name,
         text: textOf(bytes),
         isFound: isArchive || file.isFound,
+        ...(files.length > 1 && { position: file.isFound ? 0 : position }),
       });
     }
   }

@@ -25,7 +25,12 @@ const names = (design: Design, type: string): string[] => elementsOf(design, typ
 function formatsIn(text: string): string[] {
   const result = readConfig([{ name: 'input', text }]);
   if (!result.ok) throw new Error(JSON.stringify(result.error));
-  return result.value.documents.map(({ format }) => format);
+  const { sections, commands } = result.value.files[0]!;
+  const found = [
+    ...sections.map(({ format, firstLine }) => [firstLine, format] as const),
+    ...commands.map(({ program, at }) => [at.line, `${program}-commands`] as const),
+  ];
+  return [...new Set(found.sort(([a], [b]) => a - b).map(([, format]) => format))];
 }
 
 function errorsOf(files: Record<string, string>): string[] {
@@ -50,7 +55,9 @@ describe('detection', () => {
     ['setup.sh', `#!/bin/sh\ncat >r0.res <<EOF\n${RUNNING_CLUSTER['r0.res']}EOF\n`],
     ['notes', `Last year it was:\n${RUNNING_CLUSTER['r0.res']}`],
   ])('%s in a folder is skipped', (name, text) => {
-    expect(readConfig([{ name, text, isFound: true }])).toMatchObject({ value: { documents: [], skipped: [name] } });
+    expect(readConfig([{ name, text, isFound: true }])).toMatchObject({
+      value: { documents: [], skipped: [{ name }] },
+    });
   });
 });
 

@@ -97,7 +97,9 @@ pcs cluster standby elm`);
   test('a script is read if it is given, and skipped in a folder', () => {
     const text = `#!/bin/sh\n${COMMANDS}`;
     expect(factsIn(text)).toEqual(factsIn(COMMANDS));
-    expect(readConfig([{ name: 'setup.sh', text, isFound: true }])).toMatchObject({ value: { skipped: ['setup.sh'] } });
+    expect(readConfig([{ name: 'setup.sh', text, isFound: true }])).toMatchObject({
+      value: { skipped: [{ name: 'setup.sh', reason: expect.stringContaining('separately') }] },
+    });
   });
 
   test('a long history does not hang the import', () => {

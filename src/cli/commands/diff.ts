@@ -18,8 +18,8 @@ export const diff: Command = {
     const sides = [await readDesignOrConfig(a), await readDesignOrConfig(b)] as const;
     const [differences, caveats] = [findDifferences(...sides), findComparisonCaveats(...sides)];
     for (const { place, message } of caveats) printError(`${place}: Not compared as written. ${message}`);
-    for (const name of sides.flatMap(({ skipped = [] }) => skipped))
-      printError(`${name}: Not compared, because it is not configuration in a known format.`);
+    for (const { place, message } of sides.flatMap(({ skipped = [] }) => skipped))
+      printError(`${place}: Not compared. ${message}`);
     const lines = differences.flatMap((difference) => {
       const { origin } = difference;
       return [

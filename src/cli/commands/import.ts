@@ -5,6 +5,7 @@ import { mistakesIn } from '#engine/importConfig.ts';
 import { importDot } from '#engine/importDot.ts';
 import { keptValuesOf } from '#engine/keptValues.ts';
 import collectScript from '../../import/config/collect.sh?raw';
+import { MARK_LABELS, summarizeLines } from '#import/config/summarizeLines.ts';
 import type { Draft } from '#import/draft.ts';
 import type { GraphSource } from '#import/findGraphs.ts';
 import { importGraphs, parseGraphs } from '#import/importGraphs.ts';
@@ -20,13 +21,14 @@ import { sequentialIds } from '#core/edits/sequentialIds.ts';
 
 export const importFiles: Command = {
   name: 'import',
-  usage: 'import PATH… [--target-os OS] [--graph N] [-o FILE] | --collect-script',
+  usage: 'import PATH… [--target-os OS] [--lines] [--graph N] [-o FILE] | --collect-script',
   summary:
-    'Convert configuration files, folders or ZIP archives into one design: DRBD, drbd-reactor, Pacemaker, Corosync, GlusterFS, fstab, exports, multipath and lsblk. Or convert DOT graphs, including graphs embedded in reST, Markdown or plain text. What is not recognized as storage becomes boxes, frames and arrows. Lists what was assumed or skipped, the secrets that were removed, and the free-text values that were kept. --target-os sets the OS, if the files do not specify it. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design. --collect-script prints a read-only script that collects the configuration on a host.',
+    'Convert configuration files, folders or ZIP archives into one design: DRBD, drbd-reactor, Pacemaker, Corosync, GlusterFS, fstab, exports, multipath and lsblk. Or convert DOT graphs, including graphs embedded in reST, Markdown or plain text. What is not recognized as storage becomes boxes, frames and arrows. Lists what was assumed or skipped, the secrets that were removed, and the free-text values that were kept. --target-os sets the OS, if the files do not specify it. --lines also prints each line of the files as used, prose or left out. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design. --collect-script prints a read-only script that collects the configuration on a host.',
   run: async (args) => {
     const read = readArguments(args, {
       graph: { type: 'string' },
       'target-os': { type: 'string' },
+      lines: { type: 'boolean' },
       'collect-script': { type: 'boolean' },
       output: { type: 'string', short: 'o' },
     });
@@ -49,23 +51,35 @@ export const importFiles: Command = {
     const isConfig = areConfigFiles(files, engine.load);
     if (isConfig && number !== undefined) throw new UsageError('--graph applies only to DOT graphs.');
     if (!isConfig && targetOs !== undefined) throw new UsageError('--target-os applies only to configuration files.');
+    const withLines = read.options['lines'] === true;
+    if (!isConfig && withLines) throw new UsageError('--lines applies only to configuration files.');
     await writeOutput(
       output,
-      printDesign(isConfig ? importConfiguration(files, targetOs) : await importDesign(files, number)),
+      printDesign(isConfig ? importConfiguration(files, targetOs, withLines) : await importDesign(files, number)),
     );
     return EXIT.fine;
   },
 };
 
-function importConfiguration(files: readonly GivenFile[], targetOs: TargetOs | undefined): Design {
-  const { design, secrets, remarks, skipped } = importGivenFiles(files, targetOs);
-  for (const name of skipped) printError(`${name}: skipped, because it is not configuration in a known format.`);
+function importConfiguration(files: readonly GivenFile[], targetOs: TargetOs | undefined, withLines: boolean): Design {
+  const { design, secrets, remarks, skipped, lines } = importGivenFiles(files, targetOs);
+  for (const { file, line, mark, text, reason } of withLines ? lines : []) {
+    const marked = `${MARK_LABELS[mark].padEnd(8)} | ${text}`;
+    printError(
+      formatProblem('', {
+        place: `${file}:${line}`,
+        message: mark === 'left-out' ? `${marked}  <- ${reason}` : marked,
+      }),
+    );
+  }
+  for (const { place, message } of skipped) printError(`${place}: skipped. ${message}`);
   for (const problem of [...secrets, ...remarks, ...mistakesIn(design)]) printError(formatProblem('', problem));
   const kept = keptValuesOf(design);
   if (kept.length > 0)
     printError('These free-text values were kept. Check them for secrets before you share the design:');
   for (const { place, elementName, text } of kept)
     printError(formatProblem('', { place, message: `Kept in ${elementName}: ${text}` }));
+  printError(`${summarizeLines(lines)}${withLines ? '' : ' Add --lines to see each line.'}`);
   printError('Run "quorate check" on the design for all findings and for the values that are still unknown.');
   return design;
 }

@@ -68,7 +68,7 @@ export function importGivenFiles(files: readonly GivenFile[], targetOs?: TargetO
  * Reads a design, or imports a configuration file, folder or ZIP archive.
  * @throws Failure
  */
-export async function readDesignOrConfig(path: string): Promise<DiffInput & { readonly skipped?: readonly string[] }> {
+export async function readDesignOrConfig(path: string): Promise<DiffInput & Partial<Pick<ConfigImport, 'skipped'>>> {
   const files = await readGivenFiles([path]);
   const [file] = files;
   if (file && !areConfigFiles(files, engine.load))

@@ -10,6 +10,8 @@ export interface Section {
   /** The number of its first line in the file. */
   readonly firstLine: number;
   readonly lines: readonly string[];
+  /** Records that the line with this number was used, although the result of the parser does not cite it. */
+  readonly markUsed?: (line: number) => void;
 }
 
 /** A parsed item with the source line that it came from. */
@@ -26,12 +28,27 @@ export interface Setting extends Located {
 /** An import message about a line that was skipped, simplified or refused. */
 export interface Remark extends Located {
   readonly message: string;
-  /** A `note` concerns something that was kept or is unused. Any other remark means that a comparison may miss a difference. */
-  readonly kind?: 'note' | undefined;
+  /**
+   * A `note` concerns something that was kept or is unused. A `detail` is shown only beside its line. Any other remark means that a
+   * comparison may miss a difference.
+   */
+  readonly kind?: 'note' | 'detail' | undefined;
+  /** The parsed item that was not imported. Every line that it cites is marked as left out. */
+  readonly leftOut?: Located | undefined;
 }
 
 /** Reports something in a file that is not imported as written. */
-export type Report = (at: SourceLine, message: string, kind?: Remark['kind']) => void;
+export type Report = (at: SourceLine, message: string, kind?: Remark['kind'], leftOut?: Located) => void;
+
+/** A `Report` that appends to a list. */
+export function reportTo(remarks: Remark[]): Report {
+  return (at, message, kind, leftOut) => void remarks.push({ at, message, kind, leftOut });
+}
+
+/** Reports that an item is not imported at all, with everything that it contains. */
+export function leaveOut<T extends Located>(report: Report, item: T, reason: string, kind?: Remark['kind']): void {
+  report(item.at, reason, kind, item);
+}
 
 /** Thrown if a file is malformed. Nothing is imported in that case. */
 export class ConfigError extends Error {
@@ -42,6 +59,9 @@ export class ConfigError extends Error {
     this.at = at;
   }
 }
+
+/** Thrown if the input is past a limit. Unlike a malformed command, which is only listed, it always ends the import. */
+export class ConfigLimitError extends ConfigError {}
 
 const EXCERPT = 200;
 
@@ -58,6 +78,8 @@ export function lineAt({ file, firstLine, lines }: Section, index: number, text 
 export interface TextLine extends Located {
   readonly text: string;
   readonly indent: number;
+  /** Like `Section.markUsed`, for this line. */
+  readonly markUsed: () => void;
 }
 
 /** The lines that are neither empty nor `#` comments. With `join`, a backslash at the end continues a line. */
@@ -75,8 +97,9 @@ export function contentLines(section: Section, { join = false }: { readonly join
       }
     }
     const text = parts.join(' ').trim();
-    if (text !== '')
-      found.push({ text, indent: raw.length - raw.trimStart().length, at: lineAt(section, first, text) });
+    if (text === '') continue;
+    const at = lineAt(section, first, text);
+    found.push({ text, indent: raw.length - raw.trimStart().length, at, markUsed: () => section.markUsed?.(at.line) });
   }
   return found;
 }

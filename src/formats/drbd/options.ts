@@ -1,4 +1,4 @@
-import type { Report, Setting } from '../config/source.ts';
+import { leaveOut, type Report, type Setting } from '../config/source.ts';
 import { requireValues, type Statement } from './statements.ts';
 
 const SECTIONS = ['net', 'disk', 'options', 'handlers', 'startup'] as const;
@@ -25,7 +25,7 @@ export function readOptions(statement: Statement, report: Report): readonly Drbd
   if (keyword === 'protocol') return [readOption('net', statement)];
   if (!block) return undefined;
   if (keyword === 'proxy') {
-    report(at, 'DRBD Proxy is not supported. Its settings were not imported.');
+    leaveOut(report, { at }, 'DRBD Proxy is not supported. Its settings were not imported.');
     return [];
   }
   if (keyword === 'syncer') {

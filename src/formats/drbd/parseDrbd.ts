@@ -1,4 +1,12 @@
-import { ConfigError, quoted, type Located, type Report, type Section, type Setting } from '../config/source.ts';
+import {
+  ConfigError,
+  leaveOut,
+  quoted,
+  type Located,
+  type Report,
+  type Section,
+  type Setting,
+} from '../config/source.ts';
 import { readOptions, type DrbdOption } from './options.ts';
 import { parseStatements, requireValues, unexpectedStatement, type Statement } from './statements.ts';
 
@@ -73,8 +81,8 @@ export function parseDrbd(section: Section, report: Report): DrbdFile {
   }
   for (const { at, keyword } of named('global').flatMap(({ block = [] }) => block)) {
     if (keyword !== 'usage-count' && keyword !== 'udev-always-use-vnr') {
-      report(at, `The global option ${quoted(keyword)} was not imported.`);
-    }
+      leaveOut(report, { at }, `The global option ${quoted(keyword)} was not imported.`);
+    } else leaveOut(report, { at }, 'This global option does not affect a design.', 'detail');
   }
   return {
     common: named('common').flatMap(({ block = [] }) =>
@@ -102,7 +110,7 @@ function readResource({ values: [name = ''], block = [], at }: Statement, report
     else if (HOST_SECTIONS.has(statement.keyword)) hosts.push(statement);
     else if (/^connection(?:-mesh)?$/.test(statement.keyword)) connections.push(readConnection(statement, report));
     else if (statement.keyword === 'template-file')
-      report(statement.at, 'The template file was not applied to this resource only.');
+      leaveOut(report, statement, 'The template file was not applied to this resource only.');
     else rest.push(statement);
   }
   const inherited = readVolumes(rest, 'in a resource section', report);
@@ -203,7 +211,7 @@ function readHost(statement: Statement, inherited: ReadonlyMap<number, DrbdVolum
     if (inner.keyword === 'address') address = readAddress(inner.values, inner);
     else if (inner.keyword === 'node-id') nodeId = readSetting(inner);
     else if (inner.keyword !== 'volume' && inner.block)
-      report(inner.at, 'Options for a single host were not imported.');
+      leaveOut(report, inner, 'Options for a single host were not imported.');
     else rest.push(inner);
   }
   const own = readVolumes(rest, 'in a host section', report);
@@ -223,9 +231,9 @@ function readVolumes(statements: readonly Statement[], place: string, report: Re
   const volumes = new Map<number, DrbdVolume>();
   const read = (number: number, statement: Statement, where: string): void => {
     if (statement.keyword === 'tiebreaker')
-      report(statement.at, 'The tiebreaker setting of a volume was not imported.');
+      leaveOut(report, statement, 'The tiebreaker setting of a volume was not imported.');
     else if (statement.keyword === 'disk' && statement.block) {
-      if (statement.block.length > 0) report(statement.at, 'Options for a single volume were not imported.');
+      if (statement.block.length > 0) leaveOut(report, statement, 'Options for a single volume were not imported.');
     } else volumes.set(number, { number, at: statement.at, ...volumes.get(number), ...readPart(statement, where) });
   };
   for (const statement of statements) {
@@ -262,7 +270,7 @@ function readConnection({ block = [], at }: Statement, report: Report): DrbdConn
       if (keyword === 'hosts') return values.map((host) => ({ host, address: undefined, at: statement.at }));
       if (keyword === 'path') return [];
       if (keyword !== 'host' && keyword !== 'address') {
-        report(statement.at, `${quoted(keyword)} in a connection was not imported.`);
+        leaveOut(report, statement, `${quoted(keyword)} in a connection was not imported.`);
         return [];
       }
       const via = values.indexOf('via');

@@ -27,7 +27,13 @@ export function parseLsblk(section: Section): readonly BlockDevice[] {
   const indexAt = lineIndexer(section);
   const devices: BlockDevice[] = [];
   const visit = (node: Node, parent: BlockDevice | undefined): void => {
-    const word = (name: string): string | undefined => wordOf(property(node, name));
+    const read = (name: string): Node | undefined => {
+      const value = property(node, name);
+      if (value) section.markUsed?.(section.firstLine + indexAt(value.offset));
+      for (const { offset } of value?.children ?? []) section.markUsed?.(section.firstLine + indexAt(offset));
+      return value;
+    };
+    const word = (name: string): string | undefined => wordOf(read(name));
     const [name, type] = [word('path') ?? word('name') ?? word('kname'), word('type')];
     const at = lineAt(section, indexAt(node.offset), text.slice(node.offset, node.offset + Math.min(node.length, 400)));
     if (name === undefined) throw new ConfigError(at, 'The device has no name. Include the column NAME.');
@@ -41,7 +47,7 @@ export function parseLsblk(section: Section): readonly BlockDevice[] {
       tags: ['uuid', 'label', 'partuuid', 'partlabel'].flatMap((tag) =>
         word(tag) === undefined ? [] : [`${tag.toUpperCase()}=${word(tag)}`],
       ),
-      mountPoints: [word('mountpoint'), ...(property(node, 'mountpoints')?.children ?? []).map(wordOf)].flatMap(
+      mountPoints: [word('mountpoint'), ...(read('mountpoints')?.children ?? []).map(wordOf)].flatMap(
         (path) => path ?? [],
       ),
       parent,

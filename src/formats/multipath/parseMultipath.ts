@@ -3,6 +3,7 @@ import { readBinarySize } from '../config/readBinarySize.ts';
 import {
   ConfigError,
   contentLines,
+  leaveOut,
   quoted,
   type Located,
   type Report,
@@ -34,9 +35,12 @@ export function parseMultipathConf(section: Section, report: Report): MultipathC
   });
   const [stray] = root.settings;
   if (stray) throw new ConfigError(stray.at, `${quoted(stray.name)} is outside of any section.`);
-  for (const { name, at } of root.blocks.filter((block) => !excludesOnlyDrbd(block))) {
-    if (!['defaults', 'devices', 'overrides', 'multipaths', 'blacklist_exceptions'].includes(name)) {
-      report(at, `The section ${quoted(name)} was not imported.`);
+  for (const block of root.blocks) {
+    const { name, at } = block;
+    if (excludesOnlyDrbd(block) || name === 'blacklist_exceptions')
+      leaveOut(report, { at }, 'A design does not record which devices multipath ignores.', 'detail');
+    else if (!['defaults', 'devices', 'overrides', 'multipaths'].includes(name)) {
+      leaveOut(report, { at }, `The section ${quoted(name)} was not imported.`);
     }
   }
   const settingsOf = (name: string): Setting[] => blocksAt(root, name).flatMap(({ settings }) => settings);

@@ -1,5 +1,5 @@
 import type { SourceLine } from '#core/model/imported.ts';
-import { ConfigError, quoted, type Report, type Setting } from '../config/source.ts';
+import { ConfigLimitError, leaveOut, quoted, type Report, type Setting } from '../config/source.ts';
 import { INFINITY } from './cib.ts';
 import {
   clusterNode,
@@ -19,7 +19,11 @@ export interface ConfigEditor {
   readonly report: Report;
   /** Finds the node or adds it. */
   node(name: string, at: SourceLine): ClusterNode;
+  /** Adds a node from a list of all nodes. */
   putNode(node: ClusterNode): void;
+  nodes(): readonly ClusterNode[];
+  /** Adds the statements of a configuration. They replace those with the same id. */
+  load(config: PacemakerConfig): void;
   put(resource: ClusterResource): void;
   find(id: string): ClusterResource | undefined;
   /** Finds a resource, and reports it if no command has created it. */
@@ -28,7 +32,7 @@ export interface ConfigEditor {
   /** Moves a resource into a group, which is added if necessary. Without `position` it goes to the end. */
   addToGroup(groupId: string, id: string, at: SourceLine, position?: number): void;
   leaveParent(id: string): void;
-  /** Adds a constraint. The parts of a location constraint share its id and its source line. */
+  /** Adds a constraint. The parts of a location constraint share its id and its `SourceLine`. */
   constrain(constraint: Location | Constraint): void;
   /** Adds the constraint with which `crm_resource` keeps a resource on a node or off it. */
   pin(kind: 'prefer' | 'ban', resourceId: string, place: Pick<Location, 'node' | 'role' | 'at'>): void;
@@ -50,6 +54,7 @@ export function createConfigEditor(start: SourceLine, report: Report): ConfigEdi
   /** For each resource, the constraints that name it and the ids of the constraints that pin it. */
   const uses = new Map<string, (Location | Constraint)[]>();
   const pins = new Map<string, string[]>();
+  let hasAllNodes = false;
   const removed = new Set<Location | Constraint>();
 
   const drop = (id: string): void => {
@@ -76,14 +81,37 @@ export function createConfigEditor(start: SourceLine, report: Report): ConfigEdi
     for (const id of resource.memberIds) parents.set(id, resource);
   };
   const constrain: ConfigEditor['constrain'] = (constraint) => {
-    const known = constraints.get(constraint.id);
-    if (known?.[0]?.at.line === constraint.at.line) known.push(constraint);
-    else constraints.set(constraint.id, [constraint]);
+    if (constraints.get(constraint.id)?.[0]?.at !== constraint.at) constraints.delete(constraint.id);
+    addConstraint(constraint);
+  };
+  const addConstraint = (constraint: Location | Constraint): void => {
+    append(constraints, constraint.id, constraint);
+    if ('resourceId' in constraint && constraint.id.startsWith('cli-'))
+      append(pins, constraint.resourceId, constraint.id);
     const named =
       'sets' in constraint ? constraint.sets.flatMap(({ members }) => members) : [{ id: constraint.resourceId }];
     for (const { id } of named) append(uses, id, constraint);
   };
+  const putNode: ConfigEditor['putNode'] = (node) => {
+    hasAllNodes = true;
+    nodes.set(node.name, node);
+  };
+  const load: ConfigEditor['load'] = (config) => {
+    const loaded = [...config.locations, ...config.constraints];
+    for (const node of config.nodes) putNode(node);
+    for (const resource of config.resources) put(resource);
+    // Some printed constraints have no id.
+    for (const { id } of loaded) if (id !== '') constraints.delete(id);
+    for (const constraint of loaded) addConstraint(constraint);
+    for (const name of ['properties', 'resourceDefaults', 'operationDefaults'] as const)
+      for (const setting of config[name]) lists[name].push(setting);
+    for (const level of config.levels) lists.levels.push(level);
+    for (const other of config.others) lists.others.push(other);
+  };
   return {
+    putNode,
+    load,
+    nodes: () => [...nodes.values()],
     lists,
     report,
     put,
@@ -94,10 +122,10 @@ export function createConfigEditor(start: SourceLine, report: Report): ConfigEdi
       nodes.set(name, node);
       return node;
     },
-    putNode: (node) => void nodes.set(node.name, node),
     find: (id) => resources.get(id),
     require: (id, at) => {
-      if (!resources.has(id)) report(at, `No earlier command creates ${quoted(id)}, so this one was not imported.`);
+      if (!resources.has(id))
+        leaveOut(report, { at }, `No earlier command creates ${quoted(id)}, so this one was not imported.`);
       return resources.get(id);
     },
     parentOf: (id) => parents.get(id),
@@ -114,7 +142,6 @@ export function createConfigEditor(start: SourceLine, report: Report): ConfigEdi
     pin: (kind, resourceId, place) => {
       const id = kind === 'ban' ? `cli-ban-${resourceId}-on-${place.node}` : `cli-prefer-${resourceId}`;
       constrain({ id, resourceId, score: kind === 'ban' ? -INFINITY : INFINITY, ...place });
-      append(pins, resourceId, id);
     },
     unpin: (resourceId) => {
       for (const id of pins.get(resourceId) ?? []) constraints.delete(id);
@@ -123,12 +150,13 @@ export function createConfigEditor(start: SourceLine, report: Report): ConfigEdi
     remove: (id, at) => {
       if (resources.has(id)) drop(id);
       else if (!constraints.delete(id) && !nodes.delete(id))
-        report(at, `No earlier command creates ${quoted(id)}, so its removal was not imported.`);
+        leaveOut(report, { at }, `No earlier command creates ${quoted(id)}, so its removal was not imported.`);
     },
     finish: () => {
       const kept = [...constraints.values()].flat().filter((one) => !removed.has(one));
       return {
         ...lists,
+        mayLackNodes: !hasAllNodes,
         properties: lastOf(lists.properties),
         resourceDefaults: lastOf(lists.resourceDefaults),
         operationDefaults: lastOf(lists.operationDefaults),
@@ -149,15 +177,15 @@ export function changeSettings(list: Setting[] | undefined, changes: readonly Se
   list.splice(0, list.length, ...changed);
 }
 
-/** @throws ConfigError if the list is past the limit. */
+/** @throws ConfigLimitError if the list is past the limit. */
 export function requireListCapacity(list: readonly unknown[], at: SourceLine): void {
   if (list.length > MAX_EDITED)
-    throw new ConfigError(at, `The limit is ${MAX_EDITED} members or settings for a resource.`);
+    throw new ConfigLimitError(at, `The limit is ${MAX_EDITED} members or settings for a resource.`);
 }
 
 /** Reports a command that changes the cluster but is not supported by the import. */
 export function reportUnsupportedCommand({ report }: ConfigEditor, at: SourceLine): void {
-  report(at, 'This command was not imported. For its result, add the output of cibadmin --query.');
+  leaveOut(report, { at }, 'This command was not imported. For its result, add the output of cibadmin --query.');
 }
 
 function lastOf(settings: readonly Setting[]): Setting[] {

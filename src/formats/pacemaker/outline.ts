@@ -18,6 +18,13 @@ export function outlineOf(section: Section): readonly Outline[] {
   return top;
 }
 
+/** The text of a line and all lines below it, which are marked as used. */
+export function readAll(entry: Outline): string {
+  const lines = flatten(entry);
+  for (const { markUsed } of lines) markUsed();
+  return lines.map(({ text }) => text).join(' ');
+}
+
 /** The line and all lines below it. */
 export function flatten(entry: Outline): Outline[] {
   return [entry, ...entry.children.flatMap(flatten)];

@@ -1,5 +1,5 @@
 import { childrenOf, readXml, type XmlNode } from '../config/readXml.ts';
-import { ConfigError, quoted, type Report, type Section, type Setting } from '../config/source.ts';
+import { ConfigError, leaveOut, quoted, type Report, type Section, type Setting } from '../config/source.ts';
 import { INFINITY, isNo, readScore, singleSet, type FlatXml, type ResourceSet } from './cib.ts';
 import {
   clusterNode,
@@ -161,7 +161,11 @@ function pairsOf(reference: XmlNode, owner: Owner, reader: Reader): Setting[] {
     const id = pair.attribute('id-ref');
     const target = id === undefined ? pair : reader.byId.get(id);
     if (!target) {
-      reader.report(pair.at, `Nothing has the id ${quoted(id ?? '')}, so this setting was not imported.`);
+      leaveOut(
+        reader.report,
+        { at: pair.at },
+        `Nothing has the id ${quoted(id ?? '')}, so this setting was not imported.`,
+      );
       return [];
     }
     return {

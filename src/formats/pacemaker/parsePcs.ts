@@ -1,4 +1,4 @@
-import { ConfigError, lineAt, quoted, type Report, type Section, type Setting } from '../config/source.ts';
+import { ConfigError, leaveOut, lineAt, quoted, type Report, type Section, type Setting } from '../config/source.ts';
 import { assignmentsIn, splitWords } from '../config/splitWords.ts';
 import { flatten, outlineOf, type Outline } from './outline.ts';
 import {
@@ -22,6 +22,7 @@ export function parsePcs(section: Section, report: Report): PacemakerConfig {
   const config = emptyConfig(lineAt(section, 0));
   for (const entry of outlineOf(section)) {
     const { text, at, children } = entry;
+    if (isEmpty(entry)) leaveOut(report, { at }, 'This section is empty.', 'detail');
     const heading = text.split(':', 1)[0] ?? '';
     const rest = text.slice(heading.length + 1).trim();
     if (RESOURCE.test(text)) readResource(entry, config);
@@ -53,7 +54,9 @@ export function parsePcs(section: Section, report: Report): PacemakerConfig {
           { kind: heading.slice(0, -1).toLowerCase(), section: heading.toLowerCase(), resourceIds: [] },
           config,
         );
-    else if (heading !== 'Corosync Nodes' && !isEmpty(entry)) report(at, `${quoted(heading)} was not imported.`);
+    else if (heading === 'Corosync Nodes')
+      leaveOut(report, { at }, 'The nodes are taken from the list of Pacemaker.', 'detail');
+    else if (!isEmpty(entry)) leaveOut(report, { at }, `${quoted(heading)} was not imported.`);
   }
   return config;
 }

@@ -1,4 +1,4 @@
-import type { Command } from './shellCommands.ts';
+import type { Command } from '../config/command.ts';
 
 /** A call of pcs, with its options taken out of the words. */
 export interface PcsCommand extends Command {
@@ -8,7 +8,7 @@ export interface PcsCommand extends Command {
 const WITH_VALUE = /^(?:-f|--(?:group|before|after|name|transport|token|request-timeout|corosync_conf))$/;
 
 /** Separates the options. In pcs 0.9, `--clone` and `--master` are followed by the settings of the clone, so they stay in place. */
-export function readPcsCommand({ words: all, at }: Command): PcsCommand {
+export function readPcsCommand({ program, words: all, at }: Command): PcsCommand {
   const options = new Map<string, string>();
   const words: string[] = [];
   for (let index = 0; index < all.length; index += 1) {
@@ -19,7 +19,7 @@ export function readPcsCommand({ words: all, at }: Command): PcsCommand {
     else words.push(word);
     if ((word === '--clone' || word === '--master') && words[1] === 'create') words.push(word.slice(2));
   }
-  return { words, options, at };
+  return { program, words, options, at };
 }
 
 /** Splits words before each keyword. The first part has the words before any keyword. */

@@ -1,6 +1,6 @@
 import { ConfigError, quoted } from '../config/source.ts';
 import { INFINITY, readScore, singleSet, type ResourceSet } from './cib.ts';
-import { flatten, type Outline } from './outline.ts';
+import { readAll, type Outline } from './outline.ts';
 import { readExpression, type Constraint, type ParsedOtherStatement, type PacemakerConfig } from './pacemakerConfig.ts';
 
 // pcs 0.11.6 changed the form of constraints from "A with B (score:INFINITY)" to "resource 'A' with resource 'B'", with
@@ -34,9 +34,7 @@ export function keepText(
   what: Omit<ParsedOtherStatement, 'id' | 'at'> & { readonly id?: string },
   config: PacemakerConfig,
 ): void {
-  const text = flatten(entry)
-    .map((line) => line.text)
-    .join(' ');
+  const text = readAll(entry);
   config.others.push({ id: idIn(text), ...what, text, at: entry.at });
 }
 
@@ -79,6 +77,7 @@ export function readPcsLocations(entry: Outline, config: PacemakerConfig): void 
         config,
       );
     else {
+      readAll(line);
       const rule = { isOr: optionIn(text, 'boolean-op') === 'or', expressions };
       config.locations.push({ ...base, scoreAttribute: optionIn(text, 'score-attribute'), rule });
     }
@@ -97,9 +96,7 @@ export function readPcsConstraint(type: Constraint['type'], entry: Outline, conf
     for (const child of children) readPcsConstraint(type, child, config);
     return;
   }
-  const all = flatten(entry)
-    .map((line) => line.text)
-    .join(' ');
+  const all = readAll(entry);
   const score = optionIn(all, 'kind') ?? optionIn(all, 'score');
   const qualifier = type === 'order' ? 'action' : 'role';
   const sets = /^set |^Set Constraint:/.test(text) ? readSets(all, qualifier) : readPair(type, entry, all);

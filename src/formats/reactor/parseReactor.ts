@@ -3,6 +3,8 @@ import type { SourceLine } from '#core/model/imported.ts';
 import { readAgent, type Primitive } from '../pacemaker/pacemakerConfig.ts';
 import {
   ConfigError,
+  contentLines,
+  leaveOut,
   lineAt,
   lineIndexer,
   quoted,
@@ -37,7 +39,13 @@ export function parseReactor(section: Section, report: Report): readonly Promote
   const lineOf = (needle: string, from: number): SourceLine => lineAt(section, indexAt(find(needle, from)));
   const document = readToml(section, text);
   for (const name of Object.keys(document)) {
-    if (!['promoter', 'snippets', 'log'].includes(name)) report(lineOf(name, 0), `${quoted(name)} was not imported.`);
+    if (!['promoter', 'snippets', 'log'].includes(name))
+      leaveOut(report, { at: lineOf(name, 0) }, `${quoted(name)} was not imported.`);
+  }
+  let isInPromoter = false;
+  for (const { text: line, markUsed } of contentLines(section)) {
+    if (/^\[\[?[a-z]/.test(line)) isInPromoter = /^\[\[?promoter\b/.test(line);
+    if (isInPromoter) markUsed();
   }
   let offset = 0;
   return listOf(document['promoter']).flatMap((plugin) =>

@@ -11,7 +11,15 @@ import {
 } from '#core/model/imported.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { placeholderText } from '#core/model/unknownFields.ts';
-import { ConfigError, quoted, type Remark, type Report, type Setting } from '#formats/config/source.ts';
+import {
+  ConfigError,
+  leaveOut,
+  quoted,
+  reportTo,
+  type Remark,
+  type Report,
+  type Setting,
+} from '#formats/config/source.ts';
 import { formatCount, MAX_IMPORTED_ELEMENTS } from '../limits.ts';
 
 export type Fields<T> = Omit<T, keyof ElementBase | 'type'>;
@@ -84,7 +92,7 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
   const entries = new Map<ElementId, Entry>();
   const byType = new Map<string, ElementBase[]>();
   const remarks: Remark[] = [];
-  const report: Report = (at, message, kind) => void remarks.push({ at, message, kind });
+  const report = reportTo(remarks);
   const entryOf = ({ id }: ElementBase): Entry => {
     const entry = entries.get(id);
     if (!entry) throw new Error(`${id} is not part of the draft.`);
@@ -99,8 +107,9 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
       entry.unknown.delete(field);
     } else {
       entry.unknown.add(field);
-      report(
-        at,
+      leaveOut(
+        report,
+        { at },
         `The value is not valid for the field “${labelOf(entry.type, field)}” of ${quoted(element.name)} and was not imported.`,
       );
     }
@@ -145,7 +154,11 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
       const last = new Map(options.map((option) => [`${option.section} ${option.name}`, option]));
       const rows = [...last.values()].flatMap(({ at, ...row }, index) => {
         if (index < MAX_OPTIONS && fits(type, field, [row])) return [row];
-        report(at, `${quoted(row.name)} does not fit into the field “${labelOf(type, field)}” and was not imported.`);
+        leaveOut(
+          report,
+          { at },
+          `${quoted(row.name)} does not fit into the field “${labelOf(type, field)}” and was not imported.`,
+        );
         return [];
       });
       if (options[0] && rows.length > 0) set(element, field, rows, options[0].at);

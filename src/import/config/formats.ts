@@ -30,12 +30,15 @@ export const FORMAT_NAMES = {
 } as const;
 export type Format = keyof typeof FORMAT_NAMES;
 
+/** The formats of sections. Commands are not in sections, because they are applied across files. */
+export type SectionFormat = Exclude<Format, `${string}-commands`>;
+
 export const PACEMAKER_CONFIGURATION = ['cib', 'crmsh', 'pcs', 'pcs-commands', 'crm-commands'] as const;
 /** The Pacemaker configuration formats, plus the formats that give only a cluster's nodes and status. */
 export const PACEMAKER_FORMATS = [...PACEMAKER_CONFIGURATION, 'crm-mon', 'crm-mon-xml'] as const;
 
 /** For each format, a top-level line that occurs in no other format. The first match wins. */
-const SIGNATURES: readonly (readonly [Format, RegExp])[] = [
+const SIGNATURES: readonly (readonly [SectionFormat, RegExp])[] = [
   ['cib', /^<(?:cib|configuration|resources|constraints)(?:[\s>]|$)/],
   ['gluster-xml', /^<cliOutput[\s>]/],
   ['crm-mon-xml', /^<(?:crm_mon[\s>]|pacemaker-result\s.*crm_mon)/],
@@ -68,7 +71,6 @@ const SIGNATURES: readonly (readonly [Format, RegExp])[] = [
     'gluster-text',
     /^(?:Volume Name\s*:|Status of volume: \S|Gluster process\s+(?:TCP )?Port|Number of Peers: \d|UUID\s+Hostname\s+State$|Brick [^\s/]+:\/\S*(?:$|\s+(?:N\/A|\d+)\s))/,
   ],
-  ['gluster-commands', /^(?:sudo\s+)?(?:gluster|g)\s+(?:--\S+\s+)*vol(?:ume)?\s+create\s/],
   ['multipath-list', /^(?:\w+: )?\S+\s+(?:\(\S+\)\s+)?dm-\d+\s+[^,]*,/],
   ['sbd', /^SBD_[A-Z_]+=/],
   ['initiator', /^InitiatorName=/],
@@ -83,12 +85,12 @@ const SIGNATURES: readonly (readonly [Format, RegExp])[] = [
 ];
 
 /** The format of a line, if only one format can contain such a line. */
-export function formatOfLine(line: string): Format | undefined {
+export function formatOfLine(line: string): SectionFormat | undefined {
   const start = line.slice(0, 400).trim();
   return SIGNATURES.find(([, signature]) => signature.test(start))?.[0];
 }
 
-const FILE_NAMES: readonly (readonly [Format, RegExp])[] = [
+const FILE_NAMES: readonly (readonly [SectionFormat, RegExp])[] = [
   ['drbd', /(?:\.res|\/drbd\.conf|\/global_common\.conf)$/],
   ['corosync', /\/corosync\.conf$/],
   ['multipath-conf', /\/multipath\.conf$/],
@@ -99,7 +101,7 @@ const FILE_NAMES: readonly (readonly [Format, RegExp])[] = [
 ];
 
 /** The format that a path suggests. It applies only if the first statement of the file suggests none. */
-export function formatOfPath(path: string): Format | undefined {
+export function formatOfPath(path: string): SectionFormat | undefined {
   return FILE_NAMES.find(([, name]) => name.test(`/${path}`))?.[0];
 }
 

@@ -1,4 +1,4 @@
-import type { Format } from './formats.ts';
+import type { SectionFormat } from './formats.ts';
 
 const COMMON_WORD =
   /(?:^|\s)(?:the|is|are|was|were|i|we|my|our|it|this|that|does|has|have|when|but|you|should|would|seems|looks)[,.:?!]?(?:\s|$)/i;
@@ -14,6 +14,18 @@ export function isSentence(line: string): boolean {
   return COMMON_WORD.test(text) && text.trim().split(/\s+/).length >= 4 && !/^\s*\S+\s*=|[{\\]\s*$/.test(text);
 }
 
+/** Whether a line outside any section is ordinary writing, as opposed to output, a log or a file in an unknown format. */
+export function isPlainText(line: string): boolean {
+  const text = line.slice(0, 400).trim();
+  if (/^(?:\w{3} +\d+ \d\d:\d\d|\[? *\d[\d.:T-]{5,}|(?:error|warning): )/i.test(text)) return false;
+  if (isSentence(text) || !/[\p{L}\d]/u.test(text)) return !/^[{}\]]/.test(text);
+  // A short phrase has no columns, assignments or brackets, and is not a name with a value.
+  return (
+    !/[=<>{}|\t]|\S {2,}\S.* {2,}\S|;$|^[/\d]\S*[/.:]\S|^[\w .-]{1,30}: +\S+$/.test(text) &&
+    /^[^a-z]|[.?!:]$|^[a-z ,']+$/.test(text)
+  );
+}
+
 const ASSIGNMENT = /^(?:export\s+)?\w+=/;
 const NONE = /(?!)/;
 
@@ -21,7 +33,7 @@ const NONE = /(?!)/;
  * What a line outside any braces must resemble to belong to a format. The patterns are wider than the grammars, so that a
  * statement with a mistake still reaches its parser and is refused.
  */
-const STATEMENTS: Readonly<Record<Format, RegExp>> = {
+const STATEMENTS: Readonly<Record<SectionFormat, RegExp>> = {
   drbd: /[{}]|;\s*(?:#.*)?$|^(?:resource|include)\s+\S+\s*(?:#.*)?$|^(?:global|common|skip)\s*(?:#.*)?$/,
   'drbd-status': /(?:^|\s)[a-z-]+:[\w[/]/,
   'proc-drbd': /^(?:version|srcversion|GIT-hash|Transports|\d+:|ns:|\[[=>.]+\]|finish:|resync:|act_log:)/,
@@ -29,8 +41,6 @@ const STATEMENTS: Readonly<Record<Format, RegExp>> = {
   crmsh:
     /^(?:(?:node|primitive|group|clone|ms|master|location|col+ocation|order|property|rsc_\w+|op_\w+|fencing_topology|bundle|tag|role|acl_\w+|user|alert|monitor|xml|schema|params|meta|op|operations|utilization|attributes|rule|delete|rename|modgroup|crm)(?:\s|$)|[a-z$][\w-]*(?:\s.*)?(?:=|\\$|\s(?:ocf|lsb|systemd|stonith|-?inf):))/,
   pcs: /^[A-Z][\w -]*:|^No \w+ (?:defined|set)$/,
-  'pcs-commands': NONE,
-  'crm-commands': NONE,
   'crm-mon':
     /^[*+=]|^[\w /()[\].-]+:(?:\s|$)|\(\w+:|^(?:\d+|No) .*(?:configured|resources)|\b(?:call|rc|status|exitreason|last-\w+(?:-change)?|queued|exec)=| on \S+ (?:returned '|could not be executed )|^\w+ of \S+ failed/,
   'crm-mon-xml': NONE,
@@ -39,7 +49,6 @@ const STATEMENTS: Readonly<Record<Format, RegExp>> = {
   'gluster-text':
     /^[\w. -]+:|^(?:Gluster process|Task Status|There are no active|UUID\s|Brick |\/|<gfid:|-{10})|(?:Daemon|Server) on |\s[YN]\s+(?:N\/A|\d+)$|^\S{40,43}$|\s(?:Connected|Disconnected)$/,
   'gluster-xml': NONE,
-  'gluster-commands': /gluster|^g\s|:\//,
   fstab: /^(?:\/|[A-Z]+=|\S+:\/|\S+\s+(?:\/|(?:none|swap)\s))/,
   mount: /\son\s.*\stype\s/,
   exports: /^["/]|\((?:r[ow]|a?sync|fsid|no_)/,
@@ -55,7 +64,7 @@ const STATEMENTS: Readonly<Record<Format, RegExp>> = {
 };
 
 /** Whether a line between or after the statements of a format is other text, such as a question or a log message. */
-export function isProse(format: Format, line: string): boolean {
+export function isProse(format: SectionFormat, line: string): boolean {
   const text = line.trim();
   // Keep the end of a long line too, because it can be decisive, as a final semicolon is.
   const ends = text.length > 400 ? `${text.slice(0, 300)} ${text.slice(-100)}` : text;

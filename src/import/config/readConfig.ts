@@ -1,71 +1,16 @@
 import { fail, succeed, type Result } from '#core/result.ts';
+import { ConfigError, lineAt, quoted, reportTo, type Remark, type Report } from '#formats/config/source.ts';
 import { formatCount, MAX_CONFIG_LENGTH } from '../limits.ts';
-import { parseDrbd } from '#formats/drbd/parseDrbd.ts';
-import { parseDrbdStatus, parseProcDrbd } from '#formats/drbd/parseDrbdStatus.ts';
-import type { Format } from './formats.ts';
-import { holdsConfig, type ConfigText } from './holdsConfig.ts';
-import { parseCib } from '#formats/pacemaker/parseCib.ts';
-import { parseCrmCommands } from '#formats/pacemaker/parseCrmCommands.ts';
-import { parseCrmMonText, parseCrmMonXml } from '#formats/pacemaker/parseCrmMon.ts';
-import { parsePcs } from '#formats/pacemaker/parsePcs.ts';
-import { parsePcsCommands } from '#formats/pacemaker/parsePcsCommands.ts';
-import { parseCorosync } from '#formats/corosync/parseCorosync.ts';
-import { parseExports } from '#formats/exports/parseExports.ts';
-import { parseFstab } from '#formats/fstab/parseFstab.ts';
-import { parseMountList } from '#formats/fstab/parseMountList.ts';
-import { parseGlusterCommands, parseGlusterText, parseGlusterXml } from '#formats/gluster/parseGluster.ts';
-import { parseAddresses, parseAssignments, parseHosts } from '#formats/host/parseHostFiles.ts';
-import { parseLsblk } from '#formats/host/parseLsblk.ts';
-import { parseSbdDump } from '#formats/host/parseSbdDump.ts';
-import { parseMultipathConf, parseMultipathList } from '#formats/multipath/parseMultipath.ts';
-import { parseReactor } from '#formats/reactor/parseReactor.ts';
+import { applyCommands } from './applyCommands.ts';
+import { countCitations, type Citations } from './citations.ts';
+import { cleanText } from './cleanText.ts';
+import { reasonToSkip, type ConfigText } from './holdsConfig.ts';
+import type { ReadFile } from './markLines.ts';
+import { orderCommands } from './orderCommands.ts';
+import { PARSERS, type ConfigDocument } from './parsers.ts';
 import { removeQuoting } from './removeQuoting.ts';
 import { removeSecrets } from './removeSecrets.ts';
-import {
-  ConfigError,
-  lineAt,
-  quoted,
-  type Located,
-  type Remark,
-  type Report,
-  type Section,
-} from '#formats/config/source.ts';
-import { splitSections } from './splitSections.ts';
-
-const PARSERS = {
-  drbd: parseDrbd,
-  'drbd-status': parseDrbdStatus,
-  'proc-drbd': parseProcDrbd,
-  cib: parseCib,
-  crmsh: parseCrmCommands,
-  pcs: parsePcs,
-  'pcs-commands': parsePcsCommands,
-  'crm-commands': parseCrmCommands,
-  'crm-mon': parseCrmMonText,
-  'crm-mon-xml': parseCrmMonXml,
-  corosync: parseCorosync,
-  reactor: parseReactor,
-  'gluster-text': parseGlusterText,
-  'gluster-xml': parseGlusterXml,
-  'gluster-commands': parseGlusterCommands,
-  fstab: parseFstab,
-  mount: parseMountList,
-  exports: parseExports,
-  'multipath-conf': parseMultipathConf,
-  'multipath-list': parseMultipathList,
-  lsblk: parseLsblk,
-  hosts: parseHosts,
-  addresses: parseAddresses,
-  'os-release': parseAssignments,
-  sbd: parseAssignments,
-  'sbd-dump': parseSbdDump,
-  initiator: parseAssignments,
-} satisfies Record<Format, (section: Section, report: Report) => unknown>;
-
-/** The parsed content of one section of a file, called a document. */
-export type ConfigDocument<F extends Format = Format> = F extends Format
-  ? Located & Pick<Section, 'path' | 'host'> & { readonly format: F; readonly content: ReturnType<(typeof PARSERS)[F]> }
-  : never;
+import { scanText, type ScannedText } from './scanText.ts';
 
 export interface ParsedConfig {
   readonly documents: readonly ConfigDocument[];
@@ -73,54 +18,95 @@ export interface ParsedConfig {
   readonly secrets: readonly Remark[];
   /** Messages about the content that was not read. */
   readonly remarks: readonly Remark[];
-  /** The files that contain no configuration in a known format. */
-  readonly skipped: readonly string[];
+  /** The files that were not read, with the reason for each. */
+  readonly skipped: readonly { readonly name: string; readonly reason: string }[];
+  /** The files that were read and the lines that their parsed items cite, for `markLines`. */
+  readonly files: readonly ReadFile[];
+  readonly citations: Citations;
+}
+
+interface Reading {
+  readonly documents: ConfigDocument[];
+  readonly citations: Citations;
+  readonly errors: Remark[];
+  readonly report: Report;
 }
 
 const MAX_ERRORS = 100;
 
-/** Detects and parses the configuration in the files. It fails with the first error of each malformed section. */
-export function readConfig(files: readonly ConfigText[]): Result<ParsedConfig, readonly Remark[]> {
-  const [documents, skipped]: [ConfigDocument[], string[]] = [[], []];
+/** Detects and parses the configuration in the files, and applies their commands. It fails with the first error of each malformed section. */
+export function readConfig(given: readonly ConfigText[]): Result<ParsedConfig, readonly Remark[]> {
   const [secrets, remarks, errors]: [Remark[], Remark[], Remark[]] = [[], [], []];
-  const report: Report = (at, message) => void remarks.push({ at, message });
+  const reading: Reading = { documents: [], citations: new Map(), errors, report: reportTo(remarks) };
+  const skipped: ParsedConfig['skipped'][number][] = [];
+  const files: (ReadFile & { readonly position: number })[] = [];
   let length = 0;
-  for (const file of files) {
-    const whole = file.text
-      .replace(/^\ufeff/, '')
-      .replace(/\r\n?/g, '\n')
-      .replaceAll('\u00a0', ' ');
-    if (!holdsConfig({ ...file, text: whole })) {
-      skipped.push(file.name);
+  for (const [index, file] of given.entries()) {
+    const { name, isFound = false, position = index } = file;
+    const reason = reasonToSkip(file);
+    if (reason !== undefined) {
+      skipped.push({ name, reason });
       continue;
     }
+    const whole = cleanText(file.text);
     length += whole.length;
-    const at = { file: file.name, line: 1, text: '' };
+    const at = { file: name, line: 1, text: '' };
     if (length > MAX_CONFIG_LENGTH) {
       return fail([{ at, message: `The files exceed the limit of ${formatCount(MAX_CONFIG_LENGTH)} characters.` }]);
     }
     const unquoted = removeQuoting(whole);
     const { text, secrets: removed } = removeSecrets(unquoted.text);
-    for (const { name, line } of removed)
-      secrets.push({ at: { ...at, line }, message: `The secret ${quoted(name)} was removed.` });
-    for (const section of splitSections(file.name, { ...unquoted, text }, !file.isFound)) {
-      const { format, path, host } = section;
-      const start = lineAt(section, 0);
-      try {
-        if (format)
-          documents.push({
-            format,
-            path,
-            host,
-            at: start,
-            content: PARSERS[format](section, report),
-          } as ConfigDocument);
-        else report(start, 'The text that starts here is in no known format and was not imported.');
-      } catch (error) {
-        if (!(error instanceof ConfigError)) throw error;
-        if (errors.push({ at: error.at, message: error.message }) >= MAX_ERRORS) return fail(errors);
-      }
+    for (const secret of removed)
+      secrets.push({ at: { ...at, line: secret.line }, message: `The secret ${quoted(secret.name)} was removed.` });
+    const scanned = scanText(name, { ...unquoted, text }, isFound);
+    for (const remark of scanned.remarks) remarks.push(remark);
+    reportOtherText(scanned, reading.report);
+    files.push({ ...parseSections(scanned, reading), position });
+    if (errors.length >= MAX_ERRORS) break;
+  }
+  if (errors.length > 0) return fail(errors);
+  const { citations, report } = reading;
+  const scripts = files.toSorted((a, b) => a.position - b.position).map(({ commands }) => commands);
+  const commands = orderCommands(scripts.filter((script) => script.length > 0));
+  for (const { at } of commands) citations.set(at, 1);
+  try {
+    const places = new Map(files.map(({ whole }, index) => [lineAt(whole, 0).file, index]));
+    const placeOf = ({ at }: ConfigDocument): number => places.get(at.file) ?? 0;
+    const documents = applyCommands(commands, reading.documents, report).toSorted(
+      (a, b) => placeOf(a) - placeOf(b) || a.at.line - b.at.line,
+    );
+    return succeed({ documents, secrets, remarks, skipped, files, citations });
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    return fail([{ at: error.at, message: error.message }]);
+  }
+}
+
+function parseSections(scanned: ScannedText, { documents, citations, errors, report }: Reading): ReadFile {
+  const marked = new Set<number>();
+  const starts = new Map(scanned.sections.map((section) => [section, lineAt(section, 0)]));
+  for (const [section, at] of starts) {
+    const { format, path, host } = section;
+    try {
+      const content = PARSERS[format]({ ...section, markUsed: (line) => void marked.add(line) }, report);
+      // The line at which a whole configuration starts says nothing about its use.
+      countCitations(citations, Array.isArray(content) ? content : { ...content, at: undefined }, 1);
+      documents.push({ format, path, host, at, content } as ConfigDocument);
+    } catch (error) {
+      if (!(error instanceof ConfigError)) throw error;
+      if (errors.push({ at: error.at, message: error.message }) >= MAX_ERRORS) break;
     }
   }
-  return errors.length > 0 ? fail(errors) : succeed({ documents, secrets, remarks, skipped });
+  return { ...scanned, marked, starts };
+}
+
+/** Reports the first line of each passage that is neither configuration nor a command. */
+function reportOtherText({ whole, otherText }: ScannedText, report: Report): void {
+  let isInPassage = false;
+  for (const [index, line] of whole.lines.entries()) {
+    const isOther = otherText[index] !== '';
+    if (isOther && !isInPassage)
+      report(lineAt(whole, index), 'The text that starts here is in no known format and was not imported.');
+    if (line.trim() !== '') isInPassage = isOther;
+  }
 }

@@ -1,7 +1,7 @@
 import type { PacemakerConfig } from '#formats/pacemaker/pacemakerConfig.ts';
 import type { Report } from '#formats/config/source.ts';
 import { PACEMAKER_CONFIGURATION, type Format } from './formats.ts';
-import type { ConfigDocument } from './readConfig.ts';
+import type { ConfigDocument } from './parsers.ts';
 
 const PACEMAKER_COMMAND = 'Add the output of cibadmin --query, pcs config or crm configure show.';
 const CLUSTER_STATUS = {
@@ -34,7 +34,7 @@ export function selectDocuments(documents: readonly ConfigDocument[], report: Re
     report(at, supplement.message);
     return false;
   });
-  return withMatchedStatus(withLatestStatus(withoutReplayed(usable, report), report));
+  return withMatchedStatus(withLatestStatus(usable, report));
 }
 
 function contentsOf(
@@ -44,18 +44,6 @@ function contentsOf(
   const isWanted = (document: ConfigDocument): document is ConfigDocument<(typeof formats)[number]> =>
     formats.some((format) => format === document.format);
   return documents.filter(isWanted).map(({ content }) => content);
-}
-
-/** Drops pcs and crm commands whose resources are in a configuration dump, because the dump already contains their result. */
-function withoutReplayed(documents: readonly ConfigDocument[], report: Report): readonly ConfigDocument[] {
-  const printed = contentsOf(documents, ['cib', 'crmsh', 'pcs']);
-  const ids = new Set(printed.flatMap(({ resources }) => resources.map(({ id }) => id)));
-  return documents.filter((document) => {
-    if (document.format !== 'pcs-commands' && document.format !== 'crm-commands') return true;
-    if (!document.content.resources.some(({ id }) => ids.has(id))) return true;
-    report(document.at, 'These commands were not imported, because a given configuration already has their resources.');
-    return false;
-  });
 }
 
 /** Keeps the latest status, since a paste may show a cluster before and after an event. A status without nodes is used only if there is no other. */

@@ -15,6 +15,7 @@ import { DialogActions } from '../../ui/DialogActions.tsx';
 import { formatTypes } from '../../ui/formatTypes.ts';
 import { DiagramPreview } from '../diagram/DiagramPreview.tsx';
 import { DifferenceList } from './DifferenceList.tsx';
+import { MarkedLines } from './MarkedLines.tsx';
 import { ProblemList } from './ProblemList.tsx';
 import { ReplaceButton } from './ReplaceButton.tsx';
 
@@ -32,7 +33,7 @@ export function ConfigPreviewDialog({
   readonly result: ConfigImport;
   readonly onClose: () => void;
 }) {
-  const { design, files, secrets, remarks, skipped } = result;
+  const { design, files, secrets, remarks, skipped, lines } = result;
   const [isComparing, setComparing] = useState(false);
   const kept = useMemo(() => keptValuesOf(design), [design]);
   const isSmall = Object.keys(design.elements).length <= MAX_PREVIEWED;
@@ -49,6 +50,7 @@ export function ConfigPreviewDialog({
           <ReportPart title="Mistakes in the files" problems={mistakesIn(design)} isOpen isError />
         )}
         <ReportPart title="Left out or assumed" problems={remarks} isOpen />
+        <MarkedLines lines={lines} />
         <ReportPart title="Secrets removed" problems={secrets} />
         {kept.length > 0 && (
           <details open>
@@ -57,10 +59,7 @@ export function ConfigPreviewDialog({
             <KeptValueList values={kept} />
           </details>
         )}
-        <ReportPart
-          title="Files skipped"
-          problems={skipped.map((place) => ({ place, message: 'Not configuration in a known format.' }))}
-        />
+        <ReportPart title="Files skipped" problems={skipped} />
         <details>
           <summary className="cursor-pointer py-1 font-semibold">Files read ({files.length})</summary>
           <ul>

@@ -1,21 +1,24 @@
-import { lineAt, type Report, type Section } from '../config/source.ts';
+import { RUNNING_STATE_ONLY, type Command } from '../config/command.ts';
+import { leaveOut } from '../config/source.ts';
 import { assignmentsIn } from '../config/splitWords.ts';
-import { changeSettings, createConfigEditor, reportUnsupportedCommand, type ConfigEditor } from './configEditor.ts';
-import type { PacemakerConfig } from './pacemakerConfig.ts';
+import { changeSettings, reportUnsupportedCommand, type ConfigEditor } from './configEditor.ts';
+import { clusterNode } from './pacemakerConfig.ts';
 import { namesIn, readPcsCommand, splitAt, type PcsCommand } from './pcsCommand.ts';
 import { applyConstraintCommand } from './pcsConstraintCommands.ts';
 import { applyResourceCommand } from './pcsResourceCommands.ts';
-import { commandsOf } from './shellCommands.ts';
+
+const RUNNING_STATE =
+  /^(?:cluster (?:auth|start|stop|enable|disable|sync|reload|kill)|host (?:de)?auth|(?:resource|stonith) (?:cleanup|refresh|restart|debug-\w+|failcount|fence|confirm))$/;
 
 /**
- * Parses the pcs 0.9 to 0.12 commands that build a configuration. Commands on a file (`-f`) count as pushed to the cluster.
+ * Applies a command of pcs 0.9 to 0.12, or reports why it cannot. A command on a file (`-f`) counts as pushed to the cluster.
  * @throws ConfigError
  */
-export function parsePcsCommands(section: Section, report: Report): PacemakerConfig {
-  const editor = createConfigEditor(lineAt(section, 0), report);
-  const commands = commandsOf(section, 'pcs', report).map(readPcsCommand);
-  for (const command of commands) if (!apply(editor, command)) reportUnsupportedCommand(editor, command.at);
-  return { ...editor.finish(), mayLackNodes: !commands.some(({ words }) => words[1] === 'setup') };
+export function applyPcsCommand(editor: ConfigEditor, call: Command): void {
+  const command = readPcsCommand(call);
+  if (RUNNING_STATE.test(command.words.slice(0, 2).join(' ')))
+    leaveOut(editor.report, command, RUNNING_STATE_ONLY, 'note');
+  else if (!apply(editor, command)) reportUnsupportedCommand(editor, command.at);
 }
 
 function apply(editor: ConfigEditor, command: PcsCommand): boolean {
@@ -50,7 +53,7 @@ function setUp(editor: ConfigEditor, { words, options, at }: PcsCommand): void {
   const [name, ...nodes] = [...(options.has('--name') ? [options.get('--name') ?? ''] : []), ...namesIn(head)];
   if (name !== undefined) editor.lists.properties.push({ name: 'cluster-name', value: name, at });
   // In pcs 0.9, the address of the second ring follows a comma.
-  for (const node of nodes) editor.node(node.split(',', 1)[0] ?? '', at);
+  for (const node of nodes) editor.putNode(clusterNode(node.split(',', 1)[0] ?? '', at));
   editor.report(at, 'Only the names of the cluster and its nodes were imported. Add /etc/corosync/corosync.conf.');
 }
 

@@ -1,0 +1,54 @@
+import type { Format } from './formats.ts';
+
+/** The formats whose sections are in braces. */
+export const BRACED: ReadonlySet<Format | undefined> = new Set(['drbd', 'corosync', 'multipath-conf', 'lsblk']);
+const INDENTED: ReadonlySet<Format> = new Set(['pcs', 'crm-mon']);
+
+/** The place of a line in the structure of its section. Both values are line indexes. */
+export interface Nesting {
+  /** The line that opens the block around it. */
+  readonly parent: number | undefined;
+  /** The line whose statement it continues, or whose block it closes. */
+  readonly head: number | undefined;
+}
+
+/** The nesting of each line by braces, indentation and backslashes. It is undefined for blank lines and comments. */
+export function nestLines(format: Format, lines: readonly string[]): readonly (Nesting | undefined)[] {
+  const open: { readonly index: number; readonly indent: number }[] = [];
+  let unfinished: number | undefined;
+  let isInComment = false;
+  return lines.map((line, index) => {
+    const text = line.trim();
+    if (text.startsWith('<!--')) isInComment = !/-->\s*<[^!]/.test(text);
+    const isComment = isInComment || (/^[#!]/.test(text) && (text.startsWith('#') || format === 'multipath-conf'));
+    if (text.includes('-->')) isInComment = false;
+    if (text === '' || isComment) return undefined;
+    const indent = line.length - line.trimStart().length;
+    if (INDENTED.has(format)) while ((open.at(-1)?.indent ?? -1) >= indent) open.pop();
+    const parent = open.at(-1)?.index;
+    const code = BRACED.has(format) ? codeOf(text) : text;
+    const head = unfinished ?? (BRACED.has(format) && /^[\]}]/.test(code) ? parent : undefined);
+    if (INDENTED.has(format)) open.push({ index, indent });
+    const balance = BRACED.has(format)
+      ? balanceOf(code, format === 'lsblk' ? /[[{]/ : /\{/, format === 'lsblk' ? /[\]}]/ : /\}/)
+      : 0;
+    if (balance < 0) open.splice(balance);
+    for (let count = Math.min(balance, 100); count > 0; count -= 1) open.push({ index: unfinished ?? index, indent });
+    const continues = code.endsWith('\\') || (format === 'drbd' && !/[;{}]$/.test(code));
+    unfinished = continues ? (unfinished ?? index) : undefined;
+    return { parent, head };
+  });
+}
+
+/** The number of braces that a line opens, minus the number that it closes. */
+export function braceBalance(text: string): number {
+  return balanceOf(codeOf(text), /\{/, /\}/);
+}
+
+function balanceOf(code: string, opening: RegExp, closing: RegExp): number {
+  return code.split(opening).length - code.split(closing).length;
+}
+
+function codeOf(text: string): string {
+  return (text.replace(/"[^"]*"/g, '""').split('#', 1)[0] ?? '').trimEnd();
+}

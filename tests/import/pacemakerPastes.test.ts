@@ -156,11 +156,11 @@ Node Attributes:
 
   test('alone, it names a DRBD agent without a promotable clone and asks for the configuration', () => {
     const paste = 'Cluster name: forest\nFull List of Resources:\n  * data\t(ocf:linbit:drbd):\t Stopped\n';
-    expect(tryImport({ paste })).toMatchObject({
-      error: [
-        { place: 'paste:1', message: expect.stringContaining('pcs config') },
-        { place: 'paste:3', message: expect.stringContaining('not in a promotable clone') },
-      ],
-    });
+    const problems = [
+      { place: 'paste:1', message: expect.stringContaining('pcs config') },
+      { place: 'paste:3', message: expect.stringContaining('not in a promotable clone') },
+    ];
+    expect(importFiles({ paste }).remarks).toEqual(expect.arrayContaining(problems));
+    expect(tryImport({ paste: paste.replace('Stopped', 'Started oak') })).toMatchObject({ error: problems });
   });
 });

@@ -41,8 +41,6 @@ export interface GlusterStatus {
   readonly volumes: GlusterVolumeStatus[];
   readonly heals: GlusterHealInfo[];
   readonly peers: GlusterPeerStatus[];
-  /** All lines that belong to the status. */
-  readonly lines: SourceLine[];
 }
 
 const HEADING = /^Status of volume: (\S+)/;
@@ -61,7 +59,7 @@ export function parseGlusterStatus(lines: readonly TextLine[]): {
   readonly status: GlusterStatus;
   readonly rest: readonly TextLine[];
 } {
-  const status: GlusterStatus = { volumes: [], heals: [], peers: [], lines: [] };
+  const status: GlusterStatus = { volumes: [], heals: [], peers: [] };
   const rest: TextLine[] = [];
   const texts = lines.map(({ text }) => text.slice(0, 1_000).replace(/\s+/g, ' '));
   let block: 'info' | 'table' | 'heal' | 'peer' = 'info';
@@ -102,7 +100,7 @@ export function parseGlusterStatus(lines: readonly TextLine[]): {
       addProcess(row.process);
       end = index + row.length;
     }
-    if (index < end || read(texts[index] ?? '', line.at)) status.lines.push(line.at);
+    if (index < end || read(texts[index] ?? '', line.at)) line.markUsed();
     else rest.push(line);
   }
   return { status, rest };

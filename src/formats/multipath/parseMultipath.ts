@@ -64,8 +64,13 @@ export interface MultipathMap extends Located {
   /** Vendor and product. */
   readonly model: string;
   size: number | undefined;
-  /** The SCSI address of each path. */
-  readonly paths: (Located & { readonly adapter: number; readonly lun: number; readonly isFailed: boolean })[];
+  /** The SCSI address and the kernel name of each path. */
+  readonly paths: (Located & {
+    readonly adapter: number | undefined;
+    readonly lun: number | undefined;
+    readonly device: string;
+    readonly isFailed: boolean;
+  })[];
 }
 
 /** Reads the output of `multipath -ll`, and skips the log lines of higher verbosity levels. */
@@ -75,15 +80,17 @@ export function parseMultipathList(section: Section): readonly MultipathMap[] {
     const text = line.slice(0, 400);
     const [, alias, wwid, model = ''] = /^(?:\w+: )?(\S+)\s+(?:\((\S+)\)\s+)?dm-\d+\s+([^,]*,.*)$/.exec(text) ?? [];
     const [, size] = /^\[?size=([\d.]+ ?\w)/.exec(text) ?? [];
-    const [, adapter, lun] = /^[|`\\_ -]+(\d+):\d+:\d+:(\d+)\s/.exec(text) ?? [];
+    const [, adapter, lun, device = ''] = /^[|`\\_ -]+(\d+|#):[\d#]+:[\d#]+:(\d+|#)\s+(\S*)/.exec(text) ?? [];
     const map = maps.at(-1);
     if (alias !== undefined) maps.push({ alias, wwid: wwid ?? alias, model, size: undefined, paths: [], at });
     else if (map && size !== undefined) map.size = readBinarySize(size);
     else if (map && lun !== undefined)
       map.paths.push({
-        adapter: Number(adapter),
-        lun: Number(lun),
-        isFailed: /\b(?:failed|faulty|offline)\b/.test(text),
+        // A path whose device was removed has the address #:#:#:#.
+        adapter: adapter === '#' ? undefined : Number(adapter),
+        lun: lun === '#' ? undefined : Number(lun),
+        device,
+        isFailed: /\b(?:failed|faulty|offline|shaky)\b/.test(text),
         at,
       });
   }

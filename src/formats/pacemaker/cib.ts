@@ -129,6 +129,8 @@ export interface CibStatus {
   readonly running: readonly { readonly id: string; readonly node: string; readonly isPromoted: boolean }[];
   /** The transient node attributes, which include promotion scores and fail counts. */
   readonly attributes: readonly (Option & { readonly node: string })[];
+  /** Present for the output of crm_mon, which may not show why a resource is stopped. */
+  readonly isSummary?: true | undefined;
 }
 
 export interface Cib {

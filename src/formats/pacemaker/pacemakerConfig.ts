@@ -15,6 +15,7 @@ import {
   type Expression,
   type OtherStatement,
 } from './cib.ts';
+import type { StatusFaults } from './statusFaults.ts';
 
 // What the parsers of the CIB, crmsh and pcs produce: a `Cib` in which every statement and setting has its line.
 
@@ -38,7 +39,10 @@ export interface Status extends CibStatus, Located {
   readonly running: (CibStatus['running'][number] & Located)[];
   readonly attributes: (Setting & { readonly node: string })[];
   /** The nodes that were not online. */
-  readonly offline: (Located & { readonly name: string })[];
+  readonly offline: (Located & { readonly name: string; readonly state: 'offline' | 'unclean' | 'pending' })[];
+  readonly faults: StatusFaults;
+  /** Set if another status shows where the resources run. The faults are past if that one is a later status from the same host. */
+  readonly use?: 'faults' | 'past-faults';
 }
 
 export interface PacemakerConfig extends Cib, Located {

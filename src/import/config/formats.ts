@@ -55,7 +55,7 @@ const SIGNATURES: readonly (readonly [SectionFormat, RegExp])[] = [
   ['multipath-conf', /^(?:defaults|blacklist|blacklist_exceptions|devices|multipaths|overrides)\s*\{/],
   ['drbd', /^(?:resource\s+(?:"[^"]*"|[^\s{']+)\s*(?:\{|#|$)|(?:global|common|skip)\s*(?:\{|$)|include\s+\S+\s*;)/],
   ['drbd-status', /^[^\s:]+ (?:node-id:\d+ )?role:(?:Primary|Secondary)(?: [a-z-]+:\S+)*$/],
-  ['proc-drbd', /^(?:version: \d\S* \(api:\d|\d+: cs:[A-Z]\w+ (?:ro|st):)/],
+  ['proc-drbd', /^(?:version: \d\S* \(api:\d|\d+: cs:[A-Z]\w+ +(?:ro|st):)/],
   ['mount', /^\S+ on \/.* type \S+ \(r[ow]\b/],
   ['sbd-dump', /^(?:==Dumping header on disk |Header version\s+: \d|Timeout \((?:watchdog|msgwait)\)\s*:)/],
   ['reactor', /^\[\[?(?:promoter|prometheus|umh|debugger|agentx|log)[.\]]|^snippets\s*=/],

@@ -53,7 +53,7 @@ const STATEMENTS: Readonly<Record<SectionFormat, RegExp>> = {
   mount: /\son\s.*\stype\s/,
   exports: /^["/]|\((?:r[ow]|a?sync|fsid|no_)/,
   'multipath-conf': /[{}]/,
-  'multipath-list': /dm-\d|size=|policy=|prio=|\d:\d|^[|`\\][ _-]|^\[|\s\|\s/,
+  'multipath-list': /dm-\d|size=|policy=|prio=|\d:\d|#:#|^[|`\\][ _-]|^\[|\s\|\s/,
   lsblk: /^(?:[{}[\]]|"\w)/,
   hosts: /^[\da-f]*[.:][\da-f.:]+(?:%\S+)?(?:\s|$)/i,
   addresses: /^(?:\d+:\s|inet6?\s|link\/|valid_lft\s|altname\s|[\da-f]*[.:][\da-f.:]+$)/i,

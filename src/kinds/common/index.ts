@@ -58,7 +58,7 @@ export const common = defineKind({
   describeState,
   caveats: findCaveats,
   managed,
-  unsimulatedMistakes: ['common/copies-differ', 'common/host-name-differs'],
+  unsimulatedMistakes: ['common/copies-differ', 'common/file-omits-own-host', 'common/host-name-differs'],
   connections,
   migrations: [],
 });

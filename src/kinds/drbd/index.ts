@@ -29,7 +29,10 @@ export const drbd = defineKind({
   unsimulatedMistakes: [
     'drbd/address-not-on-host',
     'drbd/connections-incomplete',
+    'drbd/disk-not-up-to-date',
     'drbd/fence-handler-missing',
+    'drbd/io-blocked',
+    'drbd/peer-disconnected',
     'drbd/volume-definition-invalid',
   ],
   roleOf,

@@ -25,7 +25,7 @@ export const san = defineKind({
   coloredTypes: [SanSwitch],
   describeState,
   managed,
-  unsimulatedMistakes: ['san/path-failed'],
+  unsimulatedMistakes: ['san/multipath-bypassed', 'san/path-failed'],
   migrations: [],
 });
 

@@ -155,6 +155,7 @@ export const importedCibSchema: z.ZodType<ImportedCib> = z.strictObject({
     .strictObject({
       running: z.array(z.strictObject({ id: text, node: text, isPromoted: z.boolean() })),
       attributes: z.array(z.strictObject({ node: text, name: text, value: text })),
+      isSummary: z.literal(true).optional(),
     })
     .optional(),
   absentKeys: z.array(text),

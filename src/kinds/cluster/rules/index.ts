@@ -1,4 +1,5 @@
 import type { Rule } from '#core/rules/rule.ts';
+import { rule as actionFailed } from './action-failed/rule.ts';
 import { rule as agentParameterMissing } from './agent-parameter-missing/rule.ts';
 import { rule as cloneNotInterleaved } from './clone-not-interleaved/rule.ts';
 import { rule as clusterFilesystemNeedsFreeze } from './cluster-filesystem-needs-freeze/rule.ts';
@@ -24,6 +25,7 @@ import { rule as fenceDeviceValueMalformed } from './fence-device-value-malforme
 import { rule as fenceDeviceWithoutTarget } from './fence-device-without-target/rule.ts';
 import { rule as fenceRace } from './fence-race/rule.ts';
 import { rule as fenceScsiOnMultipath } from './fence-scsi-on-multipath/rule.ts';
+import { rule as fencingFailed } from './fencing-failed/rule.ts';
 import { rule as fencingNeedsTargetSystem } from './fencing-needs-target-system/rule.ts';
 import { rule as fencingOff } from './fencing-off/rule.ts';
 import { rule as fencingTimeoutTooShort } from './fencing-timeout-too-short/rule.ts';
@@ -53,6 +55,7 @@ import { rule as mountAlsoInFstab } from './mount-also-in-fstab/rule.ts';
 import { rule as noRing } from './no-ring/rule.ts';
 import { rule as nodeIdDuplicate } from './node-id-duplicate/rule.ts';
 import { rule as nodeNotAvailable } from './node-not-available/rule.ts';
+import { rule as nodeOffline } from './node-offline/rule.ts';
 import { rule as o2cbBesidePacemaker } from './o2cb-beside-pacemaker/rule.ts';
 import { rule as o2cbCannotHoldCluster } from './o2cb-cannot-hold-cluster/rule.ts';
 import { rule as orderMissing } from './order-missing/rule.ts';
@@ -67,9 +70,11 @@ import { rule as quorumDeviceSharesFate } from './quorum-device-shares-fate/rule
 import { rule as quorumDeviceSyncTooShort } from './quorum-device-sync-too-short/rule.ts';
 import { rule as quorumIgnored } from './quorum-ignored/rule.ts';
 import { rule as quorumIgnoredWithFencing } from './quorum-ignored-with-fencing/rule.ts';
+import { rule as quorumLost } from './quorum-lost/rule.ts';
 import { rule as reactorCannotStart } from './reactor-cannot-start/rule.ts';
 import { rule as reservationUnusable } from './reservation-unusable/rule.ts';
 import { rule as resourceNotManaged } from './resource-not-managed/rule.ts';
+import { rule as resourceNotRunning } from './resource-not-running/rule.ts';
 import { rule as ringNamedTwice } from './ring-named-twice/rule.ts';
 import { rule as ringsShareFate } from './rings-share-fate/rule.ts';
 import { rule as sbdDiskOutOfReach } from './sbd-disk-out-of-reach/rule.ts';
@@ -98,6 +103,7 @@ import { rule as watchdogShorterThanPathFailover } from './watchdog-shorter-than
 import { rule as watchdogShorterThanQuorumDevice } from './watchdog-shorter-than-quorum-device/rule.ts';
 
 export const rules: readonly Rule[] = [
+  actionFailed,
   agentParameterMissing,
   cloneNotInterleaved,
   clusterFilesystemNeedsFreeze,
@@ -123,6 +129,7 @@ export const rules: readonly Rule[] = [
   fenceDeviceWithoutTarget,
   fenceRace,
   fenceScsiOnMultipath,
+  fencingFailed,
   fencingNeedsTargetSystem,
   fencingOff,
   fencingTimeoutTooShort,
@@ -152,6 +159,7 @@ export const rules: readonly Rule[] = [
   noRing,
   nodeIdDuplicate,
   nodeNotAvailable,
+  nodeOffline,
   o2cbBesidePacemaker,
   o2cbCannotHoldCluster,
   orderMissing,
@@ -166,9 +174,11 @@ export const rules: readonly Rule[] = [
   quorumDeviceSyncTooShort,
   quorumIgnored,
   quorumIgnoredWithFencing,
+  quorumLost,
   reactorCannotStart,
   reservationUnusable,
   resourceNotManaged,
+  resourceNotRunning,
   ringNamedTwice,
   ringsShareFate,
   sbdDiskOutOfReach,

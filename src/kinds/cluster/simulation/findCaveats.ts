@@ -1,5 +1,6 @@
 import { createDisjointSets } from '#core/model/disjointSets.ts';
 import { groupBy } from '#core/model/groupBy.ts';
+import { placementOf } from '#core/model/simulationState.ts';
 import type { Caveat } from '#core/simulation/caveat.ts';
 import { kindOf } from '#formats/pacemaker/agents.ts';
 import {
@@ -28,7 +29,7 @@ interface Doubt {
 }
 
 /** Warns of imported statements that are not simulated but are tied by constraints to a mount, a service or other storage. */
-export function findCaveats({ index, managed }: ViewContext): readonly Caveat[] {
+export function findCaveats({ index, managed, simulation }: ViewContext): readonly Caveat[] {
   return index.all(Cluster).flatMap((cluster) => {
     if (!importedCibOf(cluster)) return [];
     const memberIds = index
@@ -47,7 +48,10 @@ export function findCaveats({ index, managed }: ViewContext): readonly Caveat[] 
     }
     const linked = [...linkedResources(merged, units)];
     const connected = groupBy(linked, ([id]) => sets.find(id));
-    return [otherStatements, remoteNodes, unknownState, unknownAttributes, competingColocations]
+    const isPlaced = (id: string): boolean =>
+      placementOf(simulation, linkedResources(merged, units).get(id)?.id ?? '').startedOn.length > 0;
+    const shownStopped = (): readonly Doubt[] => stoppedInStatus(cluster, cib, isPlaced);
+    return [shownStopped, otherStatements, remoteNodes, unknownState, unknownAttributes, competingColocations]
       .flatMap((find) => find(cib))
       .flatMap(({ message, at, resourceIds }) => {
         const affected = resourceIds.includes('*')
@@ -57,6 +61,16 @@ export function findCaveats({ index, managed }: ViewContext): readonly Caveat[] 
         return elementIds.length > 0 ? [{ message, elementIds, ...(at && { origin: at }) }] : [];
       });
   });
+}
+
+/** A caveat for the resources that crm_mon shows as stopped, if the simulation starts them. */
+function stoppedInStatus(cluster: Cluster, cib: Cib, isPlaced: (id: string) => boolean): readonly Doubt[] {
+  const fault = cluster.imported?.mistakes?.find(({ ruleId }) => ruleId === 'cluster/resource-not-running');
+  if (!fault || !cib.status?.isSummary) return [];
+  const running = new Set(cib.status.running.map(({ id }) => id));
+  const resourceIds = cib.resources.flatMap(({ id }) => (!running.has(id) && isPlaced(id) ? id : []));
+  const message = 'The simulation starts resources that do not run according to the imported status.';
+  return [{ message, at: { file: fault.file, line: fault.line }, resourceIds }];
 }
 
 function otherStatements({ others }: Cib): readonly Doubt[] {

@@ -19,6 +19,7 @@ import { rule as deviceDuplicate } from './device-duplicate/rule.ts';
 import { rule as deviceMalformed } from './device-malformed/rule.ts';
 import { rule as failureDomainNamedTwice } from './failure-domain-named-twice/rule.ts';
 import { rule as failureDomainUnused } from './failure-domain-unused/rule.ts';
+import { rule as fileOmitsOwnHost } from './file-omits-own-host/rule.ts';
 import { rule as filesystemMountedTwice } from './filesystem-mounted-twice/rule.ts';
 import { rule as filesystemMovesApart } from './filesystem-moves-apart/rule.ts';
 import { rule as filesystemOnFiles } from './filesystem-on-files/rule.ts';
@@ -107,6 +108,7 @@ export const rules: readonly Rule[] = [
   deviceMalformed,
   failureDomainNamedTwice,
   failureDomainUnused,
+  fileOmitsOwnHost,
   filesystemMountedTwice,
   filesystemMovesApart,
   filesystemOnFiles,

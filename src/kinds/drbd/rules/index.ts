@@ -13,6 +13,7 @@ import { rule as congestionNeedsProtocolA } from './congestion-needs-protocol-a/
 import { rule as connectionsIncomplete } from './connections-incomplete/rule.ts';
 import { rule as dataSetAcrossResources } from './data-set-across-resources/rule.ts';
 import { rule as deviceTooLarge } from './device-too-large/rule.ts';
+import { rule as diskNotUpToDate } from './disk-not-up-to-date/rule.ts';
 import { rule as diskTimeoutSet } from './disk-timeout-set/rule.ts';
 import { rule as dualPrimaryIn90 } from './dual-primary-in-9-0/rule.ts';
 import { rule as dualPrimaryMoreThanTwoReplicas } from './dual-primary-more-than-two-replicas/rule.ts';
@@ -34,6 +35,7 @@ import { rule as firstSyncTakesDays } from './first-sync-takes-days/rule.ts';
 import { rule as flushesOffCacheNotTold } from './flushes-off-cache-not-told/rule.ts';
 import { rule as flushesOffWithoutBattery } from './flushes-off-without-battery/rule.ts';
 import { rule as generationNotOnTarget } from './generation-not-on-target/rule.ts';
+import { rule as ioBlocked } from './io-blocked/rule.ts';
 import { rule as ioErrorPassedOn } from './io-error-passed-on/rule.ts';
 import { rule as keptDataOnSecondary } from './kept-data-on-secondary/rule.ts';
 import { rule as keptDataOverwrittenByMetadata } from './kept-data-overwritten-by-metadata/rule.ts';
@@ -58,6 +60,7 @@ import { rule as onNoDataDiffers } from './on-no-data-differs/rule.ts';
 import { rule as osDiskReplicated } from './os-disk-replicated/rule.ts';
 import { rule as partnerIdle } from './partner-idle/rule.ts';
 import { rule as pathsShareAFate } from './paths-share-a-fate/rule.ts';
+import { rule as peerDisconnected } from './peer-disconnected/rule.ts';
 import { rule as portBelowConvention } from './port-below-convention/rule.ts';
 import { rule as portDuplicate } from './port-duplicate/rule.ts';
 import { rule as portOfAService } from './port-of-a-service/rule.ts';
@@ -125,6 +128,7 @@ export const rules: readonly Rule[] = [
   connectionsIncomplete,
   dataSetAcrossResources,
   deviceTooLarge,
+  diskNotUpToDate,
   diskTimeoutSet,
   dualPrimaryIn90,
   dualPrimaryMoreThanTwoReplicas,
@@ -146,6 +150,7 @@ export const rules: readonly Rule[] = [
   flushesOffCacheNotTold,
   flushesOffWithoutBattery,
   generationNotOnTarget,
+  ioBlocked,
   ioErrorPassedOn,
   keptDataOnSecondary,
   keptDataOverwrittenByMetadata,
@@ -170,6 +175,7 @@ export const rules: readonly Rule[] = [
   osDiskReplicated,
   partnerIdle,
   pathsShareAFate,
+  peerDisconnected,
   portBelowConvention,
   portDuplicate,
   portOfAService,

@@ -42,6 +42,7 @@ import { rule as nfsServerOnFixedMount } from './nfs-server-on-fixed-mount/rule.
 import { rule as nfsServerScopesDiffer } from './nfs-server-scopes-differ/rule.ts';
 import { rule as nfsServerWithoutAddress } from './nfs-server-without-address/rule.ts';
 import { rule as nfsServersTogether } from './nfs-servers-together/rule.ts';
+import { rule as nfsServiceStateLocal } from './nfs-service-state-local/rule.ts';
 import { rule as nfsStateExported } from './nfs-state-exported/rule.ts';
 import { rule as nfsStateMalformed } from './nfs-state-malformed/rule.ts';
 import { rule as nfsStateOutsideMount } from './nfs-state-outside-mount/rule.ts';
@@ -103,6 +104,7 @@ export const rules: readonly Rule[] = [
   nfsServerScopesDiffer,
   nfsServerWithoutAddress,
   nfsServersTogether,
+  nfsServiceStateLocal,
   nfsStateExported,
   nfsStateMalformed,
   nfsStateOutsideMount,

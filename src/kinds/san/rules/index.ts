@@ -24,6 +24,7 @@ import { rule as lunNumberDuplicate } from './lun-number-duplicate/rule.ts';
 import { rule as lunsLargerThanArray } from './luns-larger-than-array/rule.ts';
 import { rule as mountWithoutNetdev } from './mount-without-netdev/rule.ts';
 import { rule as mtuDiffers } from './mtu-differs/rule.ts';
+import { rule as multipathBypassed } from './multipath-bypassed/rule.ts';
 import { rule as multipathPluginUnknown } from './multipath-plugin-unknown/rule.ts';
 import { rule as noMultipath } from './no-multipath/rule.ts';
 import { rule as noPathFailsAtOnce } from './no-path-fails-at-once/rule.ts';
@@ -87,6 +88,7 @@ export const rules: readonly Rule[] = [
   lunsLargerThanArray,
   mountWithoutNetdev,
   mtuDiffers,
+  multipathBypassed,
   multipathPluginUnknown,
   noMultipath,
   noPathFailsAtOnce,

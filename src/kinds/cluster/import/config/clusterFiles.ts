@@ -4,7 +4,7 @@ import { isIpAddress } from '#core/network/isIpAddress.ts';
 import type { PacemakerConfig } from '#formats/pacemaker/pacemakerConfig.ts';
 import type { CorosyncConfig, CorosyncNode } from '#formats/corosync/parseCorosync.ts';
 import { settingOf, type Setting } from '#formats/config/source.ts';
-import { PACEMAKER_FORMATS } from '#import/config/formats.ts';
+import { PACEMAKER_CONFIGURATION, PACEMAKER_FORMATS } from '#import/config/formats.ts';
 import type { Server } from '#kinds/common/index.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 
@@ -27,7 +27,9 @@ export function nodeNameOf(node: CorosyncNode): Setting | undefined {
 /** Adds the servers named in cluster files before other files are read, because these names match `uname -n`. */
 export function nameClusterNodes({ documents, hosts }: ImportContext): void {
   const byNodeId = new Map<string | undefined, Server>();
-  for (const { name, id, at } of documents(...PACEMAKER_FORMATS).flatMap(({ content }) => content.nodes)) {
+  for (const { name, id, at } of documents(...PACEMAKER_FORMATS).flatMap(({ content }) =>
+    content.status?.use ? [] : content.nodes,
+  )) {
     byNodeId.set(id, hosts.node(name, at));
   }
   for (const node of documents('corosync').flatMap(({ content }) => content.nodes)) {
@@ -47,15 +49,19 @@ export function nameClusterNodes({ documents, hosts }: ImportContext): void {
 
 /** Groups the files by the nodes that they share. A file without nodes joins the cluster of its host, or else the first cluster. */
 export function groupClusterFiles({ documents, hosts }: ImportContext): readonly ClusterFiles[] {
+  // A status does not describe a cluster on its own.
+  const pacemaker = documents(...PACEMAKER_CONFIGURATION).length > 0 ? documents(...PACEMAKER_FORMATS) : [];
   const files = [
     ...documents('corosync').map((document) => ({
       document,
       names: document.content.nodes.flatMap((node) => nodeNameOf(node)?.value ?? []),
     })),
-    ...documents(...PACEMAKER_FORMATS).map((document) => ({
-      document,
-      names: document.content.nodes.map(({ name }) => name),
-    })),
+    ...pacemaker
+      .filter(({ content }) => !content.status?.use)
+      .map((document) => ({
+        document,
+        names: document.content.nodes.map(({ name }) => name),
+      })),
   ].map(({ document, names }) => ({ document, keys: names.map((name) => hosts.find(name)?.id ?? name) }));
   const sets = createDisjointSets();
   for (const { keys } of files) for (const key of keys) sets.join(keys[0] ?? key, key);

@@ -1,6 +1,8 @@
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { ConfigImporter } from '#kinds/contract/configImporter.ts';
 import { Cluster } from '../../index.ts';
+import { checkOwnHost } from './checkOwnHost.ts';
+import { checkStatus } from './checkStatus.ts';
 import { nameClusterNodes } from './clusterFiles.ts';
 import { clusterComparisons } from './comparisons.ts';
 import { importClusters } from './importClusters.ts';
@@ -16,6 +18,10 @@ export const configImporter: ConfigImporter<ImportContext> = {
       importReactor(context);
       reportUnusedSbd(context);
       context.managers.push(...context.draft.all(Cluster));
+    },
+    finish: () => {
+      checkOwnHost(context);
+      checkStatus(context);
     },
   }),
   complete: linkConfigurations,

@@ -53,6 +53,7 @@ export function keepConfiguration(
     status: status && {
       running: status.running.flatMap(({ id, node, isPromoted }) => (known.has(id) ? { id, node, isPromoted } : [])),
       attributes: status.attributes.filter(({ name }) => !name.startsWith('last-failure-')),
+      isSummary: status.isSummary,
     },
     absentKeys: [],
   };

@@ -31,7 +31,8 @@ export function mergePacemaker(configs: readonly PacemakerConfig[]): {
     constraints: parts.flatMap(({ constraints }) => constraints),
     levels: parts.flatMap(({ levels }) => levels),
     others: parts.flatMap((part) => part.others),
-    status: configs.find(({ status }) => status)?.status,
+    status: (configs.find(({ status, nodes }) => status && nodes.length > 0) ?? configs.find(({ status }) => status))
+      ?.status,
   };
   return { config, copies: config && others.length > 0 ? [config, ...others].map(pacemakerSettingsToCompare) : [] };
 }

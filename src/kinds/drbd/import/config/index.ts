@@ -4,6 +4,7 @@ import type { ConfigImporter } from '#kinds/contract/configImporter.ts';
 import type { ReplicatedResource, StorageProvider } from '#kinds/common/import/config/storageProviders.ts';
 import { Filesystem, Service } from '#kinds/common/index.ts';
 import { Resource, Volume } from '../../index.ts';
+import { checkOwnHost } from './checkOwnHost.ts';
 import { drbdComparisons } from './comparisons.ts';
 import { importDrbd } from './importDrbd.ts';
 import { addUndefinedResource, toReplicated, type ImportedResource } from './importedResource.ts';
@@ -21,6 +22,7 @@ export const configImporter: ConfigImporter<ImportContext> = {
       },
       finish: () => {
         roles?.apply(imported);
+        checkOwnHost(context, imported);
         finish(context);
       },
     };

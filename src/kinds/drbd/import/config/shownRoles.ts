@@ -2,8 +2,10 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { quoted } from '#formats/config/source.ts';
 import type { DrbdNodeState, DrbdState } from '#formats/drbd/parseDrbdStatus.ts';
 import type { HostDocument } from '#import/config/documents.ts';
+import { PACEMAKER_CONFIGURATION } from '#import/config/formats.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { Server } from '#kinds/common/index.ts';
+import { checkStatus, type MatchedSighting } from './checkStatus.ts';
 import type { ImportedResource } from './importedResource.ts';
 
 type Roles = ReadonlyMap<Server, DrbdNodeState>;
@@ -11,7 +13,7 @@ type Roles = ReadonlyMap<Server, DrbdNodeState>;
 /** The DRBD roles from status output. They override the roles inferred from fstab or cluster constraints. */
 export interface ShownRoles {
   of(imported: ImportedResource): Roles;
-  /** Sets the roles of the replicas, and reports each status that belongs to none of the resources. */
+  /** Sets the roles of the replicas, records the faults, and reports each status that belongs to none of the resources. */
   apply(resources: readonly ImportedResource[]): void;
 }
 
@@ -43,7 +45,7 @@ export function createShownRoles(context: ImportContext): ShownRoles {
   const findWriters = (): ReadonlyMap<string, readonly Writer[]> =>
     groupBy(writersIn(context), ({ storageId }) => storageId);
   let writers = findWriters();
-  const matched = new Set<Sighting>();
+  const matched = new Map<Sighting, MatchedSighting>();
   const of = (imported: ImportedResource): Roles => {
     const servers = imported.replicas.map(({ server }) => server);
     const names = [imported.resource.resourceName, ...imported.volumes.map(({ minor }) => minor)];
@@ -53,9 +55,9 @@ export function createShownRoles(context: ImportContext): ShownRoles {
     const mounted = imported.volumes.flatMap(({ id }) => writers.get(id) ?? []);
     const roles = new Map(mounted.map(({ server, state }) => [server, state]));
     for (const sighting of own.sort((a, b) => a.order - b.order)) {
-      matched.add(sighting);
-      for (const [server, state] of nodesOf(context, sighting, servers))
-        if (server && state.role) roles.set(server, state);
+      const nodes = nodesOf(context, sighting, servers);
+      matched.set(sighting, { ...sighting, imported, servers: new Map(nodes.map(([server, node]) => [node, server])) });
+      for (const [server, state] of nodes) if (server && state.role) roles.set(server, state);
     }
     return roles;
   };
@@ -68,10 +70,16 @@ export function createShownRoles(context: ImportContext): ShownRoles {
         const roles = of(imported);
         if (roles.size > 0) applyRoles(context, imported, roles);
       }
-      for (const { state } of sightings.filter((one) => !matched.has(one))) {
+      // Without any configuration, the report already asks for it.
+      const isConfigured = documents('drbd', 'reactor', ...PACEMAKER_CONFIGURATION).length > 0;
+      for (const { state } of sightings.filter((one) => isConfigured && !matched.has(one))) {
         const name = quoted(state.name ?? `/dev/drbd${state.minor}`);
         draft.report(state.own.at, `No given file defines ${name} on this host. Add the output of drbdadm dump.`);
       }
+      checkStatus(
+        context,
+        sightings.map((one) => matched.get(one) ?? { ...one, imported: undefined, servers: new Map() }),
+      );
     },
   };
 }

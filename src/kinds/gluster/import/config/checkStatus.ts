@@ -31,9 +31,10 @@ export function checkStatus(context: ImportContext): void {
   const observations = documents('gluster-text').flatMap((document) => {
     const { status } = document.content;
     const scope = { ...context, document, bricksByVolume, findBrick };
-    if (status.lines[0] && bricks.size === 0)
+    const first = status.volumes[0] ?? status.heals[0] ?? status.peers[0];
+    if (first && bricks.size === 0)
       draft.report(
-        status.lines[0],
+        first.at,
         'The status of GlusterFS does not include its configuration. Add the output of gluster volume info.',
       );
     return [

@@ -10,6 +10,7 @@ import type { UnknownDevice } from '#kinds/common/import/config/storageProviders
 import type { HostDocument } from '#import/config/documents.ts';
 import { reportConflicts } from '#import/config/reportConflicts.ts';
 import { applyMultipathSettings, checkMultipathConf } from './multipathSettings.ts';
+import type { PathDevices } from './pathDevices.ts';
 
 export interface SanImport {
   /** Adds a LUN with unknown values, on a placeholder array for the cluster's storage. */
@@ -42,7 +43,7 @@ interface Scope extends ImportContext {
 }
 
 /** Imports the LUNs of multipath.conf and `multipath -ll`. LUNs with the same vendor and product go into one array. */
-export function importSan(context: ImportContext): SanImport {
+export function importSan(context: ImportContext, paths: PathDevices): SanImport {
   const { draft, documents, hosts, devices } = context;
   const scope: Scope = { ...context, arrays: new Map(), initiators: new Map() };
   const luns = [...groupBy(sightingsOf(context), ({ wwid }) => wwid).values()];
@@ -72,7 +73,8 @@ export function importSan(context: ImportContext): SanImport {
         initiatorIds: [],
       };
       const lun = draft.add(Lun, { name: alias, at: line }, lunFields, ['number', 'volumeGroup', 'initiatorIds']);
-      if (map?.paths[0]) draft.set(lun, 'number', map.paths[0].lun, map.paths[0].at);
+      const numbered = map?.paths.find((path) => path.lun !== undefined);
+      if (numbered) draft.set(lun, 'number', numbered.lun, numbered.at);
       const names = new Set([wwid, ...named.flatMap((one) => one.alias ?? [])]);
       const links = ['dm-uuid-mpath-', 'scsi-']
         .map((prefix) => prefix + wwid)
@@ -88,14 +90,7 @@ export function importSan(context: ImportContext): SanImport {
       );
       // Process the paths that a host reports first, so that they take precedence over assumed paths.
       for (const one of sightings.toSorted((a, b) => Number(!a.map) - Number(!b.map))) {
-        for (const path of one.map?.paths.filter(({ isFailed }) => isFailed) ?? []) {
-          draft.mistake(
-            lun,
-            'san/path-failed',
-            path.at,
-            `The path ${path.at.text.replace(/^\D*(\S+ \S+).*$/, '$1')} from ${hosts.of(one.document).name} to ${alias} has failed.`,
-          );
-        }
+        if (one.map) paths.add(lun, hosts.of(one.document), one.map);
         if (one.map || one.document.host !== undefined) connect(scope, lun, hosts.of(one.document), one);
       }
     }

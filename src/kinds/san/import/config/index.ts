@@ -6,12 +6,20 @@ import type { FstabMount } from '#kinds/common/import/config/storageProviders.ts
 import { Lun } from '../../index.ts';
 import { sanComparisons } from './comparisons.ts';
 import { importSan } from './importSan.ts';
+import { createPathDevices } from './pathDevices.ts';
 
 export const configImporter: ConfigImporter<ImportContext> = {
-  start: (context) => ({
-    storage: () =>
-      void context.storage.providers.push({ ...importSan(context), mounted: (fact) => checkNetdev(context, fact) }),
-  }),
+  start: (context) => {
+    const paths = createPathDevices(context);
+    return {
+      storage: () =>
+        void context.storage.providers.push({
+          ...importSan(context, paths),
+          mounted: (fact) => checkNetdev(context, fact),
+        }),
+      finish: () => paths.checkUsers(),
+    };
+  },
   comparisons: { storage: sanComparisons },
   uniqueFields: [[Lun, 'volumeGroup']],
 };

@@ -1,0 +1,136 @@
+import type { ElementBase } from '#core/model/element.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import { joinNames } from '#core/rules/formatNames.ts';
+import type { Located } from '#formats/config/source.ts';
+import type { Status } from '#formats/pacemaker/pacemakerConfig.ts';
+import type { HostDocument } from '#import/config/documents.ts';
+import { PACEMAKER_FORMATS } from '#import/config/formats.ts';
+import type { ImportContext } from '#kinds/common/import/config/context.ts';
+import { recordFaults, type Fault } from '#kinds/common/import/config/recordFaults.ts';
+import { Cluster, Member } from '../../index.ts';
+import { compileCib, type Item } from '../../simulation/scheduler/compileCib.ts';
+import { describeFailedAction } from './describeFailedAction.ts';
+
+type StatusDocument = HostDocument<(typeof PACEMAKER_FORMATS)[number]>;
+type Described = Pick<Fault, 'ruleId' | 'message' | 'at'>;
+
+/** What the configuration asks for. Without one, the status alone decides. */
+interface Intent {
+  readonly hasFencing: boolean;
+  shouldRun(id: string): boolean;
+  shouldBePromoted(id: string): boolean;
+}
+
+/** Records the faults in the status of each cluster. Without a configuration, a node gets the findings. */
+export function checkStatus(context: ImportContext): void {
+  const { draft, documents, hosts } = context;
+  const clusterIds = new Map(draft.all(Member).map(({ serverId, clusterId }) => [serverId, clusterId]));
+  const clusters = new Map(draft.all(Cluster).map((cluster) => [cluster.id, cluster]));
+  const clusterOf = (document: StatusDocument): Cluster | undefined => {
+    const node = firstNodeIn(document);
+    const server = node ? hosts.find(node.name) : hosts.findOf(document);
+    return clusters.get(clusterIds.get(server?.id ?? '') ?? '') ?? (node ? undefined : draft.all(Cluster)[0]);
+  };
+  for (const [cluster, group] of groupBy(documents(...PACEMAKER_FORMATS), clusterOf)) {
+    if (!group.some(({ content }) => content.status)) continue;
+    const configured = itemsIn(group);
+    const withStatus = group.filter(({ content }) => content.status);
+    // The status of a CIB repeats that of crm_mon.
+    const printed = withStatus.filter(({ format }) => format !== 'cib');
+    const faults = (printed.length > 0 ? printed : withStatus).flatMap((document) => {
+      const { status } = document.content;
+      const node = firstNodeIn(document);
+      const element = (): ElementBase => cluster ?? (node ? hosts.named(node.name, node.at) : hosts.of(document));
+      if (!status) return [];
+      return describeFaults(status, intentOf(document, configured, cluster)).map((one) => ({
+        ...one,
+        element,
+        isSuperseded: status.use === 'past-faults',
+      }));
+    });
+    recordFaults(draft, faults);
+  }
+}
+
+function firstNodeIn({
+  content: { nodes, status },
+}: StatusDocument): (Located & { readonly name: string }) | undefined {
+  const [action] = status?.faults.actions.filter(({ node }) => node !== '') ?? [];
+  return nodes[0] ?? status?.offline[0] ?? (action && { name: action.node, at: action.at });
+}
+
+/** The configured resources by the id of each primitive, and whether the primitive is enabled. */
+function itemsIn(documents: readonly StatusDocument[]): ReadonlyMap<string, Item & { readonly isEnabled: boolean }> {
+  return new Map(
+    documents
+      .flatMap(({ content }) => compileCib(content).items)
+      .flatMap((item) => item.primitiveIds.map((id, at) => [id, { ...item, isEnabled: at < item.enabled }] as const)),
+  );
+}
+
+function intentOf({ format }: StatusDocument, items: ReturnType<typeof itemsIn>, cluster: Cluster | undefined): Intent {
+  // The history in a CIB also has deleted resources, and does not show which ones are promotable.
+  const isShown = format !== 'cib';
+  return {
+    hasFencing: isShown || cluster?.fencing !== 'off',
+    shouldRun: (id) => items.get(id)?.isEnabled ?? isShown,
+    shouldBePromoted: (id) => {
+      const item = items.get(id);
+      return item ? item.isEnabled && (item.clone?.promotedMax ?? 0) > 0 : isShown;
+    },
+  };
+}
+
+function describeFaults({ faults, offline }: Status, intent: Intent): readonly Described[] {
+  const as = (ruleId: string, { at }: Located, message: string): Described => ({ ruleId, at, message });
+  const explained = new Set(faults.actions.map(({ resourceId }) => resourceId));
+  const stopped = faults.stopped.filter(({ id }) => intent.shouldRun(id));
+  const names = [...new Set(stopped.map(({ id }) => id))];
+  const listed = names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES), `${names.length - MAX_NAMES} more`] : names;
+  return [
+    ...faults.actions.map((one) => as('cluster/action-failed', one, describeFailedAction(one))),
+    ...faults.fencing.map((one) =>
+      as(
+        'cluster/fencing-failed',
+        one,
+        `Fencing ${one.node} failed. Pacemaker does not recover the resources of a lost node until it is fenced.`,
+      ),
+    ),
+    ...faults.noQuorum.map((one) =>
+      as(
+        'cluster/quorum-lost',
+        one,
+        'The partition that printed this status has no quorum. By default, Pacemaker then stops all its resources.',
+      ),
+    ),
+    ...offline.map((one) =>
+      as('cluster/node-offline', one, `${one.name} ${NODE_STATES[intent.hasFencing ? one.state : 'offline']}.`),
+    ),
+    ...faults.failed
+      .filter(({ id, isBlocked }) => isBlocked || !explained.has(id))
+      .map(({ id, node, isBlocked, at }) => {
+        const blocked = isBlocked ? ' It is blocked, so Pacemaker does not start it on another node.' : '';
+        return as('cluster/resource-not-running', { at }, `${id} has failed${node && ` on ${node}`}.${blocked}`);
+      }),
+    ...stopped
+      .slice(0, 1)
+      .map((one) =>
+        as(
+          'cluster/resource-not-running',
+          one,
+          `${joinNames(listed)} ${names.length === 1 ? 'runs' : 'run'} on no node.`,
+        ),
+      ),
+    ...faults.unpromoted
+      .filter(({ id }) => intent.shouldBePromoted(id))
+      .map((one) => as('cluster/resource-not-running', one, `${one.id} is promoted on no node.`)),
+  ];
+}
+
+const MAX_NAMES = 10;
+
+const NODE_STATES = {
+  offline: 'is offline',
+  pending: 'is a Corosync member, but has not joined Pacemaker',
+  unclean: 'is unclean: its state is unknown and it has not been fenced, so its resources are not recovered',
+} as const;

@@ -9,12 +9,11 @@ export interface XmlNode extends Located {
   attribute(name: string): string | undefined;
   attributes(): readonly Option[];
   text(): string;
-  markUsed(): void;
 }
 
 /**
  * Parses a section as XML. Entities that a document defines are refused, never expanded or fetched. The tags of an element, and of the
- * elements around it, are marked as used when its text or an attribute other than `id` is read.
+ * elements around it, are marked as used when its text or an attribute is read, except an `id` that is not a reference.
  *
  * @throws ConfigError
  */
@@ -50,9 +49,8 @@ export function readXml(section: Section): XmlNode {
         child instanceof XmlElement ? [convert(child, level + 1, markUsed)] : [],
       ),
       attributes: () => used(Object.entries(element.attributes).map(([name, value]) => ({ name, value }))),
-      attribute: (name) => (name === 'id' ? element.attributes[name] : used(element.attributes[name])),
+      attribute: (name) => (name === 'id' && !element.name.endsWith('_ref') ? element.attributes[name] : used(element.attributes[name])),
       text: () => used(element.text.trim()),
-      markUsed,
     };
   };
   try {

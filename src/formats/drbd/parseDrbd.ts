@@ -27,6 +27,8 @@ export interface DrbdVolume extends Located {
 export interface DrbdHost extends Located {
   /** The hostname. Undefined for a floating peer, and for `_this_host` in the output of drbdsetup. */
   readonly name: string | undefined;
+  /** The option that names a peer in the output of drbdsetup. */
+  readonly nameSetting?: Setting | undefined;
   readonly lowerResource: string | undefined;
   readonly nodeId: Setting | undefined;
   readonly address: DrbdAddress | undefined;
@@ -155,7 +157,8 @@ function withPeers(
   });
   const peers = sections.map((section) => {
     const options = inner([section], 'net').flatMap((net) => readOptions(net, report) ?? []);
-    const name = options.find((option) => option.name === '_name')?.value;
+    const nameSetting = options.find((option) => option.name === '_name');
+    const name = nameSetting?.value;
     const paths = inner([section], 'path').map((path) =>
       ['_this_host', '_remote_host'].flatMap((keyword, side) =>
         inner([path], keyword).map((end) => ({
@@ -166,11 +169,16 @@ function withPeers(
         })),
       ),
     );
+    for (const status of inner([section], '_cstate'))
+      leaveOut(report, status, 'The state of a connection is read only from the status of DRBD.', 'detail');
+    if (section !== sections[0])
+      for (const option of options.filter((one) => one !== nameSetting))
+        leaveOut(report, option, 'A design has one set of options for all connections. Those of the first were imported.', 'detail');
     const [nodeId] = inner([section], '_peer_node_id').map(readSetting);
     // DRBD keeps no bitmap for a peer that is diskless by design.
     const bitmaps = inner(inner(inner([section], 'volume'), 'disk'), 'bitmap');
     const address = paths[0]?.find(({ isLocal }) => !isLocal)?.address;
-    const host = { at: section.at, name, lowerResource: undefined, nodeId, address, volumes: [] };
+    const host = { at: section.at, name, nameSetting, lowerResource: undefined, nodeId, address, volumes: [] };
     return {
       options,
       paths,

@@ -98,21 +98,22 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
     if (!entry) throw new Error(`${id} is not part of the draft.`);
     return entry;
   };
-  const set: ConfigDraft['set'] = (element, field, value, at) => {
+  /** Returns the reason if the field cannot hold the value. */
+  const assign = (element: ElementBase, field: string, value: unknown, at: SourceLine): string | undefined => {
     const entry = entryOf(element);
     entry.fields.set(field, at);
-    if (fits(entry.type, field, value)) {
-      if (value === undefined) Reflect.deleteProperty(element, field);
-      else Reflect.set(element, field, value);
-      entry.unknown.delete(field);
-    } else {
+    if (!fits(entry.type, field, value)) {
       entry.unknown.add(field);
-      leaveOut(
-        report,
-        { at },
-        `The value is not valid for the field “${labelOf(entry.type, field)}” of ${quoted(element.name)} and was not imported.`,
-      );
+      return `The value is not valid for the field “${labelOf(entry.type, field)}” of ${quoted(element.name)} and was not imported.`;
     }
+    if (value === undefined) Reflect.deleteProperty(element, field);
+    else Reflect.set(element, field, value);
+    entry.unknown.delete(field);
+    return undefined;
+  };
+  const set: ConfigDraft['set'] = (element, field, value, at) => {
+    const reason = assign(element, field, value, at);
+    if (reason !== undefined) report(at, reason);
   };
   const record = (element: ElementBase, at: SourceLine, found: Omit<FileMistake, keyof SourceLine>): void => {
     const { mistakes } = entryOf(element);
@@ -147,7 +148,8 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
     },
     set,
     take: (element, field, setting, read = (text) => text) => {
-      if (setting) set(element, field, read(setting.value), setting.at);
+      const reason = setting && assign(element, field, read(setting.value), setting.at);
+      if (setting && reason !== undefined) leaveOut(report, setting, reason);
     },
     setOptions: (element, field, options) => {
       const { type } = entryOf(element);

@@ -118,7 +118,7 @@ function markSection(
   const start = starts.get(section);
   const isCited = lines.some((_, index) => cited.has(firstLine + index));
   const ownReasons = lines.map((_, index) => reasons.get(firstLine + index));
-  const whole = (start && dropped.get(start)) ?? (isCited || !isNested(format) ? undefined : ownReasons[0]);
+  const whole = (start && dropped.get(start)) ?? (isCited || !isNested(format) ? undefined : ownReasons.find(Boolean));
   if (whole !== undefined) return nesting.map((line) => line && leftOut(whole));
   const verdicts: (Verdict | undefined)[] = [];
   for (const [index, line] of nesting.entries()) {
@@ -153,7 +153,7 @@ function markSection(
   return verdicts;
 }
 
-/** True for a format whose first line stands for the whole section. */
+/** True for a format whose section is one item, so that a reason for leaving that out holds for all its lines. */
 function isNested(format: Format): boolean {
-  return /^(?:cib|lsblk|.*-xml)$/.test(format);
+  return /^(?:cib|crmsh|corosync|.*-xml)$/.test(format);
 }

@@ -27,26 +27,26 @@ export function nestLines(format: Format, lines: readonly string[]): readonly (N
     if (INDENTED.has(format)) while ((open.at(-1)?.indent ?? -1) >= indent) open.pop();
     const parent = open.at(-1)?.index;
     const code = BRACED.has(format) ? codeOf(text) : text;
-    const head = unfinished ?? (BRACED.has(format) && /^[\]}]/.test(code) ? parent : undefined);
+    const brackets = BRACED.has(format) ? (code.match(format === 'lsblk' ? /[[\]{}]/g : /[{}]/g) ?? []) : [];
+    for (const bracket of brackets) {
+      if (bracket === '{' || bracket === '[') open.push({ index: unfinished ?? index, indent });
+      else open.pop();
+    }
+    // A line such as `}, {` belongs to the block that it opens.
+    const opens = open.at(-1)?.index === index;
+    const closes = brackets.length > 0 && /^[\]}]/.test(code);
+    const nesting = { parent: closes && opens ? open.at(-2)?.index : parent, head: unfinished ?? (closes && !opens ? parent : undefined) };
     if (INDENTED.has(format)) open.push({ index, indent });
-    const balance = BRACED.has(format)
-      ? balanceOf(code, format === 'lsblk' ? /[[{]/ : /\{/, format === 'lsblk' ? /[\]}]/ : /\}/)
-      : 0;
-    if (balance < 0) open.splice(balance);
-    for (let count = Math.min(balance, 100); count > 0; count -= 1) open.push({ index: unfinished ?? index, indent });
     const continues = code.endsWith('\\') || (format === 'drbd' && !/[;{}]$/.test(code));
     unfinished = continues ? (unfinished ?? index) : undefined;
-    return { parent, head };
+    return nesting;
   });
 }
 
 /** The number of braces that a line opens, minus the number that it closes. */
 export function braceBalance(text: string): number {
-  return balanceOf(codeOf(text), /\{/, /\}/);
-}
-
-function balanceOf(code: string, opening: RegExp, closing: RegExp): number {
-  return code.split(opening).length - code.split(closing).length;
+  const code = codeOf(text);
+  return code.split('{').length - code.split('}').length;
 }
 
 function codeOf(text: string): string {

@@ -1,5 +1,5 @@
 import { isTrue, matchOf, type PacemakerConfig } from '#formats/pacemaker/pacemakerConfig.ts';
-import { ConfigError, formatSourceLocation, quoted, settingOf, type Located } from '#formats/config/source.ts';
+import { ConfigError, formatSourceLocation, leaveOut, quoted, settingOf, type Located } from '#formats/config/source.ts';
 import { Cluster, Member } from '../../index.ts';
 import type { Server } from '#kinds/common/index.ts';
 import { kindOf, parameterOf, readSeconds } from '#formats/pacemaker/agents.ts';
@@ -41,7 +41,7 @@ function importCluster(context: ImportContext, files: ClusterFiles): void {
   if (candidates.size > MAX_NODES)
     throw new ConfigError(at, `The cluster has more than the limit of ${MAX_NODES} nodes.`);
   if (candidates.size === 0) {
-    draft.report(at, 'This cluster configuration names no node and was not imported.');
+    leaveOut(draft.report, { at, files }, 'This cluster configuration names no node and was not imported.');
     return;
   }
   const name = settingOf(

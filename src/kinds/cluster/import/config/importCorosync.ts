@@ -1,7 +1,7 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import type { CorosyncConfig, CorosyncNode } from '#formats/corosync/parseCorosync.ts';
 import type { ClusterNode } from '#formats/pacemaker/pacemakerConfig.ts';
-import { quoted, settingOf, type Setting } from '#formats/config/source.ts';
+import { leaveOut, quoted, settingOf, type Setting } from '#formats/config/source.ts';
 import { COROSYNC_2_TOKEN, Member, QuorumDevice, type Cluster } from '../../index.ts';
 import { TARGET_SYSTEMS, type Network, type Server } from '#kinds/common/index.ts';
 import type { ConfigDraft } from '#import/config/configDraft.ts';
@@ -46,7 +46,7 @@ export function importCorosync(
   importEncryption(context, cluster, config);
   // Imported as an extra option, the placeholder that replaced the secret key would override the key file.
   const key = get('totem.key');
-  if (key) draft.report(key.at, 'The inline key was not imported. A bundle uses the key file /etc/corosync/authkey.');
+  if (key) leaveOut(draft.report, key, 'The inline key was not imported. A bundle uses the key file /etc/corosync/authkey.');
   const extras = config.settings.filter(
     ({ name, value }) => name !== 'totem.key' && !MODELED.test(name) && !GENERATED.test(`${name} ${value}`),
   );
@@ -65,7 +65,7 @@ export function importCorosync(
     );
     for (const { name, at } of node.settings) {
       if (!/^(?:name|nodeid|quorum_votes|ring[0-7]_addr)$/.test(name))
-        draft.report(at, `The node setting ${quoted(name)} was not imported.`);
+        leaveOut(draft.report, { at }, `The node setting ${quoted(name)} was not imported.`);
     }
   }
   const rings = importRings(context, cluster, nodes);

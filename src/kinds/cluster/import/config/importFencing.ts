@@ -1,7 +1,7 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import type { Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
 import { isSecretName } from '#import/config/secretNames.ts';
-import { quoted, settingOf, type Setting } from '#formats/config/source.ts';
+import { leaveOut, quoted, settingOf, type Setting } from '#formats/config/source.ts';
 import { PACEMAKER_CONFIGURATION } from '#import/config/formats.ts';
 import { FenceDevice, Member } from '../../index.ts';
 import { isDiskless, DEFAULT_STONITH_TIMEOUT } from '../../model/sbdTimings.ts';
@@ -108,8 +108,7 @@ export function reportUnusedSbd({ documents, draft, hosts }: ImportContext): voi
   for (const document of [...documents('sbd'), ...documents('sbd-dump')]) {
     const isUsed = document.host === undefined ? serverIds.size > 0 : serverIds.has(hosts.findOf(document)?.id ?? '');
     if (isUsed) continue;
-    draft.report(
-      document.at,
+    leaveOut(draft.report, document,
       hasPacemaker
         ? 'The SBD settings were not imported, because Pacemaker has neither an SBD fence device nor stonith-watchdog-timeout for this host.'
         : 'The SBD settings were not imported, because they do not show how the cluster fences. Add the output of cibadmin --query, pcs config or crm configure show.',
@@ -139,8 +138,7 @@ function headerSetting(scope: ClusterScope, name: string): Setting | undefined {
     .filter((setting) => setting.name === name);
   const other = others.find(({ value }) => value !== first?.value);
   if (other)
-    scope.draft.report(
-      other.at,
+    leaveOut(scope.draft.report, other,
       `The SBD disks have different ${name} timeouts. The first, ${first?.value} seconds, was imported.`,
     );
   return first;

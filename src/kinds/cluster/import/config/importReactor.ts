@@ -2,7 +2,7 @@ import { createDisjointSets } from '#core/model/disjointSets.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { emptyConfig, readAgent, type PacemakerConfig } from '#formats/pacemaker/pacemakerConfig.ts';
 import type { Promoter } from '#formats/reactor/parseReactor.ts';
-import { quoted, settingOf } from '#formats/config/source.ts';
+import { leaveOut, quoted, settingOf } from '#formats/config/source.ts';
 import { INFINITY, printAgent, singleSet } from '#formats/pacemaker/cib.ts';
 import { Cluster } from '../../index.ts';
 import type { Server } from '#kinds/common/index.ts';
@@ -43,8 +43,7 @@ export function importReactor(context: ImportContext): void {
         replicas?.flatMap(({ replica, server }) => (replica.role === 'tie-breaker' ? [] : [server])) ?? nodes;
       for (const { id } of nodes) sets.join(nodes[0]?.id ?? id, id);
       if (nodes.length === 0)
-        draft.report(
-          at,
+        leaveOut(draft.report, first.promoter,
           `No given file names the hosts of ${quoted(name)}, so its promoter was not imported. Add its .res file.`,
         );
       return nodes.length === 0
@@ -77,7 +76,7 @@ export function importReactor(context: ImportContext): void {
       reportConflicts(draft, cluster, one.copies.map(copyOf));
       for (const setting of one.copies[0].settings) {
         if (!/^(?:on-drbd-demote-failure|preferred-nodes-policy|stop-services-on-exit)$/.test(setting.name))
-          draft.report(setting.at, `${quoted(setting.name)} was not imported.`);
+          leaveOut(draft.report, setting, `${quoted(setting.name)} was not imported.`);
       }
     }
     importResources({ ...context, cluster, servers, config, graph: buildGraph(config), drbd: new Map() });

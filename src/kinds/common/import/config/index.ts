@@ -1,3 +1,4 @@
+import { leaveOut } from '#formats/config/source.ts';
 import type { BlockDevice } from '#formats/host/parseLsblk.ts';
 import type { ConfigImporter } from '#kinds/contract/configImporter.ts';
 import type { ImportContext } from './context.ts';
@@ -34,7 +35,7 @@ function importDisks({ draft, documents, hosts, devices, storage }: ImportContex
     for (const { path, type, parent, at } of document.content) {
       if (parent || used.has(path)) continue;
       if (type === 'rom' || /^\/dev\/(?:sr|zram|ram|fd)\d/.test(path) || type === 'loop')
-        draft.report(at, `${path} is not a disk and was not imported.`);
+        leaveOut(draft.report, { at }, `${path} is not a disk and was not imported.`);
       else if (system.has(path)) devices.disk(server, path, at, 'os');
       else draft.set(devices.disk(server, path, at), 'content', 'keep', at);
     }

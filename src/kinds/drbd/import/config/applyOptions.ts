@@ -1,5 +1,5 @@
 import type { DrbdOption } from '#formats/drbd/options.ts';
-import { settingOf } from '#formats/config/source.ts';
+import { leaveOut, settingOf } from '#formats/config/source.ts';
 import { Resource } from '../../index.ts';
 import type { ConfigDraft, FieldName } from '#import/config/configDraft.ts';
 import type { Definition } from './definitions.ts';
@@ -77,7 +77,8 @@ export function applyOptions(draft: ConfigDraft, resource: Resource, { options, 
       const hasField = Resource.fields[algorithm]?.safeParse(value).success === true;
       draft.set(resource, algorithm, hasField ? value : undefined, option.at);
       if (!hasField) extras.push(option);
-    } else if (name !== 'shared-secret' && !(section === 'handlers' && GENERATED.test(value))) extras.push(option);
+    } else if (name === 'shared-secret') leaveOut(draft.report, option, 'A design does not hold secrets.', 'detail');
+    else if (!(section === 'handlers' && GENERATED.test(value))) extras.push(option);
   }
   if (resource.quorum === 'number') draft.take(resource, 'quorumNumber', settingOf(options, 'quorum'), number);
   if (resource.quorum !== 'off')

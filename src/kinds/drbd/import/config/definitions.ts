@@ -1,7 +1,7 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import type { DrbdOption } from '#formats/drbd/options.ts';
 import type { DrbdResource } from '#formats/drbd/parseDrbd.ts';
-import { ConfigError, formatSourceLocation, quoted, type Setting } from '#formats/config/source.ts';
+import { ConfigError, formatSourceLocation, leaveOut, quoted, type Setting } from '#formats/config/source.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { HostDocument } from '#import/config/documents.ts';
 import type { Copy } from '#import/config/reportConflicts.ts';
@@ -46,7 +46,7 @@ export function definitionsOf(context: ImportContext): readonly (readonly [Defin
     );
   });
   if (definitions.length === 0 && fallback[0])
-    context.draft.report(fallback[0].at, 'No resource uses this common section.');
+    leaveOut(context.draft.report, { at: fallback[0].at, common: documents.map(({ content }) => content.common) }, 'No resource uses this common section.');
   // The output of drbdsetup may lack the name of its host.
   const hasRunning = definitions.some(({ isRunning }) => isRunning);
   // Separate clusters may use the same resource name.
@@ -78,9 +78,8 @@ function withoutRunning(
 ): readonly [Definition, ...Definition[]] {
   const [file, ...files] = copies.filter(({ isRunning }) => !isRunning);
   if (file) {
-    for (const { at } of copies.filter(({ isRunning }) => isRunning))
-      draft.report(
-        at,
+    for (const { at, hosts, options, connections } of copies.filter(({ isRunning }) => isRunning))
+      leaveOut(draft.report, { at, hosts, options, connections },
         `The running configuration of ${quoted(file.name)} was not imported, because ${formatSourceLocation(file.at)} defines it.`,
       );
     return [file, ...files];
@@ -117,7 +116,7 @@ function checkIncludes(documents: readonly HostDocument<'drbd'>[], { draft }: Im
       const isGiven = /[*?[]/.test(name)
         ? name.endsWith('*') || endings.has(name.slice(name.lastIndexOf('.')))
         : names.has(name);
-      if (!isGiven) draft.report(at, `${quoted(value)} is not among the given files and was not read.`);
+      if (!isGiven) leaveOut(draft.report, { at }, `${quoted(value)} is not among the given files and was not read.`);
     }
   }
 }

@@ -1,7 +1,7 @@
 import type { SourceLine } from '#core/model/imported.ts';
 import { canonicalIp } from '#core/network/subnet.ts';
 import type { DrbdAddress, DrbdHost, DrbdVolume } from '#formats/drbd/parseDrbd.ts';
-import { ConfigError, quoted, settingOf } from '#formats/config/source.ts';
+import { ConfigError, leaveOut, quoted, settingOf } from '#formats/config/source.ts';
 import type { Network, Server } from '#kinds/common/index.ts';
 import { Replica, Resource, Volume } from '../../index.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
@@ -27,7 +27,7 @@ export function importDrbd(context: ImportContext): ImportedResource[] {
   return all.flatMap((copies) => {
     const [definition] = copies;
     if (definition.hosts.length === 0) {
-      context.draft.report(definition.at, `The resource ${quoted(definition.name)} has no host and was not imported.`);
+      leaveOut(context.draft.report, { at: definition.at, own: definition.options.slice(definition.common.length) }, `The resource ${quoted(definition.name)} has no host and was not imported.`);
       return [];
     }
     const result = importResource(context, definition, imported);

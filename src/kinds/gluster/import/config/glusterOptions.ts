@@ -1,6 +1,6 @@
 import type { GlusterVolumeInfo } from '#formats/gluster/parseGluster.ts';
 import { isSecretName } from '#import/config/secretNames.ts';
-import { quoted } from '#formats/config/source.ts';
+import { leaveOut, quoted } from '#formats/config/source.ts';
 import type { GlusterVolume, Pool } from '../../index.ts';
 import type { ConfigDraft, FieldName } from '#import/config/configDraft.ts';
 
@@ -66,7 +66,7 @@ export function applyVolumeOptions(
     if (field) draft.take(volume, field, option, read);
     else if (name === 'server-quorum-ratio')
       draft.take(pool, 'serverQuorumRatio', option, (value) => Number(value.replace('%', '')));
-    else if (name === 'group') draft.report(option.at, `The option group ${quoted(option.value)} was not imported.`);
+    else if (name === 'group') leaveOut(draft.report, option, `The option group ${quoted(option.value)} was not imported.`);
     else return !isSecretName(name) && !SET_BY_GLUSTERD.test(`${option.name} ${option.value}`);
     return false;
   });

@@ -3,7 +3,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import type { SourceLine } from '#core/model/imported.ts';
 import type { FstabEntry } from '#formats/fstab/parseFstab.ts';
 import type { GlusterBrick, GlusterVolumeInfo } from '#formats/gluster/parseGluster.ts';
-import { quoted } from '#formats/config/source.ts';
+import { leaveOut, quoted } from '#formats/config/source.ts';
 import { isBelow, type Network, type Server } from '#kinds/common/index.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../index.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
@@ -46,8 +46,9 @@ export function importGluster(context: ImportContext): GlusterImport {
   const scope: Scope = { ...context, pools: new Map(), brickMounts: new Set() };
   const infos = documents('gluster-text', 'gluster-xml', 'gluster-commands')
     .flatMap(({ content }) => ('volumes' in content ? content.volumes : content))
-    .filter(({ bricks, name, at }) => {
-      if (bricks.length === 0) draft.report(at, `The volume ${quoted(name)} has no bricks and was not imported.`);
+    .filter((info) => {
+      const { bricks, name } = info;
+      if (bricks.length === 0) leaveOut(draft.report, info, `The volume ${quoted(name)} has no bricks and was not imported.`);
       return bricks.length > 0;
     });
   const sets = createDisjointSets();

@@ -1,7 +1,7 @@
 import type { SourceLine } from '#core/model/imported.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import type { ExportEntry } from '#formats/exports/parseExports.ts';
-import { quoted } from '#formats/config/source.ts';
+import { leaveOut, quoted } from '#formats/config/source.ts';
 import {
   candidateServersOf,
   isBelow,
@@ -77,8 +77,7 @@ export function createNasImport(context: ImportContext): NasImport {
               ({ mount }) => candidateServersOf(mount).includes(server.id) && isBelow(entry.path, mount.path),
             );
           if (server && !own) {
-            draft.report(
-              entry.at,
+            leaveOut(draft.report, entry,
               `In a design, a server exports only mounts that fail over. The export ${quoted(entry.path)} of ${server.name} was not imported.`,
             );
             continue;

@@ -1,3 +1,4 @@
+import { leaveOut } from '#formats/config/source.ts';
 import { isA } from '#core/model/element.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { ConfigImporter } from '#kinds/contract/configImporter.ts';
@@ -21,7 +22,7 @@ export const configImporter: ConfigImporter<ImportContext> = {
       finish: () => {
         for (const document of documents('fstab', 'lsblk')) {
           if (nas.isFiler(document))
-            draft.report(document.at, 'This host was imported as a filer, which has no disks or mounts in a design.');
+            leaveOut(draft.report, document, 'This host was imported as a filer, which has no disks or mounts in a design.');
         }
       },
     };

@@ -2,7 +2,7 @@ import { isA, type ElementBase } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { SourceLine } from '#core/model/imported.ts';
 import type { MultipathMap } from '#formats/multipath/parseMultipath.ts';
-import { quoted, settingOf, type Located, type Setting } from '#formats/config/source.ts';
+import { leaveOut, quoted, settingOf, type Located, type Setting } from '#formats/config/source.ts';
 import type { Server } from '#kinds/common/index.ts';
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../../index.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
@@ -95,10 +95,14 @@ export function importSan(context: ImportContext, paths: PathDevices): SanImport
       }
     }
   }
-  for (const { content, at } of documents('multipath-conf')) {
+  for (const [index, document] of documents('multipath-conf').entries()) {
+    const { content } = document;
     checkMultipathConf(draft, draft.all(SanArray)[0], content);
     if (luns.length === 0 && Object.values(content).some((part: readonly unknown[]) => part.length > 0))
-      draft.report(at, 'This multipath.conf names no LUN and was not imported. Add the output of multipath -ll.');
+      leaveOut(draft.report, document, 'This multipath.conf names no LUN and was not imported. Add the output of multipath -ll.');
+    else if (index > 0)
+      for (const item of [...content.defaults, ...content.devices, ...content.overrides])
+        leaveOut(draft.report, item, 'The settings of the first multipath.conf were imported for all hosts.', 'detail');
   }
   const assumed = new Map<ElementBase, SanArray>();
   return {
@@ -146,7 +150,7 @@ function sightingsOf({ documents, draft }: ImportContext): readonly Sighting[] {
       document.content.maps.flatMap(({ settings, at }) => {
         const [wwid, alias] = ['wwid', 'alias'].map((name) => settingOf(settings, name)?.value);
         if (wwid === undefined)
-          draft.report(at, `The map ${quoted(alias ?? '')} has no WWID, so multipath ignores it.`);
+          leaveOut(draft.report, { at, settings }, `The map ${quoted(alias ?? '')} has no WWID, so multipath ignores it.`);
         return wwid === undefined ? [] : [{ wwid, alias, at, document, settings }];
       }),
     ),

@@ -1,5 +1,5 @@
 import type { MultipathConf } from '#formats/multipath/parseMultipath.ts';
-import { quoted, settingOf, type Setting } from '#formats/config/source.ts';
+import { leaveOut, quoted, settingOf, type Setting } from '#formats/config/source.ts';
 import { SanArray } from '../../index.ts';
 import type { ConfigDraft, FieldName } from '#import/config/configDraft.ts';
 
@@ -45,13 +45,13 @@ export function applyMultipathSettings(
       if (value === 'off') draft.set(array, 'failFast', 'off', at);
       else draft.set(array, 'fastIoFail', Number(value), at);
     } else if (!NO_SETTING.test(`${name} ${value}`))
-      draft.report(at, `The multipath setting ${quoted(name)} was not imported.`);
+      leaveOut(draft.report, { at }, `The multipath setting ${quoted(name)} was not imported.`);
   }
   // If unset, these values come from the multipath-tools hardware table for the array model, so they are unknown.
   if (!settingOf(settings, 'no_path_retry')) draft.markUnknown(array, 'whenNoPath');
   for (const other of devices)
     if (other !== device && model === undefined)
-      draft.report(other.at, 'No LUN is known to match this device section. It was not imported.');
+      leaveOut(draft.report, other, 'No LUN is known to match this device section. It was not imported.');
 }
 
 /** Valid multipath-tools plugins that the design's fields do not offer. */

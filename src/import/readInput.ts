@@ -5,6 +5,7 @@ import { MAX_DESIGN_LENGTH } from '#core/model/loadDesign.ts';
 import { failAt } from '#core/model/readElements.ts';
 import { succeed, type Result } from '#core/result.ts';
 import { extractDesignFromSvg, isSvg } from '#diagram/image/extractDesignFromSvg.ts';
+import { cleanText } from './config/cleanText.ts';
 import { holdsConfig } from './config/holdsConfig.ts';
 import { findGraphs, type GraphSource } from './findGraphs.ts';
 import { formatCount } from './limits.ts';
@@ -48,7 +49,7 @@ export function readInput(text: string, load: DesignLoader, name = ''): Result<I
     const [length, limit] = [formatCount(text.length), formatCount(MAX_DESIGN_LENGTH)];
     return failAt('', `The text has ${length} characters. The limit is ${limit}.`);
   }
-  if (/^\s*\{\s*"blockdevices"/.test(text)) return succeed({ format: 'config' });
+  if (/^\s*\{\s*"blockdevices"/.test(cleanText(text.slice(0, 1_000)))) return succeed({ format: 'config' });
   if (/^\s*\{\s*(?:["}]|$)/.test(text)) return readDesign('json', text);
   const graphs = findGraphs(text);
   if (!graphs.ok) return failAt('', graphs.error);

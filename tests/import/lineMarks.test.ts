@@ -86,12 +86,12 @@ describe('marks', () => {
     expect(lines.slice(2)).toEqual(Array.from({ length: 3 }, () => expect.objectContaining({ mark: 'left-out', reason: expect.stringContaining('names no LUN') })));
   });
 
-  test.each(Object.entries(FORMAT_SAMPLES))('in %s, removing the lines that are not used changes nothing', (_, text) => {
+  test.each(Object.entries(FORMAT_SAMPLES))('in %s, removing the lines that are not used changes nothing', (format, text) => {
     const files = editedFiles({ paste: `Hello,\n\n${text}` });
     const { design, lines } = importFiles(files);
     const unused = new Set(lines.flatMap(({ file, line, mark }) => (file === 'paste' && mark !== 'used' ? line : [])));
     // The first line of a section identifies its format.
-    unused.delete(3);
+    if (!format.endsWith('-commands')) unused.delete(3);
     const paste = files['paste']!.split('\n').map((line, index) => (unused.has(index + 1) ? '' : line));
     expect(importFiles({ ...files, paste: paste.join('\n') }).design).toEqual(design);
   });

@@ -41,6 +41,8 @@ ${repeat(count, (at) => `<rsc_location id="l${at}" rsc="g${at}" node="a" score="
     `node a\nnode b\n${repeat(count, (at) => `primitive p${at} Dummy params state=/run/${at} op monitor interval=10s\norder o${at} Mandatory: p${at >> 1} p${at}`)}`,
   pcs: (count) =>
     `Pacemaker Nodes:\n a b\nResources:\n${repeat(count, (at) => ` Resource: p${at} (class=ocf provider=heartbeat type=Dummy)\n  Attributes: state=/run/${at}`)}`,
+  'commands with colors and prose': (count) =>
+    `$ pcs cluster setup c a b\n${repeat(count, (at) => `\u001b[1mroot@a\u001b[0m:~# pcs resource create p${at} Dummy\nThen I ran "pcs resource update p${at} state=/run/${at}" again.\n$ gluster volume create v${at} a:/bricks/${at}/data\n$ systemctl restart p${at}`)}`,
   Corosync: (count) =>
     `nodelist {\nnode {\nring0_addr: a\n}\n}\nlogging {\n${repeat(count, (at) => `logger_subsys {\n  subsys: SUBSYSTEM${at}\n  debug: off\n}`)}\n}`,
   'drbd-reactor': (count) =>

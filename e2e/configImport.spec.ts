@@ -49,6 +49,25 @@ test('dropped files become one cluster, and a finding shows its source line', as
   await expect(finding).toContainText('corosync.conf:24 expected_votes: 3');
 });
 
+test('the preview marks each line of a message as used, prose or left out', async ({ workbench, page }, info) => {
+  const message = [
+    'Hello, I followed a guide:',
+    '\u001b[1;32moak#\u001b[0m gluster volume create mail oak:/b/mail elm:/b/mail',
+    'oak# gluster volume quota mail enable',
+    'Then I ran "gluster volume add-brick mail ash:/b/mail" and waited.',
+  ].join('\n');
+  await dropFiles(workbench.part(testIds.start), { 'message.txt': message });
+  const preview = page.getByRole('dialog', { name: 'Import message.txt' });
+  await expect(preview).toContainText('3 × Server');
+  await expect(preview).toContainText('Lines: 2 used, 1 taken as prose, 1 left out.');
+  const lines = preview.getByRole('region', { name: 'Lines of the import' }).getByRole('listitem');
+  await expect(lines).toHaveText([/^1prose/, /^2usedoak# gluster/, /^3left out.*gluster volume info/, /^4used/]);
+  await lines.last().scrollIntoViewIfNeeded();
+  await page.screenshot({ path: info.outputPath('marks.png') });
+  await preview.getByLabel('Show only the lines that were left out').check();
+  await expect(lines).toHaveText([/^3left out/]);
+});
+
 test('the preview shows the diagram and a leftover constraint, and unknown values are one to-do list', async ({
   workbench,
   page,

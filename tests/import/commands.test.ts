@@ -15,7 +15,8 @@ pcs constraint colocation add fs with Promoted data-clone
 const UPDATE = 'pcs resource update fs directory=/srv/new';
 const CREATE = 'gluster volume create mail oak:/b/mail elm:/b/mail';
 
-const pathsIn = (files) => elementsOf(importFiles({ 'r0.res': RUNNING_CLUSTER['r0.res'], ...files }).design, 'mount').map(({ path }) => path);
+const pathsIn = (files) =>
+  elementsOf(importFiles({ 'r0.res': RUNNING_CLUSTER['r0.res'], ...files }).design, 'mount').map(({ path }) => path);
 const lastLine = (paste: string) => importFiles({ paste }).lines.at(-1);
 const bricksOf = (paste: string): string =>
   elementsOf(importFiles({ paste }).design, 'brick')
@@ -49,7 +50,10 @@ describe('prompts', () => {
     expect(pathsIn({ paste: typed(SETUP + UPDATE) })).toEqual(['/srv/new']);
     expect(pathsIn({ paste: typed(`${SETUP}crm resource param fs set directory /srv/new`) })).toEqual(['/srv/new']);
     expect(bricksOf(typed(`${CREATE}\ngluster volume add-brick mail ash:/b/mail`))).toBe('oak elm ash');
-    expect(lastLine(typed(`${CREATE}\ndrbdadm primary r0`))).toMatchObject({ mark: 'left-out', reason: expect.stringContaining('may change') });
+    expect(lastLine(typed(`${CREATE}\ndrbdadm primary r0`))).toMatchObject({
+      mark: 'left-out',
+      reason: expect.stringContaining('may change'),
+    });
   });
 
   test('the shells of crm and gluster are prompts too', () => {
@@ -64,7 +68,10 @@ describe('prompts', () => {
 
   test('among commands without a prompt, a hash sign starts a comment', () => {
     expect(pathsIn({ paste: `${SETUP}# ${UPDATE}` })).toEqual(['/srv/old']);
-    expect(lastLine(`${SETUP}# ${UPDATE}`)).toMatchObject({ mark: 'left-out', reason: expect.stringContaining('in a comment') });
+    expect(lastLine(`${SETUP}# ${UPDATE}`)).toMatchObject({
+      mark: 'left-out',
+      reason: expect.stringContaining('in a comment'),
+    });
   });
 });
 
@@ -100,9 +107,12 @@ describe('commands in sentences', () => {
     expect(remarks).toContainEqual({ place: 'paste:5', message: expect.stringContaining(reason) });
   });
 
-  test.each(['We have a gluster volume with three bricks.', 'The output of `pcs status` is fine.'])('%j is prose', (text) => {
-    expect(lastLine(SETUP + text)).toMatchObject({ mark: 'prose' });
-  });
+  test.each(['We have a gluster volume with three bricks.', 'The output of `pcs status` is fine.'])(
+    '%j is prose',
+    (text) => {
+      expect(lastLine(SETUP + text)).toMatchObject({ mark: 'prose' });
+    },
+  );
 });
 
 describe('several files', () => {
@@ -130,7 +140,10 @@ describe('several files', () => {
   });
 
   test('scripts that set up different clusters give two clusters', () => {
-    const { design } = importFiles({ a: SETUP, b: 'pcs cluster setup park ash yew\npcs resource create web systemd:nginx' });
+    const { design } = importFiles({
+      a: SETUP,
+      b: 'pcs cluster setup park ash yew\npcs resource create web systemd:nginx',
+    });
     expect(elementsOf(design, 'cluster').map(({ name }) => name)).toEqual(['forest', 'park']);
   });
 
@@ -151,7 +164,10 @@ describe('commands beside a printed configuration', () => {
 
   test('an earlier command is left out, because the configuration has its result', () => {
     expect(pathsIn({ paste: `$ ${UPDATE}\n${PRINTED}` })).toEqual(['/srv/db']);
-    expect(importFiles({ paste: `$ ${CREATE}\n${INFO}` }).lines[0]).toMatchObject({ mark: 'left-out', reason: expect.stringContaining('paste:3') });
+    expect(importFiles({ paste: `$ ${CREATE}\n${INFO}` }).lines[0]).toMatchObject({
+      mark: 'left-out',
+      reason: expect.stringContaining('paste:3'),
+    });
   });
 
   test('of the configurations before and after a command, the later is imported without a conflict', () => {
@@ -161,10 +177,15 @@ describe('commands beside a printed configuration', () => {
   });
 
   test('a listing of one resource keeps the nodes and constraints of earlier commands', () => {
-    const listing = '$ pcs resource config fs\nResource: fs (class=ocf provider=heartbeat type=Filesystem)\n  Attributes: device=/dev/drbd0 directory=/srv/new fstype=ext4';
+    const listing =
+      '$ pcs resource config fs\nResource: fs (class=ocf provider=heartbeat type=Filesystem)\n  Attributes: device=/dev/drbd0 directory=/srv/new fstype=ext4';
     const paste = SETUP + listing;
     expect(pathsIn({ paste })).toEqual(['/srv/new']);
-    expect(importFiles({ paste }).lines.slice(0, 4).map(({ mark }) => mark)).toEqual(['used', 'used', 'left-out', 'used']);
+    expect(
+      importFiles({ paste })
+        .lines.slice(0, 4)
+        .map(({ mark }) => mark),
+    ).toEqual(['used', 'used', 'left-out', 'used']);
   });
 });
 
@@ -172,7 +193,9 @@ describe('gluster commands', () => {
   const REPLICATED = 'gluster volume create mail replica 2 a:/b b:/b c:/b d:/b\n';
 
   test('a guide that promises replicas but gives no replica count gets that finding', () => {
-    const { design } = importFiles({ paste: `To get a mirror, run:\n\n    # ${CREATE}\n    # gluster volume start mail\n` });
+    const { design } = importFiles({
+      paste: `To get a mirror, run:\n\n    # ${CREATE}\n    # gluster volume start mail\n`,
+    });
     expect(findingsOf(design).map(({ ruleId }) => ruleId)).toContainEqual(expect.stringContaining('no-copies'));
   });
 
@@ -203,7 +226,10 @@ describe('gluster commands', () => {
   ])('%j is listed', (command, reason) => {
     const paste = `${REPLICATED}gluster ${command}`;
     expect(bricksOf(paste)).toBe('a b c d');
-    expect(importFiles({ paste }).remarks).toContainEqual({ place: 'paste:2', message: expect.stringContaining(reason) });
+    expect(importFiles({ paste }).remarks).toContainEqual({
+      place: 'paste:2',
+      message: expect.stringContaining(reason),
+    });
   });
 
   test('reset removes an option', () => {
@@ -217,17 +243,31 @@ describe('scripts', () => {
     const script = `#!/bin/bash\nDIR=/srv/new\ncat >/etc/drbd.d/r0.res <<EOF\n${RUNNING_CLUSTER['r0.res']}EOF\n${SETUP.replace('/srv/old', '"$DIR"')}`;
     const { design, lines } = importFiles({ 'setup.sh': script });
     expect(elementsOf(design, 'mount')).toMatchObject([{ path: '/srv/new' }]);
-    expect(elementsOf(design, 'drbd-replica').map(({ imported }) => imported.isAssumed)).toEqual([undefined, undefined]);
-    expect(lines.filter(({ mark }) => mark !== 'used').map(({ text }) => text.trim().split(' ')[0])).toEqual(['#!/bin/bash', 'shared-secret']);
+    expect(elementsOf(design, 'drbd-replica').map(({ imported }) => imported.isAssumed)).toEqual([
+      undefined,
+      undefined,
+    ]);
+    expect(lines.filter(({ mark }) => mark !== 'used').map(({ text }) => text.trim().split(' ')[0])).toEqual([
+      '#!/bin/bash',
+      'shared-secret',
+    ]);
   });
 
   test('each call that may change the system is listed, whatever its program', () => {
-    const { remarks } = importFiles({ 'setup.sh': `#!/bin/sh\n${SETUP}echo done\n./prepare disks && ls\ncrm_attribute -n a -v 1\necho x >>/etc/hosts\n` });
-    expect(remarks.filter(({ message }) => message.includes('may change')).map(({ place }) => place)).toEqual(['setup.sh:7', 'setup.sh:8', 'setup.sh:9']);
+    const { remarks } = importFiles({
+      'setup.sh': `#!/bin/sh\n${SETUP}echo done\n./prepare disks && ls\ncrm_attribute -n a -v 1\necho x >>/etc/hosts\n`,
+    });
+    expect(remarks.filter(({ message }) => message.includes('may change')).map(({ place }) => place)).toEqual([
+      'setup.sh:7',
+      'setup.sh:8',
+      'setup.sh:9',
+    ]);
   });
 
   test('a paste whose only command failed says so', () => {
-    expect(tryImport({ paste: `# ${CREATE}\nvolume create: mail: failed: Host elm is not connected` }).error).toContainEqual({
+    expect(
+      tryImport({ paste: `# ${CREATE}\nvolume create: mail: failed: Host elm is not connected` }).error,
+    ).toContainEqual({
       place: 'paste:1',
       message: expect.stringContaining('not connected'),
     });

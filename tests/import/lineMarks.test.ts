@@ -8,7 +8,8 @@ import { editedFiles, importFiles, tryImport } from './runningCluster.ts';
 
 /** Describes a host, so that a file which describes none can be imported beside it. */
 const COMPANION = 'root@oak:~# cat /etc/fstab\nnas:/a /a nfs hard 0 0\n';
-const numbersOf = (text: string): number[] => text.split(/\r\n?|\n/).flatMap((line, index) => (line.trim() === '' ? [] : index + 1));
+const numbersOf = (text: string): number[] =>
+  text.split(/\r\n?|\n/).flatMap((line, index) => (line.trim() === '' ? [] : index + 1));
 
 /** Checks a paste whose lines start with their expected mark: + for used, . for prose and - for left out. */
 function marksOf(annotated: string): string {
@@ -83,24 +84,35 @@ describe('marks', () => {
 
   test('a section that is not imported is left out as a whole, with its reason', () => {
     const { lines } = importFiles({ paste: COMPANION, 'multipath.conf': 'defaults {\n  polling_interval 5\n}\n' });
-    expect(lines.slice(2)).toEqual(Array.from({ length: 3 }, () => expect.objectContaining({ mark: 'left-out', reason: expect.stringContaining('names no LUN') })));
+    expect(lines.slice(2)).toEqual(
+      Array.from({ length: 3 }, () =>
+        expect.objectContaining({ mark: 'left-out', reason: expect.stringContaining('names no LUN') }),
+      ),
+    );
   });
 
-  test.each(Object.entries(FORMAT_SAMPLES))('in %s, removing the lines that are not used changes nothing', (format, text) => {
-    const files = editedFiles({ paste: `Hello,\n\n${text}` });
-    const { design, lines } = importFiles(files);
-    const unused = new Set(lines.flatMap(({ file, line, mark }) => (file === 'paste' && mark !== 'used' ? line : [])));
-    // The first line of a section identifies its format.
-    if (!format.endsWith('-commands')) unused.delete(3);
-    const paste = files['paste']!.split('\n').map((line, index) => (unused.has(index + 1) ? '' : line));
-    expect(importFiles({ ...files, paste: paste.join('\n') }).design).toEqual(design);
-  });
+  test.each(Object.entries(FORMAT_SAMPLES))(
+    'in %s, removing the lines that are not used changes nothing',
+    (format, text) => {
+      const files = editedFiles({ paste: `Hello,\n\n${text}` });
+      const { design, lines } = importFiles(files);
+      const unused = new Set(
+        lines.flatMap(({ file, line, mark }) => (file === 'paste' && mark !== 'used' ? line : [])),
+      );
+      // The first line of a section identifies its format.
+      if (!format.endsWith('-commands')) unused.delete(3);
+      const paste = files['paste']!.split('\n').map((line, index) => (unused.has(index + 1) ? '' : line));
+      expect(importFiles({ ...files, paste: paste.join('\n') }).design).toEqual(design);
+    },
+  );
 });
 
 describe('terminal codes', () => {
   const session = (text: string): string => `root@oak:~# cat notes\n${text}`;
   const colored = (text: string, escape: string): string =>
-    text.replace(/[A-Za-z]+/g, (word) => `${escape}[1;32m${word}${escape}[0m`).replace(/\n/g, escape ? `${escape}[K\r\n` : '\n');
+    text
+      .replace(/[A-Za-z]+/g, (word) => `${escape}[1;32m${word}${escape}[0m`)
+      .replace(/\n/g, escape ? `${escape}[K\r\n` : '\n');
 
   test.each(Object.entries(FORMAT_SAMPLES))('%s gives the same result with colors', (_, text) => {
     const clean = importFiles(editedFiles({ paste: session(text) }));
@@ -112,7 +124,9 @@ describe('terminal codes', () => {
 
   test('the window title, paste mode and backspaces of a recorded session are removed', () => {
     const recorded = `\u001b[?2004h\u001b]0;root@oak: ~\u0007root@oak:~# cay\b\u001b[Kt r0.res\r\n\u001b[?2004l\r${RUNNING_CLUSTER['r0.res']}`;
-    expect(importFiles({ paste: recorded })).toEqual(importFiles({ paste: `root@oak:~# cat r0.res\n${RUNNING_CLUSTER['r0.res']}` }));
+    expect(importFiles({ paste: recorded })).toEqual(
+      importFiles({ paste: `root@oak:~# cat r0.res\n${RUNNING_CLUSTER['r0.res']}` }),
+    );
   });
 });
 
@@ -125,9 +139,18 @@ describe.skipIf(suite.isSkipped)(suite.title, () => {
       const result = tryImport({ [file]: text, companion: COMPANION });
       const whole = result.ok ? result.value.skipped : result.error;
       const lines = result.ok ? result.value.lines.filter((line) => line.file === file) : [];
-      expect(whole.every(({ place, message }) => place.startsWith(file) && message !== ''), file).toBe(true);
-      expect(lines.map(({ line }) => line), file).toEqual(whole.length > 0 ? [] : numbersOf(text));
-      expect(lines.filter(({ mark, reason }) => (mark === 'left-out' ? !reason : !/^(?:used|prose)$/.test(mark))), file).toEqual([]);
+      expect(
+        whole.every(({ place, message }) => place.startsWith(file) && message !== ''),
+        file,
+      ).toBe(true);
+      expect(
+        lines.map(({ line }) => line),
+        file,
+      ).toEqual(whole.length > 0 ? [] : numbersOf(text));
+      expect(
+        lines.filter(({ mark, reason }) => (mark === 'left-out' ? !reason : !/^(?:used|prose)$/.test(mark))),
+        file,
+      ).toEqual([]);
       count += lines.length;
     }
     expect(count).toBeGreaterThan(20_000);

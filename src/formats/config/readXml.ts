@@ -49,7 +49,8 @@ export function readXml(section: Section): XmlNode {
         child instanceof XmlElement ? [convert(child, level + 1, markUsed)] : [],
       ),
       attributes: () => used(Object.entries(element.attributes).map(([name, value]) => ({ name, value }))),
-      attribute: (name) => (name === 'id' && !element.name.endsWith('_ref') ? element.attributes[name] : used(element.attributes[name])),
+      attribute: (name) =>
+        name === 'id' && !element.name.endsWith('_ref') ? element.attributes[name] : used(element.attributes[name]),
       text: () => used(element.text.trim()),
     };
   };

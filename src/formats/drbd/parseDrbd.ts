@@ -173,7 +173,12 @@ function withPeers(
       leaveOut(report, status, 'The state of a connection is read only from the status of DRBD.', 'detail');
     if (section !== sections[0])
       for (const option of options.filter((one) => one !== nameSetting))
-        leaveOut(report, option, 'A design has one set of options for all connections. Those of the first were imported.', 'detail');
+        leaveOut(
+          report,
+          option,
+          'A design has one set of options for all connections. Those of the first were imported.',
+          'detail',
+        );
     const [nodeId] = inner([section], '_peer_node_id').map(readSetting);
     // DRBD keeps no bitmap for a peer that is diskless by design.
     const bitmaps = inner(inner(inner([section], 'volume'), 'disk'), 'bitmap');

@@ -35,7 +35,10 @@ export function nestLines(format: Format, lines: readonly string[]): readonly (N
     // A line such as `}, {` belongs to the block that it opens.
     const opens = open.at(-1)?.index === index;
     const closes = brackets.length > 0 && /^[\]}]/.test(code);
-    const nesting = { parent: closes && opens ? open.at(-2)?.index : parent, head: unfinished ?? (closes && !opens ? parent : undefined) };
+    const nesting = {
+      parent: closes && opens ? open.at(-2)?.index : parent,
+      head: unfinished ?? (closes && !opens ? parent : undefined),
+    };
     if (INDENTED.has(format)) open.push({ index, indent });
     const continues = code.endsWith('\\') || (format === 'drbd' && !/[;{}]$/.test(code));
     unfinished = continues ? (unfinished ?? index) : undefined;

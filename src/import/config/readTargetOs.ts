@@ -13,7 +13,11 @@ export function readTargetOs(documents: Documents, report: Report): TargetOs | u
     const found = (Object.keys(TARGET_OS) as TargetOs[]).find((one) => one === name);
     if (!found) leaveOut(report, document, `${quoted(`${id} ${version}`)} is not a supported target OS.`);
     else if (first && found !== first)
-      leaveOut(report, document, `A design has one target OS. ${TARGET_OS[first]} was imported, not ${TARGET_OS[found]}.`);
+      leaveOut(
+        report,
+        document,
+        `A design has one target OS. ${TARGET_OS[first]} was imported, not ${TARGET_OS[found]}.`,
+      );
     first ??= found;
   }
   return first;

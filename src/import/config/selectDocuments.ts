@@ -2,7 +2,7 @@ import { hasFaults } from '#formats/drbd/parseDrbdStatus.ts';
 import { isNo } from '#formats/pacemaker/cib.ts';
 import type { PacemakerConfig } from '#formats/pacemaker/pacemakerConfig.ts';
 import { bansOf } from '#formats/pacemaker/statusFaults.ts';
-import { settingOf, type Report } from '#formats/config/source.ts';
+import { leaveOut, settingOf, type Report } from '#formats/config/source.ts';
 import { PACEMAKER_CONFIGURATION, type Format } from './formats.ts';
 import type { ConfigDocument } from './parsers.ts';
 
@@ -37,8 +37,9 @@ export function selectDocuments(documents: readonly ConfigDocument[], report: Re
   const usable = documents.filter((document) => {
     const supplement = SUPPLEMENTS[document.format];
     if (!supplement || supplement.needs.some((one) => given.has(one))) return true;
-    report(document.at, supplement.message);
-    return showsFaults(document);
+    const isKept = showsFaults(document);
+    report(document.at, supplement.message, undefined, isKept ? undefined : document);
+    return isKept;
   });
   return withMatchedStatus(withLatestStatus(usable, report));
 }
@@ -82,7 +83,7 @@ function withLatestStatus(documents: readonly ConfigDocument[], report: Report):
     if (!isClusterStatus(document) || latest.has(document)) return document;
     const { content, at, host } = document;
     if (!content.status || !showsFaults(document)) {
-      report(at, 'This status was not imported, because a later or more complete one is given.');
+      leaveOut(report, document, 'This status was not imported, because a later or more complete one is given.');
       return [];
     }
     report(at, 'Only the faults in this status were imported, because a later or more complete one is given.');

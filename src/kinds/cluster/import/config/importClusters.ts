@@ -1,5 +1,12 @@
 import { isTrue, matchOf, type PacemakerConfig } from '#formats/pacemaker/pacemakerConfig.ts';
-import { ConfigError, formatSourceLocation, leaveOut, quoted, settingOf, type Located } from '#formats/config/source.ts';
+import {
+  ConfigError,
+  formatSourceLocation,
+  leaveOut,
+  quoted,
+  settingOf,
+  type Located,
+} from '#formats/config/source.ts';
 import { Cluster, Member } from '../../index.ts';
 import type { Server } from '#kinds/common/index.ts';
 import { kindOf, parameterOf, readSeconds } from '#formats/pacemaker/agents.ts';

@@ -46,7 +46,8 @@ export function importCorosync(
   importEncryption(context, cluster, config);
   // Imported as an extra option, the placeholder that replaced the secret key would override the key file.
   const key = get('totem.key');
-  if (key) leaveOut(draft.report, key, 'The inline key was not imported. A bundle uses the key file /etc/corosync/authkey.');
+  if (key)
+    leaveOut(draft.report, key, 'The inline key was not imported. A bundle uses the key file /etc/corosync/authkey.');
   const extras = config.settings.filter(
     ({ name, value }) => name !== 'totem.key' && !MODELED.test(name) && !GENERATED.test(`${name} ${value}`),
   );

@@ -108,7 +108,9 @@ export function reportUnusedSbd({ documents, draft, hosts }: ImportContext): voi
   for (const document of [...documents('sbd'), ...documents('sbd-dump')]) {
     const isUsed = document.host === undefined ? serverIds.size > 0 : serverIds.has(hosts.findOf(document)?.id ?? '');
     if (isUsed) continue;
-    leaveOut(draft.report, document,
+    leaveOut(
+      draft.report,
+      document,
       hasPacemaker
         ? 'The SBD settings were not imported, because Pacemaker has neither an SBD fence device nor stonith-watchdog-timeout for this host.'
         : 'The SBD settings were not imported, because they do not show how the cluster fences. Add the output of cibadmin --query, pcs config or crm configure show.',
@@ -138,7 +140,9 @@ function headerSetting(scope: ClusterScope, name: string): Setting | undefined {
     .filter((setting) => setting.name === name);
   const other = others.find(({ value }) => value !== first?.value);
   if (other)
-    leaveOut(scope.draft.report, other,
+    leaveOut(
+      scope.draft.report,
+      other,
       `The SBD disks have different ${name} timeouts. The first, ${first?.value} seconds, was imported.`,
     );
   return first;

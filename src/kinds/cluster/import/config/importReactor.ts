@@ -43,7 +43,9 @@ export function importReactor(context: ImportContext): void {
         replicas?.flatMap(({ replica, server }) => (replica.role === 'tie-breaker' ? [] : [server])) ?? nodes;
       for (const { id } of nodes) sets.join(nodes[0]?.id ?? id, id);
       if (nodes.length === 0)
-        leaveOut(draft.report, first.promoter,
+        leaveOut(
+          draft.report,
+          first.promoter,
           `No given file names the hosts of ${quoted(name)}, so its promoter was not imported. Add its .res file.`,
         );
       return nodes.length === 0

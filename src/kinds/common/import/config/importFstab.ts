@@ -1,5 +1,5 @@
 import type { FstabEntry } from '#formats/fstab/parseFstab.ts';
-import { quoted } from '#formats/config/source.ts';
+import { leaveOut, quoted } from '#formats/config/source.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
 import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
 import { Mount, type Server } from '../../model/elements/index.ts';
@@ -22,12 +22,11 @@ export function importFstab(scope: ImportContext): void {
   for (const document of documents('fstab')) {
     for (const entry of document.content) {
       const { target, fsType, options, at } = entry;
-      if (
-        VIRTUAL.test(fsType) ||
-        (SYSTEM_PATH.test(target) && !fsType.startsWith('nfs')) ||
-        scope.storage.isTaken(document, entry)
-      )
+      if (scope.storage.isTaken(document, entry)) continue;
+      if (VIRTUAL.test(fsType) || (SYSTEM_PATH.test(target) && !fsType.startsWith('nfs'))) {
+        leaveOut(draft.report, entry, 'A design has no virtual filesystems, swap or system mounts.', 'detail');
         continue;
+      }
       const server = hosts.of(document);
       const mount = managed.get(`${server.id} ${target}`);
       // The same file may have been given twice.
@@ -64,12 +63,21 @@ function importMountLists(scope: ImportContext): void {
     const sources = new Set(
       document.content.flatMap(({ source, target }) => (known.has(`${own?.id} ${target}`) ? source : [])),
     );
-    for (const entry of storage.isTaken(document) ? [] : document.content) {
+    for (const entry of document.content) {
       const { source, target, fsType, at } = entry;
       const shared = own && LOCAL_TYPES.test(fsType) ? devices.findShared(own, source, at) : undefined;
       const isStorage =
         shared !== undefined || source.startsWith('/dev/drbd') || /^(?:nfs4?|fuse\.glusterfs)$/.test(fsType);
-      if (!isStorage || sources.has(source) || SYSTEM_PATH.test(target) || target === '/') continue;
+      if (!isStorage || storage.isTaken(document) || SYSTEM_PATH.test(target) || target === '/') {
+        leaveOut(
+          draft.report,
+          entry,
+          'From mount, only the data that a host has on network or shared storage is imported.',
+          'detail',
+        );
+        continue;
+      }
+      if (sources.has(source)) continue;
       const server = hosts.of(document);
       if (known.has(`${server.id} ${target}`)) continue;
       sources.add(source);
@@ -100,8 +108,9 @@ function importEntry(scope: ImportContext, server: Server, entry: FstabEntry, do
     return;
   }
   if (isBindMount(entry) || !isDevice || !LOCAL_TYPES.test(fsType)) {
-    draft.report(
-      at,
+    leaveOut(
+      draft.report,
+      entry,
       `The mount of ${quoted(target)} was not imported: a design has no ${isBindMount(entry) ? 'bind mounts' : `filesystem of type ${quoted(fsType)} on ${quoted(source)}`}.`,
     );
     return;

@@ -76,7 +76,12 @@ export function createNetworks(draft: ConfigDraft, documents: Documents, hosts: 
         const fields = { serverId: server.id, networkId: network.id, ip: ip ?? '' };
         const name = ip ?? `${server.name} on ${network.name}`;
         own.push(draft.add(Address, { name, at }, fields, ip === undefined ? ['ip'] : []));
-      } else leaveOut(draft.report, { at }, `${server.name} has too many addresses in one network. This one was not imported.`);
+      } else
+        leaveOut(
+          draft.report,
+          { at },
+          `${server.name} has too many addresses in one network. This one was not imported.`,
+        );
       if (ip === undefined) continue;
       hosts.claim(ip, server);
       for (const one of keysOf(ip)) if (!networks.has(one)) networks.set(one, network);
@@ -130,7 +135,12 @@ export function createNetworks(draft: ConfigDraft, documents: Documents, hosts: 
             .map((key) => networks.get(key))
             .find(Boolean);
           if (!network)
-            leaveOut(draft.report, { at }, `No imported resource uses the network of ${ip}, so it was not imported.`, 'note');
+            leaveOut(
+              draft.report,
+              { at },
+              `No imported resource uses the network of ${ip}, so it was not imported.`,
+              'note',
+            );
           else if (server && !floating.has(canonicalIp(ip))) join(network, [{ server, ip, at }]);
         }
       }

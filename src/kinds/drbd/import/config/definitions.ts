@@ -46,7 +46,11 @@ export function definitionsOf(context: ImportContext): readonly (readonly [Defin
     );
   });
   if (definitions.length === 0 && fallback[0])
-    leaveOut(context.draft.report, { at: fallback[0].at, common: documents.map(({ content }) => content.common) }, 'No resource uses this common section.');
+    leaveOut(
+      context.draft.report,
+      { at: fallback[0].at, common: documents.map(({ content }) => content.common) },
+      'No resource uses this common section.',
+    );
   // The output of drbdsetup may lack the name of its host.
   const hasRunning = definitions.some(({ isRunning }) => isRunning);
   // Separate clusters may use the same resource name.
@@ -79,7 +83,9 @@ function withoutRunning(
   const [file, ...files] = copies.filter(({ isRunning }) => !isRunning);
   if (file) {
     for (const { at, hosts, options, connections } of copies.filter(({ isRunning }) => isRunning))
-      leaveOut(draft.report, { at, hosts, options, connections },
+      leaveOut(
+        draft.report,
+        { at, hosts, options, connections },
         `The running configuration of ${quoted(file.name)} was not imported, because ${formatSourceLocation(file.at)} defines it.`,
       );
     return [file, ...files];

@@ -27,7 +27,11 @@ export function importDrbd(context: ImportContext): ImportedResource[] {
   return all.flatMap((copies) => {
     const [definition] = copies;
     if (definition.hosts.length === 0) {
-      leaveOut(context.draft.report, { at: definition.at, own: definition.options.slice(definition.common.length) }, `The resource ${quoted(definition.name)} has no host and was not imported.`);
+      leaveOut(
+        context.draft.report,
+        { at: definition.at, own: definition.options.slice(definition.common.length) },
+        `The resource ${quoted(definition.name)} has no host and was not imported.`,
+      );
       return [];
     }
     const result = importResource(context, definition, imported);

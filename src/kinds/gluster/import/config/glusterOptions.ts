@@ -66,7 +66,8 @@ export function applyVolumeOptions(
     if (field) draft.take(volume, field, option, read);
     else if (name === 'server-quorum-ratio')
       draft.take(pool, 'serverQuorumRatio', option, (value) => Number(value.replace('%', '')));
-    else if (name === 'group') leaveOut(draft.report, option, `The option group ${quoted(option.value)} was not imported.`);
+    else if (name === 'group')
+      leaveOut(draft.report, option, `The option group ${quoted(option.value)} was not imported.`);
     else return !isSecretName(name) && !SET_BY_GLUSTERD.test(`${option.name} ${option.value}`);
     return false;
   });

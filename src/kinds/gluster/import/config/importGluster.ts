@@ -48,7 +48,8 @@ export function importGluster(context: ImportContext): GlusterImport {
     .flatMap(({ content }) => ('volumes' in content ? content.volumes : content))
     .filter((info) => {
       const { bricks, name } = info;
-      if (bricks.length === 0) leaveOut(draft.report, info, `The volume ${quoted(name)} has no bricks and was not imported.`);
+      if (bricks.length === 0)
+        leaveOut(draft.report, info, `The volume ${quoted(name)} has no bricks and was not imported.`);
       return bricks.length > 0;
     });
   const sets = createDisjointSets();

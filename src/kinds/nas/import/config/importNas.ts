@@ -77,7 +77,9 @@ export function createNasImport(context: ImportContext): NasImport {
               ({ mount }) => candidateServersOf(mount).includes(server.id) && isBelow(entry.path, mount.path),
             );
           if (server && !own) {
-            leaveOut(draft.report, entry,
+            leaveOut(
+              draft.report,
+              entry,
               `In a design, a server exports only mounts that fail over. The export ${quoted(entry.path)} of ${server.name} was not imported.`,
             );
             continue;

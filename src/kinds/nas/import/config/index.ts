@@ -22,7 +22,11 @@ export const configImporter: ConfigImporter<ImportContext> = {
       finish: () => {
         for (const document of documents('fstab', 'lsblk')) {
           if (nas.isFiler(document))
-            leaveOut(draft.report, document, 'This host was imported as a filer, which has no disks or mounts in a design.');
+            leaveOut(
+              draft.report,
+              document,
+              'This host was imported as a filer, which has no disks or mounts in a design.',
+            );
         }
       },
     };

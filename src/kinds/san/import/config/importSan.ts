@@ -99,7 +99,11 @@ export function importSan(context: ImportContext, paths: PathDevices): SanImport
     const { content } = document;
     checkMultipathConf(draft, draft.all(SanArray)[0], content);
     if (luns.length === 0 && Object.values(content).some((part: readonly unknown[]) => part.length > 0))
-      leaveOut(draft.report, document, 'This multipath.conf names no LUN and was not imported. Add the output of multipath -ll.');
+      leaveOut(
+        draft.report,
+        document,
+        'This multipath.conf names no LUN and was not imported. Add the output of multipath -ll.',
+      );
     else if (index > 0)
       for (const item of [...content.defaults, ...content.devices, ...content.overrides])
         leaveOut(draft.report, item, 'The settings of the first multipath.conf were imported for all hosts.', 'detail');
@@ -150,7 +154,11 @@ function sightingsOf({ documents, draft }: ImportContext): readonly Sighting[] {
       document.content.maps.flatMap(({ settings, at }) => {
         const [wwid, alias] = ['wwid', 'alias'].map((name) => settingOf(settings, name)?.value);
         if (wwid === undefined)
-          leaveOut(draft.report, { at, settings }, `The map ${quoted(alias ?? '')} has no WWID, so multipath ignores it.`);
+          leaveOut(
+            draft.report,
+            { at, settings },
+            `The map ${quoted(alias ?? '')} has no WWID, so multipath ignores it.`,
+          );
         return wwid === undefined ? [] : [{ wwid, alias, at, document, settings }];
       }),
     ),

@@ -6,7 +6,7 @@ export function createdBy({ words }: Command): readonly string[] {
     const index = words.slice(0, 7).findIndex((word) => pattern.test(word));
     return index < 0 ? [] : words.slice(index + 1, index + 2);
   };
-  const isStatement = /^conf/.test(words.find((word) => !word.startsWith('-')) ?? '');
+  const isStatement = words.find((word) => !word.startsWith('-'))?.startsWith('conf') === true;
   if (isStatement) return after(/^(?:primitive|group|clone|ms|master)$/);
   const group = words.includes('--group') ? words.slice(words.indexOf('--group') + 1).slice(0, 1) : [];
   return [...after(/^create$/), ...group, ...(words.slice(0, 5).includes('group') ? after(/^add$/) : [])];

@@ -264,6 +264,20 @@ describe('scripts', () => {
     ]);
   });
 
+  test.each([
+    ['for n in 1 2; do pcs resource create web$n systemd:nginx; done', 'needs a shell'],
+    ['pcs node standby ash', 'no node named "ash"'],
+  ])('%j adds no element', (command, reason) => {
+    expect(importFiles({ paste: SETUP + command }).design).toEqual(importFiles({ paste: SETUP }).design);
+    expect(lastLine(SETUP + command)).toMatchObject({ mark: 'left-out', reason: expect.stringContaining(reason) });
+  });
+
+  test('the status of a file that pcs edits is not the status of the cluster', () => {
+    const paste = `${SETUP}$ pcs -f new.xml resource status\n  * fs\t(ocf:heartbeat:Filesystem):\t Stopped`;
+    expect(importFiles({ paste }).design).toEqual(importFiles({ paste: SETUP }).design);
+    expect(lastLine(paste)).toMatchObject({ mark: 'left-out', reason: expect.stringContaining('status of a file') });
+  });
+
   test('a paste whose only command failed says so', () => {
     expect(
       tryImport({ paste: `# ${CREATE}\nvolume create: mail: failed: Host elm is not connected` }).error,

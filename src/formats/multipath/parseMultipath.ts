@@ -76,15 +76,17 @@ export interface MultipathMap extends Located {
 /** Reads the output of `multipath -ll`, and skips the log lines of higher verbosity levels. */
 export function parseMultipathList(section: Section): readonly MultipathMap[] {
   const maps: MultipathMap[] = [];
-  for (const { text: line, at } of contentLines(section)) {
+  for (const { text: line, at, markUsed } of contentLines(section)) {
     const text = line.slice(0, 400);
     const [, alias, wwid, model = ''] = /^(?:\w+: )?(\S+)\s+(?:\((\S+)\)\s+)?dm-\d+\s+([^,]*,.*)$/.exec(text) ?? [];
     const [, size] = /^\[?size=([\d.]+ ?\w)/.exec(text) ?? [];
     const [, adapter, lun, device = ''] = /^[|`\\_ -]+(\d+|#):[\d#]+:[\d#]+:(\d+|#)\s+(\S*)/.exec(text) ?? [];
     const map = maps.at(-1);
     if (alias !== undefined) maps.push({ alias, wwid: wwid ?? alias, model, size: undefined, paths: [], at });
-    else if (map && size !== undefined) map.size = readBinarySize(size);
-    else if (map && lun !== undefined)
+    else if (map && size !== undefined) {
+      map.size = readBinarySize(size);
+      markUsed();
+    } else if (map && lun !== undefined)
       map.paths.push({
         // A path whose device was removed has the address #:#:#:#.
         adapter: adapter === '#' ? undefined : Number(adapter),

@@ -62,10 +62,10 @@ function changeNodes(editor: ConfigEditor, { words: [, action = '', ...rest], at
   const [first = '', second] = rest;
   if (name !== undefined && rest.length > 0) {
     for (const node of rest)
-      changeSettings(editor.node(node, at).attributes, [{ name, value: undone ? '' : 'on', at }]);
+      changeSettings(editor.requireNode(node, at)?.attributes, [{ name, value: undone ? '' : 'on', at }]);
   } else if ((action === 'attribute' || action === 'utilization') && second !== undefined) {
-    const node = editor.node(first, at);
-    changeSettings(action === 'attribute' ? node.attributes : node.utilization, assignmentsIn(rest, at));
+    const node = editor.requireNode(first, at);
+    changeSettings(action === 'attribute' ? node?.attributes : node?.utilization, assignmentsIn(rest, at));
   } else if (action === 'node' && first === 'add' && second !== undefined) editor.node(second, at);
   else if (action === 'node' && /^(?:remove|delete)$/.test(first) && second !== undefined) editor.remove(second, at);
   else return false;

@@ -19,6 +19,8 @@ export interface ConfigEditor {
   readonly report: Report;
   /** Finds the node or adds it. */
   node(name: string, at: SourceLine): ClusterNode;
+  /** Like `node`, but reports a node that is not in the list of all nodes, if there is one. */
+  requireNode(name: string, at: SourceLine): ClusterNode | undefined;
   /** Adds a node from a list of all nodes. */
   putNode(node: ClusterNode): void;
   nodes(): readonly ClusterNode[];
@@ -92,6 +94,11 @@ export function createConfigEditor(start: SourceLine, report: Report): ConfigEdi
       'sets' in constraint ? constraint.sets.flatMap(({ members }) => members) : [{ id: constraint.resourceId }];
     for (const { id } of named) append(uses, id, constraint);
   };
+  const findOrAddNode: ConfigEditor['node'] = (name, at) => {
+    const node = nodes.get(name) ?? clusterNode(name, at);
+    nodes.set(name, node);
+    return node;
+  };
   const putNode: ConfigEditor['putNode'] = (node) => {
     hasAllNodes = true;
     nodes.set(node.name, node);
@@ -117,10 +124,11 @@ export function createConfigEditor(start: SourceLine, report: Report): ConfigEdi
     put,
     constrain,
     leaveParent,
-    node: (name, at) => {
-      const node = nodes.get(name) ?? clusterNode(name, at);
-      nodes.set(name, node);
-      return node;
+    node: findOrAddNode,
+    requireNode: (name, at) => {
+      if (nodes.has(name) || !hasAllNodes) return findOrAddNode(name, at);
+      leaveOut(report, { at }, `The cluster has no node named ${quoted(name)}, so this command was not imported.`);
+      return undefined;
     },
     find: (id) => resources.get(id),
     require: (id, at) => {

@@ -64,7 +64,7 @@ function change(editor: ConfigEditor, { words, at }: Command): void {
   const [name, value = ''] = (level === 'node' ? NODE_STATES : RESOURCE_STATES).get(action) ?? [];
   if (id === undefined || (level !== 'node' && level !== 'resource')) reportUnsupportedCommand(editor, at);
   else if (name !== undefined) {
-    changeSettings(level === 'node' ? editor.node(id, at).attributes : editor.require(id, at)?.meta, [
+    changeSettings(level === 'node' ? editor.requireNode(id, at)?.attributes : editor.require(id, at)?.meta, [
       { name, value, at },
     ]);
   } else if (/^(?:move|migrate|ban)$/.test(action) && rest.length === 3) {

@@ -59,6 +59,8 @@ export function applyCommands(
   return [...replay.documents];
 }
 
+const MAX_CLUSTERS = 100;
+
 /** A `pcs cluster setup` that shares no name with the previous one starts another cluster. */
 function splitClusters(commands: readonly Command[]): readonly (readonly Command[])[] {
   const clusters: Command[][] = [];
@@ -68,6 +70,8 @@ function splitClusters(commands: readonly Command[]): readonly (readonly Command
       ? command.words.filter((word) => !/^(?:-|cluster$|setup$)|=/.test(word))
       : undefined;
     if (clusters.length === 0 || (own && names && !own.some((name) => names?.has(name)))) clusters.push([]);
+    if (clusters.length > MAX_CLUSTERS)
+      throw new ConfigLimitError(command.at, `The commands set up more than the limit of ${MAX_CLUSTERS} clusters.`);
     if (own) names = new Set(own);
     clusters.at(-1)?.push(command);
   }

@@ -2,7 +2,7 @@ import type { SourceLine } from '#core/model/imported.ts';
 import type { Command } from '#formats/config/command.ts';
 import { ConfigError, leaveOut, quoted, type Report } from '#formats/config/source.ts';
 import { COMMAND_FORMATS, mayChangeSystem } from './programs.ts';
-import { splitCalls, type Call } from './splitCalls.ts';
+import { splitCalls, UNEXPANDED, type Call } from './splitCalls.ts';
 
 /** Collects the commands of one text. Each call that may change the system is either kept to be applied, or reported. */
 export interface CommandList {
@@ -31,7 +31,7 @@ export function createCommandList(report: Report, isFound: boolean): CommandList
         `This ${quoted(program)} command may change the system. Only pcs, crm and gluster commands are applied.`,
       );
     else if (isFound && program !== 'gluster') skip(at, SCRIPT_IN_FOLDER);
-    else if (program === 'gluster' && (needsShell || words.some((word) => /\{.*:\/|:\/.*\{/.test(word.slice(0, 400)))))
+    else if (program === 'gluster' ? needsShell || words.some(isUnexpandedBrick) : words.some(isUnexpandedName))
       leaveOut(report, { at }, 'A command that needs a shell to expand it was not imported.');
     else {
       if (needsShell) report(at, 'This command has a shell variable, which was imported as written.');
@@ -54,6 +54,15 @@ export function createCommandList(report: Report, isFound: boolean): CommandList
       }
     },
   };
+}
+
+function isUnexpandedBrick(word: string): boolean {
+  return word.includes('{') && word.includes(':/');
+}
+
+/** An unknown value in a setting is imported as written, but one in a name would add an element that does not exist. */
+function isUnexpandedName(word: string): boolean {
+  return !word.includes('=') && UNEXPANDED.test(word);
 }
 
 export const SCRIPT_IN_FOLDER =

@@ -32,6 +32,9 @@ const MAX_QUOTED_LINES = 4;
 /** The longest line that is searched. A paragraph is often one line. */
 const MAX_LINE = 4_000;
 
+/** The longest command without quotation marks. */
+const MAX_UNQUOTED = 600;
+
 export interface Mentions {
   /** For the index of each line that a quoted command continues on, the index of its first line. */
   readonly continued: ReadonlyMap<number, number>;
@@ -57,11 +60,14 @@ export function findMentions(text: Section, list: CommandList, names: () => Read
   for (const [index, whole] of text.lines.entries()) {
     const line = whole.slice(0, MAX_LINE);
     let position = skipped;
+    let paragraph: string | undefined;
     skipped = Math.max(0, skipped - line.length - 1);
     for (const { index: start, 1: applied } of line === '' ? [] : line.matchAll(CALL)) {
       if (start < position) continue;
-      const lines = text.lines.slice(index, index + MAX_QUOTED_LINES).map((one) => one.slice(0, MAX_LINE));
-      const paragraph = lines.join('\n');
+      paragraph ??= text.lines
+        .slice(index, index + MAX_QUOTED_LINES)
+        .map((one) => one.slice(0, MAX_LINE))
+        .join('\n');
       const mention = readQuoted(paragraph, start) ?? readUnquoted(line, start, names);
       const { command, end } = mention;
       if (
@@ -111,7 +117,7 @@ function readQuoted(paragraph: string, start: number): Mention | undefined {
 function readUnquoted(line: string, start: number, names: () => ReadonlySet<string>): Mention {
   const words: string[] = [];
   let end = start;
-  for (const { 0: word, index } of line.slice(start).matchAll(/(?:[^\s"]|"[^"]*")+/g)) {
+  for (const { 0: word, index } of line.slice(start, start + MAX_UNQUOTED).matchAll(/(?:[^\s"]|"[^"]*")+/g)) {
     const isOptionValue = /^\w+\.[\w.-]+$/.test(words.at(-1) ?? '') && words.includes('set');
     if (PROSE_WORD.test(word) || (word === 'on' && !isOptionValue) || word.startsWith('(')) break;
     const bare = /^-?inf:$/i.test(word) ? word : word.replace(/[.,:;!?)]{1,3}$/, '');
@@ -124,7 +130,7 @@ function readUnquoted(line: string, start: number, names: () => ReadonlySet<stri
   const isDelimited = unsure.every(
     (word) => !/^[a-z]+$/i.test(word) || VERB.test(word) || KEYWORD.test(word) || names().has(word),
   );
-  return { command: words.join(' '), end, isDelimited };
+  return { command: words.join(' '), end, isDelimited: isDelimited && end - start < MAX_UNQUOTED - 1 };
 }
 
 function obstacleTo({ command, isDelimited }: Mention, before: string, after: string): string | undefined {

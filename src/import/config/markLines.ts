@@ -28,6 +28,8 @@ export interface ReadFile extends ScannedText {
 
 /** The formats that describe a configuration. Their lines that no parser reads are reported, unlike the many such lines of a status. */
 const CONFIGURATION = /^(?:drbd|crmsh|pcs|corosync|fstab|exports|multipath-conf|hosts|sbd)$/;
+/** An element of a CIB, other than one that only holds others. */
+const CIB_STATEMENT = /^<(?!\/|(?:cib|configuration|crm_config|\w+_set|\w+s|utilization|fencing-topology|template)\b)/;
 
 type Verdict = Pick<MarkedLine, 'mark' | 'reason'>;
 const [USED, PROSE]: readonly [Verdict, Verdict] = [{ mark: 'used' }, { mark: 'prose' }];
@@ -120,6 +122,7 @@ function markSection(
   const ownReasons = lines.map((_, index) => reasons.get(firstLine + index));
   const whole = (start && dropped.get(start)) ?? (isCited || !isNested(format) ? undefined : ownReasons.find(Boolean));
   if (whole !== undefined) return nesting.map((line) => line && leftOut(whole));
+  const statusIndex = [...lines, '<status'].findIndex((line) => line.includes('<status'));
   const verdicts: (Verdict | undefined)[] = [];
   for (const [index, line] of nesting.entries()) {
     const outer = verdicts[line?.head ?? line?.parent ?? -1];
@@ -146,7 +149,9 @@ function markSection(
       verdicts[index] = leftOut('This section is empty.');
     else {
       const message = `Quorate does not read this line (${FORMAT_NAMES[format]}).`;
-      if (CONFIGURATION.test(format) && !parents.has(index)) unread.push({ at: lineAt(section, index), message });
+      const isConfiguration =
+        format === 'cib' ? index < statusIndex && CIB_STATEMENT.test(text) : CONFIGURATION.test(format);
+      if (isConfiguration && !parents.has(index)) unread.push({ at: lineAt(section, index), message });
       verdicts[index] = leftOut(message);
     }
   }

@@ -21,7 +21,8 @@ export const OTHER_CALL = [
   String.raw`(?:systemctl(?: --\S+){0,3}|drbd-reactorctl) (?:(?:re)?start|stop|(?:en|dis)able|(?:un)?mask|(?:daemon-)?reload|evict|status)`,
   String.raw`(?:apt(?:-get)?|yum|dnf|zypper)(?: -\S+){0,3} (?:install|remove|purge|up(?:date|grade))`,
   String.raw`linstor (?:node|resource|storage-pool|volume)\S* [a-z]+`,
-  String.raw`(?:crm_[a-z]+|cibadmin|stonith_admin|corosync-[a-z]+|mkfs\S*|wipefs|parted|fdisk|u?mount|exportfs|iscsiadm|multipath|mpathconf|sbd|targetcli|firewall-cmd|iptables|mkdir|lsblk|cat|vim?|nano|tee) (?:[-/>]|[\w.-]+:/)`,
+  String.raw`(?:crm_[a-z]+|cibadmin|stonith_admin|corosync-[a-z]+|mkfs\S*|wipefs|parted|fdisk|u?mount|exportfs|iscsiadm|multipath|mpathconf|sbd|targetcli|firewall-cmd|iptables|mkdir|ch(?:own|mod)|s?cp|mv|rm|ln|sed|lsblk|cat|vim?|nano|tee) (?:[-/>]|[\w.-]+:/)`,
+  String.raw`passwd (?:hacluster|root)|modprobe \w|setenforce \d|dd if=|ip (?:a|addr|link) (?:add|del|set) |(?:service|chkconfig) \S+ (?:(?:re)?start|stop|on|off)$`,
   String.raw`(?:pv|vg|lv)(?:create|remove|extend|change) [\w/-]`,
   String.raw`echo .*(?:>|\| *(?:sudo )?tee )`,
 ].join('|');

@@ -14,7 +14,7 @@ export interface Call extends Command {
 const MAX_EXPANDED = 1_000;
 const WRAPPED = new RegExp(`^${WRAPPER}`);
 /** `$id` and `$role` are part of the syntax of crmsh. */
-const UNEXPANDED = /\$(?!id\b|role\b)[{(\w]|`/;
+export const UNEXPANDED = /\$(?!id\b|role\b)[{(\w]|`/;
 
 /**
  * Splits a command line into calls, without comments, redirections and wrappers such as `sudo`. It expands the given variables, and braces.

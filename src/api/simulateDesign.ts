@@ -1,7 +1,8 @@
 import type { Design } from '#core/model/design.ts';
-import { printDescription } from '#engine/describeTopology.ts';
+import { printDescription, sentenceOf } from '#engine/describeTopology.ts';
 import { engine } from '#engine/engine.ts';
 import { findCaveats } from '#engine/findCaveats.ts';
+import { uncertainElements, uncertainStatements } from '#engine/findUncertain.ts';
 import { activeHosts, Mount, Service } from '#kinds/common/index.ts';
 import { scenarioOf } from './scenarioOf.ts';
 import type { SimulateOptions, Simulation } from './types.ts';
@@ -11,16 +12,23 @@ export function simulateDesign(design: Design, options: SimulateOptions): Simula
   const events = scenarioOf(design, options);
   const analysis = engine.analyze(design, events.length === 0 ? undefined : events);
   const { failed, fenced, revoked, steps } = analysis.simulation;
+  const uncertain = uncertainStatements(analysis, (one) => one.simulation.steps.map(sentenceOf));
   return {
     failed: [...failed],
     fenced: [...fenced, ...revoked.keys()],
-    events: steps.map(({ elementIds, text, why }) => ({ elementIds: [...elementIds], message: text, reason: why })),
+    events: steps.map((step) => ({
+      elementIds: [...step.elementIds],
+      message: step.text,
+      reason: step.why,
+      ...(uncertain.has(sentenceOf(step)) && { isAssumed: true }),
+    })),
     placements: [...analysis.index.all(Mount), ...analysis.index.all(Service)].map((element) => ({
       elementId: element.id,
       name: element.name,
       serverIds: [...activeHosts(element, analysis)],
     })),
     caveats: findCaveats(analysis).map((caveat) => ({ ...caveat, elementIds: [...caveat.elementIds] })),
+    assumed: [...uncertainElements(analysis)],
     report: printDescription(engine.describeState(analysis)),
   };
 }

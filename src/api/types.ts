@@ -62,6 +62,8 @@ export interface Simulation {
   readonly placements: { readonly elementId: string; readonly name: string; readonly serverIds: string[] }[];
   /** The imported statements that the result depends on, but that are not simulated. */
   readonly caveats: Caveat[];
+  /** Ids of the elements whose placement, failure or fencing depends on a placeholder for a value that an import left unknown. */
+  readonly assumed: string[];
   /** Ids of the elements that are down, including those that depend on a failed one. */
   readonly failed: readonly string[];
   /** Ids of the servers that the cluster fenced. */
@@ -84,6 +86,8 @@ export interface SimulationEvent {
   readonly message: string;
   /** Empty where the message already gives the reason. */
   readonly reason: string;
+  /** Present if the event depends on a placeholder for a value that an import left unknown. */
+  readonly isAssumed?: true;
 }
 
 /** `fail` and `isolate` replace the scenario of the view. */

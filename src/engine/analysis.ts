@@ -15,6 +15,7 @@ import {
   type Structure,
 } from './groupAnalysis.ts';
 import { joinSimulations } from './joinSimulations.ts';
+import { createVariants } from './varyPlaceholders.ts';
 
 export type { GroupAnalysis };
 
@@ -34,6 +35,8 @@ export interface Analysis extends Structure {
   /** The findings of the design without events. They do not depend on the scenario. */
   readonly findings: readonly Finding[];
   readonly view: ViewContext;
+  /** The same scenario with other values for the placeholders of an imported design. Empty if no value is unknown. */
+  readonly variants: readonly Analysis[];
 }
 
 /** The same design and events give the same analysis object. */
@@ -66,10 +69,12 @@ export function createAnalyzer(context: AnalysisContext, check: (healthy: Analys
   const groupsIn = memoize((events: readonly ScenarioEvent[]) =>
     memoize((design: Design) => playScenario(healthyGroup(design), events)),
   );
+  const varyPlaceholders = createVariants(context.kinds);
   const scenariosOf = memoize((design: Design) => {
     const structure = lazyStructure(context, design);
     const split = once(() => splitDesign(design));
     const findings = once(() => check(analyze(design)));
+    const variants = once(() => (design.imported ? varyPlaceholders(design, analyze(design).groups) : []));
     return memoize((events: readonly ScenarioEvent[]) => {
       const groupIn = groupsIn(events);
       const analysis: Analysis = lazyObject<Analysis>({
@@ -81,6 +86,7 @@ export function createAnalyzer(context: AnalysisContext, check: (healthy: Analys
         simulation: () => joinSimulations(analysis, analysis, context.behaviors),
         offers: () => resolveOffers(analysis.index, context.layers, analysis.simulation),
         view: () => viewOf(analysis),
+        variants: () => variants().map((variant) => analyze(variant, events)),
       });
       return analysis;
     });

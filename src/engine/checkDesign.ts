@@ -1,11 +1,12 @@
-import { lazyObject } from '#core/lazy.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { applyOrigins } from '#core/rules/applyOrigins.ts';
 import type { Finding, Rule, RuleContext } from '#core/rules/rule.ts';
 import { checkElement, completeFindings, withoutSuperseded } from '#core/rules/runRules.ts';
 import { memoizeSteps, type Steps } from '#core/steps.ts';
 import type { Analysis } from './analysis.ts';
+import { contextOf } from './contextOf.ts';
 import type { GroupAnalysis } from './groupAnalysis.ts';
+import { withoutUncertain } from './withoutUncertain.ts';
 
 /** Computes the findings of a design from its analysis without events. It yields after each element. */
 export type Checker = (healthy: Analysis) => Steps<readonly Finding[]>;
@@ -29,23 +30,10 @@ export function createChecker(rules: readonly Rule[], analyses: readonly Checker
     for (const group of healthy.groups) parts.push(yield* checkGroup(group));
     parts.push(yield* check(healthy.groups[0].index.elements, localRulesOf, whole));
     parts.push(yield* check(healthy.index.elements, designRulesOf, whole));
-    for (const analysis of analyses) parts.push(yield* analysis(healthy));
-    return completeFindings(applyOrigins(withoutSuperseded(parts.flat(), rules), rules, whole), healthy.index);
-  });
-}
-
-/** The context in which rules check a design or a group. */
-export function contextOf(analysis: Analysis | GroupAnalysis): RuleContext {
-  return lazyObject<RuleContext>({
-    design: () => analysis.design,
-    index: () => analysis.index,
-    simulation: () => analysis.simulation,
-    managed: () => analysis.managed,
-    managers: () => analysis.managers,
-    paths: () => analysis.paths,
-    groups: () => ('groups' in analysis ? analysis.groups : [analysis]),
-    onCycle: () => analysis.offers.onCycle,
-    offerOf: () => (elementId, serverId) => analysis.offers.offerOf(elementId, serverId),
+    const certain = [yield* withoutUncertain(parts.flat(), rules, healthy)];
+    for (const analysis of analyses) certain.push(yield* analysis(healthy));
+    const findings = withoutSuperseded(certain.flat(), rules);
+    return completeFindings(applyOrigins(findings, rules, healthy.index), healthy.index);
   });
 }
 

@@ -26,6 +26,7 @@ import { createClipboard, type Clipboard } from '#clipboard/clipboard.ts';
 import type { Part } from '#clipboard/part.ts';
 import { readPart } from '#clipboard/partText.ts';
 import { createGestures, type Gestures } from './createGestures.ts';
+import { markUncertain, uncertainStatements } from './findUncertain.ts';
 import { describeDeletions } from './describeDeletions.ts';
 import { describeTopology, type DescriptionSection } from './describeTopology.ts';
 import { docsViewOf, indexesOf } from './docsView.ts';
@@ -36,6 +37,8 @@ import { createNesting } from './createNesting.ts';
 import { reveal } from './reveal.ts';
 
 export type { Analysis };
+
+const NO_FINDINGS: readonly Finding[] = [];
 
 /**
  * The entry point to everything that can be done with a design: load, edit, check, simulate and draw. It is assembled from the
@@ -142,7 +145,12 @@ export function createEngine(
       const view = viewAt(design, at);
       return (style === 'docs' ? docsViewOf(kinds, view, indexesOf(analyze(design))) : view).hiddenLayers;
     },
-    describeState: (analysis, view) => describeTopology(kinds, analysis, draw(analysis, undefined, view)),
+    describeState: (analysis, view) => {
+      const describe = (one: Analysis): readonly DescriptionSection[] =>
+        describeTopology(kinds, one, draw(one, NO_FINDINGS, view));
+      const uncertain = uncertainStatements(analysis, (one) => describe(one).flatMap(({ sentences }) => sentences));
+      return markUncertain(describe(analysis), uncertain);
+    },
     openDraft: (draft) => {
       const empty = emptyDesign(draft.title, versions);
       return putElements(

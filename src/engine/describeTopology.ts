@@ -19,9 +19,14 @@ export function describeTopology(
   const statuses = kinds.toReversed().flatMap((kind) => kind.describeState(view));
   return [
     { title: 'Status', sentences: statuses },
-    { title: 'Events', sentences: simulation.steps.map(({ text, why }) => [text, why].filter(Boolean).join(' ')) },
+    { title: 'Events', sentences: simulation.steps.map(sentenceOf) },
     { title: 'Topology', sentences: describeDiagram(diagram) },
   ].filter(({ sentences }) => sentences.length > 0);
+}
+
+/** An event with its reason. */
+export function sentenceOf({ text, why }: { readonly text: string; readonly why: string }): string {
+  return [text, why].filter(Boolean).join(' ');
 }
 
 /** The description as plain text, one sentence per line. */

@@ -3,7 +3,7 @@ import type { Design } from '../../src/core/model/design.ts';
 import type { Finding } from '../../src/core/rules/rule.ts';
 import { runRules } from '../../src/core/rules/runRules.ts';
 import { runSteps } from '../../src/core/steps.ts';
-import { contextOf } from '../../src/engine/checkDesign.ts';
+import { contextOf } from '../../src/engine/contextOf.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Server } from '../../src/kinds/common/index.ts';
 import { outagesIn } from '../../src/kinds/common/rules/singlePoints.ts';

@@ -5,7 +5,7 @@ import type { Design } from '../../src/core/model/design.ts';
 import type { ScenarioEvent, SimulationState } from '../../src/core/model/simulationState.ts';
 import { runRules } from '../../src/core/rules/runRules.ts';
 import { createAnalyzer, type Analysis } from '../../src/engine/analysis.ts';
-import { contextOf } from '../../src/engine/checkDesign.ts';
+import { contextOf } from '../../src/engine/contextOf.ts';
 import { createEngine } from '../../src/engine/createEngine.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeGroup } from '../../src/engine/groupAnalysis.ts';

@@ -29,6 +29,21 @@ export function unknownFields(element: ElementBase, { waivers }: Design): readon
   return fields.length > 0 && Object.hasOwn(waivers, waiverKey(UNKNOWN_VALUE_RULE, element.id)) ? [] : fields;
 }
 
+/** Whether a field still has its placeholder, accepted or not. */
+export function hasPlaceholder(element: ElementBase, field: string): boolean {
+  return element.imported?.unknown?.[field] === placeholderText(fieldValue(element, field));
+}
+
+/** The element with other values. Those of its fields that had a placeholder remain unknown. */
+export function withPlaceholders(element: ElementBase, values: Readonly<Record<string, unknown>>): ElementBase {
+  const fields = Object.entries({ ...element, ...values }).filter(([, value]) => value !== undefined);
+  const changed = Object.fromEntries(fields) as unknown as ElementBase;
+  const unknown = placeholderFields(element).map((name) => [name, placeholderText(fieldValue(changed, name))] as const);
+  return element.imported
+    ? { ...changed, imported: { ...element.imported, unknown: Object.fromEntries(unknown) } }
+    : changed;
+}
+
 /** The elements that have unknown fields. Each of them blocks the bundle. */
 export function incompleteElements(index: DesignIndex): readonly ElementBase[] {
   const { design } = index;

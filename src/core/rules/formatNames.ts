@@ -1,6 +1,7 @@
 import { referencesOf, type DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
 import { groupBy } from '../model/groupBy.ts';
+import { hasPlaceholder } from '../model/unknownFields.ts';
 
 const MAX_NAMES = 4;
 
@@ -41,7 +42,7 @@ export function formatAllNames(index: DesignIndex, ids: readonly ElementId[]): s
 
 /** An element's name with its parent's name, because names can repeat: "Data Disk of alice". */
 export function formatQualifiedName(element: ElementBase, index: DesignIndex): string {
-  const place = index.parentOf(element);
+  const place = knownParentOf(element, index);
   return place ? `${element.name} of ${place.name}` : element.name;
 }
 
@@ -54,7 +55,13 @@ export function formatTypedName(element: ElementBase, index: DesignIndex): strin
   // The names of replicas, bricks and storage paths already say where they are ("r0 on alice").
   if (/ (?:on|to) /.test(name)) return name;
   const label = (index.catalog.get(type)?.label ?? type).replace(/^[A-Z][a-z]+\b/, (word) => word.toLowerCase());
-  const place = index.parentOf(element);
+  const place = knownParentOf(element, index);
   const typed = name.toLowerCase().includes(label.toLowerCase()) ? name : `${label} ${name}`;
   return place ? `${typed} ${place.type === 'server' ? 'on' : 'in'} ${place.name}` : typed;
+}
+
+/** The parent of an element, unless an import left it unknown, like the server of a mount that prefers none. */
+function knownParentOf(element: ElementBase, index: DesignIndex): ElementBase | undefined {
+  const fields = element.imported?.unknown ? (index.catalog.get(element.type)?.parents ?? []) : [];
+  return fields.some((field) => hasPlaceholder(element, field)) ? undefined : index.parentOf(element);
 }

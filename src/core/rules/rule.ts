@@ -91,11 +91,8 @@ export interface Rule<T extends ElementBase = ElementBase> {
   readonly yieldsTo?: readonly string[];
   /** The elements of a finding for which other rules yield to it. Default: all that it names. */
   explains?(finding: Finding): readonly ElementId[];
-  /**
-   * The fields that the finding depends on and that an import may leave unknown, as `type.field` or `targetOs`. The finding is withheld while any
-   * is unknown. The first field set by a file supplies its source line.
-   */
-  readonly reads?: readonly string[];
+  /** The fields, as `type.field`, whose line in an imported file the finding points to. The first that a file sets is used. Default: the element's line. */
+  readonly originFields?: readonly string[];
   /** For a rule with `design` scope: does slow work on one group in steps and caches it, so that `check` is quick. */
   prepare?(group: GroupState): Steps<unknown>;
   check(element: T, context: RuleContext): readonly Violation[];

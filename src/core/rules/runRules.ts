@@ -52,12 +52,12 @@ export function withoutSuperseded(findings: readonly Finding[], rules: readonly 
   }, findings);
 }
 
-/** Runs rules on all elements with one context, without caching. */
+/** Runs rules on all elements with one context, without caching. It takes placeholders as facts. */
 export function runRules(rules: readonly Rule[], context: RuleContext): Finding[] {
   const findings = rules.flatMap((rule) =>
     elementsUnder(rule, context).flatMap((element) => checkElement(rule, element, context)),
   );
-  return completeFindings(applyOrigins(withoutSuperseded(findings, rules), rules, context), context.index);
+  return completeFindings(applyOrigins(withoutSuperseded(findings, rules), rules, context.index), context.index);
 }
 
 /** True for an error that is not waived. Such a finding blocks the bundle. */

@@ -6,6 +6,8 @@ import { edits } from './edits/index.ts';
 import { Cluster, FenceDevice, Member, QuorumDevice } from './model/elements.ts';
 import { importedOptions, withoutReplacedValues } from './model/importedValues.ts';
 import { managers } from './model/managers.ts';
+import { placeholderCandidates } from './model/placeholderCandidates.ts';
+import { unlistedElements } from './model/unlistedElements.ts';
 import { version } from './model/version.ts';
 import { describeState } from './simulation/describeState.ts';
 import { findCaveats } from './simulation/findCaveats.ts';
@@ -27,6 +29,8 @@ export const cluster = defineKind({
   describeState,
   caveats: findCaveats,
   managed,
+  placeholderCandidates,
+  unlistedElements,
   managers,
   unsimulatedMistakes: [
     'cluster/agent-parameter-missing',

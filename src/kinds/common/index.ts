@@ -20,6 +20,8 @@ import {
   Tier,
 } from './model/elements/index.ts';
 import { FloatingAddress } from './model/floatingAddresses.ts';
+import { placeholderCandidates } from './model/placeholderCandidates.ts';
+import { unlistedElements } from './model/unlistedElements.ts';
 import { version } from './model/version.ts';
 import { describeState } from './simulation/describeState.ts';
 import { findCaveats } from './simulation/findCaveats.ts';
@@ -57,7 +59,9 @@ export const common = defineKind({
   coloredTypes: [Network],
   describeState,
   caveats: findCaveats,
+  placeholderCandidates,
   managed,
+  unlistedElements,
   unsimulatedMistakes: ['common/copies-differ', 'common/file-omits-own-host', 'common/host-name-differs'],
   connections,
   migrations: [],

@@ -8,6 +8,7 @@ import type { ImportedOption } from '#core/model/imported.ts';
 import type { SimulationState } from '#core/model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '#core/resources/managedResource.ts';
 import type { SimulationBehavior } from '#core/simulation/behavior.ts';
+import type { Unlisted } from '#core/model/unlisted.ts';
 import type { Caveat } from '#core/simulation/caveat.ts';
 import type { Offer, PathContext, StorageLayers } from '#core/storage/offer.ts';
 import type { DiagramLayer, DiagramPart } from '#diagram/model/diagram.ts';
@@ -117,6 +118,16 @@ export interface Kind {
   describeState(context: ViewContext): readonly string[];
   /** The imported statements that affect this state but are not simulated. */
   caveats?(context: ViewContext): readonly Caveat[];
+  /**
+   * The values that an unknown field could have, if the imported files allow fewer than its schema does or if other fields change with it.
+   * Each candidate is a set of fields.
+   */
+  placeholderCandidates?(element: ElementBase, field: string, index: DesignIndex): readonly object[] | undefined;
+  /**
+   * What else may exist, given the unknown fields of a group: a quorum device if the votes are unknown, for example. A result that these
+   * elements change is treated like one that depends on a placeholder.
+   */
+  unlistedElements?(group: Pick<ViewContext, 'index' | 'managed'>): readonly Unlisted[];
   /** The ids of the rules for mistakes in imported files that affect failure behavior, but that the simulation treats as corrected. */
   readonly unsimulatedMistakes?: readonly string[];
   /** The options in the imported statements that are stored in an element. */

@@ -5,6 +5,8 @@ import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
 import { connections } from './model/connections.ts';
 import { Replica, Resource, Volume } from './model/elements.ts';
+import { placeholderCandidates } from './model/placeholderCandidates.ts';
+import { unlistedElements } from './model/unlistedElements.ts';
 import { version } from './model/version.ts';
 import { describeState } from './simulation/describeState.ts';
 import { simulation } from './simulation/index.ts';
@@ -26,6 +28,7 @@ export const drbd = defineKind({
   diagram,
   describeState,
   managed,
+  unlistedElements,
   unsimulatedMistakes: [
     'drbd/address-not-on-host',
     'drbd/connections-incomplete',
@@ -35,6 +38,7 @@ export const drbd = defineKind({
     'drbd/peer-disconnected',
     'drbd/volume-definition-invalid',
   ],
+  placeholderCandidates,
   roleOf,
   connections,
   migrations: [],

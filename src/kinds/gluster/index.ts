@@ -4,6 +4,8 @@ import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
 import { connections } from './generate/connections.ts';
 import { Brick, GlusterVolume, Peer, Pool } from './model/elements.ts';
+import { placeholderCandidates } from './model/placeholderCandidates.ts';
+import { unlistedElements } from './model/unlistedElements.ts';
 import { version } from './model/version.ts';
 import { describeState } from './simulation/describeState.ts';
 import { simulation } from './simulation/index.ts';
@@ -25,6 +27,8 @@ export const gluster = defineKind({
   diagram,
   describeState,
   managed,
+  placeholderCandidates,
+  unlistedElements,
   connections,
   unsimulatedMistakes: [
     'gluster/brick-offline',

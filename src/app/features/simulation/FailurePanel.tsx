@@ -1,9 +1,11 @@
 import { RotateCcw, ShieldCheck, Zap } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { ElementBase } from '#core/model/element.ts';
+import { formatNames } from '#core/rules/formatNames.ts';
 import { describeCaveat } from '#core/simulation/caveat.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { findCaveats } from '#engine/findCaveats.ts';
+import { uncertainElements } from '#engine/findUncertain.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { setScenario, useEditor } from '../../state/store.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
@@ -18,7 +20,9 @@ import { ServiceStateList } from './ServiceStateList.tsx';
 
 /** Simulates failures and network partitions one after the other, and lists their effects with the reasons. */
 export function FailurePanel() {
-  const { index, simulation, events, groups } = useAnalysis();
+  const analysis = useAnalysis();
+  const { index, simulation, events, groups } = analysis;
+  const assumed = useMemo(() => uncertainElements(analysis).map((id) => index.get(id)), [analysis, index]);
   const selection = useEditor((state) => state.selection);
   const [picked, setPicked] = useState<string>();
   const failable = useMemo(
@@ -43,6 +47,11 @@ export function FailurePanel() {
   return (
     <div data-test={testIds.failure} className="flex h-full flex-col gap-2 p-3 pb-0">
       <ServiceStateList groups={groups} />
+      {assumed.length > 0 && (
+        <p className="text-sm text-muted">
+          {`The state of ${formatNames(assumed)} depends on placeholders for values that the imported files do not specify.`}
+        </p>
+      )}
       {caveats.map((caveat) => (
         <p key={caveat} className="text-sm text-muted">
           {caveat}

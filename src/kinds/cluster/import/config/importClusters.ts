@@ -7,6 +7,7 @@ import {
   settingOf,
   type Located,
 } from '#formats/config/source.ts';
+import { BLANK_CLUSTER } from '../../model/blankCluster.ts';
 import { Cluster, Member } from '../../index.ts';
 import type { Server } from '#kinds/common/index.ts';
 import { kindOf, parameterOf, readSeconds } from '#formats/pacemaker/agents.ts';
@@ -21,15 +22,6 @@ import { importResources } from './importResources.ts';
 import { keepConfiguration } from './keepConfiguration.ts';
 import { mergePacemaker, STATUS_PROPERTY } from './mergePacemaker.ts';
 import { buildGraph } from './resourceGraph.ts';
-
-/** A cluster's field values before any file is imported. The last three values are Pacemaker's defaults. */
-export const BLANK_CLUSTER = {
-  clusterName: '',
-  ringNetworkIds: [],
-  fencing: 'on',
-  noQuorumPolicy: 'stop',
-  stickiness: 0,
-} as const;
 
 /** Corosync supports 32 nodes. The import accepts up to this many, so that no node is lost. */
 const MAX_NODES = 256;

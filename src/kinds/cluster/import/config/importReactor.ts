@@ -4,11 +4,12 @@ import { emptyConfig, readAgent, type PacemakerConfig } from '#formats/pacemaker
 import type { Promoter } from '#formats/reactor/parseReactor.ts';
 import { leaveOut, quoted, settingOf } from '#formats/config/source.ts';
 import { INFINITY, printAgent, singleSet } from '#formats/pacemaker/cib.ts';
+import { BLANK_CLUSTER } from '../../model/blankCluster.ts';
 import { Cluster } from '../../index.ts';
 import type { Server } from '#kinds/common/index.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import { reportConflicts, type Copy } from '#import/config/reportConflicts.ts';
-import { addMember, BLANK_CLUSTER } from './importClusters.ts';
+import { addMember } from './importClusters.ts';
 import { importResources } from './importResources.ts';
 import { buildGraph } from './resourceGraph.ts';
 

@@ -13,7 +13,7 @@ export const rule = definePacemakerRule({
     { title: 'Pacemaker Explained, no-quorum-policy' },
   ],
   appliesTo: [Cluster],
-  reads: ['cluster.noQuorumPolicy'],
+  originFields: ['cluster.noQuorumPolicy'],
   check(cluster, { index }) {
     const stops = cluster.noQuorumPolicy === 'stop' || cluster.noQuorumPolicy === 'demote';
     if (!stops || !mountsClusterFilesystem(cluster, index)) return [];

@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'corosync.conf(5), cluster_name' }, { title: 'gfs2(5)' }],
   field: 'clusterName',
   appliesTo: [Cluster],
-  reads: ['cluster.clusterName'],
+  originFields: ['cluster.clusterName'],
   scope: 'design',
   check(cluster, { index }) {
     const others = findSharers(cluster, index);

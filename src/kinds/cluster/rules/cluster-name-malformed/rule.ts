@@ -10,7 +10,7 @@ export const rule = defineRule({
   remedy: 'Choose a cluster name of at most 32 letters, digits, _ and -.',
   sources: [{ title: 'corosync.conf(5), cluster_name' }, { title: 'mkfs.gfs2(8), locktable' }],
   appliesTo: [Cluster],
-  reads: ['cluster.clusterName'],
+  originFields: ['cluster.clusterName'],
   check(cluster, { index }) {
     return reportMalformed({
       owner: cluster,

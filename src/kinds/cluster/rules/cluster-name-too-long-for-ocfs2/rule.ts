@@ -18,7 +18,7 @@ export const rule = defineRule({
   ],
   field: 'clusterName',
   appliesTo: [Cluster],
-  reads: ['cluster.clusterName'],
+  originFields: ['cluster.clusterName'],
   check(cluster, { index }) {
     if (!isClusterName(cluster.clusterName) || cluster.clusterName.length <= 16) return [];
     const mounts = membersByName(cluster.id, index).flatMap(({ serverId }) => index.by(Mount, 'serverId', serverId));

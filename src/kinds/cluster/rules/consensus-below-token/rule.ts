@@ -16,7 +16,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [Cluster],
-  reads: ['cluster.consensus'],
+  originFields: ['cluster.consensus'],
   check(cluster, { index }) {
     const count = membersByName(cluster.id, index).length;
     if (cluster.consensus === undefined || count < 3) return [];

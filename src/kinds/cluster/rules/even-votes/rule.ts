@@ -10,7 +10,7 @@ export const rule = definePacemakerRule({
   remedy: 'Add a quorum device, enable “Auto tiebreaker”, or use an odd number of votes.',
   sources: [{ title: 'votequorum(5)' }, { title: 'Red Hat, cluster quorum' }],
   appliesTo: [Cluster],
-  reads: ['member.votes'],
+  originFields: ['member.votes'],
   check(cluster, { index }) {
     const members = membersByName(cluster.id, index);
     const votes = members.reduce((sum, member) => sum + member.votes, 0);

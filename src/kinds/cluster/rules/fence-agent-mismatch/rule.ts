@@ -17,7 +17,7 @@ export const rule = definePacemakerRule({
     'Correct the agent name, fencing method or agent parameters. If your version of the agent differs, waive this finding.',
   sources: [{ title: 'stonith_admin(8), --metadata' }, { title: 'pacemaker-fenced(7)' }],
   appliesTo: [FenceDevice],
-  reads: ['fence-device.targetIds'],
+  originFields: ['fence-device.targetIds'],
   check(device) {
     const agent = fenceAgentName(device);
     if (usesStonithPlugin(device))

@@ -19,7 +19,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [Member],
-  reads: ['cluster.ringNetworkIds'],
+  originFields: ['cluster.ringNetworkIds'],
   check(member, { index }) {
     const cluster = index.find(Cluster, member.clusterId);
     if (cluster?.fencing !== 'on') return [];

@@ -8,7 +8,7 @@ export const rule = definePacemakerRule({
   remedy: 'Select the server that the device fences, or remove the device.',
   sources: [{ title: 'Pacemaker Explained, fencing' }],
   appliesTo: [FenceDevice],
-  reads: ['fence-device.targetIds'],
+  originFields: ['fence-device.targetIds'],
   check(device) {
     return device.targetIds.length > 0 ? [] : [{ message: `${device.name} does not fence any server.` }];
   },

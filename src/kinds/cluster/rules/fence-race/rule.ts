@@ -18,7 +18,7 @@ export const rule = definePacemakerRule({
     { title: 'Red Hat, high availability clusters: fencing delays' },
   ],
   appliesTo: [Cluster],
-  reads: ['fence-device.targetIds', 'member.votes'],
+  originFields: ['fence-device.targetIds', 'member.votes'],
   check(cluster, { index, managed, simulation }) {
     const members = membersByName(cluster.id, index);
     if (cluster.fencing !== 'on' || members.length !== 2) return [];

@@ -18,7 +18,7 @@ export const rule = definePacemakerRule({
     { title: 'multipath.conf(5), reservation_key' },
   ],
   appliesTo: [FenceDevice],
-  reads: ['fence-device.diskIds'],
+  originFields: ['fence-device.diskIds'],
   check(device, { index, paths }) {
     if (device.agent !== 'fence_scsi') return [];
     const diskIds = reservedDisks(device).filter((diskId) =>

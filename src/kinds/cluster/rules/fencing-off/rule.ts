@@ -11,7 +11,7 @@ export const rule = definePacemakerRule({
   remedy: 'Enable fencing, and add a fence device for each node.',
   sources: [{ title: 'Clusters from Scratch, fencing' }, { title: 'votequorum(5), two_node' }],
   appliesTo: [Cluster],
-  reads: ['cluster.fencing'],
+  originFields: ['cluster.fencing'],
   check(cluster, { index }) {
     if (cluster.fencing === 'on') return [];
     const members = membersByName(cluster.id, index);

@@ -11,7 +11,7 @@ export const rule = definePacemakerRule({
     'Set the fencing timeout to at least 1.2 times the SBD wait time, or leave it empty. Raise or remove an extra property or agent parameter that replaces it.',
   sources: [{ title: 'sbd(8), Pacemaker CIB integration' }, { title: 'pacemaker-fenced(7), pcmk_reboot_timeout' }],
   appliesTo: [FenceDevice],
-  reads: ['fence-device.fencingTimeout', 'fence-device.sbdWait'],
+  originFields: ['fence-device.fencingTimeout', 'fence-device.sbdWait'],
   check(device, { index }) {
     const short = shortFencingTimeout(device, index);
     if (!short) return [];

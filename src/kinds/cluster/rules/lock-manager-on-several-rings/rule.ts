@@ -20,7 +20,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [Cluster],
-  reads: ['cluster.ringNetworkIds', 'targetOs'],
+  originFields: ['cluster.ringNetworkIds'],
   check(cluster, context) {
     const count = new Set(cluster.ringNetworkIds).size;
     if (count < 2 || !needsSingleRing(cluster, context)) return [];

@@ -3,7 +3,7 @@ import { titlesOf } from '#core/resources/titlesOf.ts';
 import { defineRule, type RuleContext } from '#core/rules/rule.ts';
 import { Server } from '#kinds/common/index.ts';
 import { Member } from '../../model/elements.ts';
-import { isSharedWriter } from '../isSharedWriter.ts';
+import { isSharedWriter } from '../../model/isSharedWriter.ts';
 import { managedOn } from '../managedOn.ts';
 
 export const rule = defineRule({

@@ -13,7 +13,7 @@ export const rule = definePacemakerRule({
   remedy: 'Add a fence device for the node.',
   sources: [{ title: 'Pacemaker Explained, fencing' }, { title: 'crm_verify(8): resource start-up disabled' }],
   appliesTo: [Member],
-  reads: ['cluster.fencing', 'fence-device.targetIds'],
+  originFields: ['cluster.fencing', 'fence-device.targetIds'],
   check(member, { index }) {
     const cluster = index.find(Cluster, member.clusterId);
     if (cluster?.fencing !== 'on') return [];

@@ -10,7 +10,7 @@ export const rule = definePacemakerRule({
   remedy: 'Give the server an address on every Corosync network.',
   sources: [{ title: 'corosync.conf(5), ring0_addr' }],
   appliesTo: [Member],
-  reads: ['cluster.ringNetworkIds'],
+  originFields: ['cluster.ringNetworkIds'],
   check(member, { index }) {
     const rings = index.find(Cluster, member.clusterId)?.ringNetworkIds ?? [];
     const own = new Set(index.by(Address, 'serverId', member.serverId).map(({ networkId }) => networkId));

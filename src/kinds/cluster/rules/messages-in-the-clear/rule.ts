@@ -15,7 +15,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [Cluster],
-  reads: ['cluster.encryption'],
+  originFields: ['cluster.encryption'],
   check(cluster) {
     if (cluster.encryption !== 'off') return [];
     return [

@@ -11,7 +11,7 @@ export const rule = definePacemakerRule({
   remedy: 'Assign a unique node ID to each node in the cluster.',
   sources: [{ title: 'corosync.conf(5), nodeid' }],
   appliesTo: [Member],
-  reads: ['member.nodeId'],
+  originFields: ['member.nodeId'],
   check(member, { index }) {
     const others = findSharers(member, index);
     if (others.length === 0) return [];

@@ -10,7 +10,7 @@ export const rule = definePacemakerRule({
   remedy: 'Enter the numbers of all outlets that power each server on this PDU.',
   sources: [{ title: 'fence_apc_snmp(8), plug' }, { title: 'pacemaker-fenced(7), pcmk_host_map' }],
   appliesTo: [FenceDevice],
-  reads: ['fence-device.targetIds'],
+  originFields: ['fence-device.targetIds'],
   check(device, { index }) {
     if (device.agent !== 'fence_apc_snmp') return [];
     const untold = device.targetIds.filter((serverId) => plugsOf(device, serverId).length === 0);

@@ -13,7 +13,7 @@ export const rule = definePacemakerRule({
     { title: 'ClusterLabs/sbd, pull request 76', url: 'https://github.com/ClusterLabs/sbd/pull/76' },
   ],
   appliesTo: [Cluster],
-  reads: ['cluster.extraCorosyncOptions'],
+  originFields: ['cluster.extraCorosyncOptions'],
   check(cluster, { index }) {
     const [sync, timeout] = [quorumDeviceSyncTimeout(cluster), quorumDeviceTimeout(cluster)];
     if (sync > timeout || index.by(QuorumDevice, 'clusterId', cluster.id).length === 0) return [];

@@ -9,7 +9,7 @@ export const rule = definePacemakerRule({
   remedy: 'Set the no-quorum policy to stop, or to freeze if the cluster mounts a cluster filesystem.',
   sources: [{ title: 'Pacemaker Explained, no-quorum-policy' }],
   appliesTo: [Cluster],
-  reads: ['cluster.noQuorumPolicy'],
+  originFields: ['cluster.noQuorumPolicy'],
   check(cluster, { index }) {
     if (cluster.noQuorumPolicy !== 'ignore' || !fencesWithoutQuorum(cluster, index)) return [];
     const message = `${cluster.name} ignores loss of quorum, so an isolated node can fence the healthy ones.`;

@@ -13,7 +13,7 @@ export const rule = definePacemakerRule({
     { title: 'corosync.conf(5), link', url: 'https://manpages.debian.org/bookworm/corosync/corosync.conf.5.en.html' },
   ],
   appliesTo: [Cluster],
-  reads: ['cluster.ringNetworkIds'],
+  originFields: ['cluster.ringNetworkIds'],
   check(cluster, { index }) {
     const rings = [...new Set(cluster.ringNetworkIds)].flatMap((id) => index.find(Network, id) ?? []);
     if (rings.length < 2) return [];

@@ -18,7 +18,7 @@ export const rule = definePacemakerRule({
   ],
   field: 'diskIds',
   appliesTo: [FenceDevice],
-  reads: ['fence-device.diskIds'],
+  originFields: ['fence-device.diskIds'],
   check(device, { index, paths }) {
     if (device.agent !== 'fence_sbd') return [];
     const members = membersByName(device.clusterId, index);

@@ -10,7 +10,7 @@ export const rule = definePacemakerRule({
   remedy: 'Set the SBD wait time to twice the watchdog timeout, or leave it empty.',
   sources: [{ title: 'sbd(8), -4' }, { title: 'Pacemaker Explained, stonith-watchdog-timeout' }],
   appliesTo: [FenceDevice],
-  reads: ['fence-device.sbdWait', 'fence-device.watchdogTimeout'],
+  originFields: ['fence-device.sbdWait', 'fence-device.watchdogTimeout'],
   check(device, { index }) {
     if (device.agent !== 'fence_sbd') return [];
     const { watchdog, wait } = sbdTimings(device, index);

@@ -17,7 +17,7 @@ export const rule = definePacemakerRule({
   ],
   field: 'diskIds',
   appliesTo: [FenceDevice],
-  reads: ['fence-device.diskIds', 'member.votes'],
+  originFields: ['fence-device.diskIds', 'member.votes'],
   check(device, { index }) {
     const cluster = index.find(Cluster, device.clusterId);
     if (!isDiskless(device) || cluster?.fencing !== 'on') return [];

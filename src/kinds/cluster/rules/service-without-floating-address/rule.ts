@@ -22,16 +22,17 @@ export const rule = defineRule({
   remedy: 'Add a virtual IP address that is colocated with the service.',
   sources: [{ title: 'Clusters from Scratch, active/passive' }, { title: 'ocf_heartbeat_IPaddr2(7)' }],
   appliesTo: [Service],
-  reads: ['service.ports'],
   scope: 'design',
   check(service, { index }) {
     // A VM guest has its own IP addresses, which move with it.
     if (service.role === 'guest') return [];
+    // Clients do not connect to a custom service whose list of ports is empty.
+    if (service.role === 'custom' && service.ports?.length === 0) return [];
     const group = groupOf(service.id, index);
     if (service.standbyIds.length === 0 || !group || floatingAddressesOf(group, index).length > 0) return [];
     return [
       {
-        message: `${service.name} can fail over to ${formatNames(service.standbyIds.map((id) => index.get(id)))} but has no virtual IP address.`,
+        message: `${service.name} can fail over between ${formatNames([service.serverId, ...service.standbyIds].map((id) => index.get(id)))} but has no virtual IP address.`,
         related: service.standbyIds,
         fix: addressFix(service, index),
       },

@@ -8,7 +8,7 @@ import { addCluster, clusterOf, joinCluster } from '../../edits/members.ts';
 import { Member } from '../../model/elements.ts';
 import { isReactor } from '../../model/managers.ts';
 import { isFilesystem } from '../../simulation/describePlacement.ts';
-import { isSharedWriter } from '../isSharedWriter.ts';
+import { isSharedWriter } from '../../model/isSharedWriter.ts';
 import { managedOn } from '../managedOn.ts';
 
 export const rule = defineRule({
@@ -20,7 +20,7 @@ export const rule = defineRule({
   appliesTo: [Server],
   // The fix may add a cluster, whose name and addresses must be unique in the whole design.
   scope: 'design',
-  reads: ['drbd-replica.role', 'filesystem.journals'],
+  originFields: ['drbd-replica.role'],
   check(server, { index, managed }) {
     if (index.by(Member, 'serverId', server.id).length > 0) return [];
     const shared = managedOn(server.id, managed).filter(isSharedWriter);

@@ -12,7 +12,7 @@ export const rule = definePacemakerRule({
     { title: 'corosync.conf(5), link' },
   ],
   appliesTo: [Cluster],
-  reads: ['cluster.ringNetworkIds'],
+  originFields: ['cluster.ringNetworkIds'],
   check(cluster, context) {
     if (new Set(cluster.ringNetworkIds).size !== 1 || needsSingleRing(cluster, context)) return [];
     return [

@@ -1,4 +1,5 @@
 import { patchElement } from '#core/edits/edit.ts';
+import { hasPlaceholder } from '#core/model/unknownFields.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { Cluster } from '../../model/elements.ts';
 import { arrangeUnits, preferenceFor } from '../../model/units.ts';
@@ -22,16 +23,22 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [Cluster],
-  reads: ['cluster.stickiness', 'service.serverId', 'mount.serverId'],
+  originFields: ['cluster.stickiness'],
   check(cluster, { index, managed }) {
     // No location score exceeds 100, so higher stickiness values need no further check.
     if (cluster.stickiness >= 100) return [];
     const serverIds = membersByName(cluster.id, index).map(({ serverId }) => serverId);
     const here = [...new Set(serverIds.flatMap((serverId) => managedOn(serverId, managed)))];
+    // An import leaves the preferred server open if no constraint names one.
+    const hasNoPreference = (id: string): boolean => {
+      const element = index.get(id);
+      return element !== undefined && hasPlaceholder(element, 'serverId');
+    };
     const restless = arrangeUnits(here, serverIds).filter(
       (unit) =>
+        !unit.resources.some(({ elementIds }) => elementIds.some(hasNoPreference)) &&
         unit.resources.filter(({ isAuxiliary }) => !isAuxiliary).length * cluster.stickiness <
-        preferenceFor(unit, unit.serverIds[0] ?? ''),
+          preferenceFor(unit, unit.serverIds[0] ?? ''),
     );
     if (restless.length === 0) return [];
     const elements = [

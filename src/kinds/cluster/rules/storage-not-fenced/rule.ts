@@ -18,7 +18,7 @@ export const rule = definePacemakerRule({
     'Add every LUN that the cluster writes to as a shared disk of the fence device. For other storage, use power fencing instead.',
   sources: [{ title: 'fence_scsi(8)' }, { title: 'Pacemaker Explained, Fence Devices' }],
   appliesTo: [Cluster],
-  reads: ['lun.arrayId', 'cluster.fencing', 'fence-device.diskIds'],
+  originFields: ['cluster.fencing', 'fence-device.diskIds'],
   check(cluster, context) {
     if (cluster.fencing === 'off') return [];
     const { index } = context;

@@ -16,7 +16,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [Cluster],
-  reads: ['cluster.token'],
+  originFields: ['cluster.token'],
   check(cluster, { index }) {
     const count = membersByName(cluster.id, index).length;
     if (cluster.token === undefined || tokenTimeout(cluster, count) >= LEAST) return [];

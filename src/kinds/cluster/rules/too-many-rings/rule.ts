@@ -11,7 +11,6 @@ export const rule = definePacemakerRule({
   sources: [{ title: 'corosync.conf(5), linknumber' }],
   field: 'ringNetworkIds',
   appliesTo: [Cluster],
-  reads: ['targetOs'],
   check(cluster, { design }) {
     const count = cluster.ringNetworkIds.length;
     const isOld = TARGET_SYSTEMS[design.targetOs].corosync === 2;

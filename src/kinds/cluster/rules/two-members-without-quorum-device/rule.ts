@@ -16,7 +16,7 @@ export const rule = definePacemakerRule({
   remedy: 'Add a quorum device on a third machine.',
   sources: [{ title: 'Red Hat, quorum devices' }, { title: 'corosync-qdevice(8)' }],
   appliesTo: [Cluster],
-  reads: ['member.votes'],
+  originFields: ['member.votes'],
   scope: 'design',
   check(cluster, { index }) {
     const members = membersByName(cluster.id, index);

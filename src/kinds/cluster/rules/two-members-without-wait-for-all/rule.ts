@@ -10,7 +10,7 @@ export const rule = definePacemakerRule({
   remedy: 'Enable “Wait for all” so that a starting node waits until it has seen the other node.',
   sources: [{ title: 'votequorum(5)', url: 'https://manpages.debian.org/bookworm/corosync/votequorum.5.en.html' }],
   appliesTo: [Cluster],
-  reads: ['cluster.waitForAll'],
+  originFields: ['cluster.waitForAll'],
   check(cluster, { index }) {
     if (cluster.waitForAll !== 'off' || !quorumOptions(cluster, index).twoNode) return [];
     return [

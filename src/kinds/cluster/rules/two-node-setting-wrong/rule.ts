@@ -17,7 +17,7 @@ const inFiles = defineFileRule({
 
 export const rule: Rule = {
   ...inFiles,
-  reads: ['cluster.twoNode'],
+  originFields: ['cluster.twoNode'],
   check(element, context) {
     const cluster = context.index.find(Cluster, element.id);
     return [...inFiles.check(element, context), ...(cluster ? missingTwoNode(cluster, context.index) : [])];

@@ -16,7 +16,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [Member],
-  reads: ['member.votes'],
+  originFields: ['member.votes'],
   check(member, { index }) {
     if (member.votes === 1) return [];
     const counts = index.find(Cluster, member.clusterId)?.lastManStanding === 'on';

@@ -22,7 +22,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [FenceDevice],
-  reads: ['fence-device.watchdogTimeout'],
+  originFields: ['fence-device.watchdogTimeout'],
   check(device, { index, paths }) {
     if (device.agent !== 'fence_sbd') return [];
     const { watchdog } = sbdTimings(device, index);

@@ -22,7 +22,7 @@ export const rule = definePacemakerRule({
     },
   ],
   appliesTo: [FenceDevice],
-  reads: ['fence-device.watchdogTimeout', 'fence-device.diskIds'],
+  originFields: ['fence-device.watchdogTimeout', 'fence-device.diskIds'],
   check(device, { index }) {
     const quorumDevices = index.by(QuorumDevice, 'clusterId', device.clusterId);
     if (!isDiskless(device) || quorumDevices.length === 0) return [];

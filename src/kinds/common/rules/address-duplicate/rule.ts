@@ -12,7 +12,7 @@ export const rule = defineRule({
   sources: [{ title: 'ip-address(8)' }, { title: 'pcs cluster setup: duplicate addresses' }],
   field: 'ip',
   appliesTo: [Address],
-  reads: ['address.ip'],
+  originFields: ['address.ip'],
   scope: 'design',
   check(address, { index }) {
     const others = findSharers(address, index);

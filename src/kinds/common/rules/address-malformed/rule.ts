@@ -10,7 +10,7 @@ export const rule = defineRule({
   remedy: 'Enter a valid IPv4 or IPv6 address.',
   sources: [{ title: 'inet_pton(3)' }],
   appliesTo: [Address],
-  reads: ['address.ip'],
+  originFields: ['address.ip'],
   check(address, { index }) {
     return reportMalformed({
       owner: address,

@@ -3,6 +3,7 @@ import { defineRule } from '#core/rules/rule.ts';
 import { dataMountOf, isFloating } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
 import { presetOf } from '../../model/servicePresets.ts';
+import { runsOnOneServer } from '../runsOnOneServer.ts';
 
 export const rule = defineRule({
   id: 'common/clone-shares-data',
@@ -11,13 +12,14 @@ export const rule = defineRule({
   remedy: 'Run the service on one server at a time.',
   sources: [{ title: 'Pacemaker Explained, clones' }],
   appliesTo: [Service],
-  reads: ['service.dataPath'],
-  check(service, { index }) {
+  originFields: ['service.dataPath'],
+  check(service, context) {
+    const { index } = context;
     if (service.runsOn !== 'all' || service.standbyIds.length === 0) return [];
     const mount = dataMountOf(service, service.serverId, index);
     const { data, software } = presetOf(service);
     const isExclusive = mount !== undefined && !isFloating(mount) && data !== 'static' && data !== 'optional';
-    if (!isExclusive && service.role !== 'guest') return [];
+    if ((!isExclusive && service.role !== 'guest') || runsOnOneServer([service], context)) return [];
     return [
       {
         message: `${service.name} runs on all of its servers with the same data, but ${software} needs exclusive access to it.`,

@@ -26,7 +26,6 @@ export const rule = defineRule({
   ],
   field: 'fsType',
   appliesTo: [Filesystem],
-  reads: ['targetOs'],
   check(filesystem, { index, design }) {
     const { fsType } = filesystem;
     if (fsType !== 'gfs2' && fsType !== 'ocfs2') return [];

@@ -12,7 +12,6 @@ export const rule = defineRule({
   remedy: 'Use XFS or ext4, or also mount the filesystem on the second server.',
   sources: [{ title: 'gfs2(5)' }, { title: 'Red Hat, Configuring GFS2 file systems' }],
   appliesTo: [Filesystem],
-  reads: ['filesystem.journals'],
   check(filesystem, { index }) {
     const mounts = index.by(Mount, 'sourceId', filesystem.id);
     const servers = new Set(mounts.map(({ serverId }) => serverId));

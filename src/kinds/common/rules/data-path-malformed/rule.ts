@@ -11,7 +11,7 @@ export const rule = defineRule({
   remedy: 'Enter the absolute path of the directory in which the service stores its data.',
   sources: [{ title: 'systemd.unit(5), RequiresMountsFor=' }],
   appliesTo: [Service],
-  reads: ['service.dataPath'],
+  originFields: ['service.dataPath'],
   check(service, { index }) {
     if (isStateless(service)) return [];
     return reportMalformed({

@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'drbd.conf(5), disk' }],
   field: 'device',
   appliesTo: [Disk],
-  reads: ['disk.device'],
+  originFields: ['disk.device'],
   check(disk, { index }) {
     const others = findSharers(disk, index);
     if (others.length === 0) return [];

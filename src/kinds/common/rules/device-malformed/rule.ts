@@ -10,7 +10,7 @@ export const rule = defineRule({
   remedy: 'Enter a device path under /dev, such as /dev/vg0/data.',
   sources: [{ title: 'drbd.conf(5), disk' }, { title: 'fstab(5)' }],
   appliesTo: [Disk],
-  reads: ['disk.device'],
+  originFields: ['disk.device'],
   check(disk, { index }) {
     return reportMalformed({
       owner: disk,

@@ -3,6 +3,7 @@ import { defineRule } from '#core/rules/rule.ts';
 import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
 import { Filesystem, Mount } from '../../model/elements/index.ts';
 import { formatStorageName } from '../../model/formatStorageName.ts';
+import { runsOnOneServer } from '../runsOnOneServer.ts';
 
 export const rule = defineRule({
   id: 'common/filesystem-mounted-twice',
@@ -16,11 +17,13 @@ export const rule = defineRule({
   ],
   field: 'fsType',
   appliesTo: [Filesystem],
-  check(filesystem, { index }) {
+  check(filesystem, context) {
+    const { index } = context;
     if (isClusterFilesystem(filesystem)) return [];
     const mounts = index.by(Mount, 'sourceId', filesystem.id);
     const servers = [...new Set(mounts.map(({ serverId }) => serverId))];
     if (servers.length < 2) return [];
+    if (runsOnOneServer(mounts, context)) return [];
     const names = formatNames(servers.map((id) => index.get(id)));
     return [
       {

@@ -14,7 +14,6 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Filesystem],
-  reads: ['targetOs'],
   check(filesystem, { index, design }) {
     if (filesystem.fsType !== 'gfs2' || design.targetOs !== 'sles-15') return [];
     return [

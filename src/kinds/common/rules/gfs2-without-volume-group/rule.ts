@@ -18,7 +18,6 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Filesystem],
-  reads: ['targetOs'],
   check(filesystem, { design, index }) {
     const { fsType, backingId } = filesystem;
     const isRedHat = design.targetOs === 'el-8' || design.targetOs === 'el-9';

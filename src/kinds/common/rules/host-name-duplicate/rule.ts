@@ -13,7 +13,7 @@ export const rule = defineRule({
   sources: [{ title: 'hostname(7)' }, { title: 'drbd.conf(5), on' }, { title: 'corosync.conf(5), nodelist' }],
   field: 'hostName',
   appliesTo: [Server],
-  reads: ['server.hostName'],
+  originFields: ['server.hostName'],
   scope: 'design',
   check(server, { index }) {
     const same = findSharers(server, index);

@@ -10,7 +10,7 @@ export const rule = defineRule({
   remedy: 'Enter the hostname exactly as uname -n prints it, using only letters, digits and hyphens.',
   sources: [{ title: 'hostname(7)' }, { title: 'RFC 1123, 2.1', url: 'https://www.rfc-editor.org/rfc/rfc1123' }],
   appliesTo: [Server],
-  reads: ['server.hostName'],
+  originFields: ['server.hostName'],
   check(server, { index }) {
     return reportMalformed({
       owner: server,

@@ -18,7 +18,6 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Service],
-  reads: ['targetOs'],
   check(guest, { design, index }) {
     const status = supportStatusOf('dlm', design.targetOs);
     if (status?.have !== 'absent' || !migratesLive(guest)) return [];

@@ -10,7 +10,6 @@ export const rule = defineRule({
   sources: [{ title: 'fstab(5), the first field' }],
   field: 'sourceId',
   appliesTo: [Mount],
-  reads: ['mount.sourceId'],
   check(mount, { index }) {
     if (index.get(mount.sourceId)) return [];
     return [{ message: `${formatQualifiedName(mount, index)} has no source, so nothing is mounted.` }];

@@ -24,7 +24,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Server],
-  reads: ['service.dataPath'],
+  originFields: ['service.dataPath'],
   scope: 'design',
   check(server, { index }) {
     const bound = index

@@ -13,7 +13,6 @@ export const rule = defineRule({
   remedy: 'Remove the constraint, or change the servers or the data directories of the services.',
   sources: [{ title: 'Pacemaker Explained, resource constraints' }],
   appliesTo: [Service],
-  reads: ['service.serverId', 'mount.sourceId'],
   check(service, context) {
     const isPrevented = service.runsOn === 'all' && !isCloned(service, context.index);
     return [

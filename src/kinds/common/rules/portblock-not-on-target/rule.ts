@@ -18,7 +18,6 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Service],
-  reads: ['targetOs'],
   check(service, { design: { targetOs } }) {
     if (!isIscsiTarget(service, targetOs) || !service.blocksPort || !TARGET_SYSTEMS[targetOs].hasBrokenPortblock)
       return [];

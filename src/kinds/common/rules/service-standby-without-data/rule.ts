@@ -24,7 +24,7 @@ export const rule = defineRule({
   ],
   field: 'standbyIds',
   appliesTo: [Service],
-  reads: ['service.dataPath'],
+  originFields: ['service.dataPath'],
   check(service, context) {
     const { index } = context;
     const home = dataMountOf(service, service.serverId, index);

@@ -12,7 +12,7 @@ export const rule = defineRule({
     'Enter the directories that the unit uses under "Directories to move". For another instance of the same software, clear the unit and enter the instance name.',
   sources: [{ title: 'Pacemaker Explained, systemd resources' }],
   appliesTo: [Service],
-  reads: ['targetOs', 'service.dataPath'],
+  originFields: ['service.dataPath'],
   check(service, { index }) {
     const { targetOs } = index.design;
     const { unit } = service;

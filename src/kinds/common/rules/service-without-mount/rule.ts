@@ -20,7 +20,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Service],
-  reads: ['service.dataPath'],
+  originFields: ['service.dataPath'],
   check(service, context) {
     const { index } = context;
     // Each member of a tier has its own copy of the data, unless its server mounts something that is meant for it.

@@ -1,4 +1,4 @@
-import { formatName } from '#core/rules/formatNames.ts';
+import { byName, formatName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
@@ -13,7 +13,7 @@ export const rule = defineRule({
   field: 'serverId',
   appliesTo: [Service],
   check(service, { index }) {
-    for (const serverId of candidateServersOf(service)) {
+    for (const { id: serverId } of byName(candidateServersOf(service).flatMap((id) => index.get(id) ?? []))) {
       const rival = findConflictingService(service, serverId, index);
       if (!rival) continue;
       const { service: other, shared } = rival;

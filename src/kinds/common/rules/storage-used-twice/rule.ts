@@ -17,7 +17,7 @@ export const rule = defineRule({
     { title: 'gluster(8), volume create' },
   ],
   appliesTo: 'all',
-  reads: ['lun.volumeGroup'],
+  originFields: ['lun.volumeGroup'],
   check(element, { index }) {
     const uses = index
       .referrers(element.id)

@@ -10,7 +10,7 @@ export const rule = defineRule({
   remedy: 'Enter the subnet in CIDR notation: the network address, a slash and the prefix length.',
   sources: [{ title: 'ip-address(8)' }, { title: 'RFC 4632, 3.1', url: 'https://www.rfc-editor.org/rfc/rfc4632' }],
   appliesTo: [Network],
-  reads: ['network.cidr'],
+  originFields: ['network.cidr'],
   check(network, { index }) {
     return reportMalformed({
       owner: network,

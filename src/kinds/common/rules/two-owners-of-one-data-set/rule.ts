@@ -2,6 +2,7 @@ import { defineRule } from '#core/rules/rule.ts';
 import { dataMountOf } from '../../model/dataMount.ts';
 import { MAX_OWNERS_NAMED, ownersOf } from '../../model/dataOwners.ts';
 import { Service } from '../../model/elements/index.ts';
+import { runsOnOneServer } from '../runsOnOneServer.ts';
 
 export const rule = defineRule({
   id: 'common/two-owners-of-one-data-set',
@@ -22,11 +23,13 @@ export const rule = defineRule({
   ],
   field: 'dataPath',
   appliesTo: [Service],
-  reads: ['service.dataPath'],
-  check(service, { index }) {
+  originFields: ['service.dataPath'],
+  check(service, context) {
+    const { index } = context;
     const owners = ownersOf(index).get(service.id);
     const mount = dataMountOf(service, service.serverId, index);
     if (!owners || !mount || owners.serverCount < 2) return [];
+    if (owners.services.length <= MAX_OWNERS_NAMED && runsOnOneServer(owners.services, context)) return [];
     const others = owners.services.slice(0, MAX_OWNERS_NAMED).filter(({ id }) => id !== service.id);
     return [
       {

@@ -18,7 +18,7 @@ export const rule = defineRule({
     { title: 'drbd.conf(5), after-sb-0pri, after-sb-2pri' },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.afterSb2pri'],
+  originFields: ['drbd-resource.afterSb2pri'],
   check(resource) {
     const { mode, afterSb2pri, afterSb0pri = 'discard-zero-changes' } = resource;
     const { afterSb1pri = mode === 'dual-primary' ? 'discard-secondary' : 'consensus' } = resource;

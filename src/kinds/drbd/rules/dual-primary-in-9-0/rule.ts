@@ -1,5 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { Resource } from '../../model/elements.ts';
+import { runsDualPrimary } from '../runsDualPrimary.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-in-9-0',
@@ -13,8 +14,8 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  check(resource) {
-    if (resource.mode !== 'dual-primary' || resource.generation !== '9' || resource.release !== '9.0') return [];
+  check(resource, context) {
+    if (!runsDualPrimary(resource, context) || resource.generation !== '9' || resource.release !== '9.0') return [];
     return [
       {
         message: `${resource.name} is dual-primary with DRBD 9.0, in which two primaries are intended only for live migration.`,

@@ -1,6 +1,7 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
 import { Resource } from '../../model/elements.ts';
+import { runsDualPrimary } from '../runsDualPrimary.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-more-than-two-replicas',
@@ -19,9 +20,10 @@ export const rule = defineRule({
   ],
   field: 'mode',
   appliesTo: [Resource],
-  check(resource, { index }) {
+  check(resource, context) {
+    const { index } = context;
     const replicas = diskfulReplicas(resource.id, index);
-    if (resource.mode !== 'dual-primary' || replicas.length <= 2) return [];
+    if (!runsDualPrimary(resource, context) || replicas.length <= 2) return [];
     return [
       {
         message: `${resource.name} has ${replicas.length} replicas, but DRBD supports only two in dual-primary mode.`,

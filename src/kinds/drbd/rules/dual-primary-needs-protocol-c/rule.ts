@@ -15,7 +15,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.protocol'],
+  originFields: ['drbd-resource.protocol'],
   check(resource) {
     if (resource.mode !== 'dual-primary' || resource.protocol === 'C') return [];
     return [

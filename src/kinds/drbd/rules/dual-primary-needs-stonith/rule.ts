@@ -1,6 +1,7 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Resource } from '../../model/elements.ts';
+import { runsDualPrimary } from '../runsDualPrimary.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-needs-stonith',
@@ -15,12 +16,12 @@ export const rule = defineRule({
     { title: 'drbd.conf(5), fencing' },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.fencing'],
-  check(resource) {
-    if (resource.mode !== 'dual-primary' || resource.fencing === 'resource-and-stonith') return [];
+  originFields: ['drbd-resource.fencing'],
+  check(resource, context) {
+    if (!runsDualPrimary(resource, context) || resource.fencing === 'resource-and-stonith') return [];
     return [
       {
-        message: `${resource.name} is dual-primary with the fencing policy ${resource.fencing}, so both servers continue to write if the replication link fails.`,
+        message: `${resource.name} is dual-primary with the fencing policy ${resource.fencing}, so two primaries would both continue to write if the replication link fails.`,
         fix: {
           label: `Set the fencing policy of ${resource.name} to resource-and-stonith`,
           edit: (design) => patchElement(design, resource.id, { fencing: 'resource-and-stonith', protocol: 'C' }),

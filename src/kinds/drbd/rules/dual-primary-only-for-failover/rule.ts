@@ -6,6 +6,7 @@ import { defineRule } from '#core/rules/rule.ts';
 import { dataMountOf, Service } from '#kinds/common/index.ts';
 import { Resource } from '../../model/elements.ts';
 import { resourceUnder } from '../../model/resourceUnder.ts';
+import { runsDualPrimary } from '../runsDualPrimary.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-only-for-failover',
@@ -23,14 +24,15 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  check(resource, { index }) {
+  check(resource, context) {
+    const { index } = context;
     const services = servicesByResource(index).get(resource.id) ?? [];
     const [first] = services;
-    if (resource.mode !== 'dual-primary' || !first) return [];
+    if (!runsDualPrimary(resource, context) || !first) return [];
     if (services.some(({ serverId }) => serverId !== first.serverId)) return [];
     return [
       {
-        message: `${resource.name} is primary on two servers, but all of its services (${formatNames(services)}) run on ${formatName(index, first.serverId)}.`,
+        message: `${resource.name} allows two primaries, but all of its services (${formatNames(services)}) run on ${formatName(index, first.serverId)}.`,
         related: services.map(({ id }) => id),
       },
     ];

@@ -2,6 +2,7 @@ import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Resource } from '../../model/elements.ts';
 import { replicationNetworks } from '../../model/replicationNetworks.ts';
+import { runsDualPrimary } from '../runsDualPrimary.ts';
 
 /** The longest acceptable round-trip time in milliseconds; a rule of thumb. Each DLM lock and each protocol C write waits for a round trip. */
 const LONGEST = 2;
@@ -19,8 +20,9 @@ export const rule = defineRule({
     { title: 'dlm_controld(8)' },
   ],
   appliesTo: [Resource],
-  check(resource, { index }) {
-    if (resource.mode !== 'dual-primary') return [];
+  check(resource, context) {
+    const { index } = context;
+    if (!runsDualPrimary(resource, context)) return [];
     const slow = replicationNetworks(resource, index).filter(
       ({ roundTrip }) => roundTrip !== undefined && roundTrip > LONGEST,
     );

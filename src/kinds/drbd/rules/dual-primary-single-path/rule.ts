@@ -3,6 +3,7 @@ import { switchesOf } from '#kinds/common/index.ts';
 import { Resource } from '../../model/elements.ts';
 import { hasBondedLinks } from '../../model/hasBondedLinks.ts';
 import { replicationNetworks } from '../../model/replicationNetworks.ts';
+import { runsDualPrimary } from '../runsDualPrimary.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-single-path',
@@ -21,10 +22,11 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.networkIds'],
-  check(resource, { index }) {
+  originFields: ['drbd-resource.networkIds'],
+  check(resource, context) {
+    const { index } = context;
     const [network, ...others] = replicationNetworks(resource, index);
-    if (resource.mode !== 'dual-primary' || !network || others.length > 0) return [];
+    if (!runsDualPrimary(resource, context) || !network || others.length > 0) return [];
     if (switchesOf(network, index).length > 1 && hasBondedLinks(resource, network, index)) return [];
     return [
       {

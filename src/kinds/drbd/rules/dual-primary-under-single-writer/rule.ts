@@ -3,6 +3,7 @@ import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Filesystem, Mount, Service } from '#kinds/common/index.ts';
 import { Resource, Volume } from '../../model/elements.ts';
+import { runsDualPrimary } from '../runsDualPrimary.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-under-single-writer',
@@ -25,15 +26,16 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Volume],
-  check(volume, { index }) {
+  check(volume, context) {
+    const { index } = context;
     const resource = index.find(Resource, volume.resourceId);
-    if (resource?.mode !== 'dual-primary') return [];
+    if (!resource || !runsDualPrimary(resource, context)) return [];
     const users = index.referrers(volume.id).filter(({ spec, element }) => spec.to === 'storage' && !isShared(element));
     if (users.length === 0) return [];
     const names = formatNames(users.map(({ element }) => element));
     return [
       {
-        message: `Exclusive write access to ${volume.name} is required by ${names}, but ${resource.name} is primary on two servers.`,
+        message: `Exclusive write access to ${volume.name} is required by ${names}, but ${resource.name} allows two primaries.`,
         related: users.map(({ element }) => element.id),
       },
     ];

@@ -9,6 +9,7 @@ import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
 import { Volume, type Resource } from '../../model/elements.ts';
 import { resourceUnder } from '../../model/resourceUnder.ts';
 import { holdsData } from '../holdsData.ts';
+import { runsDualPrimary } from '../runsDualPrimary.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-with-local-filesystem',
@@ -23,9 +24,10 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Filesystem],
-  check(filesystem, { index, managers }) {
+  check(filesystem, context) {
+    const { index, managers } = context;
     const resource = resourceUnder(filesystem.id, index);
-    if (resource?.mode !== 'dual-primary' || isClusterFilesystem(filesystem)) return [];
+    if (!resource || !runsDualPrimary(resource, context) || isClusterFilesystem(filesystem)) return [];
     const replicas = diskfulReplicas(resource.id, index);
     const outside = replicas.filter(({ serverId }) => !managerOn(serverId, managers));
     const useGfs2: Fix = {
@@ -42,7 +44,7 @@ export const rule = defineRule({
     };
     return [
       {
-        message: `${resource.name} is primary on two servers, but its filesystem is ${filesystem.fsType}, which is not a cluster filesystem.`,
+        message: `${resource.name} allows two primaries, but its filesystem is ${filesystem.fsType}, which is not a cluster filesystem.`,
         related: [resource.id],
         // No fix if the disks hold data, because changing the filesystem type requires mkfs.
         fix: replicas.some((replica) => holdsData(replica, index)) ? undefined : useGfs2,

@@ -1,8 +1,10 @@
 import { patchElement, type Edit } from '#core/edits/edit.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
+import { modeAction } from '../../edits/roles.ts';
 import { Resource, type Replica } from '../../model/elements.ts';
 import { holdsData } from '../holdsData.ts';
+import { isLimitedToOnePrimary } from '../runsDualPrimary.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-with-one-primary',
@@ -16,8 +18,13 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-replica.role'],
-  check(resource, { index }) {
+  originFields: ['drbd-resource.mode', 'drbd-replica.role'],
+  check(resource, context) {
+    const { index } = context;
+    if (isLimitedToOnePrimary(resource, context)) {
+      const message = `${resource.name} allows two primaries, but the cluster promotes only one. The option is unused, and DRBD no longer refuses a second primary.`;
+      return [{ message, alternatives: modeAction(resource, index).map(({ label, edit }) => ({ label, edit })) }];
+    }
     const replicas = diskfulReplicas(resource.id, index);
     const secondaries = replicas.filter((replica) => replica.role !== 'primary');
     if (resource.mode !== 'dual-primary' || replicas.length - secondaries.length >= 2) return [];

@@ -6,6 +6,7 @@ import { Filesystem, rawUsersOf } from '#kinds/common/index.ts';
 import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
 import { Resource, Volume } from '../../model/elements.ts';
 import { holdsData } from '../holdsData.ts';
+import { runsDualPrimary } from '../runsDualPrimary.ts';
 
 export const rule = defineRule({
   id: 'drbd/dual-primary-without-cluster-filesystem',
@@ -20,10 +21,12 @@ export const rule = defineRule({
     { title: 'drbd.conf(5), allow-two-primaries' },
   ],
   appliesTo: [Volume],
-  reads: ['drbd-volume.volumeGroup'],
-  check(volume, { index }) {
+  originFields: ['drbd-volume.volumeGroup'],
+  check(volume, context) {
+    const { index } = context;
     const resource = index.find(Resource, volume.resourceId);
-    if (resource?.mode !== 'dual-primary' || index.by(Filesystem, 'backingId', volume.id).length > 0) return [];
+    if (!resource || !runsDualPrimary(resource, context) || index.by(Filesystem, 'backingId', volume.id).length > 0)
+      return [];
     // A guest writes from one server at a time, also during live migration.
     if (rawUsersOf(index, volume.id).length > 0) return [];
     const isFree =
@@ -31,7 +34,7 @@ export const rule = defineRule({
       !diskfulReplicas(resource.id, index).some((replica) => holdsData(replica, index));
     return [
       {
-        message: `${resource.name} is primary on two servers, but ${volume.name} has no cluster filesystem.`,
+        message: `${resource.name} allows two primaries, but ${volume.name} has no cluster filesystem.`,
         related: [resource.id],
         fix: isFree ? { label: `Add GFS2 to ${volume.name}`, edit: putGfs2On(volume.id) } : undefined,
       },

@@ -12,7 +12,7 @@ export const rule = defineRule({
     'Correct the name or the section of the option. If your version of drbd-utils supports it, waive this finding.',
   sources: [{ title: 'drbd.conf(5)' }],
   appliesTo: [Resource],
-  reads: ['drbd-resource.extraOptions'],
+  originFields: ['drbd-resource.extraOptions'],
   check(resource) {
     const { extraOptions = [], generation } = resource;
     const problems = extraOptions

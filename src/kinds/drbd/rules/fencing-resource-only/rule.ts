@@ -6,6 +6,7 @@ import { Resource } from '../../model/elements.ts';
 import { isSwitchedManually } from '../../model/isSwitchedManually.ts';
 import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 import { mountsOfResource } from '../mountsOfResource.ts';
+import { runsDualPrimary } from '../runsDualPrimary.ts';
 
 export const rule = defineRule({
   id: 'drbd/fencing-resource-only',
@@ -14,11 +15,12 @@ export const rule = defineRule({
   remedy: 'If the cluster has node fencing, set the fencing policy to resource-and-stonith.',
   sources: [{ title: 'ocf_linbit_drbd(7), fencing' }, { title: 'drbd.conf(5), fencing' }],
   appliesTo: [Resource],
-  reads: ['drbd-resource.fencing'],
-  check(resource, { index, managers }) {
+  originFields: ['drbd-resource.fencing'],
+  check(resource, context) {
+    const { index, managers } = context;
     if (isSwitchedManually(resource, { index, managers })) return [];
     // Dual-primary is covered by a separate rule, and protocol A does not support the stronger policy.
-    if (resource.fencing !== 'resource-only' || resource.mode === 'dual-primary' || resource.protocol === 'A')
+    if (resource.fencing !== 'resource-only' || runsDualPrimary(resource, context) || resource.protocol === 'A')
       return [];
     if (quorumPolicyOf(resource, diskfulReplicas(resource.id, index).length) !== 'off') return [];
     const moving = mountsOfResource(resource.id, index).filter(isFloating);

@@ -29,7 +29,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['targetOs', 'drbd-resource.generation'],
+  originFields: ['drbd-resource.generation'],
   check(resource, { design, index }) {
     const stack = resource.generation === '9' ? 'drbd-9' : 'drbd-8.4';
     const support = supportStatusOf(stack, design.targetOs);

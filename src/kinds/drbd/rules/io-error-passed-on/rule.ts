@@ -15,7 +15,7 @@ export const rule = defineRule({
     { title: 'drbd.conf(5), on-io-error' },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.onIoError'],
+  originFields: ['drbd-resource.onIoError'],
   check(resource) {
     if (resource.onIoError !== 'pass_on') return [];
     return [

@@ -11,7 +11,7 @@ export const rule = defineRule({
   remedy: 'Assign a unique minor number to each volume on a server.',
   sources: [{ title: 'drbd.conf(5), device' }],
   appliesTo: [Volume],
-  reads: ['drbd-volume.minor'],
+  originFields: ['drbd-volume.minor'],
   check(volume, { index }) {
     const others = findMinorSharers(volume, index);
     if (others.length === 0) return [];

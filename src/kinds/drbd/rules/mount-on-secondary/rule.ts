@@ -24,7 +24,7 @@ export const rule = defineRule({
   ],
   field: 'serverId',
   appliesTo: [Mount],
-  reads: ['drbd-replica.role'],
+  originFields: ['drbd-replica.role'],
   check(mount, { index }) {
     const resource = resourceUnder(mount.sourceId, index);
     const replica = resource && replicaOn(mount.serverId, resource.id, index);

@@ -6,6 +6,7 @@ import { Resource } from '../../model/elements.ts';
 import { isSwitchedManually } from '../../model/isSwitchedManually.ts';
 import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 import { mountsOfResource } from '../mountsOfResource.ts';
+import { runsDualPrimary } from '../runsDualPrimary.ts';
 
 export const rule = defineRule({
   id: 'drbd/no-fencing-no-quorum',
@@ -21,10 +22,11 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.fencing'],
-  check(resource, { index, managers }) {
+  originFields: ['drbd-resource.fencing'],
+  check(resource, context) {
+    const { index, managers } = context;
     const hasQuorum = resource.generation === '9' && resource.quorum !== 'off';
-    if (resource.mode === 'dual-primary' || resource.fencing !== 'dont-care' || hasQuorum) return [];
+    if (runsDualPrimary(resource, context) || resource.fencing !== 'dont-care' || hasQuorum) return [];
     // drbd-reactor uses only quorum and is covered by a separate rule.
     if (usesDrbdQuorumManager(resource, { index, managers })) return [];
     if (isSwitchedManually(resource, { index, managers })) return [];

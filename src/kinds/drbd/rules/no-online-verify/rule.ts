@@ -15,7 +15,7 @@ export const rule = defineRule({
     { title: 'drbd.conf(5), verify-alg' },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.networkIds'],
+  originFields: ['drbd-resource.networkIds'],
   check(resource) {
     const { verifyAlg, verifySchedule } = resource;
     if (verifyAlg !== 'none' && verifySchedule !== 'never') return [];

@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: 'drbd.conf(5), address' }],
   field: 'networkIds',
   appliesTo: [Resource],
-  reads: ['drbd-resource.networkIds'],
+  originFields: ['drbd-resource.networkIds'],
   check(resource, { index }) {
     if (resource.networkIds.length > 0) return [];
     const edit = buildEdit(index.catalog, (builder) => {

@@ -11,7 +11,7 @@ export const rule = defineRule({
   remedy: 'Assign a unique node ID to each replica of the resource.',
   sources: [{ title: 'drbd.conf(5), node-id' }],
   appliesTo: [Replica],
-  reads: ['drbd-replica.nodeId'],
+  originFields: ['drbd-replica.nodeId'],
   check(replica, { index }) {
     const others = findSameNodeId(replica, index);
     if (others.length === 0) return [];

@@ -22,7 +22,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Server],
-  reads: ['drbd-replica.role'],
+  originFields: ['drbd-replica.role'],
   check(server, { index }) {
     const resources = index
       .by(Replica, 'serverId', server.id)

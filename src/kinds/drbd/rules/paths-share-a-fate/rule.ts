@@ -20,7 +20,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.networkIds'],
+  originFields: ['drbd-resource.networkIds'],
   check(resource, { index }) {
     const networks = replicationNetworks(resource, index);
     const shared = sharedFailures(networks, index).filter(({ elements }) => elements.length === networks.length);

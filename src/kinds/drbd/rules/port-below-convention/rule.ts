@@ -17,7 +17,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.port'],
+  originFields: ['drbd-resource.port'],
   check(resource) {
     if (resource.port >= FIRST_PORT) return [];
     return [

@@ -17,7 +17,7 @@ export const rule = defineRule({
     { title: 'drbd.conf(5), address' },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.port', 'drbd-replica.serverId'],
+  originFields: ['drbd-resource.port'],
   check(resource, { index }) {
     const others = findPortSharers(resource, index);
     if (others.length === 0) return [];

@@ -22,7 +22,7 @@ export const rule = defineRule({
     { title: 'ip(7), bind: EADDRINUSE' },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.port'],
+  originFields: ['drbd-resource.port'],
   check(resource, { index }) {
     const replicas = index.by(Replica, 'resourceId', resource.id);
     return byName(replicas).flatMap(({ serverId }) => {

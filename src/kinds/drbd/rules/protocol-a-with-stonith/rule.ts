@@ -10,7 +10,7 @@ export const rule = defineRule({
   remedy: 'Set the protocol to C, or choose another fencing policy.',
   sources: [{ title: 'drbd.conf(5), fencing' }],
   appliesTo: [Resource],
-  reads: ['drbd-resource.fencing'],
+  originFields: ['drbd-resource.fencing'],
   check(resource, context) {
     if (isSwitchedManually(resource, context)) return [];
     if (resource.protocol !== 'A' || resource.fencing !== 'resource-and-stonith') return [];

@@ -14,7 +14,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.protocol'],
+  originFields: ['drbd-resource.protocol'],
   check(resource) {
     if (resource.protocol !== 'B' || resource.mode === 'dual-primary') return [];
     return [

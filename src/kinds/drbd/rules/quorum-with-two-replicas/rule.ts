@@ -20,7 +20,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.quorum'],
+  originFields: ['drbd-resource.quorum'],
   check(resource, { index, managers }) {
     const servers = index.by(Replica, 'resourceId', resource.id).length;
     const policy = quorumPolicyOf(resource, servers);

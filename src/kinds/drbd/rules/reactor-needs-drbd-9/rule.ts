@@ -15,7 +15,7 @@ export const rule = defineRule({
   ],
   field: 'generation',
   appliesTo: [Resource],
-  reads: ['drbd-resource.generation'],
+  originFields: ['drbd-resource.generation'],
   check(resource, context) {
     if (resource.generation === '9' || !usesDrbdQuorumManager(resource, context)) return [];
     return [

@@ -19,7 +19,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.quorum'],
+  originFields: ['drbd-resource.quorum'],
   check(resource, context) {
     if (resource.generation !== '9' || resource.quorum !== 'off' || !usesDrbdQuorumManager(resource, context))
       return [];

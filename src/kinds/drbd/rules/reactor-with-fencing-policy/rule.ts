@@ -16,7 +16,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.fencing'],
+  originFields: ['drbd-resource.fencing'],
   check(resource, context) {
     if (resource.generation !== '9' || resource.fencing === 'dont-care' || !usesDrbdQuorumManager(resource, context))
       return [];

@@ -15,7 +15,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.networkIds'],
+  originFields: ['drbd-resource.networkIds'],
   check(resource, { index }) {
     const shared = resource.networkIds
       .map((id) => index.find(Network, id))

@@ -24,7 +24,7 @@ export const rule = defineRule({
   ],
   field: 'serverId',
   appliesTo: [Service],
-  reads: ['drbd-replica.role'],
+  originFields: ['drbd-replica.role'],
   check(service, { index }) {
     const mount = dataMountOf(service, service.serverId, index);
     const resource = resourceUnder(mount?.sourceId, index);

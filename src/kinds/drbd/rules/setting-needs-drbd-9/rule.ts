@@ -12,7 +12,7 @@ export const rule = defineRule({
   remedy: 'Clear the setting, or use DRBD 9 for the resource.',
   sources: [{ title: 'drbdsetup-84(8), rr-conflict' }, { title: 'drbdsetup-84(8), c-max-rate' }],
   appliesTo: [Resource],
-  reads: ['drbd-resource.generation'],
+  originFields: ['drbd-resource.generation'],
   check(resource) {
     if (resource.generation !== '8.4') return [];
     const refused = refusedBy84(resource);

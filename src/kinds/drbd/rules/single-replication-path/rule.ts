@@ -15,7 +15,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.networkIds'],
+  originFields: ['drbd-resource.networkIds'],
   check(resource, { index }) {
     const [network, ...others] = replicationNetworks(resource, index);
     if (resource.mode !== 'single-primary' || !network || others.length > 0) return [];

@@ -18,7 +18,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Replica],
-  reads: ['drbd-resource.quorum'],
+  originFields: ['drbd-resource.quorum'],
   check(replica, context) {
     const { index } = context;
     const resource = index.find(Resource, replica.resourceId);

@@ -9,7 +9,7 @@ export const rule = defineRule({
   remedy: 'Use DRBD 9 for the resource, or reduce it to two replicas.',
   sources: [{ title: "DRBD 8.4 user's guide, features: two nodes, three by stacking" }],
   appliesTo: [Resource],
-  reads: ['drbd-resource.generation'],
+  originFields: ['drbd-resource.generation'],
   check(resource, { index }) {
     const replicas = index.by(Replica, 'resourceId', resource.id);
     if (resource.generation !== '8.4' || replicas.length <= 2) return [];

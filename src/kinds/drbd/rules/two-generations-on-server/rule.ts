@@ -15,7 +15,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Resource],
-  reads: ['drbd-resource.generation'],
+  originFields: ['drbd-resource.generation'],
   check(resource, { index }) {
     if (resource.generation !== '8.4') return [];
     const clashes = index.by(Replica, 'resourceId', resource.id).flatMap(({ serverId }) =>

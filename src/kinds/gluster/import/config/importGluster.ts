@@ -1,3 +1,4 @@
+import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { createDisjointSets } from '#core/model/disjointSets.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { SourceLine } from '#core/model/imported.ts';
@@ -68,12 +69,13 @@ export function importGluster(context: ImportContext): GlusterImport {
   return { brickMounts: scope.brickMounts, mount: (request, clients) => mountVolume(scope, request, clients) };
 }
 
-type PeerName = Pick<GlusterBrick, 'host' | 'at'>;
+/** `server` is given for localhost, which may have no name. */
+type PeerName = Pick<GlusterBrick, 'host' | 'at'> & { readonly server?: Server };
 
 function addPool(scope: Scope, peers: readonly PeerName[], at: SourceLine, isListed: boolean): ImportedPool {
   const { draft, hosts, networks } = scope;
-  const ends = peers.map(({ host, at: line }) => ({
-    server: hosts.named(host, line),
+  const ends = peers.map(({ host, at: line, server }) => ({
+    server: server ?? hosts.named(host, line),
     ip: hosts.addressOf(host),
     at: line,
   }));
@@ -89,8 +91,7 @@ function addPool(scope: Scope, peers: readonly PeerName[], at: SourceLine, isLis
 }
 
 function addPeers({ draft, hosts, networks, pools }: Scope, imported: ImportedPool, peers: readonly PeerName[]): void {
-  for (const { host, at } of peers) {
-    const server = hosts.named(host, at);
+  for (const { host, at, server = hosts.named(host, at) } of peers) {
     if (pools.has(server)) continue;
     pools.set(server, imported);
     const probeName = host === server.hostName ? undefined : host;
@@ -161,13 +162,19 @@ function mountVolume(
   const { draft, hosts, networks, pools } = scope;
   const backups =
     optionValue(options, 'backup-volfile-servers', 'backupvolfile-server')?.split(':').filter(Boolean) ?? [];
-  const names = [host, ...backups].flatMap((name) =>
-    /^(?:localhost|127\.0\.0\.1)$/.test(name) ? clients.map((client) => client.name) : [name],
+  const peers = [host, ...backups].flatMap((one): readonly PeerName[] =>
+    isLocalhost(one)
+      ? clients.map((server) => ({
+          host: server.hostName || (isIpAddress(server.name) ? server.name : ''),
+          at,
+          server,
+        }))
+      : [{ host: one, at }],
   );
-  const peers = names.map((name) => ({ host: name, at }));
   const name = path.split('/').find(Boolean) ?? '';
-  const known = names
-    .flatMap((one) => hosts.find(one) ?? [])
+  const serverOf = (peer: PeerName): Server | undefined => peer.server ?? hosts.find(peer.host);
+  const known = peers
+    .flatMap((peer) => serverOf(peer) ?? [])
     .map((server) => pools.get(server))
     .find(Boolean);
   // The name may be an alias for all peers, such as a round-robin record.
@@ -183,10 +190,14 @@ function mountVolume(
     clients.map((server) => ({ server, at })),
   );
   const volume =
-    imported.volumes.get(name) ?? addUnlistedVolume(scope, imported, { name, at }, hosts.find(names[0] ?? ''));
-  if (backups.length === 0 && names[0] === host && !sameName && !isMounted)
+    imported.volumes.get(name) ?? addUnlistedVolume(scope, imported, { name, at }, peers[0] && serverOf(peers[0]));
+  if (backups.length === 0 && !isLocalhost(host) && !sameName && !isMounted)
     draft.set(volume, 'backupServers', 'none', at);
   return volume;
+}
+
+function isLocalhost(host: string): boolean {
+  return /^(?:localhost|127\.0\.0\.1)$/.test(host);
 }
 
 function addUnlistedVolume(

@@ -22,7 +22,7 @@ export const rule = defineRule({
   ],
   field: 'mountPoint',
   appliesTo: [Brick],
-  reads: ['disk.device'],
+  originFields: ['disk.device'],
   check(brick, { index }) {
     const mountPoint = mountPointOf(brick, index);
     if (mountPoint === '') return [];

@@ -16,7 +16,7 @@ export const rule = defineRule({
     { title: 'gluster(8), volume create' },
   ],
   appliesTo: [Brick],
-  reads: ['disk.device'],
+  originFields: ['disk.device'],
   check(brick, { index }) {
     return reportMalformed({
       owner: brick,
@@ -26,7 +26,8 @@ export const rule = defineRule({
       what: 'brick directory',
       grammar:
         'an absolute path under a mount point that contains only letters, digits and . _ -, such as /data/gv0/brick',
-      isGood: isBrickPath,
+      // A brick that is a mount point itself needs no parent directory.
+      isGood: (path) => isBrickPath(path) || (brick.mountPoint === path && isBrickPath(`${path}/brick`)),
     });
   },
 });

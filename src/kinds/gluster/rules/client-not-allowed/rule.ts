@@ -23,7 +23,7 @@ export const rule = defineRule({
     { title: 'GlusterFS 10, xlators/protocol/auth/addr: reject takes precedence over allow' },
   ],
   appliesTo: [Mount],
-  reads: ['gluster-volume.allow', 'address.ip'],
+  originFields: ['gluster-volume.allow', 'address.ip'],
   scope: 'design',
   check(mount, { index }) {
     const volume = index.find(GlusterVolume, mount.sourceId);

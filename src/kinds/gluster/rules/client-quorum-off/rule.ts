@@ -14,7 +14,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [GlusterVolume],
-  reads: ['gluster-volume.quorumType'],
+  originFields: ['gluster-volume.quorumType'],
   check(volume) {
     if (volume.form !== 'replicate' || volume.setSize < 3 || !isQuorumTooLow(volume)) return [];
     return [

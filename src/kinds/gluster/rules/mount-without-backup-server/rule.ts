@@ -24,7 +24,7 @@ export const rule = defineRule({
     { title: 'mount.glusterfs(8), backup-volfile-servers' },
   ],
   appliesTo: [GlusterVolume],
-  reads: ['gluster-volume.backupServers'],
+  originFields: ['gluster-volume.backupServers'],
   check(volume, { index }) {
     if (volume.backupServers !== 'none' || !hasSeveralServers(volume, index)) return [];
     const mounts = index

@@ -15,7 +15,6 @@ export const rule = defineRule({
   ],
   field: 'form',
   appliesTo: [GlusterVolume],
-  reads: ['gluster-volume.form'],
   check(volume) {
     const isSingle = volume.form === 'distribute' || (volume.form === 'replicate' && volume.setSize === 1);
     return isSingle ? [{ message: `${volume.name} stores each file on only one brick.` }] : [];

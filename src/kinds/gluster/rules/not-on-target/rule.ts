@@ -12,7 +12,6 @@ export const rule = defineRule({
     { title: 'Gluster, packages for RHEL and derivatives', url: 'https://github.com/gluster/glusterfs/issues/4646' },
   ],
   appliesTo: [Pool],
-  reads: ['targetOs'],
   check(pool, { design }) {
     const support = supportStatusOf('glusterfs', design.targetOs);
     if (support?.have !== 'absent') return [];

@@ -19,7 +19,6 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [GlusterVolume],
-  reads: ['gluster-volume.form'],
   check(volume, { index }) {
     const open = (volume.allow ?? []).filter((entry) => /^[*.]+$/.test(entry));
     if (open.length === 0 || volume.encryption === 'tls') return [];

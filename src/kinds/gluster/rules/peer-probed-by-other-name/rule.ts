@@ -18,7 +18,7 @@ export const rule = defineRule({
     { title: 'gluster(8), peer probe' },
   ],
   appliesTo: [Peer],
-  reads: ['server.hostName'],
+  originFields: ['server.hostName'],
   check(peer, { index }) {
     const server = index.find(Server, peer.serverId);
     const { probeName } = peer;

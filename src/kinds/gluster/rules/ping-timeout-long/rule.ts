@@ -14,7 +14,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [GlusterVolume],
-  reads: ['gluster-volume.pingTimeout'],
+  originFields: ['gluster-volume.pingTimeout'],
   check(volume) {
     if (volume.pingTimeout < 42) return [];
     return [

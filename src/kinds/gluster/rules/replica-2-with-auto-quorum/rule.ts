@@ -13,7 +13,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [GlusterVolume],
-  reads: ['gluster-volume.quorumType'],
+  originFields: ['gluster-volume.quorumType'],
   check(volume) {
     if (volume.form !== 'replicate' || volume.setSize !== 2 || volume.quorumType !== 'auto') return [];
     return [

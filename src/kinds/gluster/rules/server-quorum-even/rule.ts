@@ -19,7 +19,6 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Pool],
-  reads: ['gluster-volume.form'],
   check(pool, { index }) {
     const total = index.by(Peer, 'poolId', pool.id).length;
     const spare = total - peersNeeded(pool, total);

@@ -15,7 +15,6 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [GlusterVolume],
-  reads: ['gluster-volume.form'],
   check(volume, { index }) {
     if (volume.serverQuorum === 'off' || index.by(Peer, 'poolId', volume.poolId).length !== 2) return [];
     if (peersNeeded(index.find(Pool, volume.poolId), 2) < 2) return [];

@@ -14,7 +14,6 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [GlusterVolume],
-  reads: ['gluster-volume.form'],
   check(volume, { index }) {
     const peers = index.by(Peer, 'poolId', volume.poolId).length;
     if (volume.serverQuorum === 'on' || peers < 3) return [];

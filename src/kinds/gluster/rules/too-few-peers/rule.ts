@@ -17,7 +17,6 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Pool],
-  reads: ['gluster-volume.form'],
   check(pool, { index }) {
     const peers = index.by(Peer, 'poolId', pool.id);
     if (peers.length >= 2) return [];

@@ -16,7 +16,6 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [GlusterVolume],
-  reads: ['gluster-volume.form'],
   check(volume, { index }) {
     return bricksOf(index, volume).length > 0
       ? []

@@ -10,7 +10,7 @@ export const rule = defineRule({
   remedy: 'Enter a valid IPv4 or IPv6 address.',
   sources: [{ title: 'hosts(5)' }],
   appliesTo: [Filer],
-  reads: ['filer.ip'],
+  originFields: ['filer.ip'],
   scope: 'design',
   check(filer, { index }) {
     const grammar = 'four numbers from 0 to 255 separated by dots, or an IPv6 address';

@@ -14,7 +14,7 @@ export const rule = defineRule({
   remedy: 'Add the server to the clients of the export.',
   sources: [{ title: 'exports(5)' }],
   appliesTo: [Export],
-  reads: ['export.clientIds'],
+  originFields: ['export.clientIds'],
   check(element, { index }) {
     const servers = new Set(index.by(Mount, 'sourceId', element.id).flatMap(candidateServersOf));
     const networkId = networkIdOf(nfsHostOf(element, index), index);

@@ -8,7 +8,7 @@ export const rule = defineRule({
   remedy: 'Add the servers that are allowed to mount the export.',
   sources: [{ title: 'exports(5)' }],
   appliesTo: [Export],
-  reads: ['export.clientIds'],
+  originFields: ['export.clientIds'],
   check(element) {
     return element.clientIds.length > 0
       ? []

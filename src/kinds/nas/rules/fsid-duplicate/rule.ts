@@ -14,7 +14,7 @@ export const rule = defineRule({
   remedy: 'Assign a unique fsid to each export.',
   sources: [{ title: 'exports(5), fsid=' }],
   appliesTo: [Export],
-  reads: ['export.fsid'],
+  originFields: ['export.fsid'],
   check(element, { index }) {
     const others = findSharers(element, index);
     if (others.length === 0) return [];

@@ -13,7 +13,7 @@ export const rule = defineRule({
     { title: 'Flatcar, issue 1565', url: 'https://github.com/flatcar/Flatcar/issues/1565' },
   ],
   appliesTo: [Export],
-  reads: ['export.version'],
+  originFields: ['export.version'],
   check(element, { index }) {
     const server = index.find(NfsServer, element.filerId);
     if (server?.implementation !== 'ganesha' || element.version !== '4.2') return [];

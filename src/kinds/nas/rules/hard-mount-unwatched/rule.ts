@@ -10,7 +10,7 @@ export const rule = defineRule({
   remedy: 'Monitor the mount externally, and raise an alert when it stops responding.',
   sources: [{ title: 'nfs(5), hard' }],
   appliesTo: [Mount],
-  reads: ['export.recovery'],
+  originFields: ['export.recovery'],
   check(mount, { index }) {
     if (index.find(Export, mount.sourceId)?.recovery !== 'hard') return [];
     const unwatched = candidateServersOf(mount)

@@ -11,7 +11,7 @@ export const rule = defineRule<NfsHost>({
   remedy: 'Enter a hostname such as nas1 or nas1.example.org, with only letters, digits, inner hyphens and dots.',
   sources: [{ title: 'hostname(7)' }, { title: 'nfs(5)' }],
   appliesTo: [Filer, NfsServer],
-  reads: ['filer.hostName', 'nfs-server.hostName'],
+  originFields: ['filer.hostName', 'nfs-server.hostName'],
   check(host, { index }) {
     return reportMalformed({
       owner: host,

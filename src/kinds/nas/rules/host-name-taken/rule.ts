@@ -14,7 +14,7 @@ export const rule = defineRule<NfsHost>({
   sources: [{ title: 'hostname(7)' }],
   field: 'hostName',
   appliesTo: [Filer, NfsServer],
-  reads: ['filer.hostName', 'nfs-server.hostName'],
+  originFields: ['filer.hostName', 'nfs-server.hostName'],
   scope: 'design',
   check(host, { index }) {
     const key = host.hostName.toLowerCase();

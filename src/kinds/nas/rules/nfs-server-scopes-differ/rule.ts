@@ -18,7 +18,6 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [NfsServer],
-  reads: ['targetOs'],
   check(server, { design, index }) {
     if (sharedDaemonOf(server, index)) return [];
     const speaks4 = index.by(Export, 'filerId', server.id).some(({ version }) => version !== '3');

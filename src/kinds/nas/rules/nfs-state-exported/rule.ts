@@ -17,7 +17,7 @@ export const rule = defineRule({
     { title: 'ganesha-core-config(8), RecoveryRoot' },
   ],
   appliesTo: [Export],
-  reads: ['nfs-server.stateDir'],
+  originFields: ['nfs-server.stateDir'],
   check(element, { index }) {
     const server = nfsHostOf(element, index);
     if (!isA(NfsServer, server) || sharedDaemonOf(server, index) || !element.path.startsWith('/')) return [];

@@ -20,7 +20,7 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [NfsServer],
-  reads: ['nfs-server.stateDir'],
+  originFields: ['nfs-server.stateDir'],
   check(server, { index }) {
     if (sharedDaemonOf(server, index)) return [];
     const mount = index.find(Mount, server.mountId);

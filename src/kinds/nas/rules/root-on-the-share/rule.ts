@@ -10,7 +10,7 @@ export const rule = defineRule({
   remedy: 'Export the directory with root_squash.',
   sources: [{ title: 'exports(5), no_root_squash' }],
   appliesTo: [Export],
-  reads: ['export.rootSquash'],
+  originFields: ['export.rootSquash'],
   check(element, { index }) {
     if (element.rootSquash === 'root_squash' || rootServicesOn(element, index).length > 0) return [];
     return [

@@ -10,7 +10,7 @@ export const rule = defineRule({
   remedy: 'Export the directory with no_root_squash, and only to the servers that run the service.',
   sources: [{ title: 'exports(5), root_squash' }, { title: 'Postfix, master(8)' }],
   appliesTo: [Export],
-  reads: ['export.rootSquash'],
+  originFields: ['export.rootSquash'],
   check(element, { index }) {
     if (element.rootSquash === 'no_root_squash') return [];
     const services = rootServicesOn(element, index);

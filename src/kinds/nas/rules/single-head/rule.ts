@@ -15,7 +15,6 @@ export const rule = defineRule({
     { title: 'Cyrus IMAP, storage considerations' },
   ],
   appliesTo: [Filer],
-  reads: ['filer.heads'],
   check(filer) {
     return filer.heads === 'pair'
       ? []

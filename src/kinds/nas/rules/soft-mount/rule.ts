@@ -9,7 +9,7 @@ export const rule = defineRule({
   remedy: 'Use a hard mount.',
   sources: [{ title: 'nfs(5), soft and hard' }],
   appliesTo: [Export],
-  reads: ['export.recovery'],
+  originFields: ['export.recovery'],
   check(element) {
     if (element.recovery === 'hard') return [];
     return [

@@ -13,7 +13,7 @@ export const rule = defineRule({
     { title: 'iscsid.conf, CHAP settings' },
   ],
   appliesTo: [SanArray],
-  reads: ['san-array.transport'],
+  originFields: ['san-array.transport'],
   check(array, { index }) {
     if (array.transport !== 'iscsi' || array.authentication !== 'none') return [];
     const shared = loginNetworks(array, index).filter(isShared);

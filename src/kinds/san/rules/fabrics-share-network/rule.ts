@@ -10,7 +10,6 @@ export const rule = defineRule({
   remedy: 'Assign a separate subnet to each fabric.',
   sources: [{ title: 'open-iscsi README, 8.1: multiple interfaces' }],
   appliesTo: [SanSwitch],
-  reads: ['san-path.switchId'],
   scope: 'design',
   check(fabric, { index }) {
     const others = findSharers(fabric, index);

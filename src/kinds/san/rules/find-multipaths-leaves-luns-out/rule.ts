@@ -12,7 +12,6 @@ export const rule = defineRule({
   remedy: 'Set find_multipaths to no or greedy. The generated configuration includes only the LUNs in the design.',
   sources: [{ title: 'multipath.conf(5), find_multipaths' }],
   appliesTo: [SanArray],
-  reads: ['san-path.switchId'],
   check(array, { index }) {
     if (!hasMultipath(array)) return [];
     const wantsTwo = array.findMultipaths === 'yes' || array.findMultipaths === 'smart';

@@ -11,7 +11,7 @@ export const rule = defineRule({
   sources: [{ title: '/etc/iscsi/initiatorname.iscsi, header' }],
   field: 'wwn',
   appliesTo: [Initiator],
-  reads: ['san-initiator.wwn', 'san-array.transport'],
+  originFields: ['san-initiator.wwn', 'san-array.transport'],
   scope: 'design',
   check(initiator, { index }) {
     const others = findSharers(initiator, index);

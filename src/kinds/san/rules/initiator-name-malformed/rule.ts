@@ -12,7 +12,7 @@ export const rule = defineRule({
   remedy: 'Enter the IQN from /etc/iscsi/initiatorname.iscsi, or the WWPN of the port.',
   sources: [{ title: 'RFC 7143, 4.2.7', url: 'https://www.rfc-editor.org/rfc/rfc7143' }, { title: 'iscsiadm(8)' }],
   appliesTo: [Initiator],
-  reads: ['san-initiator.wwn', 'san-array.transport'],
+  originFields: ['san-initiator.wwn', 'san-array.transport'],
   check(initiator, { index }) {
     const isLio = arraysOf(initiator, index).some(
       ({ platform }) => platform === 'linux-host' || platform === 'linux-pair',

@@ -13,7 +13,7 @@ export const rule = defineRule({
   sources: [{ title: 'RFC 7143, 4.2.7', url: 'https://www.rfc-editor.org/rfc/rfc7143' }, { title: 'iscsiadm(8)' }],
   field: 'wwn',
   appliesTo: [Initiator],
-  reads: ['san-initiator.wwn', 'san-array.transport'],
+  originFields: ['san-initiator.wwn', 'san-array.transport'],
   check(initiator, { index }) {
     const speaks = isIscsiName(initiator.wwn) ? 'iscsi' : isWwpn(initiator.wwn) ? 'fc' : undefined;
     const deaf = arraysOf(initiator, index).filter(({ transport }) => transport !== speaks);

@@ -13,7 +13,6 @@ export const rule = defineRule({
     'Check whether the server needs the LUN. If it does not, remove the mapping or make it a standby server for the mount.',
   sources: [{ title: 'targetcli(8), ACLs' }, { title: 'NetApp ONTAP SAN configuration: LUN masking' }],
   appliesTo: [Lun],
-  reads: ['lun.initiatorIds'],
   check(lun, { index }) {
     const isMountsOnly = index
       .referrers(lun.id)

@@ -22,7 +22,6 @@ export const rule = defineRule({
   ],
   field: 'initiatorIds',
   appliesTo: [Lun],
-  reads: ['lun.initiatorIds'],
   check(lun, { index }) {
     const mapped = new Set(lun.initiatorIds.map((id) => index.find(Initiator, id)?.serverId));
     const servers = new Set(storageUsersOf(index, lun.id).flatMap(candidateServersOf));

@@ -11,7 +11,7 @@ export const rule = defineRule({
   remedy: 'Assign a unique number to each LUN of the array.',
   sources: [{ title: 'targetcli(8), luns' }],
   appliesTo: [Lun],
-  reads: ['lun.number'],
+  originFields: ['lun.number'],
   check(lun, { index }) {
     const others = findSharers(lun, index);
     if (others.length === 0) return [];

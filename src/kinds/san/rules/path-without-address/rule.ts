@@ -10,7 +10,6 @@ export const rule = defineRule({
   remedy: 'Give the server an address on the network of the switch.',
   sources: [{ title: 'iscsiadm(8), interfaces' }],
   appliesTo: [SanPath],
-  reads: ['san-path.switchId'],
   check(path, { index }) {
     const networkId = index.find(SanSwitch, path.switchId)?.networkId;
     if (

@@ -15,7 +15,6 @@ export const rule = defineRule({
     { title: 'NetApp ONTAP SAN configuration: two fabrics' },
   ],
   appliesTo: [Server],
-  reads: ['san-path.switchId'],
   // The array is a single point of failure of its own.
   explains: ({ elementId, related: [, ...shared] }) => [elementId, ...shared],
   check(server, { index }) {

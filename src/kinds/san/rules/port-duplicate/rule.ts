@@ -18,7 +18,7 @@ export const rule = defineRule({
   ],
   field: 'port',
   appliesTo: [SanController],
-  reads: ['san-controller.port'],
+  originFields: ['san-controller.port'],
   scope: 'design',
   check(controller, { index }) {
     const rivals = [

@@ -11,7 +11,7 @@ export const rule = defineRule({
   remedy: 'Enter the IP address of the portal, or the WWPN of the port.',
   sources: [{ title: 'iscsiadm(8), portals' }, { title: 'multipath.conf(5)' }],
   appliesTo: [SanController],
-  reads: ['san-controller.port'],
+  originFields: ['san-controller.port'],
   scope: 'design',
   check(controller, { index }) {
     const transport = index.find(SanArray, controller.arrayId)?.transport;

@@ -9,7 +9,6 @@ export const rule = defineRule({
   remedy: 'Use an array with two controllers.',
   sources: [{ title: 'NetApp ONTAP SAN configuration: HA pairs' }],
   appliesTo: [SanArray],
-  reads: ['san-path.switchId', 'lun.initiatorIds'],
   check(array, { index }) {
     const controllers = index.by(SanController, 'arrayId', array.id);
     if (controllers.length >= 2 || array.platform === 'linux-host') return [];

@@ -13,7 +13,6 @@ export const rule = defineRule({
   remedy: 'Add a second path through a different switch to a different controller.',
   sources: [{ title: 'multipath.conf(5)' }, { title: 'Cyrus IMAP, storage considerations' }],
   appliesTo: [Initiator],
-  reads: ['san-path.switchId'],
   check(initiator, { index }) {
     const thin = arraysOf(initiator, index).filter(
       (array) => pathsTo(index, array.id, initiator.serverId).length === 1,

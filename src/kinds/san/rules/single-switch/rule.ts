@@ -10,7 +10,6 @@ export const rule = defineRule({
   remedy: 'Add a second switch, and route the second path of each server through it.',
   sources: [{ title: 'NetApp ONTAP SAN configuration: two fabrics' }, { title: 'Cyrus IMAP, storage considerations' }],
   appliesTo: [SanArray],
-  reads: ['san-path.switchId'],
   // The array is a single point of failure of its own.
   explains: ({ related }) => related,
   check(array, { index }) {

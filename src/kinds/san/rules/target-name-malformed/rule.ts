@@ -10,7 +10,6 @@ export const rule = defineRule({
   remedy: 'Enter an iSCSI name such as iqn.2024-05.org.example:array1.',
   sources: [{ title: 'RFC 7143, 4.2.7', url: 'https://www.rfc-editor.org/rfc/rfc7143' }],
   appliesTo: [SanArray],
-  reads: ['san-array.targetName'],
   check(array, { index }) {
     if (array.transport !== 'iscsi') return [];
     const isLio = array.platform === 'linux-host' || array.platform === 'linux-pair';

@@ -10,7 +10,7 @@ export const rule = defineRule({
   remedy: 'Enter the WWID as shown by multipath -ll.',
   sources: [{ title: 'multipath.conf(5), wwid' }],
   appliesTo: [Lun],
-  reads: ['lun.wwid'],
+  originFields: ['lun.wwid'],
   check(lun, { index }) {
     return reportMalformed({
       owner: lun,

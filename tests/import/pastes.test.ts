@@ -32,11 +32,21 @@ describe('text around configuration', () => {
   const BEFORE = 'Hello,\n\norder of events: we pulled a cable, and this is what I have:\n\n';
   const AFTER = `\nIt doesn't recover; what is wrong with "this?\n/dev/drbd0 is not mounted.\n\`\n\nThanks,\nKim\n`;
 
-  test.each(FORMATS)('is skipped and listed before and after %s', (format) => {
+  test.each(FORMATS)('is marked as prose before and after %s', (format) => {
     const text = BEFORE + FORMAT_SAMPLES[format] + AFTER;
     expect(factsIn(text)).toBe(factsIn(FORMAT_SAMPLES[format]));
-    const skipped = read(text).remarks.filter(({ message }) => message.includes('no known format'));
-    expect(skipped.map(({ at }) => at.text)).toEqual(['Hello,', expect.stringContaining('recover')]);
+    const { lines } = importFiles(editedFiles({ text }));
+    expect(lines.flatMap(({ file, mark, text: line }) => (file === 'text' && mark === 'prose' ? line : []))).toEqual(
+      expect.arrayContaining((BEFORE + AFTER).split('\n').filter(Boolean)),
+    );
+  });
+
+  test('each passage in an unknown format is listed once', () => {
+    const log = '[  12.345] drbd r0: conn( Unconnected )\n[  13.345] drbd r0: conn( WFConnection )\n';
+    const { remarks } = read(`Hello,\n${log}${R0}${log}`);
+    expect(remarks.filter(({ message }) => message.includes('no known format')).map(({ at }) => at.line)).toEqual([
+      2, 20,
+    ]);
   });
 
   test.each(FORMATS)('mail quoting is removed from %s', (format) => {

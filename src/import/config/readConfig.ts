@@ -5,6 +5,7 @@ import { applyCommands } from './applyCommands.ts';
 import { countCitations, type Citations } from './citations.ts';
 import { cleanText } from './cleanText.ts';
 import { reasonToSkip, type ConfigText } from './holdsConfig.ts';
+import { isPlainText } from './isProse.ts';
 import type { ReadFile } from './markLines.ts';
 import { orderCommands } from './orderCommands.ts';
 import { PARSERS, type ConfigDocument } from './parsers.ts';
@@ -100,13 +101,15 @@ function parseSections(scanned: ScannedText, { documents, citations, errors, rep
   return { ...scanned, marked, starts };
 }
 
-/** Reports the first line of each passage that is neither configuration nor a command. */
+/** Reports the first line of each passage that is not configuration, a command or prose. */
 function reportOtherText({ whole, otherText }: ScannedText, report: Report): void {
   let isInPassage = false;
   for (const [index, line] of whole.lines.entries()) {
-    const isOther = otherText[index] !== '';
-    if (isOther && !isInPassage)
+    const other = otherText[index] ?? '';
+    if (other === '') isInPassage &&= line.trim() === '';
+    else if (!isInPassage && !isPlainText(other)) {
       report(lineAt(whole, index), 'The text that starts here is in no known format and was not imported.');
-    if (line.trim() !== '') isInPassage = isOther;
+      isInPassage = true;
+    }
   }
 }

@@ -14,6 +14,8 @@ export function placeholderCandidates(
 ): readonly object[] | undefined {
   if (!isA(Member, element) || field !== 'votes') return undefined;
   const members = index.by(Member, 'clusterId', element.clusterId);
-  const turns = members.slice(0, MAX_TURNS).map((one) => (one === element ? Math.min(2 * members.length, MAX_VOTES) : 1));
+  const turns = members
+    .slice(0, MAX_TURNS)
+    .map((one) => (one === element ? Math.min(2 * members.length, MAX_VOTES) : 1));
   return [1, ...turns].map((votes) => ({ votes }));
 }

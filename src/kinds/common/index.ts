@@ -100,6 +100,7 @@ export {
   mountContaining,
 } from './model/dataMount.ts';
 export { activeHosts, currentHost } from './simulation/currentHost.ts';
+export { isExternal, sourceOffer } from './simulation/externalStorage.ts';
 export { cardAddress, floatingRows, isLayerShown, sizeDetail } from './diagram/parts.ts';
 export { mountingServers } from './model/mountingServers.ts';
 export { removeOptions } from './edits/removeOptions.ts';

@@ -1,6 +1,9 @@
 import { createDisjointSets } from '#core/model/disjointSets.ts';
+import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { placementOf } from '#core/model/simulationState.ts';
+import type { ManagedResource } from '#core/resources/managedResource.ts';
+import { joinNames } from '#core/rules/formatNames.ts';
 import type { Caveat } from '#core/simulation/caveat.ts';
 import { kindOf } from '#formats/pacemaker/agents.ts';
 import {
@@ -15,10 +18,12 @@ import type { ViewContext } from '#kinds/contract/kind.ts';
 import { effectiveCib } from '../model/effectiveCib.ts';
 import { Cluster, Member } from '../model/elements.ts';
 import { importedCibOf } from '../model/importedCib.ts';
+import type { MergedCib } from '../model/mergeCib.ts';
 import { arrangeUnits } from '../model/units.ts';
 import { linkedResources } from './placeUnits.ts';
-import { compileCib, type Item } from './scheduler/compileCib.ts';
+import { compileCib } from './scheduler/compileCib.ts';
 import { nodesOf } from './scheduler/nodesOf.ts';
+import { runTrials, type Trials } from './scheduler/runTrials.ts';
 import { scoreOn } from './scheduler/scores.ts';
 
 /** An imported statement that is not simulated, and the resources whose placement it can change. */
@@ -51,7 +56,14 @@ export function findCaveats({ index, managed, simulation }: ViewContext): readon
     const isPlaced = (id: string): boolean =>
       placementOf(simulation, linkedResources(merged, units).get(id)?.id ?? '').startedOn.length > 0;
     const shownStopped = (): readonly Doubt[] => stoppedInStatus(cluster, cib, isPlaced);
-    return [shownStopped, otherStatements, remoteNodes, unknownState, unknownAttributes, competingColocations]
+    return [
+      shownStopped,
+      otherStatements,
+      remoteNodes,
+      unknownState,
+      unknownAttributes,
+      () => placementDoubts(merged, linkedResources(merged, units), memberIds),
+    ]
       .flatMap((find) => find(cib))
       .flatMap(({ message, at, resourceIds }) => {
         const affected = resourceIds.includes('*')
@@ -164,21 +176,39 @@ function unknownAttributes(cib: Cib): readonly Doubt[] {
   });
 }
 
-/**
- * Caveats for colocations whose result depends on the assignment order. Pacemaker may promote an instance before or after it applies the other
- * colocations of its dependents. With three or more nodes, that can change the placement.
- */
-function competingColocations(cib: Cib): readonly Doubt[] {
-  const nodes = nodesOf(cib).filter(({ attributes }) => !isYes(attributes.get('standby')));
-  const dependsOn = (item: Item, other: Item): boolean => item.follows.some(({ primary }) => primary === other);
-  return (nodes.length > 2 ? compileCib(cib).items : []).flatMap(({ id, follows }) => {
-    const promoted = follows.find(({ primaryRole }) => primaryRole === 'promoted')?.primary;
-    const other = promoted && follows.find(({ primary }) => !primary.clone && !dependsOn(primary, promoted))?.primary;
-    if (!promoted || !other) return [];
-    return {
-      message: `${id} is colocated with ${other.id} and with the promoted instance of ${promoted.id}. Their placement depends on the order in which Pacemaker assigns them, which is not simulated.`,
-      at: cib.resources.find((one) => one.id === id)?.at,
-      resourceIds: [id],
-    };
-  });
+const trialsByCib = new WeakMap<MergedCib, Trials>();
+
+/** Caveats for placements that Pacemaker may decide otherwise: close decisions, and nodes that the design does not connect to a resource. */
+function placementDoubts(
+  merged: MergedCib,
+  linked: ReadonlyMap<string, ManagedResource>,
+  memberIds: readonly ElementId[],
+): readonly Doubt[] {
+  const { cib } = merged;
+  const allows = (id: string, at: number): boolean => linked.get(id)?.serverIds.includes(memberIds[at] ?? '') ?? true;
+  const trials = trialsByCib.get(merged) ?? runTrials(cib, allows);
+  trialsByCib.set(merged, trials);
+  const byId = new Map(cib.resources.map((one) => [one.id, one]));
+  const doubt = (ids: readonly string[], describe: (names: string) => string): readonly Doubt[] => {
+    const names = joinNames(ids.length > MAX_NAMES ? [...ids.slice(0, MAX_NAMES), 'others'] : ids);
+    return ids.length === 0 ? [] : [{ message: describe(names), at: byId.get(ids[0] ?? '')?.at, resourceIds: ids }];
+  };
+  const cause =
+    compileCib(cib).strategy === 'default' ? 'colocations compete' : 'resources compete for the capacity of the nodes';
+  const elsewhere = [...trials.used].flatMap(([id, nodes]) =>
+    linked.get(id)?.form.type === 'member' && [...nodes].some((at) => !allows(id, at)) ? id : [],
+  );
+  return [
+    ...doubt(
+      trials.uncertain.filter((id) => linked.has(id)),
+      (names) =>
+        `Pacemaker may place or stop ${names} differently, because ${cause}. The result depends on details of its scheduler that are only approximated.`,
+    ),
+    ...doubt(
+      elsewhere,
+      (names) => `Pacemaker can run ${names} on a node that the design excludes, which is not simulated.`,
+    ),
+  ];
 }
+
+const MAX_NAMES = 4;

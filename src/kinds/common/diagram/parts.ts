@@ -23,6 +23,7 @@ import { migratesLive, rawStorageOf } from '../model/rawVolumes.ts';
 import { placementLabels } from '../model/servicePlacement.ts';
 import { presetOf } from '../model/servicePresets.ts';
 import { activeHosts, currentHost } from '../simulation/currentHost.ts';
+import { sourceOffer } from '../simulation/externalStorage.ts';
 import { hasStorage } from '../simulation/standby.ts';
 import { dependencyParts } from './dependencyParts.ts';
 import { sketchParts } from './sketchParts.ts';
@@ -247,7 +248,7 @@ function mountParts(mount: Mount, context: DrawContext): DiagramPart[] {
   const mark: DiagramPart = {
     part: 'mark',
     elementId,
-    access: runs ? context.offerOf(sourceId, serverId).access : 'none',
+    access: runs ? sourceOffer(mount, serverId, context).access : 'none',
   };
   if (sourceId === undefined) return [...rows, mark];
   const ends = { from: elementId, to: sourceId, serverId };

@@ -9,6 +9,7 @@ import { isCloned } from '../model/servicePlacement.ts';
 import { activeHosts, currentHost } from './currentHost.ts';
 import { describeDependencies } from './describeDependencies.ts';
 import { describeUnreachable } from './describeReachability.ts';
+import { isExternal, sourceOffer } from './externalStorage.ts';
 import { serviceEndpoints } from './serviceEndpoints.ts';
 import { hasStorage, standbyOf } from './standby.ts';
 
@@ -41,14 +42,14 @@ function describeServers({ index, simulation }: ViewContext): readonly string[] 
 /** Mounts of the same storage at the same path share a sentence. */
 function describeMounts(context: ViewContext): readonly string[] {
   const { index } = context;
-  const mounts = index.all(Mount).filter(({ sourceId }) => index.get(sourceId));
+  const mounts = index.all(Mount).filter((mount) => index.get(mount.sourceId) ?? isExternal(mount));
   return [...groupBy(mounts, ({ sourceId, path }) => `${sourceId} ${path}`).values()].map((alike) => {
     const source = index.get(alike[0].sourceId);
-    const what = source ? formatMountSource(source, index) : alike[0].name;
+    const what = source ? formatMountSource(source, index) : 'External storage';
     const places = alike.map((mount) => ({ mount, ...currentHost(mount, context) })).filter(({ runs }) => runs);
-    if (places.length === 0) return `${what} is not mounted.`;
+    if (places.length === 0) return `${what} is not mounted${source ? '' : ` at ${alike[0].path}`}.`;
     const hosts = [...new Set(alike.flatMap((mount) => activeHosts(mount, context)))];
-    const cutOff = hosts.filter((id) => context.offerOf(alike[0].sourceId, id).access === 'none');
+    const cutOff = hosts.filter((id) => sourceOffer(alike[0], id, context).access === 'none');
     const clauses = [
       `${what} is mounted at ${alike[0].path} on ${formatAllNames(index, hosts)}`,
       ...(alike.some((mount) => isActiveTwice(mount, context))

@@ -7,9 +7,28 @@ import { isFloating } from '../model/dataMount.ts';
 import { Mount, Service } from '../model/elements/index.ts';
 import { presetOf } from '../model/servicePresets.ts';
 import { staleLocksOf } from '../model/staleLocks.ts';
+import { isExternal } from './externalStorage.ts';
+
+/** The caveats about imported mounts and services. */
+export function findCaveats(context: ViewContext): readonly Caveat[] {
+  return [...externalStorage(context), ...staleLocks(context)];
+}
+
+/** A caveat for each mount point whose source is not in the design. */
+function externalStorage({ index }: ViewContext): readonly Caveat[] {
+  const mounts = index.all(Mount).filter(isExternal);
+  return [...groupBy(mounts, ({ path }) => path).values()].map((alike) => {
+    const [{ path, imported }] = alike;
+    return {
+      message: `The storage of ${path} is not modeled. It is assumed to work, and its failures are not simulated.`,
+      elementIds: alike.map(({ id }) => id),
+      ...(imported && { origin: { file: imported.file, line: imported.line } }),
+    };
+  });
+}
 
 /** Warns of imported services that may not get past the locks of a dead host. */
-export function findCaveats({ index, paths }: ViewContext): readonly Caveat[] {
+function staleLocks({ index, paths }: ViewContext): readonly Caveat[] {
   const doubts = index.all(Service).flatMap((service) => {
     const doubt = service.imported && doubtAbout(service, paths);
     return doubt ? { service, doubt } : [];

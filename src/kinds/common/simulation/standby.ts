@@ -1,10 +1,10 @@
 import { isA, type ElementId } from '#core/model/element.ts';
-import { placeholderFields } from '#core/model/unknownFields.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { dataMountOf } from '../model/dataMount.ts';
 import { Service, type Mount } from '../model/elements/index.ts';
 import { rawStorageOf } from '../model/rawVolumes.ts';
 import { activeHosts, currentHost, type PlacementContext } from './currentHost.ts';
+import { sourceOffer } from './externalStorage.ts';
 
 /** True if a mount or service on the server can access its data. A service also needs its mount to be there. */
 export function hasStorage(
@@ -17,8 +17,7 @@ export function hasStorage(
   const mount = isA(Service, element) ? dataMountOf(element, serverId, context.index) : element;
   if (!mount) return true;
   if (!activeHosts(mount, context).includes(serverId)) return false;
-  // An imported mount may have a source that a design cannot express, such as CIFS. Assume that such a source works.
-  return placeholderFields(mount).includes('sourceId') || context.offerOf(mount.sourceId, serverId).access !== 'none';
+  return sourceOffer(mount, serverId, context).access !== 'none';
 }
 
 /**

@@ -4,7 +4,7 @@ import { identify, type Identified } from '#core/model/identifiers.ts';
 import { placementOf, type SimulationState } from '#core/model/simulationState.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import type { Offer } from '#core/storage/offer.ts';
-import { groupOf, Mount, uniqueNames } from '#kinds/common/index.ts';
+import { groupOf, isExternal, Mount, sourceOffer, uniqueNames } from '#kinds/common/index.ts';
 import { NfsServer } from '../model/elements.ts';
 import { floatingAddressOf } from '../model/nfsHosts.ts';
 import { sharedDaemonOf } from '../model/sharedDaemon.ts';
@@ -49,18 +49,20 @@ export function servingNodes(
 ): { readonly places: readonly ServingNode[]; readonly why: string } {
   const managedId = nfsManagedId(server, index);
   const mount = index.find(Mount, server.mountId);
-  if (managedId === undefined || mount?.sourceId === undefined) {
+  if (managedId === undefined || !mount || (mount.sourceId === undefined && !isExternal(mount))) {
     return { places: [], why: `The mount that ${server.name} exports is not managed by a cluster.` };
   }
   if (!floatingAddressOf(server, index)) return { places: [], why: `${server.name} has no virtual IP address.` };
-  const { sourceId } = mount;
   // A shared daemon runs on all nodes, but the exports and the address run on the node that has the mount.
   const group = sharedDaemonOf(server, index) && groupOf(mount.id, index);
   const mountId = group && identify(index, group.mounts.slice(0, 1), 'resource', `p_fs_${group.name}`).id;
   const { startedOn } = placementOf(simulation, mountId ?? managedId);
   const running = startedOn.filter((serverId) => !simulation.failed.has(serverId));
   const isReadOnly = mount.options.includes('ro');
-  const offers = running.map((serverId) => ({ serverId, offer: narrow(offerOf(sourceId, serverId), isReadOnly) }));
+  const offers = running.map((serverId) => ({
+    serverId,
+    offer: narrow(sourceOffer(mount, serverId, { offerOf }), isReadOnly),
+  }));
   const places = offers.filter(({ offer }) => offer.access !== 'none');
   const [first] = startedOn;
   const lost =

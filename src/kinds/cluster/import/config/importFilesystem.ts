@@ -3,7 +3,7 @@ import { quoted } from '#formats/config/source.ts';
 import type { Filesystem, Mount, Server } from '#kinds/common/index.ts';
 import { parameterOf } from '#formats/pacemaker/agents.ts';
 import type { Device } from '#kinds/common/import/config/devices.ts';
-import { addMount, isBindMount, type MountRequest } from '#kinds/common/import/config/addMount.ts';
+import { addMount, externalMessage, isBindMount, type MountRequest } from '#kinds/common/import/config/addMount.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { metaOf } from './importServices.ts';
 import type { Placement } from './placeFamily.ts';
@@ -117,7 +117,8 @@ function checkSameDevice(
   );
 }
 
-function explainMissingDevice(scope: ClusterScope, { source, at }: MountRequest, mount: Mount, user: DeviceUser): void {
+function explainMissingDevice(scope: ClusterScope, request: MountRequest, mount: Mount, user: DeviceUser): void {
+  const { source, at } = request;
   const { draft } = scope;
   const linked = drbdUnder(scope, user.family);
   const wrong = (message: string): void => draft.mistake(mount, 'cluster/filesystem-device-wrong', at, message);
@@ -129,9 +130,5 @@ function explainMissingDevice(scope: ClusterScope, { source, at }: MountRequest,
     wrong(
       `${mount.path} is mounted from ${source}, which is not a device of ${linked.map(({ resource }) => resource.name).join(' or ')}.`,
     );
-  } else
-    draft.report(
-      at,
-      `A design has no storage like ${quoted(source)}, so ${mount.path} has no source. The simulation assumes that it is available.`,
-    );
+  } else draft.report(at, externalMessage(request));
 }

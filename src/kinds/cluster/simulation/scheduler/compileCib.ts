@@ -21,6 +21,8 @@ export interface Item {
   readonly id: string;
   /** The ids of its primitives, in the order in which they start. */
   readonly primitiveIds: readonly string[];
+  /** The top-level resource that the item is or belongs to. */
+  readonly top: Top;
   /** The number of primitives before the first disabled primitive. */
   readonly enabled: number;
   readonly clone?: {
@@ -39,6 +41,13 @@ export interface Item {
   /** The colocations in which this item is the dependent (`follows`). The next field lists those in which it is the primary. */
   readonly follows: Colocation[];
   readonly followers: Colocation[];
+}
+
+/** A top-level resource. Pacemaker assigns all members of a group together. */
+export interface Top {
+  readonly id: string;
+  readonly form: CibResource['form'];
+  readonly items: Item[];
 }
 
 export interface Colocation {
@@ -78,12 +87,14 @@ export const compileCib = memoize((cib: Cib): Compiled => {
   const tops = [...byId.values()].filter(({ id }) => !nested.has(id));
   const items = tops.flatMap((top) => {
     const paths = pathsIn([top], byId);
+    const parent: Top = { id: top.id, form: top.form, items: [] };
     const own =
       top.form === 'clone'
         ? paths.length > 0
-          ? [createItem(top.id, paths, cib)]
+          ? [createItem(top.id, parent, paths, cib)]
           : []
-        : paths.map((path) => createItem(path.at(-1)?.id ?? '', [path], cib));
+        : paths.map((path) => createItem(path.at(-1)?.id ?? '', parent, [path], cib));
+    for (const item of own) parent.items.push(item);
     itemsOf.set(top.id, own);
     for (const [at, path] of paths.entries())
       for (const { id } of path.slice(1)) itemsOf.set(id, top.form === 'clone' ? own : own.slice(at, at + 1));
@@ -142,6 +153,10 @@ export const compileCib = memoize((cib: Cib): Compiled => {
       if (optional.has(a)) alternatives.set(b, first);
     }
   }
+  for (const { follows, followers } of items) {
+    follows.sort((a, b) => compareColocated(a.primary, b.primary));
+    followers.sort((a, b) => compareColocated(a.dependent, b.dependent));
+  }
   return {
     items,
     orders,
@@ -155,6 +170,13 @@ const PLAIN = { score: INFINITY, dependentRole: 'any', primaryRole: 'any', attri
 function colocate(colocation: Colocation): void {
   colocation.dependent.follows.push(colocation);
   colocation.primary.followers.push(colocation);
+}
+
+/** Pacemaker applies colocations by the priority of the other resource, then promotable clones, clones, groups and primitives, then by id. */
+function compareColocated(a: Item, b: Item): number {
+  const rankOf = ({ top, clone }: Item): number =>
+    clone ? 2 + Number(clone.isPromotable) : Number(top.form === 'group');
+  return b.priority - a.priority || rankOf(b) - rankOf(a) || (a.top.id < b.top.id ? -1 : Number(a.top.id > b.top.id));
 }
 
 const isStopping = ({ qualifier }: Side): boolean => qualifier === 'stop' || qualifier === 'demote';
@@ -191,7 +213,7 @@ function metaOf(path: Path, { resourceDefaults }: Cib, ...names: readonly string
   );
 }
 
-function createItem(id: string, paths: readonly Path[], cib: Cib): Item {
+function createItem(id: string, top: Top, paths: readonly Path[], cib: Cib): Item {
   const [path = []] = paths;
   const meta = (...names: readonly string[]): string | undefined => metaOf(path, cib, ...names);
   const isClone = path[0]?.form === 'clone';
@@ -200,6 +222,7 @@ function createItem(id: string, paths: readonly Path[], cib: Cib): Item {
   const mayBePromoted = isYes(meta('promotable')) && !/^(?:slave|unpromoted)$/i.test(meta('target-role') ?? '');
   return {
     id,
+    top,
     primitiveIds: paths.map((one) => one.at(-1)?.id ?? ''),
     enabled: disabled < 0 ? paths.length : disabled,
     ...(isClone && {

@@ -1,5 +1,6 @@
 import { INFINITY, isPromotedRole, isYes, readScore, type Cib } from '#formats/pacemaker/cib.ts';
-import { compileCib, type Colocation, type Compiled, type Item, type Role } from './compileCib.ts';
+import { assignmentOrder } from './assignmentOrder.ts';
+import { compileCib, type Colocation, type Compiled, type Item, type Role, type Top } from './compileCib.ts';
 import { addScores, scoreOn, type SchedulerNode } from './scores.ts';
 
 /** The nodes on which a primitive is active, as indexes into the node list. */
@@ -22,6 +23,20 @@ export interface SchedulerInput {
   promotionScore(id: string, node: number): number | undefined;
 }
 
+/** A change to a detail in which Pacemaker versions differ, or that this scheduler approximates. */
+export interface Variation {
+  /** Changes the order in which the top-level resources are assigned. */
+  readonly reorder?: (tops: readonly Top[]) => readonly Top[];
+  /** True if the score of a colocation does not scale the preferences of indirect dependents, as in Pacemaker 2.1.5. */
+  readonly isUnscaled?: boolean;
+  /** How often the dependents of a group count where the group is itself a dependent. Default: once. */
+  readonly groupWeight?: number;
+  /** True if a clone also ignores a dependent that can run on none of the nodes that the clone prefers. */
+  readonly rollsBack?: boolean;
+  /** True if a node needs room only for the resource, and not for those that must run with it. */
+  readonly fitsAlone?: boolean;
+}
+
 export const NOWHERE: Assignment = { started: [], promoted: [] };
 
 /** One score for each node. */
@@ -29,6 +44,7 @@ type Scores = readonly number[];
 
 interface Run extends Compiled {
   readonly input: SchedulerInput;
+  readonly variation: Variation;
   readonly scores: Map<Item, Scores>;
   readonly assigned: Map<Item, Assignment>;
   readonly pending: Set<Item>;
@@ -45,22 +61,23 @@ const MAX_MERGES = 2_000;
  * Places all resources by score, like Pacemaker's scheduler (Pacemaker Explained, Resource Constraints). A resource is assigned after its
  * colocation primaries and considers its dependents' preferences. Unmet orders can then cancel its start.
  */
-export function schedule(cib: Cib, input: SchedulerInput): ReadonlyMap<string, Assignment> {
+export function schedule(cib: Cib, input: SchedulerInput, variation: Variation = {}): ReadonlyMap<string, Assignment> {
   const compiled = compileCib(cib);
   const run: Run = {
     ...compiled,
     input,
+    variation,
     scores: new Map(compiled.items.map((item) => [item, ownScores(item, compiled, input)])),
     assigned: new Map(),
     pending: new Set(),
     load: input.nodes.map(() => 0),
     free: input.nodes.map(({ capacity }) => new Map(capacity)),
   };
-  // With limited node capacity, running resources are assigned first, so that they keep their capacity.
-  const isStopped = (item: Item): number =>
-    Number(run.strategy !== 'default' && currentOf(item, input).started.length === 0);
-  for (const item of run.items.toSorted((a, b) => b.priority - a.priority || isStopped(a) - isStopped(b)))
-    assign(item, run);
+  const tops = assignmentOrder(compiled, input.nodes, {
+    scoresOf: (item) => run.scores.get(item) ?? [],
+    nodeOf: (item) => currentOf(item, input).started[0],
+  });
+  for (const { items } of variation.reorder?.(tops) ?? tops) for (const item of items) assign(item, run);
   applyOrders(run);
   return new Map(
     run.items.flatMap((item) =>
@@ -111,10 +128,15 @@ function fixedNodes(item: Item, { input }: Run): readonly number[] {
 function assign(item: Item, run: Run): Assignment | undefined {
   if (run.assigned.has(item) || run.pending.has(item) || run.pending.size > MAX_DEPTH) return run.assigned.get(item);
   run.pending.add(item);
-  for (const { primary } of item.follows) assign(primary, run);
   let scores = run.scores.get(item) ?? [];
-  for (const colocation of item.follows)
+  // Each colocation applies before the next primary is assigned, so that this one considers the nodes that are left.
+  for (const colocation of item.follows) {
+    const { primary } = colocation;
+    const isWhole = primary.top !== item.top && !primary.top.items.some((one) => run.pending.has(one));
+    for (const one of isWhole ? primary.top.items : [primary]) assign(one, run);
     if (colocation.dependentRole !== 'promoted') scores = follow(scores, colocation, run);
+    run.scores.set(item, scores);
+  }
   const { started: running } = currentOf(item, run.input);
   const own = scores;
   for (const colocation of item.followers) {
@@ -164,9 +186,16 @@ function follow(scores: Scores, colocation: Colocation, run: Run): Scores {
   const isPromotable = primary.clone?.isPromotable === true;
   const nodes = nodesIn(assignment, isPromotable ? primaryRole : 'any');
   if (!isPromotable && primaryRole === 'promoted' && score < 0) return scores;
+  // A mandatory colocation only excludes nodes. With a role of a clone, it also adds the score of the instance.
+  const bonusOn = (at: number): number => {
+    if (score < INFINITY) return score;
+    if (colocation.dependentRole === 'promoted') return primary.clone && primaryRole === 'any' ? 0 : score;
+    if (!isPromotable || primaryRole === 'any') return 0;
+    return Math.max(0, run.input.promotionScore(primary.primitiveIds[0] ?? '', at) ?? 0);
+  };
   const changed = scores.map((own, at) => {
-    if (nodes.some((other) => isAlike(at, other, colocation, run)))
-      return score >= INFINITY && primary.clone && primaryRole === 'any' ? own : addScores(own, score);
+    const host = nodes.find((other) => isAlike(at, other, colocation, run));
+    if (host !== undefined) return addScores(own, bonusOn(host));
     return score >= INFINITY ? -INFINITY : own;
   });
   return Math.abs(score) >= INFINITY || changed.some((one) => one >= 0) ? changed : scores;
@@ -187,20 +216,24 @@ function withDependent(start: Scores, first: Colocation, run: Run, isForClone: b
     const theirs = run.scores.get(dependent) ?? [];
     const kept = new Set<number>();
     let merged: Scores = scores.map((own, at) => {
-      const best =
+      const wish =
         colocation.attribute === undefined
           ? (theirs[at] ?? 0)
           : Math.max(...theirs.filter((_, other) => isAlike(at, other, colocation, run)));
-      const wish = best < 0 ? -INFINITY : best;
       if (factor < 0 && wish < 0) return own;
       const sum = addScores(own, Math.round(factor * wish) || Math.sign(factor * wish));
       if (!isForClone || sum >= 0 || own < 0) return sum;
       if (own > 0) kept.add(at);
       return own > 0 ? -INFINITY : 0;
     });
-    if (kept.size === 0 && !merged.some((one) => one >= 0)) return scores;
+    if ((kept.size === 0 || run.variation.rollsBack) && !merged.some((one) => one >= 0)) return scores;
     visiting.add(dependent);
-    for (const next of dependent.followers) if (next.hasInfluence) merged = merge(merged, next, factor);
+    const { isUnscaled, groupWeight = 1 } = run.variation;
+    for (const next of dependent.followers.filter(({ hasInfluence }) => hasInfluence)) {
+      const isOutside = dependent.top.form === 'group' && next.dependent.top !== dependent.top;
+      for (let count = isOutside ? groupWeight : 1; count > 0; count -= 1)
+        merged = merge(merged, next, isUnscaled ? Math.sign(factor) : factor);
+    }
     visiting.delete(dependent);
     return merged.map((one, at) => (kept.has(at) ? 1 : one));
   };
@@ -224,9 +257,9 @@ function rankNodes(item: Item, scores: Scores, run: Run): readonly number[] {
 }
 
 /** The nodes with room for the item and all that must run with it, or else those with room for the item. */
-function withCapacity(item: Item, nodes: readonly number[], { free, assigned }: Run): readonly number[] {
+function withCapacity(item: Item, nodes: readonly number[], { free, assigned, variation }: Run): readonly number[] {
   const together = new Set([item]);
-  for (const { follows, followers } of item.clone ? [] : together) {
+  for (const { follows, followers } of item.clone || variation.fitsAlone ? [] : together) {
     for (const { dependent, primary, score } of [...follows, ...followers])
       for (const other of [dependent, primary])
         if (score >= INFINITY && !assigned.has(other) && !other.clone) together.add(other);

@@ -1,4 +1,5 @@
 import type { ElementBase } from '#core/model/element.ts';
+import { quoted } from '#formats/config/source.ts';
 import type { FstabEntry } from '#formats/fstab/parseFstab.ts';
 import { Mount, type Server } from '../../model/elements/index.ts';
 import type { ImportContext } from './context.ts';
@@ -34,4 +35,10 @@ export function addMount(
     at,
   );
   return mount;
+}
+
+/** The remark about a mount whose source a design cannot express. */
+export function externalMessage({ source, target, fsType }: MountRequest): string {
+  const type = fsType === '' ? '' : ` of type ${quoted(fsType)}`;
+  return `A design has no storage like ${quoted(source)}${type}, so ${target} was imported as external storage that is assumed to work.`;
 }

@@ -5,12 +5,16 @@ import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
 import { Mount, type Server } from '../../model/elements/index.ts';
 import type { ImportContext } from './context.ts';
 import type { HostDocument } from '#import/config/documents.ts';
-import { addMount, isBindMount } from './addMount.ts';
+import { addMount, externalMessage, isBindMount } from './addMount.ts';
 
 const VIRTUAL =
   /^(?:proc|sysfs|devpts|devtmpfs|tmpfs|ramfs|debugfs|securityfs|configfs|cgroup2?|hugetlbfs|usbfs|swap|efivarfs|mqueue)$/;
 const SYSTEM_PATH = /^\/(?:boot(?:\/.*)?|efi|usr|tmp|var(?:\/(?:log(?:\/audit)?|tmp|crash))?|\.snapshots)\/?$/;
 const LOCAL_TYPES = /^(?:ext[234]|xfs|gfs2|ocfs2|auto)$/;
+/** Removable media, and filesystems that only show data from elsewhere on the same host. */
+const NO_STORAGE = /^(?:iso9660|udf|squashfs|overlay|autofs|binfmt_misc|rpc_pipefs|nfsd|none)(?:,|$)/;
+/** The network filesystems that a design lacks, by the type that `mount` prints. */
+const EXTERNAL_TYPES = /^(?:cifs|smb3|ceph|fuse\.(?:ceph(?:-fuse)?|sshfs)|lustre|gpfs|beegfs)$/;
 
 /** Imports the entries of each fstab as mounts, with the disks and filesystems under them. */
 export function importFstab(scope: ImportContext): void {
@@ -67,7 +71,10 @@ function importMountLists(scope: ImportContext): void {
       const { source, target, fsType, at } = entry;
       const shared = own && LOCAL_TYPES.test(fsType) ? devices.findShared(own, source, at) : undefined;
       const isStorage =
-        shared !== undefined || source.startsWith('/dev/drbd') || /^(?:nfs4?|fuse\.glusterfs)$/.test(fsType);
+        shared !== undefined ||
+        source.startsWith('/dev/drbd') ||
+        /^(?:nfs4?|fuse\.glusterfs)$/.test(fsType) ||
+        EXTERNAL_TYPES.test(fsType);
       if (!isStorage || storage.isTaken(document) || SYSTEM_PATH.test(target) || target === '/') {
         leaveOut(
           draft.report,
@@ -85,7 +92,8 @@ function importMountLists(scope: ImportContext): void {
       const onNetwork = storage.findRemote({ ...entry, isMounted: true }, [server]);
       const mount = addMount(scope, entry, [server], onNetwork ?? (shared && devices.filesystem(shared, fsType, at)));
       if (shared) storage.connect(shared.storage, [server], at);
-      const command = onNetwork || shared ? '/etc/fstab' : '/etc/fstab and the output of drbdadm dump';
+      const command =
+        onNetwork || shared || EXTERNAL_TYPES.test(fsType) ? '/etc/fstab' : '/etc/fstab and the output of drbdadm dump';
       draft.report(
         at,
         `No given file mounts ${mount.path}, so only its current options were imported. Add ${command}.`,
@@ -107,7 +115,10 @@ function importEntry(scope: ImportContext, server: Server, entry: FstabEntry, do
     devices.disk(server, source, at, 'os');
     return;
   }
-  if (isBindMount(entry) || !isDevice || !LOCAL_TYPES.test(fsType)) {
+  const shared = isDevice ? devices.findShared(server, source, at) : undefined;
+  const isModeled = shared !== undefined || (isDevice && LOCAL_TYPES.test(fsType));
+  const isUnused = NO_STORAGE.test(fsType) || !target.startsWith('/') || (isDevice && entry.options.includes('noauto'));
+  if (isBindMount(entry) || (!isModeled && isUnused)) {
     leaveOut(
       draft.report,
       entry,
@@ -115,13 +126,17 @@ function importEntry(scope: ImportContext, server: Server, entry: FstabEntry, do
     );
     return;
   }
-  const shared = devices.findShared(server, source, at);
   if (!shared && source.startsWith('/dev/drbd')) {
     addMount(scope, entry, [server], undefined);
     draft.report(
       at,
       `No given file defines ${quoted(source)}, so ${target} has no source. Add the .res file of its resource.`,
     );
+    return;
+  }
+  if (!isModeled) {
+    addMount(scope, entry, [server], undefined);
+    draft.report(at, externalMessage(entry));
     return;
   }
   const device = shared ?? { storage: devices.disk(server, source, at) };

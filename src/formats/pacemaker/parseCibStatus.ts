@@ -65,6 +65,8 @@ function hasFailed(op: XmlNode): boolean {
   // Pending and canceled operations have no result.
   if (/^-?1$/.test(op.attribute('op-status') ?? '') || op.attribute('operation') === 'notify') return false;
   if (isProbe(op)) return code !== '7' && !RUNNING.test(code) && !PROMOTED.test(code);
+  // An agent does not have to implement a recurring monitor.
+  if (op.attribute('operation') === 'monitor' && code === '3') return false;
   const fields = op.attribute('transition-key')?.split(':') ?? [];
   if (fields.length < 4) return !RUNNING.test(code) && !PROMOTED.test(code);
   return code !== fields[2] && !/^19[01]$/.test(code);

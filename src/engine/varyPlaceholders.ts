@@ -10,13 +10,17 @@ import type { Kind } from '#kinds/contract/kind.ts';
 import type { GroupAnalysis } from './groupAnalysis.ts';
 
 const SYSTEMS = Object.keys(TARGET_OS) as TargetOs[];
+/** There is a variant for each target OS. In a few more, only the candidates of the kinds advance, so that no other value hides their effect. */
+const ROUNDS = Array.from({ length: SYSTEMS.length + 3 }, (_, round) => round);
+const isPlain = (round: number): boolean => round >= SYSTEMS.length;
 
 /** The variants of an imported design. `groups` are its independent groups, including that of the shared elements. */
 export type VaryPlaceholders = (design: Design, groups: readonly GroupAnalysis[]) => readonly Design[];
 
 /**
- * Creates a function that gives the unknown fields of a design other values, in one variant per target OS. Every other variant also
- * has the elements that the files may have left out. A result that differs in a variant depends on a placeholder. After an edit, the variants reuse the elements of all unchanged groups.
+ * Creates a function that gives the unknown fields of a design other values. Some variants also have the elements that the files may
+ * have left out. A result that differs in a variant depends on a placeholder.
+ * After an edit, the variants reuse the elements of all unchanged groups.
  */
 export function createVariants(kinds: readonly Kind[]): VaryPlaceholders {
   const variedIn = memoize(({ index }: GroupAnalysis) => {
@@ -35,14 +39,15 @@ export function createVariants(kinds: readonly Kind[]): VaryPlaceholders {
       .flatMap(unlistedIn)
       .flatMap(({ cause, elements }) => (unknownFields(cause, design).length > 0 ? elements : []));
     const latest = latestByHistory.get(editLineageKey(design));
-    const variants = SYSTEMS.map((system, round) => {
+    const variants = ROUNDS.map((round) => {
       const elements: Record<ElementId, ElementBase> = { ...design.elements };
       for (const { element, versions } of varied) elements[element.id] = versions[round] ?? element;
-      for (const patch of round % 2 === 1 ? unlisted : []) elements[patch.id] = patched(elements[patch.id], patch);
+      for (const patch of round % 2 === 1 && !isPlain(round) ? unlisted : [])
+        elements[patch.id] = patched(elements[patch.id], patch);
       const previous = latest?.[round];
       return {
         ...design,
-        targetOs: isOsUnknown ? system : design.targetOs,
+        targetOs: (isOsUnknown ? SYSTEMS[round] : undefined) ?? design.targetOs,
         elements: previous ? asEditOf(previous, elements) : elements,
       };
     });
@@ -55,15 +60,15 @@ export function createVariants(kinds: readonly Kind[]): VaryPlaceholders {
 function versionsOf(element: ElementBase, index: DesignIndex, kinds: readonly Kind[]): readonly ElementBase[] {
   const choices = placeholderFields(element).map((field) => {
     const own = kinds.map((kind) => kind.placeholderCandidates?.(element, field, index)).find(Boolean);
-    if (own) return (round: number) => own[round % own.length];
+    if (own) return (round: number) => own[(isPlain(round) ? round - SYSTEMS.length + 1 : round) % own.length];
     const values = candidateValues(element, field, index);
     // The first variants try each value for all elements alike. The others mix them.
     return (round: number) => {
       const at = round < values.length ? round : hash(`${round} ${field} ${element.order}`) % values.length;
-      return { [field]: values.length === 0 ? fieldValue(element, field) : values[at] };
+      return { [field]: values.length === 0 ? fieldValue(element, field) : values[isPlain(round) ? 0 : at] };
     };
   });
-  return SYSTEMS.map((_, round) =>
+  return ROUNDS.map((round) =>
     withPlaceholders(element, Object.fromEntries(choices.flatMap((choose) => Object.entries(choose(round) ?? {})))),
   );
 }

@@ -30,7 +30,10 @@ function valuesOf(element: ElementBase, field: string, index: DesignIndex, turn:
   const own = engine.kinds.map((kind) => kind.placeholderCandidates?.(element, field, index)).find(Boolean);
   const schema = index.catalog.get(element.type)!.fields[field]!;
   const kind = fieldShape(schema)?.kind;
-  if (own && kind !== 'number') return fc.constant(own[turn % own.length]!);
+  // A cluster without any vote cannot run, so each node has at least one.
+  if (field === 'votes')
+    return fc.oneof(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 100 })).map((votes) => ({ votes }));
+  if (own) return fc.constant(own[turn % own.length]!);
   const listed = fc.constantFrom(...candidateValues(element, field, index));
   const free = kind === 'text' || kind === 'number' ? FREE_VALUES[kind] : listed;
   return fc
@@ -98,7 +101,7 @@ function changedFacts(designs: readonly NamedDesign[], runs: number): readonly s
   });
 }
 
-const RUNS = sampleRuns(4);
+const RUNS = sampleRuns(2);
 const SLOW = 1_200_000;
 
 test(

@@ -25,7 +25,13 @@ const byPriority = (tops: readonly Top[]): readonly Top[] =>
   tops.toSorted((a, b) => (b.items[0]?.priority ?? 0) - (a.items[0]?.priority ?? 0));
 
 const REVERSED: Variation = { reorder: (tops) => byPriority(tops.toReversed()) };
-const OF_COLOCATIONS: readonly Variation[] = [{ isUnscaled: true, groupWeight: 2 }, { rollsBack: true }, REVERSED];
+const OTHER_TIES: Variation = { promotesLast: true };
+const OF_COLOCATIONS: readonly Variation[] = [
+  { isUnscaled: true, groupWeight: 2 },
+  { rollsBack: true },
+  REVERSED,
+  OTHER_TIES,
+];
 const OF_CAPACITY: readonly Variation[] = [{ fitsAlone: true }];
 
 /** Schedules each event with each variation, and compares the results. `canPromote` is false for a node without a replica. */
@@ -61,9 +67,11 @@ export function runTrials(cib: Cib, canPromote: (id: string, node: number) => bo
     for (const variation of variations) {
       let result = lost === undefined ? shown : start;
       for (let round = 0; round < TRANSITIONS; round += 1) result = run(result, lost, variation);
-      // Without utilization, the order is that of the configuration. Another one matters only if it stops a resource, as an unlucky tie can.
+      // A tie matters only if it stops a resource. Without utilization, the order is that of the configuration, and stands for other ties.
       const describe = ({ started }: Assignment = NOWHERE): string =>
-        variation === REVERSED && needy.length === 0 ? String(started.length) : started.join();
+        variation === OTHER_TIES || (variation === REVERSED && needy.length === 0)
+          ? String(started.length)
+          : started.join();
       for (const [id, one] of result) if (describe(one) !== describe(expected.get(id))) uncertain.add(id);
     }
   }

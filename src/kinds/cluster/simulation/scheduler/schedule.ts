@@ -33,6 +33,8 @@ export interface Variation {
   readonly groupWeight?: number;
   /** True if a clone also ignores a dependent that can run on none of the nodes that the clone prefers. */
   readonly rollsBack?: boolean;
+  /** True if the last of equally ranked instances is promoted, instead of the first. */
+  readonly promotesLast?: boolean;
   /** True if a node needs room only for the resource, and not for those that must run with it. */
   readonly fitsAlone?: boolean;
 }
@@ -294,7 +296,7 @@ function promote(item: Item, started: readonly number[], scores: Scores, run: Ru
     if (colocation.primaryRole === 'promoted' && colocation.hasInfluence)
       ranks = withDependent(ranks, colocation, run, true);
   }
-  const best = started
+  const best = (run.variation.promotesLast ? started.toReversed() : started)
     .filter((at) => (ranks[at] ?? -1) >= 0)
     .sort((a, b) => (ranks[b] ?? 0) - (ranks[a] ?? 0) || Number(before.includes(b)) - Number(before.includes(a)));
   const staying = fixed.filter((at) => before.includes(at));

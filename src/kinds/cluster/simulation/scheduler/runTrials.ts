@@ -16,6 +16,8 @@ export interface Trials {
 
 /** The promotion score of an instance whose data is in sync. */
 const PROMOTABLE = 10_000;
+/** The score that DRBD sets for up-to-date data while a peer is disconnected (ocf_linbit_drbd(7)). */
+const UP_TO_DATE = 1_000;
 /** The most work for the trials, as resources times the square of the nodes. Above it, all competing resources are uncertain. */
 const MAX_WORK = 10_000;
 /** Pacemaker schedules again after each transition, with the stickiness of the new placement. */
@@ -26,11 +28,14 @@ const byPriority = (tops: readonly Top[]): readonly Top[] =>
 
 const REVERSED: Variation = { reorder: (tops) => byPriority(tops.toReversed()) };
 const OTHER_TIES: Variation = { promotesLast: true };
+/** The unchanged scheduler, with the lower promotion scores after the loss of a node. */
+const DEGRADED: Variation = {};
 const OF_COLOCATIONS: readonly Variation[] = [
   { isUnscaled: true, groupWeight: 2 },
   { rollsBack: true },
   REVERSED,
   OTHER_TIES,
+  DEGRADED,
 ];
 const OF_CAPACITY: readonly Variation[] = [{ fitsAlone: true }];
 
@@ -44,13 +49,16 @@ export function runTrials(cib: Cib, canPromote: (id: string, node: number) => bo
   if (items.length * nodes.length ** 2 > MAX_WORK)
     return { uncertain: competing.flatMap(({ primitiveIds }) => primitiveIds), used };
   const variations = competing.length === 0 ? [] : [...OF_COLOCATIONS, ...(needy.length > 0 ? OF_CAPACITY : [])];
-  const promotionScore = (id: string, at: number): number =>
-    canPromote(id, at) ? readScore(nodes[at]?.attributes.get(`master-${id}`) ?? String(PROMOTABLE)) : -INFINITY;
   const run = (before: Schedule, lost: number | undefined, variation?: Variation): Schedule => {
     const current = (id: string): Assignment => {
       const { started, promoted } = before.get(id) ?? NOWHERE;
       return { started: started.filter((at) => at !== lost), promoted: promoted.filter((at) => at !== lost) };
     };
+    const most = lost !== undefined && variation === DEGRADED ? UP_TO_DATE : INFINITY;
+    const promotionScore = (id: string, at: number): number =>
+      canPromote(id, at)
+        ? Math.min(most, readScore(nodes[at]?.attributes.get(`master-${id}`) ?? String(PROMOTABLE)))
+        : -INFINITY;
     const online = nodes.map((node, at) => ({ ...node, isOnline: at !== lost }));
     return schedule(
       cib,
@@ -67,12 +75,13 @@ export function runTrials(cib: Cib, canPromote: (id: string, node: number) => bo
     for (const variation of variations) {
       let result = lost === undefined ? shown : start;
       for (let round = 0; round < TRANSITIONS; round += 1) result = run(result, lost, variation);
-      // A tie matters only if it stops a resource. Without utilization, the order is that of the configuration, and stands for other ties.
-      const describe = ({ started }: Assignment = NOWHERE): string =>
-        variation === OTHER_TIES || (variation === REVERSED && needy.length === 0)
-          ? String(started.length)
-          : started.join();
-      for (const [id, one] of result) if (describe(one) !== describe(expected.get(id))) uncertain.add(id);
+      for (const [id, { started }] of result) {
+        const other = expected.get(id)?.started ?? [];
+        // Without utilization, Pacemaker follows the order of the configuration, so another order only stands for other ties.
+        const isTie = variation === OTHER_TIES || (variation === REVERSED && needy.length === 0);
+        // A tie matters only if it stops a resource that is reported as running.
+        if (isTie ? started.length < other.length : started.join() !== other.join()) uncertain.add(id);
+      }
     }
   }
   return { uncertain: [...uncertain], used };

@@ -15,7 +15,7 @@ import { CONNECTION_HEADER, CONNECTION_NOTE, connectionRows } from '#formats/con
 import { paragraph, table, type Block, type Section } from '#formats/document.ts';
 import { describeShortfalls } from '#formats/resilience/describeShortfalls.ts';
 import { formatAvailability, formatDowntime, formatOutageInterval } from '#formats/resilience/figures.ts';
-import { resilienceSections, ESTIMATE_NOTE, siteNotes, summaryBlocks } from '#formats/resilience/reportSections.ts';
+import { resilienceSections, siteNotes, summaryBlocks } from '#formats/resilience/reportSections.ts';
 import type { Analysis } from '#engine/analysis.ts';
 import type { Engine } from '#engine/createEngine.ts';
 import { listConnections } from '#engine/listConnections.ts';
@@ -165,7 +165,7 @@ function summarySections(report: ResilienceReport, { index }: Analysis): readonl
       title: 'Availability and recovery',
       blocks: [
         ...summaryBlocks(report, services),
-        paragraph([ESTIMATE_NOTE, ...siteNotes(report), ...dependencyWarnings(index)].join(' ')),
+        paragraph(['These figures are estimates from the assumptions.', ...dependencyWarnings(index)].join(' ')),
       ],
     },
     ...(risks.length > 0

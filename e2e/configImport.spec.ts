@@ -68,6 +68,17 @@ test('the preview marks each line of a message as used, prose or left out', asyn
   await expect(lines).toHaveText([/^3left out/]);
 });
 
+test('the preview starts with the faults that a status shows', async ({ workbench, page }) => {
+  const status = 'root@oak:~# drbdadm status\nr0 role:Primary\n  disk:UpToDate\n  elm connection:StandAlone\n';
+  await dropFiles(
+    workbench.part(testIds.start),
+    editedFiles({ status, 'r0.res': [['fencing resource-and-stonith;', '']] }),
+  );
+  const regions = page.getByRole('dialog', { name: /^Import/ }).getByRole('region');
+  await expect(regions.first()).toHaveAccessibleName('Faults that the files show');
+  await expect(regions.first()).toContainText('status:4');
+});
+
 test('the preview shows the diagram and a leftover constraint, and unknown values are one to-do list', async ({
   workbench,
   page,

@@ -88,12 +88,14 @@ function MainFindings({ design }: { readonly design: Design }) {
   const { findings } = engine.analyze(design);
   const problemsOf = (wanted: readonly Finding[]): readonly ImportProblem[] =>
     wanted.map(({ message, origin }) => ({ message, place: origin ? formatSourceLocation(origin) : '' }));
+  const faults = problemsOf(findings.filter(({ isObserved }) => isObserved));
   const [errors, warnings] = (['error', 'warning'] as const).map((severity) =>
-    problemsOf(findings.filter((finding) => finding.severity === severity)),
+    problemsOf(findings.filter((finding) => finding.severity === severity && !finding.isObserved)),
   );
   return (
     <>
-      {errors?.length === 0 && warnings?.length === 0 && <p>No errors or warnings.</p>}
+      {faults.length === 0 && errors?.length === 0 && warnings?.length === 0 && <p>No errors or warnings.</p>}
+      <ReportPart title="Faults that the files show" problems={faults} isOpen isError />
       <ReportPart title="Errors" problems={errors ?? []} isOpen isError />
       <ReportPart title="Warnings" problems={warnings ?? []} isOpen />
       <ReportPart

@@ -95,6 +95,8 @@ describe('commands in sentences', () => {
   test.each([
     [`Should I run "${UPDATE}"?`, 'does not say'],
     [`I did not run \`${UPDATE}\`.`, 'does not say'],
+    [`If you want to start over, run \`pcs resource disable fs\` and \`${UPDATE}\`.`, 'does not say'],
+    [`Run \`${UPDATE}\` if the path is wrong.`, 'does not say'],
     [`Warning: use '${UPDATE}' for that`, 'does not say'],
     [`I ran "${UPDATE}", but it failed.`, 'failed'],
     ['I think pcs node standby makes things worse.', 'where this command ends'],
@@ -105,6 +107,12 @@ describe('commands in sentences', () => {
     expect(elementsOf(design, 'mount')).toMatchObject([{ path: '/srv/old' }]);
     expect(elementsOf(design, 'member')).toHaveLength(2);
     expect(remarks).toContainEqual({ place: 'paste:5', message: expect.stringContaining(reason) });
+  });
+
+  test('a condition holds for the rest of its sentence, also on the next line', () => {
+    const paste = `${CREATE}\nIf you no longer need it, run \`gluster volume stop mail\` and\nthen \`gluster volume delete mail\`.`;
+    expect(bricksOf(paste)).toBe('oak elm');
+    expect(importFiles({ paste }).lines.map(({ mark }) => mark)).toEqual(['used', 'left-out', 'left-out']);
   });
 
   test.each(['We have a gluster volume with three bricks.', 'The output of `pcs status` is fine.'])(

@@ -43,8 +43,10 @@ export function applyGlusterCommand(volumes: Volumes, command: GlusterCommand, r
     leaveOut(report, command, `No earlier command creates the volume ${quoted(name)}, so this one was not imported.`);
   else if (volume.bricks.length + volume.options.length > MAX_CHANGED)
     throw new ConfigLimitError(at, `The limit is ${MAX_CHANGED} bricks and options for a volume that commands change.`);
-  else if (action === 'delete') volumes.delete(name);
-  else if (action === 'start' || action === 'stop') volume.isStarted = action === 'start';
+  else if (action === 'delete') {
+    volumes.delete(name);
+    report(at, `This command deletes the volume ${quoted(name)}, so the design does not have it.`, 'note');
+  } else if (action === 'start' || action === 'stop') volume.isStarted = action === 'start';
   else if (action === 'set' || action === 'reset') changeOptions(volume, command);
   else if (action === 'add-brick') addBricks(volume, command);
   else if (action === 'remove-brick') removeBricks(volume, command);

@@ -74,7 +74,7 @@ export interface MultipathMap extends Located {
 }
 
 /** Reads the output of `multipath -ll`, and skips the log lines of higher verbosity levels. */
-export function parseMultipathList(section: Section): readonly MultipathMap[] {
+export function parseMultipathList(section: Section, report: Report): readonly MultipathMap[] {
   const maps: MultipathMap[] = [];
   for (const { text: line, at, markUsed } of contentLines(section)) {
     const text = line.slice(0, 400);
@@ -82,6 +82,7 @@ export function parseMultipathList(section: Section): readonly MultipathMap[] {
     const [, size] = /^\[?size=([\d.]+ ?\w)/.exec(text) ?? [];
     const [, adapter, lun, device = ''] = /^[|`\\_ -]+(\d+|#):[\d#]+:[\d#]+:(\d+|#)\s+(\S*)/.exec(text) ?? [];
     const map = maps.at(-1);
+    const isFailed = /\b(?:failed|faulty|offline|shaky)\b/.test(text);
     if (alias !== undefined) maps.push({ alias, wwid: wwid ?? alias, model, size: undefined, paths: [], at });
     else if (map && size !== undefined) {
       map.size = readBinarySize(size);
@@ -92,9 +93,13 @@ export function parseMultipathList(section: Section): readonly MultipathMap[] {
         adapter: adapter === '#' ? undefined : Number(adapter),
         lun: lun === '#' ? undefined : Number(lun),
         device,
-        isFailed: /\b(?:failed|faulty|offline|shaky)\b/.test(text),
+        isFailed,
         at,
       });
+    else if (lun !== undefined) {
+      const state = `The path ${quoted(device)} ${isFailed ? 'has failed' : 'works'}, but the text does not show its map.`;
+      leaveOut(report, { at }, `${state} Add the whole output of multipath -ll.`);
+    }
   }
   return maps;
 }

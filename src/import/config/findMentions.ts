@@ -57,6 +57,8 @@ interface Mention {
 export function findMentions(text: Section, list: CommandList, names: () => ReadonlySet<string>): Mentions {
   const [continued, indexes] = [new Map<number, number>(), new Set<number>()];
   let skipped = 0;
+  /** The current sentence so far, without its commands. It may have started on an earlier line. */
+  let sentence = '';
   for (const [index, whole] of text.lines.entries()) {
     const line = whole.slice(0, MAX_LINE);
     let position = skipped;
@@ -78,20 +80,28 @@ export function findMentions(text: Section, list: CommandList, names: () => Read
           .some((word) => VERB.test(word))
       )
         continue;
-      const before =
-        line
-          .slice(position, start)
-          .split(/[.!?] /)
-          .at(-1) ?? '';
+      sentence = lastSentenceOf(`${sentence} ${line.slice(position, start)}`);
       position = end;
-      const obstacle = applied === undefined ? undefined : obstacleTo(mention, before, paragraph.slice(end, end + 200));
+      const obstacle =
+        applied === undefined ? undefined : obstacleTo(mention, sentence, paragraph.slice(end, end + 400));
       if (!list.add(command.replace(/\\?\n/g, ' '), lineAt(text, index, command), obstacle)) continue;
       indexes.add(index);
       skipped = Math.max(0, end - line.length - 1);
       for (let next = 1; next < command.split('\n').length; next += 1) continued.set(index + next, index);
     }
+    const tail = line.slice(position).trimEnd();
+    sentence = line === '' || /[.!?:]$/.test(tail) ? '' : lastSentenceOf(`${sentence} ${tail}`);
   }
   return { continued, indexes };
+}
+
+function lastSentenceOf(text: string): string {
+  return (
+    text
+      .split(/[.!?] /)
+      .at(-1)
+      ?.slice(-400) ?? ''
+  );
 }
 
 function readQuoted(paragraph: string, start: number): Mention | undefined {
@@ -136,7 +146,7 @@ function readUnquoted(line: string, start: number, names: () => ReadonlySet<stri
 function obstacleTo({ command, isDelimited }: Mention, before: string, after: string): string | undefined {
   const sentence = after.split(/\.(?:\s|$)|\n\n/, 1)[0] ?? '';
   if (FAILED.test(sentence)) return 'The sentence says that this command failed, so it was not applied.';
-  if (DOUBT.test(before) || /^[^,]*\?/.test(sentence.split('\n', 1)[0] ?? ''))
+  if (DOUBT.test(before) || /^[^,\n]*\?|\b(?:if|unless)\b/.test(sentence))
     return 'The sentence does not say that this command was run, so it was not applied. To apply it, put it on a line of its own.';
   if (/<[\w -]+>|\.\.\.|…/.test(command)) return 'This command is incomplete, so it was not applied.';
   return isDelimited

@@ -71,7 +71,7 @@ const SIGNATURES: readonly (readonly [SectionFormat, RegExp])[] = [
     'gluster-text',
     /^(?:Volume Name\s*:|Status of volume: \S|Gluster process\s+(?:TCP )?Port|Number of Peers: \d|UUID\s+Hostname\s+State$|Brick [^\s/]+:\/\S*(?:$|\s+(?:N\/A|\d+)\s))/,
   ],
-  ['multipath-list', /^(?:\w+: )?\S+\s+(?:\(\S+\)\s+)?dm-\d+\s+[^,]*,/],
+  ['multipath-list', /^(?:\w+: )?\S+\s+(?:\(\S+\)\s+)?dm-\d+\s+[^,]*,|^[|`\\_ -]+\d+:\d+:\d+:\d+\s+\w+\s+\d+:\d+\s/],
   ['sbd', /^SBD_[A-Z_]+=/],
   ['initiator', /^InitiatorName=/],
   ['os-release', /^(?:PRETTY_NAME|VERSION_ID|NAME="[^"]*"$)/],

@@ -68,5 +68,7 @@ export function isProse(format: SectionFormat, line: string): boolean {
   const text = line.trim();
   // Keep the end of a long line too, because it can be decisive, as a final semicolon is.
   const ends = text.length > 400 ? `${text.slice(0, 300)} ${text.slice(-100)}` : text;
+  // Some states that gluster prints are sentences, such as "Peer is connected and Accepted".
+  if (format === 'gluster-text' && /^Stat(?:e|us): /.test(text)) return false;
   return !STATEMENTS[format].test(ends) || isSentence(text);
 }

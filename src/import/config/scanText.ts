@@ -49,7 +49,11 @@ export function scanText(file: string, { text, depths }: UnquotedText, isFound: 
       leaveOut(report, { at }, 'This is the status of a file, not of the running cluster.', 'detail');
   sections = sections.filter((section) => !isOfDraft(section));
 
-  const used = new Set(sections.flatMap(({ headingIndex }) => headingIndex ?? []));
+  const used = new Set(
+    sections.flatMap(({ headingIndex = -1 }) =>
+      whole.lines[headingIndex]?.includes('```') === false ? headingIndex : [],
+    ),
+  );
   for (const [index, { isEdit }] of taken.headings) {
     if (!isEdit || used.has(index)) continue;
     const reason = 'This command writes a file whose content is not given, needs a shell or is in no known format.';

@@ -85,6 +85,12 @@ function resolveDrbdDevice(scope: ClusterScope, path: string, user: DeviceUser):
     candidates.find(({ volumes }) => volumes.length === 0) ??
     candidates[0];
   if (owner) return owner.addVolume(path, user.primitive.at);
+  const [only, other] = all;
+  if (linked.length === 0 && only?.volumes.length === 0 && !other) {
+    const assumption = `${quoted(path)} was assumed to belong to ${only.resource.name}, the only DRBD resource without a file.`;
+    scope.draft.report(user.primitive.at, assumption);
+    return only.addVolume(path, user.primitive.at);
+  }
   return linked.length > 0 ? undefined : addShared(scope, { name: path, path, listed: undefined }, user);
 }
 

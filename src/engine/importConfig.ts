@@ -58,7 +58,12 @@ export function importConfig(
   }
   const unused: Remark[] = [];
   const documents = selectDocuments(parsed.value.documents, reportTo(unused));
-  if (documents.length === 0) return fail([...problemsOf(unused), ...problemsOf(parsed.value.remarks)]);
+  if (documents.length === 0)
+    return fail([
+      ...problemsOf(unused),
+      ...problemsOf(parsed.value.remarks),
+      { place: '', message: 'Nothing was imported.' },
+    ]);
   try {
     const { title, elements, remarks: own, ...settings } = mergeConfig(documents, newId, targetOs);
     const reported = [...parsed.value.remarks, ...unused, ...own];

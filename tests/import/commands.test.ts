@@ -217,6 +217,7 @@ describe('gluster commands', () => {
     ['replace-brick mail b:/b e:/b commit force', 'a e c d'],
     ['delete mail\ngluster volume create mail e:/b', 'e'],
     ['create mail replica 2 s{1..2}:/b', 's1 s2'],
+    ['start mail;gluster volume add-brick mail e:/b f:/b', 'a b c d e f'],
     ['add-brick mail e:/b\n  f:/b force', 'a b c d e f'],
   ])('%j gives the bricks %s', (command, bricks) => {
     expect(bricksOf(`${REPLICATED}gluster volume ${command}`)).toBe(bricks);
@@ -274,6 +275,8 @@ describe('scripts', () => {
 
   test.each([
     ['for n in 1 2; do pcs resource create web$n systemd:nginx; done', 'needs a shell'],
+    ['crm resource move web elm', 'No earlier command creates "web"'],
+    ['pcs resource ban fs <node>', 'placeholder'],
     ['pcs node standby ash', 'no node named "ash"'],
   ])('%j adds no element', (command, reason) => {
     expect(importFiles({ paste: SETUP + command }).design).toEqual(importFiles({ paste: SETUP }).design);
@@ -282,7 +285,7 @@ describe('scripts', () => {
 
   test('the status of a file that pcs edits is not the status of the cluster', () => {
     const paste = `${SETUP}$ pcs -f new.xml resource status\n  * fs\t(ocf:heartbeat:Filesystem):\t Stopped`;
-    expect(importFiles({ paste }).design).toEqual(importFiles({ paste: SETUP }).design);
+    expect(importFiles({ paste }).design.elements).toEqual(importFiles({ paste: SETUP }).design.elements);
     expect(lastLine(paste)).toMatchObject({ mark: 'left-out', reason: expect.stringContaining('status of a file') });
   });
 

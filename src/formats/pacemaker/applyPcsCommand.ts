@@ -19,6 +19,9 @@ export function applyPcsCommand(editor: ConfigEditor, call: Command): void {
   if (RUNNING_STATE.test(command.words.slice(0, 2).join(' ')))
     leaveOut(editor.report, command, RUNNING_STATE_ONLY, 'note');
   else if (!apply(editor, command)) reportUnsupportedCommand(editor, command.at);
+  const agent = /Agent '(\S+)' is not installed/.exec(call.answer?.text ?? '')?.[1];
+  if (call.answer && agent !== undefined)
+    (editor.lists.missingAgents ??= []).push({ name: command.words[2] ?? '', value: agent, at: call.answer });
 }
 
 function apply(editor: ConfigEditor, command: PcsCommand): boolean {

@@ -15,7 +15,10 @@ import {
 /** Applies pcs or crm commands to a configuration in order. A new definition replaces an earlier definition of the same object. */
 export interface ConfigEditor {
   /** The lists that commands only append to. */
-  readonly lists: Pick<PacemakerConfig, 'properties' | 'resourceDefaults' | 'operationDefaults' | 'levels' | 'others'>;
+  readonly lists: Pick<
+    PacemakerConfig,
+    'properties' | 'resourceDefaults' | 'operationDefaults' | 'levels' | 'others' | 'missingAgents'
+  >;
   readonly report: Report;
   /** Finds the node or adds it. */
   node(name: string, at: SourceLine): ClusterNode;
@@ -94,6 +97,11 @@ export function createConfigEditor(start: SourceLine, report: Report): ConfigEdi
       'sets' in constraint ? constraint.sets.flatMap(({ members }) => members) : [{ id: constraint.resourceId }];
     for (const { id } of named) append(uses, id, constraint);
   };
+  const requireResource: ConfigEditor['require'] = (id, at) => {
+    if (!resources.has(id))
+      leaveOut(report, { at }, `No earlier command creates ${quoted(id)}, so this one was not imported.`);
+    return resources.get(id);
+  };
   const findOrAddNode: ConfigEditor['node'] = (name, at) => {
     const node = nodes.get(name) ?? clusterNode(name, at);
     nodes.set(name, node);
@@ -131,11 +139,7 @@ export function createConfigEditor(start: SourceLine, report: Report): ConfigEdi
       return undefined;
     },
     find: (id) => resources.get(id),
-    require: (id, at) => {
-      if (!resources.has(id))
-        leaveOut(report, { at }, `No earlier command creates ${quoted(id)}, so this one was not imported.`);
-      return resources.get(id);
-    },
+    require: requireResource,
     parentOf: (id) => parents.get(id),
     addToGroup: (groupId, id, at, position = MAX_EDITED) => {
       leaveParent(id);
@@ -148,6 +152,7 @@ export function createConfigEditor(start: SourceLine, report: Report): ConfigEdi
       parents.set(id, group);
     },
     pin: (kind, resourceId, place) => {
+      if (!requireResource(resourceId, place.at)) return;
       const id = kind === 'ban' ? `cli-ban-${resourceId}-on-${place.node}` : `cli-prefer-${resourceId}`;
       constrain({ id, resourceId, score: kind === 'ban' ? -INFINITY : INFINITY, ...place });
     },

@@ -58,6 +58,10 @@ export interface PacemakerConfig extends Cib, Located {
   status?: Status | undefined;
   /** True if the input is commands that name only some nodes, such as `pcs node standby`. */
   mayLackNodes?: boolean;
+  /** The nodes on which a status shows resources. They are used only if no file lists the nodes. */
+  mentionedNodes?: readonly (Located & { readonly name: string })[];
+  /** The resources whose agent, which is the value, pcs did not find when it created them. */
+  missingAgents?: Setting[];
 }
 
 export function emptyConfig(at: SourceLine): PacemakerConfig {

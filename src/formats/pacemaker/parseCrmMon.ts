@@ -98,7 +98,16 @@ export function parseCrmMonText(section: Section, report: Report): PacemakerConf
     } else if (CONTINUED_ACTION.test(text)) markUsed();
     else readLine(reader, { text, at, indent, markUsed });
   }
+  if (config.nodes.length === 0) config.mentionedNodes = nodesMentionedIn(section);
   return withoutActive(config);
+}
+
+function nodesMentionedIn(section: Section): NonNullable<PacemakerConfig['mentionedNodes']> {
+  return contentLines(section).flatMap(({ text, at }) => {
+    const line = text.slice(0, 2_000);
+    const [, names = ''] = /^(?:\* )?[A-Z]\w+: \[ ([^\]]*)\]/.exec(line) ?? /\):\s+Started ([\w.-]+)$/.exec(line) ?? [];
+    return names.split(' ').flatMap((name) => (name === '' ? [] : { name, at }));
+  });
 }
 
 function stateOf(words: string): NodeState {

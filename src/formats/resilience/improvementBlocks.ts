@@ -2,6 +2,9 @@ import type { Metrics, Improvement } from '#core/resilience/improvement.ts';
 import { paragraph, type Block } from '../document.ts';
 import { formatDuration, formatNumber } from './figures.ts';
 
+const NOT_COUNTED =
+  'The figures count only components that have a failure rate. The analysis also lists single points of failure without one, such as a fault of a whole network or of the data itself.';
+
 /** The verdict, each step with its gain and hardware, and what limits a goal that is out of reach. */
 export function improvementBlocks(improvement: Improvement): readonly Block[] {
   const { before, steps, limits, warnings } = improvement;
@@ -22,7 +25,7 @@ export function improvementBlocks(improvement: Improvement): readonly Block[] {
   return [
     paragraph(verdictOf(improvement)),
     { type: 'table', rows: [header, ['Now', '', '', ...metricCells(before)], ...rows] },
-    ...[...limits, ...warnings].map(paragraph),
+    ...[...limits, ...warnings, NOT_COUNTED].map(paragraph),
   ];
 }
 

@@ -51,6 +51,7 @@ const ONLY_PRINTS: readonly (readonly [RegExp, RegExp])[] = [
   [/^drbd(?:adm|setup)$/, /^(?:status|show|dump|role|cstate|dstate|get-gi|events2|sh-|help|$)/],
   [/^(?:systemctl|drbd-reactorctl)$/, /^(?:status|show|cat|ls|list-|is-|$)/],
   [/^ip$/, /^(?!.*\b(?:add|del\w*|set|flush|replace|change)\b)/],
+  [/^iscsiadm$/, /^(?:session|iface|host)(?: \d)?$/],
   [/^sbd$/, /\b(?:dump|list|query-watchdog)$/],
   [/^linstor$/, /\b(?:list\S*|l)(?: |$)/],
   [/^(?:mount|targetcli)$/, /^(?:ls|$)/],

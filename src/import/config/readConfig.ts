@@ -1,5 +1,16 @@
 import { fail, succeed, type Result } from '#core/result.ts';
-import { ConfigError, lineAt, quoted, reportTo, type Remark, type Report } from '#formats/config/source.ts';
+import {
+  ConfigError,
+  contentLines,
+  leaveOut,
+  lineAt,
+  quoted,
+  reportTo,
+  type Remark,
+  type Report,
+  type Section,
+} from '#formats/config/source.ts';
+import { emptyConfig } from '#formats/pacemaker/pacemakerConfig.ts';
 import { formatCount, MAX_CONFIG_LENGTH } from '../limits.ts';
 import { applyCommands } from './applyCommands.ts';
 import { countCitations, type Citations } from './citations.ts';
@@ -89,7 +100,10 @@ function parseSections(scanned: ScannedText, { documents, citations, errors, rep
   for (const [section, at] of starts) {
     const { format, path, host } = section;
     try {
-      const content = PARSERS[format]({ ...section, markUsed: (line) => void marked.add(line) }, report);
+      const isOfFile = format === 'crm-mon' && /\bpcs -f\b/.test(scanned.whole.lines[section.headingIndex ?? -1] ?? '');
+      const content = isOfFile
+        ? readStatusOfFile(section, report)
+        : PARSERS[format]({ ...section, markUsed: (line) => void marked.add(line) }, report);
       // The line at which a whole configuration starts says nothing about its use.
       countCitations(citations, Array.isArray(content) ? content : { ...content, at: undefined }, 1);
       documents.push({ format, path, host, at, content } as ConfigDocument);
@@ -99,6 +113,14 @@ function parseSections(scanned: ScannedText, { documents, citations, errors, rep
     }
   }
   return { ...scanned, marked, starts };
+}
+
+/** With `-f`, pcs shows the new resources of a file as stopped, so only the names of the nodes are read. */
+function readStatusOfFile(section: Section, report: Report): ConfigDocument<'crm-mon'>['content'] {
+  for (const { at } of contentLines(section))
+    leaveOut(report, { at }, 'This is the status of a file, not of the running cluster.', 'detail');
+  const { at, mentionedNodes = [] } = PARSERS['crm-mon'](section, () => undefined);
+  return { ...emptyConfig(at), mentionedNodes };
 }
 
 /** Reports the first line of each passage that is not configuration, a command or prose. */

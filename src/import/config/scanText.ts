@@ -1,5 +1,5 @@
 import type { Command } from '#formats/config/command.ts';
-import { contentLines, leaveOut, lineAt, reportTo, type Remark, type Section } from '#formats/config/source.ts';
+import { leaveOut, lineAt, reportTo, type Remark, type Section } from '#formats/config/source.ts';
 import { createCommandList } from './commandList.ts';
 import { findMentions } from './findMentions.ts';
 import { formatOfPath } from './formats.ts';
@@ -33,21 +33,13 @@ export function scanText(file: string, { text, depths }: UnquotedText, isFound: 
   const taken = takeCommands(whole, list, formatOfPath(file) !== undefined);
   const isScript = text.startsWith('#!');
   // A script holds configuration only in here-documents, and one with variables needs a shell.
-  let sections = splitSections(file, taken, depths).filter(
+  const sections = splitSections(file, taken, depths).filter(
     ({ headingIndex = -1, lines }) =>
       !isScript || (!isFound && taken.headings.get(headingIndex)?.isEdit && !lines.some((line) => /[$`]/.test(line))),
   );
   const otherText = taken.rest.map((line) => (/^\s*(?:#|$)/.test(line) ? '' : line));
   for (const { firstLine, lines } of sections)
     for (const [offset, line] of lines.entries()) if (line !== '') otherText[firstLine - 1 + offset] = '';
-
-  // With `-f`, pcs shows every resource of the file as stopped.
-  const isOfDraft = ({ format, headingIndex = -1 }: DetectedSection): boolean =>
-    format === 'crm-mon' && /\bpcs -f\b/.test(whole.lines[headingIndex]?.slice(0, 400) ?? '');
-  for (const section of sections.filter(isOfDraft))
-    for (const { at } of contentLines(section))
-      leaveOut(report, { at }, 'This is the status of a file, not of the running cluster.', 'detail');
-  sections = sections.filter((section) => !isOfDraft(section));
 
   const used = new Set(
     sections.flatMap(({ headingIndex = -1 }) =>

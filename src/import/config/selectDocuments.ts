@@ -71,7 +71,7 @@ function contentsOf(
  * the faults are used.
  */
 function withLatestStatus(documents: readonly ConfigDocument[], report: Report): readonly ConfigDocument[] {
-  const statuses = documents.filter(isClusterStatus);
+  const statuses = documents.filter(isClusterStatus).filter(({ content }) => content.status);
   const complete = statuses.filter(({ content }) => content.nodes.length > 0);
   const keyOf = ({ content, at }: (typeof statuses)[number]): string =>
     `${content.nodes.map(({ name }) => name).sort((a, b) => (a < b ? -1 : 1))[0]} ${at.file}`;
@@ -80,7 +80,7 @@ function withLatestStatus(documents: readonly ConfigDocument[], report: Report):
   );
   const latestOfHost = new Map(complete.map((one) => [`${keyOf(one)} ${one.host}`, one]));
   return documents.flatMap((document): ConfigDocument | never[] => {
-    if (!isClusterStatus(document) || latest.has(document)) return document;
+    if (!isClusterStatus(document) || !document.content.status || latest.has(document)) return document;
     const { content, at, host } = document;
     if (!content.status || !showsFaults(document)) {
       leaveOut(report, document, 'This status was not imported, because a later or more complete one is given.');

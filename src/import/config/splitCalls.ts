@@ -26,6 +26,7 @@ export function splitCalls(line: string, at: SourceLine, variables: ReadonlyMap<
   const code = line
     .replace(/[“”″]/g, '"')
     .replace(/[‘’]/g, "'")
+    .replace(/(;|&&)(?=(?:sudo )?(?:pcs|crm|gluster) )/g, ' $1 ')
     .replace(/ [–—](?=[a-z]{2})/g, ' --')
     .replace(/\s#(?!uname|kind|id\b|ra-|cluster-name|site-name)[^"]{0,400}$/, '')
     .replace(/^((?:sudo )?ssh \S+ )(["'])(.*)\2$/, '$1$3')

@@ -33,7 +33,8 @@ const IS_APPLIED = new RegExp(`^${WRAPPER}(?:${APPLIED_CALL})`);
 const WARNING = /^\s*(?:(?:deprecation )?warning: |info: |$)/i;
 const FAILURE =
   /^\s*(?:error: |usage: |(?:volume|peer) [\w -]+: (?:\S+: )?failed|\S+ \S+ command not found|wrong brick type)/i;
-const SUCCESS = /^\s*(?:volume|peer) [\w -]+: (?:\S+: )?success/;
+/** The output that belongs to a command: the confirmation of gluster, and the warning of pcs about an agent. */
+const ANSWER = /^\s*(?:(?:volume|peer) [\w -]+: (?:\S+: )?success|Warning: Agent '\S+' is not installed)/;
 const MAX_WARNINGS = 10;
 
 /** Takes the commands on lines of their own out of a text with prompts, output and prose, and adds them to the list. */
@@ -76,10 +77,11 @@ export function takeCommands(text: Section, list: CommandList, isConfigFile: boo
       continue;
     }
     if (word !== undefined) terminator = { word, index };
-    if (!isEdit && !assign(brief, list)) list.add(command, at, failureAfter(lines, end));
+    const answer = ANSWER.test(lines[end]?.slice(0, 400) ?? '') ? lineAt(text, end) : undefined;
+    if (!isEdit && !assign(brief, list)) list.add(command, at, failureAfter(lines, end), answer);
     if (typed.prompt !== 'hash' || isOutput || isEdit)
       headings.set(index, { host: typed.host, path: pathIn(brief), isEdit });
-    const last = SUCCESS.test(lines[end]?.slice(0, 400) ?? '') ? end + 1 : end;
+    const last = answer ? end + 1 : end;
     for (let next = index + 1; next < last; next += 1) continued.set(next, index);
     rest.fill('', index, last);
     index = last - 1;

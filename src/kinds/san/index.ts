@@ -3,6 +3,7 @@ import { isTiered, layers } from './diagram/layers.ts';
 import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from './model/elements.ts';
+import { placeholderCandidates } from './model/placeholderCandidates.ts';
 import { unlistedElements } from './model/unlistedElements.ts';
 import { version } from './model/version.ts';
 import { describeState } from './simulation/describeState.ts';
@@ -26,6 +27,7 @@ export const san = defineKind({
   coloredTypes: [SanSwitch],
   describeState,
   managed,
+  placeholderCandidates,
   unlistedElements,
   unsimulatedMistakes: ['san/multipath-bypassed', 'san/path-failed'],
   migrations: [],

@@ -15,7 +15,9 @@ export function unlistedElements({ index }: Pick<ViewContext, 'index'>): readonl
     if (!cause) return [];
     const fabric = unlisted(SanSwitch, array, {});
     const controllers = ['-a', '-b'].map((key) => unlisted(SanController, array, { arrayId: array.id, port: '' }, key));
-    const more = [...new Set(paths.map(({ serverId }) => serverId))].flatMap((serverId) =>
+    // A server whose paths multipath lists has no others.
+    const assumed = paths.filter(({ imported }) => imported?.isAssumed);
+    const more = [...new Set(assumed.map(({ serverId }) => serverId))].flatMap((serverId) =>
       controllers.map((controller) =>
         unlisted(SanPath, controller, { serverId, switchId: fabric.id, controllerId: controller.id }, `-${serverId}`),
       ),

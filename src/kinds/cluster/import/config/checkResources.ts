@@ -46,6 +46,8 @@ export function checkReferences({ draft, cluster, config, graph }: ClusterScope)
 export function checkManaged({ draft, cluster, config }: ClusterScope): void {
   const record = ({ at }: Located, message: string): void =>
     draft.mistake(cluster, 'cluster/resource-not-managed', at, message);
+  const stopsAll = settingOf(config.properties, 'stop-all-resources');
+  if (stopsAll && isTrue(stopsAll)) record(stopsAll, `${cluster.name} sets stop-all-resources, so nothing runs.`);
   const maintenance = settingOf(config.properties, 'maintenance-mode');
   if (maintenance && isTrue(maintenance))
     record(maintenance, `${cluster.name} is in maintenance mode, so nothing fails over.`);

@@ -32,6 +32,7 @@ export function checkStatus(context: ImportContext): void {
     return clusters.get(clusterIds.get(server?.id ?? '') ?? '') ?? (node ? undefined : draft.all(Cluster)[0]);
   };
   for (const [cluster, group] of groupBy(documents(...PACEMAKER_FORMATS), clusterOf)) {
+    for (const { content } of group) if (cluster) checkAgents(context, cluster, content);
     if (!group.some(({ content }) => content.status)) continue;
     const configured = itemsIn(group);
     const withStatus = group.filter(({ content }) => content.status);
@@ -49,6 +50,14 @@ export function checkStatus(context: ImportContext): void {
       }));
     });
     recordFaults(draft, faults);
+  }
+}
+
+function checkAgents({ draft }: ImportContext, cluster: Cluster, config: StatusDocument['content']): void {
+  const ids = new Set(config.resources.map(({ id }) => id));
+  for (const { name, value, at } of config.missingAgents?.filter((one) => ids.has(one.name)) ?? []) {
+    const message = `pcs reports that the agent ${value} is not installed, so ${name} cannot start on the node where it was created.`;
+    draft.fault(cluster, 'cluster/resource-not-running', at, message);
   }
 }
 

@@ -40,7 +40,11 @@ function importCluster(context: ImportContext, files: ClusterFiles): void {
   if (candidates.size > MAX_NODES)
     throw new ConfigError(at, `The cluster has more than the limit of ${MAX_NODES} nodes.`);
   if (candidates.size === 0) {
-    leaveOut(draft.report, { at, files }, 'This cluster configuration names no node and was not imported.');
+    leaveOut(
+      draft.report,
+      { at, files },
+      'This cluster configuration names no node and was not imported. Add corosync.conf, or a line such as "pcs cluster setup NAME NODE1 NODE2".',
+    );
     return;
   }
   const name = settingOf(
@@ -137,6 +141,7 @@ function nodesOf(
   );
   const servers = [
     ...listed.map(({ value, at }) => hosts.named(value, at)),
+    ...pacemaker.flatMap(({ mentionedNodes = [] }) => mentionedNodes.map(({ name, at }) => hosts.named(name, at))),
     ...fenced.flatMap(({ value, at }) =>
       (value.replace(/[:=][^;\s]*/g, '').match(/[^\s,;]+/g) ?? []).map((node) => hosts.named(node, at)),
     ),

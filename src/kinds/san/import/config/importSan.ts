@@ -213,6 +213,7 @@ function connect(scope: Scope, lun: Lun, server: Server, { at, map }: Located & 
       'switchId',
       'controllerId',
     ]);
+    if (paths.length === 0) draft.markAssumed(path);
     if (!isAssumed) continue;
     draft.markUnknown(fabric, 'networkId');
     for (const element of [fabric, controller, path]) draft.markAssumed(element);

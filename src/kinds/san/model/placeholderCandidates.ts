@@ -1,0 +1,13 @@
+import type { DesignIndex } from '#core/model/designIndex.ts';
+import { isA, type ElementBase } from '#core/model/element.ts';
+import { Initiator, Lun } from './elements.ts';
+
+/** A LUN is mapped to the initiators of the hosts that use it, and possibly to others. */
+export function placeholderCandidates(
+  element: ElementBase,
+  field: string,
+  index: DesignIndex,
+): readonly object[] | undefined {
+  if (!isA(Lun, element) || field !== 'initiatorIds') return undefined;
+  return [{}, { initiatorIds: index.all(Initiator).map(({ id }) => id) }];
+}

@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { bundle } from '../../src/api/index.ts';
 import { simulateDesign } from '../../src/api/simulateDesign.ts';
+import { patchElement } from '../../src/core/edits/edit.ts';
+import { planChange } from '../../src/plan/planChange.ts';
 import { elementsOf } from './findingsOf.ts';
-import { importFiles } from './runningCluster.ts';
+import { completed, importedCluster, importFiles } from './runningCluster.ts';
 
 const CLUSTER = `node 1: oak utilization cpu=2
 node 2: elm utilization cpu=2
@@ -37,6 +40,24 @@ primitive web systemd:nginx\ngroup site fs web\nlocation home site 100: oak\n`;
     const { report, caveats } = simulate({ 'hosts/oak/etc/fstab': `${device} /srv/share ${type} defaults 0 0\n` });
     expect(report).toContain('External storage is mounted at /srv/share on oak.');
     expect(caveats).toEqual(CAVEATS);
+  });
+
+  test('in fstab does not block a bundle, which does not mount it', async () => {
+    const fstab = '//files/share /srv/share cifs guest 0 0\n';
+    const files = await bundle(completed(importedCluster({ 'hosts/oak/etc/fstab': fstab })));
+    const mentions = files.filter(({ content }) => Buffer.from(content).toString().includes('/srv/share'));
+    expect(mentions.map(({ path }) => path).filter((path) => /fstab|\.(?:sh|ya?ml|xml|mount)$/.test(path))).toEqual([]);
+  });
+
+  test('in fstab does not change a plan', () => {
+    const stepsWith = (files) => {
+      const design = importedCluster(files);
+      const target = patchElement(design, elementsOf(design, 'cluster')[0]!.id, { stickiness: 500 });
+      return planChange({ design, isConfig: false }, target).value.steps.map(({ title }) => title);
+    };
+    const steps = stepsWith({ 'hosts/oak/etc/fstab': '//files/share /srv/share cifs guest 0 0\n' });
+    expect(steps).not.toEqual([]);
+    expect(steps).toEqual(stepsWith({}));
   });
 
   test('is imported from the output of mount', () => {

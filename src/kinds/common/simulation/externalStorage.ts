@@ -15,3 +15,9 @@ export function isExternal(mount: Mount): boolean {
 export function sourceOffer(mount: Mount, serverId: ElementId, { offerOf }: Pick<ViewContext, 'offerOf'>): Offer {
   return isExternal(mount) ? EXTERNAL : offerOf(mount.sourceId, serverId);
 }
+
+/** True for external storage that a line of fstab or of `mount` gave. Generated files leave such a mount alone. */
+export function isExternalAtBoot(mount: Mount): boolean {
+  const [, source] = /^(\S+) (?:on )?\//.exec(mount.imported?.text ?? '') ?? [];
+  return isExternal(mount) && source !== undefined && !source.startsWith('/dev/drbd');
+}

@@ -6,13 +6,14 @@ import type { PathContext } from '#core/storage/offer.ts';
 import { quoteFstab } from '#formats/fstab/quoteFstab.ts';
 import { isClusterMount, isFloating } from '../../model/dataMount.ts';
 import { Mount } from '../../model/elements/index.ts';
+import { isExternalAtBoot } from '../../simulation/externalStorage.ts';
 
 /** The order of lines in etc/fstab: local disks before the mounts that depend on them. */
 export const FSTAB_ORDER = { local: 10, mounts: 20, binds: 30 } as const;
 
 /** True if the server mounts this mount at boot. The cluster manager handles all other mounts (Clusters from Scratch). */
 export function isMountedAtBoot(mount: Mount, index: DesignIndex): boolean {
-  return !isFloating(mount) && !isClusterMount(mount, index);
+  return !isFloating(mount) && !isClusterMount(mount, index) && !isExternalAtBoot(mount);
 }
 
 /**

@@ -9,6 +9,7 @@ import { Mount } from '../../model/elements/index.ts';
 import { mountsOn } from '../../model/mountsOf.ts';
 import { packagedDirectories } from '../../model/serviceData.ts';
 import { servicesIn } from '../../model/servicesOn.ts';
+import { isExternalAtBoot } from '../../simulation/externalStorage.ts';
 import { isMountedAtBoot } from '../config/fstabLines.ts';
 
 /**
@@ -16,7 +17,9 @@ import { isMountedAtBoot } from '../config/fstabLines.ts';
  * mounts the others.
  */
 export function mountSteps({ index, paths }: ViewContext): readonly RunbookStep[] {
-  const mounts = index.all(Mount).filter(({ path }) => isPlainPath(path) && path !== '/');
+  const mounts = index
+    .all(Mount)
+    .filter((mount) => isPlainPath(mount.path) && mount.path !== '/' && !isExternalAtBoot(mount));
   const fixed = mounts.filter((mount) => isMountedAtBoot(mount, index) && paths.needs(mount.sourceId).length === 0);
   const isRemote = (mount: Mount): boolean => {
     const source = paths.systemPath(mount.sourceId, mount.serverId);

@@ -1,6 +1,7 @@
 import { formatQualifiedName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Mount } from '../../model/elements/index.ts';
+import { isExternalAtBoot } from '../../simulation/externalStorage.ts';
 
 export const rule = defineRule({
   id: 'common/mount-without-source',
@@ -11,7 +12,7 @@ export const rule = defineRule({
   field: 'sourceId',
   appliesTo: [Mount],
   check(mount, { index }) {
-    if (index.get(mount.sourceId)) return [];
+    if (index.get(mount.sourceId) || isExternalAtBoot(mount)) return [];
     return [{ message: `${formatQualifiedName(mount, index)} has no source, so nothing is mounted.` }];
   },
 });

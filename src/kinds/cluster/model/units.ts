@@ -1,5 +1,6 @@
 import { memoize } from '#core/lazy.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { groupBy } from '#core/model/groupBy.ts';
 import type { ManagedResource, Relation } from '#core/resources/managedResource.ts';
 import type { Need } from '#core/storage/offer.ts';
 
@@ -48,8 +49,8 @@ const unitsByMembers = memoize((_managed: readonly ManagedResource[]) => new Map
 function buildUnits(managed: readonly ManagedResource[], memberIds: readonly ElementId[]): readonly Unit[] {
   const here = managedOnAny(memberIds, managed);
   const homes = new Map(here.map((resource) => [resource.id, preferredServerOf(resource, here)] as const));
-  const unitIds = [...new Set(homes.values())];
-  const units = unitIds.map((id) => makeUnit(id, here, homes, memberIds));
+  const byUnit = groupBy(here, ({ id }) => homes.get(id) ?? id);
+  const units = [...byUnit].map(([id, resources]) => makeUnit(id, resources, homes, memberIds));
   return sortByNeeds(withRelations(units, homes));
 }
 
@@ -88,11 +89,11 @@ function preferredServerOf(resource: ManagedResource, all: readonly ManagedResou
 
 function makeUnit(
   id: string,
-  all: readonly ManagedResource[],
+  own: readonly ManagedResource[],
   homes: ReadonlyMap<string, string>,
   memberIds: readonly ElementId[],
 ): Unit {
-  const resources = all.filter((resource) => homes.get(resource.id) === id).sort((a, b) => rankOf(a) - rankOf(b));
+  const resources = own.toSorted((a, b) => rankOf(a) - rankOf(b));
   const [first, ...rest] = resources;
   if (!first) throw new Error(`Unit ${id} has no resource.`);
   const leader = resources.find((resource) => resource.form.type === 'member') ?? first;

@@ -5,7 +5,7 @@ import { isClusterFilesystem, usesDlm } from './elements/filesystem.ts';
 import { Filesystem, Mount, Server, type Service } from './elements/index.ts';
 import { isStateless } from './workload.ts';
 
-/** The mounts that run on or can fail over to each server, longest path first, then in the design's element order. */
+/** A finder among the mounts that run on or can fail over to each server, longest path first, then in the design's element order. */
 const mountsByServer = memoizePerIndex((index) => {
   const mounts = new Map<ElementId, Mount[]>();
   for (const mount of index.all(Mount).toSorted((a, b) => b.path.length - a.path.length)) {
@@ -15,8 +15,19 @@ const mountsByServer = memoizePerIndex((index) => {
       else mounts.set(serverId, [mount]);
     }
   }
-  return mounts;
+  return new Map([...mounts].map(([serverId, list]) => [serverId, createMountFinder(list)]));
 });
+
+/** Returns a function that finds the first of the mounts that contains a path, without a search through all of them. */
+export function createMountFinder(mounts: readonly Mount[]): (path: string) => Mount | undefined {
+  const positions = new Map(mounts.map(({ path }, at) => [path.replace(/\/+$/, ''), at] as const).reverse());
+  return (path) => {
+    let first = positions.get(path) ?? mounts.length;
+    for (let end = path.indexOf('/'); end >= 0; end = path.indexOf('/', end + 1))
+      first = Math.min(first, positions.get(path.slice(0, end)) ?? first);
+    return mounts[first];
+  };
+}
 
 export function dataMountOf(service: Service, serverId: ElementId, index: DesignIndex): Mount | undefined {
   return isStateless(service) ? undefined : mountContaining(service.dataPath, serverId, index);
@@ -24,9 +35,7 @@ export function dataMountOf(service: Service, serverId: ElementId, index: Design
 
 /** The mount that contains a path on a server: the one with the longest matching prefix. */
 export function mountContaining(path: string, serverId: ElementId, index: DesignIndex): Mount | undefined {
-  return mountsByServer(index)
-    .get(serverId)
-    ?.find((mount) => isBelow(path, mount.path));
+  return mountsByServer(index).get(serverId)?.(path);
 }
 
 /** The preferred server of a mount or service, followed by its standby servers. */

@@ -7,7 +7,7 @@ import { slugOf } from '#core/model/slug.ts';
 import { elementsByKey } from '#core/rules/elementsByKey.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import type { Need } from '#core/storage/offer.ts';
-import { candidateServersOf, dataMountOf, isBelow, isClusterMount, isFloating } from './dataMount.ts';
+import { candidateServersOf, createMountFinder, dataMountOf, isClusterMount, isFloating } from './dataMount.ts';
 import { Mount, Service } from './elements/index.ts';
 import { pacemakerIdSuffix } from './managedIds.ts';
 import { rawStorageOf, rawUsersOf } from './rawVolumes.ts';
@@ -148,8 +148,10 @@ function floatingFamilies(index: DesignIndex): readonly (readonly [Mount, ...Mou
   return [...groupBy(mounts, (mount) => candidateServersOf(mount).join(' ')).values()]
     .flatMap((together) => {
       const sets = createDisjointSets();
+      const outermostAround = createMountFinder(together.toSorted(byPathLength));
       for (const mount of together) {
-        sets.join(outermost(mount, together).id, mount.id);
+        const outer = outermostAround(mount.path) ?? mount;
+        sets.join(outer.path.length < mount.path.length ? outer.id : mount.id, mount.id);
         sets.join(movingGroupUnder(mount, index) ?? mount.id, mount.id);
       }
       return [...groupBy(together.toSorted(byPathLength), ({ id }) => sets.find(id)).values()];
@@ -159,12 +161,6 @@ function floatingFamilies(index: DesignIndex): readonly (readonly [Mount, ...Mou
 
 function byPathLength(a: Mount, b: Mount): number {
   return a.path.length - b.path.length;
-}
-
-function outermost(mount: Mount, mounts: readonly Mount[]): Mount {
-  return mounts
-    .filter((other) => isBelow(mount.path, other.path))
-    .reduce((best, other) => (other.path.length < best.path.length ? other : best), mount);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { memoize } from '#core/lazy.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { Option } from '#core/model/optionList.ts';
 import type { TargetOs } from '#core/model/design.ts';
@@ -105,6 +106,13 @@ function statedDataPath<T extends Option>(parameters: readonly T[], mounts: read
   );
 }
 
+const filesystemsByDirectory = memoize(({ resources }: PacemakerConfig) =>
+  groupBy(
+    resources.flatMap((one) => (one.form === 'primitive' && kindOf(one) === 'filesystem' ? one : [])),
+    (one) => parameterOf(one, 'directory'),
+  ),
+);
+
 /** The directory whose subdirectories are bind-mounted over the same paths of the software, as a bundle does it. */
 function boundDataPath(
   { config, targetOs }: ClusterScope,
@@ -112,13 +120,14 @@ function boundDataPath(
   mounts: readonly Mount[],
 ): Setting | undefined {
   const { directories } = workloadOf(service, targetOs);
-  const sources = config.resources.flatMap((one): Setting[] => {
-    if (one.form !== 'primitive' || kindOf(one) !== 'filesystem') return [];
-    const [device, directory = ''] = [settingOf(one.parameters, 'device'), parameterOf(one, 'directory')];
-    if (!directories.includes(directory) || !device?.value.endsWith(directory)) return [];
-    const value = device.value.slice(0, -directory.length);
-    return mounts.some(({ path }) => isBelow(value, path)) ? [{ ...device, value }] : [];
-  });
+  const sources = directories
+    .flatMap((directory) => filesystemsByDirectory(config).get(directory) ?? [])
+    .flatMap((one): Setting[] => {
+      const [device, directory = ''] = [settingOf(one.parameters, 'device'), parameterOf(one, 'directory')];
+      if (!device?.value.endsWith(directory)) return [];
+      const value = device.value.slice(0, -directory.length);
+      return mounts.some(({ path }) => isBelow(value, path)) ? [{ ...device, value }] : [];
+    });
   return new Set(sources.map(({ value }) => value)).size === 1 ? sources[0] : undefined;
 }
 

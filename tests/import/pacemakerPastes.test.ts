@@ -159,9 +159,10 @@ Node Attributes:
     const problems = [
       { place: 'paste:1', message: expect.stringContaining('pcs config') },
       { place: 'paste:3', message: expect.stringContaining('not in a promotable clone') },
-      { place: '', message: 'Nothing was imported.' },
     ];
     expect(importFiles({ paste }).remarks).toEqual(expect.arrayContaining(problems));
-    expect(tryImport({ paste: paste.replace('Stopped', 'Started oak') })).toMatchObject({ error: problems });
+    expect(tryImport({ paste: paste.replace('Stopped', 'Started oak') })).toMatchObject({
+      error: [...problems, { place: '', message: 'Nothing was imported.' }],
+    });
   });
 });

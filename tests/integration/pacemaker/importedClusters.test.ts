@@ -29,14 +29,16 @@ function rowOf(clusters: number, outcomes: readonly Outcome[]): number[] {
 /** `QUORATE_SEEDS=2000-2299` compares that range of random clusters as well. */
 const [FIRST, LAST = FIRST] = process.env.QUORATE_SEEDS?.split('-').map(Number) ?? [];
 
-test.runIf(FIRST !== undefined)('a range of seeds', { timeout: 3_600_000 }, () => {
-  const seeds = Array.from({ length: LAST! - FIRST! + 1 }, (_, at) => FIRST! + at);
-  const outcomes = seeds.flatMap((seed) => compare(`seed-${seed}.xml`, randomCib(seed)));
-  const [, events, ties, agree, agreeWithCaveat, disagree, disagreeWithCaveat] = rowOf(seeds.length, outcomes);
-  process.stdout.write(`${JSON.stringify({ events, ties, agree, agreeWithCaveat, disagree, disagreeWithCaveat })}\n`);
-  expect(outcomes.filter(({ verdict, caveats }) => verdict === 'disagrees' && caveats.length === 0)).toEqual([]);
-  expect(agreeWithCaveat).toBeLessThanOrEqual(agree! / 5);
-});
+if (FIRST !== undefined) {
+  test('a range of seeds', { timeout: 3_600_000 }, () => {
+    const seeds = Array.from({ length: LAST! - FIRST + 1 }, (_, at) => FIRST + at);
+    const outcomes = seeds.flatMap((seed) => compare(`seed-${seed}.xml`, randomCib(seed)));
+    const [, events, ties, agree, agreeWithCaveat, disagree, disagreeWithCaveat] = rowOf(seeds.length, outcomes);
+    process.stdout.write(`${JSON.stringify({ events, ties, agree, agreeWithCaveat, disagree, disagreeWithCaveat })}\n`);
+    expect(outcomes.filter(({ verdict, caveats }) => verdict === 'disagrees' && caveats.length === 0)).toEqual([]);
+    expect(agreeWithCaveat).toBeLessThanOrEqual(agree! / 5);
+  });
+}
 
 const suite = sharedSuite('imported clusters against crm_simulate', ['corpora']);
 

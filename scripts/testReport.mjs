@@ -11,12 +11,20 @@ import { project } from './run.mjs';
 export const WITHOUT_SHARED = '[shared material is missing]';
 
 const SLOWEST_FILES = 10;
+const LAST_LINES = 5;
 
 const readJson = (file) => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined);
 const sum = (items, key) => items.reduce((total, item) => total + item[key], 0);
 
 /** The first line of an error message. */
 const headline = (message = '') => stripVTControlCharacters(message).trim().split('\n')[0].slice(0, 300);
+
+/** The first and the last lines of a message before its stack. A script's output, given as a message, ends with the cause. */
+function gist(message = '') {
+  const [text] = stripVTControlCharacters(message).split(/^\s+at /m);
+  const rest = text.trim().split('\n').slice(1);
+  return [headline(text), ...rest.slice(-LAST_LINES).map(headline)].join(' | ');
+}
 
 /** Each test has a `status`, and a `fullName` that includes the titles of its suites. */
 function fileResult(path, milliseconds, tests, cause) {
@@ -38,7 +46,7 @@ export function readVitestReport(report) {
   return (readJson(report)?.testResults ?? []).map((result) => {
     const { name, status, message, startTime, endTime, assertionResults } = result;
     const first = assertionResults.find((test) => test.status === 'failed');
-    const cause = first ? `${first.fullName}: ${headline(first.failureMessages[0])}` : headline(message);
+    const cause = first ? `${first.fullName}: ${gist(first.failureMessages[0])}` : headline(message);
     const tests = status === 'failed' && !first ? [...assertionResults, { status, fullName: name }] : assertionResults;
     return fileResult(name, endTime - startTime, tests, cause);
   });

@@ -41,6 +41,15 @@ const RUNNERS = {
   },
 };
 
+test('the cause of a failure includes the end of a long message, without the stack', () => {
+  const failureMessages = [`AssertionError: start\n1\n2\n3\n4\n5\n  apply.sh: not healthy\n    at run (a.ts:1:1)`];
+  const assertionResults = [{ fullName: 'a test', status: 'failed', failureMessages }];
+  const testResults = [{ name: 'a.ts', startTime: 0, endTime: 1, assertionResults }];
+  expect(readVitestReport(scratchFile({ testResults }))[0].cause).toBe(
+    'a test: AssertionError: start | 2 | 3 | 4 | 5 | apply.sh: not healthy',
+  );
+});
+
 describe.each(Object.entries(RUNNERS))('a skip in %s', (_, read) => {
   const lackingShared = (): string => {
     silenced('warn');

@@ -10,7 +10,7 @@ import { importConfig } from '../../src/engine/importConfig.ts';
 import { planChange } from '../../src/plan/planChange.ts';
 import { elementsOf } from '../import/findingsOf.ts';
 import { CLIENT, gluster, succeed } from '../lab/glusterEvents.ts';
-import { execute, openLab, type Lab } from '../lab/lab.ts';
+import { execute, openLab, until, type Lab } from '../lab/lab.ts';
 import { addRunbookHost, runbookScripts, runScript } from '../lab/runbookHost.ts';
 import { adding, patched, without } from '../plan/planning.ts';
 import { glusterDesign } from '../support/glusterDesign.ts';
@@ -208,6 +208,21 @@ describe.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'unshare', 'nsenter'))('a plan
     await expectApplied(current, target);
     expect(await apply(current, target, '--undo', '--yes')).toMatchObject({ code: 0 });
     expect(await gluster(lab, 'volume info gv0 | sort')).toBe(before);
+  });
+
+  // A client leaves this mark if it reloads the volume during a write, as it does after some changes of options.
+  test('does not refuse a volume for a dirty file that only waits for the self-heal daemon', async () => {
+    await succeed(lab, CLIENT, 'echo 1 | dd of=/srv/mail/dirty conv=fsync');
+    const mark = `setfattr -n trusted.afr.dirty -v 0x000000020000000000000000 ${FIRST}/dirty`;
+    // A pass of the daemon that is still running can remove the mark.
+    await until(async () => {
+      for (const host of servers) await succeed(lab, host, mark);
+      await succeed(lab, CLIENT, 'echo 2 | dd of=/srv/mail/dirty conv=fsync');
+      return (await gluster(lab, 'volume heal gv0 info')).includes('/dirty');
+    });
+    const { code, output } = await apply(withArbiter, patched(withArbiter, { gv0: { pingTimeout: 25 } }), '--check');
+    expect(code, output).toBe(0);
+    expect(await gluster(lab, 'volume heal gv0 info')).not.toContain('/dirty');
   });
 
   test('replaces a brick, leaves the old one in place, and can be run again', async () => {

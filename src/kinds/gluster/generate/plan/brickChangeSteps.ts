@@ -34,7 +34,7 @@ export function brickChangeSteps(change: VolumeChange, context: ChangeContext): 
 const textsOf = (bricks: readonly { readonly text: string }[]): readonly string[] => bricks.map(({ text }) => text);
 
 function healedTest(name: string, bricks: readonly string[]): string {
-  return command('gluster_retry', '60', 'gluster_is_healed', name, ...bricks);
+  return command('gluster_retry', '60', 'gluster_heal', name, ...bricks);
 }
 
 function replaceStep(replacement: Replacement, { from }: VolumeChange, context: ChangeContext): ChangeStep {

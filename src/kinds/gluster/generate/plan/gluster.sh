@@ -199,20 +199,26 @@ gluster_is_healed() {
     }'
 }
 
+# gluster_heal VOLUME BRICK...: like gluster_is_healed, but starts a heal when it fails. Otherwise the self-heal daemon can pause for
+# cluster.heal-timeout, 10 minutes by default. Even a change of options can leave a file that was being written pending heal.
+gluster_heal() {
+  ! gluster_is_healed "$@" || return 0
+  gluster_cli volume heal "$1" >/dev/null 2>&1 || true
+  return 1
+}
+
 # gluster_wait_for_heal VOLUME BRICK...: waits up to an hour until the sets of these bricks are healed. Healing a directory adds its
 # entries to a list that "heal info" may have read already, so one empty list is not enough.
 gluster_wait_for_heal() {
   local end=$((SECONDS + 3600)) report=$((SECONDS + 10)) clean=0 output
   gluster_retry 60 gluster_is_online "$@" || fail "a brick has not started. Check gluster volume status $1"
   while [ "$clean" -lt 2 ]; do
-    if output=$(gluster_is_healed "$@" 2>&1); then
+    if output=$(gluster_heal "$@" 2>&1); then
       clean=$((clean + 1))
     else
       clean=0
       [ "$SECONDS" -lt "$end" ] || fail "$1 is not healed after an hour. Check gluster volume heal $1 info"
       [ "$SECONDS" -lt "$report" ] || { say "  waiting for the heal: ${output//$'\n'/, }"; report=$((SECONDS + 30)); }
-      # Without this, the self-heal daemon can pause for cluster.heal-timeout.
-      gluster_cli volume heal "$1" >/dev/null 2>&1 || true
     fi
     sleep 1
   done
@@ -222,7 +228,7 @@ gluster_wait_for_heal() {
 gluster_need_copies() {
   gluster_retry 30 gluster_is_online "$1" "${@:3}" || fail "$2 is not replaced while another brick of its set is offline"
   if gluster_is_online "$1" "$2" >/dev/null; then
-    gluster_retry 60 gluster_is_healed "$1" "$2" || fail "$2 is not replaced while its set has entries pending heal"
+    gluster_retry 60 gluster_heal "$1" "$2" || fail "$2 is not replaced while its set has entries pending heal"
   else
     confirm "$1" "Replaces $2, which is offline. A write that only this brick has received is lost"
   fi

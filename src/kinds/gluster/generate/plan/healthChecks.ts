@@ -22,7 +22,7 @@ export function healthChecks(
   const online = staying.flat().map(({ text }) => text);
   if (from.volume.started === 'no' || to.volume.started === 'no') return [peers];
   const isHealed = (...bricks: readonly string[]): string =>
-    command('gluster_retry', '15', 'gluster_is_healed', name, ...bricks);
+    command('gluster_retry', '15', 'gluster_heal', name, ...bricks);
   const untouched = staying.flatMap((set, at) =>
     from.sets[at]?.some((one) => replaced.includes(one)) ? [] : (set[0]?.text ?? []),
   );

@@ -34,7 +34,7 @@ A host that the plan removes is skipped if it does not answer within 30 seconds,
 
 | Option | Effect |
 |---|---|
-| \`--check\` | Verifies the hosts and shows Pacemaker's prediction. Changes nothing. |
+| \`--check\` | Verifies the hosts and shows Pacemaker's prediction. Runs no step, but starts a pending GlusterFS heal. |
 | \`--yes\` | Does not ask before a step that interrupts services. |
 | \`--done STEP\` | States that you have done a manual step. |
 | \`--undo\` | Reverts the steps that have run, last first. |

@@ -174,7 +174,7 @@ apply() {
     say "Prediction for step $step: ${TITLES[$step]}"
     preview "$step" "$(pending "$step")" || say '  The steps before it can change this prediction. It is repeated before the step runs.'
   done
-  [ "$MODE" = apply ] || { say 'The plan can be applied. Nothing was changed.'; return 0; }
+  [ "$MODE" = apply ] || { say 'The plan can be applied. No step was run.'; return 0; }
   for step in "${!TITLES[@]}"; do
     announce "$step"
     if [ "${IMPACTS[$step]}" = manual ]; then manual_step "$step"; else run_step "$step"; fi

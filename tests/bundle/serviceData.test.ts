@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -273,6 +274,15 @@ test.each([
   ],
 ])('the rolling update covers %s', (_name, design, steps) => {
   expect(fileOf(design(), '91-rolling-update.md')).toMatch(steps);
+});
+
+test.each([
+  ['ends them', 0, 0],
+  ['finds that glusterd has stopped them', 1, 0],
+  ['fails', 3, 1],
+])('the command that stops the bricks for an update %s', (_name, pkillStatus, status) => {
+  const [command] = /^ +pkill.*/m.exec(fileOf(templateDesign('glusterfs'), '91-rolling-update.md'));
+  expect(spawnSync('sh', ['-c', `pkill() { return ${pkillStatus}; }\n${command}`]).status).toBe(status);
 });
 
 test('the simulation names the services, but not the mounts of their directories', () => {

@@ -9,7 +9,8 @@ import { Peer, Pool } from '../../model/elements.ts';
 export const STOP_COMMANDS: readonly string[] = [
   'umount --all --types fuse.glusterfs',
   'systemctl stop glusterd',
-  "pkill -x 'glusterfsd?'",
+  // Debian's unit stops the bricks too, and pkill then reports with status 1 that it found none.
+  "pkill -x 'glusterfsd?' || [ $? -eq 1 ]",
 ];
 
 /** How the servers of each pool leave and rejoin for an update (Gluster docs, Generic Upgrade procedure). */

@@ -76,6 +76,12 @@ export function afterEvent({ design, events }: Analysis, event: ScenarioEvent): 
   return engine.analyze(design, [...events, event]);
 }
 
+/** The state once a rebooted server passes the verification. A simulated GlusterFS heal ends with the next event, so the recovery is repeated. */
+export function afterReboot(before: Analysis, elementId: ElementId): Analysis {
+  const types = ['fail', 'recover', 'recover'] as const;
+  return types.reduce((state, type) => afterEvent(state, { type, elementId }), before);
+}
+
 /** The servers that a fence device has powered off. `fenced` of the simulation lacks those that had already failed. */
 export function fencedIn({ index, simulation: state }: Analysis): ReadonlySet<ElementId> {
   return new Set([...state.fenced, ...index.all(Cluster).flatMap(({ id }) => clusterState(state, id)?.off ?? [])]);

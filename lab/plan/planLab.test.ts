@@ -5,7 +5,7 @@ import { patchElement } from '../../src/core/edits/edit.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { testedServices } from '../stages/serviceData.ts';
 import { DEFAULT_FAULTS } from '../support/faultNames.ts';
-import { afterEvent, faultOf, fencedIn, isWritable, outcomesOf } from './faultPlan.ts';
+import { afterEvent, afterReboot, faultOf, fencedIn, isWritable, outcomesOf } from './faultPlan.ts';
 import { labDesign } from './labDesign.ts';
 import { planLab, type LabPlan } from './planLab.ts';
 import { planStandbyUpdate, planUpdates } from './updatePlan.ts';
@@ -29,6 +29,15 @@ describe('the plan of a lab', () => {
     const preflight = (await bundleDesign(design)).find(({ path }) => path === 'runbook/00-preflight.sh')?.content;
     expect(preflight).toContain('cyrus-imapd');
     expect(preflight).not.toContain('mariadb');
+  });
+
+  test.each(['drbd-single-primary', 'nas', 'glusterfs'])('%s is writable after each update in turn', (id) => {
+    const plan = planLab(designOf(id));
+    let state = plan.analysis;
+    for (const { serverId } of planUpdates(plan)) {
+      state = afterReboot(state, serverId);
+      expect(plan.writers.map((writer) => isWritable(writer, state))).toEqual([true]);
+    }
   });
 
   test('each guest gets only its own packages', () => {

@@ -1,8 +1,7 @@
 import { DRILL_SCRIPT } from '../../src/bundle/runbook/phases.ts';
-import type { ElementId } from '../../src/core/model/element.ts';
 import type { Analysis } from '../../src/engine/analysis.ts';
 import { setNetwork, setServerLinks } from '../hosts/network.ts';
-import { afterEvent, faultOf, fencedIn, outcomesOf, type Fault } from '../plan/faultPlan.ts';
+import { afterEvent, afterReboot, faultOf, fencedIn, outcomesOf, type Fault } from '../plan/faultPlan.ts';
 import type { UpdatePlan } from '../plan/updatePlan.ts';
 import type { FaultName } from '../support/faultNames.ts';
 import { measurePhases } from './failoverPhases.ts';
@@ -50,10 +49,6 @@ function drill(lab: Lab, fault: Fault, before: Analysis): Event {
       return Promise.resolve([{ subject: 'The script reports a write', expected: hasMount ? 'yes' : 'no', observed }]);
     },
   };
-}
-
-function afterReboot(before: Analysis, elementId: ElementId): Analysis {
-  return afterEvent(afterEvent(before, { type: 'fail', elementId }), { type: 'recover', elementId });
 }
 
 const TITLES = {

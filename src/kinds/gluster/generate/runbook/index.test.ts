@@ -141,11 +141,12 @@ describe('pages', () => {
 
 test.each([
   ['passes if files only waited for the next pass of the self-heal daemon', 'pending=0', 'healed'],
+  ['passes if the first pass of the daemon leaves a file', 'pending=$((pending / 2))', 'healed'],
   ['fails if the daemon is disabled', 'return 1', 'files are pending heal'],
 ])('the verification %s', (_case, onHeal, expected) => {
   const step = deployed(glusterDesign(REPLICA_3)).steps.find(({ title }) => title.endsWith('online and healed'));
   const script = `set -e
-pending=1
+pending=2
 timeout() {
   case "$*" in
   *detail) for _ in 1 2 3; do echo 'Online : Y'; done ;;
@@ -153,7 +154,7 @@ timeout() {
   *heal*) ${onHeal} ;;
   esac
 }
-wait_for() { eval "$2"; }
+wait_for() { eval "$2" || eval "$2" || eval "$2"; }
 fail() { echo "$1"; exit; }
 ${step?.run}
 echo healed`;

@@ -69,10 +69,8 @@ function verifyStep(
   const isHealed = `${G} volume heal ${name} info | grep -cx 'Number of entries: 0' | grep -qx ${bricks.length}`;
   const runs = `wait_for 60 ${quoteShell(isOnline)} 'all bricks of ${name} to come online' ||
   fail 'a brick is offline. Check gluster volume status ${name}'`;
-  // Trigger a heal now, or a file written just before a client reconnected could wait 10 minutes for the self-heal daemon (cluster.heal-timeout).
-  // The command fails if the daemon is disabled.
-  const heals = `${G} volume heal ${name} >/dev/null 2>&1 || true
-wait_for 60 ${quoteShell(isHealed)} '${name} to finish healing' ||
+  // The self-heal daemon pauses for 10 minutes (cluster.heal-timeout), and one pass can leave a file, so each poll starts another.
+  const heals = `wait_for 60 ${quoteShell(`${isHealed} ||\n{ ${G} volume heal ${name}; false; }`)} '${name} to finish healing' ||
   fail 'files are pending heal. Check gluster volume heal ${name} info'`;
   return {
     ...common,

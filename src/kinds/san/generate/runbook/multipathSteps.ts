@@ -48,10 +48,13 @@ function lunSteps(lun: Lun, { array, client: { server }, index }: Sight): readon
   const alias = quoteShell(lun.alias);
   const count = designedPaths(array, server, index);
   if (device === undefined || count === 0) return [];
+  // multipath lists a new map before udev has created its device node.
+  const exists = `[ -b ${quoteShell(device)} ]`;
   const test = hasMultipath(array)
-    ? `multipath -ll ${alias} | grep -cF ${quoteShell(`${lun.alias} (${wwidOf(lun)}) `)} | grep -qx 1 &&
+    ? `${exists} &&
+multipath -ll ${alias} | grep -cF ${quoteShell(`${lun.alias} (${wwidOf(lun)}) `)} | grep -qx 1 &&
 multipath -ll ${alias} | grep -cF ' active ready ' | grep -qx ${count}`
-    : `[ -b ${quoteShell(device)} ]`;
+    : exists;
   const paths = `${count} ${count === 1 ? 'path' : 'paths'}`;
   const common = { hostIds: [server.id], elementIds: [lun.id, array.id], check: test };
   const sizeCheck =

@@ -58,12 +58,14 @@ fi
 
 if on kolab1 kolab2; then
   begin 'Check that kolab has 2 paths'
-  wait_for 60 'multipath -ll kolab | grep -cF '\''kolab (3600140500000000000000000000000a1) '\'' | grep -qx 1 &&
+  wait_for 60 '[ -b /dev/mapper/kolab ] &&
+  multipath -ll kolab | grep -cF '\''kolab (3600140500000000000000000000000a1) '\'' | grep -qx 1 &&
   multipath -ll kolab | grep -cF '\'' active ready '\'' | grep -qx 2' '/dev/mapper/kolab with 2 paths' ||
     fail '/dev/mapper/kolab (LUN 0 of SAN Array) is not available with 2 paths. Check multipath -ll and see runbook/01-outside-the-hosts.md'
   [ "$(blockdev --getsize64 /dev/mapper/kolab)" -ge 2199023255552 ] ||
     fail '/dev/mapper/kolab is smaller than the 2199023255552 bytes specified in the design'
   {
+    [ -b /dev/mapper/kolab ] &&
     multipath -ll kolab | grep -cF 'kolab (3600140500000000000000000000000a1) ' | grep -qx 1 &&
     multipath -ll kolab | grep -cF ' active ready ' | grep -qx 2
   } || fail 'step "Check that kolab has 2 paths" failed'

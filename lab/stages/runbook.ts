@@ -100,7 +100,9 @@ async function fetchSecrets({ plan, guests }: Lab, guest: Guest): Promise<void> 
       .map(({ name }) => name);
     if (names.length === 0) continue;
     const input = await source.run(`set -o pipefail; tar --create --directory ${SECRETS} ${names.join(' ')} | base64`);
-    await guest.run(`mkdir -p -m 700 ${SECRETS} && base64 -d | tar --extract --directory ${SECRETS}`, { input });
+    // A copy that the playbook has installed must keep its time, which --rerun compares.
+    const extract = `tar --extract --skip-old-files --directory ${SECRETS}`;
+    await guest.run(`mkdir -p -m 700 ${SECRETS} && base64 -d | ${extract}`, { input });
   }
 }
 
